@@ -15,6 +15,7 @@ mod slow_disks;
 #[path = "../common/unsynced.rs"]
 mod unsynced;
 
+mod buttons;
 mod extensions;
 mod lessons;
 mod outside;

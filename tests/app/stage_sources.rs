@@ -41,7 +41,7 @@ const EXCEPTIONS: [(&str, &[&str]); 15] = [
 ];
 
 /// The code as tokens between single spaces, including the bodies of macros. Comments and literals are omitted.
-fn tokens(code: &str) -> String {
+pub fn tokens(code: &str) -> String {
     fn flatten(stream: TokenStream) -> String {
         let text = |token| match token {
             TokenTree::Group(group) => format!("( {}) ", flatten(group.stream())),
@@ -70,7 +70,7 @@ fn compares_translation(code: &str) -> bool {
 }
 
 /// The path and the code of each file in a folder of `src/app`, without the tests.
-fn files(folder: &str) -> Vec<(String, String)> {
+pub fn files(folder: &str) -> Vec<(String, String)> {
     let mut all = Vec::new();
     for entry in fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("src/app").join(folder)).unwrap() {
         let entry = entry.unwrap();

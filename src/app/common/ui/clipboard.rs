@@ -1,5 +1,6 @@
 //! A copy button, with a fallback for browsers that deny access to the clipboard.
 
+use super::button::{Button, ButtonKind};
 use super::local_link::local_note;
 use crate::label;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -37,11 +38,11 @@ pub struct CopyButtonProps {
     /// The text that was copied last, by any button.
     pub copied: UseStateHandle<String>,
     #[prop_or_default]
-    pub class: Classes,
+    pub kind: ButtonKind,
 }
 
 #[component]
-pub fn CopyButton(CopyButtonProps { label, text, copied, class }: &CopyButtonProps) -> Html {
+pub fn CopyButton(CopyButtonProps { label, text, copied, kind }: &CopyButtonProps) -> Html {
     let failures = use_state_eq(|| 0);
     let state = (text.clone(), copied.clone(), failures.clone());
     let copy = move |_| {
@@ -59,7 +60,7 @@ pub fn CopyButton(CopyButtonProps { label, text, copied, class }: &CopyButtonPro
     };
     html! {
         <>
-            <button class={class.clone()} type="button" onclick={copy}>{ if **copied == *text { label!("page-copied").into() } else { label.clone() } }</button>
+            <Button kind={*kind} onclick={copy}>{ if **copied == *text { label!("page-copied").into() } else { label.clone() } }</Button>
             { local_note(text) }
             if *failures > 0 {
                 <ManualCopy text={text.clone()} hint={label!("copy-manually")} attempt={*failures} />

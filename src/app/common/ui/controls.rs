@@ -1,14 +1,11 @@
 //! The controls that all features share. Their styles are in `controls.css`.
 
+use super::button::{Button, ButtonKind};
 use crate::label;
 use yew::prelude::*;
 
 pub fn send<T: Clone + 'static>(msg: T, on: &Callback<T>) -> Callback<MouseEvent> {
     on.reform(move |_| msg.clone())
-}
-
-pub fn toggle<T: Clone + 'static>(text: String, is_on: bool, msg: T, on: &Callback<T>) -> Html {
-    html! { <button type="button" aria-pressed={is_on.to_string()} onclick={send(msg, on)}>{ text }</button> }
 }
 
 /// A segmented control. Each option is its text, whether it is selected, and the value that selecting it emits.
@@ -18,22 +15,15 @@ pub fn switch<T: Clone + 'static>(
     on: &Callback<T>,
 ) -> Html {
     let segments = options.into_iter().map(|(text, is_on, value)| {
-        segment(text, is_on, (!is_on).then(|| on.reform(move |_: MouseEvent| value.clone())))
+        let onclick = (!is_on).then(|| on.reform(move |_: MouseEvent| value.clone()));
+        html! { <Button kind={ButtonKind::Segment} pressed={is_on} {onclick}>{ text }</Button> }
     });
-    segmented(label, segments.collect())
-}
-
-fn segment(text: String, is_on: bool, onclick: Option<Callback<MouseEvent>>) -> Html {
-    html! { <button type="button" aria-pressed={is_on.to_string()} {onclick}>{ text }</button> }
-}
-
-fn segmented(label: String, segments: Html) -> Html {
-    html! { <div class="switch" role="group" aria-label={label}>{ segments }</div> }
+    html! { <div class="switch" role="group" aria-label={label}>{ for segments }</div> }
 }
 
 /// The button in the corner of a side panel.
 pub fn close_button(onclick: Callback<MouseEvent>) -> Html {
-    html! { <button class="button quiet close" type="button" aria-label={label!("panel-close")} {onclick}>{ "✕" }</button> }
+    html! { <Button kind={ButtonKind::Quiet} class="close" label={label!("panel-close")} {onclick}>{ "✕" }</Button> }
 }
 
 /// A text field with a magnifying glass. Its label is also its placeholder.

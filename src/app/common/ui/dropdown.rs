@@ -1,18 +1,19 @@
 //! A button that opens a menu. Selecting an entry, Escape, or a press elsewhere closes it.
 
 use super::browser;
+use super::button::{Button, ButtonKind};
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
 pub fn item(text: String, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" role="menuitem" {onclick}>{ text }</button> }
+    html! { <Button kind={ButtonKind::MenuItem} {onclick}>{ text }</Button> }
 }
 
 /// One of several values.
 pub fn option(text: String, is_on: bool, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" role="menuitemradio" aria-checked={is_on.to_string()} {onclick}>{ text }</button> }
+    html! { <Button kind={ButtonKind::MenuItem} pressed={is_on} {onclick}>{ text }</Button> }
 }
 
 /// Moves the focus to the next or the previous entry that the styles do not hide.
@@ -33,6 +34,8 @@ fn move_focus(menu: &NodeRef, is_next: bool) {
 #[derive(PartialEq, Properties)]
 pub struct DropdownProps {
     pub class: Classes,
+    #[prop_or(ButtonKind::Quiet)]
+    pub kind: ButtonKind,
     pub caption: Html,
     /// The tooltip of the button.
     #[prop_or_default]
@@ -41,7 +44,7 @@ pub struct DropdownProps {
 }
 
 #[component]
-pub fn Dropdown(DropdownProps { class, caption, title, children }: &DropdownProps) -> Html {
+pub fn Dropdown(DropdownProps { class, kind, caption, title, children }: &DropdownProps) -> Html {
     let is_open = use_state_eq(|| false);
     let (root, button, menu) = (use_node_ref(), use_node_ref(), use_node_ref());
     use_effect_with(*is_open, {
@@ -89,11 +92,11 @@ pub fn Dropdown(DropdownProps { class, caption, title, children }: &DropdownProp
     };
     html! {
         <div class={classes!("dropdown", class.clone())} ref={root}>
-            <button class="button quiet" type="button" ref={button} title={title.clone()} aria-haspopup="menu"
-                aria-expanded={is_open.to_string()} onclick={toggle}>
+            <Button kind={*kind} node_ref={button} title={title.clone()} attribute={("aria-haspopup", "menu".to_owned())}
+                expanded={*is_open} onclick={toggle}>
                 { caption.clone() }
                 <svg viewBox="0 0 8 8" aria-hidden="true"><path d="M0 1H8L4 8Z" /></svg>
-            </button>
+            </Button>
             if *is_open {
                 <div class="menu" role="menu" ref={menu} {onkeydown} onclick={close.reform(|_| ())}>{ children.clone() }</div>
             }

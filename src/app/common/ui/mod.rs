@@ -3,6 +3,7 @@
 pub mod address;
 pub mod bridge;
 pub mod browser;
+pub mod button;
 pub mod clipboard;
 pub mod controls;
 pub mod dropdown;

@@ -1,5 +1,6 @@
 //! A numeric field with a button that applies it.
 
+use super::button::Button;
 use super::form::use_form;
 use crate::app::common::model::fields::{format_number, read};
 use crate::app::common::view::wording::language;
@@ -61,7 +62,7 @@ pub fn Number(props: &NumberProps) -> Html {
                 <input type="text" inputmode="decimal" autocomplete="off" value={text} oninput={input} aria-invalid={error.is_some().to_string()} />
                 <span class="unit">{ *unit }</span>
             </label>
-            <button class="button" type="submit" aria-label={format!("{}: {label}", label!("details-set"))}>{ label!("details-set") }</button>
+            <Button submit=true label={format!("{}: {label}", label!("details-set"))}>{ label!("details-set") }</Button>
             if let Some(error) = &*error {
                 <p class="wrong" role="alert">{ error.clone() }</p>
             }

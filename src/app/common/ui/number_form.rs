@@ -1,5 +1,6 @@
 //! Several numeric fields that are applied together.
 
+use super::button::Button;
 use super::form::use_form;
 use super::number_field::{input_value, parse_field};
 use crate::app::common::model::fields::format_number;
@@ -51,7 +52,7 @@ pub fn Numbers(props: &NumbersProps) -> Html {
                 Err(wrong) => error.set(Some(wrong)),
             }
         });
-        html! { <button type="button" onclick={press}>{ says.clone() }</button> }
+        html! { <Button onclick={press}>{ says.clone() }</Button> }
     };
     let field = |(place, field): (usize, &Field)| {
         let input = setters[place].reform(|event: InputEvent| input_value(&event));

@@ -1,5 +1,6 @@
 //! Renders a sentence in which node names highlight their nodes and terms open their definitions.
 
+use super::button::{Button, ButtonKind};
 use crate::raft::ReplicaSet;
 use crate::text::{GlossaryTerm, Part, Referent, Sentence};
 use yew::prelude::*;
@@ -41,7 +42,7 @@ pub fn render_sentence(sentence: &Sentence, names: &[String], on: &Callback<Sent
                 let next = next.map(|next| next.shown(names)).unwrap_or_default();
                 html! {
                     <span class="thing">
-                        <button class="art" type="button" onclick={explain}>{ says }</button>
+                        <Button kind={ButtonKind::Term} onclick={explain}>{ says }</Button>
                         { next[..punctuation(&next)].to_owned() }
                     </span>
                 }

@@ -1,5 +1,6 @@
 //! The *Disks* panel.
 
+use crate::app::common::ui::button::Button;
 use crate::app::common::ui::controls::switch;
 use crate::app::common::ui::form::use_form;
 use crate::app::common::ui::number_field::Number;
@@ -68,7 +69,7 @@ fn DamageForm(DamageProps { entries, on }: &DamageProps) -> Html {
     html! {
         <p class="buttons">
             <Select options={Rc::from(names)} {selected} {on_change} label={label!("disks-damaged-entry")} />
-            <button type="button" onclick={on.reform(move |_| DiskAct::Damage(offset))}>{ label!("disks-damage") }</button>
+            <Button onclick={on.reform(move |_| DiskAct::Damage(offset))}>{ label!("disks-damage") }</Button>
         </p>
     }
 }
@@ -91,9 +92,6 @@ pub fn panel(
         sim.ids().filter(|&id| node.is_none_or(|it| it == id)).map(|id| sim.node_work(id, now_us)).collect();
     let disk = states[0].disk;
     let act = on_disk.reform(move |act| (node, act));
-    let button = |id, it: DiskAct, is_enabled: bool| {
-        html! { <button type="button" disabled={!is_enabled} onclick={act.reform(move |_| it)}>{ label!(id) }</button> }
-    };
     let words = wording::words(session);
     let entry =
         |offset| Some((format!("{} {}", capital(words.entry), words.number(offset)), u32::try_from(offset).ok()?));
@@ -114,7 +112,7 @@ pub fn panel(
                     <DurationsForm current={disk.durations} on={act.clone()} />
                     <Number label={label!("disks-stall")} unit="s" first={5 * SECOND_US} scale={SECOND_US} max={HOUR_US} on_set={act.reform(DiskAct::Stall)} />
                     if states.iter().any(|it| it.stalled_until_us.is_some()) {
-                        <p class="buttons">{ button("disks-end-stall", DiskAct::Stall(0), true) }</p>
+                        <p class="buttons"><Button onclick={act.reform(|_| DiskAct::Stall(0))}>{ label!("disks-end-stall") }</Button></p>
                     }
                     <h2>{ label!("disks-data-loss") }</h2>
                     <p class="note">{ label!("disks-outside-assumptions") }</p>
@@ -122,9 +120,9 @@ pub fn panel(
                 </div>
             </div>
             <p class="buttons">
-                { button("disks-power-failure", DiskAct::FailPower, true) }
-                { button("disks-back-up", DiskAct::BackUp, true) }
-                { button("disks-restore", DiskAct::Restore, states.iter().all(|it| it.backup_us.is_some())) }
+                <Button onclick={act.reform(|_| DiskAct::FailPower)}>{ label!("disks-power-failure") }</Button>
+                <Button onclick={act.reform(|_| DiskAct::BackUp)}>{ label!("disks-back-up") }</Button>
+                <Button disabled={states.iter().any(|it| it.backup_us.is_none())} onclick={act.reform(|_| DiskAct::Restore)}>{ label!("disks-restore") }</Button>
             </p>
             if let Some(at_us) = states[0].backup_us.filter(|_| node.is_some()) {
                 <p class="note">{ label!("disks-backup-time", time = language().time(at_us)) }</p>

@@ -1,21 +1,21 @@
 //! The controls that both editors have: undo and redo, and the list of drafts.
 
 use crate::app::common::ui::browser::Browser;
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
+use crate::app::common::ui::controls::send;
 use crate::app::panels::documents::model::draft::{Document, Draft};
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::label;
 use yew::prelude::*;
 
-/// A disabled button stays focusable, so that undoing the last step keeps the focus.
-fn button(text: String, msg: DocumentMsg, is_enabled: bool, on: &Callback<DocumentMsg>) -> Html {
-    let onclick = is_enabled.then(|| on.reform(move |_: MouseEvent| msg.clone()));
-    html! { <button type="button" aria-disabled={(!is_enabled).then_some("true")} {onclick}>{ text }</button> }
-}
-
-pub(crate) fn history<D: Document>(draft: &Draft<D>, on: &Callback<DocumentMsg>) -> Html {
+pub(crate) fn history<D: Document>(draft: &Draft<D>, size: ButtonSize, on: &Callback<DocumentMsg>) -> Html {
     let all = [(label!("page-undo"), Direction::Undo), (label!("panel-redo"), Direction::Redo)];
-    all.into_iter().map(|(text, it)| button(text, DocumentMsg::Travel(it), draft.can(it), on)).collect()
+    html! {
+        for (text, it) in all {
+            <Button {size} onclick={draft.can(it).then(|| send(DocumentMsg::Travel(it), on))}>{ text }</Button>
+        }
+    }
 }
 
 /// The other drafts and the deleted ones, and the buttons that add and delete a draft. `extra` follows those buttons.
@@ -33,12 +33,12 @@ pub(crate) fn drafts<D: Document>(
     html! {
         <>
             <p class="buttons small">
-                { button(label!("draft-new"), DocumentMsg::New, has_content, on) }
-                { button(label!("draft-delete"), DocumentMsg::Delete, has_content, on) }
+                <Button size={ButtonSize::Small} onclick={has_content.then(|| send(DocumentMsg::New, on))}>{ label!("draft-new") }</Button>
+                <Button size={ButtonSize::Small} onclick={has_content.then(|| send(DocumentMsg::Delete, on))}>{ label!("draft-delete") }</Button>
                 { extra }
             </p>
             <ul class="queue drafts">
-                { for others.chain(deleted).map(|(text, msg)| html! { <li>{ button(text, msg, true, on) }</li> }) }
+                { for others.chain(deleted).map(|(text, msg)| html! { <li><Button kind={ButtonKind::Text} onclick={send(msg, on)}>{ text }</Button></li> }) }
             </ul>
         </>
     }

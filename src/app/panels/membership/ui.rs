@@ -1,5 +1,6 @@
 //! Controls for single-node membership changes, joint consensus and learners.
 
+use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::ui::form::use_form;
 use crate::app::common::view::wording;
 use crate::app::stage::cluster::model::actions::ClusterAction;
@@ -36,9 +37,9 @@ fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps)
             <h2>{ label!("members-joint") }</h2>
             <fieldset><legend>{ label!("members-new-voters") }</legend>{ for nodes.iter().map(checkbox) }</fieldset>
             <p class="buttons">
-                <button type="button" disabled={chosen.is_empty() || chosen == *voters} onclick={on_change.reform(move |_| chosen)}>
+                <Button disabled={chosen.is_empty() || chosen == *voters} onclick={on_change.reform(move |_| chosen)}>
                     { label!("members-start-joint") }
-                </button>
+                </Button>
             </p>
         </>
     }
@@ -67,7 +68,7 @@ fn controls(session: &Session, members: &Membership, on: &Callback<Effect>) -> H
         ];
         let button = |(_, how, text): (bool, MemberChange, String)| {
             let onclick = change.reform(move |_| (how, ReplicaSet::only(id)));
-            html! { <button type="button" aria-label={format!("{text}: {name}")} {onclick}>{ text.clone() }</button> }
+            html! { <Button size={ButtonSize::Small} label={format!("{text}: {name}")} {onclick}>{ text.clone() }</Button> }
         };
         html! { <li class="buttons small"><span>{ format!("{name} · {status}") }</span>{ for actions.into_iter().filter(|it| it.0).map(button) }</li> }
     };
@@ -82,7 +83,7 @@ fn controls(session: &Session, members: &Membership, on: &Callback<Effect>) -> H
         <>
             if let Some(offset) = members.awaited_offset {
                 <p class="note">{ label!("members-needs-commit") }</p>
-                <p class="buttons"><button type="button" onclick={commit(offset)}>{ label!("members-commit") }</button></p>
+                <p class="buttons"><Button onclick={commit(offset)}>{ label!("members-commit") }</Button></p>
             }
             if is_paper {
                 <JointChange nodes={nodes.clone()} voters={members.voters.all()} on_change={change.reform(|who| (MemberChange::Replace, who))} />
@@ -90,7 +91,7 @@ fn controls(session: &Session, members: &Membership, on: &Callback<Effect>) -> H
             <h2>{ label!("members-single") }</h2>
             <ul class="queue">{ for nodes.iter().map(row) }</ul>
             <p class="do">
-                <button class="button" type="button" onclick={on.reform(|_| Effect::Toolbar(ToolbarMsg::AddNode))}>{ label!("toolbar-add-node") }</button>
+                <Button onclick={on.reform(|_| Effect::Toolbar(ToolbarMsg::AddNode))}>{ label!("toolbar-add-node") }</Button>
             </p>
         </>
     }
@@ -108,7 +109,7 @@ pub fn panel(&PanelContext { session, send: on, .. }: &PanelContext<'_>) -> Html
                 { controls(session, &members, on) }
             } else {
                 <p class="note">{ label!("members-no-leader") }</p>
-                <p class="buttons"><button type="button" onclick={elect}>{ label!("members-elect") }</button></p>
+                <p class="buttons"><Button onclick={elect}>{ label!("members-elect") }</Button></p>
             }
         </section>
     }

@@ -1,5 +1,6 @@
 //! How an election can end, and what can become of each entry.
 
+use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::ui::controls::send;
 use crate::app::panels::outcomes::model::ShowMe;
 use crate::app::panels::outcomes::view::Forecast;
@@ -11,8 +12,8 @@ use yew::prelude::*;
 fn show(subject: &str, msg: Option<ShowMe>, on: &Callback<ShowMe>) -> Html {
     html! {
         if let Some(msg) = msg {
-            <button class="button small" type="button" aria-label={format!("{}: {subject}", label!("forecast-show"))}
-                onclick={send(msg, on)}>{ label!("forecast-show") }</button>
+            <Button size={ButtonSize::Small} label={format!("{}: {subject}", label!("forecast-show"))}
+                onclick={send(msg, on)}>{ label!("forecast-show") }</Button>
         }
     }
 }

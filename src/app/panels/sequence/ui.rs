@@ -1,6 +1,7 @@
 //! The sequence diagram and its controls.
 
-use crate::app::common::ui::controls::{reveal, send, toggle};
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
+use crate::app::common::ui::controls::{reveal, send};
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::sequence::view::activity::Activity;
@@ -174,7 +175,7 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
 /// `length` is the last position that the slider reaches.
 pub fn tools(run: RunContext<'_>, sequence: &Sequence, length: u64, on: &Callback<Effect>) -> Html {
     let spacing = |text: String, it: Spacing| {
-        toggle(text, run.protocol.spacing == it, Effect::Protocol(ProtocolMsg::Spacing(it)), on)
+        html! { <Button kind={ButtonKind::Segment} size={ButtonSize::Small} pressed={run.protocol.spacing == it} onclick={send(Effect::Protocol(ProtocolMsg::Spacing(it)), on)}>{ text }</Button> }
     };
     let zoom = |is_more: bool| send(Effect::Protocol(ProtocolMsg::Zoom(is_more)), on);
     let seek = on.reform(|event: InputEvent| {
@@ -183,7 +184,7 @@ pub fn tools(run: RunContext<'_>, sequence: &Sequence, length: u64, on: &Callbac
     });
     let kind = |(kind, name): (usize, &str)| {
         (!name.is_empty())
-            .then(|| toggle(name.to_owned(), !run.look.hidden.has(kind), Effect::Look(ViewMsg::Kind(kind)), on))
+            .then(|| html! { <Button kind={ButtonKind::Row} pressed={!run.look.hidden.has(kind)} onclick={send(Effect::Look(ViewMsg::Kind(kind)), on)}>{ name.to_owned() }</Button> })
     };
     html! {
         <div class="diagram-tools">
@@ -193,8 +194,8 @@ pub fn tools(run: RunContext<'_>, sequence: &Sequence, length: u64, on: &Callbac
             <p class="switch small">
                 { spacing(label!("sequence-by-event"), Spacing::ByEvent) }
                 { spacing(label!("sequence-by-time"), Spacing::ByTime) }
-                <button type="button" aria-label={label!("sequence-more")} onclick={zoom(true)}>{ "−" }</button>
-                <button type="button" aria-label={label!("sequence-fewer")} onclick={zoom(false)}>{ "+" }</button>
+                <Button kind={ButtonKind::Segment} size={ButtonSize::Small} label={label!("sequence-more")} onclick={zoom(true)}>{ "−" }</Button>
+                <Button kind={ButtonKind::Segment} size={ButtonSize::Small} label={label!("sequence-fewer")} onclick={zoom(false)}>{ "+" }</Button>
             </p>
             if let Some(session) = run.session {
                 <details>

@@ -1,5 +1,6 @@
 //! The sentences of an explanation beside its diagram.
 
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{send, switch};
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
@@ -32,8 +33,8 @@ fn sentences(inquiry: &Inquiry, chain: &Chain, navigation: Option<(u64, &Callbac
         html! {
             <li class={(link.is_cause || remark.is_some()).then_some("cause")}>
                 if let Some((here, on)) = navigation {
-                    <button type="button" aria-current={(link.step == here).then_some("true")}
-                        onclick={send(Effect::Time(TimeMsg::GoToStep(link.step)), on)}>{ text }</button>
+                    <Button kind={ButtonKind::Row} size={ButtonSize::Small} current={(link.step == here).then_some("true")}
+                        onclick={send(Effect::Time(TimeMsg::GoToStep(link.step)), on)}>{ text }</Button>
                 } else {
                     <span>{ text }</span>
                 }
@@ -72,18 +73,14 @@ pub fn panel(
     on_why: &Callback<WhyMsg>,
 ) -> Html {
     let (inquiry, chain) = (&*open.inquiry, &open.answer.chain);
-    let button = |class: &'static str, text: String, msg| {
-        html! { <button {class} type="button" onclick={send(msg, on_why)}>{ text }</button> }
-    };
     let replay = |(index, causes): (usize, String)| {
-        let class = if index == 0 { "button primary replay" } else { "button replay" };
-        button(class, label!("why-replay", causes = causes), WhyMsg::Replay(index))
+        html! { <Button kind={ButtonKind::primary_if(index == 0)} class="replay" onclick={send(WhyMsg::Replay(index), on_why)}>{ label!("why-replay", causes = causes) }</Button> }
     };
     let replays =
         chain.blame.iter().flat_map(|it| it.remedies().into_iter().map(|some| cause_names(session, it, some)));
     let is_testing = !open.answer.is_finished();
     let other = |&topic: &Topic| {
-        html! { <li>{ button("text-button", wording::plain(session, &question(inquiry, topic)), WhyMsg::Ask(topic)) }</li> }
+        html! { <li><Button kind={ButtonKind::Text} onclick={send(WhyMsg::Ask(topic), on_why)}>{ wording::plain(session, &question(inquiry, topic)) }</Button></li> }
     };
     html! {
         <>
@@ -96,7 +93,7 @@ pub fn panel(
             </div>
             <p class="do">
                 { for replays.enumerate().map(replay) }
-                <button class="button" type="button" onclick={on.reform(|_| Effect::Show(Overlay::None))}>{ label!("panel-close") }</button>
+                <Button onclick={on.reform(|_| Effect::Show(Overlay::None))}>{ label!("panel-close") }</Button>
             </p>
             <ul class="questions" aria-label={label!("why-others")}>
                 { for open.topics.iter().filter(|&&topic| topic != chain.topic).map(other) }

@@ -1,6 +1,7 @@
 //! The link from an embedded figure to the full page.
 
 use crate::app::common::ui::address;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::clipboard::ManualCopy;
 use crate::label;
 use wasm_bindgen::JsValue;
@@ -25,7 +26,7 @@ pub fn OpenInFull(OpenInFullProps { href }: &OpenInFullProps) -> Html {
     };
     html! {
         <>
-            <a href={href.clone()} target="_blank" rel="noopener" onclick={open}>{ label!("navigation-open-in-raftwerk") }</a>
+            <Button kind={ButtonKind::Text} href={href.clone()} target="_blank" attribute={("rel", "noopener".to_owned())} onclick={open}>{ label!("navigation-open-in-raftwerk") }</Button>
             if *is_blocked {
                 <ManualCopy text={href.clone()} hint={label!("copy-blocked-link")} attempt=0 />
             }

@@ -1,6 +1,7 @@
 //! The footer of a run or an imported log: playback buttons, speed, clock, timeline and branches.
 
 use crate::app::common::ui::browser;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::send;
 use crate::app::shell::model::page::Page;
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -21,12 +22,12 @@ fn branches(page: &Page, on: &Callback<Effect>) -> Html {
     };
     let count = session.branches().len();
     html! {
-        <button class="button quiet branches" type="button" aria-expanded={(page.look.overlay() == Overlay::Branches).to_string()}
+        <Button kind={ButtonKind::Quiet} class="branches" expanded={page.look.overlay() == Overlay::Branches}
             onclick={send(Effect::Toggle(Overlay::Branches), on)}>
             { button_icon(FORK) }
             <span class="caption">{ label!("panel-branches") }</span>
             if count > 1 { <span>{ count }</span> }
-        </button>
+        </Button>
     }
 }
 

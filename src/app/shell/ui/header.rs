@@ -2,6 +2,7 @@
 
 use crate::app::common::model::preferences::{Choices, Preference};
 use crate::app::common::ui::browser;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::close_button;
 use crate::app::common::view::wording::PRODUCT;
 use crate::app::panels::share::ui::link::PageLink;
@@ -80,8 +81,8 @@ impl Header {
         let toggle = |popup| send(HeaderMsg::Open((!is_open(popup)).then_some(popup)));
         let tab = |&(place, name): &(Place, &str)| {
             html! {
-                <button type="button" class={(place == Place::Help).then_some("help")} aria-current={(place == self.place).then_some("page")}
-                    onclick={send(HeaderMsg::Go(place))}>{ label!(name) }</button>
+                <Button kind={ButtonKind::Tab} class={classes!((place == Place::Help).then_some("help"))} current={(place == self.place).then_some("page")}
+                    onclick={send(HeaderMsg::Go(place))}>{ label!(name) }</Button>
             }
         };
         let (is_sharing, share) = match self.shared {
@@ -102,14 +103,14 @@ impl Header {
         html! {
             <header class="header" {onkeydown}>
                 <p class="name">{ PRODUCT }</p>
-                <button class="places-toggle" type="button" aria-label={label!("navigation-places-at", place = current.as_str())}
-                    aria-expanded={is_open(Popup::Places).to_string()} onclick={toggle(Popup::Places)}>{ current.clone() }</button>
+                <Button kind={ButtonKind::Tab} class="places-toggle" label={label!("navigation-places-at", place = current.as_str())}
+                    expanded={is_open(Popup::Places)} onclick={toggle(Popup::Places)}>{ current.clone() }</Button>
                 <nav class={classes!("tabs", "places", is_open(Popup::Places).then_some("open"))} aria-label={label!("navigation-places")}>
                     { for PLACES.iter().map(tab) }
-                    <button class="settings" type="button" aria-expanded={is_open(Popup::Settings).to_string()}
-                        onclick={toggle(Popup::Settings)}>{ label!("settings-title") }</button>
+                    <Button kind={ButtonKind::Tab} class="settings" expanded={is_open(Popup::Settings)}
+                        onclick={toggle(Popup::Settings)}>{ label!("settings-title") }</Button>
                 </nav>
-                <button class="button share" type="button" aria-expanded={is_sharing.to_string()} onclick={share}>{ label!("page-share") }</button>
+                <Button class="share" expanded={is_sharing} onclick={share}>{ label!("page-share") }</Button>
                 if self.popup.is_some() {
                     <div class="backdrop" onclick={send(HeaderMsg::Open(None))} />
                 }

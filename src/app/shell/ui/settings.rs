@@ -2,6 +2,7 @@
 
 use crate::app::common::model::preferences::{Choices, Preference, SystemOverride};
 use crate::app::common::ui::browser;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::switch;
 use crate::app::common::ui::languages::load_language;
 use crate::app::common::view::wording::{selected_language, switch_language};
@@ -50,7 +51,7 @@ fn Languages(LanguagesProps { current, on_select }: &LanguagesProps) -> Html {
                 }
             });
         });
-        html! { <button type="button" lang={code} aria-pressed={is_on.to_string()} onclick={onclick.map(Callback::from)}>{ name }</button> }
+        html! { <Button kind={ButtonKind::Segment} attribute={("lang", code.to_owned())} pressed={is_on} onclick={onclick.map(Callback::from)}>{ name }</Button> }
     };
     html! {
         <div class="field">

@@ -1,6 +1,7 @@
 //! Offers a new version of the page. It is a root of its own, so every screen has it and no notice replaces it.
 
 use crate::app::common::ui::bridge::Bridge;
+use crate::app::common::ui::button::Button;
 use crate::app::common::view::wording::language;
 use crate::label;
 use crate::text::Notice;
@@ -25,8 +26,8 @@ pub fn UpdateOffer() -> Html {
     html! {
         <p>
             { text }
-            <button class="button" type="button" onclick={|_| Bridge::Renew.send("")}>{ reload }</button>
-            <button class="button" type="button" onclick={move |_| dismiss.set(false)}>{ label!("notice-later") }</button>
+            <Button onclick={|_| Bridge::Renew.send("")}>{ reload }</Button>
+            <Button onclick={move |_| dismiss.set(false)}>{ label!("notice-later") }</Button>
         </p>
     }
 }

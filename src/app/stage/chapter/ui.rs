@@ -1,9 +1,10 @@
 //! Draws a chapter with its question, for lessons, walkthroughs, scenarios and shared links.
 
 use crate::app::common::ui::address;
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{send, switch};
 use crate::app::common::ui::sentence::render_sentence;
-use crate::app::stage::chapter::model::content::{BeatText, Button, Card, Choice, Style, Verdict};
+use crate::app::stage::chapter::model::content::{self, BeatText, Card, Choice, Style, Verdict};
 use crate::app::stage::chapter::model::outline::{Line, LineState};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
@@ -12,33 +13,33 @@ use crate::label;
 use yew::prelude::*;
 
 fn choice(choice: &Choice, is_open: bool, on: &Callback<Effect>) -> Html {
-    let class = classes!("button", choice.is_selected.then_some("yours"), choice.is_correct.then_some("so"));
+    let class = classes!(choice.is_selected.then_some("yours"), choice.is_correct.then_some("so"));
     html! {
-        <button type="button" {class} disabled={!is_open} aria-pressed={choice.is_selected.to_string()}
+        <Button kind={ButtonKind::Choice} {class} disabled={!is_open} pressed={choice.is_selected}
             onclick={send(choice.msg.clone(), on)}>
             { choice.text.clone() }
             if choice.is_selected { <small class="mine">{ label!("lessons-you") }</small> }
             if choice.is_correct { <small class="truth" role="img" aria-label={label!("lessons-correct-answer")}>{ "✓" }</small> }
-        </button>
+        </Button>
     }
 }
 
-fn button(Button { style, text, msg }: &Button, on: &Callback<Effect>) -> Html {
-    let class = match style {
-        Style::Primary => "button primary",
-        Style::Secondary => "text-button",
-        Style::Back => "text-button back",
-        Style::Playback => "text-button play-pause",
+fn show_action(content::Button { style, text, msg }: &content::Button, on: &Callback<Effect>) -> Html {
+    let (kind, size, class) = match style {
+        Style::Primary => (ButtonKind::Primary, ButtonSize::Medium, ""),
+        Style::Secondary => (ButtonKind::Secondary, ButtonSize::Small, ""),
+        Style::Back => (ButtonKind::Secondary, ButtonSize::Small, "back"),
+        Style::Playback => (ButtonKind::Secondary, ButtonSize::Small, "play-pause"),
     };
-    html! { <button {class} type="button" onclick={send(msg.clone(), on)}>{ text.clone() }</button> }
+    html! { <Button {kind} {size} {class} onclick={send(msg.clone(), on)}>{ text.clone() }</Button> }
 }
 
 /// A progress bar whose segments open the parts.
 fn parts(all: &[(String, Effect)], current: usize, on: &Callback<Effect>) -> Html {
     let part = |(index, (name, effect)): (usize, &(String, Effect))| {
         html! {
-            <button type="button" class={(index <= current).then_some("reached")} aria-label={name.clone()} title={name.clone()}
-                aria-current={(index == current).then_some("step")} onclick={send(effect.clone(), on)} />
+            <Button kind={ButtonKind::Cell} class={classes!((index <= current).then_some("reached"))} label={name.clone()} title={name.clone()}
+                current={(index == current).then_some("step")} onclick={send(effect.clone(), on)} />
         }
     };
     html! { <nav class="parts" aria-label={label!("story-parts")}>{ for all.iter().enumerate().map(part) }</nav> }
@@ -69,7 +70,8 @@ pub fn show_card(
     let (previous, others): (Vec<_>, Vec<_>) = card.buttons.iter().partition(|it| it.style == Style::Back);
     let sentence = |text| render_sentence(text, context.session.names(), context.on_sentence);
     // Yew matches elements without keys from the end, which would move the focus when a button is added.
-    let keyed_button = |(index, it): (usize, &&Button)| html! { <key={index}>{ button(it, context.send) }</> };
+    let keyed_button =
+        |(index, it): (usize, &&content::Button)| html! { <key={index}>{ show_action(it, context.send) }</> };
     let feedback = card.verdict.map(|verdict| match verdict {
         Verdict::Correct => "card feedback correct",
         Verdict::Incorrect => "card feedback incorrect",
@@ -115,7 +117,7 @@ pub fn show_card(
                         <div class="card rule">
                             <p class="says"><b>{ label!("lessons-rule") }</b>{ sentence(rule) }</p>
                             if let Some(link) = card.counterexample {
-                                <a class="note" href={address::of_run(link, false)} target="_blank">{ label!("practice-counterexample") }</a>
+                                <Button size={ButtonSize::Small} href={address::of_run(link, false)} target="_blank">{ label!("practice-counterexample") }</Button>
                             }
                         </div>
                     }
@@ -137,25 +139,25 @@ pub fn show_card(
             }
             <p class="do">
                 if let Some(href) = assignment.clone().filter(|_| card.has_ended_challenge) {
-                    <a class="button primary" {href}>{ label!("assignment-return") }</a>
+                    <Button kind={ButtonKind::Primary} {href}>{ label!("assignment-return") }</Button>
                 } else if let Some(next) = &card.next_lesson {
-                    <a class="button primary" href={address::of_step(next)}>{ next.invitation() }</a>
+                    <Button kind={ButtonKind::Primary} href={address::of_step(next)}>{ next.invitation() }</Button>
                 }
                 if !others.is_empty() { <key={card.button_set}>{ for others.iter().enumerate().map(keyed_button) }</> }
                 if let Some(href) = assignment.filter(|_| !card.has_ended_challenge) {
-                    <a class="text-button" {href}>{ label!("assignment-return") }</a>
+                    <Button size={ButtonSize::Small} {href}>{ label!("assignment-return") }</Button>
                 }
                 if let Some((name, url)) = card.source.clone() {
-                    <a class="text-button" href={url} target="_blank" rel="noopener noreferrer">{ name }</a>
+                    <Button size={ButtonSize::Small} href={url} target="_blank" attribute={("rel", "noopener noreferrer".to_owned())}>{ name }</Button>
                 }
-                if let Some(previous) = previous.first() { { button(previous, context.send) } }
+                if let Some(previous) = previous.first() { { show_action(previous, context.send) } }
                 if card.is_walkthrough && card.progress.is_some_and(|(_, count)| count > 1) {
-                    <button class="text-button" type="button" onclick={send(Effect::Show(Overlay::Agenda), context.send)}>{ label!("walkthrough-agenda") }</button>
+                    <Button size={ButtonSize::Small} onclick={send(Effect::Show(Overlay::Agenda), context.send)}>{ label!("walkthrough-agenda") }</Button>
                 }
                 if card.is_prose_hidden.is_some() {
-                    <button class="text-button" type="button" aria-keyshortcuts="B" title="B" onclick={send(Effect::ToggleProse, context.send)}>
+                    <Button size={ButtonSize::Small} attribute={("aria-keyshortcuts", "B".to_owned())} title="B" onclick={send(Effect::ToggleProse, context.send)}>
                         { if is_hidden { label!("walkthrough-show-text") } else { label!("walkthrough-hide-text") } }
-                    </button>
+                    </Button>
                 }
             </p>
         </section>

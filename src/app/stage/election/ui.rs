@@ -4,6 +4,8 @@ use super::model::{can_undo, next_message};
 use super::view::{Caption, caption};
 use crate::app::common::model::route::{Route, Subject};
 use crate::app::common::ui::address;
+use crate::app::common::ui::button::{Button, ButtonKind};
+use crate::app::common::ui::controls;
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -13,11 +15,6 @@ use crate::lesson::story::TOUR;
 use yew::prelude::*;
 
 pub fn panel(&PanelContext { session, send, .. }: &PanelContext<'_>) -> Html {
-    // A button with nothing to do stays in its place, and keeps the focus.
-    let button = |class: &'static str, text: String, effect: Option<Effect>| {
-        let onclick = effect.map(|effect| send.reform(move |_: MouseEvent| effect.clone()));
-        html! { <button {class} type="button" aria-disabled={onclick.is_none().then_some("true")} {onclick}>{ text }</button> }
-    };
     let Caption { headline, explanation, invitation } = caption(session);
     let deliver = next_message(session.sim()).map(|message| Effect::Act(ClusterAction::Deliver(message)));
     let undo = can_undo(session).then_some(Effect::Branches(BranchMsg::Undo));
@@ -38,10 +35,10 @@ pub fn panel(&PanelContext { session, send, .. }: &PanelContext<'_>) -> Html {
                 </p>
             </div>
             <p class="election-buttons">
-                { button("button primary", label!("election-deliver"), deliver) }
-                { button("button", label!("page-undo"), undo) }
-                { button("button", label!("election-restart"), restart) }
-                <a class="button" href={address::url(&sandbox)}>{ label!("election-sandbox") }</a>
+                <Button kind={ButtonKind::Primary} onclick={deliver.map(|it| controls::send(it, send))}>{ label!("election-deliver") }</Button>
+                <Button onclick={undo.map(|it| controls::send(it, send))}>{ label!("page-undo") }</Button>
+                <Button onclick={restart.map(|it| controls::send(it, send))}>{ label!("election-restart") }</Button>
+                <Button href={address::url(&sandbox)}>{ label!("election-sandbox") }</Button>
             </p>
         </>
     }

@@ -4,6 +4,7 @@
 
 use super::view::list::ListedStep;
 use crate::app::common::ui::browser;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::{reveal, send};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::label;
@@ -40,8 +41,8 @@ pub fn StepList(StepListProps { steps, current, on_time }: &StepListProps) -> Ht
         let tabindex = if position == current.unwrap_or(oldest.position) { "0" } else { "-1" };
         html! {
             <li key={position} class={(Some(position) > *current).then_some("future")}>
-                <button type="button" {tabindex} aria-current={(Some(position) == *current).then_some("step")}
-                    onclick={send(TimeMsg::GoToStep(position), on_time)}>{ name.clone() }</button>
+                <Button kind={ButtonKind::Row} {tabindex} current={(Some(position) == *current).then_some("step")}
+                    onclick={send(TimeMsg::GoToStep(position), on_time)}>{ name.clone() }</Button>
             </li>
         }
     };
@@ -58,9 +59,9 @@ pub fn StepList(StepListProps { steps, current, on_time }: &StepListProps) -> Ht
     html! {
         <div class={classes!("past-steps", is_unfolded.then_some("unfolded"))}>
             <ol ref={list} aria-label={label!("steps-title")} {onkeydown}>{ for steps.iter().rev().map(row) }</ol>
-            <button class="text-button" type="button" aria-expanded={is_unfolded.to_string()} onclick={toggle}>
+            <Button kind={ButtonKind::Text} expanded={*is_unfolded} onclick={toggle}>
                 { if *is_unfolded { label!("steps-hide") } else { label!("steps-show") } }
-            </button>
+            </Button>
         </div>
     }
 }

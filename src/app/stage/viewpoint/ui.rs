@@ -1,5 +1,6 @@
 //! The switch between one node's view and the whole cluster.
 
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::{send, switch};
 use crate::app::common::view::wording;
 use crate::app::common::view::wording::language;
@@ -25,8 +26,8 @@ pub fn viewpoint_bar(run: RunContext<'_>, viewpoint: Viewpoint, on: &Callback<Ef
         <div class="toolbar viewpoint">
             { reveal_switch(name, is_revealed, &reveal) }
             if run.references().is_none_or(|it| it.viewer.is_none()) {
-                <button class="button quiet" type="button" aria-label={label!("viewpoint-leave")} title={label!("viewpoint-leave")}
-                    onclick={send(Effect::SeeAs(None), on)}>{ "✕" }</button>
+                <Button kind={ButtonKind::Quiet} label={label!("viewpoint-leave")} title={label!("viewpoint-leave")}
+                    onclick={send(Effect::SeeAs(None), on)}>{ "✕" }</Button>
             }
         </div>
     })

@@ -1,5 +1,6 @@
 //! The *Safety* part of *Analysis*: each property and its first violation.
 
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -12,7 +13,7 @@ pub fn properties(session: &Session, send: &Callback<Effect>, on_shrink: &Callba
     let (words, violations) = (wording::words(session), session.sim().violations());
     let seek = |text: String, step: u64| {
         let onclick = send.reform(move |_| Effect::Time(TimeMsg::GoToStep(step)));
-        html! { <button class="button" type="button" {onclick}>{ text }</button> }
+        html! { <Button {onclick}>{ text }</Button> }
     };
     let item = |property: Property| {
         let (name, meaning) = language().property(words, property);
@@ -38,7 +39,7 @@ pub fn properties(session: &Session, send: &Callback<Effect>, on_shrink: &Callba
     html! {
         <section class="analysis scrolls" tabindex="0" aria-label={label!("panel-safety")}>
             if !violations.is_empty() {
-                <p class="do"><button class="button primary" type="button" onclick={shrink}>{ label!("search-shrink") }</button></p>
+                <p class="do"><Button kind={ButtonKind::Primary} onclick={shrink}>{ label!("search-shrink") }</Button></p>
             }
             <dl class="promises">{ for Property::ALL.map(item) }</dl>
         </section>

@@ -1,5 +1,6 @@
 //! The *Statistics* part of *Analysis*, with a second column while two runs are compared.
 
+use crate::app::common::ui::button::Button;
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::analysis::view::{Costs, costs};
 use crate::app::panels::branches::ui::comparison::headings;
@@ -81,9 +82,9 @@ pub fn tables(run: RunContext<'_>, session: &Session, send: &Callback<Effect>) -
                 </tbody>
             </table>
             <p class="do">
-                <button class="button" type="button" onclick={count_from(to_us)}>{ label!("statistics-count-from-here") }</button>
+                <Button onclick={count_from(to_us)}>{ label!("statistics-count-from-here") }</Button>
                 if from_us > 0 {
-                    <button class="button" type="button" onclick={count_from(0)}>{ label!("statistics-count-from-the-start") }</button>
+                    <Button onclick={count_from(0)}>{ label!("statistics-count-from-the-start") }</Button>
                 }
             </p>
         </section>

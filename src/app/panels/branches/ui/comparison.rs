@@ -1,5 +1,6 @@
 //! The cluster view of the run that is being compared.
 
+use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::drawing::Stage;
@@ -72,10 +73,10 @@ pub fn compared_run_view(
                     <span class="note" role="status">{ label!("panel-catching-up") }</span>
                 }
                 if let Some(step) = difference {
-                    <button class="text-button" type="button" onclick={tell.reform(move |_: MouseEvent| Effect::Time(TimeMsg::GoToStep(step + 1)))}>{ label!("panel-go-to-first-difference") }</button>
+                    <Button size={ButtonSize::Small} onclick={tell.reform(move |_: MouseEvent| Effect::Time(TimeMsg::GoToStep(step + 1)))}>{ label!("panel-go-to-first-difference") }</Button>
                 }
                 if !beside.is_pair() {
-                    <button class="text-button" type="button" onclick={put_away}>{ label!("panel-close") }</button>
+                    <Button size={ButtonSize::Small} onclick={put_away}>{ label!("panel-close") }</Button>
                 }
             </p>
             { stage }

@@ -1,6 +1,7 @@
 //! The *Branches* panel.
 
 use super::comparison::branch_name;
+use crate::app::common::ui::button::Button;
 use crate::app::common::ui::text_field::Text;
 use crate::app::common::view::wording;
 use crate::app::stage::run::model::branch_message::BranchMsg;
@@ -12,7 +13,7 @@ use crate::session::BranchView;
 use yew::prelude::*;
 fn button(text: String, branch: &str, msg: BranchMsg, send: &Callback<Effect>) -> Html {
     let onclick = send.reform(move |_| Effect::Branches(msg.clone()));
-    html! { <button class="button" type="button" aria-label={format!("{text}: {branch}")} {onclick}>{ text.clone() }</button> }
+    html! { <Button label={format!("{text}: {branch}")} {onclick}>{ text.clone() }</Button> }
 }
 
 fn item(branch: &BranchView, &PanelContext { run, session, send, .. }: &PanelContext<'_>) -> Html {
@@ -56,7 +57,7 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
             if session.to_redo().is_some() {
                 <p class="do">{ button(label!("panel-redo"), "", BranchMsg::Redo, send) }</p>
             }
-            <p class="do"><button class="button" type="button" onclick={compare}>{ label!("menu-compare-with", protocol = other) }</button></p>
+            <p class="do"><Button onclick={compare}>{ label!("menu-compare-with", protocol = other) }</Button></p>
         </section>
     }
 }

@@ -1,5 +1,6 @@
 //! The event list, which is divided at the present: the past is above the line, and the next events are below it.
 
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::send;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
@@ -60,7 +61,7 @@ fn rows(name: String, lines: &[EventLine], on: &Callback<Effect>) -> Html {
         html! {
             <li key={line.step} aria-current={line.is_here.then_some("true")}>
                 { time(line.at_us) }
-                <button type="button" onclick={send(Effect::Time(TimeMsg::GoToStep(line.step)), on)}>{ line.text.clone() }</button>
+                <Button kind={ButtonKind::Row} size={ButtonSize::Small} onclick={send(Effect::Time(TimeMsg::GoToStep(line.step)), on)}>{ line.text.clone() }</Button>
             </li>
         }
     };
@@ -108,7 +109,7 @@ pub fn event_list(run: RunContext<'_>, session: &Session, next: Html, on: &Callb
         <div class={classes!("event-list", is_open.then_some("with-history"))}>
             <div class="history-bar">
                 { heading }
-                <button class="text-button" type="button" aria-expanded={is_open.to_string()} onclick={toggle}>{ label!("past-events") }</button>
+                <Button kind={ButtonKind::Text} expanded={is_open} onclick={toggle}>{ label!("past-events") }</Button>
             </div>
             { past }
             <hr class="present" aria-label={label!("list-present")} />

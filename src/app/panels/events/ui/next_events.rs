@@ -1,5 +1,6 @@
 //! The next events and the actions on them.
 
+use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::ui::controls::{reveal, send};
 use crate::app::common::view::flights::message_of;
 use crate::app::panels::events::model::{Bulk, Scope};
@@ -26,19 +27,19 @@ pub fn BulkActions(BulkProps { nodes, on }: &BulkProps) -> Html {
     });
     let row = |text: String, bulk: fn(ReplicaId) -> Bulk| {
         let button = |(id, name): &(ReplicaId, String)| {
-            html! { <button type="button" aria-label={format!("{text} {name}")} onclick={send(bulk(*id), on)}>{ name.clone() }</button> }
+            html! { <Button size={ButtonSize::Small} label={format!("{text} {name}")} onclick={send(bulk(*id), on)}>{ name.clone() }</Button> }
         };
         html! { <p class="buttons small"><span>{ text.clone() }</span>{ for nodes.iter().map(button) }</p> }
     };
     html! {
         <>
             <p class="buttons small">
-                <button type="button" onclick={send(Bulk::Deliver(Scope::All), on)}>{ label!("bulk-deliver") }</button>
-                <button type="button" title={label!("bulk-idle-hint")} onclick={send(Bulk::DeliverUntilIdle, on)}>
+                <Button size={ButtonSize::Small} onclick={send(Bulk::Deliver(Scope::All), on)}>{ label!("bulk-deliver") }</Button>
+                <Button size={ButtonSize::Small} title={label!("bulk-idle-hint")} onclick={send(Bulk::DeliverUntilIdle, on)}>
                     { label!("bulk-idle") }
-                </button>
-                <button type="button" onclick={send(Bulk::Drop(Scope::All), on)}>{ label!("bulk-drop") }</button>
-                <button type="button" aria-expanded={is_open.to_string()} onclick={toggle}>{ label!("bulk-by-node") }</button>
+                </Button>
+                <Button size={ButtonSize::Small} onclick={send(Bulk::Drop(Scope::All), on)}>{ label!("bulk-drop") }</Button>
+                <Button size={ButtonSize::Small} expanded={*is_open} onclick={toggle}>{ label!("bulk-by-node") }</Button>
             </p>
             if *is_open {
                 <div class="by-node">

@@ -1,6 +1,7 @@
 //! Lanes as lists that run from top to bottom, for narrow panels and screen readers.
 
 use super::task::{TaskButtons, class};
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::panels::executor::view::lanes::{Card, Lane, Message};
 use crate::label;
 use yew::prelude::*;
@@ -12,7 +13,7 @@ fn item(lane: &Lane, card: &Card, buttons: Option<TaskButtons<'_>>) -> Html {
         <li class={class(card)}>
             <b>{ card.name.clone() }</b>{ " " }<span>{ card.detail.clone() }</span>
             if let Some(buttons) = buttons && let Some((name, onclick)) = buttons.of(lane, card) {
-                <button type="button" aria-label={name} data-symbol={buttons.symbol()} {onclick} />
+                <Button kind={ButtonKind::Cell} label={name} attribute={("data-symbol", buttons.symbol().to_owned())} {onclick} />
             }
             { for messages.map(|(class, message)| html! { <p {class}>{ message.caption.clone() }</p> }) }
         </li>

@@ -3,6 +3,7 @@
 use super::drawing::Drawing;
 use super::list::list;
 use super::task::TaskButtons;
+use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::ui::controls::send;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
@@ -11,8 +12,7 @@ use crate::app::panels::executor::view::picture::{Picture, Subject};
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::panes::Pane;
-use crate::app::stage::run::ui::tab;
+use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
 use crate::label;
 use crate::raft::ReplicaSet;
 use std::rc::Rc;
@@ -39,7 +39,7 @@ fn step_buttons(ExecutorProps { picture, can_run, on, .. }: &ExecutorProps) -> H
     let button = |name: String, needs_due_task: bool, effect: Effect| {
         let is_enabled = *can_run && picture.next_us.is_some_and(|at_us| (at_us <= picture.now_us) == needs_due_task);
         let onclick = is_enabled.then(|| send(effect, on));
-        html! { <button type="button" aria-disabled={(!is_enabled).then_some("true")} {onclick}>{ name }</button> }
+        html! { <Button size={ButtonSize::Small} {onclick}>{ name }</Button> }
     };
     html! {
         <>
@@ -117,8 +117,8 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
             <div class="buttons small executor-tools">
                 if !is_thread { { step_buttons(props) } }
                 if !is_lesson {
-                    <button type="button" aria-pressed={fails.to_string()} onclick={toggle_failing}>{ label!("executor-fail-a-task") }</button>
-                    { tab(label!("executor-compare"), compares, if compares { Pane::Executor } else { Pane::Modes }, on) }
+                    <Button size={ButtonSize::Small} pressed={*fails} onclick={toggle_failing}>{ label!("executor-fail-a-task") }</Button>
+                    <Button size={ButtonSize::Small} pressed={compares} onclick={send(Effect::Protocol(ProtocolMsg::Show(if compares { Pane::Executor } else { Pane::Modes })), on)}>{ label!("executor-compare") }</Button>
                 }
                 if !shows_all {
                     <Select label={label!("executor-shown-node")} {options} selected={selected.map_or(0, |node| node + 1)} {on_change} />

@@ -2,6 +2,7 @@
 
 use super::details::details;
 use super::event::{comparison, effect};
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::send;
 use crate::app::common::ui::sentence::render_sentence;
 use crate::app::common::view::flights::message_of;
@@ -17,17 +18,17 @@ use crate::label;
 use crate::sim::FlightName;
 use yew::prelude::*;
 
-fn button(offer: &Offer, class: &'static str, on: &Callback<Effect>) -> Html {
+fn show_offer(offer: &Offer, kind: ButtonKind, size: ButtonSize, on: &Callback<Effect>) -> Html {
     let key = offer.key.map(String::from);
     html! {
-        <button {class} type="button" title={key.clone().map(|key| label!("inspector-key", key = key))} aria-keyshortcuts={key}
-            onclick={send(offer.effect.clone(), on)}>{ offer.text.clone() }</button>
+        <Button {kind} {size} title={key.clone().map(|key| label!("inspector-key", key = key))} attribute={key.map(|key| ("aria-keyshortcuts", key))}
+            onclick={send(offer.effect.clone(), on)}>{ offer.text.clone() }</Button>
     }
 }
 
 fn pager(pager: Pager, on: &Callback<Effect>) -> Html {
     let turn = |sign: &'static str, name: String, message: FlightName| {
-        html! { <button class="button quiet small" type="button" aria-label={name} onclick={send(Effect::Inspect(message.into()), on)}>{ sign }</button> }
+        html! { <Button kind={ButtonKind::Quiet} size={ButtonSize::Small} label={name} onclick={send(Effect::Inspect(message.into()), on)}>{ sign }</Button> }
     };
     html! {
         <p class="pager">
@@ -74,14 +75,14 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, send: on, on_s
                 <div class="inspector-bar">
                     <h2 id="inspector-title" aria-live={card.is_selected.then_some("polite")}>{ card.title.clone() }</h2>
                     if let Some(view) = &card.view {
-                        { button(view, "button quiet small see-as", on) }
+                        { show_offer(view, ButtonKind::Text, ButtonSize::Small, on) }
                     }
                     if let Some(it) = card.pager {
                         { pager(it, on) }
                     }
                     if card.is_selected {
-                        <button class="button quiet small" type="button" aria-label={label!("panel-close")}
-                            onclick={send(Effect::Look(ViewMsg::Choose(None)), on)}>{ "✕" }</button>
+                        <Button kind={ButtonKind::Quiet} size={ButtonSize::Small} label={label!("panel-close")}
+                            onclick={send(Effect::Look(ViewMsg::Choose(None)), on)}>{ "✕" }</Button>
                     }
                 </div>
                 { card.event.as_ref().map(comparison).unwrap_or_default() }
@@ -90,17 +91,17 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, send: on, on_s
                         { card.event.as_ref().map(|event| effect(event, session.names())).unwrap_or_default() }
                         { render_sentence(&card.text, session.names(), on_sentence) }{ " " }<cite>{ card.text.reference }</cite>{ " " }
                         if let Some(timer) = &card.timer {
-                            { button(timer, "text-button", on) }
+                            { show_offer(timer, ButtonKind::Text, ButtonSize::Medium, on) }
                         }
                     </p>
                     <p class="buttons actions">
                         if let Some(primary) = &card.primary {
-                            { button(primary, "button primary", on) }
+                            { show_offer(primary, ButtonKind::Primary, ButtonSize::Medium, on) }
                         }
-                        <>{ for card.actions.iter().map(|offer| button(offer, "button", on)) }</>
+                        <>{ for card.actions.iter().map(|offer| show_offer(offer, ButtonKind::Secondary, ButtonSize::Medium, on)) }</>
                         if let Some(more) = &card.more {
-                            <button class="button quiet more" type="button" aria-expanded={card.details.is_some().to_string()}
-                                onclick={send(more.clone(), on)}>{ label!("toolbar-more") }</button>
+                            <Button kind={ButtonKind::Quiet} class="more" expanded={card.details.is_some()}
+                                onclick={send(more.clone(), on)}>{ label!("toolbar-more") }</Button>
                         }
                     </p>
                 }

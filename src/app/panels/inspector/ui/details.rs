@@ -1,8 +1,9 @@
 //! The part of the inspector that *More* unfolds.
 
 use super::link_conditions::conditions;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::Number;
-use crate::app::panels::inspector::model::details::{Button, ButtonAction, Details, Purpose, Table};
+use crate::app::panels::inspector::model::details::{self, ButtonAction, Details, Purpose, Table};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
 use crate::label;
@@ -27,14 +28,14 @@ pub fn number(purpose: Purpose, send: &Callback<Effect>) -> Html {
     html! { <Number {label} {unit} {first} {scale} {on_set} /> }
 }
 
-fn button(button: &Button, send: &Callback<Effect>) -> Html {
+fn show_action(button: &details::Button, kind: ButtonKind, send: &Callback<Effect>) -> Html {
     let msg = match button.does.clone() {
         ButtonAction::Do(commands) => Effect::perform(commands),
         ButtonAction::Time(msg) => Effect::Time(msg),
         ButtonAction::Look(subject) => Effect::Toggle(Overlay::Details(subject)),
     };
     let press = send.reform(move |_| msg.clone());
-    html! { <button type="button" onclick={press}>{ button.text.clone() }</button> }
+    html! { <Button {kind} onclick={press}>{ button.text.clone() }</Button> }
 }
 
 fn table(table: &Table) -> Html {
@@ -58,7 +59,7 @@ pub fn details(details: &Details, send: &Callback<Effect>) -> Html {
     let rows = details.rows.iter().map(|row| {
         html! { <><dt>{ row.name }</dt><dd class={row.is_changed.then_some("changed")}>{ row.value.clone() }</dd></> }
     });
-    let buttons = |all: &[Button]| html! { <p class="buttons">{ for all.iter().map(|it| button(it, send)) }</p> };
+    let buttons = |all: &[details::Button]| html! { <p class="buttons">{ for all.iter().map(|it| show_action(it, ButtonKind::Secondary, send)) }</p> };
     html! {
         <div class="details">
             { buttons(&details.acts) }
@@ -68,7 +69,7 @@ pub fn details(details: &Details, send: &Callback<Effect>) -> Html {
             }
             if let Some(list) = &details.list {
                 <h3>{ list.heading }</h3>
-                <ol class="queue">{ for list.buttons.iter().map(|it| html! { <li>{ button(it, send) }</li> }) }</ol>
+                <ol class="queue">{ for list.buttons.iter().map(|it| html! { <li>{ show_action(it, ButtonKind::Text, send) }</li> }) }</ol>
                 if !list.note.is_empty() {
                     <p class="note">{ list.note.clone() }</p>
                 }

@@ -1,6 +1,7 @@
 //! The *Network and clients* panel: links, clients, election timers and scheduled actions.
 
 use super::schedule::schedule;
+use crate::app::common::ui::button::Button;
 use crate::app::common::ui::number_form::{Field, Numbers};
 use crate::app::common::view::wording;
 use crate::app::panels::inspector::model::details::Purpose;
@@ -27,7 +28,7 @@ pub fn panel(&PanelContext { run, session, send, .. }: &PanelContext<'_>) -> Htm
     let answer = run.look.asks_why.then(|| wording::answer(session, Question::WhyNobodyElected));
     let client = |number: u8| {
         let onclick = send.reform(move |_| Effect::Toggle(Overlay::Details(Selected::Client(number))));
-        html! { <button type="button" {onclick}>{ wording::node(session, client_id(number)) }</button> }
+        html! { <Button {onclick}>{ wording::node(session, client_id(number)) }</Button> }
     };
     let usual = ClientOptions::default();
     let options: Rc<[Field]> = Rc::new([
@@ -53,7 +54,7 @@ pub fn panel(&PanelContext { run, session, send, .. }: &PanelContext<'_>) -> Htm
             <h2>{ label!("panel-election-timers") }</h2>
             { number(Purpose::Apart, send) }
             <p class="buttons">
-                <button type="button" onclick={send.reform(|_| Effect::Look(ViewMsg::AskWhy))}>{ label!("panel-why-is-there-no-leader") }</button>
+                <Button onclick={send.reform(|_| Effect::Look(ViewMsg::AskWhy))}>{ label!("panel-why-is-there-no-leader") }</Button>
             </p>
             if let Some(answer) = answer {
                 <p class="note" role="status">{ wording::plain(session, &answer) }</p>

@@ -1,5 +1,6 @@
 //! The field that schedules the next action, and the list of scheduled actions.
 
+use crate::app::common::ui::button::Button;
 use crate::app::common::ui::number_field::Number;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::run::model::context::RunContext;
@@ -22,7 +23,7 @@ pub fn schedule(run: RunContext<'_>, session: &Session, send: &Callback<Effect>)
                 { wording::plain(session, &says) }
                 if let Some(plan) = plan {
                     { " " }
-                    <button class="button" type="button" onclick={send.reform(move |_| Effect::Unschedule(plan))}>{ label!("page-cancel") }</button>
+                    <Button onclick={send.reform(move |_| Effect::Unschedule(plan))}>{ label!("page-cancel") }</Button>
                 }
             </li>
         }
@@ -36,7 +37,7 @@ pub fn schedule(run: RunContext<'_>, session: &Session, send: &Callback<Effect>)
                 if let Some(at_us) = run.later_us {
                     { label!("panel-next-action-is-scheduled", time = language().time(at_us)) }
                     { " " }
-                    <button class="button" type="button" onclick={send.reform(|_| Effect::Schedule(None))}>{ label!("page-cancel") }</button>
+                    <Button onclick={send.reform(|_| Effect::Schedule(None))}>{ label!("page-cancel") }</Button>
                 }
             </p>
             <ol class="queue">{ for pending.chain(missed).map(plan) }</ol>

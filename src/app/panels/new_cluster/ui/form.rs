@@ -1,6 +1,7 @@
 //! The *New cluster* panel: protocol, size and network, with all other settings on request.
 
 use super::settings::settings;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::switch;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::view::wording::language;
@@ -21,7 +22,7 @@ fn pick<T: Copy + PartialEq + 'static>(name: String, all: &[(T, String)], now: O
     let choice = |(value, says): &(T, String)| {
         let (value, is_on) = (*value, now == Some(*value));
         html! {
-            <button type="button" aria-pressed={is_on.to_string()} onclick={on.reform(move |_: MouseEvent| value)}>{ says.clone() }</button>
+            <Button kind={ButtonKind::Segment} pressed={is_on} onclick={on.reform(move |_: MouseEvent| value)}>{ says.clone() }</Button>
         }
     };
     html! { <fieldset class="field"><legend>{ name }</legend><div class="switch">{ for all.iter().map(choice) }</div></fieldset> }
@@ -108,13 +109,13 @@ pub fn panel(form: &NewCluster, send: &Callback<Effect>, on: &Callback<NewCluste
             if let Some(draft) = &form.settings {
                 <form aria-label={label!("page-all-settings")} {onsubmit}>
                     { settings(draft, true, &on_settings) }
-                    <p class="do"><button class="button primary" type="submit">{ label!("panel-start") }</button></p>
+                    <p class="do"><Button kind={ButtonKind::Primary} submit=true>{ label!("panel-start") }</Button></p>
                 </form>
             } else {
                 { basic_settings(chosen, &on.reform(|run| NewClusterMsg::Choose(Some(Box::new(run))))) }
                 <p class="do">
-                    <button class="button primary" type="button" onclick={on.reform(|_| NewClusterMsg::Start)}>{ label!("panel-start") }</button>
-                    <button class="button" type="button" onclick={on_settings.reform(move |_| Draft::of_run(&base))}>{ label!("page-all-settings") }</button>
+                    <Button kind={ButtonKind::Primary} onclick={on.reform(|_| NewClusterMsg::Start)}>{ label!("panel-start") }</Button>
+                    <Button onclick={on_settings.reform(move |_| Draft::of_run(&base))}>{ label!("page-all-settings") }</Button>
                 </p>
             }
         </section>

@@ -1,6 +1,7 @@
 //! Draws the panels beside the cluster view: the table, and the panel of the selected tab.
 
 use crate::app::common::ui::browser;
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::send;
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
@@ -24,7 +25,6 @@ use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
-use crate::app::stage::run::ui::tab;
 use crate::label;
 use crate::raft::{ReplicaSet, Variant};
 use crate::sim::FlightName;
@@ -121,8 +121,8 @@ impl Panels<'_> {
                 <section class={classes!("panel", "tab-panel", is_maximised.then_some("maximised"))} aria-label={label!(tab_name(pane))}>
                     <div class="panel-bar">
                         { self.tabs(pane) }
-                        <button class="maximise" type="button" aria-label={name.clone()} title={name}
-                            onclick={send(Effect::Maximise(!is_maximised), self.send)}>{ button_icon(shape) }</button>
+                        <Button kind={ButtonKind::Quiet} size={ButtonSize::Small} class="maximise" label={name.clone()} title={name}
+                            onclick={send(Effect::Maximise(!is_maximised), self.send)}>{ button_icon(shape) }</Button>
                     </div>
                     <div class="panel-body">{ self.body(pane) }</div>
                 </section>
@@ -140,7 +140,7 @@ impl Panels<'_> {
         let tabs = TABS.iter().filter(|(_, panes)| is_offered(panes[0]));
         html! {
             <p class="tabs panel-tabs" role="group" aria-label={label!("panels")}>
-                { for tabs.map(|(name, panes)| tab(label!(name), panes.contains(&current), panes[0], self.send)) }
+                { for tabs.map(|(name, panes)| html! { <Button kind={ButtonKind::Tab} pressed={panes.contains(&current)} onclick={send(Effect::Protocol(ProtocolMsg::Show(panes[0])), self.send)}>{ label!(name) }</Button> }) }
             </p>
         }
     }
@@ -178,7 +178,7 @@ impl Panels<'_> {
             <p class="legend browsing">
                 <input type="range" aria-label={label!("table-position")} min="0"
                     max={table.columns.last().map_or(0, |column| column.last).to_string()} value={offset.to_string()} {oninput} />
-                <button class="text-button" type="button" onclick={send(browse(None), self.send)}>{ label!("table-follow") }</button>
+                <Button kind={ButtonKind::Text} onclick={send(browse(None), self.send)}>{ label!("table-follow") }</Button>
             </p>
         }
     }
@@ -186,9 +186,9 @@ impl Panels<'_> {
     fn edit_button(self) -> Html {
         html! {
             if self.run.look.is_close && self.run.is_sandbox() && !browser::is_embedded() {
-                <button class="text-button" type="button" onclick={send(Effect::Toggle(Overlay::STATE_EDITOR), self.send)}>
+                <Button kind={ButtonKind::Text} size={ButtonSize::Small} onclick={send(Effect::Toggle(Overlay::STATE_EDITOR), self.send)}>
                     { label!("editor-open") }
-                </button>
+                </Button>
             }
         }
     }
@@ -222,7 +222,7 @@ impl Panels<'_> {
     fn body(self, pane: Pane) -> Html {
         let (run, contents, on) = (self.run, self.contents, self.send);
         let choice = |options: &[(&str, Pane)]| {
-            html! { <p class="switch small">{ for options.iter().map(|&(name, it)| tab(label!(name), it == pane, it, on)) }</p> }
+            html! { <p class="switch small">{ for options.iter().map(|&(name, it)| html! { <Button kind={ButtonKind::Segment} size={ButtonSize::Small} pressed={it == pane} onclick={send(Effect::Protocol(ProtocolMsg::Show(it)), on)}>{ label!(name) }</Button> }) }</p> }
         };
         let is_lesson = matches!(self.arrangement, Arrangement::Simple(_));
         match (pane, contents) {

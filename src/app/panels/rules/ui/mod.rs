@@ -2,6 +2,7 @@
 
 pub mod states;
 
+use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::ui::controls::{reveal, send};
 use crate::app::common::view::counterexample::example;
 use crate::app::common::view::wording::{change, language};
@@ -66,7 +67,7 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
     });
     let variant = |&variant: &Variant| {
         let name = label!("rules-what-if", change = change(variant.name()));
-        html! { <button type="button" onclick={props.on_variant.reform(move |_| variant)}>{ name }</button> }
+        html! { <Button onclick={props.on_variant.reform(move |_| variant)}>{ name }</Button> }
     };
     let variants = Variant::ALL.iter().filter(|variant| variant.standard_rule() == rule).map(variant);
     // The actions of the deciding rule are in view; those of the others are one click away.
@@ -76,9 +77,9 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
             <details open={is_deciding || is_found}>
                 <summary>{ statement(rule, applied, is_disabled) }</summary>
                 <p class="buttons small">
-                    <button type="button" onclick={send(Effect::Time(TimeMsg::UntilRule(rule)), on)}>{ label!("rules-breakpoint") }</button>
+                    <Button size={ButtonSize::Small} onclick={send(Effect::Time(TimeMsg::UntilRule(rule)), on)}>{ label!("rules-breakpoint") }</Button>
                     if let Some(onclick) = open_without {
-                        <button type="button" {onclick}>{ label!("rules-without") }</button>
+                        <Button size={ButtonSize::Small} {onclick}>{ label!("rules-without") }</Button>
                     }
                     { for variants }
                 </p>

@@ -6,6 +6,7 @@ use crate::app::common::model::fields::format_number;
 use crate::app::common::model::route::Route;
 use crate::app::common::model::route::Subject;
 use crate::app::common::ui::bridge::Bridge;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::clipboard::CopyButton;
 use crate::app::common::ui::form::use_form;
 use crate::app::common::ui::number_field::input_value;
@@ -66,7 +67,7 @@ pub struct ShareProps {
 fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
     let option = |(index, target): (usize, &Target)| {
         html! {
-            <button type="button" aria-pressed={(sharing.selected == index).to_string()} onclick={on_select.reform(move |_| index)}>{ target.label() }</button>
+            <Button kind={ButtonKind::Segment} pressed={sharing.selected == index} onclick={on_select.reform(move |_| index)}>{ target.label() }</Button>
         }
     };
     html! {
@@ -140,7 +141,7 @@ pub fn Share(props: &ShareProps) -> Html {
             { link_controls(&address::shared(&sharing.route), &link_label, &copied) }
             if let Some(walkthrough) = walkthrough {
                 <p class="do">
-                    <button class="button" type="button" onclick={on_author.reform(|_| ())}>{ label!("author-edit", count = walkthrough.step_count) }</button>
+                    <Button onclick={on_author.reform(|_| ())}>{ label!("author-edit", count = walkthrough.step_count) }</Button>
                 </p>
             }
             if let Some(class) = class {
@@ -178,8 +179,8 @@ fn share_walkthrough(
                 if error.is_none() {
                     <CopyButton label={label!("share-copy-embed-code")} text={code} copied={copied.clone()} />
                 }
-                <button type="button" onclick={move |_| downloads::walkthrough(&file)}>{ label!("author-download") }</button>
-                <button type="button" onclick={on_author.reform(|_| ())}>{ label!("author-edit", count = shared.step_count) }</button>
+                <Button onclick={move |_| downloads::walkthrough(&file)}>{ label!("author-download") }</Button>
+                <Button onclick={on_author.reform(|_| ())}>{ label!("author-edit", count = shared.step_count) }</Button>
             </p>
         </>
     }
@@ -206,7 +207,7 @@ fn ShareTable(ShareTableProps { name, link, on }: &ShareTableProps) -> Html {
                 Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
             } }
             <p class="buttons">
-                <button type="button" onclick={on.reform(|_| Effect::Show(Overlay::STATE_EDITOR))}>{ label!("editor-return") }</button>
+                <Button onclick={on.reform(|_| Effect::Show(Overlay::STATE_EDITOR))}>{ label!("editor-return") }</Button>
             </p>
         </section>
     }
@@ -242,9 +243,9 @@ fn for_class([hidden, result]: &[String; 2], copied: &UseStateHandle<String>) ->
                 <p class="buttons">
                     { copy(label!("lessons-copy-link-answers-hidden"), hidden) }
                     { copy(label!("lessons-copy-my-result"), result) }
-                    <button type="button" onclick={print}>{ label!("lessons-print-questions-and-answers") }</button>
+                    <Button onclick={print}>{ label!("lessons-print-questions-and-answers") }</Button>
                     if let Some(href) = article {
-                        <a class="button" {href} target="_blank">{ label!("reading-lesson-link") }</a>
+                        <Button {href} target="_blank">{ label!("reading-lesson-link") }</Button>
                     }
                 </p>
             }) }
@@ -275,7 +276,7 @@ fn Takes(props: &TakesProps) -> Html {
     let button = |says: String, take: Format| {
         let (from, to) = (from.0.clone(), to.0.clone());
         let press = on_take.reform(move |_: MouseEvent| (take, from.clone(), to.clone()));
-        html! { <button type="button" onclick={press}>{ says }</button> }
+        html! { <Button onclick={press}>{ says }</Button> }
     };
     let event = |says: String, (text, on_text): &(String, Callback<String>)| {
         html! {
@@ -310,7 +311,7 @@ fn Takes(props: &TakesProps) -> Html {
                     { event(label!("share-start-time"), &from) }
                     { event(label!("share-end-time"), &to) }
                     <p class="buttons">{ button(label!("share-events-as-text"), Format::Text) }{ button(label!("share-events-as-json-lines"), Format::JsonLines) }{ button(label!("share-events-as-a-sequence-diagram"), Format::Mermaid) }</p>
-                    <p class="buttons"><button type="button" onclick={on_open.reform(|_| ())}>{ label!("share-open-a-file") }</button></p>
+                    <p class="buttons"><Button onclick={on_open.reform(|_| ())}>{ label!("share-open-a-file") }</Button></p>
                 </>
             }) }
         </div>

@@ -2,6 +2,7 @@
 
 use super::qr::Qr;
 use super::single_file::SingleFile;
+use crate::app::common::ui::button::ButtonKind;
 use crate::app::common::ui::clipboard::CopyButton;
 use crate::app::common::view::wording::language;
 use crate::label;
@@ -21,7 +22,7 @@ pub(super) fn link_controls(link: &str, label: &str, copied: &UseStateHandle<Str
                 <p class="note">{ language().link_is_long(link.len()) }</p>
             }
             <div class="do">
-                <CopyButton class="button primary" label={label!("page-copy-link")} text={link.to_owned()} copied={copied.clone()} />
+                <CopyButton kind={ButtonKind::Primary} label={label!("page-copy-link")} text={link.to_owned()} copied={copied.clone()} />
                 <Qr link={link.to_owned()} />
                 <SingleFile link={link.to_owned()} />
             </div>

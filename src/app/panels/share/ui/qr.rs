@@ -1,5 +1,6 @@
 //! A link as a QR code.
 
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::local_link::{is_from_file, is_local};
 use crate::label;
 use qrcodegen::{QrCode, QrCodeEcc};
@@ -47,14 +48,14 @@ pub fn Qr(QrProps { link }: &QrProps) -> Html {
     let (open, close) = (is_open.setter(), is_open.setter());
     html! {
         <>
-            <button class="button" type="button" onclick={move |_| open.set(true)}>{ label!("qr-show") }</button>
+            <Button onclick={move |_| open.set(true)}>{ label!("qr-show") }</Button>
             if *is_open {
                 <dialog class="qr" ref={dialog} aria-label={label!("qr-code")} onclose={move |_| close.set(false)}>
                     if is_local(link) {
                         <p class="local-link">{ label!("qr-local") }{ " " }<code>{ "raftwerk serve --host 0.0.0.0" }</code></p>
                     }
                     { for QrCode::encode_text(link, QrCodeEcc::Low).ok().as_ref().map(image) }
-                    <form method="dialog"><button class="button primary">{ label!("qr-close") }</button></form>
+                    <form method="dialog"><Button kind={ButtonKind::Primary} submit=true>{ label!("qr-close") }</Button></form>
                 </dialog>
             }
         </>

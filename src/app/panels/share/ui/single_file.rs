@@ -2,6 +2,7 @@
 
 use crate::app::common::model::files::file_name;
 use crate::app::common::model::route::Route;
+use crate::app::common::ui::button::Button;
 use crate::app::common::ui::local_link::limitation;
 use crate::label;
 use crate::lesson::walkthrough::Walkthrough;
@@ -50,9 +51,9 @@ pub fn SingleFile(SingleFileProps { link }: &SingleFileProps) -> Html {
     };
     html! {
         <>
-            <button class="button" type="button" title={label!("single-file-about")} {onclick}>
+            <Button title={label!("single-file-about")} {onclick}>
                 { if *download == Download::Running { label!("single-file-running") } else { label!("single-file-download") } }
-            </button>
+            </Button>
             if let Some(note) = limitation(link) {
                 <small class="local-link">{ note }{ " " }{ label!("single-file-suggestion") }</small>
             }

@@ -1,5 +1,6 @@
 //! The pasted text, with a caption for each part. It is one tab stop, and the arrow keys move the selection.
 
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::panels::state_editor::view::marks::{Mark, marked_lines};
 use crate::label;
 use crate::setup::paste::{Meaning, Reading};
@@ -52,11 +53,11 @@ impl Marks<'_> {
             html! {
                 <>
                     { before.clone() }
-                    <button type="button" id={format!("paste-part-{at}")} {tabindex}
-                        class={self.targets.binary_search(&at).is_ok().then_some("paste-target")}
-                        aria-label={format!("{text}, {description}")}
-                        aria-pressed={(self.selected == Some(at)).to_string()}
-                        onclick={self.on_select.reform(move |_| at)}>{ text.clone() }</button>
+                    <Button kind={ButtonKind::Cell} attribute={("id", format!("paste-part-{at}"))} {tabindex}
+                        class={classes!(self.targets.binary_search(&at).is_ok().then_some("paste-target"))}
+                        label={format!("{text}, {description}")}
+                        pressed={self.selected == Some(at)}
+                        onclick={self.on_select.reform(move |_| at)}>{ text.clone() }</Button>
                     { after.clone() }
                 </>
             }

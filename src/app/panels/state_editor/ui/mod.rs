@@ -4,6 +4,7 @@ mod marks;
 mod paste;
 
 use crate::app::common::ui::browser;
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::clipboard::{CopyButton, pasted_text};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
@@ -233,7 +234,6 @@ fn TableForm(
     let names: Vec<String> = editor.table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
     let grid = Grid { editor, on_edit, on, family: editor.settings.family, names: plain_names(&names) };
     let outcome = &editor.outcome;
-    let action = |text: String, msg: EditorMsg| html! { <button type="button" onclick={on_edit.reform(move |_| msg.clone())}>{ text }</button> };
     let onsubmit = on_edit.reform(|event: SubmitEvent| {
         event.prevent_default();
         EditorMsg::Start
@@ -268,13 +268,13 @@ fn TableForm(
                 <p class="note">{ label!("editor-kraft") }</p>
             }
             <p class="buttons small">
-                <button type="button" disabled={names.len() >= REPLICAS_MAX.into()}
-                    onclick={grid.edit(|table, _| table.rows.push(Row::default()))}>{ label!("editor-add") }</button>
-                <button type="button" disabled={names.len() == 1}
-                    onclick={grid.edit(|table, _| drop(table.rows.pop()))}>{ label!("editor-remove") }</button>
-                { action(label!("editor-load-moment"), EditorMsg::LoadMoment) }
-                { action(label!("editor-load-start"), EditorMsg::LoadStart) }
-                { action(label!("editor-clear"), EditorMsg::Clear) }
+                <Button size={ButtonSize::Small} disabled={names.len() >= REPLICAS_MAX.into()}
+                    onclick={grid.edit(|table, _| table.rows.push(Row::default()))}>{ label!("editor-add") }</Button>
+                <Button size={ButtonSize::Small} disabled={names.len() == 1}
+                    onclick={grid.edit(|table, _| drop(table.rows.pop()))}>{ label!("editor-remove") }</Button>
+                <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::LoadMoment)}>{ label!("editor-load-moment") }</Button>
+                <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::LoadStart)}>{ label!("editor-load-start") }</Button>
+                <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::Clear)}>{ label!("editor-clear") }</Button>
                 { history.clone() }
             </p>
             { grid.delays() }
@@ -294,15 +294,15 @@ fn TableForm(
                         { label!("paste-confirm") }
                     </label>
                 }
-                <button class="button primary" type="submit" disabled={!can_start}>{ start }</button>
+                <Button kind={ButtonKind::Primary} submit=true disabled={!can_start}>{ start }</Button>
                 if grid.family == Family::PAPER {
-                    <button class="button" type="button" disabled={is_pending}
+                    <Button disabled={is_pending}
                         onclick={on.reform(|_| StateEditorMsg::FindHistory)}>
                         { if matches!(search, HistorySearch::Running(_)) { label!("search-stop") } else { label!("history-find") } }
-                    </button>
+                    </Button>
                 }
                 if let Some(fragment) = editor.table.link().ok().filter(|_| !is_pending) {
-                    <CopyButton class="button" label={label!("editor-copy")} text={format!("{}#{fragment}", browser::shared_address())} {copied} />
+                    <CopyButton label={label!("editor-copy")} text={format!("{}#{fragment}", browser::shared_address())} {copied} />
                 }
                 <span class="note" role="status">{ verdict }</span>
                 if !editor.table.has_fixed_voters() {
@@ -331,6 +331,6 @@ pub fn panel(state: &StateEditor, editor: &Editor, send: &Callback<Effect>, on: 
     html! {
         <TableForm editor={Rc::new(editor.clone())} on_edit={on.reform(StateEditorMsg::Edit)} send={send.clone()} on={on.clone()} {status}
             pasted={state.pasted.clone()} search={state.history.clone()}
-            history={history(draft, on_document)} drafts={drafts(draft, |sheet| summary(&sheet.table), Html::default(), on_document)} />
+            history={history(draft, ButtonSize::Small, on_document)} drafts={drafts(draft, |sheet| summary(&sheet.table), Html::default(), on_document)} />
     }
 }

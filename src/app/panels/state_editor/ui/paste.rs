@@ -1,6 +1,7 @@
 //! The field for pasted logs, how its text was read, and the controls that correct the reading.
 
 use super::marks::Marks;
+use crate::app::common::ui::button::Button;
 use crate::app::common::ui::clipboard::pasted_text;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
@@ -150,10 +151,10 @@ impl PasteFieldProps {
                     { selected.map(|it| self.picker(reading, it, selection)).unwrap_or_default() }
                     if !reading.is_plain || selected.is_some() || can_reset {
                         <>{ for reading.questions.iter().map(|it| self.question(it)) }</>
-                        <button type="button" class="button" aria-disabled={(!can_reset).to_string()}
+                        <Button
                             onclick={can_reset.then(|| self.on_msg.reform(|_| DocumentMsg::ResetAnswers))}>
                             { label!("paste-reset") }
-                        </button>
+                        </Button>
                     }
                 </div>
                 <div class="field"><p>{ label!("paste-result") }</p>{ self.result() }</div>

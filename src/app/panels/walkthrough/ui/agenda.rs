@@ -1,5 +1,6 @@
 //! The agenda of the walkthrough that is being played: one line for each lesson and each moment.
 
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::send;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::back;
@@ -15,10 +16,10 @@ pub fn panel(course: &Course, on: &Callback<Effect>) -> Html {
         let text = text.lines().next().map_or_else(|| label!("author-step", number = first), |line| plain(line, 80));
         html! {
             <li>
-                <button type="button" aria-current={steps.contains(&course.place().0).then_some("step")} onclick={send(Effect::GoToStep(first), on)}>
+                <Button kind={ButtonKind::Row} current={steps.contains(&course.place().0).then_some("step")} onclick={send(Effect::GoToStep(first), on)}>
                     <span dir="auto">{ text }</span>{ " " }
                     <small>{ first }if steps.len() > 1 { { "–" }{ steps.end } }</small>
-                </button>
+                </Button>
             </li>
         }
     };

@@ -1,6 +1,7 @@
 //! The choices of a question: one row each, with a radio button for the correct one.
 
 use crate::app::common::ui::browser;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::clipboard::pasted_text;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::walkthrough::model::choices::{ChoiceEdit, field_count};
@@ -30,14 +31,13 @@ pub fn choices(index: usize, step: &Step, on: &Callback<AuthorMsg>, send: &Callb
     let row = |at: usize| {
         let (number, exists) = (at + 1, at < step.choices.len());
         let button = |sign: &str, label: String, edit: Option<ChoiceEdit>, next_focus: usize| {
-            let is_disabled = edit.is_none().then_some("true");
             let onclick = edit.map(|edit| {
                 on_edit.reform(move |_: MouseEvent| {
                     focus_choice(next_focus);
                     edit.clone()
                 })
             });
-            html! { <button type="button" title={label.clone()} aria-label={label} aria-disabled={is_disabled} {onclick}>{ sign }</button> }
+            html! { <Button kind={ButtonKind::Quiet} title={label.clone()} {label} {onclick}>{ sign }</Button> }
         };
         let onpaste = on_edit.filter_reform(move |event: Event| {
             let text = pasted_text(&event).filter(|text| text.trim().contains(['\n', '\r']))?;

@@ -1,7 +1,9 @@
 //! The walkthrough editor, and its controls beside the run.
 
-use super::step_form::{action, error};
+use super::step_form::error;
 use super::step_list::StepList;
+use crate::app::common::ui::button::{Button, ButtonSize};
+use crate::app::common::ui::controls;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::documents::ui::{drafts, history};
@@ -53,18 +55,18 @@ pub fn panel(
                 <p class="note duration">{ label!("author-minutes", count = count) }</p>
             }
             <p class="buttons main-actions">
-                { action(label!("author-add"), Some(AuthorMsg::Add), on) }
-                { action(label!("author-include"), suggestion(draft, units).map(AuthorMsg::Include), on) }
-                { action(label!("author-preview"), is_valid.then_some(AuthorMsg::Preview), on) }
-                <button type="button" disabled={!is_valid} onclick={send.reform(|_| Effect::Toggle(Overlay::Share))}>
+                <Button onclick={on.reform(|_| AuthorMsg::Add)}>{ label!("author-add") }</Button>
+                <Button onclick={suggestion(draft, units).map(|it| controls::send(AuthorMsg::Include(it), on))}>{ label!("author-include") }</Button>
+                <Button onclick={is_valid.then(|| controls::send(AuthorMsg::Preview, on))}>{ label!("author-preview") }</Button>
+                <Button disabled={!is_valid} onclick={send.reform(|_| Effect::Toggle(Overlay::Share))}>
                     { label!("author-link") }
-                </button>
+                </Button>
             </p>
             <p class="buttons">
-                <button type="button" disabled={draft.steps.is_empty()} onclick={move |_| downloads::walkthrough(&file)}>
+                <Button disabled={draft.steps.is_empty()} onclick={move |_| downloads::walkthrough(&file)}>
                     { label!("author-download") }
-                </button>
-                { history(&author.stored, on_document) }
+                </Button>
+                { history(&author.stored, ButtonSize::Medium, on_document) }
             </p>
             <label class="field">
                 { label!("share-title") }
@@ -74,7 +76,7 @@ pub fn panel(
             { error(draft.title_error()) }
             <p class="note">{ label!("author-limits", steps = STEPS_MAX, characters = NOTE_MAX) }</p>
             <h2>{ label!("draft-list") }</h2>
-            { drafts(&author.stored, |draft| name(draft, units), action(label!("author-close"), Some(AuthorMsg::Close), on), on_document) }
+            { drafts(&author.stored, |draft| name(draft, units), html! { <Button size={ButtonSize::Small} onclick={on.reform(|_| AuthorMsg::Close)}>{ label!("author-close") }</Button> }, on_document) }
         </section>
     }
 }
@@ -84,9 +86,9 @@ pub fn author_bar(author: &Author, units: &[Unit], can_add: bool, on: &Callback<
     html! {
         <p class="buttons small author-bar" role="group" aria-label={label!("walkthrough")}>
             if can_add {
-                { action(label!("author-add"), Some(AuthorMsg::Add), on) }
+                <Button size={ButtonSize::Small} onclick={on.reform(|_| AuthorMsg::Add)}>{ label!("author-add") }</Button>
             }
-            { action(label!("author-edit", count = step_count(&author.draft, units)), Some(AuthorMsg::Open), on) }
+            <Button size={ButtonSize::Small} onclick={on.reform(|_| AuthorMsg::Open)}>{ label!("author-edit", count = step_count(&author.draft, units)) }</Button>
         </p>
     }
 }

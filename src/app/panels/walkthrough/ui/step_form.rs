@@ -3,6 +3,8 @@
 use super::choices::choices;
 use super::goal::GoalField;
 use super::lesson;
+use crate::app::common::ui::button::{Button, ButtonSize};
+use crate::app::common::ui::controls;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -10,13 +12,6 @@ use crate::label;
 use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::{CHOICES_MAX, Step, StepError};
 use yew::prelude::*;
-
-/// A button that is disabled without a message. It stays focusable, so that moving a step to an end keeps the focus.
-pub(super) fn action(text: String, msg: Option<AuthorMsg>, on: &Callback<AuthorMsg>) -> Html {
-    let is_disabled = msg.is_none().then_some("true");
-    let onclick = msg.map(|msg| on.reform(move |_: MouseEvent| msg.clone()));
-    html! { <button type="button" aria-disabled={is_disabled} {onclick}>{ text }</button> }
-}
 
 pub(super) fn error(error: Option<StepError>) -> Html {
     let text = match error {
@@ -63,10 +58,10 @@ pub(super) fn step_form(
                 </details>
             }
             <p class="buttons small">
-                { action(label!("author-up"), index.checked_sub(1).map(|to| AuthorMsg::Swap(index, to)), on) }
-                { action(label!("author-down"), (index + 1 < count).then_some(AuthorMsg::Swap(index, index + 1)), on) }
-                { action(delete, Some(AuthorMsg::Delete(index)), on) }
-                if !step.is_lesson() { { action(label!("author-recapture"), Some(AuthorMsg::Recapture(index)), on) } }
+                <Button size={ButtonSize::Small} onclick={index.checked_sub(1).map(|to| controls::send(AuthorMsg::Swap(index, to), on))}>{ label!("author-up") }</Button>
+                <Button size={ButtonSize::Small} onclick={(index + 1 < count).then(|| controls::send(AuthorMsg::Swap(index, index + 1), on))}>{ label!("author-down") }</Button>
+                <Button size={ButtonSize::Small} onclick={on.reform(move |_| AuthorMsg::Delete(index))}>{ delete }</Button>
+                if !step.is_lesson() { <Button size={ButtonSize::Small} onclick={on.reform(move |_| AuthorMsg::Recapture(index))}>{ label!("author-recapture") }</Button> }
             </p>
         </div>
     }

@@ -2,6 +2,7 @@
 
 use super::lesson::chapter_names;
 use super::step_form::{error, step_form};
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::send;
 use crate::app::common::view::wording::language;
 use crate::app::panels::walkthrough::model::chapters::{ChapterMsg, length, numbers};
@@ -41,13 +42,13 @@ impl StepList<'_> {
         let time = step.run().map(|run| language().time(run.playhead_us)).unwrap_or_default();
         html! {
             <li>
-                <button type="button" aria-current={is_selected.then_some("step")} onclick={send(AuthorMsg::Select(index), on)}>
+                <Button kind={ButtonKind::Row} current={is_selected.then_some("step")} onclick={send(AuthorMsg::Select(index), on)}>
                     if let Some(unit) = unit {
                         <span class="lesson-title">{ unit.words.title.clone() }</span>{ " " }<small>{ label!("author-lesson") }</small>
                     } else {
                         <b>{ first }</b>{ " " }<span>{ plain(text, 60) }</span>{ " " }<small>{ time }</small>
                     }
-                </button>
+                </Button>
                 { error(step.error()) }
                 if is_selected {
                     { step_form((index, first), step, author.draft.steps.len(), units, on, self.on_effect) }
@@ -68,13 +69,13 @@ impl StepList<'_> {
             let is_selected = selected == Some(chapter);
             html! {
                 <li>
-                    <button type="button" aria-current={is_selected.then_some("step")} onclick={send(ChapterMsg::Select(index, chapter), self.on_chapter)}>
+                    <Button kind={ButtonKind::Row} current={is_selected.then_some("step")} onclick={send(ChapterMsg::Select(index, chapter), self.on_chapter)}>
                         <b>{ number }</b>{ " " }<span>{ name }</span>
-                    </button>
+                    </Button>
                     if is_selected {
                         <div class="step-form" role="group" aria-label={label!("author-step", number = number)}>
                             <p class="buttons small">
-                                <button type="button" onclick={send(ChapterMsg::Delete, self.on_chapter)}>{ label!("author-delete") }</button>
+                                <Button size={ButtonSize::Small} onclick={send(ChapterMsg::Delete, self.on_chapter)}>{ label!("author-delete") }</Button>
                             </p>
                         </div>
                     }

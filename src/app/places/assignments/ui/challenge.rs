@@ -2,6 +2,7 @@
 
 use crate::app::common::model::route::Subject;
 use crate::app::common::ui::address;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::places::assignments::model::assignment::{Assignment, ChallengeFormat, challenge_key};
 use crate::app::places::assignments::model::challenges::unit;
 use crate::app::places::assignments::model::solve::SolveMsg;
@@ -58,10 +59,10 @@ pub fn challenge_problem(
             }
             <p class="do">
                 if is_open {
-                    <a class="button primary" href={challenge_link(work, unit)}>{ label!("challenge-start") }</a>
+                    <Button kind={ButtonKind::Primary} href={challenge_link(work, unit)}>{ label!("challenge-start") }</Button>
                 }
-                <button type="button" class={classes!("button", (!is_open).then_some("primary"))}
-                    onclick={on.reform(|_| SolveMsg::Answer(AnswerMsg::Next))}>{ next }</button>
+                <Button kind={ButtonKind::primary_if(!is_open)}
+                    onclick={on.reform(|_| SolveMsg::Answer(AnswerMsg::Next))}>{ next }</Button>
             </p>
         </main>
     }

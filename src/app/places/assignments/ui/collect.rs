@@ -6,6 +6,7 @@ use super::tables::tables;
 use crate::app::common::model::route::Subject;
 use crate::app::common::ui::address;
 use crate::app::common::ui::bridge::Bridge;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::share::ui::qr::Qr;
 use crate::app::panels::share::ui::single_file::SingleFile;
@@ -43,9 +44,6 @@ pub fn collect(state: &Collect, title: &str, units: &[Unit], on: &Callback<Colle
         submit.emit(CollectMsg::Submitted);
         Bridge::Collect.send(&text);
     });
-    let button = |class: &'static str, text: String, onclick: Callback<MouseEvent>| {
-        html! { <button type="button" {class} {onclick}>{ text }</button> }
-    };
     html! {
         <main class="assignment collect">
             <h1 tabindex="-1">{ heading(assignment, title) }</h1>
@@ -58,19 +56,19 @@ pub fn collect(state: &Collect, title: &str, units: &[Unit], on: &Callback<Colle
                         <SingleFile {link} />
                     </Copyable>
                     <p class="note">{ label!("assignment-not-secure") }</p>
-                    <p class="note"><a href={address::of(Subject::NEW_ASSIGNMENT)}>{ label!("assignment-create") }</a></p>
+                    <p class="note"><Button kind={ButtonKind::Text} href={address::of(Subject::NEW_ASSIGNMENT)}>{ label!("assignment-create") }</Button></p>
                 </div>
                 <div>
                     <h2>{ label!("assignment-collect") }</h2>
                     <label class="field">{ label!("assignment-paste") }<textarea value={state.text.clone()} oninput={on.reform(|event| CollectMsg::Text(input_value(&event)))} rows="3" spellcheck="false" /></label>
                     <p class="do">
-                        { button("button primary", label!("assignment-add"), add) }
-                        { button("button", label!("assignment-choose"), Callback::from(|_| Bridge::Choose.send(""))) }
+                        <Button kind={ButtonKind::Primary} onclick={add}>{ label!("assignment-add") }</Button>
+                        <Button onclick={Callback::from(|_| Bridge::Choose.send(""))}>{ label!("assignment-choose") }</Button>
                         if !state.collection.entries.is_empty() {
-                            { button("button", label!("assignment-remove-all"), on.reform(|_| CollectMsg::Remove(None))) }
+                            <Button onclick={on.reform(|_| CollectMsg::Remove(None))}>{ label!("assignment-remove-all") }</Button>
                         }
                         if state.collection.can_undo() {
-                            { button("button undo", label!("assignment-undo"), on.reform(|_| CollectMsg::Undo)) }
+                            <Button class="undo" onclick={on.reform(|_| CollectMsg::Undo)}>{ label!("assignment-undo") }</Button>
                         }
                     </p>
                     <p role="status" class={if matches!(state.added, Some(Err(_))) { "note wrong" } else { "note" }}>

@@ -1,5 +1,6 @@
 //! A read-only text with a button that copies it.
 
+use crate::app::common::ui::button::ButtonKind;
 use crate::app::common::ui::clipboard::CopyButton;
 use yew::prelude::*;
 
@@ -18,7 +19,7 @@ pub fn Copyable(CopyableProps { name, text, button, children }: &CopyableProps) 
     html! {
         <>
             <label class="field copyable">{ name.clone() }<textarea readonly=true value={text.clone()} /></label>
-            <div class="do"><CopyButton class="button primary" label={button.clone()} text={text.clone()} {copied} />{ children.clone() }</div>
+            <div class="do"><CopyButton kind={ButtonKind::Primary} label={button.clone()} text={text.clone()} {copied} />{ children.clone() }</div>
         </>
     }
 }

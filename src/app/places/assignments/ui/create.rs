@@ -2,6 +2,7 @@
 
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::Browser;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::places::assignments::model::assignment::{Assignment, challenge_key};
 use crate::app::places::assignments::model::create::{Create, CreateMsg};
@@ -59,7 +60,7 @@ pub fn create(form: &Create, units: &[Unit], on: &Callback<CreateMsg>) -> Html {
                 if let Some(error) = Assignment::new(&form.counts, &form.challenges, 0).err().filter(|_| form.shows_error) {
                     <p class="wrong" role="alert">{ error }</p>
                 }
-                <p class="do"><button type="submit" class="button primary">{ label!("assignment-create-link") }</button></p>
+                <p class="do"><Button kind={ButtonKind::Primary} submit=true>{ label!("assignment-create-link") }</Button></p>
             </form>
             if !earlier.is_empty() {
                 <h2>{ label!("assignment-earlier") }</h2>

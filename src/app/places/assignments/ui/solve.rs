@@ -4,6 +4,7 @@ use super::answers::for_student;
 use super::copyable::Copyable;
 use crate::app::common::ui::address;
 use crate::app::common::ui::bridge::download;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::places::assignments::model::assignment::Assignment;
 use crate::app::places::assignments::model::challenges::is_solved;
@@ -30,13 +31,13 @@ fn result(work: &Work, units: &[Unit], on: &Callback<SolveMsg>) -> Html {
             <p>{ label!("assignment-score", correct = correct, answered = work.answered(), total = total) }</p>
             if let Some(index) = work.unanswered(0) {
                 <p class="do">
-                    <button type="button" class="button" onclick={on.reform(move |_| SolveMsg::Show(Some(index)))}>{ label!("assignment-continue") }</button>
+                    <Button onclick={on.reform(move |_| SolveMsg::Show(Some(index)))}>{ label!("assignment-continue") }</Button>
                 </p>
             }
             { for_student(work, units) }
             <p class="note">{ label!("assignment-hand-in") }</p>
             <Copyable name={label!("assignment-result-label")} {text} button={label!("assignment-copy-result")}>
-                <button type="button" class="button" onclick={move |_| download(&name, "text/plain", &file)}>{ label!("assignment-download") }</button>
+                <Button onclick={move |_| download(&name, "text/plain", &file)}>{ label!("assignment-download") }</Button>
             </Copyable>
         </main>
     }
@@ -66,10 +67,10 @@ fn start(state: &Solve, assignment: &Assignment, title: &str, on: &Callback<Solv
                 if let Some(error) = error {
                     <p class="wrong" role="alert">{ error }</p>
                 }
-                <p class="do"><button type="submit" class="button primary">{ label!("assignment-start") }</button></p>
+                <p class="do"><Button kind={ButtonKind::Primary} submit=true>{ label!("assignment-start") }</Button></p>
             </form>
             <p class="note">{ label!("assignment-not-secure") }</p>
-            <p class="note"><a href={address::of(AssignmentPage::Collect(*assignment, title.to_owned()))}>{ label!("assignment-for-lecturers") }</a></p>
+            <p class="note"><Button kind={ButtonKind::Text} href={address::of(AssignmentPage::Collect(*assignment, title.to_owned()))}>{ label!("assignment-for-lecturers") }</Button></p>
         </main>
     }
 }
@@ -77,8 +78,8 @@ fn start(state: &Solve, assignment: &Assignment, title: &str, on: &Callback<Solv
 fn navigation(state: &Solve, work: &Work, title: String, on: &Callback<SolveMsg>) -> Html {
     let button = |index: Option<usize>, text: String, name: Option<String>| {
         html! {
-            <button type="button" aria-label={name} aria-current={(index == state.index).then_some("step")}
-                onclick={on.reform(move |_| SolveMsg::Show(index))}>{ text }</button>
+            <Button label={name} current={(index == state.index).then_some("step")}
+                onclick={on.reform(move |_| SolveMsg::Show(index))}>{ text }</Button>
         }
     };
     let grades = work.attempts.iter().map(|attempt| attempt.submitted().map(|_| attempt.is_correct()));
@@ -97,7 +98,7 @@ fn navigation(state: &Solve, work: &Work, title: String, on: &Callback<SolveMsg>
             <p>
                 <b>{ title }</b>
                 <span>{ label!("assignment-student", id = work.id.shown()) }</span>
-                <button type="button" class="text-button" onclick={on.reform(|_| SolveMsg::ChangeStudent)}>{ label!("assignment-change-student") }</button>
+                <Button kind={ButtonKind::Text} onclick={on.reform(|_| SolveMsg::ChangeStudent)}>{ label!("assignment-change-student") }</Button>
             </p>
             <div class="buttons">
                 { for grades.enumerate().map(problem) }

@@ -1,6 +1,7 @@
 //! The tables of a report, each with its CSV download.
 
 use crate::app::common::ui::bridge::download;
+use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::places::assignments::model::report::Report;
 use crate::app::places::assignments::model::table::{Cell, Table};
 use crate::label;
@@ -25,8 +26,8 @@ fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize)
     let button = |text: String, has_plain_ids| {
         let (file, csv) = (file.to_owned(), table.to_csv(has_plain_ids));
         html! {
-            <button type="button" class="button" aria-label={format!("{text}: {title}")}
-                onclick={move |_| download(&file, "text/csv", &csv)}>{ text.clone() }</button>
+            <Button label={format!("{text}: {title}")}
+                onclick={move |_| download(&file, "text/csv", &csv)}>{ text.clone() }</Button>
         }
     };
     let column = |(name, cell): (&String, &Cell)| {
@@ -57,7 +58,7 @@ pub fn tables(report: &Report, serial: &str, remove: &Callback<usize>, open: &Ca
     let file = |name| format!("raftwerk-{serial}-{name}.csv");
     let button = |text: &str, on: &Callback<usize>, index: usize| {
         let onclick = on.reform(move |_| index);
-        html! { <button type="button" class="text-button" {onclick}>{ label!(text) }</button> }
+        html! { <Button size={ButtonSize::Small} {onclick}>{ label!(text) }</Button> }
     };
     let removal = |row: usize| html! { <td>{ button("assignment-remove", remove, report.noticed[row]) }</td> };
     let answers = |row: usize| {

@@ -2,6 +2,7 @@
 
 use crate::app::common::ui::bridge::{Bridge, download};
 use crate::app::common::ui::browser::load;
+use crate::app::common::ui::button::Button;
 use crate::label;
 use yew::prelude::*;
 
@@ -36,9 +37,9 @@ pub(super) fn offer() -> Html {
             <ol>
                 <li>
                     { label!("trace-recorder-file") }{ " " }
-                    <button class="button" type="button" onclick={|_| wasm_bindgen_futures::spawn_local(save())}>
+                    <Button onclick={|_| wasm_bindgen_futures::spawn_local(save())}>
                         { label!("trace-recorder-download") }
-                    </button>
+                    </Button>
                 </li>
                 <li>{ label!("trace-recorder-edits") }{ for EDITS.map(edit) }</li>
                 <li>{ label!("trace-recorder-run") }<code translate="no">{ "go test -v > run.log" }</code></li>

@@ -1,9 +1,11 @@
 //! The report on imported logs: the verdict, elections, checks that could not be made, search and patterns.
 
-use super::controls::{TraceCallback, button, quote};
+use super::controls::{TraceCallback, quote};
 use super::verdict::verdict;
 use crate::app::common::ui::bridge::Bridge;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::search_field;
+use crate::app::common::ui::controls::send;
 use crate::app::places::check_logs::model::state::{ImportedLogs, ROWS, SEARCH_RESULTS_MAX, TraceMsg};
 use crate::app::places::check_logs::view::ending::LastEvent;
 use crate::app::places::check_logs::view::report::{ElectionRow, columns};
@@ -18,7 +20,7 @@ pub fn progress(percent: u8, on: &TraceCallback) -> Html {
         <section class="log-progress" aria-label={label!("trace-reading")}>
             <span role="status">{ label!("trace-reading") }</span>
             <progress max="100" value={percent.to_string()} aria-label={label!("trace-reading")} />
-            { button("button", label!("trace-cancel"), TraceMsg::Cancel, on) }
+            <Button onclick={send(TraceMsg::Cancel, on)}>{ label!("trace-cancel") }</Button>
         </section>
     }
 }
@@ -55,7 +57,7 @@ fn elections(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html
         html! {
             <tr onclick={on.reform(move |_| TraceMsg::Go(row.at.event + 1))}>
                 { for row.cells.iter().map(|cell| html! { <td>{ cell.clone() }</td> }) }
-                <td><button class="text-button" type="button" aria-label={name}>{ row.at.to_string() }</button></td>
+                <td><Button kind={ButtonKind::Text} onclick={Callback::noop()} label={name}>{ row.at.to_string() }</Button></td>
             </tr>
         }
     };
@@ -68,9 +70,9 @@ fn elections(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html
             </table>
             if count > ROWS {
                 <p class="do">
-                    { button("button", label!("trace-earlier"), TraceMsg::FirstRow(first.saturating_sub(ROWS)), on) }
+                    <Button onclick={send(TraceMsg::FirstRow(first.saturating_sub(ROWS)), on)}>{ label!("trace-earlier") }</Button>
                     <span role="status">{ label!("trace-rows", first = first + 1, last = count.min(first + ROWS), count = count) }</span>
-                    { button("button", label!("trace-later"), TraceMsg::FirstRow((first + ROWS).min(count - ROWS)), on) }
+                    <Button onclick={send(TraceMsg::FirstRow((first + ROWS).min(count - ROWS)), on)}>{ label!("trace-later") }</Button>
                 </p>
             }
         </>
@@ -84,7 +86,7 @@ fn ending(traced: &ImportedLogs, on: &TraceCallback) -> Html {
             <dd>
                 { event.text.clone() }
                 if let Some(at) = &event.at {
-                    { " " }{ button("text-button", at.to_string(), TraceMsg::Go(at.event + 1), on) }
+                    { " " }<Button kind={ButtonKind::Text} onclick={send(TraceMsg::Go(at.event + 1), on)}>{ at.to_string() }</Button>
                 }
             </dd>
         }
@@ -149,7 +151,7 @@ pub fn report(traced: &ImportedLogs, notice: Html, on: &TraceCallback) -> Html {
         <section aria-label={label!("trace-title")}>
             <div class="log-heading">
                 <h1 class={classes!("headline", traced.proof().map(|_| "alarm"))} tabindex="-1">{ headline }</h1>
-                <button class="button" type="button" onclick={|_| Bridge::Choose.send("")}>{ label!("trace-choose-other") }</button>
+                <Button onclick={|_| Bridge::Choose.send("")}>{ label!("trace-choose-other") }</Button>
             </div>
             <div>if traced.needs_patterns { { patterns(traced, on) } }</div>
             <div>
@@ -159,7 +161,7 @@ pub fn report(traced: &ImportedLogs, notice: Html, on: &TraceCallback) -> Html {
                     <h2>{ label!("trace-elections") }</h2>
                     { elections(traced, replay, on) }
                     { ending(traced, on) }
-                    <p class="do">{ button(if traced.proof().is_some() { "button" } else { "button primary" }, label!("trace-replay"), TraceMsg::Go(0), on) }</p>
+                    <p class="do"><Button kind={ButtonKind::primary_if(traced.proof().is_none())} onclick={send(TraceMsg::Go(0), on)}>{ label!("trace-replay") }</Button></p>
                     { list(label!("trace-rejected-lines"), traced.rejections()) }
                     { list(label!("trace-unchecked"), traced.unchecked()) }
                     { search(traced, on) }

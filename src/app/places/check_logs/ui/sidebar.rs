@@ -1,6 +1,7 @@
 //! The text beside the replay of a log.
 
-use super::controls::button;
+use crate::app::common::ui::button::{Button, ButtonKind};
+use crate::app::common::ui::controls::send;
 use crate::app::places::check_logs::model::state::{ImportedLogs, TraceMsg};
 use crate::app::places::check_logs::view::replay::plain;
 use crate::app::stage::narration::view::summary::Narration;
@@ -25,8 +26,8 @@ pub fn replay_sidebar(
             <p class="says">{ brief }</p>
             <div>{ for faults }</div>
             <p class="do">
-                { button("button primary", label!("trace-simulate"), TraceMsg::TakeOver, on) }
-                { button("button", label!("trace-report"), TraceMsg::Report, on) }
+                <Button kind={ButtonKind::Primary} onclick={send(TraceMsg::TakeOver, on)}>{ label!("trace-simulate") }</Button>
+                <Button onclick={send(TraceMsg::Report, on)}>{ label!("trace-report") }</Button>
             </p>
             if let Some(event) = replay.last() {
                 <p class="raw"><span>{ traced.place(event.line) }</span><code>{ traced.line(event.line) }</code></p>

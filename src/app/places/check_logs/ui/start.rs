@@ -2,6 +2,7 @@
 
 use super::recorder;
 use crate::app::common::ui::bridge::Bridge;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::places::check_logs::model::state::EXAMPLE;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -17,8 +18,8 @@ pub fn screen(send: &Callback<Effect>) -> Html {
                 <h1 class="headline" tabindex="-1">{ label!("trace-open") }</h1>
                 <p class="says">{ label!("trace-about") }</p>
                 <p class="do">
-                    <button class="button primary" type="button" onclick={|_| Bridge::Choose.send("")}>{ label!("trace-choose") }</button>
-                    <button class="button" type="button" onclick={example}>{ label!("trace-example") }</button>
+                    <Button kind={ButtonKind::Primary} onclick={|_| Bridge::Choose.send("")}>{ label!("trace-choose") }</Button>
+                    <Button onclick={example}>{ label!("trace-example") }</Button>
                 </p>
             </section>
             <section class="card">

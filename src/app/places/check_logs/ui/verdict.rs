@@ -1,7 +1,9 @@
 //! The violations and hints at the top of the report.
 
-use super::controls::{TraceCallback, button, quote};
+use super::controls::{TraceCallback, quote};
 use crate::app::common::ui::address;
+use crate::app::common::ui::button::{Button, ButtonKind};
+use crate::app::common::ui::controls::send;
 use crate::app::common::view::wording;
 use crate::app::places::check_logs::model::state::{FINDINGS_MAX, ImportedLogs, TraceMsg};
 use crate::app::places::check_logs::view::citation::Citation;
@@ -53,7 +55,7 @@ fn arrows(proof: &Proof, finding: &Finding, on: &TraceCallback) -> Html {
         };
         html! {
             <li class={classes!(side, (*at == finding.at).then_some("alarm"))}>
-                { button("text-button", at.to_string(), TraceMsg::Go(step.event + 1), on) }
+                <Button kind={ButtonKind::Text} onclick={send(TraceMsg::Go(step.event + 1), on)}>{ at.to_string() }</Button>
                 <div>
                     { lane(count, [from, to], step.is_response) }
                     <p>
@@ -87,9 +89,9 @@ fn first(traced: &ImportedLogs, replay: &Replay, finding: &Finding, proof: &Proo
                 </dl>
                 <p class="do">
                     if let Some((change, link)) = &proof.counterexample {
-                        <a class="button primary" href={address::of_run(link, false)} target="_blank" title={wording::change(change)}>{ label!("trace-counterexample") }</a>
+                        <Button kind={ButtonKind::Primary} href={address::of_run(link, false)} target="_blank" title={wording::change(change)}>{ label!("trace-counterexample") }</Button>
                     }
-                    { button("button", label!("trace-replay-violation"), TraceMsg::Go(finding.at.event + 1), on) }
+                    <Button onclick={send(TraceMsg::Go(finding.at.event + 1), on)}>{ label!("trace-replay-violation") }</Button>
                 </p>
             </div>
             <div>

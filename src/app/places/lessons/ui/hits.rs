@@ -1,5 +1,6 @@
 //! A list of search results or of missed questions.
 
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::places::lessons::model::search::Target;
 use crate::label;
@@ -10,18 +11,18 @@ fn content(title: String, detail: String) -> Html {
 }
 
 pub fn link(href: String, title: String, detail: String) -> Html {
-    html! { <li><a {href}>{ content(title, detail) }</a></li> }
+    html! { <li><Button kind={ButtonKind::Row} size={ButtonSize::Large} {href}>{ content(title, detail) }</Button></li> }
 }
 
 /// A lesson, with the sentence that was found in it.
 pub fn passage(href: String, title: String, sentence: Option<String>, detail: String) -> Html {
     let sentence = sentence.map(|it| html! { <><span class="passage">{ it }</span>{ " " }</> });
-    html! { <li><a {href}><b>{ title }</b>{ " " }{ sentence }<small>{ detail }</small></a></li> }
+    html! { <li><Button kind={ButtonKind::Row} size={ButtonSize::Large} {href}><b>{ title }</b>{ " " }{ sentence }<small>{ detail }</small></Button></li> }
 }
 
 pub fn button(target: Target, title: String, detail: String, on: &Callback<ListMsg>) -> Html {
     let onclick = on.reform(move |_| ListMsg::Show(target));
-    html! { <li><button type="button" {onclick}>{ content(title, detail) }</button></li> }
+    html! { <li><Button kind={ButtonKind::Row} size={ButtonSize::Large} {onclick}>{ content(title, detail) }</Button></li> }
 }
 
 pub fn text(title: String, detail: String) -> Html {

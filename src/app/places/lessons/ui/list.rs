@@ -3,6 +3,7 @@
 use super::path::{self, chapter_link};
 use super::{hits, teachers};
 use crate::app::common::model::environment::Units;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::search_field;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::{address, browser};
@@ -106,7 +107,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
     let card = |unit @ Unit { lesson, words, notes, .. }: &Unit| {
         html! {
             <li key={lesson.name.clone()}>
-                <a class="card" href={link(unit, *is_protocol_view)}>
+                <Button kind={ButtonKind::Card} href={link(unit, *is_protocol_view)}>
                     if lesson.path == BY_SECTION {
                         <span class="lesson-number">{ format!("§{}", notes.section) }</span>
                     } else {
@@ -114,7 +115,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                     }
                     <b>{ words.title.clone() }</b>
                     if !lesson.chapters.is_empty() { { path::details(unit, record.status(unit)) } }
-                </a>
+                </Button>
             </li>
         }
     };
@@ -156,7 +157,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 <h1 class="headline" tabindex="-1">{ label!("lessons-title") }</h1>
                 { search_field(label!("lessons-search"), search.clone(), on_search) }
                 if let Some(href) = address::of_reading_page("index") {
-                    <a class="note" {href} target="_blank">{ label!("reading-link") }</a>
+                    <Button kind={ButtonKind::Text} class="note" {href} target="_blank">{ label!("reading-link") }</Button>
                 }
             </div>
             if is_searching {
@@ -166,9 +167,9 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 if let Some((title, (index, count))) = open {
                     <div class="card open-lesson">
                         <p><b>{ title.clone() }</b><small>{ label!("lessons-position", number = index + 1, count = *count) }</small></p>
-                        <button class="button primary" type="button" onclick={on.reform(|_| ListMsg::Continue)}>
+                        <Button kind={ButtonKind::Primary} onclick={on.reform(|_| ListMsg::Continue)}>
                             { label!("lessons-continue") }
-                        </button>
+                        </Button>
                     </div>
                 } else if *record != Record::default() {
                     { path::next_step(all, record) }

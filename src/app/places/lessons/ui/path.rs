@@ -4,6 +4,7 @@ use super::hits;
 use crate::app::common::model::path::NextStep;
 use crate::app::common::model::route::{Route, Screen, Subject};
 use crate::app::common::ui::address;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::view::wording::language;
 use crate::app::places::lessons::model::record::{Record, Status};
 use crate::app::places::practice::model::run_score::RunScore;
@@ -65,11 +66,11 @@ fn steps(names: &[&str], all: &[Unit], record: &Record) -> Html {
     let card = |(step, number): (&str, usize)| {
         html! {
             <li>
-                <a class="card" href={address::of_step(&NextStep::of_path(Some(step)))}>
+                <Button kind={ButtonKind::Card} href={address::of_step(&NextStep::of_path(Some(step)))}>
                     <span class="lesson-number">{ number }</span>
                     <b>{ title(all, step) }</b>
                     { unit(all, step).map_or_else(|| practice_details(record.run_score), |unit| details(unit, record.status(unit))) }
-                </a>
+                </Button>
             </li>
         }
     };
@@ -112,7 +113,7 @@ pub(super) fn next_step(all: &[Unit], record: &Record) -> Html {
         if !all.is_empty() {
             <div class="card open-lesson">
                 <p><b>{ heading }</b><small>{ solved_count(all, record) }</small></p>
-                <a class="button primary" href={address::of_step(&NextStep::of_path(step))}>{ action }</a>
+                <Button kind={ButtonKind::Primary} href={address::of_step(&NextStep::of_path(step))}>{ action }</Button>
             </div>
         }
     }
@@ -137,7 +138,7 @@ fn open_challenges(all: &[Unit], record: &Record) -> Html {
 fn offers() -> Html {
     let logs = Route { screen: Some(Screen::CheckLogs), ..address::current().to(Subject::Sandbox) };
     let offer = |(href, heading, about): (String, String, String)| {
-        html! { <li><a class="card" {href}><b>{ heading }</b><small>{ about }</small></a></li> }
+        html! { <li><Button kind={ButtonKind::Card} {href}><b>{ heading }</b><small>{ about }</small></Button></li> }
     };
     let all = [
         (address::of(Request::of(Kind::OFFERED[0])), label!("practice-title"), label!("lessons-offer-practice")),

@@ -1,6 +1,7 @@
 //! The section for teachers: the ready material, and the editors of lectures and assignments.
 
 use crate::app::common::model::route::Subject;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::send;
 use crate::app::common::ui::{address, manual};
 use crate::app::places::lessons::model::message::ListMsg;
@@ -15,9 +16,9 @@ pub(super) fn section(on: &Callback<ListMsg>) -> Html {
         <section>
             <div><h2>{ label!("lessons-teachers") }</h2></div>
             <ul class="cards offers">
-                <li><a class="card" href={address::of_page(tutorial)} hreflang="en" target="_blank">{ text(tutorial_name, "lessons-teachers-ready") }</a></li>
-                <li><button class="card" type="button" onclick={send(ListMsg::Show(Target::WalkthroughEditor), on)}>{ text("author-create", "author-about") }</button></li>
-                <li><a class="card" href={address::of(Subject::NEW_ASSIGNMENT)}>{ text("assignment-create", "lessons-teachers-assignment") }</a></li>
+                <li><Button kind={ButtonKind::Card} href={address::of_page(tutorial)} attribute={("hreflang", "en".to_owned())} target="_blank">{ text(tutorial_name, "lessons-teachers-ready") }</Button></li>
+                <li><Button kind={ButtonKind::Card} onclick={send(ListMsg::Show(Target::WalkthroughEditor), on)}>{ text("author-create", "author-about") }</Button></li>
+                <li><Button kind={ButtonKind::Card} href={address::of(Subject::NEW_ASSIGNMENT)}>{ text("assignment-create", "lessons-teachers-assignment") }</Button></li>
             </ul>
         </section>
     }

@@ -2,6 +2,7 @@
 
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::Browser;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::places::practice::model::{Progress, Request, name, question};
 use crate::label;
 use crate::practice::Kind;
@@ -13,10 +14,10 @@ fn card(kind: Kind) -> Html {
     let score = (total > 0).then(|| format!(" · {}", label!("practice-score", correct = correct, total = total)));
     html! {
         <li>
-            <a class="card" {href}>
+            <Button kind={ButtonKind::Card} {href}>
                 <b>{ question(kind) }</b>
                 <small>{ name(kind) }{ score }</small>
-            </a>
+            </Button>
         </li>
     }
 }

@@ -1,5 +1,6 @@
 //! The controls of an open decision. They ask for one field at a time.
 
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::send;
 use crate::app::places::practice::model::draft::Edit;
 use crate::app::places::practice::model::prompt::{field_help, hint, numbers};
@@ -22,7 +23,7 @@ fn field(attempt: &Attempt, field: Field, input: &Input, on: &Callback<AnswerMsg
     };
     let option = |(option, text): (u64, String)| {
         let onclick = (value != [option]).then(|| send(AnswerMsg::Edit(Edit::Choose(field, option)), on));
-        html! { <button type="button" class="button" aria-pressed={(value == [option]).to_string()} {onclick}>{ text }</button> }
+        html! { <Button kind={ButtonKind::Choice} pressed={value == [option]} {onclick}>{ text }</Button> }
     };
     let is_missing = attempt.shows_errors && value.is_empty();
     html! {
@@ -71,11 +72,11 @@ pub fn controls(attempt: &Attempt, on: &Callback<AnswerMsg>) -> Html {
             }
             { for fields.iter().filter(|(it, _)| *it == current).map(|(it, input)| field(attempt, *it, input, on)) }
             <p class="do">
-                <button type="button" class="button primary" onclick={once(AnswerMsg::Submit, on)}>{ submit }</button>
+                <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Submit, on)}>{ submit }</Button>
                 if draft.step > 0 {
-                    <button type="button" class="button" onclick={once(AnswerMsg::Back, on)}>{ label!("navigation-back") }</button>
+                    <Button onclick={once(AnswerMsg::Back, on)}>{ label!("navigation-back") }</Button>
                 } else if attempt.problem.kind != Kind::Node {
-                    <button type="button" class="button" onclick={once(AnswerMsg::Next, on)}>{ label!("practice-skip") }</button>
+                    <Button onclick={once(AnswerMsg::Next, on)}>{ label!("practice-skip") }</Button>
                 }
             </p>
             <details><summary>{ label!("challenge-hint") }</summary><p>{ hint(problem) }</p></details>

@@ -5,6 +5,7 @@ use super::feedback::feedback;
 use super::motion::prefers_reduced_motion;
 use super::steps::steps;
 use crate::app::common::ui::address;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::view::wording::{self, language, selected_language};
 use crate::app::panels::inspector::ui::event::comparison;
 use crate::app::places::practice::model::board::Board;
@@ -103,7 +104,7 @@ pub fn exercise(attempt: &Attempt, caption: String, next: Html, footer: Html, on
         <>
             <>{ if is_open { controls(attempt, on) } else { feedback(attempt, next, on) } }</>
             if let Some(link) = &board.link {
-                <p class="do note"><a href={address::of_run(link, false)} target="_blank">{ label!("practice-open") }</a></p>
+                <p class="do note"><Button kind={ButtonKind::Text} href={address::of_run(link, false)} target="_blank">{ label!("practice-open") }</Button></p>
             }
             { footer }
         </>

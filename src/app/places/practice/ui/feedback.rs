@@ -3,6 +3,7 @@
 use super::controls::once;
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::{self, Browser};
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::places::practice::model::progress::missed_rules;
 use crate::app::places::practice::model::{
     AnswerMsg, Attempt, Control, Progress, Score, explanation, inputs, review, rule_wording,
@@ -80,9 +81,9 @@ fn study(rule: &ProtocolRule) -> Html {
     html! {
         <p class="do note">
             if let Some(link) = review::counterexample(rule) {
-                <a href={address::of_run(link, false)} target="_blank">{ label!("practice-counterexample") }</a>
+                <Button href={address::of_run(link, false)} target="_blank">{ label!("practice-counterexample") }</Button>
             } else if let Some(name) = review::lesson(rule) {
-                <a href={address::of_lesson(name)} target="_blank">{ label!("lessons-related-lesson") }</a>
+                <Button href={address::of_lesson(name)} target="_blank">{ label!("lessons-related-lesson") }</Button>
             }
         </p>
     }
@@ -90,7 +91,7 @@ fn study(rule: &ProtocolRule) -> Html {
 
 /// The button that leaves a problem.
 pub fn next_button(text: String, on: &Callback<AnswerMsg>) -> Html {
-    html! { <button type="button" class="button primary" onclick={once(AnswerMsg::Next, on)}>{ text }</button> }
+    html! { <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Next, on)}>{ text }</Button> }
 }
 
 pub fn feedback(attempt: &Attempt, next: Html, on: &Callback<AnswerMsg>) -> Html {
@@ -105,7 +106,7 @@ pub fn feedback(attempt: &Attempt, next: Html, on: &Callback<AnswerMsg>) -> Html
             }
             <p class="do">
                 if is_run && attempt.replay.is_none() {
-                    <button type="button" class="button primary" onclick={once(AnswerMsg::Continue, on)}>{ label!("practice-continue") }</button>
+                    <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Continue, on)}>{ label!("practice-continue") }</Button>
                 } else {
                     { next }
                 }

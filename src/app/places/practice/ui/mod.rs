@@ -5,7 +5,6 @@ mod controls;
 pub mod exercise;
 pub mod exhibit;
 pub mod feedback;
-pub mod links;
 mod motion;
 mod path_step;
 pub mod screen;

@@ -4,6 +4,7 @@ use super::controls::once;
 use super::exercise::{exercise, stage};
 use crate::app::common::model::path::NextStep;
 use crate::app::common::ui::address;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::places::practice::model::board::Board;
 use crate::app::places::practice::model::{AnswerMsg, Attempt, name};
 use crate::label;
@@ -20,7 +21,7 @@ fn opening(attempt: &Attempt, caption: String, footer: Html, on: &Callback<Answe
             <p>{ label!("practice-opening-help") }</p>
         </div>
     };
-    let start = html! { <button type="button" class="button primary" onclick={once(AnswerMsg::Start, on)}>{ label!("practice-start") }</button> };
+    let start = html! { <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Start, on)}>{ label!("practice-start") }</Button> };
     stage(attempt, Board::of(attempt), statement, html! { <><p class="do">{ start }</p>{ footer }</> }, on)
 }
 
@@ -31,7 +32,7 @@ pub(super) fn path_step(attempt: &Attempt, scores: Html, on: &Callback<AnswerMsg
         <>
             { scores }
             if attempt.replay.is_none() {
-                <p class="do note"><a href={href.clone()}>{ label!("practice-skip-step") }</a></p>
+                <p class="do note"><Button kind={ButtonKind::Text} href={href.clone()}>{ label!("practice-skip-step") }</Button></p>
             }
         </>
     };
@@ -40,8 +41,8 @@ pub(super) fn path_step(attempt: &Attempt, scores: Html, on: &Callback<AnswerMsg
     }
     let next = html! {
         <>
-            <a class="button primary" {href}>{ label!("lessons-next-lesson") }</a>
-            <button type="button" class="button" onclick={once(AnswerMsg::Next, on)}>{ label!("practice-another-run") }</button>
+            <Button kind={ButtonKind::Primary} {href}>{ label!("lessons-next-lesson") }</Button>
+            <Button onclick={once(AnswerMsg::Next, on)}>{ label!("practice-another-run") }</Button>
         </>
     };
     exercise(attempt, caption, next, footer, on)

@@ -2,10 +2,11 @@
 
 use super::exercise::exercise;
 use super::feedback::{next_button, scores};
-use super::links::link;
 use super::path_step::path_step;
 use super::worksheet::worksheet;
+use crate::app::common::ui::address;
 use crate::app::common::ui::browser;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::places::practice::model::state::{Practice, PracticeMsg};
 use crate::app::places::practice::model::{Request, name};
 use crate::label;
@@ -19,7 +20,7 @@ const WORKSHEET_PROBLEMS: u64 = 6;
 pub const FEEDBACK: &str = ".feedback h2, .invalid button, .exercise:has(.answer-field:not(.invalid)) h1";
 
 pub fn kinds(current: Option<Kind>) -> Html {
-    let kind = |kind| link(name(kind), Request::of(kind), current == Some(kind));
+    let kind = |kind| html! { <Button kind={ButtonKind::Segment} href={address::of(Request::of(kind))} current={(current == Some(kind)).then_some("true")}>{ name(kind) }</Button> };
     html! {
         if !browser::is_embedded() {
             <nav class="switch" aria-label={label!("practice-kinds")}>{ for Kind::OFFERED.map(kind) }</nav>
@@ -42,7 +43,7 @@ pub fn problem_or_worksheet(state: &Practice, request: Request, on: &Callback<Pr
         <>
             { scores }
             if kind != Kind::Node {
-                <p class="do note">{ link(label!("practice-make-worksheet"), sheet, false) }</p>
+                <p class="do note"><Button kind={ButtonKind::Text} href={address::of(sheet)}>{ label!("practice-make-worksheet") }</Button></p>
             }
         </>
     };

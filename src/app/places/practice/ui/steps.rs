@@ -1,6 +1,7 @@
 //! The row below a problem's stage: the controls of a replay, and the decisions or the candidates.
 
 use super::motion::prefers_reduced_motion;
+use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::ui::controls::send;
 use crate::app::places::practice::model::prompt::short_name;
 use crate::app::places::practice::model::replay::{Replay, ReplayMsg};
@@ -74,7 +75,7 @@ fn buttons(attempt: &Attempt) -> Vec<(String, bool, AnswerMsg)> {
 
 pub fn steps(attempt: &Attempt, on: &Callback<AnswerMsg>) -> Html {
     let button = |(text, is_current, msg): (String, bool, _)| {
-        html! { <button type="button" aria-current={is_current.then_some("step")} onclick={send(msg, on)}>{ text }</button> }
+        html! { <Button size={ButtonSize::Small} current={is_current.then_some("step")} onclick={send(msg, on)}>{ text }</Button> }
     };
     html! {
         <div class="decisions">

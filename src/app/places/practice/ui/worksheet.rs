@@ -2,7 +2,8 @@
 
 use super::exhibit::statement;
 use super::feedback::solution;
-use super::links::link;
+use crate::app::common::ui::address;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::places::practice::model::state::{PracticeMsg, Worksheet};
 use crate::app::places::practice::model::{Control, Input, Request, inputs, instructions, name, question};
@@ -52,9 +53,9 @@ pub fn worksheet(Worksheet { request, problems, seed, count, error }: &Worksheet
             <form {onsubmit}>
                 { field(label!("practice-first"), seed, &on.reform(PracticeMsg::Seed)) }
                 { field(label!("practice-count"), count, &on.reform(PracticeMsg::Count)) }
-                <button type="submit" class="button">{ label!("practice-update") }</button>
-                { link(title(!is_key), Request { is_key: !is_key, ..*request }, false) }
-                <button type="button" class="button primary" onclick={|_| drop(window().print())}>{ label!("practice-print") }</button>
+                <Button submit=true>{ label!("practice-update") }</Button>
+                <Button href={address::of(Request { is_key: !is_key, ..*request })}>{ title(!is_key) }</Button>
+                <Button kind={ButtonKind::Primary} onclick={|_| drop(window().print())}>{ label!("practice-print") }</Button>
                 if let Some(error) = error.clone() {
                     <p class="wrong" role="alert">{ error }</p>
                 }

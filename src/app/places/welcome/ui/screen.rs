@@ -1,6 +1,7 @@
 //! Draws the first screen, and plays its run.
 
 use crate::app::common::ui::address;
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::places::welcome::model::demo::Demo;
 use crate::app::stage::cluster::ui::ring::Ring;
 use crate::app::stage::cluster::view::cargo::cargoes;
@@ -68,12 +69,12 @@ pub fn Welcome(WelcomeProps { is_still, on_sandbox, on_election }: &WelcomeProps
             <section class="welcome-text">
                 <h1>{ label!("welcome-title") }</h1>
                 <p>{ label!("welcome-about") }</p>
-                <a class="button primary" href={address::of_lesson(story::TOUR)}>{ label!("tour-title") }</a>
-                <a class="button primary" href={address::of_lesson(story::NAME)}>{ label!("welcome-story") }</a>
+                <Button kind={ButtonKind::Primary} size={ButtonSize::Large} href={address::of_lesson(story::TOUR)}>{ label!("tour-title") }</Button>
+                <Button size={ButtonSize::Large} href={address::of_lesson(story::NAME)}>{ label!("welcome-story") }</Button>
                 <small>{ label!("welcome-choice") }</small>
-                <button class="button" type="button" onclick={on_election.reform(|_| ())}>{ label!("welcome-election") }</button>
-                <button class="button" type="button" onclick={open_sandbox}>{ label!("welcome-sandbox") }</button>
-                <a class="text-button" href={address::of_lesson(path::KRAFT[0])}>{ label!("lessons-kraft-course") }</a>
+                <Button size={ButtonSize::Large} onclick={on_election.reform(|_| ())}>{ label!("welcome-election") }</Button>
+                <Button size={ButtonSize::Large} onclick={open_sandbox}>{ label!("welcome-sandbox") }</Button>
+                <Button kind={ButtonKind::Text} href={address::of_lesson(path::KRAFT[0])}>{ label!("lessons-kraft-course") }</Button>
             </section>
             <div class="demo before-terms">
                 <Ring {picture} clients={Rc::from([demo.client()])} referenced={demo.invited()} cargoes={cargoes(&demo.session)}
@@ -82,11 +83,11 @@ pub fn Welcome(WelcomeProps { is_still, on_sandbox, on_election }: &WelcomeProps
             <div class="demo-caption">
                 <p role="status">{ state }{ " " }<b>{ invitation }</b></p>
                 if !is_still {
-                    <button class="text-button" type="button" onclick={toggle_pause}>
+                    <Button size={ButtonSize::Small} onclick={toggle_pause}>
                         { label!(if *is_paused { "welcome-play" } else { "welcome-pause" }) }
-                    </button>
+                    </Button>
                 } else if !demo.is_settled() {
-                    <button class="text-button" type="button" onclick={settle}>{ label!("page-continue") }</button>
+                    <Button size={ButtonSize::Small} onclick={settle}>{ label!("page-continue") }</Button>
                 }
             </div>
         </>

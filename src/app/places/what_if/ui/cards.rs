@@ -1,5 +1,6 @@
 //! The changes as cards, grouped by topic.
 
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::view::wording;
 use crate::app::places::what_if::model::catalogue::changes_by_topic;
 use crate::label;
@@ -16,9 +17,9 @@ pub fn title(name: &str) -> String {
 pub fn cards(family: Family, chosen: &str, on_choose: &Callback<&'static str>) -> Html {
     let card = |&name: &&'static str| {
         html! {
-            <button class="card" type="button" aria-pressed={(name == chosen).to_string()} onclick={on_choose.reform(move |_| name)}>
+            <Button kind={ButtonKind::Card} pressed={name == chosen} onclick={on_choose.reform(move |_| name)}>
                 { title(name) }
-            </button>
+            </Button>
         }
     };
     let group = |(topic, names): (&str, Vec<&'static str>)| {

@@ -1,6 +1,7 @@
 //! *Experiment*: the preset and the settings to compare.
 
 use super::results::outcome;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::{change, language, node};
@@ -136,8 +137,8 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
             <fieldset class="field setting">
                 <legend>{ name.clone() }</legend>
                 { fields(row, &hints, cluster.protocol.family(), &on_row) }
-                <button class="button" type="button" disabled={form.used_rows().len() == 1} aria-label={format!("{}: {name}", label!("experiment-remove"))}
-                    onclick={edit(Box::new(move |form| _ = form.rows.remove(index)))}>{ label!("experiment-remove") }</button>
+                <Button disabled={form.used_rows().len() == 1} label={format!("{}: {name}", label!("experiment-remove"))}
+                    onclick={edit(Box::new(move |form| _ = form.rows.remove(index)))}>{ label!("experiment-remove") }</Button>
             </fieldset>
         }
     };
@@ -165,8 +166,8 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
                 { options(form, context.session, send) }
                 { for form.used_rows().iter().enumerate().map(setting) }
                 <p class="do">
-                    <button class="button primary" type="submit">{ if is_busy { label!("search-stop") } else { label!("experiment-run") } }</button>
-                    <button class="button" type="button" disabled={form.rows.len() >= SETTINGS_MAX || form.swept.is_some()} onclick={add}>{ label!("experiment-add") }</button>
+                    <Button kind={ButtonKind::Primary} submit=true>{ if is_busy { label!("search-stop") } else { label!("experiment-run") } }</Button>
+                    <Button disabled={form.rows.len() >= SETTINGS_MAX || form.swept.is_some()} onclick={add}>{ label!("experiment-add") }</Button>
                 </p>
             </form>
             { outcome(state, Tab::Experiment, send) }

@@ -2,6 +2,7 @@
 
 use crate::app::common::model::worker::Counterexample;
 use crate::app::common::ui::browser;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::view::wording::{change, language};
 use crate::app::panels::why::ui::Causes;
 use crate::app::places::what_if::model::find_violation::{HuntMsg, Progress, SearchOptions, ViolationSearch};
@@ -38,7 +39,7 @@ pub fn found(catch: &Counterexample, is_done: bool, on_open: &Callback<String>) 
             <h2>{ catch.says.clone() }</h2>
             <p class="says">{ language().made_small(catch.acts, catch.events, is_done) }</p>
             if is_done {
-                <p class="do"><button class="button primary" type="button" onclick={open}>{ label!("search-show-me") }</button></p>
+                <p class="do"><Button kind={ButtonKind::Primary} onclick={open}>{ label!("search-show-me") }</Button></p>
                 <Causes link={catch.run.clone()} />
             }
         </>
@@ -96,7 +97,7 @@ pub fn panel(
             { choice(label!("what-if-change"), &offs, off, is_going, &on_off) }
             { choice(label!("search-scope"), &scopes, usize::from(wish.is_here), is_going, &on_place) }
             <p class="do">
-                <button class={if state.catch.is_some() { "button" } else { "button primary" }} type="button" onclick={press}>{ if is_going { label!("search-stop") } else { label!("search-start") } }</button>
+                <Button kind={ButtonKind::primary_if(state.catch.is_none())} onclick={press}>{ if is_going { label!("search-stop") } else { label!("search-start") } }</Button>
             </p>
             <p class="note">{ if says.is_empty() { label!("search-help") } else { says } }</p>
         </section>

@@ -3,6 +3,7 @@
 use super::cards::{cards, title};
 use super::counterexample::Evidence;
 use super::results::outcome;
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{self, switch};
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::counterexample::example;
@@ -98,12 +99,12 @@ fn evidence(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMs
     };
     let open = controls::send(Effect::Runs(RunsMsg::Given(link.to_owned())), context.send);
     let start = |name: String, keeps_changes| {
-        html! { <button class="text-button" type="button" onclick={controls::send(WhatIfMsg::Start { keeps_changes }, send)}>{ name }</button> }
+        html! { <Button onclick={controls::send(WhatIfMsg::Start { keeps_changes }, send)}>{ name }</Button> }
     };
     let buttons = html! {
         <p class="do">
             if !link.is_empty() {
-                <button class="button primary" type="button" onclick={open}>{ label!("what-if-step-through") }</button>
+                <Button kind={ButtonKind::Primary} onclick={open}>{ label!("what-if-step-through") }</Button>
             }
             { start(label!("what-if-start"), false) }
             if !protocol.changes().is_empty() { { start(label!("what-if-add"), true) } }
@@ -142,7 +143,7 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
                 }
                 if !has_verdict {
                     <div class="field"><p>{ label!("what-if-guess") }</p>{ switch(label!("what-if-guess"), guesses, send) }</div>
-                    <p class="do"><button class="button primary" type="button" onclick={send.reform(move |_| msg.clone())}>{ name }</button></p>
+                    <p class="do"><Button kind={ButtonKind::Primary} onclick={send.reform(move |_| msg.clone())}>{ name }</Button></p>
                 }
                 <div class="finding-line" role="status">{ verdict(state) }</div>
                 { outcome(state, Tab::Rule, send) }
@@ -150,7 +151,7 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
                 if !protocol.changes().is_empty() {
                     <p class="note start">
                         { label!("what-if-run-is-changed") }{ " " }
-                        <button class="text-button" type="button" onclick={controls::send(WhatIfMsg::StartUnchanged, send)}>{ label!("what-if-start-unchanged") }</button>
+                        <Button size={ButtonSize::Small} onclick={controls::send(WhatIfMsg::StartUnchanged, send)}>{ label!("what-if-start-unchanged") }</Button>
                     </p>
                 }
             </section>

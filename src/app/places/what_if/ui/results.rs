@@ -1,6 +1,7 @@
 //! The progress and the results of an experiment.
 
 use crate::app::common::ui::bridge::download;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::clipboard::CopyButton;
 use crate::app::common::ui::select::Select;
 use crate::app::common::ui::{address, browser};
@@ -65,7 +66,7 @@ fn percentiles(report: &Report, measure: Measure, send: &Callback<WhatIfMsg>) ->
             let Some((number, value)) = Distribution::at(&all, percent) else { return html! { <td>{ "–" }</td> } };
             let text = value.map_or_else(|| label!("experiment-limit"), wording::number);
             let onclick = send.reform(move |_| WhatIfMsg::OpenTrial { setting: index, number });
-            html! { <td><button class="text-button" type="button" title={label!("experiment-open")} {onclick}>{ text }</button></td> }
+            html! { <td><Button kind={ButtonKind::Text} title={label!("experiment-open")} {onclick}>{ text }</Button></td> }
         };
         let mean = Distribution::of(trials, measure).and_then(|it| it.mean);
         html! {
@@ -189,9 +190,9 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
             </div>
             { shares(report, &names(source)) }
             <p class="do">
-                <CopyButton class="button" label={label!("experiment-copy")} text={link} {copied} />
-                <button class="button" type="button" onclick={save_svg}>{ label!("experiment-svg") }</button>
-                <button class="button" type="button" onclick={save_csv}>{ label!("experiment-csv") }</button>
+                <CopyButton label={label!("experiment-copy")} text={link} {copied} />
+                <Button onclick={save_svg}>{ label!("experiment-svg") }</Button>
+                <Button onclick={save_csv}>{ label!("experiment-csv") }</Button>
             </p>
         </section>
     }

@@ -3,6 +3,7 @@
 use super::Root;
 use crate::app::common::model::route::{Screen, Subject};
 use crate::app::common::ui::browser::{self, Browser};
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::{address, manual};
 use crate::app::common::view::wording::language;
 use crate::app::panels::why;
@@ -178,7 +179,7 @@ impl Root {
         html! {
             <header class="embed-header">
                 if self.app.page().screen().is_some() {
-                    <button class="text-button" type="button" onclick={close}>{ crate::label!("page-back-to-the-run") }</button>
+                    <Button kind={ButtonKind::Text} onclick={close}>{ crate::label!("page-back-to-the-run") }</Button>
                 }
                 <nav><OpenInFull href={address::url(&self.app.full_page_route())} /></nav>
             </header>

@@ -1,5 +1,6 @@
 //! A status message that stays in view at the bottom of the sidebar.
 
+use crate::app::common::ui::button::{Button, ButtonSize};
 use yew::prelude::*;
 
 pub fn notice(text: String, button: Option<&'static str>, on: &Callback<()>) -> Html {
@@ -8,7 +9,7 @@ pub fn notice(text: String, button: Option<&'static str>, on: &Callback<()>) -> 
             { text }
             if let Some(button) = button {
                 { " " }
-                <button class="text-button" type="button" onclick={on.reform(|_| ())}>{ button }</button>
+                <Button size={ButtonSize::Small} onclick={on.reform(|_| ())}>{ button }</Button>
             }
         </p>
     }

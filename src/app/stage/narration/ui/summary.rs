@@ -1,5 +1,6 @@
 //! The headline and the description of the current moment.
 
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::sentence::{SentenceMsg, render_sentence};
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::language;
@@ -89,7 +90,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
             <p class={classes!("title", has_question.then_some("asked"))}>{ title.clone() }</p>
             <h1 class={classes!("headline", narration.broken.map(|_| "alarm"), is_long.then_some("long"))} aria-live="polite">{ says(&narration.headline) }</h1>
             if let Some(step) = narration.broken.filter(|_| !narration.is_at_break) {
-                <p class="do"><button class="button" type="button" onclick={on.reform(move |_| Effect::Time(TimeMsg::GoToStep(step)))}>{ label!("page-go-there") }</button></p>
+                <p class="do"><Button onclick={on.reform(move |_| Effect::Time(TimeMsg::GoToStep(step)))}>{ label!("page-go-there") }</Button></p>
             }
             if *is_line_replaced {
                 <p class="says" aria-live="polite" />
@@ -107,28 +108,28 @@ pub fn Narration(props: &NarrationProps) -> Html {
             }
             <p class="do">
                 if *is_start {
-                    <button class="button primary" type="button" onclick={on.reform(|_| Effect::Time(TimeMsg::PlayPause))}>{ label!("page-run-the-election") }</button>
+                    <Button kind={ButtonKind::Primary} onclick={on.reform(|_| Effect::Time(TimeMsg::PlayPause))}>{ label!("page-run-the-election") }</Button>
                 }
                 if let Some(safeguard) = safeguard {
-                    <button class="button" type="button" onclick={on_request.reform(|_| NarrationRequest::ReplayWithSafeguard)}>{ label!("page-replay-with", option = safeguard.name()) }</button>
+                    <Button onclick={on_request.reform(|_| NarrationRequest::ReplayWithSafeguard)}>{ label!("page-replay-with", option = safeguard.name()) }</Button>
                 }
                 if *has_past && !*is_going {
-                    <button class={classes!("button", is_answer.then_some("primary"))} type="button" onclick={on_request.reform(|_| NarrationRequest::Why)}>{ label!("page-why") }</button>
+                    <Button kind={ButtonKind::primary_if(*is_answer)} onclick={on_request.reform(|_| NarrationRequest::Why)}>{ label!("page-why") }</Button>
                 }
                 if *has_question {
-                    <button class="button" type="button" onclick={on.reform(|_| Effect::BackToQuestion)}>{ label!("page-back-to-the-question") }</button>
+                    <Button onclick={on.reform(|_| Effect::BackToQuestion)}>{ label!("page-back-to-the-question") }</Button>
                 }
                 if *is_answer {
-                    <button class="text-button" type="button" onclick={on.reform(|_| Effect::Time(TimeMsg::PlayPause))}>{ label!("page-continue") }</button>
+                    <Button onclick={on.reform(|_| Effect::Time(TimeMsg::PlayPause))}>{ label!("page-continue") }</Button>
                 }
                 if let Some(undo) = undo {
-                    <button class="button" type="button" onclick={on.reform(|_| Effect::Branches(BranchMsg::Undo))}>{ undo.clone() }</button>
+                    <Button onclick={on.reform(|_| Effect::Branches(BranchMsg::Undo))}>{ undo.clone() }</Button>
                 }
                 if let Some(name) = narration.lesson.filter(|_| !*is_going && !browser::is_embedded()) {
-                    <a class="button quiet" href={address::of_lesson(name)}>{ label!("lessons-related-lesson") }</a>
+                    <Button href={address::of_lesson(name)}>{ label!("lessons-related-lesson") }</Button>
                 }
                 if *has_lesson {
-                    <button class="button" type="button" onclick={on.reform(|_| Effect::Lesson(LessonMsg::Resume))}>{ label!("lessons-back-to-the-lesson") }</button>
+                    <Button onclick={on.reform(|_| Effect::Lesson(LessonMsg::Resume))}>{ label!("lessons-back-to-the-lesson") }</Button>
                 }
             </p>
             if *invites {

@@ -1,6 +1,7 @@
 //! One node's row of the table.
 
 use super::legend::{appearance, mark_class, mark_name};
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::send;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::term_colours::hue;
@@ -86,8 +87,8 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, on }: &CellProps) -> Html {
         <td class={classes!("slot", cell.marks.contains(&Mark::Changed).then_some("changed"))}
             data-offset={(!cell.column.is_fold).then(|| cell.column.first.to_string())} data-term={cell.slot.term.map(|term| term.to_string())}>
             if let Some(on) = on.as_ref().filter(|_| cell.slot.term.is_some()) {
-                <button {class} type="button" tabindex={if *is_tab_stop { "0" } else { "-1" }}
-                    onclick={select(Selected::EntryOn(*id, cell.column.first), on)}>{ content }</button>
+                <Button kind={ButtonKind::Cell} {class} tabindex={if *is_tab_stop { "0" } else { "-1" }}
+                    onclick={select(Selected::EntryOn(*id, cell.column.first), on)}>{ content }</Button>
             } else {
                 <span {class}>{ content }</span>
             }

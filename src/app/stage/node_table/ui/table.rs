@@ -2,6 +2,7 @@
 
 use super::row::{NodeRow, Style};
 use crate::app::common::ui::browser;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::{reveal, send};
 use crate::app::stage::cluster::ui::term_colours::add_terms;
 use crate::app::stage::node_table::view::columns::Column;
@@ -73,8 +74,8 @@ fn position(column: Column, props: &TableProps) -> Html {
     html! {
         <th key={column.first} scope="col" data-caption={log_caption(&props.table, column.first)} data-entry={(!column.is_fold).then(|| text.clone())} class={classes!("position", is_referenced.then_some("referenced"))}>
             if let Some(on) = props.on.as_ref().filter(|_| column.is_fold) {
-                <button type="button" title={label!("table-unfold")}
-                    onclick={send(Effect::Protocol(ProtocolMsg::FirstEntry(Some(target))), on)}>{ text }</button>
+                <Button kind={ButtonKind::Term} title={label!("table-unfold")}
+                    onclick={send(Effect::Protocol(ProtocolMsg::FirstEntry(Some(target))), on)}>{ text }</Button>
             } else {
                 { text }
             }

@@ -1,5 +1,6 @@
 //! The menu beside *Step*, which goes to other moments.
 
+use crate::app::common::ui::button::ButtonKind;
 use crate::app::common::ui::controls::send;
 use crate::app::common::ui::dropdown::{Dropdown, item};
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -18,7 +19,7 @@ const CONDITIONS: [(Condition, &str); 3] = [
 pub fn destinations(can_search: bool, on: &Callback<TimeMsg>) -> Html {
     let caption = html! { <span class="spoken">{ label!("navigation-go-to") }</span> };
     html! {
-        <Dropdown class="destinations" title={label!("navigation-go-to")} {caption}>
+        <Dropdown kind={ButtonKind::Secondary} class="destinations" title={label!("navigation-go-to")} {caption}>
             { item(label!("page-next-event"), send(TimeMsg::Step { is_event: true }, on)) }
             if can_search {
                 { for CONDITIONS.map(|(until, id)| item(label!(id), send(TimeMsg::Until(until), on))) }

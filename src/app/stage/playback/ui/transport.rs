@@ -1,5 +1,6 @@
 //! The *Back*, *Play* and *Step* buttons of runs, imported logs and practice answers.
 
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::label;
 use yew::prelude::*;
@@ -38,18 +39,18 @@ pub fn Transport(TransportProps { is_playing, is_next, is_stepping, frames, on, 
     };
     html! {
         <div class="moves">
-            <button class="button" type="button" aria-label={label!("page-step-back")} aria-disabled={is_first.then_some("true")}
+            <Button label={label!("page-step-back")} unavailable={is_first}
                 onclick={press(TimeMsg::Back { is_event: false })}>
                 { button_icon("M12 2V14L5 8ZM3 2H5V14H3Z") }<span class="caption">{ label!("control-back") }</span>
-            </button>
-            <button class={classes!("button", "play", is_next.then_some("primary next"))} type="button" aria-label={name.clone()}
+            </Button>
+            <Button kind={ButtonKind::primary_if(*is_next)} class={classes!("play", is_next.then_some("next"))} label={name.clone()}
                 onclick={press(TimeMsg::PlayPause)}>
                 { button_icon(shape) }<span class="caption">{ name }</span>
-            </button>
-            <button class={classes!("button", is_stepping.then_some("primary next"))} type="button" aria-label={label!("page-step")}
-                aria-disabled={is_last.then_some("true")} onclick={press(TimeMsg::Step { is_event: false })}>
+            </Button>
+            <Button kind={ButtonKind::primary_if(*is_stepping)} class={classes!(is_stepping.then_some("next"))} label={label!("page-step")}
+                unavailable={is_last} onclick={press(TimeMsg::Step { is_event: false })}>
                 <span class="caption">{ label!("page-step") }</span>{ button_icon("M4 2V14L11 8ZM11 2H13V14H11Z") }
-            </button>
+            </Button>
             { children.clone() }
         </div>
     }

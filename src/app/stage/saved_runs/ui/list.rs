@@ -3,6 +3,7 @@
 use crate::app::common::model::files::file_name;
 use crate::app::common::ui::bridge::download;
 use crate::app::common::ui::browser::{self, Browser};
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::view::wording::language;
 use crate::app::stage::playback::model::speed::float;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -58,14 +59,14 @@ fn Row(RowProps { run, on }: &RowProps) -> Html {
     let state = is_confirming.clone();
     let toggle = Callback::from(move |_| state.set(!*state));
     let action = |text: String, onclick: Callback<MouseEvent>| {
-        html! { <button class="text-button" type="button" aria-label={format!("{text}: {name}")} {onclick}>{ text.clone() }</button> }
+        html! { <Button size={ButtonSize::Small} label={format!("{text}: {name}")} {onclick}>{ text.clone() }</Button> }
     };
     html! {
         <li>
-            <button type="button" onclick={open}>
+            <Button kind={ButtonKind::Row} size={ButtonSize::Large} onclick={open}>
                 { name.clone() }
                 <span>{ facts.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</span>
-            </button>
+            </Button>
             <p>
                 { action(label!("saved-download"), save) }
                 { action(if *is_confirming { label!("saved-cancel") } else { label!("saved-delete") }, toggle) }

@@ -1,5 +1,6 @@
 //! The progress of opening a run, or the reason why its link is invalid.
 
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::view::wording::language;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::opening::Progress;
@@ -16,9 +17,9 @@ pub fn opening(Progress { done, all, is_asking }: Progress, on: &Callback<RunsMs
             <progress max={all.to_string()} value={done.to_string()} aria-label={label!("page-replaying")} />
             <p class="do">
                 if is_asking {
-                    <button class="button primary" type="button" onclick={answer(true)}>{ label!("page-continue") }</button>
+                    <Button kind={ButtonKind::Primary} onclick={answer(true)}>{ label!("page-continue") }</Button>
                 }
-                <button class="button" type="button" onclick={answer(false)}>{ label!("page-cancel") }</button>
+                <Button onclick={answer(false)}>{ label!("page-cancel") }</Button>
             </p>
         </div>
     }
@@ -36,9 +37,9 @@ pub fn bad_link(error: &LinkError, has_back: bool, on: &Callback<RunsMsg>) -> Ht
             <p class="says">{ says }</p>
             <p class="do">
                 if has_back {
-                    <button class="button primary" type="button" onclick={on.reform(|_| RunsMsg::Back)}>{ label!("page-back-to-your-run") }</button>
+                    <Button kind={ButtonKind::Primary} onclick={on.reform(|_| RunsMsg::Back)}>{ label!("page-back-to-your-run") }</Button>
                 }
-                <button class={if has_back { "button" } else { "button primary" }} type="button" onclick={newcomer}>{ label!("page-start-a-new-run") }</button>
+                <Button kind={ButtonKind::primary_if(!has_back)} onclick={newcomer}>{ label!("page-start-a-new-run") }</Button>
             </p>
         </div>
     }

@@ -3,6 +3,7 @@
 use super::hint::Hint;
 use super::setup::{SwitchOption, setup};
 use crate::app::common::ui::browser;
+use crate::app::common::ui::button::Button;
 use crate::app::common::ui::controls::{send, switch};
 use crate::app::common::view::wording::language;
 use crate::app::stage::run::model::context::RunContext;
@@ -21,13 +22,13 @@ fn actions(run: RunContext<'_>, buttons: Vec<ToolButton>, on: &Callback<Effect>)
         // As on the stage, a click leaves no focus behind, so that Space still plays.
         let onmousedown = |event: MouseEvent| browser::clear_focus(&event);
         html! {
-            <button class="button" type="button" data-action={name} aria-pressed={is_active.then_some("true")} {onmousedown}
+            <Button attribute={("data-action", name.to_owned())} pressed={is_active.then_some(true)} {onmousedown}
                 onclick={send(effect, on)}>
                 if name == "add-node" {
                     <span aria-hidden="true">{ "+" }</span>
                 }
                 { text }
-            </button>
+            </Button>
         }
     };
     html! {

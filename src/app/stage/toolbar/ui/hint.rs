@@ -1,6 +1,7 @@
 //! The toolbar's hint, with the buttons that confirm or cancel an action.
 
 use crate::app::common::ui::browser;
+use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
 use crate::label;
 use yew::prelude::*;
@@ -30,15 +31,15 @@ pub fn Hint(HintProps { text, tool, can_split, contests, on }: &HintProps) -> Ht
         <div class="toolbar-hint">
             <p role="status">{ text.clone().unwrap_or_default() }</p>
             if *tool == Some(Tool::Partition) {
-                <button class="button primary" type="button" disabled={!can_split} onclick={on.reform(|_| ToolbarMsg::Split)}>
+                <Button kind={ButtonKind::Primary} disabled={!can_split} onclick={on.reform(|_| ToolbarMsg::Split)}>
                     { label!("toolbar-split") }
-                </button>
+                </Button>
             }
             { for contests.iter().cloned().map(|(msg, text)| html! {
-                <button class="button contest" type="button" onclick={on.reform(move |_| msg)}>{ text }</button>
+                <Button class="contest" onclick={on.reform(move |_| msg)}>{ text }</Button>
             }) }
             if text.is_some() {
-                <button class="button quiet" type="button" onclick={on.reform(|_| ToolbarMsg::Dismiss)}>{ dismiss }</button>
+                <Button class="dismiss" onclick={on.reform(|_| ToolbarMsg::Dismiss)}>{ dismiss }</Button>
             }
         </div>
     }

@@ -173,14 +173,14 @@ for (const [colorScheme, width, height] of [["light", 1280, 720], ["dark", 320, 
     await click(page, "Start anyway");
     await button(page, "Analysis").click();
     await click(page, "Safe entries");
-    await check(".panel:has(.winners)");
+    await check(".panel:has(.outcomes)");
     await menu(page, "Membership");
     await check(".membership");
     await menu(page, "Walkthrough");
     await click(page, "Add step");
     await page.keyboard.insertText("long".repeat(50));
     await page.getByText("Choices and answer").click();
-    await check(".author");
+    await check(".walkthrough-editor");
     await click(page, "Preview");
     await check(".walkthrough");
   });

@@ -78,7 +78,7 @@ test("keys and buttons undo deletions in a walkthrough, also after a reload", as
   await press(page, "Enter", "Enter");
   await reload(page);
   await page.getByRole("button", { name: "Restore “one” (2 steps)" }).waitFor();
-  await page.locator(".author").getByRole("button", { name: "Undo" }).click();
+  await page.locator(".walkthrough-editor").getByRole("button", { name: "Undo" }).click();
   assert.deepEqual(await notes(page), ["one", "two"]);
   await page.getByLabel("Note or question").fill("replaced");
   for (const [key, note] of [["Control+z", "one"], ["Control+y", "replaced"], ["Control+z", "one"], ["Control+Shift+Z", "replaced"]]) {

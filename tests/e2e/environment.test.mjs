@@ -48,7 +48,7 @@ test("a sandboxed embed shows its link and leaves the host's history alone", asy
   assert.match(await frame.getByLabel("Copy the link").inputValue(), /raft\/#1\./);
   const length = await page.evaluate(() => history.length);
   await link.press("?");
-  await frame.locator(".marks").waitFor();
+  await frame.locator(".sectioned").waitFor();
   assert.equal(await page.evaluate(() => history.length), length);
 });
 

@@ -11,7 +11,7 @@ test("a double click answers once", async (t) => {
   const page = await visit(t, "?lesson=who-leads");
   await skipBeats(page);
   await node(page, 3).dblclick();
-  await page.locator(".flag").waitFor();
+  await page.locator(".guess-flag").waitFor();
   assert.equal(await inspector(page).count(), 0);
 });
 

@@ -113,7 +113,7 @@ export function findStageFaults({ entryHeights = [], wholeText = true }) {
   const bubble = document.querySelector(".callout rect")?.getBoundingClientRect();
   const isCovered = (path) => Array.from({ length: 41 }, (_, step) => path.getPointAtLength(path.getTotalLength() * step / 40).matrixTransform(path.getScreenCTM()))
     .some(({ x, y }) => x > bubble.left + 2 && x < bubble.right - 2 && y > bubble.top + 2 && y < bubble.bottom - 2);
-  const obstacles = ".node .body, :is(.tag, .vote, .nameplate, .message-label) rect, .message .trail, .heads .arrowhead";
+  const obstacles = ".node .body, :is(.term-tag, .vote, .nameplate, .message-label) rect, .message .trail, .heads .arrowhead";
   const covered = bubble ? [...document.querySelectorAll(`.page > .stage :is(${obstacles})`)].filter(isCovered) : [];
   faults.push(...covered.map((path) => `covered: ${path.parentElement.textContent || path.closest("[aria-label]").ariaLabel}`));
   const block = document.querySelector(".callout.block");

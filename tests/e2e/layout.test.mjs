@@ -22,13 +22,13 @@ const isSampled = (name, every) => process.env.RAFTWERK_LAYOUT === "all" || crea
 const CLUSTER = {
   timers: ".node .fuse",
   votes: ".tally",
-  partition: ".partition .seam",
-  client: ":is(.client .person, .named-client .figure)",
+  partition: ".partition .partition-line",
+  client: ":is(.client .client-figure, .named-client .figure)",
   receipts: ".named-client .figure",
   delay: ".wait",
   clock: ".clock-rate",
   held: ".message.yours .trail",
-  heartbeat: ".message.beat .trail",
+  heartbeat: ".message.heartbeat .trail",
   response: ".message:is(.answer, .heard) .trail",
 };
 const EXECUTOR = ".executors :is(svg .lifeline, .lanes .lane:first-child .lane-name)";
@@ -49,7 +49,7 @@ function selectors(words, isAnswered) {
   const current = words.split(" | ")[0].split(" ").filter((word) => word && !word.startsWith("without-") && word[0] !== (isAnswered ? "<" : ">")).map((word) => word.replace(/^[<>]/, ""));
   return current.flatMap((word) => {
     if (word.startsWith("as-")) return ".viewpoint .switch";
-    if (word === "pair") return ".beside .node .body";
+    if (word === "pair") return ".comparison-stage .node .body";
     if (word in CLUSTER || word in PANELS) return CLUSTER[word] ?? PANELS[word];
     if (/^[A-Z]/.test(word)) return `.message[aria-label^="${word}"] .trail`;
     return [PANELS.log, word.startsWith("entry-") ? `.position[data-entry="${word.slice(6)}"]` : `[data-variable="${word}"]`];
@@ -172,7 +172,7 @@ for (const lang of ["en", "zh"]) {
           const page = await visit(t, `?lang=${lang}&view=${view}${query}${fragment}`, { viewport: viewports[0] });
           const faults = [];
           for (const viewport of viewports) {
-            faults.push(...await inspect(page, label, viewport, { minSize, inView: [".moves > button", ".node .body", ".narration .headline"] }));
+            faults.push(...await inspect(page, label, viewport, { minSize, inView: [".transport > button", ".node .body", ".narration .headline"] }));
           }
           assert.deepEqual(faults, []);
         });
@@ -336,7 +336,7 @@ test("the check finds a crossed node, a low entry, cut narration and a node that
 
 test("seven next events fit on a laptop, and no control moves from the start to the first write", async (t) => {
   const page = await visit(t, "?view=protocol", { viewport: LAPTOP });
-  const places = () => page.locator(".panel, .panel-tabs, .tab-panel .buttons, .moves > button:not(.clock)").evaluateAll((all) => all.map((it) => JSON.stringify(it.getBoundingClientRect())));
+  const places = () => page.locator(".panel, .panel-tabs, .tab-panel .buttons, .transport > button:not(.clock)").evaluateAll((all) => all.map((it) => JSON.stringify(it.getBoundingClientRect())));
   const atStart = await places();
   for (const id of [1, 3]) await forceTimeout(page, id);
   assert.deepEqual(await page.evaluate(findFaults, { minSize: 12, inView: [".next-events li:nth-child(7)", ".next-events li:nth-child(-n+7)"] }), []);

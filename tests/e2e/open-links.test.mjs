@@ -23,7 +23,7 @@ const SCREENS = [
   [`${HOST}?lesson=two-leaders&chapter=3&variant=4`, ".lesson progress[value='3']"],
   [`${HOST}?practice=append&seed=42`, "main :text('Problem 42')"],
   [`${HOST}?view=protocol&tab=all-rules${LINKS.write}`, ".rule-list"],
-  [`${HOST}?goal=two-leaders${LINKS.write}`, ".doing"],
+  [`${HOST}?goal=two-leaders${LINKS.write}`, ".with-task"],
   [`${HOST}?screen=logs`, ".log-start"],
   [HOST + LINKS.many, ".node[aria-label^='Node 25,']"],
 ];

@@ -84,7 +84,7 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   await button(page, "Until idle").click();
   assert.match(await headline(page), /split vote/i);
   assert.deepEqual(await variable(page, "votedFor"), ["1", "3", "3", "1"]);
-  assert.deepEqual(await page.locator(".tally").evaluateAll((all) => all.map((tally) => [...tally.querySelectorAll(".has")].map((vote) => vote.textContent).join(""))), ["14", "23"]);
+  assert.deepEqual(await page.locator(".tally").evaluateAll((all) => all.map((tally) => [...tally.querySelectorAll(".granted")].map((vote) => vote.textContent).join(""))), ["14", "23"]);
   await button(page, "Sequence").click();
   await button(page, "Show more events").dblclick();
   assert.equal(await page.locator(".call .arrowhead").count(), 12);
@@ -186,7 +186,7 @@ for (const [width, height, query] of [[1280, 720, ""], [1280, 720, "&projector"]
     // Selecting a row may have scrolled the list.
     await page.locator(".next-events").evaluate((list) => list.scrollTo(0, 0));
     const panels = width > 1000 && !query ? ", .node-table .slot, [data-variable=votedFor], .rule-list li:nth-child(-n+3), .next-events li:nth-child(-n+6)" : ", .next-events li:nth-child(-n+3)";
-    await assertInView(page, `.stage, .says, .moves${panels}`);
+    await assertInView(page, `.stage, .says, .transport${panels}`);
     await done();
   });
 }

@@ -98,7 +98,7 @@ test("playback and the timeline are in view in lessons, embeds and presentations
     for (const [width, height] of [[1366, 650], [390, 760], [320, 640], [740, 360]]) {
       await page.setViewportSize({ width, height });
       await pass(page, 200);
-      const boxes = await page.locator("footer :is(.moves > button, .speed > button, .time)").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+      const boxes = await page.locator("footer :is(.transport > button, .speed > button, .time)").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
       assert.equal(boxes.length, 5);
       const isInView = (box) => box.width >= 24 && box.left >= 0 && box.right <= width && box.bottom <= height + 1;
       assert.deepEqual(boxes.filter((box) => !isInView(box)), [], `${url} at ${width}x${height}`);

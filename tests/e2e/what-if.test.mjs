@@ -112,7 +112,7 @@ test("the current moment has labelled checkboxes, and a sweep lists the nodes by
   await openScenario(page, { title: "Named", names: ["P1", "P2", "P3", "P4", "P5"] });
   await whatIf(page, "Experiment");
   await select(page, "Preset", "The current moment");
-  assert.deepEqual(await page.locator(".keep").evaluateAll((all) => all.map((it) => it.scrollWidth <= it.clientWidth && it.clientHeight < 48)), [true, true]);
+  assert.deepEqual(await page.locator(".experiment-option").evaluateAll((all) => all.map((it) => it.scrollWidth <= it.clientWidth && it.clientHeight < 48)), [true, true]);
   await select(page, "Value to sweep", "One node’s timeout (ms)");
   await select(page, /^Node/, "P3");
   await page.getByLabel("From–to").fill("10-300");

@@ -53,18 +53,18 @@ test("two candidates have previews and outcomes with shares, and an outcome can 
   await button(page, "Analysis").click();
   await button(page, "Outcomes").click();
   await page.getByText(/No other node can win\. Shares are from 1,?000 runs/).waitFor();
-  assert.deepEqual(await texts(page, ".winners b"), ["Node 1 wins", "Node 2 wins", "Split vote", "Nodes 3, 4 cannot win"]);
-  const sum = (await texts(page, ".winners .share")).reduce((total, text) => total + Number.parseInt(text), 0);
+  assert.deepEqual(await texts(page, ".outcomes b"), ["Node 1 wins", "Node 2 wins", "Split vote", "Nodes 3, 4 cannot win"]);
+  const sum = (await texts(page, ".outcomes .share")).reduce((total, text) => total + Number.parseInt(text), 0);
   assert.equal(sum, 100);
-  await assertAccessible(page, ".winners");
+  await assertAccessible(page, ".outcomes");
   await button(page, "Show me: Node 2 wins").click();
   await page.getByRole("button", { name: /^Node 2, leader/ }).waitFor();
 });
 
 test("a link to the outcomes shows their shares, and why a term elects no node", async (t) => {
   const page = await visit(t, "?view=protocol&tab=election#1.ARWJwQ2AMAwDfU1QK_HgyQjMAazHIGwAwzAAX8QCTWTJPvkwXM_IPZe3TpJVx1jZ2N2gmKSSm5BH2MQBRZYgrkb09x9n6wlHAi1g", real);
-  await page.locator(".winners progress").first().waitFor();
-  assert.match((await texts(page, ".winners li"))[0], /^No winner · A requests votes, but is rejected for its log\. Next leader: B/);
+  await page.locator(".outcomes progress").first().waitFor();
+  assert.match((await texts(page, ".outcomes li"))[0], /^No winner · A requests votes, but is rejected for its log\. Next leader: B/);
 });
 
 test("an open question hides the previews and the outcomes", async (t) => {

@@ -22,7 +22,7 @@ async function trace() {
   };
   const figure = document.body.appendChild(create("svg", {}));
   let [height, width] = [GAP, innerWidth];
-  for (const selector of [".page .stage", ".callout.block", ".pair .heading", ".node-table table", ".dock .legend", ".state-diagram > svg", ".diagram > svg"]) {
+  for (const selector of [".page .stage", ".callout.block", ".pair .comparison-heading", ".node-table table", ".dock .legend", ".state-diagram > svg", ".diagram > svg"]) {
     const parts = [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility({ visibilityProperty: true }));
     const row = figure.appendChild(create("g", {}, ...parts.flatMap(shapes)));
     for (const it of [...row.querySelectorAll("*")].reverse()) {

@@ -101,7 +101,7 @@ function fitCaption(text, family, width) {
  * @returns {HTMLElement | undefined}
  */
 function cloneTable() {
-  const table = document.querySelector(".page .node-table:not(.beside *)");
+  const table = document.querySelector(".page .node-table:not(.comparison-stage *)");
   if (!table) return undefined;
   const parts = [table, table.closest(".panel")?.querySelector("ul.legend")];
   const holder = document.createElement("div");

@@ -41,7 +41,7 @@ pub fn render_sentence(sentence: &Sentence, names: &[String], on: &Callback<Sent
                 let next = sentence.parts.get(place + 1).filter(|next| matches!(next, Part::Words(_)));
                 let next = next.map(|next| next.shown(names)).unwrap_or_default();
                 html! {
-                    <span class="thing">
+                    <span class="reference">
                         <Button kind={ButtonKind::Term} onclick={explain}>{ says }</Button>
                         { next[..punctuation(&next)].to_owned() }
                     </span>
@@ -50,9 +50,9 @@ pub fn render_sentence(sentence: &Sentence, names: &[String], on: &Callback<Sent
             Part::Thing(Referent::Nodes(nodes), _) => {
                 let enter = on.reform(move |_: PointerEvent| SentenceMsg::Highlight(nodes));
                 let leave = on.reform(|_: PointerEvent| SentenceMsg::Highlight(ReplicaSet::default()));
-                html! { <span class="thing" onpointerenter={enter} onpointerleave={leave}>{ says }</span> }
+                html! { <span class="reference" onpointerenter={enter} onpointerleave={leave}>{ says }</span> }
             }
-            Part::Thing(_, _) => html! { <span class="thing">{ says }</span> },
+            Part::Thing(_, _) => html! { <span class="reference">{ says }</span> },
         }
     };
     html! { <>{ for sentence.parts.iter().enumerate().map(part) }</> }

@@ -40,7 +40,7 @@ pub fn outcomes(cards: Option<&Cards>, on: &Callback<ShowMe>) -> Html {
         }
     };
     html! {
-        <div class="winners scrolls" tabindex="0" role="group" aria-label={title.clone()}>
+        <div class="outcomes scrolls" tabindex="0" role="group" aria-label={title.clone()}>
             <h2>{ title.clone() }</h2>
             <ul>{ for cards.iter().map(card) }</ul>
             <p class="hint">{ note.clone() }</p>
@@ -62,7 +62,7 @@ pub fn entries(run: RunContext<'_>, rows: Option<&[Forecast]>, on: &Callback<Sho
         None => html! { <p class="hint">{ label!("forecast-hidden") }</p> },
         Some([]) => html! { <p class="hint">{ label!("state-logs-empty") }</p> },
         Some(rows) => {
-            html! { <ul class="winners scrolls" tabindex="0" aria-label={label!("outlook")}>{ for rows.iter().map(row) }</ul> }
+            html! { <ul class="outcomes scrolls" tabindex="0" aria-label={label!("outlook")}>{ for rows.iter().map(row) }</ul> }
         }
     }
 }

@@ -90,7 +90,7 @@ fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
     html! {
         <g {class} role="button" tabindex={if step.is_some() { "0" } else { "-1" }} aria-label={name}
             aria-current={(step == Some(here)).then_some("true")} onclick={send(msg, &props.on)}>
-            <path class="reach" d={route.path(1.0)} />
+            <path class="message-target" d={route.path(1.0)} />
             { arrow_shape(route, matches!(message.end, End::Lost(_)), props.rem) }
         </g>
     }
@@ -200,7 +200,7 @@ pub fn tools(run: RunContext<'_>, sequence: &Sequence, length: u64, on: &Callbac
             if let Some(session) = run.session {
                 <details>
                     <summary>{ label!("sequence-filter") }</summary>
-                    <p class="kinds">{ for wording::words(session).traffic.into_iter().enumerate().filter_map(kind) }</p>
+                    <p class="traffic-filter">{ for wording::words(session).traffic.into_iter().enumerate().filter_map(kind) }</p>
                 </details>
             }
             if sequence.omitted > 0 {

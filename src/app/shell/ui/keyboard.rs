@@ -58,7 +58,7 @@ pub fn message(event: &KeyboardEvent) -> Option<RootMsg> {
 fn key(event: &KeyboardEvent) -> Option<Key> {
     // The browser's own history covers one field at a time, so the editors of documents replace it.
     let target = event.target_dyn_into::<web_sys::Element>();
-    let is_in_editor = target.is_some_and(|it| matches!(it.closest(".state-editor, .author"), Ok(Some(_))));
+    let is_in_editor = target.is_some_and(|it| matches!(it.closest(".state-editor, .walkthrough-editor"), Ok(Some(_))));
     if let Some(direction) = history_key(event).filter(|_| is_in_editor || !is_handled_by_target(event)) {
         return Some(Key::History(direction, is_in_editor));
     }

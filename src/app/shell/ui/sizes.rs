@@ -32,7 +32,7 @@ impl Sizes {
             rem: browser::rem(),
             screen: size("#page"),
             timeline: size(".time").0,
-            table: size(".page .node-table:not(.beside *)").0,
+            table: size(".page .node-table:not(.comparison-stage *)").0,
             row: size(".page > .dock tbody th").1,
             diagram: size(".diagram"),
         }

@@ -39,7 +39,7 @@ fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: 
     let halo = |spot: &NodePosition| html! { <circle class="counted-halo" transform={translation(spot.at)} r={px(HALO * spot.measures.outer)} /> };
     let speaker = scene.nodes.iter().zip(&floor.spots).find(|(node, _)| node.id == callout.node);
     let ring = speaker.map(
-        |(_, spot)| html! { <circle class="speaker" transform={translation(spot.at)} r={px(HALO * spot.measures.outer)} /> },
+        |(_, spot)| html! { <circle class="callout-node" transform={translation(spot.at)} r={px(HALO * spot.measures.outer)} /> },
     );
     html! { <g>{ for counted_spots(callout, scene, floor).map(halo) }{ ring }{ bubble.map(tail) }</g> }
 }

@@ -18,8 +18,8 @@ fn choice(choice: &Choice, is_open: bool, on: &Callback<Effect>) -> Html {
         <Button kind={ButtonKind::Choice} {class} disabled={!is_open} pressed={choice.is_selected}
             onclick={send(choice.msg.clone(), on)}>
             { choice.text.clone() }
-            if choice.is_selected { <small class="mine">{ label!("lessons-you") }</small> }
-            if choice.is_correct { <small class="truth" role="img" aria-label={label!("lessons-correct-answer")}>{ "✓" }</small> }
+            if choice.is_selected { <small class="selected-mark">{ label!("lessons-you") }</small> }
+            if choice.is_correct { <small class="correct-mark" role="img" aria-label={label!("lessons-correct-answer")}>{ "✓" }</small> }
         </Button>
     }
 }
@@ -84,7 +84,7 @@ pub fn show_card(
         <section {class} aria-label={name}>
             if let Some((index, count)) = card.progress {
                 <@{if card.is_walkthrough || !has_heading { "h1" } else { "p" }} class="title">
-                    { card.number.map(|number| format!("{number}. ")) }{ title.clone() }{ " · " }<span class="thing">{ label!("lessons-position", number = index + 1, count = count) }</span>
+                    { card.number.map(|number| format!("{number}. ")) }{ title.clone() }{ " · " }<span class="reference">{ label!("lessons-position", number = index + 1, count = count) }</span>
                 </@>
                 if card.parts.is_empty() {
                     <progress value={(index + 1).to_string()} max={count.to_string()} aria-hidden="true" />

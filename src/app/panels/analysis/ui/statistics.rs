@@ -65,7 +65,7 @@ pub fn tables(run: RunContext<'_>, session: &Session, send: &Callback<Effect>) -
     html! {
         <section class="analysis scrolls" tabindex="0" aria-label={label!("statistics-title")}>
             <p class="note">{ format!("{} – {}", language().time(from_us), language().time(to_us)) }</p>
-            <table class="others costs">
+            <table class="data-table statistics">
                 <caption>{ label!("statistics-messages-sent") }</caption>
                 { head.clone() }
                 <tbody>
@@ -73,7 +73,7 @@ pub fn tables(run: RunContext<'_>, session: &Session, send: &Callback<Effect>) -
                     { row(label!("statistics-total"), &sum) }
                 </tbody>
             </table>
-            <table class="others costs">
+            <table class="data-table statistics">
                 <caption>{ label!("statistics-time-as-leader") }</caption>
                 { head }
                 <tbody>

@@ -40,7 +40,7 @@ pub fn headings(run: RunContext<'_>) -> Option<(String, String)> {
 /// The heading above the current run during a comparison.
 pub fn current_heading(run: RunContext<'_>) -> Html {
     let name = headings(run).map(|(here, _)| here);
-    html! { if let Some(name) = name { <p class="heading"><b>{ name }</b></p> } }
+    html! { if let Some(name) = name { <p class="comparison-heading"><b>{ name }</b></p> } }
 }
 
 /// The compared run's cluster view and node table.
@@ -66,8 +66,8 @@ pub fn compared_run_view(
         None => html! { <svg class="stage" ref={picture.motion.stage()} /> },
     };
     html! {
-        <section class="beside" aria-label={heading.clone()}>
-            <p class="heading">
+        <section class="comparison-stage" aria-label={heading.clone()}>
+            <p class="comparison-heading">
                 <b>{ heading }</b>
                 if beside.is_behind() {
                     <span class="note" role="status">{ label!("panel-catching-up") }</span>

@@ -39,7 +39,7 @@ fn filter(session: &Session, sieve: &EventFilter, on: &Callback<Effect>) -> Html
     let current = sieve.clone();
     let on_node = on_change.reform(move |index: usize| EventFilter { replica: nodes[index], ..current.clone() });
     html! {
-        <p class="sieve">
+        <p class="event-filter">
             <input type="search" aria-label={label!("list-find-events")} placeholder={label!("list-find-events")} value={sieve.search.clone()} oninput={on_search} />
             <Select label={label!("list-event-type")} options={kinds} selected={sieve.kind} on_change={on_kind} />
             <Select label={label!("setting-nodes")} options={names} {selected} on_change={on_node} />

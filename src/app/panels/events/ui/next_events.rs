@@ -84,7 +84,7 @@ fn row(index: usize, event: &NextEvent, props: &NextProps) -> Html {
         <li id={format!("next-event-{index}")} role="option" aria-selected={(props.selected == Some(event.name)).to_string()}
             class={classes!((message.is_some() && message == props.pointed).then_some("pointed"))}
             onclick={send(Effect::Inspect(event.name), &props.on)} onpointerover={props.on_point.reform(move |_| message)}>
-            <span class="what" aria-hidden="true">{ summary }</span>
+            <span class="event-summary" aria-hidden="true">{ summary }</span>
             <span class="spoken">{ event.description.clone() }</span>{ " " }
             <small class="preview">{ preview }</small>{ " " }
             <small>{ event.status.clone() }</small>

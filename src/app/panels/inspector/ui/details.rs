@@ -47,7 +47,7 @@ fn table(table: &Table) -> Html {
         }
     };
     html! {
-        <table class="others">
+        <table class="data-table">
             <caption>{ table.caption.clone() }</caption>
             <thead><tr>{ for table.heads.iter().map(|head| html! { <th scope="col">{ head.clone() }</th> }) }</tr></thead>
             <tbody>{ for table.rows.iter().map(|row| html! { <tr>{ for row.iter().enumerate().map(cell) }</tr> }) }</tbody>
@@ -65,7 +65,7 @@ pub fn details(details: &Details, send: &Callback<Effect>) -> Html {
             { buttons(&details.acts) }
             { for details.numbers.iter().map(|&purpose| number(purpose, send)) }
             if !details.rows.is_empty() {
-                <dl class="inside">{ for rows }</dl>
+                <dl class="detail-rows">{ for rows }</dl>
             }
             if let Some(list) = &details.list {
                 <h3>{ list.heading }</h3>

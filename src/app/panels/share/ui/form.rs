@@ -167,7 +167,7 @@ fn share_walkthrough(
     let code = links::embed_route(&file.title, route, &browser::shared_address(), size);
     html! {
         <>
-            <label class="presents">
+            <label class="presentation-option">
                 <input type="checkbox" checked={presents} onchange={on_presents.reform(move |_| !presents)} />
                 { label!("author-presents") }
             </label>

@@ -41,7 +41,7 @@ pub fn panel(
         && draft.title_error().is_none()
         && draft.steps.iter().all(|step| step.error().is_none());
     html! {
-        <section class="author" aria-label={label!("walkthrough")}>
+        <section class="walkthrough-editor" aria-label={label!("walkthrough")}>
             { back(send) }
             <h1 class="headline" tabindex="-1">{ label!("walkthrough") }</h1>
             if draft.steps.is_empty() {

@@ -44,7 +44,7 @@ fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize)
                 if matches!(first[0], Cell::Id(_)) { { button(label!("assignment-plain-csv"), true) } }
             </div>
             <div role="region" aria-label={title.to_owned()} tabindex="0">
-                <table class="others">
+                <table class="data-table">
                     <thead><tr>{ for table.columns.iter().zip(first).map(column) }{ for action.map(|_| html! { <td /> }) }</tr></thead>
                     <tbody>{ for table.rows.iter().enumerate().map(row) }</tbody>
                 </table>

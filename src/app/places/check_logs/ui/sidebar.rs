@@ -30,7 +30,7 @@ pub fn replay_sidebar(
                 <Button onclick={send(TraceMsg::Report, on)}>{ label!("trace-report") }</Button>
             </p>
             if let Some(event) = replay.last() {
-                <p class="raw"><span>{ traced.place(event.line) }</span><code>{ traced.line(event.line) }</code></p>
+                <p class="log-line"><span>{ traced.place(event.line) }</span><code>{ traced.line(event.line) }</code></p>
             }
             { notice }
         </section>

@@ -24,7 +24,7 @@ pub fn screen(send: &Callback<Effect>) -> Html {
             </section>
             <section class="card">
                 <h2>{ label!("trace-supported") }</h2>
-                <ul class="needs">{ for kinds.map(|kind| html! { <li>{ kind }</li> }) }</ul>
+                <ul class="spaced-list">{ for kinds.map(|kind| html! { <li>{ kind }</li> }) }</ul>
                 { recorder::offer() }
             </section>
         </div>

@@ -124,7 +124,7 @@ fn others(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html {
         html! {
             <details>
                 <summary>{ label!("trace-violation-group", count = group.len(), rule = group[0].rule) }</summary>
-                <ol class="needs">{ for group.iter().map(item) }</ol>
+                <ol class="spaced-list">{ for group.iter().map(item) }</ol>
             </details>
         }
     };

@@ -60,12 +60,12 @@ fn draw(sign: LegendSymbol) -> Html {
         LegendSymbol::Down => node(None, html! {}),
         LegendSymbol::Paused => node(
             Some(RoleKind::Follower),
-            html! { <path class="bars" transform="translate(0 12)" d={pause_bars(9.0)} /> },
+            html! { <path class="pause-bars" transform="translate(0 12)" d={pause_bars(9.0)} /> },
         ),
         LegendSymbol::ELECTION_TIMEOUT => node(
             Some(RoleKind::Follower),
             html! {
-                <><path class="fuse" data-soon="" d={timer_arc(38.0, RADIUS, 0.3)} /><path class="spark" data-soon="" transform="translate(-36 11)" d={timer_tip(RADIUS)} /></>
+                <><path class="fuse" data-soon="" d={timer_arc(38.0, RADIUS, 0.3)} /><path class="timer-tip" data-soon="" transform="translate(-36 11)" d={timer_tip(RADIUS)} /></>
             },
         ),
         LegendSymbol::Unattached => node(Some(RoleKind::Unattached), html! {}),
@@ -74,7 +74,7 @@ fn draw(sign: LegendSymbol) -> Html {
         LegendSymbol::REQUEST => message("ask", "RequestVote t1", false),
         LegendSymbol::RESPONSE => message("answer", &label!("rpc-granted"), false),
         LegendSymbol::Entries => message("ask", "AppendEntries", true),
-        LegendSymbol::Heartbeat => message("beat", &label!("arrow-heartbeat"), false),
+        LegendSymbol::Heartbeat => message("heartbeat", &label!("arrow-heartbeat"), false),
         LegendSymbol::Lost => {
             html! { <><path class={classes!("trail", hue(1))} d="M-50 0H0" /><path class="lost" d={cross(6.0)} /></> }
         }
@@ -85,26 +85,26 @@ fn draw(sign: LegendSymbol) -> Html {
         LegendSymbol::CONFLICTING => return entries(&[(Committed, 1), (Conflicting, 1), (Conflicting, 1)]),
         LegendSymbol::PARTITION => {
             let line = "M-50 -30Q-20 20 50 30";
-            html! { <><path class="band" d={line} /><path class="seam" d={line} /></> }
+            html! { <><path class="partition-band" d={line} /><path class="partition-line" d={line} /></> }
         }
         LegendSymbol::Slow => {
-            html! { <><path class="slow" d="M-50 0H-16M16 0H50" /><text class="wait" y="4.5">{ "3 s" }</text></> }
+            html! { <><path class="link-line" d="M-50 0H-16M16 0H50" /><text class="wait" y="4.5">{ "3 s" }</text></> }
         }
         LegendSymbol::BLOCKED_ONE_WAY => {
-            html! { <><path class="slow" d="M-50 0H0" /><path class="lost" d={cross(6.0)} /></> }
+            html! { <><path class="link-line" d="M-50 0H0" /><path class="lost" d={cross(6.0)} /></> }
         }
         LegendSymbol::Client => {
-            html! { <g class="person" transform="translate(0 20)"><circle cy="-31" r="8.5" /><path d="M-16 -3A16 16 0 0 1 16 -3Z" /></g> }
+            html! { <g class="client-figure" transform="translate(0 20)"><circle cy="-31" r="8.5" /><path d="M-16 -3A16 16 0 0 1 16 -3Z" /></g> }
         }
         LegendSymbol::LEADERSHIP => {
-            html! { <><rect class={classes!("reign", hue(1))} x="-50" y="-8" width="100" height="16" rx="4" /></> }
+            html! { <><rect class={classes!("leadership", hue(1))} x="-50" y="-8" width="100" height="16" rx="4" /></> }
         }
         LegendSymbol::ELECTION => {
             html! { <path class={classes!("asked", hue(2))} d={shape(Some(RoleKind::Candidate), 8.0)} /> }
         }
-        LegendSymbol::ACTION => html! { <path class="act" d="M0 8v-16h10l-3 4l3 4h-10" /> },
+        LegendSymbol::ACTION => html! { <path class="action-flag" d="M0 8v-16h10l-3 4l3 4h-10" /> },
         LegendSymbol::Ahead => {
-            html! { <rect class={classes!("reign", "ahead", hue(2))} x="-50" y="-8" width="100" height="16" rx="4" /> }
+            html! { <rect class={classes!("leadership", "ahead", hue(2))} x="-50" y="-8" width="100" height="16" rx="4" /> }
         }
         LegendSymbol::VIOLATION => html! { <path class="alarm" d="M0 -14V14" /> },
         LegendSymbol::Terms => return entries(&[1, 2, 3, 4, 5].map(|term| (Committed, term))),
@@ -118,7 +118,7 @@ pub fn help_page(found: Option<usize>) -> Html {
         html! { <li>{ draw(*sign) }<b>{ *name }</b><span>{ *says }</span></li> }
     };
     let group = |(heading, signs): &(&'static str, &'static [(LegendSymbol, &'static str, &'static str)])| {
-        html! { <section><h2>{ *heading }</h2><ul class="signs">{ for signs.iter().map(sign) }</ul></section> }
+        html! { <section><h2>{ *heading }</h2><ul class="legend-symbols">{ for signs.iter().map(sign) }</ul></section> }
     };
     let key =
         |(key, says): &(&'static str, &'static str)| html! { <><dt><kbd>{ *key }</kbd></dt><dd>{ *says }</dd></> };

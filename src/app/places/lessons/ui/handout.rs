@@ -10,7 +10,7 @@ pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
         html! {
             <li value={(place + 1).to_string()}>
                 { words.says.clone() }{ " " }<b>{ words.asks.clone() }</b>
-                <p class="room">{ for words.choices.iter().map(|choice| html! { <span>{ format!("☐ {choice}") }</span> }) }</p>
+                <p class="answer-space">{ for words.choices.iter().map(|choice| html! { <span>{ format!("☐ {choice}") }</span> }) }</p>
             </li>
         }
     };

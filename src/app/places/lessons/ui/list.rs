@@ -71,7 +71,7 @@ fn Thumbnail(props: &ThumbnailProps) -> Html {
         use_memo(props.moment.clone(), |moment| Session::from_run(Run::from_link(moment).ok()??).ok().map(Rc::new));
     html! {
         if let Some(session) = &*session {
-            <span class="sketch" aria-hidden="true"><Still session={session.clone()} size={SIZE} /></span>
+            <span class="thumbnail" aria-hidden="true"><Still session={session.clone()} size={SIZE} /></span>
         }
     }
 }

@@ -79,7 +79,7 @@ fn options(form: &Form, session: &Session, send: &Callback<WhatIfMsg>) -> Html {
         })
     }
     let check = |name: String, checked: bool, toggle: fn(&mut Form, Event)| {
-        html! { <label class="keep"><input type="checkbox" {checked} onchange={editing(form, send, toggle)} />{ name }</label> }
+        html! { <label class="experiment-option"><input type="checkbox" {checked} onchange={editing(form, send, toggle)} />{ name }</label> }
     };
     let on_range = editing(form, send, |form, event: InputEvent| form.sweep_texts[0] = input_value(&event));
     let on_node = editing(form, send, |form, index: usize| form.sweep_texts[1] = (index + 1).to_string());

@@ -84,7 +84,9 @@ impl Root {
             AppMsg::Page(
                 PageMsg::Walkthrough(AuthorMsg::Open | AuthorMsg::Delete(_))
                 | PageMsg::IncludedChapter(ChapterMsg::Delete),
-            ) => Some(".author .steps [aria-current], .author:not(:has(.steps [aria-current])) h1"),
+            ) => Some(
+                ".walkthrough-editor .steps [aria-current], .walkthrough-editor:not(:has(.steps [aria-current])) h1",
+            ),
             AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Submit | AnswerMsg::Back)) => Some(FEEDBACK),
             AppMsg::Assignment(msg) => focus_after(msg),
             AppMsg::Page(PageMsg::Effect(Effect::SeeAs(Some(_)))) if self.app.page().look.has_selection() => {

@@ -53,8 +53,11 @@ impl Root {
             Key::Shortcut(Shortcut::Escape) if self.popup.take().is_some() => return Redraw::All,
             _ if key_message(self.app.page(), key).is_some() => return self.send(AppMsg::Key(key)),
             Key::Enter => {
-                let selector =
-                    if self.app.page().look.has_selection() { ".inspector .primary" } else { ".primary, .moves .next" };
+                let selector = if self.app.page().look.has_selection() {
+                    ".inspector .primary"
+                } else {
+                    ".primary, .transport .next"
+                };
                 if let Ok(Some(button)) = document().query_selector(selector) {
                     button.unchecked_into::<web_sys::HtmlElement>().click();
                 }

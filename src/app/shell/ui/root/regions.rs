@@ -145,7 +145,7 @@ impl Root {
         };
         classes!(
             arrangement,
-            (self.rows() <= FEW_ROWS).then_some("few"),
+            (self.rows() <= FEW_ROWS).then_some("few-rows"),
             (self.rows() > DETAILED_NODES_MAX).then_some("dense")
         )
     }

@@ -62,12 +62,12 @@ impl Root {
             self.layout_classes(),
             story_classes(self.app.page().context()),
             self.app.page().source().controls().is_by_hand.then_some("by-hand"),
-            has_drawer(self.app.page()).then_some("reading"),
+            has_drawer(self.app.page()).then_some("with-drawer"),
             (self.app.page().look.overlay() == Overlay::Walkthrough && self.app.page().beside.is_none())
                 .then_some("authoring"),
             (self.app.page().look.overlay() == Overlay::STATE_EDITOR).then_some("setting-up"),
-            self.app.page().school.has_task().then_some("doing"),
-            is_asked.then_some("learning"),
+            self.app.page().school.has_task().then_some("with-task"),
+            is_asked.then_some("with-lesson"),
             self.app.page().look.ending.map(|_| "with-question"),
             self.app.page().school.passage().map(|_| "with-beats"),
             self.app.page().beside.as_ref().filter(|it| it.is_pair()).map(|_| "pair"),
@@ -132,8 +132,8 @@ impl Root {
                 let on_election = on.app.reform(|()| AppMsg::Follow(address::of(Subject::Election)));
                 ("welcome", html! { <Welcome is_still={self.prefers_reduced_motion()} {on_sandbox} {on_election} /> })
             }
-            Screen::Help => ("reading marks", help_page(page.look.found_term)),
-            Screen::CheckLogs => ("reading log-start", check_logs::ui::start::screen(&on.effect)),
+            Screen::Help => ("sectioned", help_page(page.look.found_term)),
+            Screen::CheckLogs => ("log-start", check_logs::ui::start::screen(&on.effect)),
             Screen::WhatIf => {
                 let (send, on_search) = (on.page.reform(PageMsg::WhatIf), on.page.reform(PageMsg::FindViolation));
                 (
@@ -141,7 +141,7 @@ impl Root {
                     what_if::ui::screen::screen(&page.what_if, &page.hunting, &on.context(page)?, &send, on_search),
                 )
             }
-            Screen::PathEnd => ("reading marks lessons", path_end(&places.units, &Record::load(&Browser))),
+            Screen::PathEnd => ("sectioned lessons", path_end(&places.units, &Record::load(&Browser))),
             Screen::Lessons => {
                 let unfinished = page.school.open_course().filter(|course| !course.is_over());
                 let open = unfinished.map(|course| (course.title().to_owned(), course.section()));
@@ -149,7 +149,7 @@ impl Root {
                     <Lessons all={places.units.clone()} search={places.search.clone()} is_protocol_view={page.look.is_close}
                         record={Record::load(&Browser)} earlier={Rc::from(page.runs.saved(&Browser))} {open} on={on.app.reform(AppMsg::Lessons)} />
                 };
-                ("reading marks lessons", list)
+                ("sectioned lessons", list)
             }
         };
         Some(html! {

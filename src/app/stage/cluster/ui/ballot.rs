@@ -12,7 +12,7 @@ use yew::prelude::*;
 fn mark(Mark { kind, text, rect: Rect { centre, half: (half_width, half_height) } }: &Mark) -> Html {
     let state = match kind {
         MarkKind::Voter(response) | MarkKind::Count(response) => match response {
-            Response::Granted => "has",
+            Response::Granted => "granted",
             Response::Rejected => "rejected",
             Response::NotHeard => "not-heard",
         },

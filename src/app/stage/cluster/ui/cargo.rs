@@ -53,7 +53,7 @@ pub struct Shipments {
 /// The visible cell of the table beside a stage, and its centre in the stage's coordinates.
 fn cell(stage: &NodeRef, node: ReplicaId, offset: u64) -> Option<(Element, Point)> {
     let stage = stage.cast::<Element>()?;
-    let selector = format!(":scope:not(.reading) > .dock [data-row='{node}'] > [data-offset='{offset}']");
+    let selector = format!(":scope:not(.with-drawer) > .dock [data-row='{node}'] > [data-offset='{offset}']");
     let cell = stage.parent_element()?.query_selector(&selector).ok()??;
     let [own, origin, frame] =
         [&cell, &stage, &cell.closest(".node-table").ok()??].map(Element::get_bounding_client_rect);

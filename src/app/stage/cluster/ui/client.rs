@@ -106,14 +106,14 @@ pub fn Client(props: &ClientProps) -> Html {
     let state = if client.is_unsure { Some("?") } else { client.waits.then_some("…") };
     html! {
         <g class={classes!("client", is_chosen.then_some("chosen"))} transform={translation(*at)}>
-            <g class="person" role="button" tabindex="0" aria-label={client.name.clone()} {onclick}>
+            <g class="client-figure" role="button" tabindex="0" aria-label={client.name.clone()} {onclick}>
                 <circle class="target" r={px(radius.max(TARGET / 2.0))} />
                 { figure(*radius) }
                 if *radius >= 0.9 * rem {
-                    <text class="who" y={px(0.7 * radius + 0.75 * rem)}>{ label!("page-client") }</text>
+                    <text class="owner-name" y={px(0.7 * radius + 0.75 * rem)}>{ label!("page-client") }</text>
                 }
                 if let Some(state) = state {
-                    <text class="unsure" x={px(0.6 * radius + 0.4 * rem)} y={px(-0.3 * radius)}>{ state }</text>
+                    <text class="client-status" x={px(0.6 * radius + 0.4 * rem)} y={px(-0.3 * radius)}>{ state }</text>
                 }
             </g>
         </g>

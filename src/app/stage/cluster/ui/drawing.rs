@@ -190,8 +190,8 @@ fn cuts(floor: &SceneLayout, on_press: Option<&Callback<Press>>) -> Html {
     html! {
         if !floor.cuts.is_empty() {
             <g class="partition" role="button" tabindex="0" aria-label={label!("legend-partition")} {onclick}>
-                <path class="band" d={floor.cuts.path()} />
-                <path class="seam" d={floor.cuts.path()} />
+                <path class="partition-band" d={floor.cuts.path()} />
+                <path class="partition-line" d={floor.cuts.path()} />
                 if let Some(at) = floor.cuts.caption {
                     <text class="caption" transform={translation(at)} y="4">{ label!("legend-partition") }</text>
                 }
@@ -207,7 +207,7 @@ fn link_line(scene: &Scene, floor: &SceneLayout, link: &Link) -> Option<Html> {
     Some(match &link.takes {
         Some(takes) => html! {
             <g class="link" aria-hidden="true">
-                <path class="slow" d={format!("M{}L{}", point(from), point(to))} />
+                <path class="link-line" d={format!("M{}L{}", point(from), point(to))} />
                 <g transform={translation(floor.delay_place(scene, link)?)}>
                     <text class="wait" y="4.5">{ takes.clone() }</text>
                 </g>
@@ -215,7 +215,7 @@ fn link_line(scene: &Scene, floor: &SceneLayout, link: &Link) -> Option<Html> {
         },
         None => html! {
             <g class="link" aria-hidden="true">
-                <path class="slow" d={format!("M{}L{}", point(from), point(at(0.5)))} />
+                <path class="link-line" d={format!("M{}L{}", point(from), point(at(0.5)))} />
                 <path class="lost" transform={translation(at(0.5))} d={cross(6.0)} />
             </g>
         },

@@ -31,7 +31,7 @@ impl MessageProps {
         let manner = match flight.manner {
             MessageStyle::REQUEST => "ask",
             MessageStyle::RESPONSE => "answer",
-            MessageStyle::HEARTBEAT => "beat",
+            MessageStyle::HEARTBEAT => "heartbeat",
             MessageStyle::HEARTBEAT_RESPONSE => "heard",
         };
         classes!(
@@ -69,7 +69,7 @@ pub fn MessageArrow(props: &MessageProps) -> Html {
     html! {
         <g class={props.classes(if props.is_arriving { "arriving" } else { "message" })} {role} {tabindex}
             aria-label={role.map(|_| flight.label.clone())} {onclick}>
-            <path class="reach" d={route.path(1.0)} />
+            <path class="message-target" d={route.path(1.0)} />
             <path class="route" d={route.path(1.0)} />
             <path class="trail" ref={refs.trail.clone()} />
             if props.is_arriving {

@@ -140,16 +140,16 @@ pub fn Node(props: &NodeProps) -> Html {
             <circle class="target" r={px(it.outer.max(22.0))} />
             if node.fuse.is_some() {
                 <path class="fuse" ref={refs.line.clone()} />
-                <path class="spark" ref={refs.spark.clone()} d={timer_tip(radius)} />
+                <path class="timer-tip" ref={refs.spark.clone()} d={timer_tip(radius)} />
             }
             <path class="outline" d={outline} />
             // A new shape is a new element, so that its entry animation plays.
             <path key={node.word} class="body" d={shape(node.role, radius)} />
             <text class="id" font-size={px(id_size)} y={px(if has_word { radius * 0.02 } else { id_size * 0.28 })}>{ node.label.clone() }</text>
             if node.is_paused {
-                <path class="bars" transform={translation(if has_word { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) })} d={pause_bars(radius * 0.3)} />
+                <path class="pause-bars" transform={translation(if has_word { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) })} d={pause_bars(radius * 0.3)} />
             } else if word_fits {
-                <text class="word" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, (0.8125 * rem).max(0.22 * radius)))} y={px(word_y)}
+                <text class="role-caption" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, (0.8125 * rem).max(0.22 * radius)))} y={px(word_y)}
                     textLength={word_length} lengthAdjust="spacingAndGlyphs">{ node.word }</text>
             }
             if let Some(when) = last_heard {
@@ -165,7 +165,7 @@ pub fn Node(props: &NodeProps) -> Html {
                 <g class="nameplate fact" transform={translation((0.0, -it.ring.max(radius + 0.7 * rem) - 0.75 * rem))}>{ plate(note, 1.1 * rem, false) }</g>
             }
             if node.term != NO_TERM {
-                <g class="tag" transform={translation((0.0, tag_y))}>{ plate(&tag, rem, true) }</g>
+                <g class="term-tag" transform={translation((0.0, tag_y))}>{ plate(&tag, rem, true) }</g>
             }
             { for plates.iter().enumerate().map(|(index, &(class, text))| html! {
                 <g {class} transform={level(index)}>
@@ -176,7 +176,7 @@ pub fn Node(props: &NodeProps) -> Html {
                 <text class={classes!("caption", (role == Some(caption)).then_some("role-name"))} y={px(caption_y)}>{ caption.to_owned() }</text>
             }
             if let Some(letter) = side {
-                <g class="side" transform={translation((-0.95 * radius, -0.7 * radius))}>{ plate(&letter.to_string(), rem, false) }</g>
+                <g class="partition-side" transform={translation((-0.95 * radius, -0.7 * radius))}>{ plate(&letter.to_string(), rem, false) }</g>
             }
             if let Some(work) = &badges.work {
                 <g class="nameplate busy" transform={level(plates.len())}>{ work_plate(work, badges.work_us.is_some(), &refs.work, rem) }</g>
@@ -272,5 +272,5 @@ fn answer_flag(spot: &NodePosition, rem: f64, points_left: bool) -> Html {
     let (radius, scale) = (spot.radius, rem / 16.0);
     let foot = (-radius * 0.39).max(56.0 * scale - spot.at.1);
     let transform = format!("translate({} {}) scale({})", px(side * radius.max(2.0 * rem) * 0.92), px(foot), px(scale));
-    html! { <g class="flag" {transform}><path {d} /><text {x} y="-39.5">{ label!("lessons-you") }</text></g> }
+    html! { <g class="guess-flag" {transform}><path {d} /><text {x} y="-39.5">{ label!("lessons-you") }</text></g> }
 }

@@ -38,7 +38,7 @@ pub fn Transport(TransportProps { is_playing, is_next, is_stepping, frames, on, 
         (if is_last { label!("practice-replay") } else { label!("page-play") }, "M4.5 1.5L14 8L4.5 14.5Z")
     };
     html! {
-        <div class="moves">
+        <div class="transport">
             <Button label={label!("page-step-back")} unavailable={is_first}
                 onclick={press(TimeMsg::Back { is_event: false })}>
                 { button_icon("M12 2V14L5 8ZM3 2H5V14H3Z") }<span class="caption">{ label!("control-back") }</span>

@@ -85,15 +85,16 @@ impl TimeLineProps {
             let (x, y) = (self.x(span.0) + self.scaled(8.0), self.scaled(BAR_TOP + 12.5));
             html! {
                 <>
-                    { self.rect(classes!("reign", hue(it.term), when), span, BAR_TOP, BAR_HEIGHT) }
+                    { self.rect(classes!("leadership", hue(it.term), when), span, BAR_TOP, BAR_HEIGHT) }
                     if let Some(text) = self.fitting(&it.says, span) {
-                        <text class={classes!("who", hue(it.term), when)} x={px(x)} y={px(y)}>{ text.clone() }</text>
+                        <text class={classes!("owner-name", hue(it.term), when)} x={px(x)} y={px(y)}>{ text.clone() }</text>
                     }
                 </>
             }
         };
         let strip = |(index, it): (usize, &LeaderPeriod)| {
-            let (span, class) = ((replaced_us(index), it.span_us.1), classes!("reign", "stale", hue(it.term), when));
+            let (span, class) =
+                ((replaced_us(index), it.span_us.1), classes!("leadership", "stale", hue(it.term), when));
             (span.0 < span.1).then(|| self.rect(class, span, BAR_BOTTOM - STRIP, STRIP))
         };
         all.iter().enumerate().map(bar).chain(all.iter().enumerate().filter_map(strip)).collect()
@@ -119,7 +120,7 @@ impl TimeLineProps {
                     <path class={classes!("asked", hue(it.term), (it.at_us > self.now_us).then_some("ahead"))}
                         transform={translation((self.x(it.at_us), self.scaled(5.0)))} d={shape(Some(RoleKind::Candidate), self.scaled(4.0))} />
                 }) }
-                <path class="act" d={self.flags()} />
+                <path class="action-flag" d={self.flags()} />
                 if let Some(us) = self.reigns.broken_us {
                     <path class="alarm" d={format!("M{} 0V{}", px(self.x(us)), px(self.scaled(BAR_BOTTOM)))} />
                 }

@@ -44,7 +44,7 @@ impl ButtonKind {
             Self::Secondary => "button",
             Self::Quiet => "button quiet",
             Self::Text => "text-button",
-            Self::Term => "term-button",
+            Self::Term => "art",
             Self::Choice => "button choice",
             Self::Segment => "segment",
             Self::Tab => "tab",

@@ -184,7 +184,7 @@ pub fn tools(run: RunContext<'_>, sequence: &Sequence, length: u64, on: &Callbac
     });
     let kind = |(kind, name): (usize, &str)| {
         (!name.is_empty())
-            .then(|| html! { <Button kind={ButtonKind::Row} pressed={!run.look.hidden.has(kind)} onclick={send(Effect::Look(ViewMsg::Kind(kind)), on)}>{ name.to_owned() }</Button> })
+            .then(|| html! { <Button kind={ButtonKind::Row} size={ButtonSize::Small} pressed={!run.look.hidden.has(kind)} onclick={send(Effect::Look(ViewMsg::Kind(kind)), on)}>{ name.to_owned() }</Button> })
     };
     html! {
         <div class="diagram-tools">

@@ -74,7 +74,7 @@ pub fn panel(
 ) -> Html {
     let (inquiry, chain) = (&*open.inquiry, &open.answer.chain);
     let replay = |(index, causes): (usize, String)| {
-        html! { <Button kind={ButtonKind::primary_if(index == 0)} class="replay" onclick={send(WhyMsg::Replay(index), on_why)}>{ label!("why-replay", causes = causes) }</Button> }
+        html! { <Button kind={ButtonKind::primary_if(index == 0)} onclick={send(WhyMsg::Replay(index), on_why)}>{ label!("why-replay", causes = causes) }</Button> }
     };
     let replays =
         chain.blame.iter().flat_map(|it| it.remedies().into_iter().map(|some| cause_names(session, it, some)));

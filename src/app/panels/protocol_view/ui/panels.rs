@@ -140,7 +140,10 @@ impl Panels<'_> {
         let tabs = TABS.iter().filter(|(_, panes)| is_offered(panes[0]));
         html! {
             <p class="tabs panel-tabs" role="group" aria-label={label!("panels")}>
-                { for tabs.map(|(name, panes)| html! { <Button kind={ButtonKind::Tab} pressed={panes.contains(&current)} onclick={send(Effect::Protocol(ProtocolMsg::Show(panes[0])), self.send)}>{ label!(name) }</Button> }) }
+                for (name, panes) in tabs {
+                    <Button kind={ButtonKind::Tab} pressed={panes.contains(&current)}
+                        onclick={send(Effect::Protocol(ProtocolMsg::Show(panes[0])), self.send)}>{ label!(name) }</Button>
+                }
             </p>
         }
     }
@@ -222,7 +225,14 @@ impl Panels<'_> {
     fn body(self, pane: Pane) -> Html {
         let (run, contents, on) = (self.run, self.contents, self.send);
         let choice = |options: &[(&str, Pane)]| {
-            html! { <p class="switch small">{ for options.iter().map(|&(name, it)| html! { <Button kind={ButtonKind::Segment} size={ButtonSize::Small} pressed={it == pane} onclick={send(Effect::Protocol(ProtocolMsg::Show(it)), on)}>{ label!(name) }</Button> }) }</p> }
+            html! {
+                <p class="switch small">
+                    for &(name, it) in options {
+                        <Button kind={ButtonKind::Segment} size={ButtonSize::Small} pressed={it == pane}
+                            onclick={send(Effect::Protocol(ProtocolMsg::Show(it)), on)}>{ label!(name) }</Button>
+                    }
+                </p>
+            }
         };
         let is_lesson = matches!(self.arrangement, Arrangement::Simple(_));
         match (pane, contents) {

@@ -24,7 +24,7 @@ fn card(kind: Kind) -> Html {
 
 pub fn section() -> Html {
     html! {
-        <section class="practice-cards">
+        <section>
             <div><h2>{ label!("practice-title") }</h2><p class="note">{ label!("practice-intro") }</p></div>
             <ul class="cards">{ for Kind::OFFERED.map(card) }</ul>
         </section>

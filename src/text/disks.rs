@@ -12,8 +12,8 @@ impl Phrases<'_> {
     /// Formats a duration, in seconds if it is one second or longer.
     pub fn duration(self, us: u64) -> String {
         match u32::try_from(us) {
-            Ok(us @ ..1_000_000) => self.language().span(us),
-            _ => self.language().time(us),
+            Ok(us @ ..1_000_000) => self.language.span(us),
+            _ => self.language.time(us),
         }
     }
 
@@ -21,8 +21,8 @@ impl Phrases<'_> {
     pub fn work(self, kind: WorkKind, entries: u64) -> Sentence {
         match kind {
             WorkKind::Sync => tr!(for self, "work-sync"),
-            WorkKind::Apply if entries == 0 => tr!(for self, "work-apply", entries_word = self.terminology().entries),
-            WorkKind::Apply if self.terminology().pulls => tr!(for self, "work-apply-records", count = entries),
+            WorkKind::Apply if entries == 0 => tr!(for self, "work-apply", entries_word = self.terminology.entries),
+            WorkKind::Apply if self.terminology.pulls => tr!(for self, "work-apply-records", count = entries),
             WorkKind::Apply => tr!(for self, "work-apply-entries", count = entries),
             WorkKind::Snapshot => tr!(for self, "work-snapshot"),
             _ => unreachable!("{kind:?} has no phrase"),
@@ -59,7 +59,7 @@ impl Phrases<'_> {
 
     /// Describes the action that sets how long a node's syncs, applies and snapshots take. Zero durations are omitted.
     pub(super) fn durations(self, id: ReplicaId, durations: Durations) -> Sentence {
-        let node = || self.language().who(id);
+        let node = || self.language.who(id);
         let sync =
             if durations.sync_mode == SyncMode::Background { "action-sync-background" } else { "action-sync-blocking" };
         let parts = [
@@ -68,7 +68,7 @@ impl Phrases<'_> {
             ("action-snapshot-time", durations.snapshot_us),
         ];
         let describe = |(message, us): (&str, u32)| {
-            let (duration, entry) = (self.duration(us.into()), self.terminology().entry);
+            let (duration, entry) = (self.duration(us.into()), self.terminology.entry);
             (us > 0).then(|| tr!(for self, message, node = node(), duration = duration, entry_word = entry).capital())
         };
         let all = self.join(parts.into_iter().filter_map(describe));

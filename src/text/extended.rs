@@ -14,9 +14,9 @@ use crate::{label, tr};
 impl Phrases<'_> {
     /// Describes an action, such as stalling the disk of node 2.
     pub fn action(self, action: &Action) -> Sentence {
-        let node = self.language().who(action.place());
+        let node = self.language.who(action.place());
         match *action {
-            Action::Command(command) => self.language().command(&command),
+            Action::Command(command) => self.language.command(&command),
             Action::SetSyncInterval { interval_us: 0, .. } => {
                 tr!(for self, "action-sync-always", node = node).capital()
             }
@@ -42,15 +42,15 @@ impl Phrases<'_> {
 
     /// Describes what a note reports about the node `id`.
     pub fn extended_note(self, id: ReplicaId, note: ExtendedNote) -> Sentence {
-        let node = self.language().who(id);
+        let node = self.language.who(id);
         match note {
             ExtendedNote::LostUnsynced { synced_us, entries } => {
-                let message = match (entries, self.terminology().pulls) {
+                let message = match (entries, self.terminology.pulls) {
                     (0, _) => "note-lost-unsynced",
                     (_, false) => "note-lost-unsynced-entries",
                     (_, true) => "note-lost-unsynced-records",
                 };
-                tr!(for self, message, node = node, time = self.language().time(synced_us), count = entries)
+                tr!(for self, message, node = node, time = self.language.time(synced_us), count = entries)
             }
             ExtendedNote::WorkStarted { work, entries, duration_us, is_blocking } => {
                 let message = if is_blocking { "note-work-blocks" } else { "note-work-in-background" };
@@ -63,7 +63,7 @@ impl Phrases<'_> {
             }
             ExtendedNote::TaskQueued { work, from } => {
                 let work = self.work(work, 0);
-                match from.map(|sender| self.language().who(sender)) {
+                match from.map(|sender| self.language.who(sender)) {
                     Some(from) => tr!(for self, "note-message-queued", node = node, work = work, from = from),
                     None => tr!(for self, "note-request-queued", node = node, work = work),
                 }
@@ -77,10 +77,10 @@ impl Phrases<'_> {
             }
             ExtendedNote::SyncInterrupted { .. } => tr!(for self, "note-sync-interrupted", node = node),
             ExtendedNote::BackupRestored { taken_us, entries: 0, .. } => {
-                tr!(for self, "note-backup-restored", node = node, time = self.language().time(taken_us))
+                tr!(for self, "note-backup-restored", node = node, time = self.language.time(taken_us))
             }
             ExtendedNote::BackupRestored { taken_us, offset, entries } => {
-                let (time, lost) = (self.language().time(taken_us), self.entry_range(offset, entries));
+                let (time, lost) = (self.language.time(taken_us), self.entry_range(offset, entries));
                 tr!(for self, "note-backup-lacks", node = node, time = time, lost = lost)
             }
             ExtendedNote::NoBackup => tr!(for self, "note-no-backup", node = node),
@@ -97,20 +97,20 @@ impl Phrases<'_> {
 
     /// Describes a scheduled action with its time, and why it was skipped if there is an `error`.
     pub fn scheduled(self, at_us: u64, action: Sentence, error: Option<&CommandError>) -> Sentence {
-        let action = tr!(for self, "view-scheduled", time = self.language().time(at_us), command = action);
-        let failure = error.map(|error| tr!(for self, "notice-action-failed", reason = self.language().cannot(error)));
+        let action = tr!(for self, "view-scheduled", time = self.language.time(at_us), command = action);
+        let failure = error.map(|error| tr!(for self, "notice-action-failed", reason = self.language.cannot(error)));
         self.join([action].into_iter().chain(failure))
     }
 
     /// Describes where a branch of `count` events diverged from its parent.
     pub fn branch_origin(self, parent: &str, at_us: u64, action: Sentence, count: u64) -> Sentence {
-        let time = self.language().time(at_us);
+        let time = self.language.time(at_us);
         tr!(for self, "view-branch-origin", parent = parent, time = time, command = action, count = count)
     }
 
     /// Summarises a run: its protocol, its position and its number of actions.
     pub fn run(self, run: &Run) -> String {
         let message = if run.commands.is_empty() { "view-run" } else { "view-run-with-actions" };
-        label!(for self, message, protocol = self.terminology().protocol, event = run.position, count = run.commands.len())
+        label!(for self, message, protocol = self.terminology.protocol, event = run.position, count = run.commands.len())
     }
 }

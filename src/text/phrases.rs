@@ -13,30 +13,21 @@ use crate::sim::Sim;
 use crate::{label, tr};
 
 #[derive(Clone, Copy)]
-pub struct Phrases<'a>(pub &'a dyn Language, pub &'a Terminology, pub(super) Rules);
+pub struct Phrases<'a> { pub language: &'a dyn Language, pub terminology: &'a Terminology, pub(super) rules: Rules }
 
 impl<'a> Phrases<'a> {
     pub fn of(language: &'a dyn Language, sim: &Sim) -> Self {
-        Self(language, language.words_of(sim), Rules::of(&sim.settings().protocol))
+        Self { language, terminology: language.words_of(sim), rules: Rules::of(&sim.settings().protocol) }
     }
 
     /// For text about the unchanged protocol, such as an imported log.
     pub const fn standard(language: &'a dyn Language, words: &'a Terminology) -> Self {
-        Self(language, words, Rules::STANDARD)
-    }
-
-    pub const fn language(self) -> &'a dyn Language {
-        self.0
-    }
-
-    pub const fn terminology(self) -> &'a Terminology {
-        self.1
+        Self { language, terminology: words, rules: Rules::STANDARD }
     }
 
     /// Implements `tr!(for phrases, ...)`.
     pub fn format(self, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
-        let Self(language, _, rules) = self;
-        format_under(language.code(), rules, id, arguments)
+format_under(self.language.code(), self.rules, id, arguments)
     }
 
     /// Names a set of nodes as a list of their numbers.
@@ -57,11 +48,11 @@ impl<'a> Phrases<'a> {
     }
 
     pub fn term(self, term: u32) -> Sentence {
-        Part::Thing(Referent::Term(term), format!("{} {term}", self.terminology().epoch).into()).into()
+        Part::Thing(Referent::Term(term), format!("{} {term}", self.terminology.epoch).into()).into()
     }
 
     pub fn entry(self, offset: u64) -> Sentence {
-        Part::Thing(Referent::Entry(offset), format!("{} {}", self.terminology().entry, self.terminology().number(offset)).into()).into()
+        Part::Thing(Referent::Entry(offset), format!("{} {}", self.terminology.entry, self.terminology.number(offset)).into()).into()
     }
 
     /// A message whose only arguments are `$nodes` and their `$count`.
@@ -87,7 +78,7 @@ impl<'a> Phrases<'a> {
     /// Explains why a node's log is behind those of the nodes `ahead`: by its last term, or else by its length.
     pub fn log_behind(self, (term, length): (u32, u64), ahead: ReplicaSet, (their_term, _): (u32, u64)) -> Sentence {
         let message = if term < their_term { "answer-last-term-lower" } else { "answer-log-shorter" };
-        let (nodes, word) = (self.nodes(ahead), self.terminology().epoch);
+        let (nodes, word) = (self.nodes(ahead), self.terminology.epoch);
         tr!(for self, message, nodes = nodes, word = word, term = term, length = length).by("Raft §5.4.1")
     }
 

@@ -15,15 +15,14 @@ use crate::sim::{TraceEvent, Violation};
 #[expect(clippy::disallowed_methods, reason = "the locale carries the rules")]
 impl Phrases<'_> {
     fn locale(self) -> Locale {
-        let Self(language, _, rules) = self;
+        let Self { language, rules, .. } = self;
         Locale { code: language.code(), rules }
     }
 
     /// Adapts the wording to the circumstances of the step with this trace, such as a timeout that the user forced.
     #[must_use]
     pub fn in_step(self, trace: &[TraceEvent]) -> Self {
-        let Self(language, terminology, rules) = self;
-        Self(language, terminology, rules.in_step(trace))
+        Self { rules: self.rules.in_step(trace), ..self }
     }
 
     /// One action or decision of a node, with its reason.
@@ -32,30 +31,30 @@ impl Phrases<'_> {
     }
 
     pub fn step(self, explanation: &Explanation) -> Sentence {
-        self.locale().step(self.terminology(), explanation)
+        self.locale().step(self.terminology, explanation)
     }
 
     /// The answer to a question such as “why is this entry not committed?”.
     pub fn because(self, question: Question, because: &QuestionAnswer) -> Sentence {
-        self.locale().because(self.terminology(), question, because)
+        self.locale().because(self.terminology, question, because)
     }
 
     /// Why a node is in its current state.
     pub fn reason(self, reason: Reason) -> Sentence {
-        self.locale().reason(self.terminology(), reason)
+        self.locale().reason(self.terminology, reason)
     }
 
     /// One short sentence about the last change.
     pub fn brief(self, change: Change, around: &ChangeContext) -> Sentence {
-        self.locale().brief(self.terminology(), change, around)
+        self.locale().brief(self.terminology, change, around)
     }
 
     /// The cluster's state in a few words.
     pub fn headline(self, headline: &Headline) -> Sentence {
-        self.locale().headline(self.terminology(), headline)
+        self.locale().headline(self.terminology, headline)
     }
 
     pub fn violation(self, violation: &Violation) -> Sentence {
-        self.locale().violation(self.terminology(), violation)
+        self.locale().violation(self.terminology, violation)
     }
 }

@@ -21,7 +21,7 @@ impl<L: Localized> Answers for L {
         };
         let cite = |kip, paper| if words.pulls { kip } else { paper };
         let replication = cite("KIP-595 · Raft §5.3", "Raft §5.3");
-        let phrases = Phrases(self, words, self.locale().rules);
+        let phrases = Phrases { language: self, terminology: words, rules: self.locale().rules };
         match *because {
             QuestionAnswer::IsCommitted { holders } => {
                 say!(self, "because-is-committed", entry = self.locale().entry(words, entry), holders).by(words.source)

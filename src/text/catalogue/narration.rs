@@ -66,9 +66,9 @@ pub fn headline(locale: Locale, words: &Terminology, headline: &Headline) -> Sen
         }
         Headline::Rivals { candidates, need } => say!(locale, "headline-candidates", candidates, need).capital(),
         Headline::PreVote { candidates, votes, need } => {
-            Phrases(&locale, words, locale.rules).pre_vote(candidates, votes, need)
+            Phrases { language: &locale, terminology: words, rules: locale.rules }.pre_vote(candidates, votes, need)
         }
-        Headline::SplitVote { epoch, .. } => Phrases(&locale, words, locale.rules).split_vote(epoch),
+        Headline::SplitVote { epoch, .. } => Phrases { language: &locale, terminology: words, rules: locale.rules }.split_vote(epoch),
         Headline::Nobody => say!(locale, "headline-no-leader"),
         Headline::Waits { write, on: count, need, is_old } => {
             let nodes = if words.pulls {
@@ -176,9 +176,9 @@ pub fn reason(locale: Locale, words: &Terminology, reason: Reason) -> Sentence {
         Reason::WouldLose { is_apart: true } => say!(locale, "reason-minority"),
         Reason::WouldLose { .. } => say!(locale, "reason-would-lose"),
         Reason::AsksPreVotes { votes, need } => say!(locale, "reason-pre-votes", votes, need),
-        Reason::LogBehind { own, ahead, theirs } => Phrases(&locale, words, locale.rules).log_behind(own, ahead, theirs),
+        Reason::LogBehind { own, ahead, theirs } => Phrases { language: &locale, terminology: words, rules: locale.rules }.log_behind(own, ahead, theirs),
         Reason::NewDisk => say!(locale, "reason-new-disk").by("KIP-853"),
-        Reason::LacksMajorityOf(voters) => Phrases(&locale, words, locale.rules).about("reason-lacks-majority", voters),
+        Reason::LacksMajorityOf(voters) => Phrases { language: &locale, terminology: words, rules: locale.rules }.about("reason-lacks-majority", voters),
         Reason::Resigned => say!(locale, "reason-resigned"),
     }
 }

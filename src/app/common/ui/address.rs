@@ -1,4 +1,5 @@
-//! The targets of links within the page. They keep the visitor's language and the host's parameters.
+//! Builds the `href` of links within Raftwerk. They keep the visitor's language, and any URL parameters of the site
+//! that hosts the page.
 
 use super::browser;
 use crate::app::common::model::path::NextStep;
@@ -19,7 +20,8 @@ pub fn shared(route: &Route) -> String {
     route.to_url(&browser::shared_address())
 }
 
-/// Another page of the site, such as `manual/guide.html#sharing`.
+/// Another page of the site, such as `manual/guide.html#sharing`. The single-file edition of Raftwerk contains those
+/// pages, and selects one with a parameter.
 pub fn of_page(path: &str) -> String {
     if browser::single_file_site().is_none() {
         return path.to_owned();
@@ -28,7 +30,7 @@ pub fn of_page(path: &str) -> String {
     format!("{address}{}page={path}", query_mark(&address))
 }
 
-/// The reading page of a lesson, or their `index`. The single file has none.
+/// A lesson as a static article, or the `index` of those articles. The single-file edition has none.
 pub fn of_reading_page(name: &str) -> Option<String> {
     browser::single_file_site().is_none().then(|| format!("read/{}/{name}.html", selected_language().code))
 }

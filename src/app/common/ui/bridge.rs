@@ -1,4 +1,5 @@
-//! The events exchanged with the scripts in `www/bridge`. `protocol.d.ts` there describes their payloads.
+//! The custom DOM events by which the Rust code talks to the scripts in `www/bridge`, which handle files, workers,
+//! video and the embedding page. `protocol.d.ts` there describes their payloads.
 
 use gloo_utils::document;
 use wasm_bindgen::{JsCast, JsValue};

@@ -11,7 +11,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Storage, Window};
 
-/// Storage, the workers and `www/boot.js`.
+/// The real [`PageEnvironment`]. It uses web storage, and reaches the workers through [`Bridge`] events.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Browser;
 
@@ -85,7 +85,7 @@ impl PageEnvironment for Browser {
         window().confirm_with_message(question).unwrap_or(false)
     }
 
-    /// The URL follows the route, which the model holds.
+    /// Does nothing, because the URL is rewritten from the model's route.
     fn clear_address(&mut self) {}
 
     fn hunt(&mut self, task: &str) {
@@ -114,7 +114,7 @@ pub fn address() -> String {
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
-/// In the single HTML file, the address of its public site, which is empty if there is none.
+/// `Some` only in the edition of Raftwerk that is one HTML file: the address of its public site, or empty without one.
 pub fn single_file_site() -> Option<String> {
     document().get_element_by_id("raftwerk-site")?.get_attribute("content")
 }

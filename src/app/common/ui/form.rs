@@ -1,4 +1,5 @@
-//! Connects fields to the model, so that their content outlasts their components.
+//! Keeps what the user types into a panel's fields in the page's model, so that it survives when the components are
+//! unmounted. A component gets its fields by name, from [`use_form`].
 
 use crate::app::common::model::fields::Fields;
 use std::str::FromStr;

@@ -1,4 +1,4 @@
-//! Components.
+//! The Yew components of several features.
 
 pub mod address;
 pub mod bridge;

@@ -1,4 +1,5 @@
-//! Renders a sentence in which node names highlight their nodes and terms open their definitions.
+//! Renders a [`Sentence`] with its interactive parts. Hovering over a node's name highlights that node, and selecting a
+//! glossary term ([`Referent::Art`]) opens its definition.
 
 use super::button::{Button, ButtonKind};
 use crate::raft::ReplicaSet;

@@ -43,7 +43,7 @@ impl<'a> Answerer<'a> {
     }
 
     pub(crate) fn candidacy(&self, id: ReplicaId) -> Candidacy {
-        let (sim, words) = (self.sim, self.say.1);
+        let (sim, words) = (self.sim, self.say.terminology);
         let Prospect { because, votes, after, .. } = prospect(sim, self.now_us, id);
         let is_shutting_down =
             || sim.timers(id).is_some_and(|(it, _)| it.armed().any(|(timer, _)| timer.kind == TimerKind::Shutdown));
@@ -155,7 +155,7 @@ impl<'a> Answerer<'a> {
         let general = || say.because(Question::WhyNotCommitted { offset }, &because);
         let status = match (because, sim.leader()) {
             (QuestionAnswer::NoSuchEntry, _) => return general(),
-            (QuestionAnswer::IsCommitted { .. }, _) => tr!(for self.say, "answer-entry-committed").by(say.1.source),
+            (QuestionAnswer::IsCommitted { .. }, _) => tr!(for self.say, "answer-entry-committed").by(say.terminology.source),
             _ if is_superseded(sim, offset, entry) => {
                 let message = if has_guarantees(sim) { "answer-entry-superseded" } else { "answer-entry-conflicts" };
                 tr!(for self.say, message).by("Raft §5.4.3")
@@ -170,7 +170,7 @@ impl<'a> Answerer<'a> {
             (QuestionAnswer::TooFewHaveIt { .. }, Some((_, term)))
                 if entry.epoch < term && !commits_older_by_count(sim) =>
             {
-                tr!(for say, "answer-entry-older", term_word = say.1.epoch, term = say.term(term)).by("Raft §5.4.2")
+                tr!(for say, "answer-entry-older", term_word = say.terminology.epoch, term = say.term(term)).by("Raft §5.4.2")
             }
             (QuestionAnswer::TooFewHaveIt { .. }, Some((leader, _))) => {
                 let wiped = sim.replica(leader).map(|it| wiped_voters(sim, it)).filter(|wiped| !wiped.is_empty());

@@ -31,7 +31,7 @@ impl Chance {
         match self {
             Self::Possible { leader, needs_repairs } => {
                 let message = if needs_repairs { "answer-can-commit-repaired" } else { "answer-can-commit" };
-                tr!(for say, message, count = count, leader = say.0.who(leader))
+                tr!(for say, message, count = count, leader = say.language.who(leader))
             }
             Self::Never(ahead) => {
                 tr!(for say, "answer-never-commits", count = count, nodes = say.nodes(ahead)).by("Raft §5.4.1")

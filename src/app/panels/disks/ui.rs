@@ -1,4 +1,5 @@
-//! The *Disks* panel.
+//! The *Disks* panel. For one node or for all, the user sets how long syncs, applies and snapshots take, stalls the
+//! disk, or causes data loss by a power failure, an old backup or a damaged entry.
 
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::controls::switch;
@@ -61,6 +62,7 @@ struct DamageProps {
 
 #[component]
 fn DamageForm(DamageProps { entries, on }: &DamageProps) -> Html {
+    // No entry has the initial offset, so the last entry is selected until the user chooses one.
     let (chosen, on_choose) = use_form().field("damaged", u32::MAX);
     let selected = entries.iter().position(|&(_, offset)| offset == chosen).unwrap_or(0);
     let Some(&(_, offset)) = entries.get(selected) else { return Html::default() };

@@ -1,4 +1,4 @@
-//! The controls that both editors have: undo and redo, and the list of drafts.
+//! The controls that the walkthrough editor and the state editor share: undo and redo, and the list of stored drafts.
 
 use crate::app::common::ui::browser::Browser;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};

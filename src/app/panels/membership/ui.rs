@@ -1,4 +1,5 @@
-//! Controls for single-node membership changes, joint consensus and learners.
+//! The *Membership* panel, in which the user adds and removes voters and learners: one node at a time, or, in Raft,
+//! several at once by joint consensus.
 
 use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::ui::form::use_form;
@@ -70,7 +71,7 @@ fn controls(session: &Session, members: &Membership, on: &Callback<Effect>) -> H
             let onclick = change.reform(move |_| (how, ReplicaSet::only(id)));
             html! { <Button size={ButtonSize::Small} label={format!("{text}: {name}")} {onclick}>{ text.clone() }</Button> }
         };
-        html! { <li class="buttons small"><span>{ format!("{name} · {status}") }</span>{ for actions.into_iter().filter(|it| it.0).map(button) }</li> }
+        html! { <li class="buttons small"><span>{ format!("{name} · {status}") }</span>{ for actions.into_iter().filter(|&(is_offered, ..)| is_offered).map(button) }</li> }
     };
     let commit = |offset| {
         let (on, leader) = (on.clone(), members.leader);

@@ -1,4 +1,5 @@
-//! How an election can end, and what can become of each entry.
+//! Draws two panes of *Analysis*: *Outcomes*, which lists how an election can end, and *Safe entries*, which lists what
+//! can become of each log entry. *Show me* plays an example of a row.
 
 use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::ui::controls::send;
@@ -18,6 +19,7 @@ fn show(subject: &str, msg: Option<ShowMe>, on: &Callback<ShowMe>) -> Html {
     }
 }
 
+/// The *Outcomes* pane. `cards` is `None` while they would reveal the answer to a question.
 pub fn outcomes(cards: Option<&Cards>, on: &Callback<ShowMe>) -> Html {
     let Some(Cards { title, cards, note }) = cards else {
         return html! { <p class="hint">{ label!("forecast-hidden") }</p> };
@@ -48,6 +50,7 @@ pub fn outcomes(cards: Option<&Cards>, on: &Callback<ShowMe>) -> Html {
     }
 }
 
+/// The *Safe entries* pane. `rows` is `None` during playback, and while they would reveal an answer.
 pub fn entries(run: RunContext<'_>, rows: Option<&[Forecast]>, on: &Callback<ShowMe>) -> Html {
     let row = |Forecast { subject, reason, demonstration }: &Forecast| {
         html! {

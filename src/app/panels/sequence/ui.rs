@@ -1,4 +1,5 @@
-//! The sequence diagram and its controls.
+//! Draws the sequence diagram as SVG, with the controls for its position, spacing, zoom and filter. Selecting an arrow
+//! goes to its delivery or loss, or inspects the message if it is still in flight.
 
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{reveal, send};
@@ -96,7 +97,8 @@ fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
     }
 }
 
-/// The sentence with the same number is the control for keyboards and screen readers.
+/// A numbered circle of the *Why?* panel. It is only for the pointer: keyboards and screen readers use the panel's
+/// sentence with the same number.
 fn marker(number: usize, marker: &Marker, diagram: &Diagram<'_>, on: &Callback<Effect>) -> Html {
     let (x, y) = diagram.markers[number - 1];
     html! {

@@ -1,4 +1,5 @@
-//! The sentences of an explanation beside its diagram.
+//! Draws the *Why?* panel: the question, one numbered sentence for each event in the [`Chain`] of causes, and the
+//! buttons that replay the run without a cause. A sequence diagram of those events replaces the cluster view.
 
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{send, switch};
@@ -53,10 +54,11 @@ fn sentences(inquiry: &Inquiry, chain: &Chain, navigation: Option<(u64, &Callbac
 
 #[derive(PartialEq, Eq, Properties)]
 pub struct CausesProps {
+    /// The run, as a URL fragment.
     pub link: String,
 }
 
-/// The chain of a run that a search has found.
+/// The sentences alone, without controls. They explain a run that a search has found.
 #[component]
 pub fn Causes(CausesProps { link }: &CausesProps) -> Html {
     let list = use_memo(link.clone(), |link| {

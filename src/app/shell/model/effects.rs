@@ -62,7 +62,7 @@ impl Page {
             Effect::StartFollowUp => self.control().start_follow_up(),
             Effect::Bid(bidder, node) => self.control().place_bid(bidder, node, outside),
             Effect::RestartElection => self.edit_election(restart, outside),
-            Effect::SkipBeats => self.control().show_chapter(false),
+            Effect::SkipBeats => self.control().seek_to_chapter(),
             Effect::BackToQuestion => self.control().return_to_question(),
             Effect::ToggleProse => self.look.hides_prose ^= true,
             Effect::EndWalkthrough => self.control().end_walkthrough(),

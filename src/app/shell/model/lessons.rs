@@ -42,7 +42,7 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut 
                     attempt.return_to_shown();
                 }
                 course.guess(guess);
-                page.control().show_chapter(false);
+                page.control().seek_to_chapter();
             }
             // The student was working on a task, or has solved it.
             (Some(attempt), _) => {
@@ -51,7 +51,7 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut 
                 }
                 page.control().continue_attempt(attempt);
             }
-            (None, _) if has_moved || has_other_case => page.control().show_chapter(false),
+            (None, _) if has_moved || has_other_case => page.control().seek_to_chapter(),
             // The chapter's introduction plays again, unless the student has begun to choose nodes.
             (None, _) if group.is_some() => page.control().show_chapter(group == Some(ReplicaSet::default())),
             (None, _) => {}

@@ -118,7 +118,7 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
 /// Whether the key is Page Up at the very start of a lesson.
 pub fn leads_to_previous_lesson(page: &Page, key: Key) -> bool {
     let is_at_start =
-        |course: &Course| (course.start().chapter, course.stage()) == (0, Stage::Told) && !course.is_at_follow_up();
+        |course: &Course| (course.chapter_index(), course.stage()) == (0, Stage::Told) && !course.is_at_follow_up();
     matches!(key, Key::Shortcut(Shortcut::Page(false)))
         && !is_covered(page)
         && page.place() == Place::Lessons

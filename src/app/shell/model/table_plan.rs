@@ -53,7 +53,7 @@ impl TablePlan {
         if course.attempt().is_some() || !course.task().is_empty() {
             return Self::default();
         }
-        let (index, _) = course.place();
+        let index = course.chapter_index();
         let chapter = Some((generation, index));
         let planned = if chapter == self.chapter { self.width } else { widest(session, request) };
         Self { width: planned.max(TableWidth::of(session, request)), chapter }

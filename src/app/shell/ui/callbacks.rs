@@ -62,6 +62,7 @@ impl Callbacks {
         }
     }
 
+    /// What a panel needs to read the run and to send effects; `None` without a run.
     pub fn context<'a>(&'a self, page: &'a Page) -> Option<PanelContext<'a>> {
         Some(PanelContext {
             run: page.context(),
@@ -71,6 +72,7 @@ impl Callbacks {
         })
     }
 
+    /// Renders the current status message, with its button.
     pub fn notice(&self, page: &Page) -> Html {
         page.notice_text()
             .map(|(text, button)| notice(text, button, &self.root.reform(|()| RootMsg::FollowNotice)))

@@ -12,7 +12,8 @@ pub struct OpenInFullProps {
     pub href: String,
 }
 
-/// The link from an embed to the full page. A sandbox may forbid the new tab, which only `window.open` reports.
+/// The link from an embed to the full page. A sandboxed iframe may forbid the new tab, which only `window.open`
+/// reports. The link is then shown for copying.
 #[component]
 pub fn OpenInFull(OpenInFullProps { href }: &OpenInFullProps) -> Html {
     let is_blocked = use_state_eq(|| false);

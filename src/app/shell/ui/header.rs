@@ -40,13 +40,14 @@ pub enum HeaderMsg {
     Language(&'static str),
 }
 
-/// What *Share* offers.
+/// What the *Share* button opens: the run's panel, or a pop-up with the link to the current screen.
 pub enum Shared {
     Run { is_open: bool },
     Link(String),
 }
 
 pub struct Header {
+    /// The section of the page whose tab is marked as current.
     pub place: Place,
     pub popup: Option<Popup>,
     pub choices: Choices,
@@ -99,7 +100,8 @@ impl Header {
                 }
             })
         });
-        let current = label!(PLACES[self.place as usize].1);
+        let (_, name_id) = PLACES[self.place as usize];
+        let current = label!(name_id);
         html! {
             <header class="header" {onkeydown}>
                 <p class="name">{ PRODUCT }</p>

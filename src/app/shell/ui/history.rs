@@ -6,6 +6,7 @@ use crate::app::shell::model::app::history::HistoryChange;
 use gloo_utils::window;
 use wasm_bindgen::{JsCast, JsValue};
 
+/// Whether the page is in an iframe.
 pub fn is_framed() -> bool {
     window().parent().ok().flatten() != Some(window())
 }
@@ -21,7 +22,7 @@ pub fn current_entry() -> Entry {
     Entry::parse(&window().location().href().unwrap_or_default(), state.as_deref())
 }
 
-/// A sandboxed frame may forbid the change, and then works without it.
+/// Changes the browser's history. A sandboxed iframe may forbid that, and then works without it.
 pub fn perform(change: HistoryChange) {
     let state = |entry: &Entry| entry.state().map_or(JsValue::NULL, JsValue::from);
     let _ = window().history().and_then(|history| match change {

@@ -46,7 +46,7 @@ pub fn message(event: &KeyboardEvent) -> Option<RootMsg> {
     if let (" " | "Enter", Some(thing)) = (event.key().as_str(), focused_svg_button(event)) {
         return Some(RootMsg::Activate(thing));
     }
-    // A screen scrolls, and *Practice* has no keys.
+    // On a screen of text, the browser needs the keys for scrolling. *Practice* has no shortcuts.
     let is_reading = browser::has(".screen, .header .drawer");
     if is_reading && !matches!(event.key().as_str(), "Escape" | "?") || browser::has(".practice") {
         return None;
@@ -56,7 +56,7 @@ pub fn message(event: &KeyboardEvent) -> Option<RootMsg> {
 }
 
 fn key(event: &KeyboardEvent) -> Option<Key> {
-    // The browser's own history covers one field at a time, so the editors of documents replace it.
+    // The browser's own undo covers one field at a time, so the editors of documents replace it.
     let target = event.target_dyn_into::<web_sys::Element>();
     let is_in_editor = target.is_some_and(|it| matches!(it.closest(".state-editor, .walkthrough-editor"), Ok(Some(_))));
     if let Some(direction) = history_key(event).filter(|_| is_in_editor || !is_handled_by_target(event)) {

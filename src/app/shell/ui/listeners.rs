@@ -1,4 +1,5 @@
-//! Listens to the keyboard, the window, the URL, system preferences and the bridge scripts.
+//! Turns browser events into [`RootMsg`]s: keys, link clicks, changes of the window, the URL and system preferences,
+//! and the [`Bridge`] events with which the page's JavaScript reports files and the results of workers.
 
 use super::message::RootMsg;
 use super::{history, keyboard};

@@ -1,4 +1,4 @@
-//! Components.
+//! The root component, the frame around the features (header, sidebar and footer), and the browser's events.
 //!
 //! `www/first.html` is a generated picture of the first screen, which is shown until the wasm file has loaded;
 //! `www/early.js` hides it on other visits. `www/boot.js` replays a click on it, and splits startup into three tasks.

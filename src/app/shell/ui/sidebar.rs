@@ -132,7 +132,8 @@ fn with_form(page: &Page, on: &Callbacks, content: Html) -> Html {
     html! { <ContextProvider<PanelForm> context={form}>{ content }</ContextProvider<PanelForm>> }
 }
 
-/// `has_bubble` says that the callout is in the cluster view. Otherwise it is shown here.
+/// Renders the sidebar. `has_bubble` says that the [callout](crate::app::stage::callout) fits into the cluster view;
+/// otherwise it is shown here.
 pub fn sidebar(
     page: &Page,
     narration: &Rc<Narration>,

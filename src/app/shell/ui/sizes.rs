@@ -6,7 +6,7 @@ use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::node_table::view::columns::LogSpace;
 use gloo_utils::document;
 
-/// The lowest row whose entries have two lines.
+/// The least height of a table row in which a log entry has room for two lines.
 const LARGE_ROW_REM: f64 = 2.6;
 
 /// In pixels.
@@ -42,7 +42,8 @@ impl Sizes {
         (self.screen.0 / self.rem, self.screen.1 / self.rem)
     }
 
-    /// A table that is not on screen is laid out for an exported picture.
+    /// The widths of the table and the diagram, in rem. A table that is not on screen gets the page's width, because it
+    /// may still be exported as a picture.
     pub fn widths(self) -> Widths {
         let table = if self.table > 0.0 { self.table } else { self.screen.0 };
         Widths {

@@ -1,4 +1,5 @@
-//! Draws a callout in two layers of the cluster view, or beside it.
+//! Draws a [callout](crate::app::stage::callout), the speech bubble in which a node explains its decision. The speaking
+//! node gets a ring, and the nodes that it counted towards a majority get a halo and a check mark.
 
 use super::view::content::Callout;
 use super::view::placement::{Bubble, LINE_HEIGHT};
@@ -16,6 +17,7 @@ use yew::prelude::*;
 /// The radius of a halo, as a multiple of that of the election timer.
 const HALO: f64 = 1.08;
 
+/// The positions of the nodes that the speaker counted towards a majority.
 fn counted_spots<'a>(
     callout: &Callout,
     scene: &'a Scene,
@@ -28,6 +30,7 @@ fn counted_spots<'a>(
     scene.nodes.iter().zip(&floor.spots).filter(move |(node, _)| counted.contains(node.id)).map(|(_, spot)| spot)
 }
 
+/// The triangle that points from the bubble to its node.
 fn tail(&Bubble { tail: [root, tip], font_size, .. }: &Bubble) -> Html {
     let scale = 0.55 * font_size / distance(root, tip);
     let corner = |side: f64| point((root.0 + side * (tip.1 - root.1), root.1 - side * (tip.0 - root.0)));
@@ -78,7 +81,8 @@ pub fn block(callout: &Callout) -> Html {
     }
 }
 
-/// `bubble` is `None` if the cluster view has no free place for the text.
+/// The layers that the callout adds below and above the cluster. `bubble` is `None` if the cluster view has no free
+/// place for the text.
 pub fn annotation(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &SceneLayout) -> Annotation {
     Annotation {
         background: background(callout, bubble, scene, floor),

@@ -1,4 +1,5 @@
-//! Draws a chapter with its question, for lessons, walkthroughs, scenarios and shared links.
+//! Draws the [card](crate::app::stage::chapter::model::content::Card) beside the cluster: a chapter's progress bar,
+//! text, question and buttons. It also draws the outline of a lesson's proof.
 
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
@@ -45,7 +46,8 @@ fn parts(all: &[(String, Effect)], current: usize, on: &Callback<Effect>) -> Htm
     html! { <nav class="parts" aria-label={label!("story-parts")}>{ for all.iter().enumerate().map(part) }</nav> }
 }
 
-/// A screen reader announces only the current beat.
+/// The sentences so far of a chapter that is told one [beat](crate::lesson::beat::Beat) at a time. A screen reader
+/// announces only the latest.
 fn beats(BeatText { earlier, before, marked, after }: &BeatText, context: &PanelContext<'_>) -> Html {
     let sentence = |text| render_sentence(text, context.session.names(), context.on_sentence);
     html! {
@@ -56,8 +58,8 @@ fn beats(BeatText { earlier, before, marked, after }: &BeatText, context: &Panel
     }
 }
 
-/// `definition` explains the glossary term that the user selected. `assignment` is the URL of the homework that has
-/// the lesson's challenge.
+/// Draws the card. `definition` explains the glossary term that the user selected. `assignment` is the URL of the
+/// homework that has the lesson's challenge.
 pub fn show_card(
     card: &Card,
     definition: Option<String>,

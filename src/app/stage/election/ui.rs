@@ -1,4 +1,5 @@
-//! The text and the buttons of an election by hand.
+//! The text and the buttons beside an [election by hand](crate::app::stage::election), in which the user triggers every
+//! timeout and delivery.
 
 use super::model::{can_undo, next_message};
 use super::view::{Caption, caption};

@@ -8,11 +8,13 @@ use crate::app::stage::run::model::look::Overlay;
 use crate::session::Session;
 use yew::prelude::*;
 
+/// What a panel needs to draw itself and to request changes.
 #[derive(Clone, Copy)]
 pub struct PanelContext<'a> {
     pub run: RunContext<'a>,
     pub session: &'a Session,
     pub send: &'a Callback<Effect>,
+    /// Receives the user's interactions with the names and terms in a sentence.
     pub on_sentence: &'a Callback<SentenceMsg>,
 }
 

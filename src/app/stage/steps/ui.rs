@@ -1,4 +1,4 @@
-//! Draws the steps, newest first. Selecting one goes back to it.
+//! Draws the list of the run's notable steps below the narration, newest first. Selecting one goes back to it.
 //!
 //! The list is not a live region, because the narration already announces each step.
 
@@ -21,7 +21,8 @@ pub struct StepListProps {
     pub on_time: Callback<TimeMsg>,
 }
 
-/// The list is one tab stop, and the up and down arrows move within it.
+/// The button to which a key press moves the focus. The list is one tab stop, and the up and down arrows move within
+/// it.
 fn neighbour(event: &KeyboardEvent) -> Option<Element> {
     let row = event.target_dyn_into::<Element>()?.parent_element()?;
     match event.key().as_str() {

@@ -1,4 +1,7 @@
-//! Draws the cluster view and its callout, without a frame loop.
+//! Draws one moment of a run as a picture that neither moves nor reacts, such as the preview in the list of lessons.
+//!
+//! It reuses the live cluster view, whose arrows and timers get their shapes from an animation loop. Here, a single
+//! frame of that animation is drawn after each render.
 
 use crate::app::stage::callout::ui::{annotation, block};
 use crate::app::stage::callout::view::content::Callout;
@@ -15,9 +18,12 @@ use yew::prelude::*;
 
 #[derive(Properties)]
 pub struct StillProps {
+    /// The run, paused at the moment to show.
     pub session: Rc<Session>,
-    /// The size for which it is laid out, in pixels. It is then scaled to fit its container.
+    /// The width and height for which the picture is laid out, in pixels. It is then scaled to fit its container.
     pub size: Point,
+    /// A [speech bubble](crate::app::stage::callout) for one node. If the picture has no room for it, it follows as a
+    /// block of text.
     #[prop_or_default]
     pub callout: Option<Callout>,
 }
@@ -30,17 +36,20 @@ impl PartialEq for StillProps {
 
 #[component]
 pub fn Still(StillProps { session, size, callout }: &StillProps) -> Html {
-    let ground = StageArea { width: size.0, height: size.1, rem: 16.0, has_nav: false, has_client: true };
+    let (width, height) = *size;
+    let ground = StageArea { width, height, rem: 16.0, has_nav: false, has_client: true };
     let (scene, at_us) = (Rc::new(scene(session)), session.playhead_us());
     let floor = Rc::new(SceneLayout::new(&scene, &ground));
     let motion = (*use_state(Motion::default)).clone();
-    motion.prepare(&scene, &floor, at_us, &[]);
-    let bubble = callout.as_ref().and_then(|callout| place(callout, &scene, &floor, &[], &motion.arrows()));
+    let (delivered_messages, badges) = (&[], &[]);
+    motion.prepare(&scene, &floor, at_us, delivered_messages);
+    let bubble = callout.as_ref().and_then(|callout| place(callout, &scene, &floor, badges, &motion.arrows()));
     let annotation = callout.as_ref().map(|callout| annotation(callout, bubble.as_ref(), &scene, &floor));
     use_effect({
         let (scene, floor, motion) = (scene.clone(), floor.clone(), motion.clone());
         move || {
-            motion.draw(&scene, &floor, at_us, 0.0, true);
+            let (now_ms, is_still) = (0.0, true);
+            motion.draw(&scene, &floor, at_us, now_ms, is_still);
         }
     });
     html! {

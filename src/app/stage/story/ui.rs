@@ -1,4 +1,5 @@
-//! Draws what the story adds to the stage: the rules so far, and Figure 2.
+//! Draws the rules that the student has found so far in the [story](crate::app::stage::story), *Invent Raft*. Its
+//! summary chapter compares them with Figure 2 of the Raft paper.
 
 use super::model::rules::{InventedRule, invented_rules};
 use crate::app::common::model::route::Subject;
@@ -13,7 +14,7 @@ pub fn chapter_url(chapter: usize) -> String {
     address::of(Subject::chapter(story::NAME, LessonStart { chapter, ..LessonStart::default() }))
 }
 
-/// The classes of the page.
+/// The CSS classes that adapt the page to the current chapter of the story.
 pub fn story_classes(run: RunContext<'_>) -> Classes {
     let Some(place) = run.story() else { return Classes::new() };
     classes!(
@@ -74,6 +75,7 @@ fn summary(story: &Story) -> Html {
     }
 }
 
+/// The rules or the summary. The tour, and a chapter that compares two runs, show neither.
 pub fn story_regions(run: RunContext<'_>) -> Option<Html> {
     let place = run.story()?;
     match place.chapter.activity {

@@ -10,7 +10,7 @@ use crate::app::stage::run::model::look::Viewpoint;
 use crate::label;
 use yew::prelude::*;
 
-/// It emits whether the cluster is to be revealed.
+/// The switch between the named node's view and the whole cluster. It emits true for the cluster.
 pub fn reveal_switch(node: String, is_revealed: bool, on: &Callback<bool>) -> Html {
     let options =
         [(label!("viewpoint-own", node = node), !is_revealed, false), (label!("viewpoint-cluster"), is_revealed, true)];

@@ -252,6 +252,13 @@ impl Course {
         (self.index, self.steps.len())
     }
 
+    /// The index of the current chapter.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn chapter_index(&self) -> usize {
+        self.index
+    }
+
     /// The progress within the current chapter.
     #[must_use]
     pub const fn stage(&self) -> Stage {

@@ -1,4 +1,4 @@
-//! Components.
+//! The Yew components of the *Analysis* tab.
 
 pub mod safety;
 pub mod statistics;

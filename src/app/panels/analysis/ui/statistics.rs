@@ -1,4 +1,5 @@
-//! The *Statistics* part of *Analysis*, with a second column while two runs are compared.
+//! The *Statistics* part of *Analysis*: the messages sent in each category, and each node's time as leader. It has a
+//! second column while two runs are compared.
 
 use crate::app::common::ui::button::Button;
 use crate::app::common::view::wording::{self, language};

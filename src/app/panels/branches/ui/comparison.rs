@@ -1,4 +1,5 @@
-//! The cluster view of the run that is being compared.
+//! Draws a second run beside the current one. It is another branch ([`ComparisonTarget::Future`]), the same cluster
+//! under the other protocol, or the second of a pair of runs that are shown together.
 
 use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::view::wording::language;

@@ -1,4 +1,5 @@
-//! The *Branches* panel.
+//! The *Branches* panel. Acting in the past of a run starts a new branch, and keeps the old continuation. The panel
+//! lists the branches, and lets the user rename, open, compare and remove them.
 
 use super::comparison::branch_name;
 use crate::app::common::ui::button::Button;
@@ -22,6 +23,7 @@ fn item(branch: &BranchView, &PanelContext { run, session, send, .. }: &PanelCon
         let action = wording::action_sentence(session, &fork.command);
         wording::phrases(session).branch_origin(&branch_name(session, fork.from), fork.at_us, action, branch.length)
     });
+    let this_branch = ComparisonTarget::Future(id);
     let rename = send.reform(move |name| Effect::Branches(BranchMsg::Name(id, name)));
     html! {
         <li key={id} aria-current={branch.is_current.then_some("true")}>
@@ -32,7 +34,7 @@ fn item(branch: &BranchView, &PanelContext { run, session, send, .. }: &PanelCon
                     <span class="note">{ label!("panel-you-are-here") }</span>
                 } else {
                     { button(label!("page-go-there"), &name, BranchMsg::Switch(id), send) }
-                    if run.beside.is_some_and(|other| other.which() == ComparisonTarget::Future(id)) {
+                    if run.beside.is_some_and(|other| other.which() == this_branch) {
                         { button(label!("panel-close"), &name, BranchMsg::Compare(None), send) }
                     } else {
                         { button(label!("panel-compare"), &name, BranchMsg::Compare(Some(ComparisonTarget::Future(id))), send) }

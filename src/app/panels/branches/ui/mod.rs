@@ -1,4 +1,4 @@
-//! Components.
+//! The Yew components of the *Branches* panel.
 
 pub mod comparison;
 pub mod list;

@@ -68,7 +68,7 @@ fn rows(name: String, lines: &[EventLine], on: &Callback<Effect>) -> Html {
     html! { <ol class="events" aria-label={name}>{ for lines.iter().rev().map(row) }</ol> }
 }
 
-/// The folded past. The short name fits one line, so that the next events do not move.
+/// Only the last event. Its short name fits one line, so that the next events do not move.
 fn folded(session: &Session) -> Html {
     last_event(session).map_or_else(
         || hint("list-no-past"),
@@ -76,7 +76,8 @@ fn folded(session: &Session) -> Html {
     )
 }
 
-/// The unfolded past. While a filter is set, it comes with the matching events of the known future.
+/// The list of past events. While a filter is set, a second list has the matching events that were already simulated
+/// beyond the current position.
 fn history(run: RunContext<'_>, session: &Session, on: &Callback<Effect>) -> (Html, Option<Html>) {
     let is_filtered = run.look.sieve != EventFilter::default();
     let future_rows = if is_filtered && !run.is_asking() { FUTURE_ROWS } else { 0 };

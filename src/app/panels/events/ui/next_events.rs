@@ -1,4 +1,5 @@
-//! The next events and the actions on them.
+//! The *Next events* list, in which the user selects a pending delivery or timeout and can run it at once. The buttons
+//! above it deliver or drop many messages together.
 
 use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::ui::controls::{reveal, send};
@@ -55,7 +56,9 @@ pub fn BulkActions(BulkProps { nodes, on }: &BulkProps) -> Html {
 
 #[derive(PartialEq, Properties)]
 pub struct NextProps {
+    /// The listed events, and how many more are pending.
     pub events: Rc<(Vec<NextEvent>, usize)>,
+    /// What each event would do if it ran now.
     pub previews: Rc<[String]>,
     pub selected: Option<EventName>,
     /// The message whose arrow is under the pointer.

@@ -102,7 +102,7 @@ impl Effects<'_> {
             Some(RoleKind::Leader) => tr!("preview-leader", node = node),
             Some(RoleKind::Candidate) => tr!("preview-candidate", node = node, term = say.term(is.epoch)),
             _ if self.notes().any(|it| it.summary().theme == NoteCategory::TRUNCATION) => {
-                tr!(for say, "preview-truncates", node = node, entries_word = say.1.entries)
+                tr!(for say, "preview-truncates", node = node, entries_word = say.terminology.entries)
             }
             // A leader's commit is news to the cluster, and a follower's is not.
             _ if let Some(end @ 1..) = is.committed

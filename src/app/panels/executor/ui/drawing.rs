@@ -1,4 +1,5 @@
-//! Lanes as a drawing, with the lifelines and arrows of the sequence diagram.
+//! Draws the [*Executor* panel](crate::app::panels::executor) as SVG: a horizontal lane for each node, a card for each
+//! task, an arrow for each message, and a vertical line for the clock. [`Layout`] supplies the positions, in rem.
 
 use super::task::{TaskButtons, class};
 use crate::app::panels::executor::view::geometry::{
@@ -20,6 +21,7 @@ pub struct Drawing<'a> {
     pub axis: [String; 3],
     /// The nodes whose names are highlighted.
     pub marked: ReplicaSet,
+    /// Pixels per unit of the layout.
     pub rem: f64,
     pub buttons: Option<TaskButtons<'a>>,
 }

@@ -1,4 +1,5 @@
-//! Lanes as lists that run from top to bottom, for narrow panels and screen readers.
+//! The [*Executor* panel](crate::app::panels::executor) as plain lists, for narrow screens and screen readers. Each
+//! [`Lane`] lists one node's past tasks, the clock, the messages on their way to it, and its waiting tasks.
 
 use super::task::{TaskButtons, class};
 use crate::app::common::ui::button::{Button, ButtonKind};

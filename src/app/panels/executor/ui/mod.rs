@@ -1,4 +1,4 @@
-//! Components.
+//! The Yew components of the *Executor* panel.
 
 mod drawing;
 mod list;

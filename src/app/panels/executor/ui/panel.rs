@@ -1,4 +1,6 @@
-//! The *Executor* panel: the controls of a test, and the lanes of all nodes or of the node that it follows.
+//! The [*Executor* panel](crate::app::panels::executor), which shows the nodes' task queues. As in a unit test with a
+//! mock clock, the user can run one task, advance the clock, and cancel a task or make it fail. If not all nodes fit,
+//! the panel shows one.
 
 use super::drawing::Drawing;
 use super::list::list;
@@ -21,7 +23,7 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct ExecutorProps {
     pub picture: Rc<Picture>,
-    /// A lesson chooses the subject, and lets no task be cancelled.
+    /// In a lesson, the user cannot start a comparison, or cancel or fail tasks.
     pub is_lesson: bool,
     /// Whether the user may run tasks and advance the clock.
     pub can_run: bool,

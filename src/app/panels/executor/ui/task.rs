@@ -1,4 +1,5 @@
-//! What the drawing and the list have in common about a task.
+//! The CSS classes of a task's card in the [*Executor* panel](crate::app::panels::executor), and the button that
+//! cancels the task or makes it fail. The SVG drawing and the plain list share them.
 
 use crate::app::common::ui::controls::send;
 use crate::app::panels::executor::view::lanes::{Card, Lane, State};

@@ -1,4 +1,5 @@
-//! Draws the inspector.
+//! Draws the inspector, the card that describes the selected message, timer, node, entry, link or client. Each action
+//! on the selection is an [`Offer`], which becomes a button and may have a keyboard shortcut.
 
 use super::details::details;
 use super::event::{comparison, effect};
@@ -26,6 +27,7 @@ fn show_offer(offer: &Offer, kind: ButtonKind, size: ButtonSize, on: &Callback<E
     }
 }
 
+/// The buttons that go to the previous and the next message in flight.
 fn pager(pager: Pager, on: &Callback<Effect>) -> Html {
     let turn = |sign: &'static str, name: String, message: FlightName| {
         html! { <Button kind={ButtonKind::Quiet} size={ButtonSize::Small} label={name} onclick={send(Effect::Inspect(message.into()), on)}>{ sign }</Button> }

@@ -1,4 +1,5 @@
-//! The part of the inspector that *More* unfolds.
+//! Draws the [`Details`] that the inspector's *More* button unfolds: further actions on the selected node, message,
+//! link or client, followed by its fields and tables.
 
 use super::link_conditions::conditions;
 use crate::app::common::ui::button::{Button, ButtonKind};
@@ -16,7 +17,7 @@ fn caption(purpose: Purpose) -> (String, &'static str) {
         Purpose::Again(..) => (label!("details-duplicate-after"), "ms"),
         Purpose::Clock(_) => (label!("details-clock-rate"), "%"),
         Purpose::Steadily(_) => (label!("details-write-interval"), "ms"),
-        Purpose::Apart => (label!("details-stagger-timeouts"), "ms"),
+        Purpose::STAGGER_TIMEOUTS => (label!("details-stagger-timeouts"), "ms"),
         Purpose::PushBack(_) => (label!("details-delay-timer"), "ms"),
     }
 }

@@ -1,4 +1,5 @@
-//! Draws the comparison and the effect of a delivery or a timeout.
+//! Draws the two parts of the inspector that describe a message or a timeout: the table that compares the message with
+//! its receiver's state, and the text that says how the node reacts and by which rule.
 
 use crate::app::common::view::flights::message_of;
 use crate::app::panels::inspector::view::comparison::Comparison;

@@ -1,4 +1,4 @@
-//! Components.
+//! The Yew components of the inspector.
 
 pub mod card;
 pub mod details;

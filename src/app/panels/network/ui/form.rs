@@ -1,4 +1,5 @@
-//! The *Network and clients* panel: links, clients, election timers and scheduled actions.
+//! The *Network and clients* panel. Here the user sets the latency and loss of all links, adds clients, staggers the
+//! nodes' election timeouts, asks why there is no leader, and schedules actions.
 
 use super::schedule::schedule;
 use crate::app::common::ui::button::Button;
@@ -31,15 +32,17 @@ pub fn panel(&PanelContext { run, session, send, .. }: &PanelContext<'_>) -> Htm
         html! { <Button {onclick}>{ wording::node(session, client_id(number)) }</Button> }
     };
     let usual = ClientOptions::default();
-    let options: Rc<[Field]> = Rc::new([
+    let client_fields: Rc<[Field]> = Rc::new([
         Field { label: label!("panel-request-timeout"), unit: "ms", first: usual.timeout_ms, scale: 1 },
         Field { label: label!("panel-retry-backoff"), unit: "ms", first: usual.backoff_ms, scale: 1 },
         Field { label: label!("panel-max-attempts"), unit: "", first: usual.attempts.into(), scale: 1 },
     ]);
     let add = send.reform(|(button, numbers): (usize, Rc<[u32]>)| {
+        // The values are in the order of `client_fields`.
+        let (writes, _) = CLIENTS[button];
         let attempts = u8::try_from(numbers[2]).unwrap_or(u8::MAX);
         let options =
-            ClientOptions { timeout_ms: numbers[0], backoff_ms: numbers[1], attempts, writes: CLIENTS[button].0 };
+            ClientOptions { timeout_ms: numbers[0], backoff_ms: numbers[1], attempts, writes };
         Effect::perform([Command::AddClient { options }])
     });
     html! {
@@ -50,9 +53,9 @@ pub fn panel(&PanelContext { run, session, send, .. }: &PanelContext<'_>) -> Htm
             { conditions(None, &session.base().links, &send.reform(Effect::perform)) }
             <h2>{ label!("panel-clients") }</h2>
             <p class="buttons">{ for (0..).take(session.sim().clients().len()).map(client) }</p>
-            <Numbers fields={options} buttons={Rc::from(CLIENTS.map(|(_, id)| label!(id)))} on_set={add} />
+            <Numbers fields={client_fields} buttons={Rc::from(CLIENTS.map(|(_, id)| label!(id)))} on_set={add} />
             <h2>{ label!("panel-election-timers") }</h2>
-            { number(Purpose::Apart, send) }
+            { number(Purpose::STAGGER_TIMEOUTS, send) }
             <p class="buttons">
                 <Button onclick={send.reform(|_| Effect::Look(ViewMsg::AskWhy))}>{ label!("panel-why-is-there-no-leader") }</Button>
             </p>

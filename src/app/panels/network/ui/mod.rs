@@ -1,4 +1,4 @@
-//! Components.
+//! The Yew components of the *Network and clients* panel.
 
 pub mod form;
 pub mod schedule;

@@ -1,4 +1,5 @@
-//! The field that schedules the next action, and the list of scheduled actions.
+//! Lets the user postpone an action: after they enter a time, their next action, such as a crash, is scheduled for
+//! then. The list below shows the actions that are waiting, and those that were skipped, with the reason.
 
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::number_field::Number;

@@ -1,4 +1,4 @@
-//! Components.
+//! The Yew components of the *New cluster* panel.
 
 pub mod form;
 pub mod settings;

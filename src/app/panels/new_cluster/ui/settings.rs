@@ -6,7 +6,7 @@ use crate::app::common::view::wording::language;
 use crate::app::panels::new_cluster::model::settings::{Draft, Kind, fields};
 use yew::prelude::*;
 
-/// `with_nodes` includes the fields for the number of nodes and non-voters.
+/// One input for each setting, with its validation error. `with_nodes` includes the numbers of nodes and non-voters.
 pub fn settings(draft: &Draft, with_nodes: bool, on_change: &Callback<Draft>) -> Html {
     let field = |(place, field): (usize, &'static crate::app::panels::new_cluster::model::settings::Field)| {
         let (label, unit) = language().setting(field.path);

@@ -18,7 +18,7 @@ fn obstacle(say: Phrases<'_>, obstacle: Obstacle) -> Sentence {
         Obstacle::Paused => tr!("outcome-paused"),
         Obstacle::NotAVoter => tr!("outcome-not-a-voter"),
         Obstacle::Voted { candidate } => tr!("outcome-voted", node = language().who(candidate)),
-        Obstacle::PastTerm => tr!("outcome-past-term", term_word = say.1.epoch),
+        Obstacle::PastTerm => tr!("outcome-past-term", term_word = say.terminology.epoch),
         Obstacle::TooFewVotes { unavailable, left, need } => {
             tr!("outcome-too-few", nodes = say.nodes(unavailable), left = left, need = need)
         }

@@ -1,3 +1,3 @@
-//! Components.
+//! The Yew components of the *Protocol* view.
 
 pub mod panels;

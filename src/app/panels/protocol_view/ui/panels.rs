@@ -1,4 +1,5 @@
-//! Draws the panels beside the cluster view: the table, and the panel of the selected tab.
+//! Draws the panels beside the cluster view: the node table, the tabs, and the selected tab's content. A tab has one or
+//! more [`Pane`]s, each drawn by its own feature from the prepared [`Contents`].
 
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
@@ -52,8 +53,9 @@ fn tab_name(pane: Pane) -> &'static str {
     TABS.iter().find(|(_, panes)| panes.contains(&pane)).map_or("table", |(name, _)| name)
 }
 
-/// The requests of the panels that are not effects.
+/// The callbacks for the requests that an [`Effect`] cannot express.
 pub struct PanelRequests {
+    /// Delivers or drops many messages at once.
     pub bulk: Callback<Bulk>,
     pub show_me: Callback<ShowMe>,
     /// Shrinks the run, which has violated a safety property.
@@ -92,6 +94,7 @@ impl Panels<'_> {
         }
     }
 
+    /// A single panel with `bar` on top, which holds the node table, another pane, or both.
     fn dock(self, pane: Pane, bar: Html) -> Html {
         let table = || html! { <div class="panel-body">{ self.table() }<div class="table-foot">{ self.legend() }{ self.edit_button() }</div></div> };
         let name = tab_name(pane);
@@ -108,6 +111,7 @@ impl Panels<'_> {
         }
     }
 
+    /// The layout for large screens: a panel with tabs, which can be maximised, and a second one for the node table.
     fn workspace(self, pane: Pane) -> Html {
         // An action that waits for its target needs the cluster view.
         let is_maximised = self.run.protocol.fills_stage() && self.run.toolbar.tool().is_none();

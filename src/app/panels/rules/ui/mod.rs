@@ -1,4 +1,5 @@
-//! Lists the rules of the protocol, and marks those of the last event.
+//! The *Rules* tab. It lists the rules of the protocol, and marks those that the last event applied. Each rule unfolds
+//! into buttons that run until it applies, or show what happens if it is disabled or changed.
 
 pub mod states;
 
@@ -56,7 +57,7 @@ pub fn statement(rule: &ProtocolRule, applied: Option<&AppliedRule>, is_disabled
 fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &RuleListProps) -> Html {
     let RuleListProps { rules, on, found, .. } = props;
     let is_found = found.is_some_and(|(_, found)| found == rule);
-    let class = classes!(applied.map(outcome).map(|it| it.0), is_found.then_some("search-target"));
+    let class = classes!(applied.map(outcome).map(|(class, ..)| class), is_found.then_some("search-target"));
     if found.is_some_and(|(family, _)| family != rules.family) {
         return html! { <li {class} tabindex={is_found.then_some("-1")}>{ statement(rule, None, false) }</li> };
     }

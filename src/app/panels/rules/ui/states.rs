@@ -1,4 +1,5 @@
-//! Draws the state diagram.
+//! Draws the protocol's state diagram as SVG: a box for each role with the nodes that have it, and an arrow for each
+//! transition. The transitions of the last event are highlighted.
 
 use crate::app::panels::rules::view::states::{ANY_STATE, Edge, SIZE, State, StateDiagram};
 use crate::app::stage::cluster::view::placement::{Point, distance};
@@ -6,7 +7,7 @@ use crate::app::stage::cluster::view::shapes::{point, translation};
 use crate::label;
 use yew::prelude::*;
 
-/// Half the size of a state's box, and of the label of every state.
+/// Half the size of a state's box, and of the label that stands for any state.
 const HALF_BOX: Point = (54.0, 25.0);
 const HALF_LABEL: Point = (36.0, 7.0);
 /// The distance of an arrow from the line between two states, so that opposite arrows stay apart.
@@ -18,7 +19,7 @@ fn rim((width, height): Point, (x, y): Point) -> f64 {
     (width / x.abs()).min(height / y.abs()) + 4.0
 }
 
-/// The line and the head of an arrow between two places.
+/// The SVG paths of an arrow's line and head, between the centres of two states. An arrow to the same state is a loop.
 fn arrow(from: Point, half: Point, to: Point) -> [String; 2] {
     if from == to {
         let (x, y) = (to.0, to.1 - HALF_BOX.1 - 2.0);

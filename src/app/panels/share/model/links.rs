@@ -119,7 +119,7 @@ pub(crate) fn embed_route(title: &str, route: &Route, address: &str, size: (u32,
 }
 
 fn chapter_link(course: &Course, address: &str, hides_answers: bool) -> String {
-    let [chapter, variant] = [course.place().0, course.variant()].map(|index| Some((index + 1).to_string()));
+    let [chapter, variant] = [course.chapter_index(), course.variant()].map(|index| Some((index + 1).to_string()));
     let lesson = LessonLink { name: course.name().to_owned(), chapter, variant, hides_answers };
     url(address, |route| route.subject = Subject::Lesson(lesson))
 }

@@ -105,10 +105,6 @@ impl Sharing {
     }
 }
 
-fn chapter_index(course: &Course) -> usize {
-    course.place().0
-}
-
 fn lesson_route(course: &Course, chapter: Option<usize>) -> Route {
     let variant = (course.variant() > 0).then(|| (course.variant() + 1).to_string());
     let chapter = chapter.map(|index| (index + 1).to_string());
@@ -121,7 +117,7 @@ impl Shareable<'_> {
         use Target::{Attempt, Chapter, Goal, Lesson, Moment, Start, Step, Walkthrough};
         let school = self.run.school;
         let is_played = self.walkthrough.is_some() && self.walkthrough == self.run.walkthrough();
-        let is_later_step = school.course().is_some_and(|course| chapter_index(course) > 0);
+        let is_later_step = school.course().is_some_and(|course| course.chapter_index() > 0);
         let is_past_start = is_played && (is_later_step || school.beat_parameter().is_some());
         let attempt = self.has_attempt.then_some(Attempt);
         let (step, walkthrough) = (is_past_start.then_some(Step), self.walkthrough.map(|_| Walkthrough));
@@ -147,7 +143,7 @@ impl Shareable<'_> {
         if self.run.chapter_selects_node() {
             view.take(NODE);
         }
-        view.set("step", course.walkthrough().map(|_| chapter_index(course) + 1));
+        view.set("step", course.walkthrough().map(|_| course.chapter_index() + 1));
         view.set(BEAT, self.run.school.beat_parameter());
         view
     }
@@ -190,7 +186,7 @@ impl Shareable<'_> {
         let walkthrough = || self.walkthrough.and_then(|walkthrough| walkthrough.link().ok()).unwrap_or_default();
         match (sharing.target(), self.run.school.latest()) {
             (Target::Chapter, Some(course)) => {
-                sharing.route = Route { view: self.course_view(), ..lesson_route(course, Some(chapter_index(course))) };
+                sharing.route = Route { view: self.course_view(), ..lesson_route(course, Some(course.chapter_index())) };
             }
             (Target::Lesson, Some(course)) => sharing.route = lesson_route(course, None),
             (Target::Goal, _) => {

@@ -1,4 +1,6 @@
-//! The *Share* panel: links, embed code, images and files.
+//! The *Share* panel: a link to what is on screen, code that embeds it, and downloads as an image, a video or a file.
+//!
+//! [`panel`] shares a run, a lesson or a walkthrough, and [`table_panel`] shares the table of the state editor.
 
 use super::downloads::{self, Format};
 use super::link::link_controls;
@@ -77,6 +79,7 @@ fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
     }
 }
 
+/// For a link with a question: selects where playback of the answer stops.
 fn ending_picker(sharing: &Sharing, on_select: &Callback<u64>) -> Html {
     let options: Rc<[String]> = sharing.endings.iter().map(|ending| ending.text.clone()).collect();
     let (endings, selected) = (sharing.endings.clone(), sharing.ending);
@@ -278,7 +281,7 @@ fn Takes(props: &TakesProps) -> Html {
         let press = on_take.reform(move |_: MouseEvent| (take, from.clone(), to.clone()));
         html! { <Button onclick={press}>{ says }</Button> }
     };
-    let event = |says: String, (text, on_text): &(String, Callback<String>)| {
+    let time_field = |says: String, (text, on_text): &(String, Callback<String>)| {
         html! {
             <label class="number">
                 <span>{ says }</span>
@@ -293,8 +296,8 @@ fn Takes(props: &TakesProps) -> Html {
             { collapsible_section(label!("share-image-or-video"), label!("share-for-slides"), html! {
                 <>
                     <p class="buttons">{ button(label!("share-image-svg"), Format::Svg) }{ button(label!("share-image-png"), Format::Png) }</p>
-                    { event(label!("share-start-time"), &from) }
-                    { event(label!("share-end-time"), &to) }
+                    { time_field(label!("share-start-time"), &from) }
+                    { time_field(label!("share-end-time"), &to) }
                     <p class="buttons">{ button(label!("share-video"), Format::Video) }</p>
                 </>
             }) }
@@ -308,8 +311,8 @@ fn Takes(props: &TakesProps) -> Html {
                         <Text id="title" most=200 text={title.clone()} on_change={on_title.clone()} />
                     </p>
                     <p class="buttons">{ button(label!("share-scenario"), Format::Scenario) }</p>
-                    { event(label!("share-start-time"), &from) }
-                    { event(label!("share-end-time"), &to) }
+                    { time_field(label!("share-start-time"), &from) }
+                    { time_field(label!("share-end-time"), &to) }
                     <p class="buttons">{ button(label!("share-events-as-text"), Format::Text) }{ button(label!("share-events-as-json-lines"), Format::JsonLines) }{ button(label!("share-events-as-a-sequence-diagram"), Format::Mermaid) }</p>
                     <p class="buttons"><Button onclick={on_open.reform(|_| ())}>{ label!("share-open-a-file") }</Button></p>
                 </>

@@ -1,4 +1,4 @@
-//! Components.
+//! The Yew components of the *Share* panel.
 
 pub mod downloads;
 pub mod form;

@@ -1,4 +1,5 @@
-//! Offers a link as one HTML file, which contains all of Raftwerk and opens there.
+//! The button that downloads one self-contained HTML file. The file holds all of Raftwerk, and opens at the shared
+//! link.
 
 use crate::app::common::model::files::file_name;
 use crate::app::common::model::route::Route;
@@ -17,7 +18,8 @@ extern "C" {
     fn save_single_file(name: &str, link: &str, title: &str, is_public: bool) -> js_sys::Promise;
 }
 
-/// The title of a link's content. Beside its editor, a walkthrough does not name the document.
+/// The title of the walkthrough in the link, or else that of the browser tab. The tab does not have a walkthrough's
+/// title while it is being edited.
 fn title(link: &str) -> String {
     let walkthrough = Walkthrough::from_link(&Route::parse(link).fragment).ok().flatten();
     walkthrough.map(|it| it.title).filter(|it| !it.is_empty()).unwrap_or_else(|| gloo_utils::document().title())

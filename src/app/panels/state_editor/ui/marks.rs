@@ -1,4 +1,6 @@
-//! The pasted text, with a caption for each part. It is one tab stop, and the arrow keys move the selection.
+//! Shows pasted logs in the [state editor](crate::app::panels::state_editor), with a caption below each token that says
+//! how it was parsed. Selecting a token lets the user correct it. The whole view is one tab stop, and the arrow keys
+//! move the selection.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::panels::state_editor::view::marks::{Mark, marked_lines};
@@ -13,14 +15,15 @@ const COLUMNS_MAX: usize = 80;
 
 pub(super) struct Marks<'a> {
     pub reading: &'a Reading,
+    /// Each meaning with its caption and its longer description.
     pub meanings: &'a [(Meaning, String, String)],
     pub selected: Option<usize>,
-    /// The parts that change together with the selected one, in ascending order.
+    /// The indexes of the tokens that a correction of the selected one would change, in ascending order.
     pub targets: &'a [usize],
     pub on_select: Callback<usize>,
 }
 
-/// The part that a key leads to from the focused one.
+/// The index of the token that a key leads to from the focused one.
 fn neighbour(lines: &[Vec<Mark>], focused: usize, key: &str) -> Option<usize> {
     let row = lines.iter().rposition(|line| line[0].at <= focused)?;
     let column = lines[row].iter().position(|it| it.at == focused)?;
@@ -38,7 +41,7 @@ fn neighbour(lines: &[Vec<Mark>], focused: usize, key: &str) -> Option<usize> {
 }
 
 impl Marks<'_> {
-    /// Adjacent parts with the same meaning share a caption.
+    /// Adjacent tokens with the same meaning, above one caption.
     fn run(&self, marks: &[Mark]) -> Html {
         let meaning = self.reading.parts[marks[0].at].meaning;
         let (_, caption, description) = self.meanings.iter().find(|it| it.0 == meaning).unwrap_or(&self.meanings[0]);

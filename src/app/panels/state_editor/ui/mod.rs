@@ -1,4 +1,6 @@
-//! The state editor: one row for each node, a matrix of link delays, and the settings.
+//! The form of the [state editor](super), in which the user enters the state that a run starts from: one row for each
+//! node, a matrix of link delays, and the settings. Each *finding*, a malformed or impossible value, appears below its
+//! row.
 
 mod marks;
 mod paste;
@@ -28,7 +30,6 @@ use crate::setup::history::ATTEMPTS_MAX;
 use crate::setup::{Cell, Column, Role, Row, Table};
 use paste::PasteField;
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -45,6 +46,7 @@ struct TableFormProps {
     pub search: HistorySearch,
 }
 
+/// Draws the table of nodes and the matrix of delays.
 struct Grid<'a> {
     editor: &'a Rc<Editor>,
     on_edit: &'a Callback<EditorMsg>,
@@ -54,6 +56,7 @@ struct Grid<'a> {
 }
 
 impl Grid<'_> {
+    /// A callback that applies `change` to a copy of the table, and sends that copy to the model.
     fn edit<E: 'static>(&self, change: impl Fn(&mut Table, E) + 'static) -> Callback<E> {
         let editor = self.editor.clone();
         self.on_edit.reform(move |event| {
@@ -169,13 +172,12 @@ impl Grid<'_> {
             }
         };
         let headings =
-            [name.clone(), log.clone(), label!("state-role")].into_iter().chain(columns.iter().map(|it| it.1.clone()));
+            [name.clone(), log.clone(), label!("state-role")].into_iter().chain(columns.iter().map(|(_, heading)| heading.clone()));
         // A single-line field would join the lines of several logs.
         let on_edit = self.on_edit.clone();
         let onpaste = move |event: Event| {
-            let data = event.dyn_ref::<web_sys::ClipboardEvent>().and_then(web_sys::ClipboardEvent::clipboard_data);
             if let Some(text) =
-                data.and_then(|data| data.get_data("text/plain").ok()).filter(|it| it.trim().contains('\n'))
+                pasted_text(&event).filter(|it| it.trim().contains('\n'))
             {
                 event.prevent_default();
                 on_edit.emit(EditorMsg::Paste(text));

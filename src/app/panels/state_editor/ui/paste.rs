@@ -1,4 +1,8 @@
-//! The field for pasted logs, how its text was read, and the controls that correct the reading.
+//! The *Paste logs* field of the [state editor](crate::app::panels::state_editor), and the review below it.
+//!
+//! The review shows the parser's [`Reading`]: the [`Meaning`] of each token (its `parts`), and the resulting rows. The
+//! user can select a token and choose another meaning. Such a correction is an [`Answer`], and its [`Scope`] says which
+//! other tokens change too.
 
 use super::marks::Marks;
 use crate::app::common::ui::button::Button;
@@ -19,7 +23,7 @@ use std::rc::Rc;
 use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
-/// The position of the selected part, and which other parts change with it.
+/// The index of the selected token, and which other tokens change with it.
 type Selection = UseStateHandle<Option<(usize, Scope)>>;
 
 #[derive(PartialEq, Properties)]
@@ -81,25 +85,26 @@ impl PasteFieldProps {
         list(choice_text(question.chosen).0, texts, selected, on_change)
     }
 
-    /// The latest answer, if it is about this part.
+    /// The latest correction, if it is about the token at `place`: a line, and an index within that line.
     fn answer_at(&self, place: (usize, usize)) -> Option<(Scope, Meaning)> {
         let Answer::Mark(last, scope, meaning) = self.pasted.last_answer? else { return None };
         (last == place).then_some((scope, meaning))
     }
 
-    /// The lists for the meaning of the selected part, and for the parts that it applies to.
+    /// The drop-down lists for the selected token's meaning and scope. `scope` is the one in effect, which can be
+    /// narrower than `chosen_scope`.
     fn picker(&self, reading: &Reading, (at, wanted, scope): (usize, Scope, Scope), selection: &Selection) -> Html {
         let (parts, place) = (&reading.parts, reading.parts[at].place);
         let affected = targets(parts, at, scope);
-        let answered = self.answer_at(place).map(|it| it.1);
+        let answered = self.answer_at(place).map(|(_, meaning)| meaning);
         // A heading shows the meaning of its values.
         let shown = affected.first().filter(|_| !affected.contains(&at)).unwrap_or(&at);
         let current = answered.unwrap_or(parts[*shown].meaning);
         let mut meanings = meanings(&self.columns);
-        meanings.retain(|it| it.0 == current || affected.iter().any(|&at| parts[at].can_mean(it.0)));
+        meanings.retain(|&(meaning, ..)| meaning == current || affected.iter().any(|&at| parts[at].can_mean(meaning)));
         let mut scopes: Vec<(Scope, Vec<usize>)> = Vec::new();
         for (other, found) in Scope::ALL.map(|it| (it, targets(parts, at, it))) {
-            if other == scope || found.contains(&at) && scopes.iter().all(|it| it.1 != found) {
+            if other == scope || found.contains(&at) && scopes.iter().all(|(_, tokens)| *tokens != found) {
                 scopes.push((other, found));
             }
         }
@@ -113,21 +118,21 @@ impl PasteFieldProps {
         let text = plain(&reading.text[parts[at].bytes.clone()], 20);
         let meaning_list = list(
             label!("paste-meaning", text = text),
-            meanings.iter().map(|it| it.2.clone()).collect(),
-            meanings.iter().position(|it| it.0 == current),
+            meanings.iter().map(|(.., description)| description.clone()).collect(),
+            meanings.iter().position(|&(meaning, ..)| meaning == current),
             apply.reform(move |choice: usize| (wanted, Some(meanings[choice].0))),
         );
         let scope_list = list(
             label!("paste-scope"),
-            scopes.iter().map(|it| scope_text(it.0, it.1.len())).collect(),
-            scopes.iter().position(|it| it.0 == scope),
+            scopes.iter().map(|(scope, tokens)| scope_text(*scope, tokens.len())).collect(),
+            scopes.iter().position(|&(other, _)| other == scope),
             apply.reform(move |choice: usize| (scopes[choice].0, answered)),
         );
         html! { <>{ meaning_list }{ scope_list }</> }
     }
 
     fn review(&self, reading: &Reading, selection: &Selection) -> Html {
-        let selected = selection.filter(|it| it.0 < reading.parts.len()).map(|(at, wanted)| {
+        let selected = selection.filter(|&(at, _)| at < reading.parts.len()).map(|(at, wanted)| {
             // The scope that applies can be narrower than the one that was chosen.
             let answer = self.answer_at(reading.parts[at].place);
             answer.map_or((at, wanted, wanted), |(wanted, meaning)| {
@@ -139,7 +144,7 @@ impl PasteFieldProps {
         let marks = Marks {
             reading,
             meanings: &meanings(&self.columns),
-            selected: selected.map(|it| it.0),
+            selected: selected.map(|(at, ..)| at),
             targets: &affected.unwrap_or_default(),
             on_select: Callback::from(move |at| setter.set(Some((at, Scope::Similar)))),
         };
@@ -170,7 +175,7 @@ pub(super) fn PasteField(props: &PasteFieldProps) -> Html {
     let setter = selection.setter();
     use_effect_with(text.clone(), move |_| setter.set(None));
     // On a small screen, the lists for the selected part would open out of view.
-    use_effect_with(selection.map(|it| it.0), |selected| {
+    use_effect_with(selection.map(|(at, _)| at), |selected| {
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Nearest);
         if let Some(controls) = selected.and(gloo_utils::document().get_element_by_id("paste-controls")) {

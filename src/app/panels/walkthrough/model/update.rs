@@ -229,7 +229,7 @@ fn playing_chapter(course: &Course) -> Option<u16> {
     let reference = course.walkthrough()?.steps.get(course.part()).filter(|step| step.is_lesson())?;
     let (steps, _) = course.agenda().nth(course.part())?;
     let first = reference.chapters.map_or(1, |[first, _]| first);
-    let (current_step, _) = course.place();
+    let current_step = course.chapter_index();
     first.checked_add(u16::try_from(current_step - steps.start).ok()?)
 }
 

@@ -1,4 +1,5 @@
-//! The agenda of the walkthrough that is being played: one line for each lesson and each moment.
+//! The table of contents of the [walkthrough](crate::app::panels::walkthrough) that is being played. It has one line
+//! for each included lesson and each other step, and selecting a line goes there.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::send;
@@ -11,12 +12,13 @@ use std::ops::Range;
 use yew::prelude::*;
 
 pub fn panel(course: &Course, on: &Callback<Effect>) -> Html {
+    let current_step = course.chapter_index();
     let item = |(steps, text): (Range<usize>, &str)| {
         let first = steps.start + 1;
         let text = text.lines().next().map_or_else(|| label!("author-step", number = first), |line| plain(line, 80));
         html! {
             <li>
-                <Button kind={ButtonKind::Row} current={steps.contains(&course.place().0).then_some("step")} onclick={send(Effect::GoToStep(first), on)}>
+                <Button kind={ButtonKind::Row} current={steps.contains(&current_step).then_some("step")} onclick={send(Effect::GoToStep(first), on)}>
                     <span dir="auto">{ text }</span>{ " " }
                     <small>{ first }if steps.len() > 1 { { "–" }{ steps.end } }</small>
                 </Button>

@@ -1,4 +1,5 @@
-//! The choices of a question: one row each, with a radio button for the correct one.
+//! The fields for a multiple-choice question in the [walkthrough](crate::app::panels::walkthrough) editor: one row for
+//! each choice, with a radio button for the correct one. Without a correct choice, the question is a poll.
 
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};

@@ -1,4 +1,5 @@
-//! The walkthrough editor, and its controls beside the run.
+//! The panel in which a teacher edits a [walkthrough](crate::app::panels::walkthrough): its steps, its title and the
+//! other drafts. A small bar beside the run adds further steps.
 
 use super::step_form::error;
 use super::step_list::StepList;
@@ -81,7 +82,7 @@ pub fn panel(
     }
 }
 
-/// `can_add` is false while the draft is previewed.
+/// The buttons that add the current moment as a step and reopen the editor. `can_add` is false during a preview.
 pub fn author_bar(author: &Author, units: &[Unit], can_add: bool, on: &Callback<AuthorMsg>) -> Html {
     html! {
         <p class="buttons small author-bar" role="group" aria-label={label!("walkthrough")}>

@@ -1,4 +1,5 @@
-//! The list of the goals that a step can set.
+//! The drop-down list in which the author of a [walkthrough](crate::app::panels::walkthrough) gives a step a goal for
+//! students to reach. It offers the goals that the step's run has not met yet.
 
 use crate::app::common::ui::select::Select;
 use crate::app::stage::run::model::goal::goal_text;

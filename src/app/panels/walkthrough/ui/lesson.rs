@@ -1,4 +1,5 @@
-//! The fields of a step that includes a lesson.
+//! The form for a [walkthrough](crate::app::panels::walkthrough) step that includes a built-in lesson (a [`Unit`]):
+//! which lesson, and its first and last chapter.
 
 use crate::app::common::ui::select::Select;
 use crate::app::panels::walkthrough::model::lessons::{includable, range, unit_of};
@@ -9,7 +10,8 @@ use crate::scenario::plain;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The question or the text of each chapter, and then the challenge.
+/// A short name for each chapter: the start of its question, or else of its text. A final challenge counts as a
+/// chapter.
 pub fn chapter_names(unit: &Unit) -> Vec<String> {
     let texts = unit.words.chapters.iter().map(|it| plain(if it.asks.is_empty() { &it.says } else { &it.asks }, 70));
     texts.chain(unit.challenge.as_ref().map(|_| label!("author-challenge"))).collect()
@@ -34,6 +36,7 @@ fn chapter_fields(step: &Step, unit: &Unit, on_edit: &Callback<Step>) -> Html {
     }
 }
 
+/// The drop-down lists. If the step names a lesson that this version lacks, that name stays among the options.
 pub fn fields(step: &Step, units: &[Unit], on_edit: &Callback<Step>) -> Html {
     let unit = unit_of(step, units);
     let unknown = unit.is_none().then(|| (step.lesson.clone(), plain(&step.lesson, 60)));

@@ -1,4 +1,4 @@
-//! Components.
+//! The Yew components of the walkthrough editor.
 
 pub mod agenda;
 pub mod choices;

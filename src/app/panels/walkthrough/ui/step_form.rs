@@ -1,4 +1,5 @@
-//! The fields and the buttons of the selected step.
+//! The form for the selected step of a [walkthrough](crate::app::panels::walkthrough): its note, goal and answers, or
+//! the lesson that it includes, and the buttons that move or delete it.
 
 use super::choices::choices;
 use super::goal::GoalField;
@@ -24,7 +25,8 @@ pub(super) fn error(error: Option<StepError>) -> Html {
     html! { <p class="wrong" role="alert">{ text }</p> }
 }
 
-/// `number` is that of the step when it plays.
+/// `index` is the step's index in the draft. `number` is the one shown to the user, which also counts the chapters of
+/// included lessons.
 pub(super) fn step_form(
     (index, number): (usize, usize),
     step: &Step,

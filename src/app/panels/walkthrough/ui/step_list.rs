@@ -1,4 +1,7 @@
-//! The steps of a draft, with the numbers that they have when it plays. The selected one has its form below it.
+//! The list of steps in the [walkthrough](crate::app::panels::walkthrough) editor. The selected step has its form below
+//! it.
+//!
+//! Steps are numbered as they will be when played, so an included lesson takes one number for each chapter.
 
 use super::lesson::chapter_names;
 use super::step_form::{error, step_form};
@@ -33,7 +36,7 @@ impl StepList<'_> {
         html! { <ol class="steps">{ for parts }</ol> }
     }
 
-    /// A moment, or a lesson with its chapters. `first` is the number of its first step.
+    /// The list item for a moment of a run, or for an included lesson with its chapters.
     fn part(&self, index: usize, step: &Step, first: usize) -> Html {
         let Self { author, units, on, .. } = *self;
         let is_selected = index == author.selected && author.selected_chapter(units).is_none();

@@ -113,7 +113,7 @@ pub(super) fn sentence(session: &Session, factor: &Factor) -> Sentence {
                 Kind::ApplyTime => ("cause-apply-time", durations.apply_us),
                 _ => ("cause-snapshot-time", durations.snapshot_us),
             };
-            tr!(message, nodes = nodes, duration = time(us), entry_word = say.1.entry)
+            tr!(message, nodes = nodes, duration = time(us), entry_word = say.terminology.entry)
         }
         (Action::SetSyncInterval { interval_us, .. }, _) => {
             tr!("cause-sync-interval", nodes = nodes, duration = time(interval_us))

@@ -47,6 +47,6 @@ pub(super) fn sentence(session: &Session, obstacle: Obstacle, [nodes, to]: [Repl
         to = say.nodes(to),
         count = count,
         messages = messages(session, lost),
-        entries_word = say.1.entries
+        entries_word = say.terminology.entries
     )
 }

@@ -155,7 +155,7 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
                 need = need,
                 voters = voters,
                 term = term,
-                entry_word = say.1.entry
+                entry_word = say.terminology.entry
             )
         }
         Event::Leaderless => tr!("cause-leaderless"),
@@ -264,7 +264,7 @@ pub fn sentence(inquiry: &Inquiry, link: &Link) -> Sentence {
                         node = node,
                         entry = name(entry),
                         term = entry_term,
-                        entry_word = say.1.entry,
+                        entry_word = say.terminology.entry,
                         own_term = say.term(term)
                     )
                 }

@@ -1,4 +1,5 @@
-//! One student's answers: the challenges, and the mistakes in the problems.
+//! Renders the review of one student's answers to an [assignment](crate::app::places::assignments). The student sees
+//! which rules they missed, and the lecturer sees every answer beside its solution.
 
 use crate::app::common::model::route::Subject;
 use crate::app::common::ui::address;

@@ -1,4 +1,5 @@
-//! A challenge among a student's numbered problems.
+//! Renders a [challenge](crate::lesson::challenge::Challenge) as one of the numbered problems of an assignment. It
+//! states the task, and links to the lesson in which the student solves it.
 
 use crate::app::common::model::route::Subject;
 use crate::app::common::ui::address;
@@ -17,7 +18,8 @@ pub fn task(assignment: &Assignment, unit: &Unit) -> String {
     if assignment.is_varied() { unit.notes.template.general_task() } else { unit.notes.challenge.asks.clone() }
 }
 
-/// The URL of a challenge in the student's own variant.
+/// The URL of a lesson's challenge, which follows its last chapter. A hash of the student's id selects the lesson's
+/// variant.
 pub fn challenge_link(work: &Work, unit: &Unit) -> Option<String> {
     let variant = (challenge_key(work.id.key()) as usize).checked_rem(unit.lesson.variants.len())?;
     let start = LessonStart { variant, chapter: unit.lesson.chapters.len(), has_class: false };
@@ -34,7 +36,7 @@ pub fn help_text(counts: &[usize]) -> String {
     }
 }
 
-/// `index` counts only the challenges.
+/// Renders the assignment's challenge at `index`, which counts only the challenges.
 pub fn challenge_problem(
     work: &Work,
     index: usize,

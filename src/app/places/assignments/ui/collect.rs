@@ -1,4 +1,5 @@
-//! The lecturer's page: the link for students, and the collected results.
+//! Renders the lecturer's page of an [assignment](crate::app::places::assignments): the link for students, the field
+//! for their results, and the grades.
 
 use super::answers::for_lecturer;
 use super::copyable::Copyable;

@@ -14,7 +14,8 @@ use crate::label;
 use crate::lesson::unit::Unit;
 use yew::prelude::*;
 
-/// `is_loading` says that the lessons, which define the challenges, are still being downloaded.
+/// Renders the page for creating, solving or collecting an assignment. `is_loading` says that the lessons, which define
+/// the challenges, are still being downloaded.
 pub fn assignment_page(
     state: &Assignments,
     page: &AssignmentPage,

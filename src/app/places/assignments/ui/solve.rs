@@ -1,4 +1,5 @@
-//! The student's pages: the id, the problems and the result. They show no seed, which would lead to the answer key.
+//! Renders a student's pages of an [assignment](crate::app::places::assignments): the form for their id, the problems,
+//! and the result to hand in. They show no problem's seed, which would lead to the answer key.
 
 use super::answers::for_student;
 use super::copyable::Copyable;

@@ -1,4 +1,4 @@
-//! The tables of a report, each with its CSV download.
+//! Renders the tables of a lecturer's [`Report`] on an assignment, each with its CSV download.
 
 use crate::app::common::ui::bridge::download;
 use crate::app::common::ui::button::{Button, ButtonSize};
@@ -20,7 +20,7 @@ fn cell((column, cell): (usize, &Cell)) -> Html {
     }
 }
 
-/// `action` gives a last cell for a row.
+/// Renders one table, unless it is empty. `action` renders a last cell with buttons, given a row's index.
 fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize) -> Html>) -> Html {
     let Some(first) = table.rows.first() else { return Html::default() };
     let button = |text: String, has_plain_ids| {

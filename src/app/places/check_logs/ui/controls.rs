@@ -1,4 +1,4 @@
-//! The controls that the parts of the report share.
+//! The controls that several parts of the report on imported logs share.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::send;

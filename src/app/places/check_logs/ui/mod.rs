@@ -1,4 +1,4 @@
-//! Components.
+//! The components of *Check logs*: the start screen, the report, and the sidebar of the replay.
 
 mod controls;
 mod recorder;

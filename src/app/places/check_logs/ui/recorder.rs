@@ -1,4 +1,5 @@
-//! Offers the RPC recorder for the MIT 6.5840 lab, as `raftwerk recorder` does.
+//! The download and the instructions for the recorder: a Go file that makes the MIT 6.5840 Raft lab print its RPCs, so
+//! that *Check logs* can check them. `raftwerk recorder` writes the same file.
 
 use crate::app::common::ui::bridge::{Bridge, download};
 use crate::app::common::ui::browser::load;

@@ -25,6 +25,7 @@ pub fn progress(percent: u8, on: &TraceCallback) -> Html {
     }
 }
 
+/// The menu that selects a test run or Raft group, if the logs have several.
 fn sections(traced: &ImportedLogs, on: &TraceCallback) -> Html {
     let (sections, is_complete) = traced.sections();
     let select = on.reform(|event: Event| {
@@ -46,6 +47,7 @@ fn sections(traced: &ImportedLogs, on: &TraceCallback) -> Html {
     }
 }
 
+/// One page of the election table. A click on a row opens the replay at that election.
 fn elections(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html {
     let (first, count) = (traced.first_row, replay.elections.len());
     if count == 0 {
@@ -79,6 +81,7 @@ fn elections(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html
     }
 }
 
+/// What each node did last, after a failed test or in a log that ends without a leader.
 fn ending(traced: &ImportedLogs, on: &TraceCallback) -> Html {
     let nodes = traced.ending();
     let event = |event: &LastEvent| {
@@ -130,6 +133,7 @@ fn search(traced: &ImportedLogs, on: &TraceCallback) -> Html {
     }
 }
 
+/// The editor in which the user describes an unknown log format, below a sample of the lines that were not understood.
 fn patterns(traced: &ImportedLogs, on: &TraceCallback) -> Html {
     let edit =
         on.reform(|event: InputEvent| TraceMsg::Patterns(event.target_unchecked_into::<HtmlTextAreaElement>().value()));

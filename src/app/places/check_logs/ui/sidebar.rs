@@ -1,4 +1,5 @@
-//! The text beside the replay of a log.
+//! The text beside the replay of an imported log: who leads, what the current event does, the rules that it violates,
+//! and its original line.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::send;

@@ -1,4 +1,5 @@
-//! *Check logs* before any are imported.
+//! The *Check logs* screen before any logs are imported. It offers a file chooser and an example, and lists the
+//! supported formats.
 
 use super::recorder;
 use crate::app::common::ui::bridge::Bridge;

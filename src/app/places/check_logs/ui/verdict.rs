@@ -1,4 +1,5 @@
-//! The violations and hints at the top of the report.
+//! The top of the report on imported logs: the first violation with a diagram of its proof, then the hints and the
+//! later violations.
 
 use super::controls::{TraceCallback, quote};
 use crate::app::common::ui::address;
@@ -24,7 +25,7 @@ fn lines(traced: &ImportedLogs, replay: &Replay, evidence: &[Citation], on: &Tra
     html! { <ul class="log-lines" aria-label={label!("trace-evidence")}>{ for evidence.iter().map(line) }</ul> }
 }
 
-/// The lifelines behind one step, and its arrow.
+/// One row of the proof diagram: `count` vertical lifelines, and an arrow between two of them, or a dot on one.
 fn lane(count: usize, [from, to]: [usize; 2], is_response: bool) -> Html {
     let x = |column: usize| format!("{}%", (200 * column + 100) / (2 * count));
     html! {
@@ -44,10 +45,11 @@ fn lane(count: usize, [from, to]: [usize; 2], is_response: bool) -> Html {
     }
 }
 
+/// A sequence diagram with one row for each log line of the proof.
 fn arrows(proof: &Proof, finding: &Finding, on: &TraceCallback) -> Html {
     let count = proof.lifelines.len();
     let step = |(step, at): (&Step, &Citation)| {
-        let [from, to] = step.ends.map(|id| proof.lifelines.iter().position(|it| it.0 == id).unwrap_or(0));
+        let [from, to] = step.ends.map(|id| proof.lifelines.iter().position(|&(node, _)| node == id).unwrap_or(0));
         let side = match (from + to + 1).cmp(&count) {
             Ordering::Less => "left",
             Ordering::Equal => "middle",

@@ -27,7 +27,7 @@ impl AttemptKey {
     /// assignment and a student.
     pub fn of_chapter(course: &Course, student: Option<&str>) -> Self {
         let owner = course.graded_attempt().and(student).map(|it| format!(".{it}")).unwrap_or_default();
-        let (chapter, _) = course.place();
+        let chapter = course.chapter_index();
         Self::Chapter(format!("{PREFIX}{}.{}.{}{owner}", course.name(), course.variant() + 1, chapter + 1))
     }
 

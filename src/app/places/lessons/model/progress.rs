@@ -46,7 +46,7 @@ impl LessonProgress {
             StudentResponse::ShowMe => Answer::Skipped,
             StudentResponse::Did => Answer::Solved,
         };
-        let (chapter, _) = course.place();
+        let chapter = course.chapter_index();
         Self {
             chapter,
             is_answered: course.stage() != Stage::Told,

@@ -99,7 +99,7 @@ pub fn update_record(course: &Course, outside: &mut dyn PageEnvironment) {
     }
 
     let (Stage::Shown(guess), (answer, is_correct)) = (course.stage(), course.outcome()) else { return };
-    let (chapter, _) = course.place();
+    let chapter = course.chapter_index();
     let question = format!("{name}:{chapter}{}:", if course.is_at_follow_up() { "?" } else { "" });
     let word = format!("{question}{}", course.variant());
     let (key, word, is_added) = match guess {

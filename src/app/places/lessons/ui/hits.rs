@@ -1,4 +1,5 @@
-//! A list of search results or of missed questions.
+//! Renders a list of search results or of missed questions. Each item has a title and a detail, and is a link, a button
+//! or plain text.
 
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::places::lessons::model::message::ListMsg;

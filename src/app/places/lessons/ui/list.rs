@@ -1,4 +1,5 @@
-//! The searchable list of lessons. The path comes first, and the other lessons are folded.
+//! Renders *Lessons*, with its search, and downloads the lessons. The recommended [learning path](crate::lesson::path)
+//! comes first. The other lessons, the *electives*, are in folded sections.
 
 use super::path::{self, chapter_link};
 use super::{hits, teachers};
@@ -28,7 +29,7 @@ use yew::prelude::*;
 /// The `Lesson::path` of the lessons that follow the paper.
 const BY_SECTION: usize = 0;
 
-/// The path of each section of electives, and the Fluent ids of its heading and its description.
+/// Each section of electives: the `Lesson::path` of its lessons, and the Fluent ids of its heading and its description.
 const ELECTIVES: [(usize, &str, &str); 7] = [
     (BY_SECTION, "lessons-course", "lessons-course-about"),
     (1, "lessons-handling-faults", "lessons-faults-about"),

@@ -1,4 +1,6 @@
-//! The numbered path: its list, the suggestion of the next step, and its last screen.
+//! Renders the [learning path](crate::lesson::path), the numbered steps that a beginner should take: its list, the
+//! suggestion of the next step, and the summary at its end. Every step is a lesson, except for the practice problem
+//! *Play a node*.
 
 use super::hits;
 use crate::app::common::model::path::NextStep;
@@ -135,6 +137,7 @@ fn open_challenges(all: &[Unit], record: &Record) -> Html {
     hits::section(label!("lessons-open-challenges"), open.map(link).collect(), 3)
 }
 
+/// What a student can do after the path: practise, check the logs of their own Raft, or study KRaft.
 fn offers() -> Html {
     let logs = Route { screen: Some(Screen::CheckLogs), ..address::current().to(Subject::Sandbox) };
     let offer = |(href, heading, about): (String, String, String)| {

@@ -1,4 +1,5 @@
-//! The controls of an open decision. They ask for one field at a time.
+//! Renders the form in which a student answers a [decision](crate::app::places::practice) of a practice problem, one
+//! field at a time.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::send;
@@ -42,7 +43,8 @@ fn field(attempt: &Attempt, field: Field, input: &Input, on: &Callback<AnswerMsg
     }
 }
 
-/// No earlier step of the path has shown how a follower sets its commitIndex.
+/// Explains how a follower sets its commitIndex, for a student on the [learning path](crate::lesson::path), which has
+/// not taught that yet.
 fn first_run_help(attempt: &Attempt, field: Field) -> Option<String> {
     (attempt.is_path_step() && field == Field::CommitIndex).then(|| label!("practice-help-follower-commit"))
 }

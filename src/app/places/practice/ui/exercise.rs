@@ -1,4 +1,5 @@
-//! One problem on the stage: the question with the message's card, the ring, the logs, and the answer or its feedback.
+//! Renders one practice problem: the question with the incoming message, the cluster, the logs, and either the form for
+//! the answer or the feedback on it.
 
 use super::controls::controls;
 use super::feedback::feedback;
@@ -34,6 +35,7 @@ fn describe(picture: &Picture) -> String {
     wording::list(names.chain(tallies))
 }
 
+/// Renders the table of logs, and turns a click on an entry into an edit of the answer.
 fn logs(LogTable { table, actions }: LogTable, caption: Option<String>, on: &Callback<AnswerMsg>) -> Html {
     let selectable: ReplicaSet =
         (0..).map(ReplicaId).zip(&actions).filter_map(|(row, action)| action.and(Some(row))).collect();

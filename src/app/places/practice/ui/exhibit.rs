@@ -1,4 +1,4 @@
-//! The states, messages and logs of a problem.
+//! Renders the given facts of a practice problem as static figures, for worksheets and the lecturer's review.
 
 use crate::app::common::view::wording::language;
 use crate::app::places::practice::model::{Exhibit, LogRow, exhibits};

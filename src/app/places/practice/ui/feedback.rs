@@ -1,4 +1,4 @@
-//! The correct answer with its explanation, and the student's progress.
+//! Renders what follows an answer in *Practice*: the solution, the rule that explains it, and the student's scores.
 
 use super::controls::once;
 use crate::app::common::ui::address;

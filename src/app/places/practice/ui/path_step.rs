@@ -1,4 +1,5 @@
-//! *Play a node* as a step of the path: it has a number and an opening, and leads to the next lesson.
+//! Renders the practice problem *Play a node* as a step of the [learning path](crate::lesson::path). Unlike other
+//! problems, it has a step number and an introduction, and leads on to the next lesson.
 
 use super::controls::once;
 use super::exercise::{exercise, stage};

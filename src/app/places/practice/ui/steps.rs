@@ -1,4 +1,5 @@
-//! The row below a problem's stage: the controls of a replay, and the decisions or the candidates.
+//! Renders the row below a practice problem: the controls of its replay, and a button for each
+//! [decision](crate::app::places::practice) of *Play a node*, or for each candidate of an election.
 
 use super::motion::prefers_reduced_motion;
 use crate::app::common::ui::button::{Button, ButtonSize};
@@ -13,6 +14,7 @@ use crate::practice::{Candidacy, Question};
 use gloo_timers::callback::Interval;
 use yew::prelude::*;
 
+/// How long a replay shows each change.
 const CHANGE_MS: u32 = 1_200;
 
 #[derive(PartialEq, Properties)]

@@ -1,4 +1,5 @@
-//! Draws the first screen, and plays its run.
+//! Renders the screen that a new visitor sees first: the ways to begin, beside a live cluster whose nodes they can
+//! crash.
 
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};

@@ -1,4 +1,5 @@
-//! The changes as cards, grouped by topic.
+//! Renders the rule [changes](crate::app::places::what_if::model::rule_change::RuleChange) of *What if?* as selectable
+//! cards, grouped by topic.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::view::wording;

@@ -22,6 +22,7 @@ const MARGINS_REM: f64 = 4.0;
 
 #[derive(PartialEq, Properties)]
 pub struct EvidenceProps {
+    /// The link to the run that violates safety.
     pub link: String,
     /// The buttons below the cluster view.
     pub children: Html,
@@ -30,7 +31,7 @@ pub struct EvidenceProps {
 fn logs(session: &Session, width_rem: f64) -> Html {
     let offsets: Vec<u64> = session.sim().violations().iter().filter_map(|violation| violation.offset).collect();
     let mut table = node_table(session, &Request { width_rem, offsets: &offsets, ..Request::default() });
-    // They describe messages in flight, which the table does not show.
+    // The notes describe messages in flight, which the table does not show.
     table.notes.clear();
     let table = Rc::new(table);
     html! { <figure class="card counterexample"><Table table={table.clone()} />{ legend(&table) }</figure> }

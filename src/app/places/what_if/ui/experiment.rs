@@ -1,4 +1,6 @@
-//! *Experiment*: the preset and the settings to compare.
+//! Renders the *Experiment* tab of *What if?*. The user picks a preset scenario, and either several
+//! [settings](crate::experiment::Setting) to compare or one parameter to [sweep](crate::experiment::Sweep). Each edit
+//! sends a changed copy of the whole form.
 
 use super::results::outcome;
 use crate::app::common::ui::button::{Button, ButtonKind};
@@ -25,13 +27,13 @@ fn optional<T: Clone + PartialEq + 'static>(
     on: &Callback<Option<T>>,
 ) -> Html {
     let options: Rc<[String]> =
-        [label!("experiment-same")].into_iter().chain(all.iter().map(|it| it.1.clone())).collect();
-    let selected = all.iter().position(|it| Some(&it.0) == value).map_or(0, |index| index + 1);
+        [label!("experiment-same")].into_iter().chain(all.iter().map(|(_, text)| text.clone())).collect();
+    let selected = all.iter().position(|(choice, _)| Some(choice) == value).map_or(0, |index| index + 1);
     let on_change = on.reform(move |index: usize| index.checked_sub(1).map(|index| all[index].0.clone()));
     html! { <label>{ name }<Select {options} {selected} {on_change} /></label> }
 }
 
-/// The fields of one setting. `hints` shows the values of those that stay empty.
+/// The fields of one setting. `placeholders` has the values of those that stay empty.
 fn fields(row: &Row, hints: &Row, current: Family, on: &Callback<Row>) -> Html {
     fn editing<T: 'static>(row: &Row, on: &Callback<Row>, edit: impl Fn(&mut Row, T) + 'static) -> Callback<T> {
         let row = row.clone();
@@ -64,7 +66,8 @@ fn fields(row: &Row, hints: &Row, current: Family, on: &Callback<Row>) -> Html {
     }
 }
 
-/// What *The current moment* keeps, and the value to sweep.
+/// The fields of the sweep, and, for the preset *The current moment*, whether its trials keep the run's messages and
+/// timers.
 fn options(form: &Form, session: &Session, send: &Callback<WhatIfMsg>) -> Html {
     fn editing<T: 'static>(
         form: &Form,

@@ -1,4 +1,6 @@
-//! *Change a rule*: choosing a change, guessing its effect, and the verdict.
+//! Renders *Change a rule*, the first tab of *What if?*. The user chooses a
+//! [change](crate::app::places::what_if::model::rule_change::RuleChange) to the protocol and guesses its impact. The
+//! verdict then comes with a counterexample, or with an argument and an experiment.
 
 use super::cards::{cards, title};
 use super::counterexample::Evidence;

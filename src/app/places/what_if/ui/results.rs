@@ -1,4 +1,5 @@
-//! The progress and the results of an experiment.
+//! Renders the progress and the results of an experiment in *What if?*: a chart, and tables with a row for each
+//! compared [`Setting`]. Selecting a point or a percentile opens that trial as a run.
 
 use crate::app::common::ui::bridge::download;
 use crate::app::common::ui::button::{Button, ButtonKind};
@@ -89,6 +90,8 @@ fn percentiles(report: &Report, measure: Measure, send: &Callback<WhatIfMsg>) ->
     table(wording::measure(measure), heads, report.settings().enumerate().map(row).collect())
 }
 
+/// The table of how often each setting's trials reached the time limit, violated safety, split the vote or elected each
+/// node.
 fn shares(report: &Report, names: &[String]) -> Html {
     let all: Vec<_> = report.settings().map(|(setting, trials)| (setting, Summary::of(trials))).collect();
     let mut winners: Vec<u8> = all.iter().flat_map(|(_, it)| it.winners.iter().map(|winner| winner.node)).collect();
@@ -131,7 +134,7 @@ fn selected_trial(event: &MouseEvent) -> Option<WhatIfMsg> {
     Some(WhatIfMsg::OpenTrial { setting: setting.parse().ok()?, number: number.parse().ok()? })
 }
 
-/// Only the trials of the current moment keep the names of the nodes.
+/// The custom names of the nodes, which only the trials of the preset *The current moment* keep.
 fn names(source: &Source) -> Vec<String> {
     if source.study.design().preset == Preset::CurrentMoment { plain_names(&source.base.names) } else { Vec::new() }
 }

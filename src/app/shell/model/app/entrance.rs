@@ -47,7 +47,7 @@ impl App {
         }
         let query = match self.page.school.lesson() {
             Some(course) if course.has_only_challenges_left() => None,
-            Some(course) if course.start().chapter > 0 => Some(Route::from(self.subject_on_stage()).to_url("")),
+            Some(course) if course.chapter_index() > 0 => Some(Route::from(self.subject_on_stage()).to_url("")),
             None if self.page.place() == Place::Sandbox => {
                 self.outside.set_tab_item(TAB_SANDBOX, "shown");
                 None

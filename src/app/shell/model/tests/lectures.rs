@@ -65,7 +65,7 @@ fn page_down_shows_the_same_screens_in_a_lecture_of_all_lessons_as_in_the_lesson
     let mut seen = Vec::new();
     for _ in 0..1_000 {
         assert_eq!(lecture.screenful(), alone.screenful());
-        seen.push(lecture.playing().place().0);
+        seen.push(lecture.playing().chapter_index());
         if lecture.playing().is_over() {
             break;
         }

@@ -180,7 +180,7 @@ fn chapters_seen(visit: &mut Visit, lesson: &str) -> Vec<(usize, bool)> {
     let mut seen = Vec::new();
     while visit.card().next_lesson.is_none() {
         let course = visit.page.school.course().unwrap();
-        seen.push((course.place().0 + 1, course.is_at_follow_up()));
+        seen.push((course.chapter_index() + 1, course.is_at_follow_up()));
         visit.play(NEXT);
     }
     seen.dedup();

@@ -205,7 +205,7 @@ fn an_attempt_at_the_goal_of_a_lecture_continues() {
     for release in VERSIONS {
         let lecture = &recorded("visits", release)["lecture"];
         let mut tab = reloaded(lecture);
-        assert_eq!((tab.moment().as_str(), course(&tab).place().0), (text(&lecture["moment"]), 1));
+        assert_eq!((tab.moment().as_str(), course(&tab).chapter_index()), (text(&lecture["moment"]), 1));
         tab.play(Effect::Time(TimeMsg::PlayPause));
         assert_eq!(course(&tab).stage(), Stage::Shown(StudentResponse::Did));
     }

@@ -1,4 +1,5 @@
-//! Leads the keyboard focus to what a message has opened, or back from what it has closed.
+//! Moves the keyboard focus to what a message has opened, or back from what it has closed. The target often does not
+//! exist yet, so [`Root::send`] only notes it, and it is focused after the next render.
 
 use super::Root;
 use crate::app::common::model::route::Screen;
@@ -18,6 +19,7 @@ use crate::app::stage::run::model::effect::{Effect, Redraw};
 use crate::app::stage::run::model::look::Overlay;
 use gloo_utils::window;
 
+/// The selector of the glossary term or the rule to which a search result has led.
 const SEARCH_TARGET: &str = ".search-target";
 
 impl Root {
@@ -27,9 +29,9 @@ impl Root {
         let (overlay, screen, practice) = (page.look.overlay(), page.screen(), self.app.places().practice_page.clone());
         let (target, is_closing, is_link) =
             (self.focus_after(&msg), msg.is_closing(), matches!(msg, AppMsg::Follow(_)));
-        let selection = (page.look.subject(), page.look.event());
+        let selection @ (subject, _) = (page.look.subject(), page.look.event());
         // After a click, the focus stays nowhere, so that Space plays.
-        let is_keyboard = selection.0.is_some()
+        let is_keyboard = subject.is_some()
             && browser::has(".inspector:focus-visible, :is(.inspector, .action-menu) :focus-visible");
         let was_in_tabs =
             matches!(msg, AppMsg::Page(PageMsg::Effect(Effect::Protocol(_)))) && browser::has(".panel-tabs :focus");
@@ -59,10 +61,11 @@ impl Root {
         let has_mark = page.look.found_term.is_some() || page.protocol.found_rule.is_some() && page.screen().is_none();
         self.wants_focus = target.filter(|&it| it != SEARCH_TARGET || has_mark).or(self.wants_focus);
         self.closed = Some(overlay).filter(|&before| is_closing && before != page.look.overlay()).or(self.closed);
-        self.left = selection.0.filter(|_| is_keyboard && !page.look.has_selection()).or(self.left);
+        self.left = subject.filter(|_| is_keyboard && !page.look.has_selection()).or(self.left);
         draws
     }
 
+    /// The selector of the element that should get the focus after a message, if that message has a specific one.
     fn focus_after(&self, msg: &AppMsg) -> Option<&'static str> {
         match msg {
             AppMsg::Lessons(ListMsg::Show(_)) => Some(SEARCH_TARGET),

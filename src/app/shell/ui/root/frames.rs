@@ -1,4 +1,6 @@
-//! Recomputes what the components show, and requests frames while something moves.
+//! Keeps the screen up to date. [`Root::refresh`] recomputes the components' data after a change of the model. While
+//! something moves, [`Root::next_frame`] advances playback in each animation frame, and [`Root::animate`] moves the
+//! arrows and timers directly, without a render. The text and the panels are throttled during playback.
 
 use super::Root;
 use crate::app::common::ui::bridge::Bridge;
@@ -69,7 +71,8 @@ impl Root {
         std::mem::replace(&mut self.steps, steps) != self.steps
     }
 
-    /// Whether playback is about to leave this moment. It pauses at a callout, and the text must then match it.
+    /// Whether playback is about to leave this moment, so that its text may lag. It pauses at a
+    /// [callout](crate::app::stage::callout), and the text must then match.
     fn is_passing(&self) -> bool {
         self.is_tick && self.app.page().is_moving() && self.app.page().callout.is_none()
     }
@@ -131,6 +134,7 @@ impl Root {
         has_changed || has_main || has_beside
     }
 
+    /// Handles an animation frame. Returns true if the components have to render again.
     pub(super) fn next_frame(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
         self.frame = None;
         // No time elapses in the first frame after an idle period.

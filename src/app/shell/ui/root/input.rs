@@ -1,4 +1,5 @@
-//! Translates keys and clicks into messages for the model.
+//! Translates the user's input into messages for the model: clicks in the cluster view, keys, the header's buttons, and
+//! the button in a notice. Input that changes only the root's own state, such as hovering, is handled here.
 
 use super::Root;
 use crate::app::common::model::route::Screen;
@@ -30,6 +31,8 @@ impl Root {
         })
     }
 
+    /// Handles the pointer in the cluster view. Hovering highlights a message. A click selects its target, except that
+    /// a node is given to the toolbar if an action there is waiting for one.
     pub(super) fn handle_cluster_click(&mut self, press: Press) -> Redraw {
         let effect = match press {
             Press::Point(message) if message == self.pointed_message => return Redraw::Nothing,
@@ -48,6 +51,8 @@ impl Root {
         self.send(effect)
     }
 
+    /// Handles a key. Escape closes the header's pop-up first. If the model has no use for the key, Enter clicks the
+    /// primary button, and a digit focuses that node.
     pub(super) fn press(&mut self, key: Key) -> Redraw {
         match key {
             Key::Shortcut(Shortcut::Escape) if self.popup.take().is_some() => return Redraw::All,
@@ -93,6 +98,8 @@ impl Root {
         Redraw::All
     }
 
+    /// Does what the button in the current notice offers: for example, switching to another branch, or downloading work
+    /// that could not be saved. By default, it returns to the previous run.
     pub(super) fn follow_notice(&mut self) -> Redraw {
         let msg = match &self.app.page().notice {
             Some(Notice::OtherFuture(branch)) => Effect::Branches(BranchMsg::Switch(*branch)),

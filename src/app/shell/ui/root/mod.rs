@@ -47,9 +47,9 @@ use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// How long grading continues before the browser gets a turn.
+/// How long an assignment's results are graded before the browser gets a turn.
 const GRADING_MS: f64 = 30.0;
-/// A hidden tab may get only one timer per second.
+/// The same for a hidden tab, which may get only one timer per second.
 const HIDDEN_GRADING_MS: f64 = 1_000.0;
 
 thread_local! {
@@ -67,6 +67,7 @@ pub fn begin(linked_lesson: Option<Unit>) {
     STARTUP_APP.set(Some(App::new(history::current_entry(), surroundings, linked_lesson, Box::new(Browser))));
 }
 
+/// The model, and the state that only rendering needs: cached content, measured sizes, the focus and timers.
 pub struct Root {
     app: App,
     on: Callbacks,
@@ -113,12 +114,13 @@ pub struct Root {
     was_on_arrow: bool,
     popup: Option<Popup>,
     is_loading_lessons: bool,
+    /// Starts the next slice of grading an assignment's results.
     grading: Option<Timeout>,
     /// Updates the address once the user has paused.
     address_retry: Option<Timeout>,
     /// Starts the next slice of the replays for *Why?*.
     testing_causes: Option<Timeout>,
-    /// Present while work could not be stored.
+    /// Asks for confirmation before the tab closes, while there is work that could not be stored.
     leave_guard: Option<EventListener>,
     _listeners: Vec<EventListener>,
 }

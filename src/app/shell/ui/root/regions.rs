@@ -1,4 +1,5 @@
-//! Renders the regions of the page: cluster view and playback controls.
+//! Renders the regions that show a run: the toolbar, the cluster view, the list of steps, the footer with the timeline,
+//! and the panels. It also selects the CSS grid that arranges them, and renders the printed sheet.
 
 use super::Root;
 use crate::app::common::ui::browser;

@@ -1,4 +1,4 @@
-//! Renders the screen that the route names, with its header.
+//! Renders the page's content: either a [`Screen`], such as *Lessons* or *Help*, or the run with its regions.
 
 use super::Root;
 use crate::app::common::model::route::{Screen, Subject};
@@ -30,6 +30,7 @@ use crate::app::stage::story::ui::{story_classes, story_regions};
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// The pages of the manual that are linked at the bottom of a screen.
 const fn manual_topics(screen: Screen) -> &'static [manual::Topic] {
     match screen {
         Screen::Lessons => &[manual::TEACHING],

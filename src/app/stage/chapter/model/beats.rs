@@ -57,7 +57,7 @@ pub fn with_beats(mut card: Card, passage: Passage<'_>, course: &Course, session
             ..Card::default()
         };
     }
-    let has_previous = passage.is_answer || passage.index > 0 || course.start().chapter > 0;
+    let has_previous = passage.is_answer || passage.index > 0 || course.chapter_index() > 0;
     if has_previous && card.buttons.iter().all(|button| button.style != Style::Back) {
         let text = label!("navigation-previous");
         card.buttons.push(Button { style: Style::Back, text, msg: Effect::Lesson(LessonMsg::Back) });

@@ -41,7 +41,7 @@ pub struct TimerRefs {
     pub line: NodeRef,
     /// The marker at the end of the arc.
     pub spark: NodeRef,
-    /// The bar that shows the progress of its work.
+    /// The bar that shows the progress of its slow work, such as a disk sync.
     pub work: NodeRef,
 }
 
@@ -71,6 +71,7 @@ struct ArrowAnimation {
     progress: f64,
 }
 
+/// The state that the animation keeps between frames.
 #[derive(Debug, Default)]
 struct Parts {
     nodes: Vec<TimerRefs>,
@@ -85,6 +86,7 @@ struct Parts {
     arriving: Vec<(Rc<Arrow>, ArrowAnimation)>,
     /// When a node was last added.
     rearranged_ms: Option<f64>,
+    /// The log entries that move with the arrows.
     shipments: Shipments,
     /// The entries of the messages in the scene that is prepared next.
     cargoes: Cargoes,
@@ -143,7 +145,7 @@ impl Motion {
         self.parts.borrow().arriving.iter().map(|(arrow, moving)| (arrow.clone(), moving.refs.clone())).collect()
     }
 
-    /// The messages within `reach` of a point, nearest first, each with its [remoteness](Arrow::remoteness).
+    /// The messages within `reach` of a point, nearest first, each with its [rank](Arrow::hit_rank).
     pub fn messages_at(&self, at: Point, reach: f64) -> Vec<(f64, FlightName)> {
         let parts = self.parts.borrow();
         let mut near: Vec<_> = parts
@@ -154,7 +156,7 @@ impl Motion {
                 Some((arrow.remoteness(at, parts.flights.get(&arrow.key())?.progress, reach)?, arrow.flight.name?))
             })
             .collect();
-        near.sort_by(|a, b| a.0.total_cmp(&b.0));
+        near.sort_by(|(one, _), (other, _)| one.total_cmp(other));
         near
     }
 
@@ -173,6 +175,7 @@ impl Motion {
         self.parts.borrow().rearranged_ms.is_some_and(|since_ms| browser::now_ms() - since_ms < REARRANGE_MS)
     }
 
+    /// Renders the log entries that move with the arrows.
     pub fn shipments(&self) -> Html {
         self.parts.borrow().shipments.view()
     }
@@ -257,15 +260,16 @@ impl Motion {
     pub fn glide(&self, at_us: u64, now_ms: f64, is_smooth: bool) -> u64 {
         let glide = &mut self.parts.borrow_mut().glide;
         let (from_us, _, since_ms) = *glide.insert(match *glide {
-            Some(known) if is_smooth && known.1 == at_us => known,
+            Some(known @ (_, to_us, _)) if is_smooth && to_us == at_us => known,
             Some((_, before_us, _)) if is_smooth && before_us < at_us => (before_us, at_us, now_ms),
             _ => (at_us, at_us, now_ms),
         });
         at_us - ((at_us - from_us) as f64 * (1.0 - ease((now_ms - since_ms) / STEP_MS))) as u64
     }
 
-    /// Positions all animated elements for the virtual time `at_us`. `now_ms` is real time. Returns true if an
-    /// animation is still running, so that another frame is needed even while the run is paused.
+    /// Positions all animated elements for the virtual time `at_us`. `now_ms` is real time, and `is_still` turns
+    /// transitions off. Returns true if an animation is still running, so that another frame is needed even while the
+    /// run is paused.
     pub fn draw(&self, scene: &Scene, floor: &SceneLayout, at_us: u64, now_ms: f64, is_still: bool) -> bool {
         let mut parts = self.parts.borrow_mut();
         let mut goes_on = false;
@@ -313,7 +317,7 @@ impl Motion {
 }
 
 impl Parts {
-    /// Returns true while an arrow is still growing or arriving.
+    /// Extends each arrow to its message's progress. Returns true while an arrow is still growing or arriving.
     fn draw_arrows(&mut self, head_size: f64, at_us: u64, now_ms: f64, is_still: bool) -> bool {
         let draw = |arrow: &Arrow, refs: &FlightRefs, progress: f64| {
             set(&refs.trail, "d", &arrow.route.path(progress));

@@ -1,4 +1,6 @@
-//! Draws the ballots. The three responses differ in fill and outline, so they do not depend on colour.
+//! Draws the [ballot](crate::app::stage::cluster::view::ballot::Ballot) beside each candidate: one mark for each voter,
+//! which shows whether it has granted its vote, rejected the candidate, or not been heard. The three differ in fill and
+//! outline, so they do not depend on colour.
 
 use super::svg::px;
 use super::term_colours::hue;
@@ -33,7 +35,7 @@ fn mark(Mark { kind, text, rect: Rect { centre, half: (half_width, half_height) 
     }
 }
 
-/// A screen reader gets each ballot from the description of its node.
+/// Draws all ballots. A screen reader gets each ballot from the description of its node.
 pub fn ballots(scene: &Scene, floor: &SceneLayout) -> Html {
     let drawn = scene.nodes.iter().zip(&floor.ballots).filter_map(|(node, ballot)| {
         let PlacedBallot { rect, marks } = ballot.as_ref()?;

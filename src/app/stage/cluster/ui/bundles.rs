@@ -25,11 +25,13 @@ pub struct Bundles {
     lost: String,
 }
 
+/// The key of an arrow's bundle: its term, and whether it is a response.
 fn style(arrow: &Arrow) -> (u32, bool) {
     (arrow.flight.term, matches!(arrow.flight.manner, MessageStyle::RESPONSE | MessageStyle::HEARTBEAT_RESPONSE))
 }
 
 impl Bundles {
+    /// Creates the bundles that a new scene's arrows need, and removes the others.
     pub fn prepare(&mut self, arrows: &[Rc<Arrow>]) {
         self.all.retain(|&known, _| arrows.iter().any(|arrow| style(arrow) == known));
         for arrow in arrows {
@@ -39,6 +41,8 @@ impl Bundles {
         self.lost = lost.map(|arrow| cross_at(arrow.route.at(arrow.end), 5.0)).collect();
     }
 
+    /// Appends an arrow to its bundle's paths for this frame. A small square behind its head stands for any log
+    /// entries.
     pub fn add(&mut self, arrow: &Arrow, progress: f64, head_size: f64) {
         let Some(Bundle { trails: (_, trails), heads: (_, heads) }) = self.all.get_mut(&style(arrow)) else { return };
         trails.push_str(&arrow.route.path(progress));

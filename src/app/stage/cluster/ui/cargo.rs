@@ -22,11 +22,14 @@ const SCALE_AT_TABLE: f64 = 1.35;
 /// The attribute that hides a cell's entry until it lands.
 const AWAITED: &str = "data-awaited";
 
+/// How far the entries have come.
 #[derive(Debug)]
 enum Leg {
-    /// The message is in flight. The start in the table is looked up in the first frame.
+    /// The message is in flight. `start` is the centre of the sender's cell, which is looked up in the first frame if
+    /// `is_new`.
     Outbound { start: Option<Point>, is_new: bool },
-    /// The message has been delivered, and the entry follows after a delay.
+    /// The message is no longer in flight. The entry takes `delay_ms` to reach the end of the arrow, and then moves to
+    /// the receiver's `cell`, if it was accepted.
     Inbound { delay_ms: f64, since_ms: Option<f64>, cell: Option<(Element, Point)> },
 }
 
@@ -43,6 +46,7 @@ struct Shipment {
     leg: Leg,
 }
 
+/// All entries that are moving on screen.
 #[derive(Debug, Default)]
 pub struct Shipments {
     all: Vec<Shipment>,
@@ -50,7 +54,8 @@ pub struct Shipments {
     rem: f64,
 }
 
-/// The visible cell of the table beside a stage, and its centre in the stage's coordinates.
+/// The table cell of a node's entry, and its centre in the coordinates of the cluster view. `None` if it is not
+/// visible.
 fn cell(stage: &NodeRef, node: ReplicaId, offset: u64) -> Option<(Element, Point)> {
     let stage = stage.cast::<Element>()?;
     let selector = format!(":scope:not(.with-drawer) > .dock [data-row='{node}'] > [data-offset='{offset}']");
@@ -79,7 +84,7 @@ impl Shipment {
         (text_width(self.text(rem)) * TEXT_REM + 0.65) * rem
     }
 
-    /// Draws it behind the arrowhead, or a part of the way from there to a cell.
+    /// Positions the entry behind the arrowhead, or a `fraction` of the way from there to a table cell.
     fn draw(&self, cell: Option<Point>, part: f64, head_size: f64, rem: f64) {
         let route = &self.arrow.route;
         let (x, y) = route.direction(self.progress);
@@ -138,8 +143,8 @@ impl Shipments {
         }
     }
 
-    /// `arrows` gives the progress of an arrow and the time at which it appeared. Returns true while an entry is
-    /// between the table and an arrow.
+    /// Positions all entries for one frame, and removes those that have landed. `arrows` gives the progress of an arrow
+    /// and the time at which it appeared. Returns true while an entry is between the table and an arrow.
     pub fn draw(
         &mut self,
         stage: &NodeRef,
@@ -165,8 +170,8 @@ impl Shipments {
                     if since_ms.is_none() {
                         // The receiver has accepted the entry if its cell now has it.
                         *target = it.cargo.first_new.and_then(|(offset, term)| {
-                            let found = cell(stage, flight.to, offset)?;
-                            (found.0.get_attribute("data-term")? == term.to_string()).then_some(found)
+                            let (element, centre) = cell(stage, flight.to, offset)?;
+                            (element.get_attribute("data-term")? == term.to_string()).then_some((element, centre))
                         });
                         let _ = target.as_ref().map(|(cell, _)| cell.set_attribute(AWAITED, ""));
                     }

@@ -1,11 +1,13 @@
-//! The clients: an anonymous one inside the ring, or named ones with their receipts.
+//! Draws a client as a small figure of a person. Usually there is one, inside the ring of nodes. Some lessons instead
+//! show named clients with their [receipts](crate::app::stage::cluster::view::clients::Receipt), which say what the
+//! cluster has told them.
 
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::{Press, px};
 use crate::app::stage::cluster::view::clients::{NamedClient, Receipt, ReceiptState};
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::{Point, float};
-use crate::app::stage::cluster::view::scene::Client as Data;
+use crate::app::stage::cluster::view::scene;
 use crate::app::stage::cluster::view::shapes::{text_width, translation};
 use crate::label;
 use yew::prelude::*;
@@ -55,7 +57,8 @@ fn receipts(all: &[Receipt], size: f64) -> Html {
     all.iter().rev().map(receipt).collect()
 }
 
-/// A seated client has its receipts above it and its name on its outer side. Inside the ring, both are below it.
+/// Draws a named client. In a corner of the picture, it has its receipts above it and its name on its outer side.
+/// Inside the ring, both are below it.
 pub fn named_client(
     client: &NamedClient,
     number: u8,
@@ -88,7 +91,7 @@ pub fn named_client(
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ClientProps {
-    pub client: Data,
+    pub client: scene::Client,
     pub at: Point,
     pub radius: f64,
     pub rem: f64,
@@ -96,6 +99,7 @@ pub struct ClientProps {
     pub on_press: Callback<Press>,
 }
 
+/// The anonymous client. It shows "…" while it waits, and "?" if the outcome of its last request is unknown.
 #[component]
 pub fn Client(props: &ClientProps) -> Html {
     let ClientProps { client, at, radius, rem, is_chosen, on_press } = props;

@@ -27,11 +27,13 @@ pub struct DragProps {
     pub scene: Rc<Scene>,
     pub motion: Motion,
     pub selected: Option<Selected>,
-    /// Whether the arrows are the main targets, so that a near miss counts.
+    /// Whether this is an [election by hand](crate::app::stage::election). The arrows are then the main targets, so a
+    /// near miss counts.
     pub is_by_hand: bool,
     pub on_press: Callback<Press>,
 }
 
+/// One press of the pointer, which becomes a click or a drag.
 struct Gesture {
     start: Point,
     reach: f64,
@@ -48,6 +50,7 @@ struct Gesture {
     _click_guard: Option<EventListener>,
 }
 
+/// Listens to the pointer, and draws the arrow and the drop target during a drag.
 pub struct MessageDrag {
     gesture: Option<Gesture>,
     /// The place of the last selection.
@@ -87,6 +90,7 @@ impl DragProps {
         is_for_arrow.then(|| near.into_iter().map(|(_, message)| message).collect())
     }
 
+    /// Starts a gesture, if the primary button was pressed in this cluster view and is not meant for a node.
     fn begin(&self, event: &Event, on_click: Callback<Event>) -> Option<Gesture> {
         let pointer = event.dyn_ref::<PointerEvent>().filter(|it| it.is_primary() && it.button() == 0)?;
         let messages = self.messages_at(pointer)?;
@@ -112,8 +116,8 @@ impl DragProps {
     }
 
     /// The centre and the radius of the area in which a message can be dropped.
-    fn receiver(&self, message: FlightName) -> Option<(Point, f64)> {
-        self.floor.end(&self.scene, message.1).map(|(at, _)| (at, 1.45 * self.floor.radius))
+    fn receiver(&self, (_, to, ..): FlightName) -> Option<(Point, f64)> {
+        self.floor.end(&self.scene, to).map(|(at, _)| (at, 1.45 * self.floor.radius))
     }
 
     /// The dragged message whose receiver is under the pointer.
@@ -137,6 +141,7 @@ impl MessageDrag {
         }
     }
 
+    /// Selects the nearest message, or the next one if the same place is clicked again.
     fn tap(&mut self, Gesture { start, reach, messages, .. }: &Gesture, props: &DragProps) {
         let is_repeated = self.tapped.replace(*start).is_some_and(|last| distance(last, *start) <= *reach);
         let current = messages.iter().position(|&it| is_repeated && props.selected == Some(Selected::Message(it)));

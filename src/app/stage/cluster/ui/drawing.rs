@@ -1,4 +1,6 @@
-//! The SVG of the cluster view: partitions, links, messages, the client and the nodes.
+//! Assembles the SVG of the cluster view from a [scene](crate::app::stage::cluster::view::scene::Scene) and its layout:
+//! partitions, links, messages, the client and the nodes. Yew creates the elements, and [`Motion`] then moves them in
+//! each frame.
 
 use super::animation::Motion;
 use super::ballot::ballots;
@@ -61,12 +63,13 @@ pub struct StageProps {
     /// How many messages the user has filtered out of the scene.
     #[prop_or_default]
     pub filtered: usize,
-    /// The badges of the nodes, by id.
+    /// The labels around each node, such as its vote, by id.
     #[prop_or_default]
     pub badges: Rc<[Badges]>,
     /// If there are any, they replace the scene's client.
     #[prop_or_default]
     pub clients: Rc<[NamedClient]>,
+    /// Groups of nodes to highlight with coloured bands.
     #[prop_or_default]
     pub groups: Vec<Band>,
     /// The nodes that the text of a lesson is about.
@@ -113,6 +116,7 @@ pub fn Stage(props: &StageProps) -> Html {
         }
     };
     let layout = motion.arrows();
+    // Packs an arrow's identity into one number, as its key for Yew.
     let key = |arrow: &Arrow| {
         let (from, to, number, is_copy, is_lost) = arrow.key();
         u64::from(number) << 32 | u64::from(u32::from_be_bytes([from.0, to.0, is_copy.into(), is_lost.into()]))
@@ -179,7 +183,7 @@ pub fn Stage(props: &StageProps) -> Html {
     }
 }
 
-/// The cuts of a partition. Selecting one explains it and offers to heal it.
+/// Draws the dividing lines of a partition. Selecting one explains the partition and offers to heal it.
 fn cuts(floor: &SceneLayout, on_press: Option<&Callback<Press>>) -> Html {
     let onclick = on_press.map(|on_press| {
         on_press.reform(|event: MouseEvent| {

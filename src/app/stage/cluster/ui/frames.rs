@@ -1,4 +1,4 @@
-//! Helpers with which the frame loop changes elements without a render.
+//! Helpers with which an animation frame changes SVG elements directly, without a Yew render.
 
 use yew::NodeRef;
 
@@ -18,7 +18,7 @@ pub fn mark(element: &NodeRef, name: &str, is_on: bool) {
     }
 }
 
-/// Slows down towards the end.
+/// Maps the elapsed fraction of an animation to its progress, so that it slows down towards the end.
 pub fn ease(part: f64) -> f64 {
     1.0 - (1.0 - part.clamp(0.0, 1.0)).powi(3)
 }

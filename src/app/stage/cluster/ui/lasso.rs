@@ -101,6 +101,7 @@ impl Lasso {
         self.element.cast::<Element>()?.closest(".stage").ok()?
     }
 
+    /// The pointer's position within the cluster view.
     fn at(&self, event: &PointerEvent) -> Option<Point> {
         let place = self.stage()?.get_bounding_client_rect();
         Some((f64::from(event.client_x()) - place.left(), f64::from(event.client_y()) - place.top()))

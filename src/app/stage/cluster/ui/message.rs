@@ -1,4 +1,5 @@
-//! Messages as arrows with labels. The frame loop moves the arrowheads.
+//! Draws a message in flight as three components, which lie in different layers: its line, its arrowhead and its label.
+//! Paths without a `d` attribute get it from the [animation](super::animation) in each frame.
 
 use super::animation::FlightRefs;
 use crate::app::stage::cluster::model::actions::Selected;
@@ -45,7 +46,8 @@ impl MessageProps {
         )
     }
 
-    /// For the keyboard and assistive technology. A pointer selects in `drag`.
+    /// Selects the message on a click from the keyboard or assistive technology, whose `detail` is 0.
+    /// [`drag`](super::drag) handles the pointer.
     fn onclick(&self) -> Option<Callback<MouseEvent>> {
         let (name, on_press) = (self.arrow.flight.name.filter(|_| !self.is_arriving)?, self.on_press.clone());
         Some(Callback::from(move |event: MouseEvent| {
@@ -56,6 +58,7 @@ impl MessageProps {
     }
 }
 
+/// The line of an arrow: a target for the pointer (`reach`), the whole route, and the part travelled so far (`trail`).
 #[component]
 pub fn MessageArrow(props: &MessageProps) -> Html {
     let (Arrow { flight, route, end, .. }, refs) = (&*props.arrow, &props.refs);

@@ -1,4 +1,4 @@
-//! Components.
+//! Draws and animates the cluster view as SVG, and handles the pointer in it. [`drawing`] puts the parts together.
 
 pub mod animation;
 mod ballot;

@@ -1,4 +1,6 @@
-//! A node, with its role, election timer, term and votes.
+//! Draws one node. Its shape shows its role, the arc around it is its election timer, and the tag below it has its
+//! term. Its [badges](crate::app::stage::cluster::view::badges::Badges), such as its vote or its clock rate, appear as
+//! a caption or as *plates*: small framed labels stacked above it.
 
 use super::animation::TimerRefs;
 use crate::app::common::view::wording::term_letter;
@@ -9,7 +11,7 @@ use crate::app::stage::cluster::view::badges::{Badges, PLATE_REM};
 use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
 use crate::app::stage::cluster::view::layout::NodePosition;
 use crate::app::stage::cluster::view::placement::WORDS_FROM_REM;
-use crate::app::stage::cluster::view::scene::{NO_TERM, Node as Data};
+use crate::app::stage::cluster::view::scene::{self, NO_TERM};
 use crate::app::stage::cluster::view::shapes::{pause_bars, shape, text_columns, text_width, timer_tip, translation};
 use crate::label;
 use std::rc::Rc;
@@ -20,7 +22,7 @@ const TEXT_REM: f64 = 0.75;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct NodeProps {
-    pub node: Rc<Data>,
+    pub node: Rc<scene::Node>,
     /// Empty if the node has only a number.
     pub name: String,
     pub badges: Badges,

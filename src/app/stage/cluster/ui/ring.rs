@@ -1,5 +1,5 @@
-//! A cluster view outside the stage, as on the first screen and in *Practice*. It measures, lays out and animates the
-//! picture that it is given.
+//! A self-contained cluster view for screens other than the [stage](crate::app::stage), such as the first screen and
+//! *Practice*. It measures its own size, lays out the picture that it is given, and runs its own animation loop.
 
 use super::drawing::Stage;
 use super::svg::Press;
@@ -19,6 +19,7 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct RingProps {
     pub picture: Picture,
+    /// The log entries to draw on the arrows.
     #[prop_or_default]
     pub cargoes: Cargoes,
     pub at_us: u64,
@@ -71,6 +72,7 @@ impl Ring {
         request_animation_frame(move |now_ms| scope.send_message(RingMsg::Frame(now_ms)))
     }
 
+    /// Draws one frame, and requests another if anything is still moving.
     fn animate(&mut self, ctx: &Context<Self>) {
         let (Some(floor), props) = (&self.viewport.floor, ctx.props()) else { return };
         let is_moving =
@@ -78,6 +80,7 @@ impl Ring {
         self.frame = (is_moving || props.on_frame.is_some()).then(|| Self::request_frame(ctx));
     }
 
+    /// Lets the owner advance the run, and draws the new virtual time.
     fn next_frame(&mut self, ctx: &Context<Self>, now_ms: f64) {
         if let Some(on_frame) = &ctx.props().on_frame {
             let elapsed_ms = self.frame_ms.replace(now_ms).map_or(0.0, |last_ms| now_ms - last_ms);

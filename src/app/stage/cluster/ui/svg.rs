@@ -1,4 +1,4 @@
-//! Classes and elements that the SVG drawings share.
+//! What the components of the cluster view share: the input that they report, and helpers for SVG attributes.
 
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::raft::RoleKind;

@@ -27,6 +27,7 @@ impl Palette {
 
     /// Gives a colour to each term that has none, as long as some are free. Only terms that must borrow one do so.
     fn with(mut self, terms: &[u32]) -> Self {
+        // The first pass tries only each term's usual colour, and the second tries all.
         for reach in [1, COLOURS] {
             for &term in terms.iter().filter(|&&term| term > 0) {
                 let mut colours = (0..reach).map(|step| (usual_colour(term) + step) % COLOURS);

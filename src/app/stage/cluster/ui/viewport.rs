@@ -1,4 +1,5 @@
-//! The measured size, layout and animation state of one cluster view.
+//! Connects one cluster view to its size in the browser. It measures the SVG element, and keeps the layout of the nodes
+//! for as long as that is valid, because computing it is slow.
 
 use super::animation::Motion;
 use crate::app::common::ui::browser;
@@ -17,7 +18,7 @@ pub struct Viewport {
     pub motion: Motion,
     /// The layout, once the size of the cluster view is known.
     pub floor: Option<Rc<SceneLayout>>,
-    /// By node id.
+    /// The labels around each node, by id.
     pub badges: Rc<[Badges]>,
     pub clients: Rc<[NamedClient]>,
     ground: Option<StageArea>,
@@ -26,7 +27,8 @@ pub struct Viewport {
 }
 
 impl Viewport {
-    /// Lays out a scene with the current badges and clients.
+    /// Updates the layout for a scene with the current badges and clients, and prepares its animation. `delivered` are
+    /// the messages whose arrival is to be animated.
     pub fn show(&mut self, scene: &Scene, at_us: u64, delivered: &[MessageId]) {
         let needs_seating = self.clients.len() == 2;
         if let Some(ground) = &self.ground

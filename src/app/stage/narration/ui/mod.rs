@@ -1,4 +1,4 @@
-//! Components.
+//! Draws the narration and the status messages.
 
 pub mod notice;
 pub mod summary;

@@ -1,4 +1,5 @@
-//! The headline and the description of the current moment.
+//! Draws the [narration](crate::app::stage::narration) beside the cluster: the headline, the line about the last
+//! change, and buttons such as *Why?* and *Undo*.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::sentence::{SentenceMsg, render_sentence};
@@ -6,7 +7,7 @@ use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::language;
 use crate::app::stage::narration::model::{is_line_replaced, offered_safeguard, repeated_outcome};
 use crate::app::stage::narration::view::stall::Safeguard;
-use crate::app::stage::narration::view::summary::Narration as Data;
+use crate::app::stage::narration::view::summary;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::controls::Controls;
@@ -18,22 +19,25 @@ use crate::session::Edit;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Bytes approximate the width in both languages.
+/// A headline above this length gets the class `long`. Bytes approximate the width in both languages.
 const LONG_HEADLINE_BYTES: usize = 75;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct NarrationProps {
     pub title: String,
-    pub narration: Rc<Data>,
+    pub narration: Rc<summary::Narration>,
+    /// The names of the nodes, by id.
     pub names: Rc<[String]>,
     /// Whether the run is playing, in which case only the brief description is shown.
     pub is_going: bool,
     /// Whether a callout says the same as the line below the headline.
     pub is_line_replaced: bool,
-    /// A screen reader then announces the callout instead of that line.
+    /// Whether a node has a [speech bubble](crate::app::stage::callout), which a screen reader then announces instead
+    /// of that line.
     pub has_callout: bool,
     /// A summary of the last step, if it covered a series of identical outcomes.
     pub repeats: Option<crate::text::Sentence>,
+    /// The definition of the glossary term that the user has selected.
     pub explained: Option<String>,
     /// Whether the run is at its start, where the primary action is to begin playback.
     pub is_start: bool,
@@ -66,7 +70,7 @@ pub fn Narration(props: &NarrationProps) -> Html {
         is_line_replaced,
         has_callout,
         repeats,
-        explained: art,
+        explained,
         is_start,
         has_past,
         has_question,
@@ -103,8 +107,8 @@ pub fn Narration(props: &NarrationProps) -> Html {
             if let Some(repeats) = repeats {
                 <p class="says repeats">{ says(repeats) }</p>
             }
-            if let Some(art) = art {
-                <p class="note" role="status">{ art.clone() }</p>
+            if let Some(explained) = explained {
+                <p class="note" role="status">{ explained.clone() }</p>
             }
             <p class="do">
                 if *is_start {
@@ -146,12 +150,13 @@ pub enum NarrationRequest {
     ReplayWithSafeguard,
 }
 
-/// `explained` defines the term that the user selected. `has_lesson` offers the way back to a paused lesson.
+/// Draws the narration of a run. `definition` explains the term that the user selected. `has_lesson` offers the way
+/// back to a paused lesson.
 pub fn panel(
     &PanelContext { run, session, send, on_sentence }: &PanelContext<'_>,
     controls: Controls,
     title: String,
-    narration: &Rc<Data>,
+    narration: &Rc<summary::Narration>,
     explained: Option<String>,
     has_lesson: bool,
     on_request: &Callback<NarrationRequest>,

@@ -61,7 +61,7 @@ impl Answer {
         let (sim, phrases) = (session.sim(), wording::phrases(session));
         let (term, latest) = (phrases.term(entry.epoch), sim.committed_log().last_epoch());
         let explanation = if latest > entry.epoch {
-            tr!("answer-committed-later", term = term, later = phrases.term(latest), entry_word = phrases.1.entry)
+            tr!("answer-committed-later", term = term, later = phrases.term(latest), entry_word = phrases.terminology.entry)
         } else {
             tr!("answer-committed", term = term, count = holders(sim, offset, entry).len())
         };

@@ -12,7 +12,7 @@ pub(super) fn explanation(phrases: Phrases<'_>, slow: SlowNodes) -> (Sentence, S
     match slow.slowness {
         Slowness::Stalled => (tr!("slow-stalled", nodes = nodes, count = slow.nodes.len()), tr!("slow-end-stall")),
         Slowness::Duration(WorkKind::Apply) => (
-            tr!("slow-apply", nodes = nodes, duration = duration, entry_word = phrases.1.entry),
+            tr!("slow-apply", nodes = nodes, duration = duration, entry_word = phrases.terminology.entry),
             tr!("slow-shorten-apply"),
         ),
         Slowness::Duration(WorkKind::Snapshot) => {

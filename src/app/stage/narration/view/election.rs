@@ -36,7 +36,7 @@ fn reason(session: &Session, hindrance: VoteObstacle, voters: ReplicaSet) -> Sen
         VoteObstacle::Unreachable => "election-unreachable",
         VoteObstacle::Silent => "election-silent",
     };
-    tr!(message, nodes = nodes, count = count, term_word = phrases.1.epoch)
+    tr!(message, nodes = nodes, count = count, term_word = phrases.terminology.epoch)
 }
 
 /// Says that a candidate cannot win, with all the reasons.

@@ -43,7 +43,7 @@ fn joint_tally(sim: &Sim, message: &str, node: ReplicaId) -> Option<Sentence> {
 /// The progress of an uncommitted write, if the cluster has non-voters or a joint configuration. `is_old` means that
 /// the write is from an earlier term.
 fn replication(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: bool) -> Option<Sentence> {
-    let (voters, term_word) = (sim.committers(), phrases.1.epoch);
+    let (voters, term_word) = (sim.committers(), phrases.terminology.epoch);
     if voters.both().is_none() && sim.ids().all(|id| sim.is_voter(id)) {
         return None;
     }
@@ -110,7 +110,7 @@ fn unapplied(sim: &Sim, phrases: Phrases<'_>, leader: ReplicaId, term: u32) -> O
 fn violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
     let Violation { property, step, replica, other, offset, .. } = *sim.violations().first()?;
     let violation = match property {
-        Property::StateMachineSafety if other.is_some() => tr!("violated-same-state", entries_word = phrases.1.entries),
+        Property::StateMachineSafety if other.is_some() => tr!("violated-same-state", entries_word = phrases.terminology.entries),
         Property::HighWatermarkOnMajority if sim.first_discard_of_committed() == Some(step) => {
             tr!("violated-discarded", node = language().who(replica), entry = phrases.entry(offset?.checked_sub(1)?))
         }

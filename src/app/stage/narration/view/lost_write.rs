@@ -112,8 +112,8 @@ impl LostWrite {
     pub(super) fn explanation(self, sim: &Sim, phrases: Phrases<'_>) -> Sentence {
         let term = phrases.term(self.entry.epoch);
         match committed_entry(sim, self.offset).and_then(name) {
-            Some(other) => tr!("brief-lost-to-write", term = term, other = other, index_word = phrases.1.place),
-            None => tr!("brief-lost", term = term, entries_word = phrases.1.entries),
+            Some(other) => tr!("brief-lost-to-write", term = term, other = other, index_word = phrases.terminology.place),
+            None => tr!("brief-lost", term = term, entries_word = phrases.terminology.entries),
         }
     }
 }

@@ -50,7 +50,7 @@ fn advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
 
 /// The cause as a clause, and the advice as a sentence.
 fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
-    let (language, words) = (phrases.0, phrases.1);
+    let (language, words) = (phrases.language, phrases.terminology);
     let about = |message, nodes: ReplicaSet| tr!(message, nodes = phrases.nodes(nodes), count = nodes.len());
     let advise = |repair| advice(phrases, repair);
     let with_option = |repair, is_enabled: bool, message: &str| {

@@ -1,4 +1,5 @@
-//! The appearance and the name of each state of an entry, and the legend that lists those in a table.
+//! The legend below the [node table](crate::app::stage::node_table). It lists the states of the entries on display,
+//! such as committed or conflicting, and the marks on them. The cells use the same CSS classes and names.
 
 use crate::app::stage::node_table::view::columns::State;
 use crate::app::stage::node_table::view::table::{Mark, NodeTable};
@@ -67,8 +68,7 @@ pub fn legend(table: &NodeTable) -> Html {
         Some(html! { <li><span class={classes!("entry", class)} />{ label!(name?) }</li> })
     };
     let mark = |mark: Mark| {
-        let name =
-            mark_name(mark, table.numbering.1 == 0).filter(|_| table.cells().any(|it| it.marks.contains(&mark)))?;
+        let name = mark_name(mark, table.is_kraft()).filter(|_| table.cells().any(|it| it.marks.contains(&mark)))?;
         Some(html! { <li><span class="sample"><i class={mark_class(mark)} /></span>{ name }</li> })
     };
     html! {

@@ -1,4 +1,4 @@
-//! Components.
+//! Draws the node table and its legend.
 
 pub mod legend;
 pub mod row;

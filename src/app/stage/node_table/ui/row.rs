@@ -1,4 +1,5 @@
-//! One node's row of the table.
+//! Draws one node's row of the [node table](crate::app::stage::node_table): its name and role, its log entries, and its
+//! variables on both sides of the log.
 
 use super::legend::{appearance, mark_class, mark_name};
 use crate::app::common::ui::button::{Button, ButtonKind};
@@ -31,9 +32,11 @@ pub struct Style {
 #[derive(PartialEq, Properties)]
 pub struct RowProps {
     pub row: Rc<Row>,
+    /// Whether the last event happened on this node.
     pub is_active: bool,
+    /// Whether a lesson's text is about this node.
     pub is_referenced: bool,
-    /// The index of the variable that decides the selected message.
+    /// The index of the variable to highlight, because it decides how the node handles a message.
     pub deciding: Option<usize>,
     pub style: Style,
     /// The number of empty columns after the last entry.
@@ -46,6 +49,7 @@ fn select(chosen: Selected, on: &Callback<Effect>) -> Callback<MouseEvent> {
     send(Effect::Look(ViewMsg::Choose(Some(chosen))), on)
 }
 
+/// The cell of a variable. If the last event changed it, it is highlighted, as in `1 → 2`.
 fn variable(cell: &StateCell, class: Classes) -> Html {
     let is_short =
         |old: &&String| *old != ABSENT && old.len().max(cell.value.len()) <= OLD_VALUE_MAX && !cell.value.contains('=');

@@ -14,7 +14,8 @@ use crate::raft::{ReplicaId, ReplicaSet};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Fewer rows are all in view. With more, the active node changes too quickly to be followed.
+/// The numbers of rows for which playback scrolls to the node of the last event. Fewer rows are all in view. With more,
+/// the active node changes too quickly to be followed.
 const FOLLOWED_ROWS: std::ops::RangeInclusive<usize> = 6..=12;
 
 /// The parts of a table that a lesson's text or the inspector refers to.
@@ -23,7 +24,7 @@ pub struct Highlights {
     pub nodes: ReplicaSet,
     pub variables: Vec<&'static str>,
     pub offsets: Vec<u64>,
-    /// Each node, and the keys of one of its variables.
+    /// Single variables: a node, and the variable's column key in each protocol.
     pub cells: Vec<(ReplicaId, &'static [&'static str])>,
 }
 
@@ -60,13 +61,15 @@ fn move_focus(event: &KeyboardEvent) {
     }
 }
 
-/// The first column of the log names it.
+/// The caption of the log's columns, which only the first of them carries.
 fn log_caption(table: &NodeTable, offset: u64) -> Option<String> {
-    (offset == 0).then(|| label!("table-positions", place = table.numbering.0))
+    let (index_word, _) = table.numbering;
+    (offset == 0).then(|| label!("table-positions", place = index_word))
 }
 
+/// The heading of a log column: its index, or for a folded range of entries, a button that unfolds it.
 fn position(column: Column, props: &TableProps) -> Html {
-    let (first, last) = (column.first + props.table.numbering.1, column.last + props.table.numbering.1);
+    let (first, last) = (column.first + props.table.first_index(), column.last + props.table.first_index());
     let text = if first == last { first.to_string() } else { format!("{first}–{last}") };
     let is_referenced = props.highlights.offsets.iter().any(|&offset| column.contains(offset));
     // The fold at the start of the log opens at its end, so that selecting it again pages backwards.
@@ -100,12 +103,12 @@ pub fn Table(props: &TableProps) -> Html {
         html! { <th scope="col" {class} data-variable={*key}><span>{ first.to_owned() }</span><span>{ second.to_owned() }</span></th> }
     };
     let style = Style {
-        pulls: table.numbering.1 == 0,
+        pulls: table.is_kraft(),
         term_prefix: table.term_prefix,
         term_word: table.is_large.then_some(table.term_word),
     };
-    let end = table.columns.last().map_or(0, |column| column.last + 1) + table.numbering.1;
-    let spare = |number: u64| html! { <th scope="col" class="position" data-caption={log_caption(table, number - table.numbering.1)}>{ number }</th> };
+    let end = table.columns.last().map_or(0, |column| column.last + 1) + table.first_index();
+    let spare = |number: u64| html! { <th scope="col" class="position" data-caption={log_caption(table, number - table.first_index())}>{ number }</th> };
     let has_roles = table.rows.first().is_some_and(|row| row.role.is_some());
     let row = |row: &Rc<Row>| {
         let keys = highlights.cells.iter().find(|(id, _)| *id == row.id).map_or(&[][..], |(_, keys)| keys);

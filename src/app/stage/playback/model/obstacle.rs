@@ -96,7 +96,7 @@ impl Obstacle {
     }
 
     pub fn sentence(self, phrases: Phrases<'_>) -> Sentence {
-        let (language, terminology) = (phrases.0, phrases.1);
+        let (language, terminology) = (phrases.language, phrases.terminology);
         let who = |node| language.who(node);
         let sentence = match self {
             Self::Succession { old, new } if terminology.pulls => tr!("skip-resigned", old = who(old), new = who(new)),

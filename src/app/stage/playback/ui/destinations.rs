@@ -1,4 +1,4 @@
-//! The menu beside *Step*, which goes to other moments.
+//! The menu beside *Step*. It advances by one event, runs until a condition holds, or returns to the start.
 
 use crate::app::common::ui::button::ButtonKind;
 use crate::app::common::ui::controls::send;

@@ -1,4 +1,4 @@
-//! Components.
+//! The playback buttons and their menus.
 
 pub mod destinations;
 pub mod speed;

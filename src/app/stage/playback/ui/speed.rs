@@ -1,4 +1,4 @@
-//! The speed control.
+//! The menu that selects the playback speed.
 
 use crate::app::common::ui::dropdown::{Dropdown, option};
 use crate::app::stage::playback::model::player::{Pace, TimeMsg};
@@ -8,6 +8,7 @@ use yew::prelude::*;
 /// The entries of the menu, each with the Fluent id of its label.
 const SPEEDS: [(Pace, &str); 3] =
     [(Pace::Flowing, "speed-adaptive"), (Pace::Reading, "page-guided"), (Pace::Fast, "speed-fast")];
+/// The entries for an imported log, which plays at a fixed multiple of real time.
 const CONSTANT_SPEEDS: [(Pace, &str); 3] =
     [(Pace::Reading, "speed-log-slow"), (Pace::Flowing, "page-real-time"), (Pace::Fast, "speed-log-fast")];
 

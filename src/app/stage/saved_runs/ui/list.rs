@@ -1,4 +1,4 @@
-//! The list of saved runs.
+//! The list of the runs that are saved in the browser. Each can be opened, downloaded, or deleted after a confirmation.
 
 use crate::app::common::model::files::file_name;
 use crate::app::common::ui::bridge::download;

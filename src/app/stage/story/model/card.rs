@@ -58,7 +58,7 @@ pub fn story_card(run: RunContext<'_>) -> Option<Card> {
         (None, _, Some(attempt)) => chapter.task(attempt),
         (None, ..) => chapter.prompt(),
     };
-    let (chapter_index, _) = course.place();
+    let chapter_index = course.chapter_index();
     let is_first = chapter_index == 0 && run.school.passage().is_some_and(|passage| passage.index == 0);
     if !is_first && card.buttons.iter().all(|button| !matches!(button.msg, Effect::Lesson(LessonMsg::Back))) {
         card.buttons.push(button(Style::Back, "navigation-previous", Effect::Lesson(LessonMsg::Back)));
@@ -138,7 +138,7 @@ impl StoryChapter<'_> {
     fn prompt(&self) -> Card {
         let (StoryPlace { story, chapter, text, .. }, course) = (self.place, self.course);
         let next_lesson = NextStep::after(course).filter(|_| course.is_over());
-        let (chapter_index, _) = course.place();
+        let chapter_index = course.chapter_index();
         let forward = match chapter.activity {
             _ if course.waits_for_class() => Some(Button { text: label!("lessons-show-the-answer"), ..next() }),
             Activity::Rematch(_) => Some(Button { msg: Effect::GoToChapter(chapter_index + 1), ..next() }),

@@ -76,7 +76,8 @@ impl TimeLineProps {
         texts.iter().find(|text| self.scaled(text_columns(text) * 6.0 + 14.0) < self.x(to_us) - self.x(from_us))
     }
 
-    /// The leaders. Each has the full bar until the next one is elected, and a strip from then on.
+    /// Draws the periods of leadership with an extra CSS class. Each has the full bar until the next leader is elected,
+    /// and a thin strip from then on. They are drawn twice: pale for the whole run, and solid up to the playhead.
     fn leaders(&self, when: &'static str) -> Html {
         let all = &self.reigns.reigns;
         let replaced_us = |index: usize| all.get(index + 1).map_or(u64::MAX, |next| next.span_us.0);
@@ -113,6 +114,7 @@ impl TimeLineProps {
         path
     }
 
+    /// The marks for elections, for the user's actions, and for the first safety violation.
     fn marks(&self) -> Html {
         html! {
             <>

@@ -1,3 +1,3 @@
-//! Components.
+//! Draws the timeline.
 
 pub mod bar;

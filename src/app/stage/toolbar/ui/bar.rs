@@ -1,4 +1,5 @@
-//! The row of buttons. Where it is narrow, the styles hide some of them and show their entries in the menu instead.
+//! Draws the toolbar above the cluster: the action buttons, *Set up*, and the switches for the protocol and the view.
+//! Where it is narrow, the styles hide some of them and show their entries in the menu instead.
 
 use super::hint::Hint;
 use super::setup::{SwitchOption, setup};
@@ -48,6 +49,7 @@ fn protocols(run: RunContext<'_>, on: &Callback<Family>) -> Vec<SwitchOption> {
     Family::ALL.map(option).into()
 }
 
+/// The options of the switch between the simple and the protocol view.
 fn views(run: RunContext<'_>, on: &Callback<Effect>) -> Vec<SwitchOption> {
     let option =
         |text, is_protocol| (text, run.look.is_close == is_protocol, on.reform(|()| Effect::Look(ViewMsg::Closer)));

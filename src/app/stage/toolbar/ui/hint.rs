@@ -9,7 +9,9 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct HintProps {
     pub text: Option<String>,
+    /// The action that is waiting for the user to select nodes.
     pub tool: Option<Tool>,
+    /// Whether the selected nodes can be partitioned from the others.
     pub can_split: bool,
     /// The ways to force several timeouts at once, each with its label.
     pub contests: Vec<(ToolbarMsg, String)>,

@@ -10,7 +10,7 @@ use crate::app::stage::run::model::offer::{Menu, Offer};
 use crate::label;
 use yew::prelude::*;
 
-/// Large enough for a finger.
+/// The height of a menu item, which is large enough for a finger.
 const ROW_REM: f64 = 2.75;
 
 /// The top left corner of a menu of a given size. The menu is on the inner side of its subject, and within the view.

@@ -1,4 +1,4 @@
-//! Components.
+//! Draws the toolbar, its hint and its menus.
 
 pub mod bar;
 mod hint;

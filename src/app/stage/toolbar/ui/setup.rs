@@ -15,6 +15,7 @@ pub type SwitchOption = (String, bool, Callback<()>);
 /// The name of a switch and its options.
 type Switch = (String, Vec<SwitchOption>);
 
+/// The menu items that open a panel of settings.
 fn panels(on: &Callback<Effect>) -> Html {
     let panel = |text, id| item(text, send(Effect::Show(id), on));
     html! {

@@ -45,7 +45,7 @@ impl RunControl<'_> {
         if self.runs.attempt().is_some() && course.is_at_follow_up() == is_follow_up {
             return;
         }
-        let (chapter_index, _) = course.place();
+        let chapter_index = course.chapter_index();
         course.go_to(chapter_index);
         if is_follow_up {
             course.enter_follow_up();

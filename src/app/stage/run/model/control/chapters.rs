@@ -117,7 +117,7 @@ impl RunControl<'_> {
 
     fn is_at_very_first_beat(&self) -> bool {
         self.school.unfinished_passage().is_some_and(|passage| !passage.is_answer)
-            && self.school.course().is_some_and(|course| course.start().chapter == 0)
+            && self.school.course().is_some_and(|course| course.chapter_index() == 0)
     }
 
     /// The answer that the student gives by selecting something in the picture, if the question can be answered that

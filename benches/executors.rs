@@ -69,11 +69,11 @@ mod native {
         group.finish();
     }
 
-    fn warm(replicas: u8, form: ExecutorMode) -> Sim {
-        let client = ClientSettings { form, poll_state_max_age_ms: 0 };
-        let mut record = Run::default();
-        (record.replicas, record.client) = (replicas, client);
-        let session = Session::from_run(record).expect("a good record");
+    fn warm(replicas: u8, mode: ExecutorMode) -> Sim {
+        let client = ClientSettings { form: mode, poll_state_max_age_ms: 0 };
+        let mut run = Run::default();
+        (run.replicas, run.client) = (replicas, client);
+        let session = Session::from_run(run).expect("a good record");
         let mut sim = session.sim().clone();
         run_until(&mut sim, 20_000_000);
         sim
@@ -89,10 +89,10 @@ mod native {
         let mut group = c.benchmark_group("a virtual minute");
         group.sample_size(10);
         for replicas in [3, 5, 9, 25] {
-            for (form, name) in
+            for (mode, name) in
                 [(ExecutorMode::OnePoll, "one poll event"), (ExecutorMode::SeparateEvents, "separate events")]
             {
-                let sim = warm(replicas, form);
+                let sim = warm(replicas, mode);
                 let until_us = sim.now_us() + VIRTUAL_US;
                 group.bench_function(BenchmarkId::new(name, replicas), |b| {
                     b.iter_batched(|| sim.clone(), |mut sim| run_until(&mut sim, until_us), BatchSize::LargeInput);

@@ -50,13 +50,13 @@ fn build(out: &Path) -> Result<Site> {
     }
     let program = env::var("CARGO")?;
     let cargo = move || {
-        let mut cargo = std::process::Command::new(&program);
+        let mut command = std::process::Command::new(&program);
         // The flags are meant for the native target, and the outer Cargo holds a lock on its build directory.
         for name in ["CARGO_ENCODED_RUSTFLAGS", "RUSTFLAGS", "CARGO_BUILD_BUILD_DIR"] {
-            cargo.env_remove(name);
+            command.env_remove(name);
         }
-        cargo.current_dir("..").arg("--locked");
-        cargo
+        command.current_dir("..").arg("--locked");
+        command
     };
     let compiler = Compiler {
         cargo: Box::new(cargo),

@@ -24,11 +24,11 @@ pub mod text;
 /// The views of the page that the command and the package use. They are not a stable interface.
 #[doc(hidden)]
 pub mod reports {
-    pub use crate::app::common::view::{codes::reason, wording};
+    pub use crate::app::common::view::{codes::code_and_args, wording};
     pub use crate::app::panels::analysis::view::costs;
     pub use crate::app::panels::events::view::{pending::pending, preview::previews, rows::next_events};
     pub use crate::app::panels::inspector::view::{event as inspector, fields};
-    pub use crate::app::panels::outcomes::view::{outcomes::cards as outcome_cards, report::outcomes};
+    pub use crate::app::panels::outcomes::view::{cards::cards as outcome_cards, report::outcomes};
     pub use crate::app::panels::share::view as export;
     pub use crate::app::panels::state_editor::view::history::report as history;
     pub use crate::app::panels::why::view::report::{causes, stable_causes};

@@ -10,9 +10,9 @@ static ALLOCATOR: &StatsAlloc<System> = &INSTRUMENTED_SYSTEM;
 
 #[test]
 fn a_warm_idle_cluster_allocates_nothing() {
-    for form in [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll] {
+    for mode in [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll] {
         for family in Family::ALL {
-            allocates_nothing(ProtocolSettings::of(family), ClientSettings { form, ..ClientSettings::default() });
+            allocates_nothing(ProtocolSettings::of(family), ClientSettings { form: mode, ..ClientSettings::default() });
         }
     }
 }

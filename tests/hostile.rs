@@ -141,16 +141,16 @@ fn any_decoded_payload_survives_a_round_trip() {
 fn a_short_link_that_demands_much_work_is_rejected_or_opens_within_the_limits() {
     let _alone = alone();
     // Plans that all come due at once, and cannot be carried out.
-    let mut record = Run::default();
+    let mut run = Run::default();
     let command = Command::Resume { replica: ReplicaId(0) };
-    record.plans = vec![Plan { at_us: 0, command: command.into() }; 100_000];
-    let link = record.to_link();
+    run.plans = vec![Plan { at_us: 0, command: command.into() }; 100_000];
+    let link = run.to_link();
     assert!(link.len() < 1_000, "{} characters", link.len());
     ALLOCATOR.reset_peak_usage();
     let before = ALLOCATOR.current_usage_as_mb();
     let start = ThreadTime::now();
-    let record = Run::from_link(&link).expect("it is good").expect("it is a link");
-    let mut opening = Opening::of(record).expect("it opens");
+    let run = Run::from_link(&link).expect("it is good").expect("it is a link");
+    let mut opening = Opening::of(run).expect("it opens");
     assert!(opening.go_on(1).is_ok());
     assert!(start.elapsed() < Duration::from_secs(1), "{:?}", start.elapsed());
     assert!(ALLOCATOR.peak_usage_as_mb() - before < 64.0);
@@ -188,10 +188,10 @@ fn open_payloads(mut lot: Lot, count: u64) -> Reached {
         let start = ThreadTime::now();
         match Run::from_link(&payload) {
             Ok(None) => assert!(payload.trim_start_matches('#').is_empty(), "{payload}"),
-            Ok(Some(record)) => {
+            Ok(Some(run)) => {
                 reached.validated += 1;
                 let steps = if turn % 32 == 0 { STEPS_OF_SOME } else { STEPS };
-                if let Ok(mut opening) = Opening::of(record) {
+                if let Ok(mut opening) = Opening::of(run) {
                     let is_done = opening.go_on(steps);
                     // Some end before their first step.
                     reached.replayed += u64::from(opening.progress().0 > 0 || is_done == Ok(true));

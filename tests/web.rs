@@ -30,8 +30,8 @@ fn check_all() -> usize {
 }
 
 fn digests(fragment: &str) -> String {
-    let record = raftwerk::scenario::Run::from_link(fragment).expect("a good link").expect("a link");
-    let session = raftwerk::session::Session::from_run(record).expect("it opens");
+    let run = raftwerk::scenario::Run::from_link(fragment).expect("a good link").expect("a link");
+    let session = raftwerk::session::Session::from_run(run).expect("it opens");
     let digests = session.digests();
     format!("{:016x} {:016x} {:016x}", digests.state, digests.protocol, digests.run)
 }

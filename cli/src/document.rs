@@ -97,15 +97,15 @@ fn file_error(error: link::LinkError) -> anyhow::Error {
 
 /// The run that starts in a table's state. The editor's findings are warnings if there is such a run, and else the
 /// error.
-fn start(table: &Table) -> Result<Session> {
+fn session_from_table(table: &Table) -> Result<Session> {
     let (outcome, family) = (evaluate(table), table.settings().protocol.family());
     let names: Vec<String> = table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
     let findings: Vec<String> = outcome.findings.iter().map(|it| finding(&it.problem, family).plain(&names)).collect();
-    let Some(record) = outcome.run else {
+    let Some(run) = outcome.run else {
         bail!("this state table cannot start; open it in a browser to correct it: {}", findings.join(" "));
     };
     findings.iter().for_each(|text| note(format_args!("warning: {text}")));
-    Ok(Session::from_run(record)?)
+    Ok(Session::from_run(run)?)
 }
 
 impl Document {
@@ -117,12 +117,12 @@ impl Document {
         };
         let (content, design) = parse(text.trim()).context(name.clone())?;
         let session = match &content {
-            Content::Run(record, _) => Ok(Session::from_run((**record).clone()).context(name)?),
+            Content::Run(run, _) => Ok(Session::from_run((**run).clone()).context(name)?),
             Content::Walkthrough(walkthrough) => match walkthrough.first_moment() {
                 Some(step) => Ok(step.open().context(name)?),
                 None => Err(anyhow::anyhow!("{name}: this walkthrough only refers to lessons, so it contains no run")),
             },
-            Content::Table(table) => start(table).context(name),
+            Content::Table(table) => session_from_table(table).context(name),
         };
         if session.as_ref().is_ok_and(|session| session.difference().is_some()) {
             note("warning: the replay differs from the run that was recorded");

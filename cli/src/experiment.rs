@@ -2,7 +2,7 @@
 //! each of the compared settings. One simulation is a *trial*. The options form a [`Design`], which a [`Study`] runs.
 
 use crate::document::Document;
-use crate::output::{Output, Verdict, progress};
+use crate::output::{Output, Verdict, new_progress_bar};
 use anyhow::Result;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use raftwerk::experiment::{
@@ -49,7 +49,7 @@ pub(crate) struct Args {
     #[arg(long, conflicts_with = "json")]
     csv: bool,
     /// Print the link to one trial, given as in the first two columns of the CSV
-    #[arg(long, value_name = "SETTING,SEED", value_parser = crate::hunt::pair::<u32>, conflicts_with = "csv")]
+    #[arg(long, value_name = "SETTING,SEED", value_parser = crate::hunt::parse_pair::<u32>, conflicts_with = "csv")]
     open: Option<(u32, u32)>,
 }
 
@@ -59,15 +59,16 @@ fn presets() -> impl TypedValueParser<Value = Preset> {
 }
 
 /// Plays all trials on all cores.
-fn play(study: &Study) -> Result<Vec<Trial>, InputError> {
-    let (next, events, bar) = (AtomicUsize::new(0), AtomicU64::new(0), progress(study.total_trials() as u64));
+fn run_trials(study: &Study) -> Result<Vec<Trial>, InputError> {
+    let (next, events, progress_bar) =
+        (AtomicUsize::new(0), AtomicU64::new(0), new_progress_bar(study.total_trials() as u64));
     let work = || {
         let positions =
             std::iter::repeat_with(|| next.fetch_add(1, Relaxed)).take_while(|&it| it < study.total_trials());
         let play = |position| {
             let trial = study.play(position)?;
             Study::check_events(events.fetch_add(trial.events, Relaxed) + trial.events)?;
-            bar.inc(1);
+            progress_bar.inc(1);
             Ok((position, trial))
         };
         positions.map(play).collect::<Result<Vec<_>, InputError>>()
@@ -84,17 +85,18 @@ fn play(study: &Study) -> Result<Vec<Trial>, InputError> {
 
 /// Formats the percentiles and the outcomes of each setting. If one value was varied over a range (`--sweep`), it adds
 /// the most common outcome in each part of that range.
-fn table(report: &Report) -> String {
+fn summary_text(report: &Report) -> String {
     let mut text = String::new();
     let cell = |value: Option<f64>| value.map_or_else(|| "limit".to_owned(), |value| format!("{value:.1}"));
     for (index, (setting, trials)) in report.settings().enumerate() {
         let _ = writeln!(text, "Setting {}: {}", index + 1, serde_json::json!(setting));
         let _ = writeln!(text, "  {:20}{:>10}{:>10}{:>10}{:>10}{:>10}", "", "mean", "p50", "p90", "p99", "max");
-        for (name, it) in Measure::of_preset(report.study().design().preset)
+        for (name, distribution) in Measure::of_preset(report.study().design().preset)
             .iter()
-            .filter_map(|&it| Some((it.name(), Distribution::of(trials, it)?)))
+            .filter_map(|&measure| Some((measure.name(), Distribution::of(trials, measure)?)))
         {
-            let [mean, p50, p90, p99, max] = [it.mean, it.p50, it.p90, it.p99, it.max].map(cell);
+            let [mean, p50, p90, p99, max] =
+                [distribution.mean, distribution.p50, distribution.p90, distribution.p99, distribution.max].map(cell);
             let _ = writeln!(text, "  {name:20}{mean:>10}{p50:>10}{p90:>10}{p99:>10}{max:>10}");
         }
         let summary = Summary::of(trials);
@@ -105,10 +107,11 @@ fn table(report: &Report) -> String {
             ("had one candidate".into(), summary.one_candidate),
             ("had a split vote".into(), summary.split_vote),
         ];
-        for (name, it) in
-            shares.into_iter().chain(summary.winners.iter().map(|it| (format!("elected node {}", it.node), it.share)))
+        for (name, share) in shares
+            .into_iter()
+            .chain(summary.winners.iter().map(|winner| (format!("elected node {}", winner.node), winner.share)))
         {
-            let [share, low, high] = [it.share, it.low, it.high].map(|share| share * 100.0);
+            let [share, low, high] = [share.share, share.low, share.high].map(|share| share * 100.0);
             let _ = writeln!(text, "  {share:5.1}% ({low:.1}-{high:.1}) {name}");
         }
     }
@@ -124,7 +127,7 @@ fn table(report: &Report) -> String {
     text.trim_end().to_owned()
 }
 
-pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
+pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
     let (mut design, base) = match &args.scenario {
         Some(path) => {
             let mut document = Document::open(path)?;
@@ -145,10 +148,13 @@ pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
     let study = Study::of(&base, design)?;
     if let Some((setting, seed)) = args.open {
         let fragment = study.trial_run((setting as usize).wrapping_sub(1), seed.wrapping_sub(first_seed))?.to_link();
-        out.result(format!("#{fragment}"), &serde_json::json!({ "fragment": fragment }))?;
+        output.result(format!("#{fragment}"), &serde_json::json!({ "fragment": fragment }))?;
         return Ok(Verdict::Pass);
     }
-    let report = Report::with_trials(study.clone(), play(&study)?);
-    out.result(if args.csv { report.to_csv().trim_end().to_owned() } else { table(&report) }, &report.to_json())?;
+    let report = Report::with_trials(study.clone(), run_trials(&study)?);
+    output.result(
+        if args.csv { report.to_csv().trim_end().to_owned() } else { summary_text(&report) },
+        &report.to_json(),
+    )?;
     Ok(Verdict::Pass)
 }

@@ -7,7 +7,7 @@
 //! Each gets a JSON report from [`reports`], and prints either that or its sentences.
 
 use crate::document::Document;
-use crate::output::{Output, Verdict, progress};
+use crate::output::{Output, Verdict, new_progress_bar};
 use anyhow::{Context, Result, bail, ensure};
 use clap::builder::{PossibleValuesParser, TypedValueParser};
 use raftwerk::cause::Topic;
@@ -21,7 +21,7 @@ use serde_json::Value;
 use std::path::{Path, PathBuf};
 
 #[derive(clap::Args)]
-pub(crate) struct Moment {
+pub(crate) struct MomentArgs {
     /// A scenario file, a link, or - for standard input
     scenario: PathBuf,
     /// Go to the position after this event [default: the scenario's position]
@@ -32,7 +32,7 @@ pub(crate) struct Moment {
 #[derive(clap::Args)]
 pub(crate) struct WhyArgs {
     #[command(flatten)]
-    moment: Moment,
+    moment: MomentArgs,
     /// What to explain [default: the most pressing]
     #[arg(long, value_name = "TOPIC", value_parser = topics())]
     about: Option<Topic>,
@@ -41,7 +41,7 @@ pub(crate) struct WhyArgs {
 #[derive(clap::Args)]
 pub(crate) struct OutcomesArgs {
     #[command(flatten)]
-    moment: Moment,
+    moment: MomentArgs,
     /// The number of random continuations that the shares come from
     #[arg(long, value_name = "N", default_value_t = raftwerk::outcome::RUNS, value_parser = clap::value_parser!(u32).range(..=10_000))]
     runs: u32,
@@ -62,7 +62,7 @@ fn topics() -> impl TypedValueParser<Value = Topic> {
     PossibleValuesParser::new(Topic::ALL.map(Topic::name)).map(|name| Topic::named(&name).unwrap_or(Topic::Event))
 }
 
-impl Moment {
+impl MomentArgs {
     fn open(&self) -> Result<Session> {
         let mut session = Document::open(&self.scenario)?.into_session()?;
         self.event.into_iter().for_each(|step| session.seek(step));
@@ -78,7 +78,7 @@ fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
-pub(crate) fn why(args: &WhyArgs, out: &mut Output) -> Result<Verdict> {
+pub(crate) fn why(args: &WhyArgs, output: &mut Output) -> Result<Verdict> {
     let mut session = args.moment.open()?;
     // A file that opens at its start has no past yet, so the question is about its end.
     if args.moment.event.is_none() && session.position() == 0 {
@@ -97,31 +97,31 @@ pub(crate) fn why(args: &WhyArgs, out: &mut Output) -> Result<Verdict> {
     if report["has_untested_faults"] == true {
         lines.push("The run is too long to test every fault.".to_owned());
     }
-    lines.extend(items(&report["blame"]["replays"]).map(|it| format!("Without the cause: #{}", text(it))));
-    out.result(lines.join("\n"), &report)?;
+    lines.extend(items(&report["blame"]["replays"]).map(|value| format!("Without the cause: #{}", text(value))));
+    output.result(lines.join("\n"), &report)?;
     Ok(Verdict::Pass)
 }
 
-pub(crate) fn outcomes(args: &OutcomesArgs, out: &mut Output) -> Result<Verdict> {
+pub(crate) fn outcomes(args: &OutcomesArgs, output: &mut Output) -> Result<Verdict> {
     let report = reports::outcomes(&args.moment.open()?, args.runs);
-    let possible = |it: &Value| {
-        let name = match text(&it["code"]) {
-            "wins" => format!("Node {} wins", it["node"]),
+    let describe_outcome = |value: &Value| {
+        let name = match text(&value["code"]) {
+            "wins" => format!("Node {} wins", value["node"]),
             "split_vote" => "Split vote".to_owned(),
             _ => "No winner".to_owned(),
         };
-        format!("{name} ({} of {} runs). {}", it["count"], report["runs"], text(&it["text"]))
+        format!("{name} ({} of {} runs). {}", value["count"], report["runs"], text(&value["text"]))
     };
-    let mut lines: Vec<String> = items(&report["outcomes"]).map(possible).collect();
+    let mut lines: Vec<String> = items(&report["outcomes"]).map(describe_outcome).collect();
     if report["no_election"] != 0 {
         lines.push(format!("No election ({} of {} runs).", report["no_election"], report["runs"]));
     }
-    lines.extend(items(&report["excluded"]).map(|it| format!("Node {}: {}", it["node"], text(&it["text"]))));
+    lines.extend(items(&report["excluded"]).map(|value| format!("Node {}: {}", value["node"], text(&value["text"]))));
     lines.push(
         if report["is_exhaustive"] == true { "The list is complete." } else { "Other outcomes may be possible." }
             .to_owned(),
     );
-    out.result(lines.join("\n"), &report)?;
+    output.result(lines.join("\n"), &report)?;
     Ok(Verdict::Pass)
 }
 
@@ -137,16 +137,16 @@ fn table(logs: &[String], source: Option<&Path>) -> Result<Table> {
     Ok(table)
 }
 
-pub(crate) fn history(args: &HistoryArgs, out: &mut Output) -> Result<Verdict> {
-    let (table, bar) = (table(&args.logs, args.table.as_deref())?, progress(ATTEMPTS_MAX.into()));
+pub(crate) fn history(args: &HistoryArgs, output: &mut Output) -> Result<Verdict> {
+    let (table, bar) = (table(&args.logs, args.table.as_deref())?, new_progress_bar(ATTEMPTS_MAX.into()));
     let report = reports::history(&table, &mut |attempts| bar.set_position(attempts.into()));
     drop(bar);
     if matches!(text(&report["code"]), "invalid" | "unsupported") {
         bail!("{}", text(&report["text"]));
     }
-    let mut lines: Vec<String> = items(&report["terms"]).map(|it| text(&it["text"]).to_owned()).collect();
+    let mut lines: Vec<String> = items(&report["terms"]).map(|value| text(&value["text"]).to_owned()).collect();
     lines.push(text(&report["text"]).to_owned());
     lines.extend(report["fragment"].as_str().map(|fragment| format!("#{fragment}")));
-    out.result(lines.join("\n"), &report)?;
+    output.result(lines.join("\n"), &report)?;
     Ok(Verdict::violation_if(report["code"] == "unreachable"))
 }

@@ -4,7 +4,7 @@
 
 #![allow(clippy::disallowed_types, reason = "a search has a real time limit")]
 
-use crate::output::{Output, Verdict, progress};
+use crate::output::{Output, Verdict, new_progress_bar};
 use crate::scenario::violations;
 use anyhow::{Context, Result};
 use clap::builder::PossibleValuesParser;
@@ -20,7 +20,7 @@ use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
 use std::time::Instant;
 
 /// The number of events that a thread runs between checks of the time limit.
-const SLICE: u64 = 20_000;
+const EVENTS_PER_BATCH: u64 = 20_000;
 /// The distance between the first seeds of two threads.
 const SEED_STRIDE: u64 = 1 << 32;
 
@@ -45,7 +45,7 @@ pub(crate) struct Args {
     #[arg(long, visible_alias = "change", value_name = "RULE", value_parser = rules())]
     off: Option<String>,
     /// Use separate election and commit quorum sizes in Raft
-    #[arg(long, value_name = "ELECTION,COMMIT", value_parser = pair::<u8>, conflicts_with = "all")]
+    #[arg(long, value_name = "ELECTION,COMMIT", value_parser = parse_pair::<u8>, conflicts_with = "all")]
     quorum: Option<(u8, u8)>,
     /// The number of nodes, with --quorum
     #[arg(long, value_name = "N", default_value_t = 5, requires = "quorum")]
@@ -63,7 +63,7 @@ fn rules() -> PossibleValuesParser {
 }
 
 /// Reads two numbers with a comma between them.
-pub(crate) fn pair<T: std::str::FromStr>(text: &str) -> Result<(T, T), &'static str> {
+pub(crate) fn parse_pair<T: std::str::FromStr>(text: &str) -> Result<(T, T), &'static str> {
     let pair =
         text.split_once(',').and_then(|(first, second)| first.trim().parse().ok().zip(second.trim().parse().ok()));
     pair.ok_or("expected two whole numbers with a comma between them")
@@ -72,63 +72,64 @@ pub(crate) fn pair<T: std::str::FromStr>(text: &str) -> Result<(T, T), &'static 
 /// The cluster that `--quorum` describes.
 fn cluster(args: &Args) -> Result<Option<Run>> {
     let Some((election, commit)) = args.quorum else { return Ok(None) };
-    let mut record = Run::of(Family::PAPER).into_new_run();
-    record.replicas = args.nodes;
-    record.protocol.set_quorum(Quorum::new(election, commit));
-    let mut changed = record.clone();
+    let mut run = Run::of(Family::PAPER).into_new_run();
+    run.replicas = args.nodes;
+    run.protocol.set_quorum(Quorum::new(election, commit));
+    let mut changed = run.clone();
     anyhow::ensure!(
-        args.off.as_ref().is_none_or(|it| changed.protocol.apply_change(it)),
+        args.off.as_ref().is_none_or(|text| changed.protocol.apply_change(text)),
         "--quorum needs a rule of Raft"
     );
     changed.validate()?;
-    Ok(Some(record))
+    Ok(Some(run))
 }
 
 /// The result of one search.
 struct Report {
     summary: String,
     statistics: Value,
-    found: Option<Run>,
+    violating_run: Option<Run>,
 }
 
-pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
+pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
     let reports = if args.all {
-        Family::ALL.into_iter().filter_map(|family| exhaustive(args, family)).collect()
+        Family::ALL.into_iter().filter_map(|family| search_exhaustively(args, family)).collect()
     } else {
-        vec![random(args, cluster(args)?.as_ref())]
+        vec![search_randomly(args, cluster(args)?.as_ref())]
     };
-    let is_found = reports.iter().any(|report| report.found.is_some());
+    let is_found = reports.iter().any(|report| report.violating_run.is_some());
     let (mut lines, mut searches) = (Vec::new(), Vec::new());
-    for Report { summary, mut statistics, found } in reports {
-        let (text, json) = match found {
-            Some(record) => describe(record)?,
+    for Report { summary, mut statistics, violating_run } in reports {
+        let (text, json) = match violating_run {
+            Some(run) => describe(run)?,
             None => ("No safety property was violated.".into(), Value::Null),
         };
         lines.extend([summary, text]);
         statistics["found"] = json;
         searches.push(statistics);
     }
-    out.result(lines.join("\n"), &json!({ "searches": searches }))?;
+    output.result(lines.join("\n"), &json!({ "searches": searches }))?;
     Ok(Verdict::violation_if(is_found && args.off.is_none() && args.quorum.is_none()))
 }
 
 /// Runs random scenarios on all cores and shrinks the first that violates a property.
-fn random(args: &Args, cluster: Option<&Run>) -> Report {
-    let (start, bar) = (Instant::now(), progress(args.seconds));
+fn search_randomly(args: &Args, cluster: Option<&Run>) -> Report {
+    let (start, bar) = (Instant::now(), new_progress_bar(args.seconds));
     let (runs, events, found) = (AtomicU64::new(0), AtomicU64::new(0), OnceLock::new());
     let search = |seed: u64| {
-        let mut hunt = RandomSearch::new(SearchCriteria { off: args.off.clone(), ..SearchCriteria::default() }, seed)
-            .in_cluster(cluster.cloned());
+        let mut random_search =
+            RandomSearch::new(SearchCriteria { off: args.off.clone(), ..SearchCriteria::default() }, seed)
+                .in_cluster(cluster.cloned());
         while found.get().is_none() && start.elapsed().as_secs() < args.seconds {
-            let before = hunt.events();
-            if let Some(violation) = hunt.search(SLICE) {
+            let before = random_search.events();
+            if let Some(violation) = random_search.search(EVENTS_PER_BATCH) {
                 found.get_or_init(|| violation);
             }
-            events.fetch_add(hunt.events() - before, Relaxed);
+            events.fetch_add(random_search.events() - before, Relaxed);
             bar.set_position(start.elapsed().as_secs());
             bar.set_message(format!("{} events checked", events.load(Relaxed)));
         }
-        runs.fetch_add(hunt.runs(), Relaxed);
+        runs.fetch_add(random_search.runs(), Relaxed);
     };
     std::thread::scope(|scope| {
         for thread in (0..).take(std::thread::available_parallelism().map_or(1, usize::from)) {
@@ -140,7 +141,7 @@ fn random(args: &Args, cluster: Option<&Run>) -> Report {
     Report {
         summary: format!("{events} events in {runs} runs were checked in {seconds:.1} s."),
         statistics: json!({ "events": events.to_string(), "runs": runs.to_string(), "seconds": seconds }),
-        found: found.into_inner().map(|found| {
+        violating_run: found.into_inner().map(|found| {
             bar.set_message(format!("shrinking a run of {} actions", found.run.commands.len()));
             found.shrunk().run
         }),
@@ -148,42 +149,45 @@ fn random(args: &Args, cluster: Option<&Run>) -> Report {
 }
 
 /// Explores the states of three nodes. Returns `None` if the protocol does not have the disabled rule.
-fn exhaustive(args: &Args, family: Family) -> Option<Report> {
-    let mut all = ExhaustiveSearch::of(
+fn search_exhaustively(args: &Args, family: Family) -> Option<Report> {
+    let mut search = ExhaustiveSearch::of(
         minimal_cluster(family, args.off.as_deref())?,
         Bounds { epochs: 2, writes: 1, restarts: 1 },
     );
-    let (start, bar) = (Instant::now(), progress(args.seconds));
-    let status = |all: &ExhaustiveSearch| format!("{family:?}: {} states up to depth {}", all.states(), all.depth());
+    let (start, bar) = (Instant::now(), new_progress_bar(args.seconds));
+    let status =
+        |search: &ExhaustiveSearch| format!("{family:?}: {} states up to depth {}", search.states(), search.depth());
     let mut found = None;
-    while found.is_none() && !all.is_over() && start.elapsed().as_secs() < args.seconds {
-        found = all.explore();
+    while found.is_none() && !search.is_over() && start.elapsed().as_secs() < args.seconds {
+        found = search.explore();
         bar.set_position(start.elapsed().as_secs());
-        bar.set_message(status(&all));
+        bar.set_message(status(&search));
     }
-    let is_complete = found.is_none() && all.is_over();
+    let is_complete = found.is_none() && search.is_over();
     Some(Report {
-        summary: format!("{}; {}.", status(&all), if is_complete { "all were explored" } else { "more remain" }),
+        summary: format!("{}; {}.", status(&search), if is_complete { "all were explored" } else { "more remain" }),
         statistics: json!({
             "protocol": format!("{family:?}").to_lowercase(),
-            "states": all.states().to_string(),
-            "depth": all.depth(),
+            "states": search.states().to_string(),
+            "depth": search.depth(),
             "complete": is_complete,
         }),
-        found: found.map(|found| found.run),
+        violating_run: found.map(|found| found.run),
     })
 }
 
 /// A run's violation, actions and link, as text and as JSON.
-fn describe(record: Run) -> Result<(String, Value)> {
-    let (fragment, events) = (record.to_link(), record.position);
-    let session = Session::from_run(record)?;
+fn describe(run: Run) -> Result<(String, Value)> {
+    let (fragment, events) = (run.to_link(), run.position);
+    let session = Session::from_run(run)?;
     let violation = violations(&session).into_iter().next().context("the replay does not reproduce the violation")?;
     let timed = |at_us: u64, text: &str| format!("{:8.3} s  {text}\n", at_us as f64 / 1e6);
     let (mut text, mut actions) = (format!("{} is violated:\n", violation.name), Vec::new());
-    for need in action_explanations(&session) {
-        text += &timed(need.at_us, &format!("{}  Without it: {}", need.act, need.without));
-        actions.push(json!({ "at_us": need.at_us.to_string(), "text": need.act, "without": need.without }));
+    for explanation in action_explanations(&session) {
+        text += &timed(explanation.at_us, &format!("{}  Without it: {}", explanation.act, explanation.without));
+        actions.push(
+            json!({ "at_us": explanation.at_us.to_string(), "text": explanation.act, "without": explanation.without }),
+        );
     }
     text += &timed(session.playhead_us(), &violation.text);
     text += &format!("It takes {events} events. Open it in the page:\n#{fragment}");

@@ -68,26 +68,26 @@ enum Command {
 
 fn main() -> ExitCode {
     let cli = Cli::parse();
-    let mut out = Output::new(cli.json);
+    let mut output = Output::new(cli.json);
     let result = match &cli.command {
-        Command::Serve(args) => page::serve(args, &mut out),
-        Command::Site(args) => page::site(args, &mut out),
-        Command::Run(args) => scenario::run(args, &mut out),
-        Command::Link(args) => scenario::link(args, &mut out),
-        Command::Why(args) => explain::why(args, &mut out),
-        Command::Outcomes(args) => explain::outcomes(args, &mut out),
-        Command::History(args) => explain::history(args, &mut out),
-        Command::Trace(args) => trace::run(args, &mut out),
-        Command::Recorder(args) => recorder::run(args, &mut out),
-        Command::Hunt(args) => hunt::run(args, &mut out),
-        Command::Experiment(args) => experiment::run(args, &mut out),
+        Command::Serve(args) => page::serve(args, &mut output),
+        Command::Site(args) => page::site(args, &mut output),
+        Command::Run(args) => scenario::run(args, &mut output),
+        Command::Link(args) => scenario::link(args, &mut output),
+        Command::Why(args) => explain::why(args, &mut output),
+        Command::Outcomes(args) => explain::outcomes(args, &mut output),
+        Command::History(args) => explain::history(args, &mut output),
+        Command::Trace(args) => trace::run(args, &mut output),
+        Command::Recorder(args) => recorder::run(args, &mut output),
+        Command::Hunt(args) => hunt::run(args, &mut output),
+        Command::Experiment(args) => experiment::run(args, &mut output),
     };
     match result {
         Ok(Verdict::Pass) => ExitCode::SUCCESS,
         Ok(Verdict::Violation) => ExitCode::from(1),
         Ok(Verdict::Incomplete) => ExitCode::from(2),
         Err(error) => {
-            out.error(&error);
+            output.error(&error);
             ExitCode::from(2)
         }
     }

@@ -65,11 +65,12 @@ pub(crate) fn note(text: impl Display) {
 
 /// Messages quote their input, which must not be able to send control sequences to the terminal.
 fn printable(text: impl Display) -> String {
-    format!("{text}\n").replace(|letter: char| letter.is_control() && !matches!(letter, '\n' | '\t'), "\u{fffd}")
+    format!("{text}\n")
+        .replace(|character: char| character.is_control() && !matches!(character, '\n' | '\t'), "\u{fffd}")
 }
 
 /// A progress bar that appears only on a terminal and is erased when dropped.
-pub(crate) fn progress(length: u64) -> ProgressBar {
+pub(crate) fn new_progress_bar(length: u64) -> ProgressBar {
     let style = ProgressStyle::with_template("{bar:30} {elapsed} {wide_msg}").expect("the template is valid");
     let bar = ProgressBar::new(length).with_style(style).with_finish(ProgressFinish::AndClear);
     bar.enable_steady_tick(Duration::from_millis(200));

@@ -56,13 +56,13 @@ fn embedded() -> Result<Site> {
     Ok(Site { files: FILES.iter().map(|&(name, content)| (name.into(), content.into())).collect() })
 }
 
-pub(crate) fn serve(args: &ServeArgs, out: &mut Output) -> Result<Verdict> {
+pub(crate) fn serve(args: &ServeArgs, output: &mut Output) -> Result<Verdict> {
     let server = Server::bind(&args.host, args.port)?;
     let mut site = embedded()?;
     site.finish(None)?;
     let (url, others) = (server.url(), server.other_urls());
-    out.result(format_args!("ready: {url}"), &json!({ "url": url, "other_urls": others }))?;
-    if !out.json {
+    output.result(format_args!("ready: {url}"), &json!({ "url": url, "other_urls": others }))?;
+    if !output.json {
         others.iter().for_each(|other| note(format_args!("also:  {other}")));
         if server.is_local() {
             note(
@@ -85,17 +85,18 @@ impl SiteArgs {
     }
 }
 
-fn single_file(path: &Path, args: &SiteArgs, out: &mut Output) -> Result<Verdict> {
+fn single_file(path: &Path, args: &SiteArgs, output: &mut Output) -> Result<Verdict> {
     let (file, html) = (path.display().to_string(), embedded()?.single_file(args.base_url.as_deref())?);
     args.check_overwrite(path, &html)?;
     std::fs::write(path, &html).with_context(|| format!("cannot write {file}"))?;
-    out.result(format_args!("Wrote {file}. Open it in a browser."), &json!({ "file": file, "bytes": html.len() }))?;
+    output
+        .result(format_args!("Wrote {file}. Open it in a browser."), &json!({ "file": file, "bytes": html.len() }))?;
     Ok(Verdict::Pass)
 }
 
-pub(crate) fn site(args: &SiteArgs, out: &mut Output) -> Result<Verdict> {
+pub(crate) fn site(args: &SiteArgs, output: &mut Output) -> Result<Verdict> {
     if let Some(path) = &args.single_file {
-        return single_file(path, args, out);
+        return single_file(path, args, output);
     }
     let dir = args.dir.as_ref().context("the output directory is missing")?;
     let mut site = embedded()?;
@@ -107,6 +108,6 @@ pub(crate) fn site(args: &SiteArgs, out: &mut Output) -> Result<Verdict> {
     site.write(dir)?;
     let (directory, files) = (dir.display().to_string(), Vec::from_iter(site.files.keys()));
     let text = format!("Wrote {} files to {directory}.", files.len());
-    out.result(text, &json!({ "directory": directory, "files": files }))?;
+    output.result(text, &json!({ "directory": directory, "files": files }))?;
     Ok(Verdict::Pass)
 }

@@ -16,7 +16,7 @@ const LAB_FILE: &str = "labrpc.go";
 const EDITS: [(&str, &str); 2] =
     [("go rn.processReq(xreq)", "go rn.recordCall(xreq)"), ("server.dispatch(", "rn.record(server).dispatch(")];
 /// The lab's package, as seen from itself, from `src`, from the repository and from `src/raft`.
-const PLACES: [&str; 4] = [".", "labrpc", "src/labrpc", "../labrpc"];
+const LAB_DIRECTORIES: [&str; 4] = [".", "labrpc", "src/labrpc", "../labrpc"];
 
 #[derive(clap::Args)]
 #[command(after_help = "Example:\n  raftwerk recorder src/labrpc")]
@@ -28,11 +28,11 @@ pub(crate) struct Args {
     force: bool,
 }
 
-pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
+pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
     let start = args.dir.as_deref().unwrap_or(Path::new("."));
     ensure!(start.is_dir(), "{} is not a directory; name the lab's labrpc directory", start.display());
     let has_lab_file = |directory: &Path| directory.join(LAB_FILE).is_file();
-    let nearby = || PLACES.into_iter().map(Path::new).find(|place| has_lab_file(place));
+    let nearby = || LAB_DIRECTORIES.into_iter().map(Path::new).find(|directory| has_lab_file(directory));
     let directory = args.dir.as_deref().or_else(nearby).unwrap_or(start);
     let path = directory.join(NAME);
     let written = write(&path, args.force)?;
@@ -48,7 +48,7 @@ pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
          go test -v > run.log\n  raftwerk trace run.log"
     );
     let edits = EDITS.map(|(old, new)| json!({ "file": LAB_FILE, "old": old, "new": new }));
-    out.result(text, &json!({ "path": path, "written": written, "edits": edits }))?;
+    output.result(text, &json!({ "path": path, "written": written, "edits": edits }))?;
     Ok(Verdict::Pass)
 }
 

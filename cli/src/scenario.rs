@@ -16,7 +16,7 @@ use std::path::PathBuf;
 /// How long a scenario without recorded events runs.
 const DEFAULT_DURATION_US: u64 = 10_000_000;
 /// The number of events that are formatted at once; it is also the limit for a diagram.
-const BATCH: u64 = 10_000;
+const EVENTS_PER_BATCH: u64 = 10_000;
 
 #[derive(clap::Args)]
 #[command(after_help = "\
@@ -59,30 +59,30 @@ pub(crate) struct LinkArgs {
     base_url: String,
 }
 
-pub(crate) fn link(args: &LinkArgs, out: &mut Output) -> Result<Verdict> {
+pub(crate) fn link(args: &LinkArgs, output: &mut Output) -> Result<Verdict> {
     let (query, fragment) = Document::open(&args.file)?.into_link()?;
     let base = args.base_url.split('#').next().unwrap_or_default();
     let separator = if base.contains('?') { '&' } else { '?' };
     let url = format!("{base}{}#{fragment}", query.map(|query| format!("{separator}{query}")).unwrap_or_default());
-    out.result(&url, &json!({ "url": url, "fragment": fragment }))?;
+    output.result(&url, &json!({ "url": url, "fragment": fragment }))?;
     Ok(Verdict::Pass)
 }
 
-pub(crate) fn run(args: &RunArgs, out: &mut Output) -> Result<Verdict> {
-    ensure!(!(out.json && args.format == Format::Mermaid), "--json cannot be combined with --format mermaid");
-    out.json |= args.format == Format::Json;
+pub(crate) fn run(args: &RunArgs, output: &mut Output) -> Result<Verdict> {
+    ensure!(!(output.json && args.format == Format::Mermaid), "--json cannot be combined with --format mermaid");
+    output.json |= args.format == Format::Json;
     let mut session = Document::open(&args.source)?.into_session()?;
     advance(&mut session, args.events, args.until_ms);
     if session.is_full() {
         note("warning: the run stopped at the simulator's size limit");
     }
     if args.format == Format::Mermaid {
-        print_diagram(&session, out)?;
-    } else if out.json {
-        print_json(&session, out)?;
+        print_diagram(&session, output)?;
+    } else if output.json {
+        print_json(&session, output)?;
     } else {
-        for_each_batch(&session, out, |lines, out| out.line(export::as_text(lines).trim_end()))?;
-        out.line(format_args!("\n{}", outcome_text(&session).join("\n")))?;
+        for_each_batch(&session, output, |lines, output| output.line(export::as_text(lines).trim_end()))?;
+        output.line(format_args!("\n{}", outcome_text(&session).join("\n")))?;
     }
     Ok(Verdict::violation_if(!session.sim().violations().is_empty()))
 }
@@ -95,7 +95,7 @@ fn advance(session: &mut Session, events: Option<u64>, until_ms: Option<u32>) {
     } else {
         session.seek(session.length());
         match session.scheduled().last() {
-            Some(plan) => plan.at_us,
+            Some(scheduled) => scheduled.at_us,
             None if session.length() == 0 => DEFAULT_DURATION_US,
             None => return,
         }
@@ -110,19 +110,23 @@ fn diagram(session: &Session) -> String {
     export::mermaid(session, 1, session.position()) + &comments
 }
 
-fn print_diagram(session: &Session, out: &mut Output) -> Result<()> {
+fn print_diagram(session: &Session, output: &mut Output) -> Result<()> {
     let events = session.position();
     let advice = || {
         let mut shorter = session.clone();
-        let fitting = last_fitting_end(0, events.min(BATCH), |events| {
+        let fitting = last_fitting_end(0, events.min(EVENTS_PER_BATCH), |events| {
             advance(&mut shorter, Some(events), None);
             diagram(&shorter)
         });
         format!("the first {0} events fit: pass --events {0}", fitting.unwrap_or(0))
     };
-    ensure!(events <= BATCH, "a diagram holds {BATCH} events, but the run has {events}; in Mermaid, {}", advice());
+    ensure!(
+        events <= EVENTS_PER_BATCH,
+        "a diagram holds {EVENTS_PER_BATCH} events, but the run has {events}; in Mermaid, {}",
+        advice()
+    );
     let text = diagram(session);
-    out.line(text.trim_end())?;
+    output.line(text.trim_end())?;
     let (length, limit) = (mermaid_length(&text), MERMAID_MAX);
     if length > limit {
         note(format_args!(
@@ -136,25 +140,25 @@ fn print_diagram(session: &Session, out: &mut Output) -> Result<()> {
 /// Formats the events in batches, so that a long run's text is never in memory at once.
 fn for_each_batch(
     session: &Session,
-    out: &mut Output,
+    output: &mut Output,
     mut print: impl FnMut(&[export::Line], &mut Output) -> Result<()>,
 ) -> Result<()> {
     let mut first = 1;
-    while first <= session.position() && !out.is_closed {
-        let mut lines = export::lines(session, first, session.position().min(first + BATCH - 1));
+    while first <= session.position() && !output.is_closed {
+        let mut lines = export::lines(session, first, session.position().min(first + EVENTS_PER_BATCH - 1));
         // Step 0 is a notice about disabled rules, which belongs to the outcome.
         lines.retain(|line| line.step > 0);
-        print(&lines, out)?;
-        first += BATCH;
+        print(&lines, output)?;
+        first += EVENTS_PER_BATCH;
     }
     Ok(())
 }
 
-fn print_json(session: &Session, out: &mut Output) -> Result<()> {
-    out.line(r#"{"events":["#)?;
-    for_each_batch(session, out, |lines, out| {
+fn print_json(session: &Session, output: &mut Output) -> Result<()> {
+    output.line(r#"{"events":["#)?;
+    for_each_batch(session, output, |lines, output| {
         let is_last = lines.last().is_none_or(|line| line.step == session.position());
-        out.line(export::as_json_lines(lines).trim_end().replace('\n', ",\n") + if is_last { "" } else { "," })
+        output.line(export::as_json_lines(lines).trim_end().replace('\n', ",\n") + if is_last { "" } else { "," })
     })?;
     let (_, notice) = say::changed_rules_notice(session);
     let outcome = json!({
@@ -166,7 +170,7 @@ fn print_json(session: &Session, out: &mut Output) -> Result<()> {
         "differs": session.difference().is_some(),
         "fragment": session.run().to_link(),
     });
-    out.line(format_args!(r#"],"outcome":{outcome}}}"#))
+    output.line(format_args!(r#"],"outcome":{outcome}}}"#))
 }
 
 fn outcome_text(session: &Session) -> Vec<String> {
@@ -182,7 +186,7 @@ fn outcome_text(session: &Session) -> Vec<String> {
     if violations.is_empty() {
         lines.push("No safety property was violated.".into());
     }
-    lines.extend(violations.iter().map(|it| it.text.clone()));
+    lines.extend(violations.iter().map(|violation| violation.text.clone()));
     lines
 }
 
@@ -204,10 +208,10 @@ impl Violation {
 
 /// The violations up to the session's position.
 pub(crate) fn violations(session: &Session) -> Vec<Violation> {
-    let (language, words) = (say::language(), say::words(session));
+    let (language, terminology) = (say::language(), say::words(session));
     let all = session.sim().violations().iter().map(|violation| Violation {
-        name: language.property(words, violation.property).0.to_string(),
-        property: raftwerk::text::STABLE.property(words, violation.property).0.to_string(),
+        name: language.property(terminology, violation.property).0.to_string(),
+        property: raftwerk::text::STABLE.property(terminology, violation.property).0.to_string(),
         step: violation.step,
         node: violation.replica.0 + 1,
         text: say::plain(session, &say::violation(session, violation)),

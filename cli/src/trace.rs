@@ -1,7 +1,7 @@
 //! `trace`: checks the logs of a Raft cluster, and prints the verdict, the violations, hints and the elections.
 
 use crate::input;
-use crate::output::{Output, Verdict, note, progress};
+use crate::output::{Output, Verdict, new_progress_bar, note};
 use anyhow::{Context, Result, ensure};
 use raftwerk::text::stable_section_title;
 use raftwerk::trace::{Import, Importer};
@@ -29,7 +29,7 @@ pub(crate) struct Args {
     only: Option<String>,
 }
 
-pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
+pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
     let import = import(args)?;
     let mut sections = report(&import);
     for (index, section) in sections.iter_mut().enumerate() {
@@ -40,23 +40,27 @@ pub(crate) fn run(args: &Args, out: &mut Output) -> Result<Verdict> {
         sections.retain(|section| section.title.contains(text));
         ensure!(!sections.is_empty(), "no test run or group has {text:?} in its title; the first is {first:?}");
     }
-    if out.json {
-        out.line(to_json(&import, &sections))?;
+    if output.json {
+        output.line(to_json(&import, &sections))?;
     } else {
-        print(&sections, import.sections.len() > 1, out)?;
+        print(&sections, import.sections.len() > 1, output)?;
     }
     for unread in import.rejections() {
         note(format_args!("{}: not read: {}", import.locate(unread.line), unread.why));
     }
-    let faults: usize = sections.iter().map(|section| section.violations).sum();
-    note(format_args!("{} Violations found: {faults}.", summary(&import)));
-    Ok(if faults == 0 && import.rejected > 0 { Verdict::Incomplete } else { Verdict::violation_if(faults > 0) })
+    let violation_count: usize = sections.iter().map(|section| section.violations).sum();
+    note(format_args!("{} Violations found: {violation_count}.", summary(&import)));
+    Ok(if violation_count == 0 && import.rejected > 0 {
+        Verdict::Incomplete
+    } else {
+        Verdict::violation_if(violation_count > 0)
+    })
 }
 
 fn import(args: &Args) -> Result<Import> {
     let patterns = args.patterns.as_ref().map(|path| input::read_text(path, 1)).transpose()?.unwrap_or_default();
     let mut importer = Importer::new(&patterns)?;
-    let bar = progress(args.files.iter().filter_map(|path| path.metadata().ok()).map(|file| file.len()).sum());
+    let bar = new_progress_bar(args.files.iter().filter_map(|path| path.metadata().ok()).map(|file| file.len()).sum());
     for path in &args.files {
         let name = input::name(path);
         bar.set_message(name.clone());
@@ -72,76 +76,76 @@ fn import(args: &Args) -> Result<Import> {
     Ok(importer.finish()?)
 }
 
-fn print_proof(fault: &Finding, out: &mut Output) -> Result<()> {
-    for compared in &fault.values {
-        out.line(format_args!("  {}: {}", compared.name, compared.value))?;
+fn print_proof(finding: &Finding, output: &mut Output) -> Result<()> {
+    for compared in &finding.values {
+        output.line(format_args!("  {}: {}", compared.name, compared.value))?;
     }
-    out.line(format_args!("  Where to look: {}", fault.handler))?;
-    print_lines(&fault.evidence, &fault.evidence_text, out)
+    output.line(format_args!("  Where to look: {}", finding.handler))?;
+    print_lines(&finding.evidence, &finding.evidence_text, output)
 }
 
-fn print_lines(lines: &[Citation], texts: &[String], out: &mut Output) -> Result<()> {
-    for (at, text) in lines.iter().zip(texts) {
-        out.line(format_args!("  > {at}  {text}"))?;
+fn print_lines(lines: &[Citation], texts: &[String], output: &mut Output) -> Result<()> {
+    for (citation, text) in lines.iter().zip(texts) {
+        output.line(format_args!("  > {citation}  {text}"))?;
     }
     Ok(())
 }
 
 /// Prints one line per violation, as a compiler does, and the proof of the first violation of each check.
-fn print_findings(section: &SectionReport, out: &mut Output) -> Result<()> {
+fn print_findings(section: &SectionReport, output: &mut Output) -> Result<()> {
     if section.violations == 0 && section.hints.is_empty() && section.test != Some("failed") {
         return Ok(());
     }
-    out.line(&section.verdict)?;
+    output.line(&section.verdict)?;
     if let Some(message) = &section.test_message {
-        out.line(format_args!("The tester reports: {message}"))?;
+        output.line(format_args!("The tester reports: {message}"))?;
     }
     if let Some(advice) = &section.test_advice {
-        out.line(advice)?;
+        output.line(advice)?;
     }
     let mut proven = BTreeSet::new();
-    for fault in &section.faults {
-        out.line(format_args!("{}: {} ({})", fault.at, fault.text, fault.rule))?;
-        if proven.insert(fault.code) {
-            print_proof(fault, out)?;
+    for finding in &section.faults {
+        output.line(format_args!("{}: {} ({})", finding.at, finding.text, finding.rule))?;
+        if proven.insert(finding.code) {
+            print_proof(finding, output)?;
         }
     }
     for hint in &section.hints {
-        out.line(format_args!("{}: hint: {} {}", hint.at, hint.text, hint.advice))?;
-        print_lines(&hint.evidence, &hint.evidence_text, out)?;
+        output.line(format_args!("{}: hint: {} {}", hint.at, hint.text, hint.advice))?;
+        print_lines(&hint.evidence, &hint.evidence_text, output)?;
     }
-    out.line("")
+    output.line("")
 }
 
-fn print_ending(section: &SectionReport, out: &mut Output) -> Result<()> {
+fn print_ending(section: &SectionReport, output: &mut Output) -> Result<()> {
     if section.ending.is_empty() {
         return Ok(());
     }
-    out.line("How the log ends")?;
+    output.line("How the log ends")?;
     for node in &section.ending {
-        out.line(format_args!("  {}", node.heading))?;
+        output.line(format_args!("  {}", node.heading))?;
         for event in &node.events {
-            let place = event.at.as_ref().map(|at| format!(" ({at})")).unwrap_or_default();
-            out.line(format_args!("    {}{place}", event.text))?;
+            let location = event.at.as_ref().map(|citation| format!(" ({citation})")).unwrap_or_default();
+            output.line(format_args!("    {}{location}", event.text))?;
         }
     }
-    out.line("")
+    output.line("")
 }
 
 /// Prints the report on each section, which is one test run or Raft group.
-fn print(sections: &[SectionReport], has_titles: bool, out: &mut Output) -> Result<()> {
+fn print(sections: &[SectionReport], has_titles: bool, output: &mut Output) -> Result<()> {
     // A caveat that applies to every section is printed once, at the end.
     let caveats = |section: &SectionReport| -> BTreeSet<String> {
-        section.unchecked.iter().map(|it| it.text.clone()).chain(section.notes.clone()).collect()
+        section.unchecked.iter().map(|unchecked| unchecked.text.clone()).chain(section.notes.clone()).collect()
     };
     let common = sections.iter().map(caveats).reduce(|one, other| &one & &other).unwrap_or_default();
     for section in sections {
         if has_titles {
-            out.line(format_args!("== {}", section.title))?;
+            output.line(format_args!("== {}", section.title))?;
         }
-        print_findings(section, out)?;
-        out.line(section.table())?;
-        print_ending(section, out)?;
+        print_findings(section, output)?;
+        output.line(section.table())?;
+        print_ending(section, output)?;
         caveats(section).difference(&common).for_each(|caveat| note(format_args!("{}: {caveat}", section.title)));
     }
     common.iter().for_each(note);
@@ -151,24 +155,24 @@ fn print(sections: &[SectionReport], has_titles: bool, out: &mut Output) -> Resu
 /// The output of `--json`. The npm package's `judgeTrace` returns the same object.
 fn to_json(import: &Import, reports: &[SectionReport]) -> Value {
     let (mut elections, mut faults, mut sections) = (Vec::new(), Vec::new(), Vec::new());
-    for (place, it) in reports.iter().enumerate() {
+    for (index, report) in reports.iter().enumerate() {
         let in_section = |mut row: Value| {
-            row["section"] = place.into();
+            row["section"] = index.into();
             row
         };
-        elections.extend(it.elections.iter().map(|row| in_section(json!(row))));
-        faults.extend(it.faults.iter().map(|row| in_section(json!(row))));
+        elections.extend(report.elections.iter().map(|row| in_section(json!(row))));
+        faults.extend(report.faults.iter().map(|row| in_section(json!(row))));
         sections.push(json!({
-            "title": it.title,
-            "nodes": it.nodes,
-            "test": it.test,
-            "test_message": it.test_message,
-            "test_advice": it.test_advice,
-            "violations": it.violations,
-            "hints": it.hints,
-            "ending": it.ending,
-            "unchecked": it.unchecked,
-            "notes": it.notes,
+            "title": report.title,
+            "nodes": report.nodes,
+            "test": report.test,
+            "test_message": report.test_message,
+            "test_advice": report.test_advice,
+            "violations": report.violations,
+            "hints": report.hints,
+            "ending": report.ending,
+            "unchecked": report.unchecked,
+            "notes": report.notes,
         }));
     }
     let unread = import.rejections().map(|unread| {

@@ -4,7 +4,7 @@
 //! This file only validates the arguments. The results come from [`crate::reports`], so the `raftwerk` command produces
 //! the same JSON.
 
-use super::{Simulation, error, read, write};
+use super::{Simulation, error, from_js, to_js};
 use crate::cause::Topic;
 use crate::raft::Family;
 use crate::scenario::{Code, Run};
@@ -36,10 +36,10 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if there is no such topic.
     pub fn causes(&self, about: Option<TopicValue>) -> Result<CausesValue, JsValue> {
-        let name = about.map(|about| read::<String>("about", &about)).transpose()?;
+        let name = about.map(|about| from_js::<String>("about", &about)).transpose()?;
         let unknown = |name: &str| error(Code::NoSuch.name(), "about", &format!("there is no topic “{name}”"));
         let topic = name.map(|name| Topic::named(&name).ok_or_else(|| unknown(&name))).transpose()?;
-        write(&crate::reports::stable_causes(&self.session, topic))
+        to_js(&crate::reports::stable_causes(&self.session, topic))
     }
 
     /// Lists the possible outcomes of the current or next election. The counts come from `runs` continuations, 1,000 by
@@ -48,11 +48,11 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` for more than 10,000 runs.
     pub fn outcomes(&self, runs: Option<f64>) -> Result<OutcomesValue, JsValue> {
-        let runs: u32 = runs.map_or(Ok(crate::outcome::RUNS), |runs| read("runs", &runs.into()))?;
+        let runs: u32 = runs.map_or(Ok(crate::outcome::RUNS), |runs| from_js("runs", &runs.into()))?;
         if runs > RUNS_MAX {
             return Err(error(Code::Range.name(), "runs", &format!("{runs} is not between 0 and {RUNS_MAX}")));
         }
-        write(&crate::reports::outcomes(&self.session, runs))
+        to_js(&crate::reports::outcomes(&self.session, runs))
     }
 }
 
@@ -73,7 +73,7 @@ struct NodeState {
 /// A `RaftwerkError` that names the field.
 #[wasm_bindgen]
 pub fn history(nodes: NodeStatesValue) -> Result<HistoryValue, JsValue> {
-    let nodes: Vec<NodeState> = read("nodes", &nodes)?;
+    let nodes: Vec<NodeState> = from_js("nodes", &nodes)?;
     if !(1..=crate::raft::REPLICAS_MAX.into()).contains(&nodes.len()) {
         return Err(error(Code::Range.name(), "nodes", "expected 1 to 25 nodes"));
     }
@@ -93,5 +93,5 @@ pub fn history(nodes: NodeStatesValue) -> Result<HistoryValue, JsValue> {
     };
     let mut table = Table::empty(&Run::of(Family::PAPER));
     table.rows = nodes.into_iter().map(row).collect();
-    write(&crate::reports::history(&table, &mut |_| ()))
+    to_js(&crate::reports::history(&table, &mut |_| ()))
 }

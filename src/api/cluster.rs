@@ -5,7 +5,7 @@
 //! [`STABLE`], the wording for programs.
 
 use super::shapes::{Asking, Client, Ends, Entry, Heard, Message, Node, NodeDisk, Peer, State, Work};
-use super::{LIST_MAX, Simulation, StateValue, Whole, act_error, error, node, read, write};
+use super::{LIST_MAX, Simulation, StateValue, Whole, act_error, error, from_js, replica_id, to_js};
 use crate::raft::{Fault, Log, PeerView, Probe, Replica, ReplicaId};
 use crate::reports::{fields, wording};
 use crate::scenario::{Code, v1};
@@ -34,7 +34,7 @@ extern "C" {
 }
 
 /// Run-length encodes a log as pairs of an epoch and a number of entries.
-fn runs(log: &Log) -> Vec<(u32, u32)> {
+fn run_length_encode(log: &Log) -> Vec<(u32, u32)> {
     let mut runs: Vec<(u32, u32)> = Vec::new();
     for entry in (log.start().end_offset..).map_while(|offset| log.get(offset)) {
         match runs.last_mut() {
@@ -46,21 +46,21 @@ fn runs(log: &Log) -> Vec<(u32, u32)> {
 }
 
 /// Converts a leader's replication state for a node. The leader has no next index for itself.
-fn peer(view: &PeerView, leader: ReplicaId, first: u64) -> Peer {
+fn peer(view: &PeerView, leader: ReplicaId, first_index: u64) -> Peer {
     Peer {
         node: view.id.0 + 1,
         is_voter: view.is_voter,
         matched: view.matched.map(v1::Big),
-        next: view.next.filter(|_| view.id != leader).map(|next| v1::Big(next + first)),
+        next: view.next.filter(|_| view.id != leader).map(|next| v1::Big(next + first_index)),
         heard_us: view.heard_us.map(v1::Big),
     }
 }
 
-fn request(request: &ClientRequest, first: u64) -> Asking {
+fn request(request: &ClientRequest, first_index: u64) -> Asking {
     let (outcome, offset) = match request.outcome {
         Outcome::Waits => ("waits", None),
         Outcome::Asked => ("asked", None),
-        Outcome::Acknowledged { offset } => ("committed", Some(v1::Big(offset + first))),
+        Outcome::Acknowledged { offset } => ("committed", Some(v1::Big(offset + first_index))),
         Outcome::Refused => ("refused", None),
         Outcome::Unknown => ("unknown", None),
     };
@@ -75,17 +75,21 @@ fn request(request: &ClientRequest, first: u64) -> Asking {
 
 /// Delivers the messages in flight between `ends`, and returns their number.
 fn deliver(session: &mut Session, ends: &Ends) -> Result<u32, JsValue> {
-    let fits = |end: Option<u8>, id: ReplicaId| end.is_none_or(|end| end == v1::display_number(id));
-    let keys =
-        session.sim().flights().map(|(key, _)| key).filter(|key| fits(ends.from, key.from) && fits(ends.to, key.to));
-    let flying: Vec<EventName> = keys.map(|key| EventName::from((key.from, key.to, key.number, key.is_copy))).collect();
+    let matches_node = |end: Option<u8>, id: ReplicaId| end.is_none_or(|end| end == v1::display_number(id));
+    let keys = session
+        .sim()
+        .flights()
+        .map(|(key, _)| key)
+        .filter(|key| matches_node(ends.from, key.from) && matches_node(ends.to, key.to));
+    let in_flight: Vec<EventName> =
+        keys.map(|key| EventName::from((key.from, key.to, key.number, key.is_copy))).collect();
     let mut delivered = 0;
-    for event in flying {
+    for event in in_flight {
         match session.perform_without_undo(Command::RunNow { event }) {
             Ok(()) => delivered += 1,
             // The receiver is paused.
             Err(ActError::Command(_)) => {}
-            Err(problem) => return Err(act_error(session, &problem)),
+            Err(error) => return Err(act_error(session, &error)),
         }
     }
     Ok(delivered)
@@ -94,7 +98,7 @@ fn deliver(session: &mut Session, ends: &Ends) -> Result<u32, JsValue> {
 #[wasm_bindgen]
 impl Simulation {
     fn node(&self, id: ReplicaId) -> Option<Node> {
-        let (sim, words) = (self.session.sim(), wording::words(&self.session));
+        let (sim, terminology) = (self.session.sim(), wording::words(&self.session));
         let (status, replica) = (sim.status(id)?, sim.replica(id));
         let log = sim.log(id).or_else(|| sim.disk_log(id))?;
         let values = replica.into_iter().flat_map(|it| it.listener().map());
@@ -107,42 +111,46 @@ impl Simulation {
             epoch: status.epoch,
             leader: status.leader.map(|id| id.0 + 1),
             voted: status.voted.map(|id| id.0 + 1),
-            log: runs(log),
-            log_start: v1::Big(words.number(log.start().end_offset)),
+            log: run_length_encode(log),
+            log_start: v1::Big(terminology.number(log.start().end_offset)),
             state_machine: values.map(|&(key, value)| (key.to_string(), v1::Big(value))).collect(),
             committed: status.committed.map(v1::Big),
             peers: replica
                 .and_then(Replica::peers)
                 .unwrap_or_default()
                 .iter()
-                .map(|it| peer(it, id, words.first))
+                .map(|it| peer(it, id, terminology.first))
                 .collect(),
-            fields: fields::replica_in(STABLE, &self.session, sim, id).into_iter().map(|row| (row.name, row.value)).collect(),
+            fields: fields::replica_in(STABLE, &self.session, sim, id)
+                .into_iter()
+                .map(|row| (row.name, row.value))
+                .collect(),
             disk: self.disk(id),
         })
     }
 
     fn disk(&self, id: ReplicaId) -> NodeDisk {
-        let (sim, words) = (self.session.sim(), wording::words(&self.session));
-        let node = sim.node_work(id, self.session.playhead_us());
+        let (sim, terminology) = (self.session.sim(), wording::words(&self.session));
+        let node_work = sim.node_work(id, self.session.playhead_us());
         let work =
             |it: crate::sim::Work| Work { kind: it.kind, start_us: v1::Big(it.start_us), end_us: v1::Big(it.end_us) };
         NodeDisk {
-            settings: v1::disk_out(node.disk),
-            stalled_until_us: node.stalled_until_us.map(v1::Big),
-            busy: node.busy.map(work),
-            background_sync: node.background_sync.map(work),
-            queued: node.ready.len() + node.inbox,
-            withheld: node.withheld,
-            first_unsynced: node.first_unsynced.map(|offset| v1::Big(words.number(offset))),
-            backup_us: node.backup_us.map(v1::Big),
+            settings: v1::disk_out(node_work.disk),
+            stalled_until_us: node_work.stalled_until_us.map(v1::Big),
+            busy: node_work.busy.map(work),
+            background_sync: node_work.background_sync.map(work),
+            queued: node_work.ready.len() + node_work.inbox,
+            withheld: node_work.withheld,
+            first_unsynced: node_work.first_unsynced.map(|offset| v1::Big(terminology.number(offset))),
+            backup_us: node_work.backup_us.map(v1::Big),
             losses: sim.disk_losses().iter().filter(|loss| loss.replica == id).map(|loss| loss.cause).collect(),
         }
     }
 
     fn message(&self, sim: &Sim, (key, flight): (DeliveryKey, &Flight)) -> Message {
         let name = EventName::from((key.from, key.to, key.number, key.is_copy));
-        let rows = fields::in_flight_in(STABLE, &self.session, sim, &name).map(|message| message.rows).unwrap_or_default();
+        let rows =
+            fields::in_flight_in(STABLE, &self.session, sim, &name).map(|message| message.rows).unwrap_or_default();
         Message {
             name: name.to_string(),
             from: v1::display_number(key.from),
@@ -162,12 +170,12 @@ impl Simulation {
     /// None.
     pub fn state(&self) -> Result<StateValue, JsValue> {
         let sim = self.session.sim();
-        let first = wording::words(&self.session).first;
+        let first_index = wording::words(&self.session).first;
         let client = |(number, client): (u8, &crate::sim::ClientState)| Client {
             client: v1::display_number(client_id(number)),
-            requests: client.requests().map(|it| request(it, first)).collect(),
+            requests: client.requests().map(|it| request(it, first_index)).collect(),
         };
-        write(&State {
+        to_js(&State {
             protocol: wording::words(&self.session).protocol,
             position: v1::Big(self.session.position()),
             now_us: v1::Big(self.session.playhead_us()),
@@ -185,8 +193,8 @@ impl Simulation {
     #[wasm_bindgen(js_name = wouldAnswer)]
     pub fn would_answer(&self, of: u32, message: HeardValue) -> Result<MessagesValue, JsValue> {
         let sim = self.session.sim();
-        let to = node("node", of, sim.replicas())?;
-        let (from, probe) = match read("message", &message)? {
+        let to = replica_id("node", of, sim.replicas())?;
+        let (from, probe) = match from_js("message", &message)? {
             Heard::Vote { from, term: epoch, last_term: last_epoch, last, pre_vote: is_pre_vote } => {
                 (from, Probe::Vote { epoch, last_epoch, last: last.into(), is_pre_vote })
             }
@@ -197,13 +205,19 @@ impl Simulation {
                 (from, Probe::Fetch { epoch, last_epoch, last: last.into() })
             }
         };
-        let from = node("message.from", from, sim.replicas())?;
+        let from = replica_id("message.from", from, sim.replicas())?;
         let message = self.session.base().protocol.message(to, &probe);
         let message =
             message.ok_or_else(|| error(Code::NoSuch.name(), "message", "the protocol has no such message"))?;
-        let then = sim.hearing(from, to, message);
+        let after_delivery = sim.hearing(from, to, message);
         let is_new = |(key, _): &(DeliveryKey, &Flight)| key.from == to && !sim.flights().any(|(it, _)| it == *key);
-        write(&then.flights().filter(is_new).map(|flight| self.message(&then, flight)).collect::<Vec<_>>())
+        to_js(
+            &after_delivery
+                .flights()
+                .filter(is_new)
+                .map(|flight| self.message(&after_delivery, flight))
+                .collect::<Vec<_>>(),
+        )
     }
 
     /// Lists up to 10,000 entries of a node's log, starting at the Raft index or KRaft offset `from`.
@@ -211,18 +225,18 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` that names the field.
     pub fn entries(&self, of: u32, from: Option<Whole>) -> Result<EntriesValue, JsValue> {
-        let id = node("of", of, self.session.sim().replicas())?;
-        let counts_from = wording::words(&self.session).first;
-        let first = from.map_or(Ok(0), |from| read::<super::shapes::Whole>("from", &from).map(|from| from.0))?;
-        let first = first.saturating_sub(counts_from);
+        let id = replica_id("of", of, self.session.sim().replicas())?;
+        let first_index = wording::words(&self.session).first;
+        let first = from.map_or(Ok(0), |from| from_js::<super::shapes::Whole>("from", &from).map(|from| from.0))?;
+        let first = first.saturating_sub(first_index);
         let log = self.session.sim().log(id).or_else(|| self.session.sim().disk_log(id));
         let entry = |offset: u64| {
             let entry = log?.get(offset)?;
             let text = wording::plain(&self.session, &STABLE.payload(entry.payload));
-            Some(Entry { offset: v1::Big(offset + counts_from), epoch: entry.epoch, text })
+            Some(Entry { offset: v1::Big(offset + first_index), epoch: entry.epoch, text })
         };
         let start = log.map_or(0, |log| log.start().end_offset).max(first);
-        write(&(start..).map_while(entry).take(LIST_MAX).collect::<Vec<_>>())
+        to_js(&(start..).map_while(entry).take(LIST_MAX).collect::<Vec<_>>())
     }
 
     /// Delivers all messages in flight, or those that match a sender or receiver. Returns the number delivered.
@@ -231,7 +245,7 @@ impl Simulation {
     /// A `RaftwerkError` that names the field.
     #[wasm_bindgen(js_name = deliverAll)]
     pub fn deliver_all(&mut self, ends: Option<EndsValue>) -> Result<u32, JsValue> {
-        let ends: Ends = ends.map_or_else(|| Ok(Ends::default()), |ends| read("ends", &ends))?;
+        let ends: Ends = ends.map_or_else(|| Ok(Ends::default()), |ends| from_js("ends", &ends))?;
         self.session.transaction(|session| deliver(session, &ends))
     }
 
@@ -240,16 +254,16 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if the network never becomes idle.
     pub fn settle(&mut self) -> Result<u32, JsValue> {
-        let overloaded =
+        let task_loop_failures =
             |sim: &Sim| sim.ids().filter_map(|id| sim.fault(id)).filter(|it| it.fault == Fault::TaskLoop).count();
-        let before = overloaded(self.session.sim());
+        let before = task_loop_failures(self.session.sim());
         self.session.transaction(|session| {
             let mut delivered = 0;
             loop {
                 // An endless exchange either fills the run or stops a node for running too many tasks at one instant.
                 match deliver(session, &Ends::default()) {
                     Ok(0) => return Ok(delivered),
-                    Ok(more) if overloaded(session.sim()) == before => delivered += more,
+                    Ok(more) if task_loop_failures(session.sim()) == before => delivered += more,
                     _ => return Err(error(Code::TooMuch.name(), "", "the network does not become idle")),
                 }
             }
@@ -262,9 +276,9 @@ impl Simulation {
     /// A `RaftwerkError` that names the field.
     #[wasm_bindgen(js_name = onlyLinks)]
     pub fn only_links(&mut self, links: LinksValue) -> Result<(), JsValue> {
-        let links: Vec<(u32, u32)> = read("links", &links)?;
+        let links: Vec<(u32, u32)> = from_js("links", &links)?;
         let replicas = self.session.sim().replicas();
-        let end = |number| node("links", number, replicas);
+        let end = |number| replica_id("links", number, replicas);
         let kept =
             links.into_iter().map(|(from, to)| Ok((end(from)?, end(to)?))).collect::<Result<Vec<_>, JsValue>>()?;
         let ids: Vec<ReplicaId> = self.session.sim().ids().collect();

@@ -10,8 +10,8 @@ use wasm_bindgen::JsValue;
 
 /// Creates a `RaftwerkError`. A non-empty path is prefixed to the message.
 pub fn error(code: &str, path: &str, message: &str) -> JsValue {
-    let shown = if path.is_empty() { message.to_owned() } else { format!("{path}: {message}") };
-    let error = Error::new(&shown);
+    let full_message = if path.is_empty() { message.to_owned() } else { format!("{path}: {message}") };
+    let error = Error::new(&full_message);
     error.set_name("RaftwerkError");
     for (field, value) in [("code", code), ("path", path)] {
         let _ = Reflect::set(&error, &field.into(), &value.into());
@@ -30,11 +30,11 @@ pub fn link_error(problem: &LinkError) -> JsValue {
     }
 }
 
-pub fn act_error(session: &Session, problem: &ActError) -> JsValue {
-    match problem {
+pub fn act_error(session: &Session, act_error: &ActError) -> JsValue {
+    match act_error {
         ActError::Input(inner) => input_error(inner),
         ActError::Command(_) | ActError::TooManyBranches => {
-            error(Code::CannotBeDone.name(), "", &wording::plain(session, &wording::action_error(problem)))
+            error(Code::CannotBeDone.name(), "", &wording::plain(session, &wording::action_error(act_error)))
         }
     }
 }

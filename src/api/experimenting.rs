@@ -1,10 +1,10 @@
 //! Lets JavaScript run an [experiment](crate::experiment): many simulations (*trials*) that compare cluster settings.
 //! It runs in slices, so that the caller can cancel it. `package/hunt.js` wraps this in a promise.
 
-use super::{Simulation, input_error, read};
+use super::{Simulation, from_js, input_error};
 use crate::experiment::{Design, Report, Study};
 use crate::raft::Family;
-use crate::scenario::{Run, from_current, v1};
+use crate::scenario::{Run, run_from_wire, v1};
 use wasm_bindgen::prelude::*;
 
 /// An experiment in progress. Use `experiment` instead.
@@ -18,11 +18,11 @@ impl Experimenter {
     /// A `RaftwerkError` that names the field.
     #[wasm_bindgen(constructor)]
     pub fn new(design: &JsValue, scenario: &JsValue) -> Result<Self, JsValue> {
-        let design: Design = read("options", design)?;
+        let design: Design = from_js("options", design)?;
         let base = if scenario.is_undefined() {
             Ok(Run::of(Family::PAPER).into_new_run())
         } else {
-            from_current(read::<v1::CurrentScenario>("scenario", scenario)?)
+            run_from_wire(from_js::<v1::CurrentScenario>("scenario", scenario)?)
         };
         base.and_then(|base| Study::of(&base, design))
             .map(|study| Self(Report::new(study)))

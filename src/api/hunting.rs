@@ -2,17 +2,17 @@
 //! actions. Both work in slices, so that the caller can cancel. `package/hunt.js` wraps each in a promise.
 
 use super::shapes::{Need, Wanted};
-use super::{Simulation, error, input_error, read, write, zero_index_error};
+use super::{Simulation, error, from_js, input_error, to_js, zero_index_error};
 use crate::hunt;
 use crate::hunt::{FoundRun, RandomSearch, RunShrinker, SearchFinding};
 use crate::raft::{Family, ProtocolSettings};
 use crate::reports::{action_explanations, wording::language};
-use crate::scenario::{Code, from_current, v1};
+use crate::scenario::{Code, run_from_wire, v1};
 use crate::session::Condition;
 use wasm_bindgen::prelude::*;
 
 /// An upper bound on the number of nodes in the clusters that a search generates.
-const NODES: u8 = 9;
+const NODES_MAX: u8 = 9;
 
 #[wasm_bindgen]
 extern "C" {
@@ -32,8 +32,8 @@ fn simulation(found: &FoundRun) -> Result<Simulation, JsValue> {
 }
 
 fn validate_condition(condition: Option<Condition>, replicas: u8) -> Result<(), JsValue> {
-    let suits = condition.is_none_or(|condition| condition.suits(replicas));
-    if suits { Ok(()) } else { Err(error(Code::NoSuch.name(), "condition", "there is no such node")) }
+    let node_exists = condition.is_none_or(|condition| condition.suits(replicas));
+    if node_exists { Ok(()) } else { Err(error(Code::NoSuch.name(), "condition", "there is no such node")) }
 }
 
 /// Searches for a run that violates a safety property, or in which a condition holds.
@@ -47,27 +47,30 @@ impl Hunter {
     /// A `RaftwerkError` that names the field.
     #[wasm_bindgen(constructor)]
     pub fn new(wanted: WantedValue) -> Result<Self, JsValue> {
-        let Wanted { scenario, protocol, off, condition, seed } = read("options", &wanted)?;
-        let cluster = scenario.map(from_current).transpose().map_err(|error| input_error(&error))?;
-        validate_condition(condition, cluster.as_ref().map_or(NODES, |cluster| cluster.replicas))?;
+        let Wanted { scenario, protocol, off: rule_change, condition, seed } = from_js("options", &wanted)?;
+        let cluster = scenario.map(run_from_wire).transpose().map_err(|error| input_error(&error))?;
+        validate_condition(condition, cluster.as_ref().map_or(NODES_MAX, |cluster| cluster.replicas))?;
         let family = cluster.as_ref().map(|cluster| cluster.protocol.family()).or(protocol.map(Into::into));
         // Log positions use the protocol's numbering, or KRaft's if no protocol is given.
-        let first = family.map_or(0, |family| language().words(family).first);
-        let condition = condition.map(|it| it.counted_from(first).ok_or_else(zero_index_error)).transpose()?;
+        let first_index = family.map_or(0, |family| language().words(family).first);
+        let condition = condition.map(|it| it.counted_from(first_index).ok_or_else(zero_index_error)).transpose()?;
         let families = family.map_or(Family::ALL.to_vec(), |family| vec![family]);
-        if let Some(off) = &off
-            && !families.into_iter().flat_map(ProtocolSettings::possible_changes).any(|rule| rule == off)
+        if let Some(rule_change) = &rule_change
+            && !families.into_iter().flat_map(ProtocolSettings::possible_changes).any(|rule| rule == rule_change)
         {
-            return Err(error(Code::NoSuch.name(), "off", &format!("there is no rule “{off}”")));
+            return Err(error(Code::NoSuch.name(), "off", &format!("there is no rule “{rule_change}”")));
         }
-        if let (Some(mut changed), Some(off)) = (cluster.clone(), &off) {
-            changed.protocol.apply_change(off);
+        if let (Some(mut changed), Some(rule_change)) = (cluster.clone(), &rule_change) {
+            changed.protocol.apply_change(rule_change);
             changed.validate().map_err(|error| input_error(&error))?;
         }
         let seed = seed.map_or(0, |seed| seed.0);
         Ok(Self(
-            RandomSearch::new(hunt::SearchCriteria { family, off, condition, ..hunt::SearchCriteria::default() }, seed)
-                .in_cluster(cluster),
+            RandomSearch::new(
+                hunt::SearchCriteria { family, off: rule_change, condition, ..hunt::SearchCriteria::default() },
+                seed,
+            )
+            .in_cluster(cluster),
         ))
     }
 
@@ -105,21 +108,22 @@ impl Shrinker {
     #[wasm_bindgen(constructor)]
     pub fn new(run: &Simulation, condition: Option<ConditionValue>) -> Result<Self, JsValue> {
         let condition: Option<Condition> =
-            condition.map(|condition| run.condition(read("condition", &condition)?)).transpose()?;
+            condition.map(|condition| run.validated_condition(from_js("condition", &condition)?)).transpose()?;
         let found = match condition {
-            Some(condition) => {
-                run.session.holds(condition, 0).then(|| FoundRun::new(SearchFinding::Holds(condition), run.session.run()))
-            }
+            Some(condition) => run
+                .session
+                .holds(condition, 0)
+                .then(|| FoundRun::new(SearchFinding::Holds(condition), run.session.run())),
             None => FoundRun::here(&run.session),
         };
-        let nothing = || {
+        let nothing_to_shrink = || {
             error(
                 Code::CannotBeDone.name(),
                 "run",
                 "no safety property is violated and no condition holds at this moment",
             )
         };
-        Ok(Self(RunShrinker::of(found.ok_or_else(nothing)?)))
+        Ok(Self(RunShrinker::of(found.ok_or_else(nothing_to_shrink)?)))
     }
 
     /// Tries one simplification. Returns false if none is left to try.
@@ -149,8 +153,9 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn needs(&self) -> Result<NeedsValue, JsValue> {
-        let all = action_explanations(&self.session).into_iter();
-        let all = all.map(|need| Need { at_us: v1::Big(need.at_us), act: need.act, without: need.without });
-        write(&all.collect::<Vec<_>>())
+        let explanations = action_explanations(&self.session).into_iter();
+        let explanations =
+            explanations.map(|need| Need { at_us: v1::Big(need.at_us), act: need.act, without: need.without });
+        to_js(&explanations.collect::<Vec<_>>())
     }
 }

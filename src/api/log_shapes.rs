@@ -242,7 +242,7 @@ pub struct Unread {
 }
 
 impl Judgement {
-    pub(super) fn add(&mut self, report: SectionReport) {
+    pub(super) fn add_section(&mut self, report: SectionReport) {
         let SectionReport { title, nodes, elections, test, faults, violations, hints, unchecked, notes, .. } = report;
         let (test_message, test_advice) = (report.test_message, report.test_advice);
         let section = u32::try_from(self.sections.len()).unwrap_or(u32::MAX);
@@ -283,7 +283,11 @@ impl Judgement {
                 term,
                 after_restart,
                 handler: finding.handler.into(),
-                values: finding.values.into_iter().map(|it| ComparedValue { name: it.name, value: it.value }).collect(),
+                values: finding
+                    .values
+                    .into_iter()
+                    .map(|compared| ComparedValue { name: compared.name, value: compared.value })
+                    .collect(),
             }
         }));
         let (test, hints) = (test.map(str::to_owned), hints.into_iter().map(LogHint::from).collect());

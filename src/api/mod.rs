@@ -19,8 +19,8 @@ mod tracing;
 use crate::executor::NEVER;
 use crate::explain::{Question, explain_step};
 use crate::raft::ReplicaId;
-use crate::reports::{costs, export, pending, reason, wording};
-use crate::scenario::{Code, Run, action_from_wire, action_to_wire, link, read_json, to_current, v1};
+use crate::reports::{code_and_args, costs, export, pending, wording};
+use crate::scenario::{Code, Run, action_from_wire, action_to_wire, link, read_json, run_to_wire, v1};
 use crate::session::{Condition, Difference, Search, Session};
 use crate::sim::{Action, Command, EventName};
 use crate::text::STABLE;
@@ -29,9 +29,7 @@ use js_sys::{BigInt, JSON, Object, Reflect};
 use reasons::{notes, rejection_code};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use shapes::{
-    Asked, Costs, Differs, Digest, Done, Led, Line, Options, Pending, Reason, Said, Stopped, Violated,
-};
+use shapes::{Asked, Costs, Differs, Digest, Done, Led, Line, Options, Pending, Reason, Said, Stopped, Violated};
 use wasm_bindgen::prelude::*;
 
 /// The default for the maximum number of events in one call of `run`.
@@ -96,11 +94,11 @@ extern "C" {
 
 /// Deserializes plain data through JSON text, in which a `bigint` becomes a decimal string. The shared JSON reader and
 /// its limits then reject input that is too deep, too long or misspelt. A cyclic value fails the conversion to JSON.
-fn read<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, JsValue> {
-    read_json(what, &json_text(what, value)?).map_err(|problem| input_error(&problem))
+fn from_js<T: DeserializeOwned>(path: &str, value: &JsValue) -> Result<T, JsValue> {
+    read_json(path, &json_text(path, value)?).map_err(|problem| input_error(&problem))
 }
 
-fn json_text(what: &str, value: &JsValue) -> Result<String, JsValue> {
+fn json_text(path: &str, value: &JsValue) -> Result<String, JsValue> {
     let mut replace = |_, value: JsValue| {
         // JSON would turn NaN and the infinities into `null`.
         if value.as_f64().is_some_and(|number| !number.is_finite()) {
@@ -110,11 +108,11 @@ fn json_text(what: &str, value: &JsValue) -> Result<String, JsValue> {
         Ok(Some(text.map_or(value, Into::into)))
     };
     let text = JSON::stringify_with_replacer_func(value, &mut replace, None).ok().and_then(|text| text.as_string());
-    text.ok_or_else(|| error(Code::Shape.name(), what, "expected JSON-compatible data"))
+    text.ok_or_else(|| error(Code::Shape.name(), path, "expected JSON-compatible data"))
 }
 
 /// Serializes a value as plain data: objects, arrays, strings, and numbers that JavaScript represents exactly.
-fn write<T: Serialize, V: JsCast>(value: &T) -> Result<V, JsValue> {
+fn to_js<T: Serialize, V: JsCast>(value: &T) -> Result<V, JsValue> {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
     Ok(value
         .serialize(&serializer)
@@ -139,7 +137,7 @@ fn zero_index_error() -> JsValue {
 }
 
 /// Converts a node number, counted from 1, to its id. `path` names the argument in the error.
-fn node(path: &str, number: u32, replicas: u8) -> Result<ReplicaId, JsValue> {
+fn replica_id(path: &str, number: u32, replicas: u8) -> Result<ReplicaId, JsValue> {
     let id = number.checked_sub(1).and_then(|id| u8::try_from(id).ok()).filter(|&id| id < replicas);
     id.map(ReplicaId).ok_or_else(|| error(Code::NoSuch.name(), path, &format!("there is no node {number}")))
 }
@@ -160,13 +158,13 @@ impl Simulation {
     #[wasm_bindgen(constructor)]
     pub fn new(scenario: Option<ScenarioValue>) -> Result<Self, JsValue> {
         let given = scenario.map(JsValue::from).filter(|value| !value.is_undefined() && !value.is_null());
-        let record = match given {
+        let run = match given {
             Some(value) => {
                 Run::read("scenario", &json_text("scenario", &value)?).map_err(|error| input_error(&error))?
             }
             None => Run::newcomer().with_unspecified_behaviour(),
         };
-        Self::from_run(record)
+        Self::from_run(run)
     }
 
     /// Opens the run in a shared link, given as a full URL or as the fragment after its `#`.
@@ -175,9 +173,9 @@ impl Simulation {
     /// A `RaftwerkError` if the link is invalid or contains no run.
     #[wasm_bindgen(js_name = fromLink)]
     pub fn from_link(address: &str) -> Result<Simulation, JsValue> {
-        let record = Run::from_link(link::fragment_of(address)).map_err(|problem| link_error(&problem))?;
-        let record = record.ok_or_else(|| error("empty", "", "the URL has no fragment, so it contains no run"))?;
-        Self::from_run(record)
+        let run = Run::from_link(link::fragment_of(address)).map_err(|problem| link_error(&problem))?;
+        let run = run.ok_or_else(|| error("empty", "", "the URL has no fragment, so it contains no run"))?;
+        Self::from_run(run)
     }
 
     /// Returns the first point at which the replay of a link differs from the run that was shared, or `null` if they
@@ -186,7 +184,7 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn difference(&self) -> Result<DiffersValue, JsValue> {
-        write(&self.session.difference().map(|difference| match difference {
+        to_js(&self.session.difference().map(|difference| match difference {
             Difference::Command(index) => Differs { command: u32::try_from(index).ok() },
             Difference::Moment => Differs { command: None },
         }))
@@ -198,7 +196,7 @@ impl Simulation {
     /// None.
     pub fn pending(&self) -> Result<PendingValue, JsValue> {
         let (items, _) = pending(&self.session, LIST_MAX);
-        let all: Vec<Pending> = items
+        let events: Vec<Pending> = items
             .into_iter()
             .map(|item| Pending {
                 name: item.name.to_string(),
@@ -214,7 +212,7 @@ impl Simulation {
                 run_now: action_to_wire(Command::RunNow { event: item.name }.into()),
             })
             .collect();
-        write(&all)
+        to_js(&events)
     }
 
     /// Runs the next event, or the pending event with the given name. Returns false if no event is left.
@@ -245,17 +243,17 @@ impl Simulation {
     /// A `RaftwerkError` that names the field.
     pub fn run(&mut self, options: Option<OptionsValue>) -> Result<StoppedValue, JsValue> {
         let given = options.map(JsValue::from).filter(|value| !value.is_undefined() && !value.is_null());
-        let options: Options = given.map_or_else(|| Ok(Options::default()), |given| read("options", &given))?;
+        let options: Options = given.map_or_else(|| Ok(Options::default()), |given| from_js("options", &given))?;
         let until_us = options.until.map_or(NEVER, |until| until.0);
-        let most = options.max_events.map_or(RUN_STEPS, u64::from);
-        let condition = options.condition.map(|condition| self.condition(condition)).transpose()?;
-        let begin = self.session.position();
-        let broken = self.session.sim().violations().len();
+        let events_max = options.max_events.map_or(RUN_STEPS, u64::from);
+        let condition = options.condition.map(|condition| self.validated_condition(condition)).transpose()?;
+        let start_position = self.session.position();
+        let violations_before = self.session.sim().violations().len();
         let reason = loop {
-            if condition.is_some_and(|condition| self.session.holds(condition, begin)) {
+            if condition.is_some_and(|condition| self.session.holds(condition, start_position)) {
                 break "condition";
             }
-            if self.session.position() - begin >= most {
+            if self.session.position() - start_position >= events_max {
                 break "events";
             }
             if until_us != NEVER && self.session.next_due_us() > until_us {
@@ -263,11 +261,11 @@ impl Simulation {
                 break "time";
             }
             let found = match condition {
-                Some(condition) => self.session.search(condition, begin, 1),
+                Some(condition) => self.session.search(condition, start_position, 1),
                 None if self.session.step_unseen() => Search::Going,
                 None => Search::Ended,
             };
-            if self.session.sim().violations().len() > broken {
+            if self.session.sim().violations().len() > violations_before {
                 break "violation";
             }
             match found {
@@ -277,7 +275,7 @@ impl Simulation {
             }
         };
         self.session.look_back();
-        write(&Stopped { reason, events: v1::Big(self.session.position() - begin) })
+        to_js(&Stopped { reason, events: v1::Big(self.session.position() - start_position) })
     }
 
     /// Applies a command at the current position, and returns its result. If a node rejects the request, the result's
@@ -286,11 +284,11 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if the command is invalid or cannot be executed. The simulation is then unchanged.
     pub fn apply(&mut self, command: CommandValue) -> Result<DoneValue, JsValue> {
-        let command = action_from_wire(&read("command", &command)?).map_err(|error| input_error(&error))?;
-        self.act(command)?;
+        let action = action_from_wire(&from_js("command", &command)?).map_err(|error| input_error(&error))?;
+        self.act(action)?;
         let trace = self.session.last_trace();
         let explanation = explain_step(trace, self.session.is_open());
-        write(&Done {
+        to_js(&Done {
             text: wording::plain(&self.session, &wording::describe(&self.session, trace, self.session.is_open())),
             refused: explanation.refused.map(|(_, why)| rejection_code(&why)),
             notes: notes(&self.session, trace),
@@ -302,7 +300,7 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` with the reason if the node is not elected.
     pub fn elect(&mut self, of: u32) -> Result<(), JsValue> {
-        let id = node("node", of, self.session.sim().replicas())?;
+        let id = replica_id("node", of, self.session.sim().replicas())?;
         self.session.forget_others();
         self.session.transaction(|session| {
             if session.elect(id) {
@@ -318,7 +316,7 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if the position is not a non-negative integer.
     pub fn seek(&mut self, position: Whole) -> Result<(), JsValue> {
-        let shapes::Whole(step) = read("position", &position)?;
+        let shapes::Whole(step) = from_js("position", &position)?;
         self.session.seek(step.min(self.session.length()));
         Ok(())
     }
@@ -347,8 +345,8 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if a position is not an integer, or if the range exceeds 10,000 steps.
     pub fn trace(&self, from: Whole, to: Whole) -> Result<LinesValue, JsValue> {
-        let (first, last) = self.span(&from, &to)?;
-        write(&self.lines(first, last))
+        let (first, last) = self.read_step_range(&from, &to)?;
+        to_js(&self.lines(first, last))
     }
 
     /// Explains the step that ends at a position.
@@ -356,12 +354,12 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if no step ends at that position.
     pub fn explain(&self, position: Whole) -> Result<SaidValue, JsValue> {
-        let shapes::Whole(step) = read("position", &position)?;
-        let mut said = None;
+        let shapes::Whole(step) = from_js("position", &position)?;
+        let mut explanation = None;
         if (1..=self.session.length()).contains(&step) {
             self.session.visit_traces(step, step, &mut |_, trace| {
                 let sentence = wording::describe(&self.session, trace, false);
-                said = Some(Said {
+                explanation = Some(Said {
                     text: wording::plain(&self.session, &sentence),
                     reference: sentence.reference,
                     rule: wording::rule(&self.session, trace),
@@ -369,8 +367,9 @@ impl Simulation {
                 });
             });
         }
-        let said = said.ok_or_else(|| error(Code::Range.name(), "position", "no step ends at that position"))?;
-        write(&said)
+        let explanation =
+            explanation.ok_or_else(|| error(Code::Range.name(), "position", "no step ends at that position"))?;
+        to_js(&explanation)
     }
 
     /// Explains why an entry is not committed, or why a node or the cluster cannot elect a leader, in the current
@@ -379,22 +378,22 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` that names the field.
     pub fn ask(&self, question: QuestionValue) -> Result<ReasonValue, JsValue> {
-        let (replicas, first) = (self.session.sim().replicas(), wording::words(&self.session).first);
-        let question = match read::<Asked>("question", &question)? {
+        let (replicas, first_index) = (self.session.sim().replicas(), wording::words(&self.session).first);
+        let question = match from_js::<Asked>("question", &question)? {
             Asked::WhyNotCommitted { offset } => {
-                Question::WhyNotCommitted { offset: offset.0.checked_sub(first).ok_or_else(zero_index_error)? }
+                Question::WhyNotCommitted { offset: offset.0.checked_sub(first_index).ok_or_else(zero_index_error)? }
             }
             Asked::WhyNotElected { node: number } => {
-                Question::WhyNotElected { replica: node("node", number, replicas)? }
+                Question::WhyNotElected { replica: replica_id("node", number, replicas)? }
             }
             Asked::WhyNobodyElected => Question::WhyNobodyElected,
         };
         let sentence = wording::answer(&self.session, question);
-        let (code, mut args) = reason(&wording::answer_code(&self.session, question));
+        let (code, mut args) = code_and_args(&wording::answer_code(&self.session, question));
         if let Some(start) = args.get_mut("epoch_start") {
-            *start = (start.as_u64().unwrap_or(0) + first).into();
+            *start = (start.as_u64().unwrap_or(0) + first_index).into();
         }
-        write(&Reason { code, args, text: wording::plain(&self.session, &sentence), reference: sentence.reference })
+        to_js(&Reason { code, args, text: wording::plain(&self.session, &sentence), reference: sentence.reference })
     }
 
     /// Message counts and leadership times since a time in microseconds, or since the start.
@@ -402,13 +401,13 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if the time is not a non-negative integer.
     pub fn costs(&self, since: Option<Whole>) -> Result<CostsValue, JsValue> {
-        let since = since.map_or(Ok(0), |since| read::<shapes::Whole>("since", &since).map(|since| since.0))?;
+        let since = since.map_or(Ok(0), |since| from_js::<shapes::Whole>("since", &since).map(|since| since.0))?;
         let costs = costs(&self.session, since);
         let keys = STABLE.words_of(self.session.sim()).traffic;
         let sent =
             keys.into_iter().zip(costs.sent.map(|(_, count)| count)).filter(|(name, _)| !name.is_empty()).collect();
         let led = costs.led.into_iter().map(|(id, us)| Led { node: id.0 + 1, us: v1::Big(us) }).collect();
-        let result: CostsValue = write(&Costs { sent, led, nobody_us: v1::Big(costs.nobody_us) })?;
+        let result: CostsValue = to_js(&Costs { sent, led, nobody_us: v1::Big(costs.nobody_us) })?;
         // Version 1.0 used the second key.
         add_alias(&Reflect::get(&result, &"sent".into())?, "entries and responses", "entries and answers")?;
         Ok(result)
@@ -419,20 +418,20 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn violations(&self) -> Result<ViolatedValue, JsValue> {
-        let words = wording::words(&self.session);
-        let all: Vec<Violated> = self
+        let terminology = wording::words(&self.session);
+        let violations: Vec<Violated> = self
             .session
             .sim()
             .violations()
             .iter()
             .map(|violation| Violated {
-                property: STABLE.property(words, violation.property).0,
+                property: STABLE.property(terminology, violation.property).0,
                 step: v1::Big(violation.step),
                 node: violation.replica.0 + 1,
                 text: wording::plain(&self.session, &wording::violation(&self.session, violation)),
             })
             .collect();
-        write(&all)
+        to_js(&violations)
     }
 
     /// Returns the digests of the current state, of the protocol's behaviour, and of the whole run.
@@ -442,7 +441,7 @@ impl Simulation {
     pub fn digest(&self) -> Result<DigestValue, JsValue> {
         let digests = self.session.digests();
         let hex = |digest: u64| format!("{digest:016x}");
-        write(&Digest { state: hex(digests.state), protocol: hex(digests.protocol), run: hex(digests.run) })
+        to_js(&Digest { state: hex(digests.state), protocol: hex(digests.protocol), run: hex(digests.run) })
     }
 
     /// Returns the run as a scenario that opens at the current position.
@@ -450,7 +449,7 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn scenario(&self) -> Result<ScenarioValue, JsValue> {
-        write(&to_current(&self.session.run()))
+        to_js(&run_to_wire(&self.session.run()))
     }
 
     /// Returns a URL that opens the run at the current position. `base` is the address of the page.
@@ -458,8 +457,8 @@ impl Simulation {
     pub fn link(&self, base: Option<String>) -> String {
         let base = base.unwrap_or_else(|| "https://raftwerk.example/".into());
         let base = base.split('#').next().unwrap_or_default();
-        let record: Run = self.session.run();
-        format!("{base}#{}", record.to_link())
+        let run: Run = self.session.run();
+        format!("{base}#{}", run.to_link())
     }
 
     /// Returns the steps from `from` to `to` as a Mermaid sequence diagram. A negative `from` counts back from `to`.
@@ -467,7 +466,7 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if a position is not an integer, or if the range exceeds 10,000 steps.
     pub fn mermaid(&self, from: Whole, to: Whole) -> Result<String, JsValue> {
-        let (first, last) = self.span(&from, &to)?;
+        let (first, last) = self.read_step_range(&from, &to)?;
         Ok(export::mermaid(&self.session, first, last))
     }
 }
@@ -484,7 +483,7 @@ impl Simulation {
     }
 
     /// Validates a condition, and converts its indexes from the protocol's numbering to offsets.
-    fn condition(&self, condition: Condition) -> Result<Condition, JsValue> {
+    fn validated_condition(&self, condition: Condition) -> Result<Condition, JsValue> {
         if !condition.suits(self.session.sim().replicas()) {
             return Err(error(Code::NoSuch.name(), "condition", "there is no such node"));
         }
@@ -492,12 +491,12 @@ impl Simulation {
     }
 
     /// Reads the first and last step of a range. A negative start counts back from the last step.
-    fn span(&self, from: &JsValue, to: &JsValue) -> Result<(u64, u64), JsValue> {
-        let shapes::Whole(last) = read("to", to)?;
+    fn read_step_range(&self, from: &JsValue, to: &JsValue) -> Result<(u64, u64), JsValue> {
+        let shapes::Whole(last) = from_js("to", to)?;
         let first = match from.as_f64().filter(|number| *number < 0.0 && number.fract() == 0.0) {
             #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a whole number above 0")]
             Some(back) => last.saturating_add(1).saturating_sub(-back as u64),
-            None => read::<shapes::Whole>("from", from)?.0,
+            None => from_js::<shapes::Whole>("from", from)?.0,
         };
         if last.saturating_sub(first) >= LIST_MAX as u64 {
             return Err(error(
@@ -511,7 +510,9 @@ impl Simulation {
 
     fn lines(&self, first: u64, last: u64) -> Vec<Line> {
         let mut kinds = Vec::new();
-        self.session.visit_traces(first, last, &mut |_, trace| kinds.push((export::step_kind(trace), notes(&self.session, trace))));
+        self.session.visit_traces(first, last, &mut |_, trace| {
+            kinds.push((export::step_kind(trace), notes(&self.session, trace)))
+        });
         let lines = export::lines(&self.session, first, last);
         // A run with changed rules starts with a notice, which is not a step.
         lines

@@ -7,9 +7,9 @@ use serde::de::{Error, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use std::fmt;
 
-struct AnyCondition;
+struct ConditionVisitor;
 
-impl<'de> Visitor<'de> for AnyCondition {
+impl<'de> Visitor<'de> for ConditionVisitor {
     type Value = Option<Condition>;
 
     fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
@@ -39,5 +39,5 @@ impl<'de> Visitor<'de> for AnyCondition {
 
 /// Reads an optional condition, under its current name or that of the preview.
 pub(super) fn condition<'de, D: Deserializer<'de>>(source: D) -> Result<Option<Condition>, D::Error> {
-    source.deserialize_any(AnyCondition)
+    source.deserialize_any(ConditionVisitor)
 }

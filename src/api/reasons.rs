@@ -3,33 +3,35 @@
 
 use super::shapes::Noted;
 use crate::raft::{ReplicaId, RequestError};
-use crate::reports::{reason, wording};
+use crate::reports::{code_and_args, wording};
 use crate::session::Session;
 use crate::sim::{StepTrace, TraceEvent, TraceEventKind};
 use serde::Serialize;
 
 /// The reason code for a request that a node rejected.
-pub fn rejection_code(why: &RequestError) -> String {
-    let (code, _) = match why {
-        RequestError::Append(why) => reason(why),
-        RequestError::Change(why) => reason(why),
-        other => reason(other),
+pub fn rejection_code(error: &RequestError) -> String {
+    let (code, _) = match error {
+        RequestError::Append(error) => code_and_args(error),
+        RequestError::Change(error) => code_and_args(error),
+        other => code_and_args(other),
     };
     code
 }
 
-fn note_value(session: &Session, node: ReplicaId, of: &impl Serialize, says: &crate::text::Sentence) -> Noted {
-    let (code, args) = reason(of);
-    Noted { node: node.0 + 1, code, args, text: wording::plain(session, says), reference: says.reference }
+fn note_value(session: &Session, node: ReplicaId, note: &impl Serialize, sentence: &crate::text::Sentence) -> Noted {
+    let (code, args) = code_and_args(note);
+    Noted { node: node.0 + 1, code, args, text: wording::plain(session, sentence), reference: sentence.reference }
 }
 
 /// Returns all notes of a step, in order.
 pub fn notes(session: &Session, trace: StepTrace<'_>) -> Vec<Noted> {
     let phrases = wording::step_phrases(session, trace.events);
-    let note = |event: &TraceEvent| match event.what {
-        TraceEventKind::Note(it) => Some(note_value(session, event.replica, &it, &phrases.note(event.replica, &it))),
+    let convert_event = |event: &TraceEvent| match event.what {
+        TraceEventKind::Note(note) => {
+            Some(note_value(session, event.replica, &note, &phrases.note(event.replica, &note)))
+        }
         _ => None,
     };
-    let extended = |(id, it)| note_value(session, id, &it, &phrases.extended_note(id, it));
-    trace.events.iter().filter_map(note).chain(trace.notes().map(extended)).collect()
+    let extended = |(id, note)| note_value(session, id, &note, &phrases.extended_note(id, note));
+    trace.events.iter().filter_map(convert_event).chain(trace.notes().map(extended)).collect()
 }

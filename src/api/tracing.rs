@@ -2,7 +2,7 @@
 //! violations of Raft.
 
 use super::log_shapes::{Judgement, Unread};
-use super::{error, write};
+use super::{error, to_js};
 use crate::reports::log_report;
 use crate::scenario::Code;
 use crate::text::stable_section_title;
@@ -28,19 +28,19 @@ struct Bytes(Uint8Array);
 
 impl Read for Bytes {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let length = self.0.length().min(count(buffer.len()));
+        let length = self.0.length().min(saturating_u32(buffer.len()));
         self.0.subarray(0, length).copy_to(&mut buffer[..length as usize]);
         self.0 = self.0.subarray(length, self.0.length());
         Ok(length as usize)
     }
 }
 
-fn count(number: usize) -> u32 {
+fn saturating_u32(number: usize) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }
 
-fn read_error(why: ReadError) -> JsValue {
-    let (code, path) = match why {
+fn read_error(failure: ReadError) -> JsValue {
+    let (code, path) = match failure {
         ReadError::Nothing | ReadError::Rejected { .. } | ReadError::File { problem: FileProblem::Empty, .. } => {
             ("empty", "text")
         }
@@ -50,16 +50,18 @@ fn read_error(why: ReadError) -> JsValue {
         ReadError::File { .. } => (Code::Shape.name(), "text"),
         ReadError::Pattern { .. } => (Code::Shape.name(), "patterns"),
     };
-    error(code, path, &why.to_string())
+    error(code, path, &failure.to_string())
 }
 
 /// Imports one log, given as a string or as bytes. `path` names the argument in the error.
-fn add(importer: &mut Importer, name: &str, data: &JsValue, path: &str) -> Result<(), JsValue> {
+fn import_file(importer: &mut Importer, name: &str, data: &JsValue, path: &str) -> Result<(), JsValue> {
     if let Some(text) = data.as_string() {
         return importer.add(name, &mut text.as_bytes()).map_err(read_error);
     }
-    let bytes =
-        data.dyn_ref::<Uint8Array>().cloned().or_else(|| data.dyn_ref::<ArrayBuffer>().map(|it| Uint8Array::new(it)));
+    let bytes = data
+        .dyn_ref::<Uint8Array>()
+        .cloned()
+        .or_else(|| data.dyn_ref::<ArrayBuffer>().map(|buffer| Uint8Array::new(buffer)));
     let bytes = bytes.ok_or_else(|| error(Code::Shape.name(), path, "expected a string or a Uint8Array"))?;
     importer.add(name, &mut Bytes(bytes)).map_err(read_error)
 }
@@ -75,34 +77,34 @@ pub fn judge_trace(text: &LogsValue, patterns: Option<js_sys::JsString>) -> Resu
     let patterns = patterns.ok_or_else(|| error(Code::Shape.name(), "patterns", "expected a string"))?;
     let mut importer = Importer::new(&patterns).map_err(read_error)?;
     if let Some(files) = text.dyn_ref::<Array>() {
-        for (place, file) in files.iter().enumerate() {
+        for (file_index, file) in files.iter().enumerate() {
             let field = |key: &str| Reflect::get(&file, &key.into()).unwrap_or_default();
             let name = field("name").as_string();
-            let name =
-                name.ok_or_else(|| error(Code::Shape.name(), &format!("text[{place}]"), "expected { name, data }"))?;
-            add(&mut importer, &name, &field("data"), &format!("text[{place}].data"))?;
+            let name = name
+                .ok_or_else(|| error(Code::Shape.name(), &format!("text[{file_index}]"), "expected { name, data }"))?;
+            import_file(&mut importer, &name, &field("data"), &format!("text[{file_index}].data"))?;
         }
     } else {
-        add(&mut importer, "", text, "text")?;
+        import_file(&mut importer, "", text, "text")?;
     }
     let import = importer.finish().map_err(read_error)?;
     let unread = import.rejections().map(|unread| {
-        let at = import.locate(unread.line);
-        Unread { file: at.file.into(), line: at.line, why: unread.why.clone() }
+        let location = import.locate(unread.line);
+        Unread { file: location.file.into(), line: location.line, why: unread.why.clone() }
     });
     let mut judgement = Judgement {
         elections: Vec::new(),
         faults: Vec::new(),
         sections: Vec::new(),
-        events: count(import.understood),
+        events: saturating_u32(import.understood),
         nodes: import.nodes(),
-        others: count(import.lines - import.understood),
-        rejected: count(import.rejected),
+        others: saturating_u32(import.lines - import.understood),
+        rejected: saturating_u32(import.rejected),
         unread: unread.collect(),
     };
     for (index, mut section) in log_report(&import).into_iter().enumerate() {
         section.title = stable_section_title(&import, index);
-        judgement.add(section);
+        judgement.add_section(section);
     }
-    write(&judgement)
+    to_js(&judgement)
 }

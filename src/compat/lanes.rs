@@ -66,7 +66,7 @@ pub struct Lanes {
 /// Builds the sequence diagram around the current time. It covers `length_us`, mostly in the past, or the whole run if
 /// `length_us` is `None`.
 #[must_use]
-pub fn lanes(session: &Session, length_us: Option<u64>, hidden: TrafficKinds, chosen: Option<MessageId>) -> Lanes {
+pub fn lanes(session: &Session, length_us: Option<u64>, hidden: TrafficKinds, selected: Option<MessageId>) -> Lanes {
     let sim = session.sim();
     let now_us = session.playhead_us();
     let span_us = match length_us {
@@ -79,11 +79,11 @@ pub fn lanes(session: &Session, length_us: Option<u64>, hidden: TrafficKinds, ch
     let clients = (0..sim.clients().len()).filter_map(|client| u8::try_from(client).ok()).map(client_id);
     let lane = |id: ReplicaId| Lane { id, name: wording::short_node_name(session, id), stretches: Vec::new() };
     let mut lanes: Vec<Lane> = sim.ids().chain(clients).map(lane).collect();
-    fill(session, &mut lanes, span_us);
-    let thread = chosen.map_or_else(Thread::default, |chosen| Thread::of(session, chosen));
+    add_role_periods(session, &mut lanes, span_us);
+    let causal_chain = selected.map_or_else(Thread::default, |selected| Thread::of(session, selected));
     let row = |id: ReplicaId| client_number(id).map_or(id.index(), |client| usize::from(sim.replicas() + client));
     let line = |event: &TraceEvent| match event.what {
-        TraceEventKind::Sent { to, number, at_us, fate, summary }
+        TraceEventKind::Sent { to, number, at_us, fate: outcome, summary }
             if at_us >= span_us.0 && !hidden.has(kind(&summary)) =>
         {
             Some(Line {
@@ -92,9 +92,9 @@ pub fn lanes(session: &Session, length_us: Option<u64>, hidden: TrafficKinds, ch
                 flight_us: (event.at_us, at_us),
                 term: summary.epoch,
                 is_answer: summary.verdict != Verdict::REQUEST,
-                is_lost: matches!(fate, SendOutcome::Lost | SendOutcome::Cut),
+                is_lost: matches!(outcome, SendOutcome::Lost | SendOutcome::Cut),
                 is_quiet: is_routine_traffic(&summary),
-                part: thread.part((event.replica, to, number)),
+                part: causal_chain.part((event.replica, to, number)),
             })
         }
         _ => None,
@@ -102,8 +102,8 @@ pub fn lanes(session: &Session, length_us: Option<u64>, hidden: TrafficKinds, ch
     let lines: Vec<Line> = session.sent().filter_map(line).filter(|line| line.rows.0 != line.rows.1).collect();
     Lanes {
         lines: lines[lines.len().saturating_sub(LINES_MAX)..].to_vec(),
-        every_us: every_us(span_us.1 - span_us.0),
-        has_thread: thread.pinned.is_some(),
+        every_us: tick_interval_us(span_us.1 - span_us.0),
+        has_thread: causal_chain.pinned.is_some(),
         lanes,
         span_us,
         now_us,
@@ -111,33 +111,34 @@ pub fn lanes(session: &Session, length_us: Option<u64>, hidden: TrafficKinds, ch
 }
 
 /// Fills each lane with the roles that its node has had. The current role lasts until the next event.
-fn fill(session: &Session, lanes: &mut [Lane], span_us: (u64, u64)) {
+fn add_role_periods(session: &Session, lanes: &mut [Lane], span_us: (u64, u64)) {
     let nodes = usize::from(session.sim().replicas());
-    let mut since: Vec<Stretch> = vec![Stretch { span_us: (0, 0), role: Some(RoleKind::Unattached), term: 0 }; nodes];
-    let mut close = |row: usize, open: &Stretch, at_us: u64| {
-        let (from_us, to_us) = (open.span_us.0.max(span_us.0), at_us.min(span_us.1));
+    let mut current_periods: Vec<Stretch> =
+        vec![Stretch { span_us: (0, 0), role: Some(RoleKind::Unattached), term: 0 }; nodes];
+    let mut end_period = |row: usize, period: &Stretch, at_us: u64| {
+        let (from_us, to_us) = (period.span_us.0.max(span_us.0), at_us.min(span_us.1));
         if to_us > from_us {
-            lanes[row].stretches.push(Stretch { span_us: (from_us, to_us), ..*open });
+            lanes[row].stretches.push(Stretch { span_us: (from_us, to_us), ..*period });
         }
     };
     for mark in session.marks().iter().take_while(|mark| mark.step <= session.position()) {
         let row = mark.replica.index();
-        let Some(open) = since.get_mut(row) else { continue };
+        let Some(period) = current_periods.get_mut(row) else { continue };
         let (role, term) = match mark.what {
             MarkKind::Became { role, epoch } => (Some(role), epoch),
-            MarkKind::Stopped => (None, open.term),
+            MarkKind::Stopped => (None, period.term),
             MarkKind::Committed { .. } | MarkKind::Fault | MarkKind::Broken => continue,
         };
-        close(row, open, mark.at_us);
-        *open = Stretch { span_us: (mark.at_us, mark.at_us), role, term };
+        end_period(row, period, mark.at_us);
+        *period = Stretch { span_us: (mark.at_us, mark.at_us), role, term };
     }
-    for (row, open) in since.iter().enumerate() {
-        close(row, open, session.next_due_us());
+    for (row, period) in current_periods.iter().enumerate() {
+        end_period(row, period, session.next_due_us());
     }
 }
 
 /// The interval between ticks: a round number that divides a duration into about six parts.
-fn every_us(length_us: u64) -> u64 {
+fn tick_interval_us(length_us: u64) -> u64 {
     let round = [1, 2, 5].into_iter().flat_map(|digit| (2..10).map(move |power| digit * 10_u64.pow(power)));
     round.filter(|step_us| length_us / step_us <= 7).min().unwrap_or(length_us)
 }

@@ -74,21 +74,21 @@ pub struct LogTable {
 pub fn log_table(sim: &Sim, first: Option<u64>, width: u64) -> LogTable {
     let logs: Vec<Option<&Log>> = sim.ids().map(|id| stored_log(sim, id)).collect();
     let end = logs.iter().flatten().map(|log| log.end_offset()).max().unwrap_or(0);
-    let last_first = end.saturating_sub(width);
-    let first = first.unwrap_or(last_first).min(last_first);
-    let leads = sim.leader().map(|(id, _)| id);
-    let words = language().words_of(sim);
-    let peers: Option<Vec<PeerView>> = leads.and_then(|id| sim.replica(id)?.peers());
+    let latest_start = end.saturating_sub(width);
+    let first = first.unwrap_or(latest_start).min(latest_start);
+    let leader_id = sim.leader().map(|(id, _)| id);
+    let terminology = language().words_of(sim);
+    let peers: Option<Vec<PeerView>> = leader_id.and_then(|id| sim.replica(id)?.peers());
     let answerer = Answerer::new(language(), sim, sim.now_us());
     // Most nodes hold the same entry at an offset, so each distinct entry is explained once.
     let mut explained: BTreeMap<u64, Vec<(Entry, Sentence)>> = BTreeMap::new();
     let mut explain = |offset: u64, entry: Entry| {
         let known = explained.entry(offset).or_default();
-        let place = known.iter().position(|(it, _)| is_same(*it, entry)).unwrap_or_else(|| {
+        let index = known.iter().position(|(it, _)| is_same(*it, entry)).unwrap_or_else(|| {
             known.push((entry, answerer.entry(offset, entry, None)));
             known.len() - 1
         });
-        known[place].1.clone()
+        known[index].1.clone()
     };
     let rows = sim.ids().zip(&logs).map(|(id, log)| {
         let running = sim.replica(id);
@@ -97,7 +97,7 @@ pub fn log_table(sim: &Sim, first: Option<u64>, width: u64) -> LogTable {
         let cell = |offset: u64| {
             let entry = log.and_then(|log| log.get(offset))?;
             let is_committed = high_watermark.is_some_and(|committed| offset < committed);
-            let state = match leads {
+            let state = match leader_id {
                 _ if is_committed && offset < applied => CellState::Applied,
                 _ if is_committed => CellState::Committed,
                 _ if is_superseded(sim, offset, entry) => CellState::WillGo,
@@ -106,19 +106,20 @@ pub fn log_table(sim: &Sim, first: Option<u64>, width: u64) -> LogTable {
                 }
                 _ => CellState::Uncommitted,
             };
-            let says = language().record(words, entry.payload, entry.epoch, state as usize, explain(offset, entry));
+            let says =
+                language().record(terminology, entry.payload, entry.epoch, state as usize, explain(offset, entry));
             Some(Cell { epoch: entry.epoch, label: language().short_payload(entry.payload), says, state })
         };
-        let seen =
-            peers.as_ref().and_then(|peers| peers.iter().find(|peer| peer.id == id)).filter(|_| leads != Some(id));
+        let progress =
+            peers.as_ref().and_then(|peers| peers.iter().find(|peer| peer.id == id)).filter(|_| leader_id != Some(id));
         LogRow {
             id,
             is_up: sim.replica(id).is_some(),
             cells: (first..first + width).map(cell).collect(),
             end: log.map_or(0, Log::end_offset),
             high_watermark,
-            matched: seen.and_then(|peer| peer.matched),
-            next: seen.and_then(|peer| peer.next),
+            matched: progress.and_then(|peer| peer.matched),
+            next: progress.and_then(|peer| peer.next),
         }
     });
     let pushes = peers.as_ref().is_some_and(|peers| peers.iter().any(|peer| peer.next.is_some()));

@@ -33,13 +33,13 @@ pub struct Menu {
 
 /// The menu of a subject; `None` if the subject no longer exists.
 #[must_use]
-pub fn menu(session: &Session, chosen: Selected) -> Option<Menu> {
-    let Description { name, reason } = describe(session, chosen)?;
+pub fn menu(session: &Session, selected: Selected) -> Option<Menu> {
+    let Description { name, reason } = describe(session, selected)?;
     let row = |Offer { text, key, effect }| Some(Row { text, letter: key?, act: Some(effect) });
     let details =
-        (chosen != Selected::PARTITION).then(|| Row { text: label!("action-all-details"), letter: 'A', act: None });
+        (selected != Selected::PARTITION).then(|| Row { text: label!("action-all-details"), letter: 'A', act: None });
     // The released action type can only address the first client.
-    let subject = if let Selected::Client(_) = chosen { Selected::Client(0) } else { chosen };
+    let subject = if let Selected::Client(_) = selected { Selected::Client(0) } else { selected };
     let rows = possible_actions(session, subject).into_iter().filter_map(row).chain(details).collect();
     Some(Menu { name, reason, rows })
 }

@@ -5,7 +5,7 @@ use crate::app::common::model::preferences::ChoicesMsg;
 use crate::app::panels::events::model::Bulk;
 use crate::app::panels::new_cluster::model::form::NewClusterMsg;
 use crate::app::panels::outcomes::model::ShowMe;
-use crate::app::panels::state_editor::model::draft::EditorMsg;
+use crate::app::panels::state_editor::model::form::EditorMsg;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::places::check_logs::model::state::TraceMsg;
@@ -14,10 +14,10 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Panel, ViewMsg};
-use crate::app::stage::run::model::panes::ProtocolMsg;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::protocol_view::ProtocolMsg;
+use crate::app::stage::run::model::view_state::{Panel, ViewMsg};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::scenario::Record;
 use crate::sim::{Command, Plan};
@@ -84,32 +84,34 @@ impl From<Msg> for PageMsg {
     fn from(msg: Msg) -> Self {
         match msg {
             Msg::Tick(it) => Self::Tick(it),
-            Msg::Time(it) => Effect::Time(it).into(),
+            Msg::Time(it) => Effect::Playback(it).into(),
             Msg::Runs(it) => Effect::Runs(it).into(),
-            Msg::Look(it) => Effect::Look(it).into(),
-            Msg::Act(it) => Effect::Act(it).into(),
+            Msg::Look(it) => Effect::View(it).into(),
+            Msg::Act(action) => Effect::Act(action).into(),
             Msg::Do(it) => Effect::perform(it).into(),
-            Msg::Unplan(it) => Effect::Unschedule(it.into()).into(),
+            Msg::Unplan(inputs) => Effect::Unschedule(inputs.into()).into(),
             Msg::Later(it) => Effect::Schedule(it).into(),
             Msg::Futures(it) => Effect::Branches(it).into(),
-            Msg::Title(it) => Effect::Rename(it).into(),
+            Msg::Title(text) => Effect::Rename(text).into(),
             Msg::Choices(it) => Self::Choices(it),
-            Msg::Preview(it) => Self::NewCluster(NewClusterMsg::Choose(it.map(|record| Box::new((*record).into())))),
+            Msg::Preview(record) => {
+                Self::NewCluster(NewClusterMsg::Choose(record.map(|record| Box::new((*record).into()))))
+            }
             Msg::School(it) => Effect::Lesson(it).into(),
-            Msg::Hunt(HuntMsg::News(report, now_ms)) => Self::Worker(report, now_ms),
+            Msg::Hunt(HuntMsg::News(report, now_ms)) => Self::WorkerReport(report, now_ms),
             Msg::Hunt(it) => Self::FindViolation(it),
             Msg::Trace(it) => Self::CheckLogs(it),
             Msg::Protocol(it) => Effect::Protocol(it).into(),
             Msg::Editor(it) => Self::StateEditor(StateEditorMsg::Edit(it)),
             Msg::Author(it) => Self::Walkthrough(it),
-            Msg::Demonstrate(it) => Self::ShowMe(ShowMe::Forecast(it)),
-            Msg::Bulk(it) => Self::Bulk(it),
-            Msg::SwitchProtocol(it) => Self::SwitchProtocol(it),
-            Msg::Record(first, last) => Self::Record(first, last),
+            Msg::Demonstrate(demonstration) => Self::ShowMe(ShowMe::Forecast(demonstration)),
+            Msg::Bulk(bulk) => Self::Bulk(bulk),
+            Msg::SwitchProtocol(family) => Self::SwitchProtocol(family),
+            Msg::Record(first, last) => Self::StartRecording(first, last),
             Msg::Recorded => Self::Recorded,
             Msg::Hidden(it) => Self::Hidden(it),
-            Msg::Leave => Self::Leave,
-            Msg::Tell(it) => Effect::Notify(it).into(),
+            Msg::Leave => Self::Unload,
+            Msg::Tell(notice) => Effect::Notify(notice).into(),
         }
     }
 }
@@ -119,9 +121,9 @@ impl Msg {
     /// shortcut (Escape) can toggle.
     pub(super) fn of_shortcut(msg: PageMsg, open: Panel) -> Option<Self> {
         Some(match msg {
-            PageMsg::Effect(Effect::Time(msg)) => Self::Time(msg),
+            PageMsg::Effect(Effect::Playback(msg)) => Self::Time(msg),
             PageMsg::Effect(Effect::Lesson(msg)) => Self::School(msg),
-            PageMsg::Effect(Effect::Look(msg)) => Self::Look(msg),
+            PageMsg::Effect(Effect::View(msg)) => Self::Look(msg),
             PageMsg::Effect(Effect::Toggle(_)) => Self::Look(ViewMsg::Show(open)),
             PageMsg::CheckLogs(msg) => Self::Trace(msg),
             PageMsg::Choices(msg) => Self::Choices(msg),

@@ -2,7 +2,7 @@
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::places::what_if::model::find_violation::{HuntMsg, ViolationSearch};
-use crate::app::stage::run::model::look::Panel;
+use crate::app::stage::run::model::view_state::Panel;
 use crate::app::stage::saved_runs::model::current::Runs;
 use crate::scenario::Record;
 
@@ -17,8 +17,8 @@ impl Runs {
     /// The earlier runs with their indexes, newest first. The current run is not included.
     #[must_use]
     #[deprecated(since = "1.6.0", note = "use `saved`")]
-    pub fn earlier(&self, outside: &dyn PageEnvironment) -> Vec<(usize, Record)> {
-        self.saved(outside).into_iter().enumerate().filter_map(|(place, run)| Some((place, run.record?))).collect()
+    pub fn earlier(&self, environment: &dyn PageEnvironment) -> Vec<(usize, Record)> {
+        self.saved(environment).into_iter().enumerate().filter_map(|(index, run)| Some((index, run.record?))).collect()
     }
 }
 

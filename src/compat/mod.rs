@@ -3,10 +3,9 @@
 
 #![expect(deprecated, clippy::disallowed_types, clippy::disallowed_fields, reason = "these are the released calls")]
 
-mod floor;
-mod islands;
 mod labels;
 mod lanes;
+mod layout;
 mod log_table;
 pub mod menu;
 pub mod message;
@@ -14,6 +13,7 @@ mod methods;
 mod panels;
 pub mod paths;
 mod scene;
+mod side_outlines;
 pub mod situation;
 pub mod text;
 mod variants;

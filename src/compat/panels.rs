@@ -12,7 +12,7 @@ use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::events::view::rows::NextEvent;
 use crate::app::panels::executor::view::queues::Executors;
 use crate::app::panels::outcomes::view::{Forecast, elections};
-use crate::app::panels::protocol_view::model::panels::Widths;
+use crate::app::panels::protocol_view::model::contents::Widths;
 use crate::app::panels::rules::view::Rules;
 use crate::app::panels::sequence::view::content::Sequence;
 use crate::app::shell::model::embed;
@@ -21,11 +21,11 @@ use crate::app::shell::model::page::Page;
 use crate::app::shell::model::shortcuts::{Shortcut, shortcut};
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::run::changed_entries;
-use crate::app::stage::node_table::view::variables::{Reader, StateTable};
+use crate::app::stage::node_table::view::variables::{StateTable, VariableReader};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Redraw;
-use crate::app::stage::run::model::panes::Pane;
-use crate::app::stage::timeline::view::reigns::LeaderTimeline;
+use crate::app::stage::run::model::protocol_view::Pane;
+use crate::app::stage::timeline::view::leader_timeline::LeaderTimeline;
 use crate::explain::stored_log;
 use crate::raft::{Family, ReplicaId};
 use crate::scenario::{Chapter, Record};
@@ -64,11 +64,11 @@ pub struct Panels {
 impl Logs {
     #[must_use]
     pub fn new(session: &Session, before: Option<&Sim>, first: Option<u64>, width: u64) -> Self {
-        let now = session.sim();
-        let start = |id: ReplicaId| stored_log(now, id).map_or(0, |log| log.start().end_offset);
+        let sim = session.sim();
+        let snapshot_end = |id: ReplicaId| stored_log(sim, id).map_or(0, |log| log.start().end_offset);
         Self {
-            table: log_table(now, first, width),
-            nodes: now.ids().map(|id| (wording::short_node_name(session, id), start(id))).collect(),
+            table: log_table(sim, first, width),
+            nodes: sim.ids().map(|id| (wording::short_node_name(session, id), snapshot_end(id))).collect(),
             names: session.names().to_vec(),
             changed: before.map(|before| changed_entries(session, before)).unwrap_or_default(),
             family: session.settings().protocol.family(),
@@ -79,17 +79,18 @@ impl Logs {
 /// The variables of each node, with those marked that differ from `before`.
 #[must_use]
 pub fn state_table(session: &Session, before: Option<&Sim>) -> StateTable {
-    let reader = Reader { session, before };
+    let reader = VariableReader { session, before };
     let has_leader = session.leader().is_some();
-    let variables = reader.protocol(&|key| has_leader || !["nextIndex", "matchIndex", "fetchOffset"].contains(&key));
-    let variables = [reader.roles()].into_iter().chain(variables.into_iter().map(|(_, it)| it)).collect();
+    let variables =
+        reader.protocol_variables(&|key| has_leader || !["nextIndex", "matchIndex", "fetchOffset"].contains(&key));
+    let variables = [reader.roles()].into_iter().chain(variables.into_iter().map(|(_, variable)| variable)).collect();
     StateTable { nodes: reader.nodes(), variables }
 }
 
 impl Page {
     /// Handles a message. `word_count` is the length of the current narration.
-    pub fn update(&mut self, msg: Msg, words: usize, outside: &mut dyn PageEnvironment) -> Redraw {
-        self.handle(msg.into(), words, outside)
+    pub fn update(&mut self, msg: Msg, word_count: usize, environment: &mut dyn PageEnvironment) -> Redraw {
+        self.handle(msg.into(), word_count, environment)
     }
 
     /// The settings of the current run, without its commands and extensions.
@@ -100,14 +101,19 @@ impl Page {
 
     /// Handles a message for the editor that is open.
     #[doc(hidden)]
-    pub fn edit_document(&mut self, msg: DocumentMsg, outside: &mut dyn PageEnvironment) {
-        self.handle(PageMsg::Document(msg), 0, outside);
+    pub fn edit_document(&mut self, msg: DocumentMsg, environment: &mut dyn PageEnvironment) {
+        self.handle(PageMsg::Document(msg), 0, environment);
     }
 
     /// Handles the undo and redo shortcuts.
     #[doc(hidden)]
-    pub fn press_history_key(&mut self, direction: Direction, is_in_editor: bool, outside: &mut dyn PageEnvironment) {
-        self.handle(PageMsg::HistoryKey(direction, is_in_editor), 0, outside);
+    pub fn press_history_key(
+        &mut self,
+        direction: Direction,
+        is_in_editor: bool,
+        environment: &mut dyn PageEnvironment,
+    ) {
+        self.handle(PageMsg::UndoOrRedo(direction, is_in_editor), 0, environment);
     }
 
     /// The edit that *Undo* would revert.
@@ -119,7 +125,7 @@ impl Page {
     /// The current chapter, from 0, if the run has several.
     #[must_use]
     pub fn chapter(&self) -> Option<usize> {
-        self.context().chapter()
+        self.context().scenario_chapter()
     }
 
     /// The question that came with a link, while it is unanswered.
@@ -131,7 +137,7 @@ impl Page {
     /// The message that leads to the next or the previous chapter.
     #[must_use]
     pub fn turn_chapter(&self, is_next: bool) -> Option<TimeMsg> {
-        self.context().turn_chapter(is_next)
+        self.context().adjacent_chapter_msg(is_next)
     }
 
     /// Whether a lesson, a chapter or the start of a run offers the primary action, instead of *Play*.
@@ -155,13 +161,13 @@ impl Page {
     /// The leaders over time. A lesson shows only the past, so that it does not reveal an answer.
     #[must_use]
     pub fn timeline(&self) -> Option<Rc<LeaderTimeline>> {
-        self.source().timeline().map(|timeline| timeline.reigns)
+        self.source().timeline().map(|timeline| timeline.leaders)
     }
 
     /// How many messages in flight the user's filter leaves out of the scene.
     #[must_use]
     pub fn filtered_messages(&self) -> usize {
-        self.source().filtered_messages()
+        self.source().hidden_message_count()
     }
 
     /// The messages that were delivered after a position, up to now.
@@ -177,24 +183,24 @@ impl Page {
     }
 
     /// Handles a request from the embedding page, and returns the response with the request's number.
-    pub fn serve(&mut self, request: &str, outside: &mut dyn PageEnvironment) -> Option<String> {
-        embed::serve(self, request, outside)
+    pub fn serve(&mut self, request: &str, environment: &mut dyn PageEnvironment) -> Option<String> {
+        embed::serve(self, request, environment)
     }
 
     /// The panels, for a sequence diagram of this width; `None` unless a run is shown in the protocol view.
     #[must_use]
     pub fn panels(&self, diagram_rem: f64) -> Option<Panels> {
         let session = self.session().filter(|_| self.look.is_close && !self.look.panel.is_new())?;
-        let shows = |pane| match pane {
+        let is_visible = |pane| match pane {
             Pane::State => false,
             Pane::Next | Pane::Rules | Pane::Sequence => true,
-            _ => pane == self.protocol.pane,
+            _ => pane == self.protocol_view.pane,
         };
-        let contents = self.source().contents(&shows, Widths { diagram: diagram_rem, ..Widths::default() });
+        let contents = self.source().contents(&is_visible, Widths { diagram: diagram_rem, ..Widths::default() });
         let before = Transition::last(session).map(|last| last.before);
         Some(Panels {
             state: Rc::new(state_table(session, before.as_ref())),
-            logs: Rc::new(Logs::new(session, before.as_ref(), self.protocol.first_entry, LOG_WIDTH)),
+            logs: Rc::new(Logs::new(session, before.as_ref(), self.protocol_view.first_entry, LOG_WIDTH)),
             next: contents.next?,
             rules: contents.rules?,
             sequence: contents.sequence?,

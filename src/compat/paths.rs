@@ -52,7 +52,7 @@ pub mod page {
     #[doc(hidden)]
     pub mod editor {
         pub use crate::app::panels::state_editor::model::cells::is_cells;
-        pub use crate::app::panels::state_editor::model::draft::{Editor, EditorMsg};
+        pub use crate::app::panels::state_editor::model::form::{Editor, EditorMsg};
     }
 
     #[doc(hidden)]
@@ -92,7 +92,7 @@ pub mod page {
 
     pub mod look {
         pub use self::{QuestionDraft as Asks, ViewMsg as LookMsg, ViewState as Look};
-        pub use crate::app::stage::run::model::look::{Panel, QuestionDraft, Tab, ViewMsg, ViewState};
+        pub use crate::app::stage::run::model::view_state::{Panel, QuestionDraft, Tab, ViewMsg, ViewState};
     }
 
     #[doc(hidden)]
@@ -118,7 +118,7 @@ pub mod page {
         pub use crate::app::common::model::route::VIEW_PARAMETERS as PARAMETERS;
         pub use crate::app::panels::events::model::{Bulk, Scope};
         pub use crate::app::panels::rules::view::Rules;
-        pub use crate::app::stage::run::model::panes::{Pane, ProtocolMsg, ProtocolView};
+        pub use crate::app::stage::run::model::protocol_view::{Pane, ProtocolMsg, ProtocolView};
         pub use crate::compat::panels::{Logs, Panels};
     }
 
@@ -129,7 +129,7 @@ pub mod page {
 
     pub mod school {
         pub use self::{LessonMsg as SchoolMsg, LessonPlayer as School, finished_lessons as finished};
-        pub use crate::app::stage::run::model::course::{LessonMsg, LessonPlayer, finished_lessons};
+        pub use crate::app::stage::run::model::lesson_player::{LessonMsg, LessonPlayer, finished_lessons};
     }
 
     pub mod settings {
@@ -181,7 +181,7 @@ pub mod view {
 
     #[doc(hidden)]
     pub mod arrows {
-        pub use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, ENTRY_WIDTH, Key, Label, Rect, Route};
+        pub use crate::app::stage::cluster::view::arrows::{Arrow, ArrowKey, Arrows, ENTRY_WIDTH, Label, Rect, Route};
     }
 
     pub mod costs {
@@ -219,7 +219,7 @@ pub mod view {
     pub mod islands {
         pub use self::{SideOutline as Island, SideOutlines as Islands};
         pub use crate::app::stage::cluster::view::partitions::{Group, SideOutline, SideOutlines};
-        pub use crate::compat::islands::islands;
+        pub use crate::compat::side_outlines::islands;
     }
 
     pub mod lanes {
@@ -233,7 +233,7 @@ pub mod view {
 
     pub mod log_panels {
         pub use crate::app::places::check_logs::view::panels::{axis, sequence, state_table};
-        pub use crate::app::stage::timeline::view::reigns::Axis;
+        pub use crate::app::stage::timeline::view::leader_timeline::Axis;
     }
 
     pub mod log_report {
@@ -261,7 +261,7 @@ pub mod view {
             FULL_RADIUS, Measures, NodesToPlace, Placement, Point, SMALL_RADIUS, StageArea, has_large_entries, measures,
         };
         pub use crate::app::stage::cluster::view::ring::place;
-        pub use crate::compat::islands::{between, client_half};
+        pub use crate::compat::side_outlines::{between, client_half};
     }
 
     #[doc(hidden)]
@@ -314,7 +314,7 @@ pub mod view {
 
     pub mod reigns {
         pub use self::{LeaderPeriod as Reign, LeaderTimeline as Reigns, leadership_timeline as reigns};
-        pub use crate::app::stage::timeline::view::reigns::{
+        pub use crate::app::stage::timeline::view::leader_timeline::{
             Campaign, LeaderPeriod, LeaderTimeline, leadership_timeline,
         };
     }

@@ -15,23 +15,33 @@ use std::rc::Rc;
 
 /// A node's entries just before `end`, the end of the longest log. A cell `is_cut` if its entry will be truncated, and
 /// `is_folded` if a snapshot has replaced it.
-fn strip(sim: &Sim, id: ReplicaId, end: u64) -> LogStrip {
+fn log_strip(sim: &Sim, id: ReplicaId, end: u64) -> LogStrip {
     let Some(log) = stored_log(sim, id) else { return LogStrip::default() };
     let first = end.saturating_sub(LOG_ENTRIES_MAX as u64);
     let committed = sim.status(id).and_then(|status| status.committed).unwrap_or(0);
-    let place = |offset: u64| {
+    let cell = |offset: u64| {
         if offset < log.start().end_offset {
             return Some(LogCell { term: log.start().epoch, is_done: true, is_cut: false, is_folded: true });
         }
         let entry = log.get(offset)?;
-        let is_done = offset < committed;
-        Some(LogCell { term: entry.epoch, is_done, is_cut: !is_done && is_lost(sim, offset, entry), is_folded: false })
+        let is_committed = offset < committed;
+        Some(LogCell {
+            term: entry.epoch,
+            is_done: is_committed,
+            is_cut: !is_committed && is_lost(sim, offset, entry),
+            is_folded: false,
+        })
     };
-    let news = end.checked_sub(1).and_then(|last| log.get(last)).and_then(|entry| match entry.payload {
+    let latest_write = end.checked_sub(1).and_then(|last| log.get(last)).and_then(|entry| match entry.payload {
         Payload::Set { key, value } => Some(language().write(key, value)),
         _ => None,
     });
-    LogStrip { places: (first..end).map(place).collect(), first, behind: end.saturating_sub(log.end_offset()), news }
+    LogStrip {
+        places: (first..end).map(cell).collect(),
+        first,
+        behind: end.saturating_sub(log.end_offset()),
+        news: latest_write,
+    }
 }
 
 /// The nodes, messages and logs of a run at its current moment.
@@ -40,30 +50,31 @@ pub fn scene(session: &Session) -> Scene {
     let (mut scene, sim) = (current::scene(session), session.sim());
     let end = sim.ids().filter_map(|id| stored_log(sim, id)).map(Log::end_offset).max().unwrap_or(0);
     for node in &mut scene.nodes {
-        Rc::make_mut(node).log = strip(sim, node.id, end);
+        Rc::make_mut(node).log = log_strip(sim, node.id, end);
     }
-    let list = |(is_new, voters): (bool, ReplicaSet)| List {
-        nodes: (0..scene.nodes.len()).filter(|&place| voters.contains(scene.nodes[place].id)).collect(),
+    let voter_list = |(is_new, voters): (bool, ReplicaSet)| List {
+        nodes: (0..scene.nodes.len()).filter(|&index| voters.contains(scene.nodes[index].id)).collect(),
         says: language().must_agree(is_new, Voters::new(voters).majority(), voters.len()),
     };
-    scene.lists = sim.voters().both().map_or_else(Vec::new, |[old, new]| [(false, old), (true, new)].map(list).into());
+    scene.lists =
+        sim.voters().both().map_or_else(Vec::new, |[old, new]| [(false, old), (true, new)].map(voter_list).into());
     scene
 }
 
 /// The same for a node of an imported log, whose last index is `last`. A cell `is_folded` if its term is unknown.
-fn printed_strip(mind: &InferredNode, last: u64, end: u64) -> LogStrip {
+fn imported_log_strip(inferred_node: &InferredNode, last: u64, end: u64) -> LogStrip {
     let first = end.saturating_sub(LOG_ENTRIES_MAX as u64);
-    let place = |index: u64| {
-        let term = mind.log.get(&index).copied();
-        let is_done = mind.commit.is_some_and(|commit| index <= commit);
+    let cell = |index: u64| {
+        let term = inferred_node.log.get(&index).copied();
+        let is_committed = inferred_node.commit.is_some_and(|commit| index <= commit);
         (index <= last).then_some(LogCell {
             term: term.unwrap_or(0),
-            is_done,
+            is_done: is_committed,
             is_cut: false,
             is_folded: term.is_none(),
         })
     };
-    LogStrip { places: (first + 1..=end).map(place).collect(), first, behind: end.saturating_sub(last), news: None }
+    LogStrip { places: (first + 1..=end).map(cell).collect(), first, behind: end.saturating_sub(last), news: None }
 }
 
 /// The nodes, messages and logs of an imported log at the replay's position.
@@ -74,7 +85,7 @@ pub fn imported_scene(replay: &Replay) -> Scene {
     let end = scene.nodes.iter().filter_map(|node| last(node.id)).max().unwrap_or(0);
     for node in &mut scene.nodes {
         if let Some(last) = last(node.id) {
-            Rc::make_mut(node).log = printed_strip(&replay.minds()[node.id.index()], last, end);
+            Rc::make_mut(node).log = imported_log_strip(&replay.minds()[node.id.index()], last, end);
         }
     }
     scene

@@ -47,15 +47,15 @@ pub struct Line {
 pub fn lines(session: &Session) -> Vec<Line> {
     let sim = session.sim();
     let leader = sim.leader().map(|(id, _)| id);
-    let island = |id: ReplicaId| sim.groups().of(id);
-    let home = leader.or_else(|| sim.ids().next()).map_or(0, island);
+    let side_of = |id: ReplicaId| sim.groups().of(id);
+    let main_side = leader.or_else(|| sim.ids().next()).map_or(0, side_of);
     let line = |id: ReplicaId| {
         let log = sim.log(id).or_else(|| sim.disk_log(id));
         let terms = log.into_iter().flat_map(|log| (0..log.end_offset()).filter_map(|offset| log.get(offset)));
         let status = sim.status(id);
         let part = if sim.replica(id).is_none() {
             Part::IsDown
-        } else if island(id) != home {
+        } else if side_of(id) != main_side {
             Part::IsCutOff
         } else if leader == Some(id) {
             Part::Leads
@@ -73,7 +73,7 @@ pub fn lines(session: &Session) -> Vec<Line> {
 }
 
 /// Parses the persistent state of a node.
-fn start(node: usize, line: &Line) -> Result<Start, InputError> {
+fn parse_start(node: usize, line: &Line) -> Result<Start, InputError> {
     let path = |field: &str| format!("starts[{node}].{field}");
     let terms = line.log.replace([',', '，', '、'], " ");
     let log = terms.split_whitespace().map(|term| read(&path("log"), term, 1)).collect::<Result<Vec<_>, _>>()?;
@@ -100,55 +100,56 @@ fn start(node: usize, line: &Line) -> Result<Start, InputError> {
 /// # Errors
 /// [`InputError`] that names the field, as `starts[1].log`.
 pub fn situation(base: &Record, lines: &[Line]) -> Result<Session, InputError> {
-    let starts = lines.iter().enumerate().map(|(node, line)| start(node, line)).collect::<Result<_, _>>()?;
+    let starts = lines.iter().enumerate().map(|(node, line)| parse_start(node, line)).collect::<Result<_, _>>()?;
     let mut session = Session::open(Record { starts, title: String::new(), ..base.clone() })?;
-    let are = |part: Part| {
-        let all = session.sim().ids().zip(lines).filter(|(_, line)| line.part == part);
-        all.map(|(id, _)| id).collect::<ReplicaSet>()
+    let nodes_with = |part: Part| {
+        let action_commands = session.sim().ids().zip(lines).filter(|(_, line)| line.part == part);
+        action_commands.map(|(id, _)| id).collect::<ReplicaSet>()
     };
-    let (down, leaders, apart) = (are(Part::IsDown), are(Part::Leads), are(Part::IsCutOff));
-    down.iter().for_each(|id| do_it(&mut session, ClusterAction::Crash(id)));
+    let (down, leaders, partitioned) = (nodes_with(Part::IsDown), nodes_with(Part::Leads), nodes_with(Part::IsCutOff));
+    down.iter().for_each(|id| perform(&mut session, ClusterAction::Crash(id)));
     // A partitioned node may have a higher term than the leader, so the partition precedes the election.
-    if !apart.is_empty() {
-        do_it(&mut session, ClusterAction::CutOff { nodes: apart, with_client: false });
+    if !partitioned.is_empty() {
+        perform(&mut session, ClusterAction::CutOff { nodes: partitioned, with_client: false });
     }
     for id in leaders.iter() {
         // If another node has a higher term, the first attempt only makes the candidate adopt it.
         if !session.elect(id) && !session.elect(id) {
-            let why = wording::answer(&session, Question::WhyNotElected { replica: id });
-            let why = wording::plain(&session, &why);
-            return Err(InputError::new(Code::Contradiction, format!("starts[{}].part", id.0), why));
+            let reason = wording::answer(&session, Question::WhyNotElected { replica: id });
+            let reason = wording::plain(&session, &reason);
+            return Err(InputError::new(Code::Contradiction, format!("starts[{}].part", id.0), reason));
         }
     }
     session.forget_others();
     Ok(session)
 }
 
-fn do_it(session: &mut Session, act: ClusterAction) {
-    let all = commands(session, act);
+fn perform(session: &mut Session, action: ClusterAction) {
+    let action_commands = commands(session, action);
     // These actions are valid for any node that has just started, so they cannot fail.
-    let _ = session.act_all(&all);
+    let _ = session.act_all(&action_commands);
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn typed(all: &[(&str, &str, &str, Part)]) -> Result<Session, InputError> {
-        let base = Record { replicas: u8::try_from(all.len()).expect("a few"), ..Record::newcomer() };
+    fn typed(action_commands: &[(&str, &str, &str, Part)]) -> Result<Session, InputError> {
+        let base = Record { replicas: u8::try_from(action_commands.len()).expect("a few"), ..Record::newcomer() };
         let line = |&(log, term, vote, part): &(&str, &str, &str, Part)| Line {
             log: log.into(),
             term: term.into(),
             vote: vote.into(),
             part,
         };
-        situation(&base, &all.iter().map(line).collect::<Vec<_>>())
+        situation(&base, &action_commands.iter().map(line).collect::<Vec<_>>())
     }
 
     #[test]
     fn a_run_begins_with_what_is_typed_and_can_be_typed_again() {
-        let all = [("1 1 2", "3", "", Part::Leads), ("1 1 2", "", "", Part::Runs), ("1 1", "2", "1", Part::IsDown)];
-        let session = typed(&all).expect("it can be");
+        let action_commands =
+            [("1 1 2", "3", "", Part::Leads), ("1 1 2", "", "", Part::Runs), ("1 1", "2", "1", Part::IsDown)];
+        let session = typed(&action_commands).expect("it can be");
         assert_eq!(session.leader(), Some((ReplicaId(0), 3)));
         assert!(session.sim().replica(ReplicaId(2)).is_none());
         let again = lines(&session);
@@ -160,13 +161,13 @@ mod tests {
     fn a_run_with_two_leaders_and_a_cut_can_be_typed_again() {
         let mut session = typed(&[("", "", "", Part::Runs); 5]).expect("it can be");
         assert!(session.elect(ReplicaId(0)));
-        let apart = [ReplicaId(0), ReplicaId(1)].into_iter().collect();
-        do_it(&mut session, ClusterAction::CutOff { nodes: apart, with_client: false });
+        let partitioned = [ReplicaId(0), ReplicaId(1)].into_iter().collect();
+        perform(&mut session, ClusterAction::CutOff { nodes: partitioned, with_client: false });
         assert!(session.elect(ReplicaId(2)));
-        let all = lines(&session);
-        let parts: Vec<_> = all.iter().map(|line| line.part).collect();
+        let action_commands = lines(&session);
+        let parts: Vec<_> = action_commands.iter().map(|line| line.part).collect();
         assert_eq!(parts, [Part::IsCutOff, Part::IsCutOff, Part::Leads, Part::Runs, Part::Runs]);
-        let again = situation(&session.record(), &all).expect("what is there can be");
+        let again = situation(&session.record(), &action_commands).expect("what is there can be");
         assert_eq!(again.leader().map(|(id, _)| id), Some(ReplicaId(2)));
         assert_eq!(lines(&again).iter().map(|line| line.part).collect::<Vec<_>>(), parts);
     }

@@ -26,18 +26,19 @@ pub enum News {
 ///
 /// # Errors
 /// [`LinkError`] if the run of the task cannot be opened.
-pub fn work(task: &Task, tell: &mut dyn FnMut(News)) -> Result<(), LinkError> {
-    worker::work::work(task, &mut |report| match report {
-        Report::Searching { events, runs } => tell(News::Looks { events, runs }),
-        Report::Shrinking(catch) => tell(News::Has(catch)),
-        Report::Shrunk(catch) => {
-            let session = Run::from_link(&catch.run).ok().flatten().and_then(|run| Session::from_run(run).ok());
-            tell(News::Done(Counterexample {
+pub fn work(task: &Task, on_news: &mut dyn FnMut(News)) -> Result<(), LinkError> {
+    worker::work::run_task(task, &mut |report| match report {
+        Report::Searching { events, runs } => on_news(News::Looks { events, runs }),
+        Report::Shrinking(counterexample) => on_news(News::Has(counterexample)),
+        Report::Shrunk(counterexample) => {
+            let session =
+                Run::from_link(&counterexample.run).ok().flatten().and_then(|run| Session::from_run(run).ok());
+            on_news(News::Done(Counterexample {
                 needs: session.as_ref().map(action_explanations).unwrap_or_default(),
-                ..catch
+                ..counterexample
             }));
         }
-        Report::NothingToShrink => tell(News::Nothing),
+        Report::NothingToShrink => on_news(News::Nothing),
         _ => {}
     })
 }

@@ -55,11 +55,11 @@ suffixes! {
 
 /// The suffixes that a run selects, with one bit for each.
 #[derive(Clone, Copy, Debug)]
-pub struct Rules(u32);
+pub struct Suffixes(u32);
 
 const _: () = assert!(SUFFIXES.len() <= u32::BITS as usize);
 
-impl Rules {
+impl Suffixes {
     pub const STANDARD: Self = Self(0);
 
     pub fn of(protocol: &ProtocolSettings) -> Self {
@@ -79,17 +79,17 @@ impl Rules {
     /// Also selects the suffixes for the event with this trace.
     pub fn in_step(self, trace: &[TraceEvent]) -> Self {
         let has = |test: fn(TraceEventKind) -> bool| trace.iter().any(|event| test(event.what));
-        let is_read = |what| match what {
+        let is_read = |kind| match kind {
             TraceEventKind::Command(Command::Ask { ask: StateMachineRequest::Read { .. }, .. }) => true,
             TraceEventKind::Delivered { summary, .. } => summary.kind.rpc() == Some("ReadIndex"),
             _ => false,
         };
-        let is_request = |what| match what {
+        let is_request = |kind| match kind {
             TraceEventKind::Command(command) => !matches!(command, Command::RunNow { .. }),
             other => matches!(other, TraceEventKind::Delivered { .. }),
         };
         self.with(Suffix::Forced, is_forced_timeout(trace))
-            .with(Suffix::PreVote, has(|what| matches!(what, TraceEventKind::Note(note) if note.is_pre_vote())))
+            .with(Suffix::PreVote, has(|kind| matches!(kind, TraceEventKind::Note(note) if note.is_pre_vote())))
             .with(Suffix::Read, has(is_read))
             .with(Suffix::Unscheduled, has(is_request))
     }

@@ -44,7 +44,7 @@ impl Phrases<'_> {
         ];
         let sentences = causes.into_iter().filter_map(|(cause, message)| {
             let nodes: ReplicaSet = losses().filter(|loss| loss.cause == cause).map(|loss| loss.replica).collect();
-            (!nodes.is_empty()).then(|| self.about(message, nodes))
+            (!nodes.is_empty()).then(|| self.about_nodes(message, nodes))
         });
         self.join(sentences.chain([tr!(for self, "loss-outside-assumptions")]))
     }
@@ -71,7 +71,7 @@ impl Phrases<'_> {
             let (duration, entry) = (self.duration(us.into()), self.terminology.entry);
             (us > 0).then(|| tr!(for self, message, node = node(), duration = duration, entry_word = entry).capital())
         };
-        let all = self.join(parts.into_iter().filter_map(describe));
-        if all.is_empty() { tr!(for self, "action-no-durations", node = node()).capital() } else { all }
+        let sentences = self.join(parts.into_iter().filter_map(describe));
+        if sentences.is_empty() { tr!(for self, "action-no-durations", node = node()).capital() } else { sentences }
     }
 }

@@ -70,8 +70,12 @@ impl Phrases<'_> {
             }
             ExtendedNote::QueueFull { limit } => tr!(for self, "note-queue-full", node = node, limit = limit),
             ExtendedNote::NodeBusy { work } => tr!(for self, "note-node-busy", node = node, work = self.work(work, 0)),
-            ExtendedNote::MessagesWithheld { messages } => tr!(for self, "note-withheld", node = node, count = messages),
-            ExtendedNote::MessagesReleased { messages } => tr!(for self, "note-released", node = node, count = messages),
+            ExtendedNote::MessagesWithheld { messages } => {
+                tr!(for self, "note-withheld", node = node, count = messages)
+            }
+            ExtendedNote::MessagesReleased { messages } => {
+                tr!(for self, "note-released", node = node, count = messages)
+            }
             ExtendedNote::AcknowledgedSynced { end_offset } => {
                 tr!(for self, "note-acknowledged-synced", node = node, entry = self.entry(end_offset))
             }

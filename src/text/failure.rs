@@ -78,7 +78,7 @@ impl Failure {
     }
 
     /// Whether it is about the range of an export.
-    pub(crate) const fn is_of_export(&self) -> bool {
+    pub(crate) const fn is_about_export_range(&self) -> bool {
         use Failure::{DiagramTooLong, ExportEmpty, ExportTime, ExportTooFar, ExportTooLong};
         matches!(self, ExportTime(_) | ExportEmpty | ExportTooFar | ExportTooLong(_) | DiagramTooLong(_))
     }

@@ -4,7 +4,7 @@
 //! strings, so every argument except a number passes through it as a private-use marker and is substituted afterwards.
 //! That keeps nodes and entries selectable, and user text is never interpreted.
 
-use super::changed_rules::Rules;
+use super::changed_rules::Suffixes;
 use super::sentence::{GlossaryTerm, Part, Referent, Sentence};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
@@ -16,7 +16,7 @@ use std::sync::{Mutex, OnceLock, PoisonError};
 /// The wording of a language: the content of each of its files.
 type Wording = &'static [&'static str];
 
-pub(super) struct Source {
+pub(super) struct LanguageSource {
     pub code: &'static str,
     pub name: &'static str,
     /// `None` if the page downloads the wording when the language is selected.
@@ -72,7 +72,7 @@ files!(
 /// A language other than the fallback. The library embeds it, but the page and the package do not.
 macro_rules! language {
     ($code:literal, $name:literal) => {
-        Source {
+        LanguageSource {
             code: $code,
             name: $name,
             embedded: if cfg!(all(feature = "page", target_arch = "wasm32")) { None } else { embed!($code) },
@@ -81,8 +81,8 @@ macro_rules! language {
 }
 
 /// The languages of the page. The first is the fallback.
-pub(super) static LANGUAGES: &[Source] =
-    &[Source { code: "en", name: "English", embedded: embed!("en") }, language!("zh", "中文")];
+pub(super) static LANGUAGES: &[LanguageSource] =
+    &[LanguageSource { code: "en", name: "English", embedded: embed!("en") }, language!("zh", "中文")];
 
 const FALLBACK_INDEX: usize = 0;
 
@@ -92,7 +92,7 @@ static DOWNLOADED: [OnceLock<Wording>; LANGUAGES.len()] = [const { OnceLock::new
 pub(super) const PACKAGE: &str = "package";
 
 /// The number of bundles: one for each language, then the package's.
-pub(super) const COUNT: usize = LANGUAGES.len() + 1;
+pub(super) const BUNDLE_COUNT: usize = LANGUAGES.len() + 1;
 
 /// The n-th marker represents the n-th argument.
 const MARKERS: RangeInclusive<char> = '\u{e000}'..='\u{e0ff}';
@@ -160,8 +160,12 @@ impl From<&str> for Argument {
 }
 
 /// The position of a language's bundle, below [`BUNDLE_COUNT`].
-pub(super) fn index(code: &str) -> usize {
-    if code == PACKAGE { LANGUAGES.len() } else { LANGUAGES.iter().position(|it| it.code == code).unwrap_or(FALLBACK_INDEX) }
+pub(super) fn bundle_index(code: &str) -> usize {
+    if code == PACKAGE {
+        LANGUAGES.len()
+    } else {
+        LANGUAGES.iter().position(|source| source.code == code).unwrap_or(FALLBACK_INDEX)
+    }
 }
 
 fn wording(index: usize) -> Option<Wording> {
@@ -170,18 +174,19 @@ fn wording(index: usize) -> Option<Wording> {
 
 /// Whether the wording of a language is embedded or has been downloaded. Until then, its messages must not be used.
 pub(crate) fn is_available(code: &str) -> bool {
-    wording(index(code)).is_some()
+    wording(bundle_index(code)).is_some()
 }
 
 /// Supplies the content of each of [`FILES`] for a language that is not embedded.
 #[cfg(all(feature = "page", target_arch = "wasm32"))]
-pub(crate) fn supply(code: &str, files: Vec<String>) {
-    DOWNLOADED[index(code)].get_or_init(|| files.into_iter().map(|file| &*file.leak()).collect::<Vec<_>>().leak());
+pub(crate) fn store_downloaded(code: &str, files: Vec<String>) {
+    DOWNLOADED[bundle_index(code)]
+        .get_or_init(|| files.into_iter().map(|file| &*file.leak()).collect::<Vec<_>>().leak());
 }
 
 /// The JSON text of the first lesson, which is the last file of each language.
 pub(super) fn first_lesson(code: &str) -> &'static str {
-    wording(index(code)).or_else(|| wording(FALLBACK_INDEX)).and_then(<[_]>::last).copied().unwrap_or_default()
+    wording(bundle_index(code)).or_else(|| wording(FALLBACK_INDEX)).and_then(<[_]>::last).copied().unwrap_or_default()
 }
 
 fn glossary_term(key: &str) -> Option<GlossaryTerm> {
@@ -221,7 +226,7 @@ fn parse(code: &str, files: &[&str]) -> FluentBundle<FluentResource> {
 }
 
 fn bundle(index: usize) -> &'static FluentBundle<FluentResource> {
-    static BUNDLES: [OnceLock<FluentBundle<FluentResource>>; COUNT] = [const { OnceLock::new() }; COUNT];
+    static BUNDLES: [OnceLock<FluentBundle<FluentResource>>; BUNDLE_COUNT] = [const { OnceLock::new() }; BUNDLE_COUNT];
     BUNDLES[index].get_or_init(|| match LANGUAGES.get(index) {
         Some(language) => {
             parse(language.code, wording(index).and_then(<[_]>::split_last).map_or(&[], |(_, messages)| messages))
@@ -230,14 +235,14 @@ fn bundle(index: usize) -> &'static FluentBundle<FluentResource> {
     })
 }
 
-/// Formats a message in a language, or in English if that lacks it. If a run's changed `rules` have their own version
+/// Formats a message in a language, or in English if that lacks it. If a run's changed `suffixes` have their own version
 /// of the message, that is used instead.
-fn resolve(code: &str, rules: Rules, id: &str, arguments: Option<&FluentArgs<'_>>) -> Cow<'static, str> {
-    let text = [index(code), FALLBACK_INDEX].into_iter().map(bundle).find_map(|bundle| {
+fn resolve(code: &str, suffixes: Suffixes, id: &str, arguments: Option<&FluentArgs<'_>>) -> Cow<'static, str> {
+    let text = [bundle_index(code), FALLBACK_INDEX].into_iter().map(bundle).find_map(|bundle| {
         let mut errors = Vec::new();
-        let counterpart = rules.counterpart(id, |id| bundle.has_message(id));
+        let changed_id = suffixes.counterpart(id, |id| bundle.has_message(id));
         let text = bundle.format_pattern(
-            bundle.get_message(counterpart.as_deref().unwrap_or(id))?.value()?,
+            bundle.get_message(changed_id.as_deref().unwrap_or(id))?.value()?,
             arguments,
             &mut errors,
         );
@@ -253,7 +258,7 @@ fn resolve(code: &str, rules: Rules, id: &str, arguments: Option<&FluentArgs<'_>
 pub fn constant(code: &str, id: &str) -> &'static str {
     // Fluent borrows a plain message from its file. Any other message is assembled, and stored here once.
     static ASSEMBLED: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
-    match resolve(code, Rules::STANDARD, id, None) {
+    match resolve(code, Suffixes::STANDARD, id, None) {
         Cow::Borrowed(text) => text,
         Cow::Owned(text) => {
             let mut assembled = ASSEMBLED.lock().unwrap_or_else(PoisonError::into_inner);
@@ -267,11 +272,11 @@ pub fn constant(code: &str, id: &str) -> &'static str {
 /// Formats the message `id` in the language `code`.
 #[must_use]
 pub fn format(code: &str, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
-    format_under(code, Rules::STANDARD, id, arguments)
+    format_with_rules(code, Suffixes::STANDARD, id, arguments)
 }
 
 /// Like [`format()`], for a run whose protocol rules may have been changed.
-pub(super) fn format_under(code: &str, rules: Rules, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
+pub(super) fn format_with_rules(code: &str, suffixes: Suffixes, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
     let mut values = FluentArgs::new();
     for ((name, argument), marker) in arguments.iter().zip(MARKERS) {
         match argument {
@@ -279,7 +284,7 @@ pub(super) fn format_under(code: &str, rules: Rules, id: &str, arguments: &[(&st
             Argument::Text(_) => values.set(*name, marker.to_string()),
         }
     }
-    let text = resolve(code, rules, id, Some(&values));
+    let text = resolve(code, suffixes, id, Some(&values));
     // The markers come in pairs, so every second section is a glossary term.
     let sections = text.split(GLOSSARY_MARKER).enumerate().map(|(position, section)| match section.split_once(':') {
         Some((key, text))

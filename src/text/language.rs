@@ -38,7 +38,8 @@ pub trait Language: Events + Answers + Labels + Details + PageTexts + Marks + Tr
     fn rule(&self, explanation: &Explanation) -> Option<&'static str> {
         // `why` is the step's cause and `then` its effect. The effect's rule is preferred, except after an election,
         // which matters more than the new leader's first entry.
-        let election = explanation.why.filter(|(_, it)| it.role_change().is_some_and(|it| it.to == RoleKind::Leader));
+        let election =
+            explanation.why.filter(|(_, note)| note.role_change().is_some_and(|change| change.to == RoleKind::Leader));
         election.or(explanation.then).or(explanation.why).map(|(_, note)| self.rule_of(&note))
     }
 }
@@ -49,7 +50,7 @@ pub trait Traces {
     fn wrong(&self, fault: &trace::Fault) -> Sentence;
 
     /// The rule that was violated, and its source.
-    fn rule_broken(&self, wrong: trace::FaultKind) -> &'static str;
+    fn rule_broken(&self, fault: trace::FaultKind) -> &'static str;
 
     /// One short sentence about an event.
     fn happened(&self, event: &trace::Event) -> Sentence;
@@ -70,41 +71,41 @@ pub trait Traces {
 /// Sentences about what happens in a simulated run.
 pub trait Events {
     /// Describes a step in one or two sentences, with a reference.
-    fn step(&self, words: &Terminology, explanation: &Explanation) -> Sentence;
+    fn step(&self, terminology: &Terminology, explanation: &Explanation) -> Sentence;
 
     /// Describes one action or decision of a node, and its reason.
     fn note(&self, id: ReplicaId, note: &AnyNote) -> Sentence;
 
     /// Describes the effect of a command.
-    fn command(&self, done: &Command) -> Sentence;
+    fn command(&self, command: &Command) -> Sentence;
 
     /// Explains why a replica stopped with a fatal error.
-    fn fault(&self, words: &Terminology, id: ReplicaId, fault: Fault) -> Sentence;
+    fn fault(&self, terminology: &Terminology, id: ReplicaId, fault: Fault) -> Sentence;
 
     /// Explains why a command cannot be executed.
-    fn cannot(&self, why: &CommandError) -> Sentence;
+    fn cannot(&self, error: &CommandError) -> Sentence;
 
     /// Reports that no branch can be created, because the limit of `limit` has been reached.
-    fn too_many_branches(&self, most: usize) -> Sentence;
+    fn too_many_branches(&self, limit: usize) -> Sentence;
 }
 
 /// Answers to questions, the safety properties, and the glossary.
 pub trait Answers {
     /// The answer to a question about the current state, with a reference.
-    fn because(&self, words: &Terminology, question: Question, because: &QuestionAnswer) -> Sentence;
+    fn because(&self, terminology: &Terminology, question: Question, answer: &QuestionAnswer) -> Sentence;
 
     /// The name of a property and its meaning in one sentence.
-    fn property(&self, words: &Terminology, property: Property) -> (&'static str, String);
+    fn property(&self, terminology: &Terminology, property: Property) -> (&'static str, String);
 
     /// A glossary term, and its definition in one or two sentences.
-    fn art(&self, words: &Terminology, art: GlossaryTerm) -> (&'static str, String);
+    fn art(&self, terminology: &Terminology, term: GlossaryTerm) -> (&'static str, String);
 
     /// Links the first occurrence of each glossary term in a text. Terms that occur in `before`, the preceding texts,
     /// are not linked.
-    fn with_arts(&self, words: &Terminology, before: &[&str], text: &str) -> Sentence;
+    fn with_arts(&self, terminology: &Terminology, before: &[&str], text: &str) -> Sentence;
 
     /// Reports which safety property was violated: at which event, by which nodes, and at which entry.
-    fn violation(&self, words: &Terminology, violation: &Violation) -> Sentence;
+    fn violation(&self, terminology: &Terminology, violation: &Violation) -> Sentence;
 }
 
 /// Names and short labels.
@@ -126,33 +127,38 @@ pub trait Labels {
     fn poll_finds(&self, timers: &[Timer], messages: usize) -> Sentence;
 
     /// Reports which task an executor ran last, and how long that task had been queued.
-    fn last_task(&self, ran: CompletedTask) -> Sentence;
+    fn last_task(&self, task: CompletedTask) -> Sentence;
 
     /// Describes a queued task, with the time at which it is due.
     fn task_at(&self, task: &str, due_us: u64) -> String;
     /// Reports how many tasks an executor has run, and how many of them found no work.
-    fn task_counters(&self, ran: u64, empty: u64) -> String;
+    fn task_counters(&self, total: u64, empty: u64) -> String;
 
     /// Describes a pending event in one line. `summary` is that of the message, if the event is a delivery.
     fn pending(&self, name: &EventName, summary: Option<&MessageSummary<AnyKind>>) -> Sentence;
 
     /// Describes a pending task of a node's executor in one line.
-    fn pending_task(&self, replica: ReplicaId, does: Sentence) -> Sentence;
+    fn pending_task(&self, replica: ReplicaId, task: Sentence) -> Sentence;
 
     /// Explains why a message is not delivered: it is held, or its receiver is paused.
     fn waits(&self, is_held: bool) -> &'static str;
 
     /// Names a node's new role and its epoch.
-    fn became(&self, words: &Terminology, role: RoleKind, epoch: u32) -> Sentence;
+    fn became(&self, terminology: &Terminology, role: RoleKind, epoch: u32) -> Sentence;
 
     /// The word for the state of a replica: its role, or why it is down.
-    fn condition(&self, words: &Terminology, role: Option<RoleKind>, ended: Option<ShutdownOutcome>) -> &'static str;
+    fn condition(
+        &self,
+        terminology: &Terminology,
+        role: Option<RoleKind>,
+        outcome: Option<ShutdownOutcome>,
+    ) -> &'static str;
 
     /// The accessible name of a replica: `Node 3, leader, epoch 2`. `word` is the word for its state, and `group` the
     /// letter of its group while there is a partition. The epoch and the group are left out if they are `None`.
     fn replica_name(
         &self,
-        words: &Terminology,
+        terminology: &Terminology,
         id: ReplicaId,
         word: &'static str,
         epoch: Option<u32>,
@@ -165,10 +171,17 @@ pub trait Labels {
 
     /// Describes an entry of the log table: its content, its epoch, its state and the reason for that state. `state` is
     /// a `view::CellState` as a number.
-    fn record(&self, words: &Terminology, payload: Payload, epoch: u32, state: usize, why: Sentence) -> Sentence;
+    fn record(
+        &self,
+        terminology: &Terminology,
+        payload: Payload,
+        epoch: u32,
+        state: usize,
+        reason: Sentence,
+    ) -> Sentence;
 
     /// Describes the last leader change of which a state machine was notified.
-    fn told(&self, words: &Terminology, epoch: u32, leader: Option<ReplicaId>) -> Sentence;
+    fn told(&self, terminology: &Terminology, epoch: u32, leader: Option<ReplicaId>) -> Sentence;
 
     /// The position in a run: `event 12 + 1 task of 40`.
     fn position(&self, steps: u64, tasks: u32, length: u64) -> String;
@@ -228,7 +241,7 @@ pub trait Details {
     }
 
     /// The text for the value of a field.
-    fn value(&self, words: &Terminology, value: Value) -> Sentence;
+    fn value(&self, terminology: &Terminology, value: Value) -> Sentence;
 
     /// The content of an entry, in a few characters.
     fn short_payload(&self, payload: Payload) -> String;
@@ -253,5 +266,5 @@ pub trait Details {
     fn lost(&self) -> &'static str;
 
     /// Describes a node's response to a client.
-    fn reply(&self, words: &Terminology, says: ReplyStatus) -> Sentence;
+    fn reply(&self, terminology: &Terminology, status: ReplyStatus) -> Sentence;
 }

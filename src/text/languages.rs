@@ -1,7 +1,7 @@
 //! The languages in which the page can be shown, and the global choice of the current one.
 
 use super::catalogue::{Locale, Localized};
-use super::fluent::{LANGUAGES, PACKAGE, Source, is_available};
+use super::fluent::{LANGUAGES, LanguageSource, PACKAGE, is_available};
 use super::language::Language;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -48,19 +48,19 @@ static LOCALES: [Locale; LANGUAGES.len()] = {
     locales
 };
 
-const fn tongue(index: usize) -> LanguageInfo {
-    let Source { code, name, .. } = LANGUAGES[index];
+const fn language_info(index: usize) -> LanguageInfo {
+    let LanguageSource { code, name, .. } = LANGUAGES[index];
     LanguageInfo { code, name, catalogue: &LOCALES[index] }
 }
 
 /// All languages of the page. The first is the fallback.
 pub static TONGUES: [LanguageInfo; LANGUAGES.len()] = {
-    let (mut tongues, mut index) = ([const { tongue(0) }; LANGUAGES.len()], 1);
-    while index < tongues.len() {
-        tongues[index] = tongue(index);
+    let (mut languages, mut index) = ([const { language_info(0) }; LANGUAGES.len()], 1);
+    while index < languages.len() {
+        languages[index] = language_info(index);
         index += 1;
     }
-    tongues
+    languages
 };
 
 /// The index of the current language in [`TONGUES`].
@@ -68,7 +68,7 @@ static CURRENT: AtomicUsize = AtomicUsize::new(0);
 
 /// Makes a language the current one. Does nothing if the code is unknown or its wording has not been downloaded.
 pub(crate) fn select_language(code: &str) {
-    if let Some(index) = TONGUES.iter().position(|it| it.code == code && is_available(code)) {
+    if let Some(index) = TONGUES.iter().position(|language| language.code == code && is_available(code)) {
         CURRENT.store(index, Ordering::Relaxed);
     }
 }

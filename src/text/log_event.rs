@@ -17,8 +17,8 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
     macro_rules! event {
         ($id:tt $($arguments:tt)*) => { tr!(in language, $id, node = node(event.node) $($arguments)*) };
     }
-    let named = |term: u32| format!("{term_word} {term}");
-    let now = &event.now;
+    let term_name = |term: u32| format!("{term_word} {term}");
+    let state = &event.now;
     match event.what {
         EventKind::Note(note) => match note {
             Note::Timeout { .. } => event!("trace-event-timeout"),
@@ -26,7 +26,9 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
             Note::LostLeader(peer) => event!("trace-event-lost-leader", peer = node(peer)),
             Note::Tally(count) => event!("trace-event-tally", count = count),
             Note::PreVoteTally(count) => event!("trace-event-pre-vote-tally", count = count),
-            Note::HigherTerm { from, term } => event!("trace-event-higher-term", peer = node(from), term = named(term)),
+            Note::HigherTerm { from, term } => {
+                event!("trace-event-higher-term", peer = node(from), term = term_name(term))
+            }
             Note::IgnoredVote(peer) => event!("trace-event-ignored-vote", peer = node(peer)),
             Note::SteppedDown => event!("trace-event-steps-down"),
             Note::QuorumLost => event!("trace-event-quorum-lost"),
@@ -58,16 +60,16 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
                 Kind::Append | Kind::Heartbeat | Kind::Snapshot => event!("trace-event-own-entries"),
             }
         }
-        EventKind::State => match (now.role, now.term, now.leader) {
-            (Some(RoleKind::Leader), Some(term), _) => event!("trace-event-leads", term = named(term)),
+        EventKind::State => match (state.role, state.term, state.leader) {
+            (Some(RoleKind::Leader), Some(term), _) => event!("trace-event-leads", term = term_name(term)),
             (Some(RoleKind::Leader), None, _) => event!("trace-event-is-leader"),
-            (Some(RoleKind::Candidate), Some(term), _) => event!("trace-event-campaigns", term = named(term)),
+            (Some(RoleKind::Candidate), Some(term), _) => event!("trace-event-campaigns", term = term_name(term)),
             (Some(RoleKind::Resigned), ..) => event!("trace-event-steps-down"),
             (Some(RoleKind::Prospective), ..) => event!("trace-event-pre-vote"),
             (_, _, Some(leader)) if leader == event.node => event!("trace-event-is-leader"),
             (_, _, Some(leader)) => event!("trace-event-follows", peer = node(leader)),
-            (_, Some(term), _) => event!("trace-event-in-term", term = named(term)),
-            _ => match now.voters.map_or(0, ReplicaSet::len) {
+            (_, Some(term), _) => event!("trace-event-in-term", term = term_name(term)),
+            _ => match state.voters.map_or(0, ReplicaSet::len) {
                 0 => event!("trace-event-state"),
                 count => event!("trace-event-configuration", count = count),
             },

@@ -16,8 +16,8 @@ pub mod fluent;
 mod keys;
 mod language;
 mod languages;
+mod legend;
 pub(crate) mod log_event;
-mod marks;
 mod notice;
 mod page;
 mod phrases;
@@ -25,8 +25,8 @@ mod released_labels;
 mod run;
 mod sentence;
 mod stable;
+mod terminology;
 mod traces;
-mod words;
 
 pub use self::page::{ChangeContext, PageTexts};
 pub use crate::compat::text::*;
@@ -36,7 +36,7 @@ pub use language::{Answers, Details, Events, Field, Labels, Language, Traces};
 pub use languages::current_language;
 pub(crate) use languages::select_language;
 pub use languages::{Chinese, English, LanguageInfo, STABLE, TONGUES};
-pub use marks::{LegendSection, LegendSymbol, Marks};
+pub use legend::{LegendSection, LegendSymbol, Marks};
 pub use notice::Notice;
 pub(crate) use phrases::Phrases;
 pub use released_labels::{
@@ -45,4 +45,4 @@ pub use released_labels::{
 pub use sentence::{GlossaryTerm, Part, Referent, Sentence, capital, holes};
 #[doc(hidden)]
 pub use stable::stable_section_title;
-pub use words::Terminology;
+pub use terminology::Terminology;

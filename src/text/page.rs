@@ -51,19 +51,19 @@ pub trait PageTexts {
     fn wrong_input(&self, error: &InputError) -> String;
 
     /// The headline for a moment, in a few words.
-    fn headline(&self, words: &Terminology, headline: &Headline) -> Sentence;
+    fn headline(&self, terminology: &Terminology, headline: &Headline) -> Sentence;
 
     /// The line below the headline: one short sentence about the last change.
-    fn brief(&self, words: &Terminology, change: Change, around: &ChangeContext) -> Sentence;
+    fn brief(&self, terminology: &Terminology, change: Change, context: &ChangeContext) -> Sentence;
 
     /// Introduces the cluster before anything has happened. `voters` is the number of voters.
-    fn start(&self, words: &Terminology, of: u32) -> Sentence;
+    fn start(&self, terminology: &Terminology, voters: u32) -> Sentence;
 
     /// Explains why a node is in its current state.
-    fn reason(&self, words: &Terminology, reason: Reason) -> Sentence;
+    fn reason(&self, terminology: &Terminology, reason: Reason) -> Sentence;
 
     /// Describes a partition by the nodes on each side.
-    fn water(&self, islands: &[ReplicaSet]) -> Sentence;
+    fn water(&self, sides: &[ReplicaSet]) -> Sentence;
 
     /// Names the sender and the receiver of a message. It replaces the reason if that is no longer known.
     fn sender_and_receiver(&self, from: ReplicaId, to: ReplicaId) -> Sentence;
@@ -75,7 +75,7 @@ pub trait PageTexts {
     fn join(&self, with: ReplicaId) -> Sentence;
 
     /// The label of the button that undoes a command.
-    fn undo(&self, done: &Command) -> &'static str;
+    fn undo(&self, command: &Command) -> &'static str;
 
     /// A write: `x = 3`.
     fn write(&self, key: u16, value: u64) -> String;
@@ -85,7 +85,7 @@ pub trait PageTexts {
 
     /// The accessible name of a message in flight. `label` is its label, and `entries` is the number of entries that it
     /// carries.
-    fn flight_name(&self, from: ReplicaId, to: ReplicaId, is_answer: bool, says: &str, entries: usize) -> Sentence;
+    fn flight_name(&self, from: ReplicaId, to: ReplicaId, is_answer: bool, label: &str, entries: usize) -> Sentence;
 
     /// Tells screen readers when a node's election timeout expires. The time is in global microseconds.
     fn patience(&self, us: u64) -> Sentence;
@@ -100,13 +100,13 @@ pub trait PageTexts {
     fn behind(&self, entries: u64) -> String;
 
     /// Describes one of the two majorities during joint consensus: `old voters: 2 of 3`.
-    fn must_agree(&self, is_new: bool, need: u32, of: u32) -> String;
+    fn must_agree(&self, is_new: bool, need: u32, voters: u32) -> String;
 
     /// The labels for a leader's bar in the timeline, the longest first.
-    fn reign(&self, words: &Terminology, leader: ReplicaId, epoch: u32) -> [Sentence; 3];
+    fn reign(&self, terminology: &Terminology, leader: ReplicaId, epoch: u32) -> [Sentence; 3];
 
     /// Warns that some programs truncate a URL of this length.
-    fn link_is_long(&self, letters: usize) -> String;
+    fn link_is_long(&self, length: usize) -> String;
 
     /// Describes an invalid shared link: a heading, and the remedy.
     fn bad_link(&self, error: &LinkError) -> (&'static str, String);
@@ -121,10 +121,10 @@ pub trait PageTexts {
     fn client_fields(&self, state: &ClientState) -> Vec<(&'static str, String)>;
 
     /// The outcome of a request, as its client knows it.
-    fn outcome(&self, words: &Terminology, outcome: Outcome) -> String;
+    fn outcome(&self, terminology: &Terminology, outcome: Outcome) -> String;
 
     /// The actual result of a request that a node accepted.
-    fn truth(&self, words: &Terminology, fate: RequestResult, offset: u64) -> String;
+    fn truth(&self, terminology: &Terminology, result: RequestResult, offset: u64) -> String;
 
     /// Reports how many nodes store an entry.
     fn on_nodes(&self, count: u32) -> String;
@@ -139,7 +139,7 @@ pub trait PageTexts {
     fn switch(&self, name: &str) -> &'static str;
 
     /// Reports which rules are changed, in a short and a full form. Both are empty under the standard rules.
-    fn altered(&self, words: &Terminology, rules: &[&str]) -> (String, String);
+    fn altered(&self, terminology: &Terminology, rules: &[&str]) -> (String, String);
 
     /// The options of the setting at `path`.
     fn setting_choices(&self, path: &str) -> &'static [&'static str];
@@ -158,28 +158,28 @@ pub trait PageTexts {
     fn run(&self, record: &crate::scenario::Record) -> String;
 
     /// Describes a learner's answer or action in a lesson. `choices` are the texts of the options.
-    fn guess(&self, guess: StudentResponse, choices: &[String]) -> Sentence;
+    fn guess(&self, response: StudentResponse, choices: &[String]) -> Sentence;
     /// Lists a learner's answers in a lesson on one line, by chapter.
-    fn result(&self, title: &str, variant: usize, given: &[(usize, String)]) -> String;
+    fn result(&self, title: &str, variant: usize, answers: &[(usize, String)]) -> String;
     /// The heading above the answers of a printed lesson.
     fn answers(&self, variant: usize) -> String;
     /// Repeats the user's answer to a question that came with a link.
     fn you_said(&self, answer: &str) -> String;
 
     /// States the correct answer to a link's question, after the user's `guess`.
-    fn right_is(&self, said: Option<&str>, right: &str) -> String;
+    fn right_is(&self, guess: Option<&str>, right: &str) -> String;
     /// Compares the node that the learner predicted with the actual one. `prediction` is `None` if none was made. An
     /// inner `None`, like an `actual` of `None`, means “none of the nodes”.
-    fn guessed(&self, said: Option<Option<ReplicaId>>, was: Option<ReplicaId>, is_right: bool) -> Sentence;
+    fn guessed(&self, prediction: Option<Option<ReplicaId>>, actual: Option<ReplicaId>, is_right: bool) -> Sentence;
 
     /// Reports how many random runs the search for a safety violation has tried without success, and its speed.
-    fn hunted(&self, events: u64, runs: u64, a_second: f64) -> String;
+    fn hunted(&self, events: u64, runs: u64, rate: f64) -> String;
 
     /// Reports the size to which a run with a violation has been shrunk.
-    fn made_small(&self, acts: usize, events: u64, is_done: bool) -> String;
+    fn made_small(&self, actions: usize, events: u64, is_done: bool) -> String;
 
     /// Describes the outcome that the run would have had without an action.
-    fn without(&self, says: &str) -> String;
+    fn without(&self, outcome: &str) -> String;
 
     /// Joins two sentences.
     fn both(&self, first: &str, second: &str) -> String {

@@ -3,31 +3,35 @@
 //!
 //! This file has the selectable names of nodes, terms and entries, and a few shared sentences about elections.
 
-use super::changed_rules::Rules;
-use super::fluent::{Argument, format_under};
+use super::changed_rules::Suffixes;
+use super::fluent::{Argument, format_with_rules};
 use super::language::Language;
 use super::sentence::{Part, Referent, Sentence};
-use super::words::Terminology;
+use super::terminology::Terminology;
 use crate::raft::ReplicaSet;
 use crate::sim::Sim;
 use crate::{label, tr};
 
 #[derive(Clone, Copy)]
-pub struct Phrases<'a> { pub language: &'a dyn Language, pub terminology: &'a Terminology, pub(super) rules: Rules }
+pub struct Phrases<'a> {
+    pub language: &'a dyn Language,
+    pub terminology: &'a Terminology,
+    pub(super) suffixes: Suffixes,
+}
 
 impl<'a> Phrases<'a> {
     pub fn of(language: &'a dyn Language, sim: &Sim) -> Self {
-        Self { language, terminology: language.words_of(sim), rules: Rules::of(&sim.settings().protocol) }
+        Self { language, terminology: language.words_of(sim), suffixes: Suffixes::of(&sim.settings().protocol) }
     }
 
     /// For text about the unchanged protocol, such as an imported log.
-    pub const fn standard(language: &'a dyn Language, words: &'a Terminology) -> Self {
-        Self { language, terminology: words, rules: Rules::STANDARD }
+    pub const fn standard(language: &'a dyn Language, terminology: &'a Terminology) -> Self {
+        Self { language, terminology, suffixes: Suffixes::STANDARD }
     }
 
     /// Implements `tr!(for phrases, ...)`.
     pub fn format(self, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
-format_under(self.language.code(), self.rules, id, arguments)
+        format_with_rules(self.language.code(), self.suffixes, id, arguments)
     }
 
     /// Names a set of nodes as a list of their numbers.
@@ -39,7 +43,7 @@ format_under(self.language.code(), self.rules, id, arguments)
     }
 
     /// Like [`nodes`](Self::nodes), with "and" before the last one.
-    pub(crate) fn each_node(self, set: ReplicaSet) -> Sentence {
+    pub(crate) fn nodes_with_and(self, set: ReplicaSet) -> Sentence {
         let mut numbers: Vec<String> = set.iter().map(|id| id.to_string()).collect();
         let last = numbers.pop().unwrap_or_default();
         let others = numbers.into_iter().reduce(|list, next| label!(for self, "name-list", list = list, next = next));
@@ -52,11 +56,15 @@ format_under(self.language.code(), self.rules, id, arguments)
     }
 
     pub fn entry(self, offset: u64) -> Sentence {
-        Part::Thing(Referent::Entry(offset), format!("{} {}", self.terminology.entry, self.terminology.number(offset)).into()).into()
+        Part::Thing(
+            Referent::Entry(offset),
+            format!("{} {}", self.terminology.entry, self.terminology.number(offset)).into(),
+        )
+        .into()
     }
 
     /// A message whose only arguments are `$nodes` and their `$count`.
-    pub fn about(self, message: &str, nodes: ReplicaSet) -> Sentence {
+    pub fn about_nodes(self, message: &str, nodes: ReplicaSet) -> Sentence {
         tr!(for self, message, nodes = self.nodes(nodes), count = nodes.len()).capital()
     }
 
@@ -84,7 +92,7 @@ format_under(self.language.code(), self.rules, id, arguments)
 
     /// Explains that a KRaft election lacks votes because the `wiped` voters have new disks.
     pub fn disks_replaced(self, wiped: ReplicaSet, need: u8) -> Sentence {
-        self.join([tr!(for self, "answer-needs-votes", need = need), self.about("answer-new-disks", wiped)])
+        self.join([tr!(for self, "answer-needs-votes", need = need), self.about_nodes("answer-new-disks", wiped)])
             .by("KIP-853")
     }
 

@@ -15,14 +15,14 @@ use crate::sim::{TraceEvent, Violation};
 #[expect(clippy::disallowed_methods, reason = "the locale carries the rules")]
 impl Phrases<'_> {
     fn locale(self) -> Locale {
-        let Self { language, rules, .. } = self;
-        Locale { code: language.code(), rules }
+        let Self { language, suffixes, .. } = self;
+        Locale { code: language.code(), suffixes }
     }
 
     /// Adapts the wording to the circumstances of the step with this trace, such as a timeout that the user forced.
     #[must_use]
     pub fn in_step(self, trace: &[TraceEvent]) -> Self {
-        Self { rules: self.rules.in_step(trace), ..self }
+        Self { suffixes: self.suffixes.in_step(trace), ..self }
     }
 
     /// One action or decision of a node, with its reason.
@@ -35,8 +35,8 @@ impl Phrases<'_> {
     }
 
     /// The answer to a question such as “why is this entry not committed?”.
-    pub fn because(self, question: Question, because: &QuestionAnswer) -> Sentence {
-        self.locale().because(self.terminology, question, because)
+    pub fn because(self, question: Question, answer: &QuestionAnswer) -> Sentence {
+        self.locale().because(self.terminology, question, answer)
     }
 
     /// Why a node is in its current state.
@@ -45,8 +45,8 @@ impl Phrases<'_> {
     }
 
     /// One short sentence about the last change.
-    pub fn brief(self, change: Change, around: &ChangeContext) -> Sentence {
-        self.locale().brief(self.terminology, change, around)
+    pub fn brief(self, change: Change, context: &ChangeContext) -> Sentence {
+        self.locale().brief(self.terminology, change, context)
     }
 
     /// The cluster's state in a few words.

@@ -93,14 +93,14 @@ impl Sentence {
     /// Fills in a template. Use [`says!`](crate::says), which counts the arguments.
     #[doc(hidden)]
     #[must_use]
-    pub fn of<const N: usize>(template: &'static str, things: [Self; N]) -> Self {
+    pub fn of<const N: usize>(template: &'static str, arguments: [Self; N]) -> Self {
         let mut sentence = Self::default();
-        let mut things = things.into_iter();
-        for (place, words) in template.split("{}").enumerate() {
-            if place > 0 {
-                sentence = sentence.and(things.next().unwrap_or_default());
+        let mut arguments = arguments.into_iter();
+        for (index, text) in template.split("{}").enumerate() {
+            if index > 0 {
+                sentence = sentence.and(arguments.next().unwrap_or_default());
             }
-            sentence = sentence.and(words.into());
+            sentence = sentence.and(text.into());
         }
         sentence
     }
@@ -119,8 +119,8 @@ impl Sentence {
         }
         for part in other.parts {
             match (self.parts.last_mut(), part) {
-                (_, Part::Words(words)) if words.is_empty() => {}
-                (Some(Part::Words(before)), Part::Words(words)) => before.to_mut().push_str(&words),
+                (_, Part::Words(text)) if text.is_empty() => {}
+                (Some(Part::Words(before)), Part::Words(text)) => before.to_mut().push_str(&text),
                 (_, part) => self.parts.push(part),
             }
         }
@@ -130,8 +130,8 @@ impl Sentence {
     /// Capitalises the first letter, as [`capital`] does.
     #[must_use]
     pub fn capital(mut self) -> Self {
-        if let Some(Part::Words(words) | Part::Thing(_, words)) = self.parts.first_mut() {
-            *words = capital(words).into();
+        if let Some(Part::Words(text) | Part::Thing(_, text)) = self.parts.first_mut() {
+            *text = capital(text).into();
         }
         self
     }
@@ -162,13 +162,13 @@ impl Part {
     #[must_use]
     pub fn shown(&self, names: &[String]) -> Cow<'_, str> {
         match self {
-            Self::Words(words) => Cow::Borrowed(words),
-            Self::Thing(Referent::Nodes(ids), words) => {
+            Self::Words(text) => Cow::Borrowed(text),
+            Self::Thing(Referent::Nodes(ids), text) => {
                 let name = |id: ReplicaId| names.get(id.index()).filter(|name| !name.is_empty()).map(String::as_str);
                 let named: Option<Vec<&str>> = ids.iter().map(name).collect();
-                named.filter(|named| !named.is_empty()).map_or(Cow::Borrowed(words), |named| named.join(", ").into())
+                named.filter(|named| !named.is_empty()).map_or(Cow::Borrowed(text), |named| named.join(", ").into())
             }
-            Self::Thing(_, words) => Cow::Borrowed(words),
+            Self::Thing(_, text) => Cow::Borrowed(text),
         }
     }
 }
@@ -180,14 +180,14 @@ impl From<Part> for Sentence {
 }
 
 impl From<&'static str> for Sentence {
-    fn from(words: &'static str) -> Self {
-        if words.is_empty() { Self::default() } else { Part::Words(words.into()).into() }
+    fn from(text: &'static str) -> Self {
+        if text.is_empty() { Self::default() } else { Part::Words(text.into()).into() }
     }
 }
 
 impl From<String> for Sentence {
-    fn from(words: String) -> Self {
-        if words.is_empty() { Self::default() } else { Part::Words(words.into()).into() }
+    fn from(text: String) -> Self {
+        if text.is_empty() { Self::default() } else { Part::Words(text.into()).into() }
     }
 }
 

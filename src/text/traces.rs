@@ -48,8 +48,8 @@ fn violation(language: &dyn Language, fault: &Fault) -> Sentence {
 }
 
 /// The Fluent id of the rule that a fault violates.
-const fn rule(wrong: FaultKind) -> &'static str {
-    match wrong {
+const fn rule_id(kind: FaultKind) -> &'static str {
+    match kind {
         FaultKind::VotedTwice { .. } => "trace-rule-one-vote",
         FaultKind::VotedForOlderLog { .. } => "trace-rule-up-to-date",
         FaultKind::KeptVote { .. } => "trace-rule-new-vote",
@@ -77,8 +77,8 @@ impl<L: Localized> Traces for L {
         violation(self, fault)
     }
 
-    fn rule_broken(&self, wrong: FaultKind) -> &'static str {
-        fluent::constant(self.code(), rule(wrong))
+    fn rule_broken(&self, kind: FaultKind) -> &'static str {
+        fluent::constant(self.code(), rule_id(kind))
     }
 
     fn happened(&self, event: &Event) -> Sentence {

@@ -16,9 +16,9 @@ mod slow_disks;
 mod unsynced;
 
 mod buttons;
+mod environment;
 mod extensions;
 mod lessons;
-mod outside;
 mod page;
 mod practice;
 mod protocol_view;

@@ -47,13 +47,13 @@ fn nodes_do_not_overlap_or_leave_the_view_in_a_cluster_of_any_size() {
     for ((width, height, has_nav), count) in
         grounds.into_iter().flat_map(|ground| (1..=25).map(move |count| (ground, count)))
     {
-        let ground = StageArea { width, height, rem: 16.0, has_nav, has_client: true };
-        let floor = SceneLayout::of(&scene(&session(count, 1)), &ground);
-        assert_eq!(floor.spots.len(), usize::from(count));
-        for (place, spot) in floor.spots.iter().enumerate() {
-            let ((x, y), r) = (spot.at, spot.radius);
+        let area = StageArea { width, height, rem: 16.0, has_nav, has_client: true };
+        let layout = SceneLayout::of(&scene(&session(count, 1)), &area);
+        assert_eq!(layout.spots.len(), usize::from(count));
+        for (place, position) in layout.spots.iter().enumerate() {
+            let ((x, y), r) = (position.at, position.radius);
             assert!(x >= r && x <= width - r && y >= r && y <= height - r, "{count} in {width} x {height}: {x} {y}");
-            for other in &floor.spots[..place] {
+            for other in &layout.spots[..place] {
                 let apart = (x - other.at.0).hypot(y - other.at.1);
                 assert!(apart >= r + other.radius, "{count} in {width} x {height}: {apart}");
             }
@@ -63,20 +63,20 @@ fn nodes_do_not_overlap_or_leave_the_view_in_a_cluster_of_any_size() {
 
 #[test]
 fn a_partition_draws_one_area_per_side_and_healing_removes_them() {
-    let ground = StageArea { width: 936.0, height: 632.0, rem: 16.0, has_nav: true, has_client: true };
+    let area = StageArea { width: 936.0, height: 632.0, rem: 16.0, has_nav: true, has_client: true };
     let mut session = session(5, 1);
-    let whole = SceneLayout::of(&scene(&session), &ground);
+    let whole = SceneLayout::of(&scene(&session), &area);
     assert!(whole.islands.all.is_empty() && whole.mend.is_none());
     let mut groups = Groups::default();
     groups.put(ReplicaId(1), 1);
     groups.put(ReplicaId(2), 1);
     groups.put(ReplicaId(3), 2);
     session.act(Command::Partition { groups }).expect("anybody can be parted");
-    let parted = SceneLayout::of(&scene(&session), &ground);
+    let parted = SceneLayout::of(&scene(&session), &area);
     assert_eq!(parted.islands.all.len(), 3);
     assert!(parted.mend.is_some(), "it can be mended on the stage");
     session.act(Command::Heal).expect("it is parted");
-    assert!(SceneLayout::of(&scene(&session), &ground).islands.all.is_empty());
+    assert!(SceneLayout::of(&scene(&session), &area).islands.all.is_empty());
 }
 
 #[test]
@@ -204,8 +204,8 @@ fn the_narration_explains_a_vote_under_a_disabled_rule_and_the_resulting_violati
         for (rule, says) in
             [("one_vote", "although it already voted for"), ("compare_logs", "is less up-to-date than the voter’s")]
         {
-            let record = Run::from_link(&runs[rule]).expect("a good link").expect("a link");
-            let mut session = Session::from_run(record).expect("it opens");
+            let run = Run::from_link(&runs[rule]).expect("a good link").expect("a link");
+            let mut session = Session::from_run(run).expect("it opens");
             while session.sim().violations().is_empty() && session.step() {}
             let lines = lines(&session, 1, session.position());
             assert!(lines.iter().any(|line| line.text.contains(says)), "{rule}");

@@ -86,7 +86,7 @@ fn settings(family: Family) -> ProtocolSettings {
     }
 }
 
-fn start(family: Family, form: ExecutorMode) -> Vec<Member> {
+fn start(family: Family, mode: ExecutorMode) -> Vec<Member> {
     let settings = settings(family);
     let executors: Vec<Executor> = (0..MEMBERS).map(|_| Executor::new(10_000)).collect();
     let member = |id: u8| {
@@ -95,7 +95,7 @@ fn start(family: Family, form: ExecutorMode) -> Vec<Member> {
         let mut random = Dice(Stream::of_link(2026, ReplicaId(id), ReplicaId(id)));
         let mut effects: Effects = Effects::default();
         let mut env = Environment { settings: &settings, random: &mut random, effects: &mut effects };
-        let client_settings = ClientSettings { form, poll_state_max_age_ms: 0 };
+        let client_settings = ClientSettings { form: mode, poll_state_max_age_ms: 0 };
         let (disk, clock) = (settings.disk_of(DiskContents::default()), LocalClock::default());
         let client = RaftClient::new(ReplicaId(id), MEMBERS, disk, executor.clone(), client_settings, clock, &mut env);
         let mut driver = RaftClientDriver::new(client);
@@ -144,8 +144,8 @@ async fn until<W: Sleep>(clock: &Executor, what: &str, mut is_so: impl FnMut() -
 
 /// Three clients elect a leader and commit a thousand records; the leader shuts down gracefully; a successor takes over, in
 /// KRaft at once, in the paper's Raft after its election timeout.
-pub async fn check<W: Sleep>(family: Family, form: ExecutorMode) {
-    let members = start(family, form);
+pub async fn check<W: Sleep>(family: Family, mode: ExecutorMode) {
+    let members = start(family, mode);
     let clock = members[0].executor.clone();
     let follows = |member: &Member, leader: ReplicaId, epoch: u32| {
         member.seen().is_some_and(|seen| seen.leader == Some(leader) && seen.epoch == epoch)

@@ -155,7 +155,7 @@ fn a_scheduled_action_runs_first_at_its_time_and_is_stored_in_the_link() {
     assert!(session.sim().replica(ReplicaId(1)).is_none());
     // The second one finds nothing to heal.
     session.step();
-    assert_eq!(session.skipped().map(|(_, why)| why).collect::<Vec<_>>(), [CommandError::NothingToHeal]);
+    assert_eq!(session.skipped().map(|(_, error)| error).collect::<Vec<_>>(), [CommandError::NothingToHeal]);
     let run = session.run();
     assert_eq!(run.plans.len(), 1, "the one that was missed: a replay misses it too");
     assert!(run.commands.iter().all(|placed| placed.is_planned));

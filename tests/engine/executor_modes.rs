@@ -31,8 +31,8 @@ impl Story {
 
     fn add(&mut self, sim: &Sim, trace: &[TraceEvent]) {
         for event in trace {
-            if let TraceEventKind::Sent { to, number, at_us, fate, summary } = event.what {
-                let line = format!("{} #{number} {summary:?} {at_us} {fate:?}", event.at_us);
+            if let TraceEventKind::Sent { to, number, at_us, fate: outcome, summary } = event.what {
+                let line = format!("{} #{number} {summary:?} {at_us} {outcome:?}", event.at_us);
                 self.links.entry((event.replica, to)).or_default().push(line);
             }
         }

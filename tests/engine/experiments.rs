@@ -83,20 +83,20 @@ fn every_trial_opens_as_the_run_that_was_measured() {
         for (setting, (_, trials)) in report.settings().enumerate() {
             for (number, trial) in (0..).zip(trials) {
                 let fragment = report.study().trial_run(setting, number).unwrap().to_link();
-                let run = Session::from_run(Run::from_link(&fragment).unwrap().unwrap()).unwrap();
+                let session = Session::from_run(Run::from_link(&fragment).unwrap().unwrap()).unwrap();
                 assert_eq!(
-                    (run.difference(), run.position(), trial.is_limited),
+                    (session.difference(), session.position(), trial.is_limited),
                     (None, trial.events, false),
                     "{preset}"
                 );
-                assert!(trial.winner.is_none_or(|node| run.leader().is_some_and(|(leader, _)| leader == id(node))));
-                let crashed_us = run
+                assert!(trial.winner.is_none_or(|node| session.leader().is_some_and(|(leader, _)| leader == id(node))));
+                let crashed_us = session
                     .actions()
                     .iter()
                     .find(|it| matches!(it.command.as_command(), Some(Command::Crash { .. })))
                     .map(|it| it.at_us);
                 if preset == "figure_16" {
-                    assert_eq!(Some(run.playhead_us() - trial.leaderless_us), crashed_us);
+                    assert_eq!(Some(session.playhead_us() - trial.leaderless_us), crashed_us);
                 }
             }
         }
@@ -131,12 +131,12 @@ fn exceeded_limits_and_unsupported_settings_are_rejected_by_name() {
 fn a_change_survives_files_and_links_and_marks_the_run() {
     let quorum = json!({"quorum": {"election": 3, "commit": 2}});
     for settings in Variant::ALL.iter().map(|it| json!({"variants": [it.name()]})).chain([quorum]) {
-        let run = raft(4, settings.clone());
-        let scenario = run.run();
+        let session = raft(4, settings.clone());
+        let scenario = session.run();
         assert_eq!(scenario.protocol.changes().len(), 1, "{settings}");
         assert_eq!(Run::from_json(&scenario.to_json()).as_ref(), Ok(&scenario));
         assert_eq!(Run::from_link(&scenario.to_link()), Ok(Some(scenario)));
-        assert_eq!(say::changed_rules_notice(&run).0, "not Raft: changed rules");
+        assert_eq!(say::changed_rules_notice(&session).0, "not Raft: changed rules");
     }
 }
 
@@ -166,10 +166,10 @@ fn each_unsafe_variant_has_a_stored_counterexample() {
     let stored: BTreeMap<String, String> =
         serde_json::from_str(include_str!("../../lessons/rules/variants.json")).unwrap();
     for variant in Variant::ALL.iter().filter(|it| it.impact() == Impact::Unsafe) {
-        let mut run = Session::from_run(Run::from_link(&stored[variant.name()]).unwrap().unwrap()).unwrap();
-        while run.actions().iter().any(|it| it.step >= run.position()) && run.step() {}
-        assert_eq!(run.base().protocol.changes(), [variant.name()]);
-        assert!(!run.sim().violations().is_empty(), "{variant:?}");
+        let mut session = Session::from_run(Run::from_link(&stored[variant.name()]).unwrap().unwrap()).unwrap();
+        while session.actions().iter().any(|it| it.step >= session.position()) && session.step() {}
+        assert_eq!(session.base().protocol.changes(), [variant.name()]);
+        assert!(!session.sim().violations().is_empty(), "{variant:?}");
     }
 }
 

@@ -193,8 +193,8 @@ fn figure_8_d_an_entry_on_a_majority_is_overwritten() {
     // Commit stays 1 although 2@2 is on three of five, and the page says why.
     assert_eq!((0..5).map(|id| commit(&session, id)).max(), Some(1));
     let question = Question::WhyNotCommitted { offset: 1 };
-    let because = ask(session.sim(), session.playhead_us(), [], question);
-    assert_eq!(because, QuestionAnswer::OfAnOlderEpoch { leader: ReplicaId(0), epoch_start: 2 });
+    let answer = ask(session.sim(), session.playhead_us(), [], question);
+    assert_eq!(answer, QuestionAnswer::OfAnOlderEpoch { leader: ReplicaId(0), epoch_start: 2 });
     let says = say::answer(&session, question);
     assert!(
         says.plain(session.names()).contains("S1 must commit the first entry of its own term, at index 3")

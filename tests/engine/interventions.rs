@@ -38,7 +38,7 @@ fn act(session: &mut Session, command: Command) {
 
 fn refused(session: &mut Session, command: Command) -> CommandError {
     match session.act(command) {
-        Err(ActError::Command(why)) => why,
+        Err(ActError::Command(error)) => error,
         other => panic!("{command:?}: {other:?}"),
     }
 }
@@ -310,7 +310,7 @@ fn an_excessive_request_rate_skips_and_counts_requests_and_keeps_the_queue_bound
     ));
     act(&mut session, Command::SetRate { client: 0, every_us: 0 });
     pass(&mut session, 30_000_000);
-    assert!(session.sim().clients()[0].alarms().all(|(_, alarm, _)| alarm != ClientTimer::Next));
+    assert!(session.sim().clients()[0].alarms().all(|(_, timer, _)| timer != ClientTimer::Next));
     assert!(session.sim().clients()[0].requests().all(|request| !matches!(request.outcome, Outcome::Waits)));
 }
 

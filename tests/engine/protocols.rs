@@ -20,7 +20,7 @@ fn done(run: Run, until_us: u64) -> Vec<(u64, Action)> {
     session.set_playhead(until_us);
     // What could not be done there was not forgotten either: it was tried when its time came.
     done.extend(session.skipped().map(|(plan, _)| (plan.at_us, plan.command)));
-    done.sort_by_key(|&(at_us, command)| (at_us, format!("{command:?}")));
+    done.sort_by_key(|&(at_us, action)| (at_us, format!("{action:?}")));
     done
 }
 
@@ -34,7 +34,7 @@ fn both_protocols_have_the_same_faults_at_the_same_times() {
         let again = Run::from_link(&other.to_link());
         assert_eq!(again.as_ref().map(Option::as_ref), Ok(Some(&other)), "it fits into a link");
         let (theirs, mut ours) = (done(other, until_us), done(run.rewound(), until_us));
-        ours.sort_by_key(|&(at_us, command)| (at_us, format!("{command:?}")));
+        ours.sort_by_key(|&(at_us, action)| (at_us, format!("{action:?}")));
         assert_eq!(ours, theirs, "seed {seed}");
         compared += ours.len();
     }

@@ -88,9 +88,9 @@ fn a_rejected_vote_is_explained_by_the_voters_note() {
         });
         let Some((by, to, number)) = refusal else { continue };
         let steps: Vec<_> = session.recent().map(|(_, trace)| trace).collect();
-        let because =
+        let answer =
             ask(session.sim(), session.playhead_us(), steps.into_iter().rev(), Question::WhyRefused { by, to, number });
-        let QuestionAnswer::Refused { by: who, note } = because else { panic!("{because:?}") };
+        let QuestionAnswer::Refused { by: who, note } = answer else { panic!("{answer:?}") };
         assert_eq!(who, by);
         assert!(matches!(note, Either::KRaft(Note::Refused { to: whom, .. }) if whom == to), "{note:?}");
         found += 1;

@@ -9,7 +9,7 @@ use raftwerk::raft::{ExecutorMode, Family, Impact, ProtocolSettings, Quorum, Rep
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::Placed;
-use raftwerk_course::demos::raft::{BREAKING, BREAKING_VARIANTS, HINDERING, settings};
+use raftwerk_course::demos::raft::{LIVENESS_DEMOS, SAFETY_DEMOS, VARIANT_DEMOS, settings};
 use raftwerk_course::files;
 use raftwerk_course::play::Play;
 use std::collections::BTreeMap;
@@ -43,8 +43,8 @@ struct Schedule {
 
 impl Schedule {
     fn all() -> Vec<Self> {
-        let scripts = BREAKING.iter().map(|it| (&it.1, it.2)).chain(HINDERING.iter().map(|it| (&it.1, it.2)));
-        let scripts = scripts.chain(BREAKING_VARIANTS.iter().map(|it| (&it.1, it.2)));
+        let scripts = SAFETY_DEMOS.iter().map(|it| (&it.1, it.2)).chain(LIVENESS_DEMOS.iter().map(|it| (&it.1, it.2)));
+        let scripts = scripts.chain(VARIANT_DEMOS.iter().map(|it| (&it.1, it.2)));
         scripts
             .map(|(given, events)| Self {
                 nodes: given.servers,
@@ -80,9 +80,9 @@ impl Schedule {
 
     /// The link to the run, if it violates a safety property or a node stops with a fault.
     fn violation(&self, protocol: ProtocolSettings) -> Option<String> {
-        let mut play = Play::of(self.nodes, ExecutorMode::SeparateEvents, protocol);
+        let mut play = Play::with_protocol(self.nodes, ExecutorMode::SeparateEvents, protocol);
         play.play_possible(&self.events);
-        (!play.broken().is_empty() || !play.faults.is_empty()).then(|| play.link())
+        (!play.violated_properties().is_empty() || !play.faults.is_empty()).then(|| play.link())
     }
 
     fn standard(&self) -> ProtocolSettings {

@@ -150,8 +150,8 @@ impl Trial {
     }
 
     fn check(&mut self) {
-        if let Some(broken) = self.sim.violations().iter().find(|it| self.holds.contains(&it.property)) {
-            self.fail(&format!("{broken:?}"));
+        if let Some(violation) = self.sim.violations().iter().find(|it| self.holds.contains(&it.property)) {
+            self.fail(&format!("{violation:?}"));
         }
         for event in self.sim.last_step() {
             match event.what {

@@ -9,9 +9,9 @@ fn the_stored_links_encode_their_scenarios() {
     for name in ["newcomer", "kraft", "figure-7", "figure-8d"] {
         let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("scenarios/{name}.json"));
         let text = std::fs::read_to_string(path).expect("the file is there");
-        let record = Run::from_json(&text).expect("a good scenario");
-        check(format!("scenarios/{name}.link"), &record.to_link());
-        assert!(name != "newcomer" || record == Run::newcomer(), "the page's own newcomer");
+        let run = Run::from_json(&text).expect("a good scenario");
+        check(format!("scenarios/{name}.link"), &run.to_link());
+        assert!(name != "newcomer" || run == Run::newcomer(), "the page's own newcomer");
     }
 }
 
@@ -23,12 +23,12 @@ fn every_stored_scenario_and_link_opens_without_a_warning() {
     let mut all = Vec::new();
     for entry in std::fs::read_dir(root.join("scenarios")).expect("a folder") {
         let path = entry.expect("an entry").path();
-        let record = match path.extension().and_then(|ending| ending.to_str()) {
+        let run = match path.extension().and_then(|ending| ending.to_str()) {
             Some("json") => Run::from_json(&read(&path)).expect("a good scenario"),
             Some("link") => Run::from_link(&read(&path)).expect("a good link").expect("a link"),
             _ => continue,
         };
-        all.push((path.display().to_string(), record));
+        all.push((path.display().to_string(), run));
     }
     for line in read(&root.join("tests/golden/links.txt")).lines().filter(|line| !line.starts_with('#')) {
         let mut words = line.split(' ');
@@ -36,8 +36,8 @@ fn every_stored_scenario_and_link_opens_without_a_warning() {
         all.push((name.to_owned(), Run::from_link(fragment).expect("a good link").expect("a link")));
     }
     assert!(all.len() > 80, "{}", all.len());
-    for (name, record) in all {
-        let session = raftwerk::session::Session::from_run(record).expect("it opens");
+    for (name, run) in all {
+        let session = raftwerk::session::Session::from_run(run).expect("it opens");
         assert_eq!(session.difference(), None, "{name}");
     }
 }
@@ -47,9 +47,9 @@ fn every_stored_scenario_and_link_opens_without_a_warning() {
 fn the_benchmark_link_is_up_to_date() {
     use raftwerk::session::Session;
     use raftwerk::sim::Command;
-    let mut record = Run::default().resized(25);
-    record.title = "Twenty records a second".into();
-    let mut session = Session::from_run(record).expect("a good record");
+    let mut run = Run::default().resized(25);
+    run.title = "Twenty records a second".into();
+    let mut session = Session::from_run(run).expect("a good record");
     while session.sim().now_us() < 5_000_000 {
         assert!(session.step());
     }
@@ -63,7 +63,7 @@ fn the_benchmark_link_is_up_to_date() {
         session.set_playhead(at_us);
         session.act(Command::Append { replica: leader, key: 1, value, count: 1 }).expect("it leads");
     }
-    let mut record = session.run();
-    (record.position, record.playhead_us) = (begins, 0);
-    check("tests/e2e/busy.link", &record.to_link());
+    let mut run = session.run();
+    (run.position, run.playhead_us) = (begins, 0);
+    check("tests/e2e/busy.link", &run.to_link());
 }

@@ -17,9 +17,9 @@ fn every_scenario_opens_runs_and_elects_a_leader_without_a_violation() {
         }
         count += 1;
         let text = fs::read_to_string(&path).expect("a file");
-        let record = Run::from_json(&text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-        raftwerk_course::files::check(&path, &(record.to_json() + "\n"));
-        let mut session = Session::from_run(record).expect("it opens");
+        let run = Run::from_json(&text).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
+        raftwerk_course::files::check(&path, &(run.to_json() + "\n"));
+        let mut session = Session::from_run(run).expect("it opens");
         let mut led = false;
         for _ in 0..2_000 {
             if !session.step() {
@@ -85,9 +85,9 @@ fn inconsistent_initial_states_name_their_field() {
     assert_eq!(again, Ok(Some(session.run())));
 
     let bad = |change: fn(&mut Run)| {
-        let mut record = good();
-        change(&mut record);
-        record.validate().expect_err("it contradicts itself").path
+        let mut run = good();
+        change(&mut run);
+        run.validate().expect_err("it contradicts itself").path
     };
     assert_eq!(
         bad(|it| {
@@ -107,13 +107,13 @@ fn inconsistent_initial_states_name_their_field() {
     assert_eq!(bad(|it| it.starts[2].log = vec![1, 2]), "starts[2].high_watermark");
     assert_eq!(bad(|it| it.starts[1].log = vec![1, 1]), "starts[0].high_watermark");
     let observers = |all: &[u8]| {
-        let mut record = good();
+        let mut run = good();
         let mut kraft = KRaftSettings::default();
         for &id in all {
             kraft.observers.insert(ReplicaId(id));
         }
-        record.protocol = ProtocolSettings::KRaft(kraft);
-        record.validate().map_err(|error| error.path)
+        run.protocol = ProtocolSettings::KRaft(kraft);
+        run.validate().map_err(|error| error.path)
     };
     assert_eq!(observers(&[2]), Err("starts[2].voted".into()), "an observer did not vote for itself");
     assert_eq!(observers(&[0, 1, 2]), Err("protocol.kraft.observers".into()));

@@ -55,8 +55,8 @@ fn rust() -> Result<()> {
         }),
         step("Clippy, wasm", || {
             let targets = ["--target", TARGET, "--features", "api,page", "--lib", "--bins", "--test", "web"];
-            let mut cargo = Toolchain::new(&[])?.command("cargo", true);
-            run(cargo.args(["clippy", "--quiet", "--keep-going"]).args(targets).args(DENY_WARNINGS))
+            let mut command = Toolchain::new(&[])?.command("cargo", true);
+            run(command.args(["clippy", "--quiet", "--keep-going"]).args(targets).args(DENY_WARNINGS))
         }),
         step("docs", || {
             let libraries = ["raftwerk", "raftwerk-core", "raftwerk-engine", "raftwerk-trace"];

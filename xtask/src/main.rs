@@ -103,10 +103,10 @@ struct Forwarded {
 impl Forwarded {
     /// Runs a `raftwerk` subcommand in the caller's directory and passes on its exit status.
     fn run(&self, subcommand: &str) -> Result<ExitCode> {
-        let mut cargo = Command::new("cargo");
-        cargo.args(["run", "--quiet", "--package", "raftwerk-cli", "--no-default-features", "--profile", "quick"]);
-        cargo.arg("--manifest-path").arg(process::root().join("Cargo.toml"));
-        let status = cargo.args(["--", subcommand]).args(&self.args).status()?;
+        let mut command = Command::new("cargo");
+        command.args(["run", "--quiet", "--package", "raftwerk-cli", "--no-default-features", "--profile", "quick"]);
+        command.arg("--manifest-path").arg(process::root().join("Cargo.toml"));
+        let status = command.args(["--", subcommand]).args(&self.args).status()?;
         Ok(status.code().and_then(|code| u8::try_from(code).ok()).map_or(ExitCode::FAILURE, ExitCode::from))
     }
 }

@@ -150,16 +150,16 @@ fn release_checks(options: &Options) -> Result<()> {
 
 /// A Cargo command for the product's crates. Every caller selects the same packages, so that they share one build.
 fn cargo_for_product(subcommand: &str) -> Command {
-    let mut cargo = cargo();
-    cargo.args([subcommand, "--quiet", "--no-default-features"]);
-    cargo.args(["--package", "raftwerk", "--package", "raftwerk-cli", "--package", "raftwerk-course"]);
-    cargo
+    let mut command = cargo();
+    command.args([subcommand, "--quiet", "--no-default-features"]);
+    command.args(["--package", "raftwerk", "--package", "raftwerk-cli", "--package", "raftwerk-course"]);
+    command
 }
 
 fn cargo_test() -> Command {
-    let mut cargo = cargo_for_product("test");
-    cargo.arg("--no-fail-fast");
-    cargo
+    let mut command = cargo_for_product("test");
+    command.arg("--no-fail-fast");
+    command
 }
 
 fn native() -> Result<()> {
@@ -174,10 +174,10 @@ fn all_seeds() -> OsString {
 /// The tests that compile the lower crates again, as unit tests or with other dependencies.
 fn cargo_test_crates() -> Command {
     let packages = ["raftwerk-core", "raftwerk-engine", "raftwerk-raft-rs", "raftwerk-trace"];
-    let mut cargo = cargo();
-    cargo.args(["test", "--quiet", "--no-fail-fast", "--tests", "--profile", "unoptimised"]);
-    cargo.args(packages.iter().flat_map(|name| ["--package", name]));
-    cargo
+    let mut command = cargo();
+    command.args(["test", "--quiet", "--no-fail-fast", "--tests", "--profile", "unoptimised"]);
+    command.args(packages.iter().flat_map(|name| ["--package", name]));
+    command
 }
 
 fn crates() -> Result<()> {
@@ -191,20 +191,20 @@ fn crates() -> Result<()> {
 }
 
 fn recorder() -> Result<()> {
-    let mut cargo = cargo_test();
-    cargo.args(["--test", "cli", "--", "--ignored", "recorder::"]).env(GO.variable, GO.require()?);
-    step("recorder tests in Go", || run(&mut cargo))
+    let mut command = cargo_test();
+    command.args(["--test", "cli", "--", "--ignored", "recorder::"]).env(GO.variable, GO.require()?);
+    step("recorder tests in Go", || run(&mut command))
 }
 
 fn web() -> Result<()> {
     CHROME.require()?;
-    let mut cargo = Toolchain::new(&[wasm_bindgen()?])?.command("cargo", true);
-    cargo.args(["test", "--target", TARGET, "--test", "web"]);
+    let mut command = Toolchain::new(&[wasm_bindgen()?])?.command("cargo", true);
+    command.args(["test", "--target", TARGET, "--test", "web"]);
     // With the settings of the quick build, only the test itself is compiled.
-    cargo.args(["--profile", "quick", "--features", "page"]);
-    cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner");
-    cargo.env("CHROMEDRIVER", CHROMEDRIVER.require()?).env("WASM_BINDGEN_TEST_TIMEOUT", "180");
-    step("wasm tests in Chromium", || run(&mut cargo))
+    command.args(["--profile", "quick", "--features", "page"]);
+    command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner");
+    command.env("CHROMEDRIVER", CHROMEDRIVER.require()?).env("WASM_BINDGEN_TEST_TIMEOUT", "180");
+    step("wasm tests in Chromium", || run(&mut command))
 }
 
 /// The paths of the test files in some directories, by name. Node.js 22 and later do not accept directories.

@@ -41,7 +41,8 @@ fn experiment_url() -> String {
 fn every_document_with_a_run_is_read_by_every_command() {
     let released = std::fs::read_to_string("../tests/golden/documents.txt").unwrap();
     let fragments: Vec<String> = released.lines().map(str::to_owned).chain([table(["1 1 2", "1 1", "1"])]).collect();
-    let urls = fragments.iter().flat_map(|it| [format!("{PAGE}#{it}\r\n"), format!("{PAGE}?view=protocol%23{it}).")]);
+    let urls =
+        fragments.iter().flat_map(|text| [format!("{PAGE}#{text}\r\n"), format!("{PAGE}?view=protocol%23{text}).")]);
     let step = json!({ "link": Run::newcomer().to_link(), "note": "Why?" });
     let walkthrough = json!({ "raftwerk_walkthrough": 1, "steps": [step] }).to_string();
     for text in urls.chain(fragments.clone()).chain([saved_run().1, walkthrough, experiment_url()]) {
@@ -57,8 +58,8 @@ fn a_state_table_starts_its_run_and_keeps_its_link() {
     let fragment = table(["1 1 2", "1 1", "1"]);
     let run = raftwerk(&["run", &fragment, "--json", "--events", "0"], "");
     assert!(run.stderr.contains("state table"), "{}", run.stderr);
-    let record = Run::from_link(run.json()["outcome"]["fragment"].as_str().unwrap()).unwrap().unwrap();
-    assert_eq!(record.starts.iter().map(|start| start.log.len()).collect::<Vec<_>>(), [3, 2, 1]);
+    let run = Run::from_link(run.json()["outcome"]["fragment"].as_str().unwrap()).unwrap().unwrap();
+    assert_eq!(run.starts.iter().map(|start| start.log.len()).collect::<Vec<_>>(), [3, 2, 1]);
     assert_eq!(raftwerk(&["link", &fragment, "--json"], "").json()["fragment"], fragment);
     assert!(Run::from_link(&fragment).unwrap_err().to_string().contains("state table"));
 }

@@ -27,7 +27,7 @@ fn outcomes_counts_every_run_and_links_to_each_outcome() {
     let scenario = r#"{"format":1,"protocol":{"classic":{}},"replicas":3}"#;
     let report = raftwerk(&["outcomes", "-", "--event", "1", "--runs", "50", "--json"], scenario).json();
     let outcomes = report["outcomes"].as_array().unwrap();
-    assert_eq!(outcomes.iter().map(|it| it["count"].as_u64().unwrap()).sum::<u64>(), 50);
+    assert_eq!(outcomes.iter().map(|value| value["count"].as_u64().unwrap()).sum::<u64>(), 50);
     for outcome in outcomes {
         let end = raftwerk(&["run", "-", "--json"], outcome["fragment"].as_str().unwrap()).json();
         assert_eq!(end["outcome"]["leader"]["node"], outcome["node"], "{outcome}");

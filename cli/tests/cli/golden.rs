@@ -53,7 +53,7 @@ fn every_subcommand_has_a_recording() {
     let (help, recordings) = (raftwerk(&["--help"], "").stdout, recordings());
     let (_, list) = help.split_once("Commands:\n").unwrap();
     for name in list.lines().map_while(|line| line.split_whitespace().next()).filter(|&name| name != "help") {
-        assert!(recordings.iter().any(|it| it["args"][0] == name), "{name} has no recording");
+        assert!(recordings.iter().any(|value| value["args"][0] == name), "{name} has no recording");
     }
 }
 

@@ -137,7 +137,7 @@ fn only_the_planted_bugs_are_found(output: &str) {
     ];
     let [sections, faults] = ["sections", "faults"].map(|key| report[key].as_array().unwrap());
     for section in sections {
-        let unchecked: Vec<_> = section["unchecked"].as_array().unwrap().iter().map(|it| &it["code"]).collect();
+        let unchecked: Vec<_> = section["unchecked"].as_array().unwrap().iter().map(|value| &value["code"]).collect();
         assert_eq!(unchecked, ["apply", "follower_commit"], "{section}");
     }
     let first_faults = sections.iter().enumerate().map(|(index, section)| {

@@ -13,52 +13,53 @@ use raftwerk::raft::checks::RuleName;
 
 impl Script {
     /// A beat at the last event, which must have made this change.
-    pub fn changed(&mut self, expected: Change) -> Result<Beat, String> {
+    pub fn beat_at_change(&mut self, expected: Change) -> Result<Beat, String> {
         let found = change(self.session.last_step(), false);
         claim(found == Some(expected), &format!("expected {expected:?}, but the event made {found:?}"))?;
         Ok(Beat { position: self.bookmark_position(), ..Beat::default() })
     }
 
     /// A beat at the last event, which marks nothing yet. It suits a sentence about the current state.
-    pub fn moment(&self) -> Beat {
+    pub fn beat_now(&self) -> Beat {
         Beat { position: self.session.position(), ..Beat::default() }
     }
 
     /// A beat at the node's first decision with this outcome after the position `after`, such as a rejected vote. Fails
     /// unless `rule` was the reason. The page explains the decision in a callout.
-    pub fn decided(&self, after: u64, node: u8, outcome: Outcome, rule: RuleName) -> Result<Beat, String> {
-        find(Decision::since(&self.session, after), node, outcome, rule)
+    pub fn decision_after(&self, after: u64, node: u8, outcome: Outcome, rule: RuleName) -> Result<Beat, String> {
+        find_decision(Decision::since(&self.session, after), node, outcome, rule)
     }
 
     /// Like [`Self::decision_after`], for the last such decision so far.
-    pub fn last_decided(&self, after: u64, node: u8, outcome: Outcome, rule: RuleName) -> Result<Beat, String> {
-        find(Decision::since(&self.session, after).into_iter().rev(), node, outcome, rule)
+    pub fn last_decision_after(&self, after: u64, node: u8, outcome: Outcome, rule: RuleName) -> Result<Beat, String> {
+        find_decision(Decision::since(&self.session, after).into_iter().rev(), node, outcome, rule)
     }
 
     /// Runs until the next node becomes a candidate. Returns it, and a beat that marks it.
     pub fn await_candidate(&mut self) -> Result<(u8, Beat), String> {
         let latest_term = self.nodes().map(|node| self.term(node)).max();
-        let candidate = |run: &Self| run.candidates().into_iter().find(|&node| Some(run.term(node)) > latest_term);
-        self.until("an election timeout", |run| candidate(run).is_some())?;
+        let candidate =
+            |script: &Self| script.candidates().into_iter().find(|&node| Some(script.term(node)) > latest_term);
+        self.run_until("an election timeout", |script| candidate(script).is_some())?;
         let node = candidate(self).ok_or("a node is a candidate")?;
-        Ok((node, self.moment().marking(&[node])))
+        Ok((node, self.beat_now().marking(&[node])))
     }
 
     /// Runs until the next node wins an election, which must be this one. Returns the beat of that decision.
     pub fn await_win(&mut self, node: u8) -> Result<Beat, String> {
         let (start, leaders) = (self.session.position(), self.leaders());
-        self.until("a new leader", |run| run.leaders().iter().any(|leader| !leaders.contains(leader)))?;
-        self.decided(start, node, Outcome::Win, RuleName::MajorityVotes)
+        self.run_until("a new leader", |script| script.leaders().iter().any(|leader| !leaders.contains(leader)))?;
+        self.decision_after(start, node, Outcome::Win, RuleName::MajorityVotes)
     }
 
     /// A beat at the last event, in which a leader must have rejected a membership change because of an earlier one.
-    pub fn rejected_change(&self, leader: u8) -> Result<Beat, String> {
+    pub fn beat_at_rejected_change(&self, leader: u8) -> Result<Beat, String> {
         claim(rejected_change(self.session.sim()) == Some(id(leader)), "the leader rejects the change")?;
-        Ok(Beat { is_decision: true, ..self.moment().marking(&[leader]) })
+        Ok(Beat { is_decision: true, ..self.beat_now().marking(&[leader]) })
     }
 }
 
-fn find(
+fn find_decision(
     decisions: impl IntoIterator<Item = (u64, Decision)>,
     node: u8,
     outcome: Outcome,
@@ -77,13 +78,13 @@ pub trait Marks {
     /// Marks these nodes, without a callout.
     fn marking(&self, nodes: &[u8]) -> Beat;
     /// Marks these nodes, and their log entries at an index, counted from 1.
-    fn framing(&self, nodes: &[u8], index: u64) -> Beat;
+    fn marking_entry(&self, nodes: &[u8], index: u64) -> Beat;
     /// Marks a client, counted from 1.
-    fn at_client(&self, client: u8) -> Beat;
+    fn marking_client(&self, client: u8) -> Beat;
     /// Marks a task in the executor panel, on the nodes that this beat marks.
-    fn at_task(&self, task: TaskMark) -> Beat;
+    fn marking_task(&self, task: TaskMark) -> Beat;
     /// The same beat, at which playback pauses until the reader continues.
-    fn stopping(&self) -> Beat;
+    fn pausing(&self) -> Beat;
 }
 
 impl Marks for Beat {
@@ -91,19 +92,19 @@ impl Marks for Beat {
         Self { position: self.position, nodes: nodes.to_vec(), ..Self::default() }
     }
 
-    fn framing(&self, nodes: &[u8], index: u64) -> Beat {
+    fn marking_entry(&self, nodes: &[u8], index: u64) -> Beat {
         Self { offset: Some(index - 1), ..self.marking(nodes) }
     }
 
-    fn at_client(&self, client: u8) -> Beat {
+    fn marking_client(&self, client: u8) -> Beat {
         Self { client: Some(client - 1), ..self.marking(&[]) }
     }
 
-    fn at_task(&self, task: TaskMark) -> Beat {
+    fn marking_task(&self, task: TaskMark) -> Beat {
         Self { task: Some(task), ..self.marking(&self.nodes) }
     }
 
-    fn stopping(&self) -> Beat {
+    fn pausing(&self) -> Beat {
         Self { stops: true, ..self.clone() }
     }
 }

@@ -3,7 +3,7 @@
 //! A chapter plays a part of a run while its opening sentences appear, may ask a question, and then plays on to show
 //! the answer. Each sentence has a [`Beat`], which places it in the run. The text itself is in the lesson's `en.toml`.
 
-use crate::challenges::design::Design;
+use crate::challenges::spec::ChallengeSpec;
 use raftwerk::lesson::beat::{Beat, Beats};
 use raftwerk::lesson::majorities::Group;
 use raftwerk::lesson::{self, Question};
@@ -19,8 +19,8 @@ pub struct Chapter {
     /// The position at which the answer can be seen.
     pub answer_position: Option<u64>,
     /// See [`Self::on_screen()`].
-    pub references: &'static str,
-    pub exercise: Option<fn() -> Design>,
+    pub on_screen: &'static str,
+    pub exercise: Option<fn() -> ChallengeSpec>,
     /// The majority that the student selects, if the chapter asks for one.
     pub group: Option<Group>,
     pub is_thumbnail: bool,
@@ -40,12 +40,12 @@ impl Chapter {
     }
 
     /// Multiple choice that the run cannot decide. The correct choice is the one without `wrong` in the text.
-    pub fn authored() -> Self {
+    pub fn choices_from_text() -> Self {
         Self::choices(&[])
     }
 
     /// The student picks a node. It is correct if the condition holds with that node in place of `ANY_NODE`.
-    pub fn node(condition: Condition) -> Self {
+    pub fn pick_node(condition: Condition) -> Self {
         Self::asking(Question::Node(condition))
     }
 
@@ -55,7 +55,7 @@ impl Chapter {
     }
 
     /// The student selects a majority, and the page builds a run for it.
-    pub fn majority(group: Group) -> Self {
+    pub fn pick_majority(group: Group) -> Self {
         Self { group: Some(group), ..Self::task(&[]) }
     }
 
@@ -70,31 +70,31 @@ impl Chapter {
     }
 
     /// Marks nodes in a chapter without beats.
-    pub fn highlighting(mut self, nodes: &[u8]) -> Self {
+    pub fn marking(mut self, nodes: &[u8]) -> Self {
         self.shared.looks_at = nodes.to_vec();
         self
     }
 
     /// Names what the text needs on screen, separated by spaces, such as `"log partition"`. `<votes` is needed only
     /// before the answer, and `>votes` only after it. `docs/maintaining/lessons.md` lists the names.
-    pub fn refers_to(self, references: &'static str) -> Self {
-        Self { references, ..self }
+    pub fn on_screen(self, on_screen: &'static str) -> Self {
+        Self { on_screen, ..self }
     }
 
     /// One beat for each sentence of the text's `says` field. The question is asked at the last one.
-    pub fn opening(mut self, beats: &[Beat]) -> Self {
+    pub fn opening_beats(mut self, beats: &[Beat]) -> Self {
         self.beats.opening = beats.to_vec();
         self.at(beats.last().expect("a chapter opens with a beat").position)
     }
 
     /// One beat for each sentence of the text's `shows` field. The answer is judged at the last one.
-    pub fn answer(mut self, beats: &[Beat]) -> Self {
+    pub fn answer_beats(mut self, beats: &[Beat]) -> Self {
         self.beats.answer = beats.to_vec();
         self.answered_at(beats.last().expect("an answer has a beat").position)
     }
 
     /// The moment and the nodes that the follow-up question (`why` in the text) is about, if not those of the answer.
-    pub fn follow_up(mut self, beat: Beat) -> Self {
+    pub fn follow_up_beat(mut self, beat: Beat) -> Self {
         self.beats.follow_up = Some(beat);
         self
     }
@@ -109,12 +109,12 @@ impl Chapter {
     }
 
     /// An ungraded challenge that follows the chapter.
-    pub fn exercise(self, design: fn() -> Design) -> Self {
-        Self { exercise: Some(design), ..self }
+    pub fn exercise(self, spec: fn() -> ChallengeSpec) -> Self {
+        Self { exercise: Some(spec), ..self }
     }
 
     /// The lesson's card in the list shows this chapter, instead of the first.
-    pub fn thumbnail(self) -> Self {
+    pub fn use_as_thumbnail(self) -> Self {
         Self { is_thumbnail: true, ..self }
     }
 }

@@ -22,6 +22,6 @@ pub const fn leads(node: u8) -> Condition {
 }
 
 /// The node knows that the entry at an offset is committed. Offsets count from 0, so offset 0 is index 1.
-pub const fn committed(node: u8, offset: u64) -> Condition {
+pub const fn committed_offset(node: u8, offset: u64) -> Condition {
     Condition::Committed { node, offset }
 }

@@ -6,8 +6,8 @@
 
 use crate::challenges::cases::{self, CASES};
 use crate::chapter::Chapter;
-use crate::plain::plain;
-use crate::plan::{Plan, Played, Topic};
+use crate::plain::uncompressed_link;
+use crate::plan::{LessonPlan, PlayedLesson, Topic};
 use crate::text::{self, LessonText};
 use crate::{lessons, scenarios};
 use raftwerk::lesson::beat::Beats;
@@ -20,14 +20,14 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 
 /// The lesson that is compiled into the page, so that it opens without a download.
-const EMBEDDED: &str = "who-leads";
-const VARIANTS: usize = 12;
+const EMBEDDED_LESSON: &str = "who-leads";
+const VARIANTS_MAX: usize = 12;
 const VARIANTS_MIN: usize = 10;
 const SEEDS_TRIED: u64 = 1_000;
 
 /// An entry of `lessons/all.json`.
 #[derive(Serialize)]
-struct Entry {
+struct LessonEntry {
     #[serde(flatten)]
     lesson: Lesson,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -48,14 +48,14 @@ struct Entry {
 }
 
 /// The entry of a ready-made scenario, which is listed with the lessons but has no script.
-fn scenario(name: &str) -> Entry {
-    Entry {
+fn scenario_entry(name: &str) -> LessonEntry {
+    LessonEntry {
         lesson: scenarios::card(name),
         challenge: None,
         beats: Vec::new(),
         exercises: BTreeMap::new(),
         groups: Vec::new(),
-        references: scenarios::references(name).iter().map(|&words| words.to_owned()).collect(),
+        references: scenarios::on_screen(name).iter().map(|&names| names.to_owned()).collect(),
     }
 }
 
@@ -64,14 +64,14 @@ fn lesson_id(folder: &str) -> String {
 }
 
 /// The first seeds whose claims hold, each with its result.
-fn play(plan: &Plan) -> Result<Vec<(u64, Played)>, String> {
+fn play_variants(plan: &LessonPlan) -> Result<Vec<(u64, PlayedLesson)>, String> {
     let (mut accepted, mut first_error) = (Vec::new(), None);
     for seed in plan.seeds.iter().copied().chain((1..=SEEDS_TRIED).filter(|seed| !plan.seeds.contains(seed))) {
         match (plan.play)(seed) {
             Ok(played) => accepted.push((seed, played)),
             Err(error) => first_error = first_error.or(Some(format!("with seed {seed}, this claim fails: {error}"))),
         }
-        if accepted.len() == VARIANTS {
+        if accepted.len() == VARIANTS_MAX {
             break;
         }
     }
@@ -82,7 +82,7 @@ fn play(plan: &Plan) -> Result<Vec<(u64, Played)>, String> {
 }
 
 /// Builds the final challenge. In the lessons that follow the paper, it also has variations, its [`cases`].
-fn challenge(plan: &Plan) -> Result<Challenge, String> {
+fn build_challenge(plan: &LessonPlan) -> Result<Challenge, String> {
     let mut challenge = (plan.challenge)().build()?;
     for case in (0..CASES).filter(|_| plan.topic == Topic::Paper) {
         challenge.cases.push(cases::build((plan.challenge)(), case).map_err(|error| format!("case {case}: {error}"))?);
@@ -90,18 +90,18 @@ fn challenge(plan: &Plan) -> Result<Challenge, String> {
     Ok(challenge)
 }
 
-fn exercises(chapters: &[Chapter]) -> Result<BTreeMap<usize, Challenge>, String> {
-    let designs = (1..).zip(chapters).filter_map(|(number, chapter)| Some((number, chapter.exercise?())));
-    designs
-        .map(|(number, design)| Ok((number, design.build().map_err(|error| format!("exercise {number}: {error}"))?)))
+fn build_exercises(chapters: &[Chapter]) -> Result<BTreeMap<usize, Challenge>, String> {
+    let specs = (1..).zip(chapters).filter_map(|(number, chapter)| Some((number, chapter.exercise?())));
+    specs
+        .map(|(number, spec)| Ok((number, spec.build().map_err(|error| format!("exercise {number}: {error}"))?)))
         .collect()
 }
 
 /// What a chapter needs on screen. If its exercise has needs of its own, they follow after ` | `.
-fn references(chapter: &Chapter) -> String {
-    match chapter.exercise.map(|design| design().refers_to) {
-        Some(exercise) if !exercise.is_empty() => format!("{} | {exercise}", chapter.references),
-        _ => chapter.references.to_owned(),
+fn on_screen(chapter: &Chapter) -> String {
+    match chapter.exercise.map(|spec| spec().on_screen) {
+        Some(exercise) if !exercise.is_empty() => format!("{} | {exercise}", chapter.on_screen),
+        _ => chapter.on_screen.to_owned(),
     }
 }
 
@@ -125,7 +125,7 @@ fn fit_to_text(chapters: &mut [Chapter], text: &LessonText) -> Result<(), String
 
 /// The part of a chapter that all variants share. For programs that ignore the beats, `looks_at` has the nodes that are
 /// marked when the question is asked, if all variants agree on them.
-fn shared_chapter(index: usize, played: &[(u64, Played)]) -> lesson::Chapter {
+fn shared_chapter(index: usize, played: &[(u64, PlayedLesson)]) -> lesson::Chapter {
     let mut variants = played.iter().map(|(_, played)| &played.chapters[index]);
     let first = variants.next().expect("a variant");
     let marked = |chapter: &Chapter| chapter.beats.opening.last().map(|beat| beat.nodes.clone());
@@ -134,35 +134,37 @@ fn shared_chapter(index: usize, played: &[(u64, Played)]) -> lesson::Chapter {
 }
 
 /// Plays and assembles one lesson. `next` is the id of the lesson that follows it.
-fn entry(name: String, plan: &Plan, next: String, text: &LessonText) -> Result<Entry, String> {
-    let mut played = play(plan)?;
+fn lesson_entry(name: String, plan: &LessonPlan, next: String, text: &LessonText) -> Result<LessonEntry, String> {
+    let mut played = play_variants(plan)?;
     played.iter_mut().try_for_each(|(_, played)| fit_to_text(&mut played.chapters, text))?;
-    let variant = |(seed, played): &(u64, Played)| Variant {
+    let variant = |(seed, played): &(u64, PlayedLesson)| Variant {
         seed: *seed,
         runs: played.runs.clone(),
         places: played.chapters.iter().map(|chapter| (chapter.position, chapter.answer_position)).collect(),
     };
     let variants: Vec<Variant> = played.iter().map(variant).collect();
-    let (_, Played { chapters, .. }) = &played[0];
+    let (_, PlayedLesson { chapters, .. }) = &played[0];
     let thumbnail = chapters.iter().find(|chapter| chapter.is_thumbnail).unwrap_or(&chapters[0]);
-    let still = variants[0].at(&thumbnail.shared, thumbnail.position).ok_or("a chapter names a run that is missing")?;
+    let thumbnail_session =
+        variants[0].at(&thumbnail.shared, thumbnail.position).ok_or("a chapter names a run that is missing")?;
     let has_beats = chapters.iter().any(|chapter| !chapter.beats.opening.is_empty());
-    let beats = |(_, played): &(u64, Played)| played.chapters.iter().map(|chapter| chapter.beats.clone()).collect();
-    Ok(Entry {
+    let beats =
+        |(_, played): &(u64, PlayedLesson)| played.chapters.iter().map(|chapter| chapter.beats.clone()).collect();
+    Ok(LessonEntry {
         lesson: Lesson {
             name,
             path: plan.topic as usize,
             minutes: plan.minutes,
-            still: plain(&still.run().to_link()),
+            still: uncompressed_link(&thumbnail_session.run().to_link()),
             next,
             chapters: (0..chapters.len()).map(|index| shared_chapter(index, &played)).collect(),
             variants,
         },
-        challenge: Some(challenge(plan).map_err(|error| format!("challenge: {error}"))?),
+        challenge: Some(build_challenge(plan).map_err(|error| format!("challenge: {error}"))?),
         beats: played.iter().filter(|_| has_beats).map(beats).collect(),
-        exercises: exercises(chapters)?,
+        exercises: build_exercises(chapters)?,
         groups: chapters.iter().filter_map(|chapter| chapter.group).collect(),
-        references: chapters.iter().map(references).chain([(plan.challenge)().refers_to.to_owned()]).collect(),
+        references: chapters.iter().map(on_screen).chain([(plan.challenge)().on_screen.to_owned()]).collect(),
     })
 }
 
@@ -178,17 +180,17 @@ fn all_or_errors<T>(results: impl Iterator<Item = Result<T, String>>) -> Result<
     if errors.is_empty() { Ok(values) } else { Err(errors.join("\n")) }
 }
 
-fn entries(english: &BTreeMap<String, LessonText>) -> Result<Vec<Entry>, String> {
+fn entries(english: &BTreeMap<String, LessonText>) -> Result<Vec<LessonEntry>, String> {
     let lessons = lessons::ALL.iter().enumerate().map(|(index, (folder, plan))| {
         let next_listed = lessons::ALL[index + 1..].iter().find(|(_, plan)| plan.successor.is_none());
         let next = plan.successor.or(next_listed.map(|&(folder, _)| folder)).map(lesson_id).unwrap_or_default();
         let name = lesson_id(folder);
-        entry(name.clone(), plan, next, &english[&name]).map_err(|error| format!("{folder}: {error}"))
+        lesson_entry(name.clone(), plan, next, &english[&name]).map_err(|error| format!("{folder}: {error}"))
     });
-    all_or_errors(lessons.chain(scenarios::ALL.map(|name| Ok(scenario(name)))))
+    all_or_errors(lessons.chain(scenarios::ALL.map(|name| Ok(scenario_entry(name)))))
 }
 
-fn lesson_text(folder: &str, plan: &Plan, language: &str) -> Result<LessonText, String> {
+fn lesson_text(folder: &str, plan: &LessonPlan, language: &str) -> Result<LessonText, String> {
     let successor = plan.successor.map(|name| {
         let title = text::lesson(&name.replace('-', "_"), language)?.title;
         Ok::<_, String>(Successor { name: name.to_owned(), title })
@@ -202,11 +204,11 @@ fn texts(language: &str) -> Result<BTreeMap<String, LessonText>, String> {
     Ok(all_or_errors(lessons)?.into_iter().chain(text::scenarios(language)?).collect())
 }
 
-fn compact(value: &impl Serialize) -> String {
+fn compact_json(value: &impl Serialize) -> String {
     serde_json::to_string(value).expect("plain data")
 }
 
-fn pretty(value: &impl Serialize) -> String {
+fn pretty_json(value: &impl Serialize) -> String {
     serde_json::to_string_pretty(value).expect("plain data") + "\n"
 }
 
@@ -216,23 +218,23 @@ fn pretty(value: &impl Serialize) -> String {
 /// A line for each lesson whose script, challenge or text is faulty.
 pub fn lessons() -> Result<Vec<(String, String)>, String> {
     let mut files = Vec::new();
-    for language in TONGUES.iter().map(|tongue| tongue.code) {
+    for language in TONGUES.iter().map(|language| language.code) {
         let mut texts = texts(language)?;
-        files.push((format!("lessons/{language}.json"), pretty(&texts)));
+        files.push((format!("lessons/{language}.json"), pretty_json(&texts)));
         // A first visit does not need the answers, which load with the other lessons.
-        let first = texts.remove(EMBEDDED).map(|text| LessonText { answers: Vec::new(), ..text });
-        files.push((format!("locales/{language}/first-lesson.json"), pretty(&serde_json::json!(first))));
+        let first = texts.remove(EMBEDDED_LESSON).map(|text| LessonText { answers: Vec::new(), ..text });
+        files.push((format!("locales/{language}/first-lesson.json"), pretty_json(&serde_json::json!(first))));
     }
     let entries = entries(&texts("en")?)?;
     let with_chapters = entries.iter().filter(|entry| !entry.references.is_empty());
     let references: BTreeMap<_, _> = with_chapters.map(|entry| (&entry.lesson.name, &entry.references)).collect();
-    let embedded = entries.iter().find(|entry| entry.lesson.name == EMBEDDED);
+    let embedded = entries.iter().find(|entry| entry.lesson.name == EMBEDDED_LESSON);
     // One line for each lesson keeps the differences between versions readable.
-    let lines: Vec<String> = entries.iter().map(compact).collect();
+    let lines: Vec<String> = entries.iter().map(compact_json).collect();
     files.extend([
         ("lessons/all.json".to_owned(), format!("[\n{}\n]\n", lines.join(",\n"))),
-        ("crates/core/src/lesson/first.json".to_owned(), compact(&embedded) + "\n"),
-        ("src/app/stage/run/model/references.json".to_owned(), pretty(&references)),
+        ("crates/core/src/lesson/first.json".to_owned(), compact_json(&embedded) + "\n"),
+        ("src/app/stage/run/model/references.json".to_owned(), pretty_json(&references)),
     ]);
     Ok(files)
 }

@@ -1,7 +1,7 @@
 //! What each [lesson](crate::lessons) gives the generator: a [`LessonPlan`] with its script and metadata, and the
 //! [`PlayedLesson`] that the script returns for each seed.
 
-use crate::challenges::design::Design;
+use crate::challenges::spec::ChallengeSpec;
 use crate::chapter::Chapter;
 use crate::script::{Script, claim};
 
@@ -18,13 +18,13 @@ pub enum Topic {
 }
 
 /// Plays a script with a seed. An error rejects the seed, and names the claim that failed.
-type Play = fn(u64) -> Result<Played, String>;
+type Play = fn(u64) -> Result<PlayedLesson, String>;
 
-pub struct Plan {
+pub struct LessonPlan {
     pub topic: Topic,
     pub play: Play,
     /// Describes the challenge that ends the lesson.
-    pub challenge: fn() -> Design,
+    pub challenge: fn() -> ChallengeSpec,
     /// How long a student is expected to need.
     pub minutes: u8,
     /// The seeds to try before all others. The first one that passes becomes the default variant.
@@ -33,8 +33,8 @@ pub struct Plan {
     pub successor: Option<&'static str>,
 }
 
-impl Plan {
-    pub const fn new(topic: Topic, play: Play, challenge: fn() -> Design) -> Self {
+impl LessonPlan {
+    pub const fn new(topic: Topic, play: Play, challenge: fn() -> ChallengeSpec) -> Self {
         Self { topic, play, challenge, minutes: 5, seeds: &[], successor: None }
     }
 
@@ -53,31 +53,31 @@ impl Plan {
 }
 
 /// The result of a script with one seed.
-pub struct Played {
+pub struct PlayedLesson {
     /// Each run, encoded as a link.
     pub runs: Vec<String>,
     pub chapters: Vec<Chapter>,
 }
 
-impl Played {
+impl PlayedLesson {
     /// Collects the runs and chapters. Rejects the seed if any run violates a safety property.
-    pub fn safe(runs: &[&Script], chapters: Vec<Chapter>) -> Result<Self, String> {
-        claim(runs.iter().all(|run| run.is_safe()), "every run is safe")?;
-        Self::new(runs, chapters)
+    pub fn expect_safe(scripts: &[&Script], chapters: Vec<Chapter>) -> Result<Self, String> {
+        claim(scripts.iter().all(|script| script.is_safe()), "every run is safe")?;
+        Self::new(scripts, chapters)
     }
 
     /// Collects the runs and chapters. Rejects the seed unless some run violates a safety property.
-    pub fn with_violation(runs: &[&Script], chapters: Vec<Chapter>) -> Result<Self, String> {
-        claim(runs.iter().any(|run| !run.is_safe()), "a run violates a safety property")?;
-        Self::new(runs, chapters)
+    pub fn expect_violation(scripts: &[&Script], chapters: Vec<Chapter>) -> Result<Self, String> {
+        claim(scripts.iter().any(|script| !script.is_safe()), "a run violates a safety property")?;
+        Self::new(scripts, chapters)
     }
 
-    fn new(runs: &[&Script], chapters: Vec<Chapter>) -> Result<Self, String> {
+    fn new(scripts: &[&Script], chapters: Vec<Chapter>) -> Result<Self, String> {
         for (chapter, number) in chapters.iter().zip(1..) {
             let is_ordered =
                 chapter.beats.opening.iter().chain(&chapter.beats.answer).is_sorted_by_key(|beat| beat.position);
             claim(is_ordered, &format!("the beats of chapter {number} are in order"))?;
         }
-        Ok(Self { runs: runs.iter().map(|run| run.link()).collect(), chapters })
+        Ok(Self { runs: scripts.iter().map(|script| script.link()).collect(), chapters })
     }
 }

@@ -30,7 +30,7 @@ use raftwerk::sim::{Command, EventName, LinkConditions, Property, SendOutcome, T
 use std::collections::BTreeMap;
 
 /// A latency so long that no message arrives by itself.
-const FAR_US: u32 = 600_000_000;
+const ENDLESS_LATENCY_US: u32 = 600_000_000;
 
 /// A message in flight: from, to, and its number on the link.
 type Flight = (ReplicaId, ReplicaId, u32);
@@ -41,9 +41,9 @@ pub struct Play {
     /// The messages in flight, oldest first.
     flights: Vec<Flight>,
     /// The messages that `1>2=a` has set aside, by name.
-    kept: BTreeMap<char, Flight>,
+    held: BTreeMap<char, Flight>,
     /// The responses to requests, such as `NOT_LEADER` or a value that was read.
-    said: Vec<String>,
+    responses: Vec<String>,
     /// The receiver and the number of each snapshot chunk that was sent.
     chunks: Vec<(u8, u8)>,
     /// The last value that `P` has written.
@@ -51,19 +51,19 @@ pub struct Play {
     /// The fatal errors with which nodes have stopped.
     pub faults: Vec<String>,
     /// How much time passes between two events, as long as nothing is due.
-    apart_us: u64,
+    event_gap_us: u64,
 }
 
 fn digits(text: &str) -> Vec<u8> {
     text.bytes().map(|digit| digit.checked_sub(b'0').expect("a digit")).collect()
 }
 
-fn set(text: &str) -> ReplicaSet {
+fn parse_nodes(text: &str) -> ReplicaSet {
     digits(text).into_iter().map(id).collect()
 }
 
 /// The settings that sequences assume unless they say otherwise.
-pub fn usual() -> ClassicSettings {
+pub fn default_settings() -> ClassicSettings {
     ClassicSettings {
         election_max_ms: 3_600_000,
         refused: WhenRefused::StepsDown,
@@ -73,59 +73,63 @@ pub fn usual() -> ClassicSettings {
 }
 
 /// The same Raft cluster in each of the two executor modes.
-pub fn both(servers: u8, change: impl Fn(&mut ClassicSettings)) -> [Play; 2] {
-    [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll].map(|form| Play::new(servers, form, &change))
+pub fn in_both_modes(servers: u8, change: impl Fn(&mut ClassicSettings)) -> [Play; 2] {
+    [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll].map(|mode| Play::new(servers, mode, &change))
 }
 
 /// Three nodes with the default settings, in both executor modes.
-pub fn three() -> [Play; 2] {
-    both(3, |_| ())
+pub fn three_nodes() -> [Play; 2] {
+    in_both_modes(3, |_| ())
 }
 
 /// A cluster in both executor modes, in which only the first `members` nodes start as members.
-pub fn of_which(members: u8, servers: u8) -> [Play; 2] {
-    both(servers, |raft| raft.newcomers = ReplicaSet::first(servers).without(ReplicaSet::first(members)))
+pub fn with_members(members: u8, servers: u8) -> [Play; 2] {
+    in_both_modes(servers, |raft| raft.newcomers = ReplicaSet::first(servers).without(ReplicaSet::first(members)))
 }
 
 impl Play {
-    pub fn new(servers: u8, form: ExecutorMode, change: impl Fn(&mut ClassicSettings)) -> Self {
-        let mut raft = usual();
+    pub fn new(servers: u8, mode: ExecutorMode, change: impl Fn(&mut ClassicSettings)) -> Self {
+        let mut raft = default_settings();
         change(&mut raft);
-        Self::of(servers, form, ProtocolSettings::Classic(raft))
+        Self::with_protocol(servers, mode, ProtocolSettings::Classic(raft))
     }
 
     /// Plays events for a viewer, with normal latencies and a little time between them. Returns a link that opens just
     /// before the first safety violation, or else before the last event.
-    pub fn shown(servers: u8, protocol: ProtocolSettings, events: &str) -> String {
-        let mut play = Self::of(servers, ExecutorMode::SeparateEvents, protocol);
+    pub fn demo_link(servers: u8, protocol: ProtocolSettings, events: &str) -> String {
+        let mut play = Self::with_protocol(servers, ExecutorMode::SeparateEvents, protocol);
         let mut settings = play.session.base().clone();
         settings.links = LinkConditions::default();
         play.session = Session::from_run(settings).expect("good settings");
-        play.apart_us = 8_000;
+        play.event_gap_us = 8_000;
         play.play(events);
-        let mut record = play.session.run().rewound();
-        let last = record.commands.last().map_or(0, |placed| placed.step);
-        let broken = play.session.sim().violations().first().map_or(last, |violation| violation.step - 1);
-        record.position = broken;
-        record.to_link()
+        let mut run = play.session.run().rewound();
+        let last = run.commands.last().map_or(0, |command| command.step);
+        let opening_position = play.session.sim().violations().first().map_or(last, |violation| violation.step - 1);
+        run.position = opening_position;
+        run.to_link()
     }
 
     /// A cluster of either protocol.
-    pub fn of(servers: u8, form: ExecutorMode, protocol: ProtocolSettings) -> Self {
-        let links = LinkConditions { latency_min_us: FAR_US, latency_max_us: FAR_US, ..LinkConditions::default() };
-        let client = ClientSettings { form, ..ClientSettings::default() };
-        let mut record = Run::new(protocol, servers, 1);
-        (record.links, record.client) = (links, client);
-        let session = Session::from_run(record).expect("good settings");
+    pub fn with_protocol(servers: u8, mode: ExecutorMode, protocol: ProtocolSettings) -> Self {
+        let links = LinkConditions {
+            latency_min_us: ENDLESS_LATENCY_US,
+            latency_max_us: ENDLESS_LATENCY_US,
+            ..LinkConditions::default()
+        };
+        let client = ClientSettings { form: mode, ..ClientSettings::default() };
+        let mut run = Run::new(protocol, servers, 1);
+        (run.links, run.client) = (links, client);
+        let session = Session::from_run(run).expect("good settings");
         Self {
             session,
             flights: Vec::new(),
-            kept: BTreeMap::new(),
-            said: Vec::new(),
+            held: BTreeMap::new(),
+            responses: Vec::new(),
             chunks: Vec::new(),
             value: 0,
             faults: Vec::new(),
-            apart_us: 0,
+            event_gap_us: 0,
         }
     }
 
@@ -133,7 +137,7 @@ impl Play {
     fn act(&mut self, command: Command) {
         let now_us = self.session.playhead_us();
         let next_us = self.session.next_due_us().saturating_sub(1);
-        self.session.set_playhead((now_us + self.apart_us).min(next_us).max(now_us));
+        self.session.set_playhead((now_us + self.event_gap_us).min(next_us).max(now_us));
         if self.session.act(command).is_err() {
             return;
         }
@@ -142,14 +146,18 @@ impl Play {
                 TraceEventKind::Sent { to, number, fate: SendOutcome::Flies, .. } => {
                     self.flights.push((event.replica, to, number));
                 }
-                TraceEventKind::Refused(why) => self.said.push(refused(why)),
-                TraceEventKind::Note(Either::Classic(Note::Answered { answer })) => self.said.push(answered(answer)),
-                TraceEventKind::Note(Either::Classic(Note::ChangeEnded { how })) => self.said.push(match how {
-                    ChangeEnd::Committed { index } => format!("OK({index})"),
-                    ChangeEnd::TimedOut => "TIMEOUT".into(),
-                    ChangeEnd::NotLeader => "NOT_LEADER".into(),
-                    ChangeEnd::Unknown => "UNKNOWN".into(),
-                }),
+                TraceEventKind::Refused(error) => self.responses.push(error_text(error)),
+                TraceEventKind::Note(Either::Classic(Note::Answered { answer: response })) => {
+                    self.responses.push(response_text(response))
+                }
+                TraceEventKind::Note(Either::Classic(Note::ChangeEnded { how: end })) => {
+                    self.responses.push(match end {
+                        ChangeEnd::Committed { index } => format!("OK({index})"),
+                        ChangeEnd::TimedOut => "TIMEOUT".into(),
+                        ChangeEnd::NotLeader => "NOT_LEADER".into(),
+                        ChangeEnd::Unknown => "UNKNOWN".into(),
+                    })
+                }
                 TraceEventKind::Note(Either::Classic(Note::ChunkSent { to, chunk, .. })) => {
                     self.chunks.push((to.0 + 1, chunk));
                 }
@@ -164,18 +172,18 @@ impl Play {
         self.session.run().to_link()
     }
 
-    fn fire(&mut self, replica: ReplicaId, kind: TimerKind) {
+    fn fire_timer(&mut self, replica: ReplicaId, kind: TimerKind) {
         let timer = Timer::new(kind);
         let Some((timers, _)) = self.session.sim().timers(replica) else { return };
         let number = timers.get(timer).number;
         self.act(Command::RunNow { event: EventName::Timer { replica, timer, number } });
     }
 
-    fn arrive(&mut self, (from, to, number): Flight, is_copy: bool) {
+    fn deliver(&mut self, (from, to, number): Flight, is_copy: bool) {
         self.act(Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } });
     }
 
-    fn lose(&mut self, is_lost: impl Fn(&Flight) -> bool) {
+    fn drop_messages(&mut self, is_lost: impl Fn(&Flight) -> bool) {
         let (lost, left) = std::mem::take(&mut self.flights).into_iter().partition(is_lost);
         self.flights = left;
         for (from, to, number) in Vec::from_iter::<Vec<Flight>>(lost) {
@@ -184,20 +192,20 @@ impl Play {
     }
 
     /// Delivers messages between these nodes until none is left, and drops all others.
-    fn deliver_among(&mut self, some: ReplicaSet) {
+    fn deliver_among(&mut self, nodes: ReplicaSet) {
         for _ in 0..10_000 {
-            self.lose(|(from, to, _)| !some.contains(*from) || !some.contains(*to));
+            self.drop_messages(|(from, to, _)| !nodes.contains(*from) || !nodes.contains(*to));
             if self.flights.is_empty() {
                 return;
             }
             let first = self.flights.remove(0);
-            self.arrive(first, false);
+            self.deliver(first, false);
         }
         panic!("it never ends\n#{}", self.link());
     }
 
     /// Advances the time in one jump, during which all nodes are paused.
-    fn pass(&mut self, ms: u64) {
+    fn advance_ms(&mut self, ms: u64) {
         let running: Vec<ReplicaId> =
             self.session.sim().ids().filter(|&id| self.session.sim().replica(id).is_some()).collect();
         for &replica in &running {
@@ -210,15 +218,15 @@ impl Play {
     }
 
     /// Removes the oldest message on a link such as `1>2` from `flights`, and returns it.
-    fn take(&mut self, link: &str) -> Option<Flight> {
+    fn take_oldest(&mut self, link: &str) -> Option<Flight> {
         let (from, to) = link.split_once('>').expect("two servers, like 1>2");
         let (from, to) = (id(digits(from)[0]), id(digits(to)[0]));
-        let place = self.flights.iter().position(|&(sender, receiver, _)| (sender, receiver) == (from, to))?;
-        Some(self.flights.remove(place))
+        let index = self.flights.iter().position(|&(sender, receiver, _)| (sender, receiver) == (from, to))?;
+        Some(self.flights.remove(index))
     }
 
     /// Blocks the link between two nodes, or all links of one node.
-    fn cut(&mut self, between: &[u8]) {
+    fn block_links(&mut self, between: &[u8]) {
         let others: Vec<u8> = match between {
             [_, other] => vec![*other],
             _ => (1..=self.session.sim().replicas()).filter(|other| *other != between[0]).collect(),
@@ -233,7 +241,7 @@ impl Play {
     /// Plays events that are separated by spaces.
     pub fn play(&mut self, events: &str) {
         for event in events.split_whitespace() {
-            self.event(event);
+            self.play_event(event);
         }
     }
 
@@ -242,49 +250,49 @@ impl Play {
         for event in events.split_whitespace() {
             let is_possible = match (event.split_once('='), event.strip_prefix('~')) {
                 (Some((link, _)), _) => {
-                    matches!(digits(&link.replace('>', ""))[..], [from, to] if self.flies(from, to))
+                    matches!(digits(&link.replace('>', ""))[..], [from, to] if self.is_in_flight(from, to))
                 }
-                (_, Some(name)) => name.chars().all(|name| self.kept.contains_key(&name)),
+                (_, Some(name)) => name.chars().all(|name| self.held.contains_key(&name)),
                 _ => true,
             };
             if is_possible {
-                self.event(event);
+                self.play_event(event);
             }
         }
     }
 
-    fn event(&mut self, event: &str) {
-        let everybody = ReplicaSet::first(self.session.sim().replicas());
-        if let Some((what, at)) = event.split_once('@') {
-            let replica = id(digits(at)[0]);
-            self.act(request(replica, what));
+    fn play_event(&mut self, event: &str) {
+        let all_nodes = ReplicaSet::first(self.session.sim().replicas());
+        if let Some((request_text, node_digit)) = event.split_once('@') {
+            let replica = id(digits(node_digit)[0]);
+            self.act(parse_request(replica, request_text));
             return;
         }
         if event.contains('>') {
             if let Some((link, name)) = event.split_once('=') {
-                let flight = self.take(link).unwrap_or_else(|| panic!("{event}: nothing flies there"));
-                self.kept.insert(name.chars().next().expect("a letter"), flight);
+                let flight = self.take_oldest(link).unwrap_or_else(|| panic!("{event}: nothing flies there"));
+                self.held.insert(name.chars().next().expect("a letter"), flight);
             } else if let Some(link) = event.strip_suffix('x') {
-                if let Some((from, to, number)) = self.take(link) {
+                if let Some((from, to, number)) = self.take_oldest(link) {
                     self.act(Command::Drop { from, to, number, is_copy: false });
                 }
-            } else if let Some(flight) = self.take(event) {
-                self.arrive(flight, false);
+            } else if let Some(flight) = self.take_oldest(event) {
+                self.deliver(flight, false);
             }
             return;
         }
         let (verb, rest) = event.split_at(event.find(|c: char| c.is_ascii_digit()).unwrap_or(event.len()));
-        let (who, times) = rest.split_once('x').unwrap_or((rest, "1"));
-        let first = || id(digits(who)[0]);
+        let (node_digits, times) = rest.split_once('x').unwrap_or((rest, "1"));
+        let first = || id(digits(node_digits)[0]);
         match verb {
-            "*" => self.deliver_among(if rest.is_empty() { everybody } else { set(rest) }),
-            "x" => self.lose(|_| true),
-            "+" => self.pass(rest.parse().expect("milliseconds")),
+            "*" => self.deliver_among(if rest.is_empty() { all_nodes } else { parse_nodes(rest) }),
+            "x" => self.drop_messages(|_| true),
+            "+" => self.advance_ms(rest.parse().expect("milliseconds")),
             "T" => {
                 let timer = self.session.sim().replica(first()).and_then(Replica::campaigns_on);
-                self.fire(first(), timer.map_or(TimerKind::Election, |timer| timer.kind));
+                self.fire_timer(first(), timer.map_or(TimerKind::Election, |timer| timer.kind));
             }
-            "H" => self.fire(first(), TimerKind::Heartbeat),
+            "H" => self.fire_timer(first(), TimerKind::Heartbeat),
             "K" => self.act(Command::Crash { replica: first(), keep_unflushed: false }),
             "U" => self.act(Command::Restart { replica: first(), is_wiped: false }),
             "W" => {
@@ -303,12 +311,12 @@ impl Play {
                 let percent: u32 = times.parse().expect("percent");
                 self.act(Command::SetClock { replica: first(), rate_ppm: percent * 10_000 });
             }
-            "cut" => self.cut(&digits(rest)),
+            "cut" => self.block_links(&digits(rest)),
             "heal" => self.act(Command::Heal),
             _ if event.starts_with('~') => {
-                let (from, to, number) = self.kept[&event.chars().nth(1).expect("a letter")];
+                let (from, to, number) = self.held[&event.chars().nth(1).expect("a letter")];
                 self.act(Command::Duplicate { from, to, number, after_us: 0 });
-                self.arrive((from, to, number), true);
+                self.deliver((from, to, number), true);
             }
             _ => panic!("{event} is no event"),
         }
@@ -316,15 +324,15 @@ impl Play {
 
     // The state that tests inspect. Nodes count from 1.
 
-    pub fn at(&self, shown: u8) -> &ClassicReplica {
+    pub fn replica(&self, node: u8) -> &ClassicReplica {
         let replica =
-            self.session.sim().replica(id(shown)).unwrap_or_else(|| panic!("{shown} is down\n#{}", self.link()));
+            self.session.sim().replica(id(node)).unwrap_or_else(|| panic!("{node} is down\n#{}", self.link()));
         replica.classic().expect("it speaks the paper's Raft")
     }
 
     /// The responses since the last call.
-    pub fn said(&mut self) -> Vec<String> {
-        std::mem::take(&mut self.said)
+    pub fn take_responses(&mut self) -> Vec<String> {
+        std::mem::take(&mut self.responses)
     }
 
     /// The chunks that were sent to a server so far.
@@ -333,35 +341,38 @@ impl Play {
     }
 
     /// The terms of the entries that are in a server's log.
-    pub fn log(&self, shown: u8) -> Vec<u32> {
-        let log = self.at(shown).log();
-        (log.start().end_offset..log.end_offset()).filter_map(|at| log.get(at)).map(|entry| entry.epoch).collect()
+    pub fn log(&self, node: u8) -> Vec<u32> {
+        let log = self.replica(node).log();
+        (log.start().end_offset..log.end_offset())
+            .filter_map(|offset| log.get(offset))
+            .map(|entry| entry.epoch)
+            .collect()
     }
 
     /// The term and index of the last entry that has been compacted away.
-    pub fn base(&self, shown: u8) -> (u32, u64) {
-        let start = self.at(shown).log().start();
+    pub fn log_start(&self, node: u8) -> (u32, u64) {
+        let start = self.replica(node).log().start();
         (start.epoch, start.end_offset)
     }
 
-    pub fn snapshot(&self, shown: u8) -> Option<(u32, u64)> {
-        self.at(shown).snapshot().map(|snapshot| snapshot.last)
+    pub fn snapshot(&self, node: u8) -> Option<(u32, u64)> {
+        self.replica(node).snapshot().map(|snapshot| snapshot.last)
     }
 
-    pub fn x(&self, shown: u8) -> Option<u64> {
-        self.at(shown).listener().value(0)
+    pub fn x(&self, node: u8) -> Option<u64> {
+        self.replica(node).listener().value(0)
     }
 
-    pub fn commit(&self, shown: u8) -> u64 {
-        self.at(shown).commit_index()
+    pub fn commit_index(&self, node: u8) -> u64 {
+        self.replica(node).commit_index()
     }
 
-    pub fn role(&self, shown: u8) -> (RoleKind, u32) {
-        (self.at(shown).role().kind(), self.at(shown).term())
+    pub fn role(&self, node: u8) -> (RoleKind, u32) {
+        (self.replica(node).role().kind(), self.replica(node).term())
     }
 
-    pub fn leads(&self, shown: u8, term: u32) -> bool {
-        self.role(shown) == (RoleKind::Leader, term)
+    pub fn leads(&self, node: u8, term: u32) -> bool {
+        self.role(node) == (RoleKind::Leader, term)
     }
 
     /// The running leaders: who, and in which term.
@@ -369,54 +380,59 @@ impl Play {
         let sim = self.session.sim();
         let running = sim.ids().filter(|&id| sim.replica(id).is_some()).map(|id| id.0 + 1);
         running
-            .map(|shown| (shown, self.role(shown)))
-            .filter_map(|(shown, (role, term))| (role == RoleKind::Leader).then_some((shown, term)))
+            .map(|node| (node, self.role(node)))
+            .filter_map(|(node, (role, term))| (role == RoleKind::Leader).then_some((node, term)))
             .collect()
     }
 
     /// The index of a node's latest configuration, and its voters, old voters and learners.
-    pub fn members(&self, shown: u8) -> (u64, [Vec<u8>; 3]) {
-        let (index, it) = self.at(shown).members().latest();
-        (index, [it.voters, it.old, it.learners].map(|set| set.iter().map(|id| id.0 + 1).collect()))
+    pub fn members(&self, node: u8) -> (u64, [Vec<u8>; 3]) {
+        let (index, configuration) = self.replica(node).members().latest();
+        (
+            index,
+            [configuration.voters, configuration.old, configuration.learners]
+                .map(|set| set.iter().map(|id| id.0 + 1).collect()),
+        )
     }
 
     /// The voters of a node's latest configuration, which must not be joint or have learners.
-    pub fn voters(&self, shown: u8) -> Vec<u8> {
-        let (_, [voters, old, learners]) = self.members(shown);
+    pub fn voters(&self, node: u8) -> Vec<u8> {
+        let (_, [voters, old, learners]) = self.members(node);
         assert!(old.is_empty() && learners.is_empty(), "{old:?} {learners:?}");
         voters
     }
 
     /// Whether a message is in flight from one to another.
-    pub fn flies(&self, from: u8, to: u8) -> bool {
+    pub fn is_in_flight(&self, from: u8, to: u8) -> bool {
         self.flights.iter().any(|&(sender, receiver, _)| (sender, receiver) == (id(from), id(to)))
     }
 
-    pub fn broken(&self) -> Vec<Property> {
+    pub fn violated_properties(&self) -> Vec<Property> {
         self.session.sim().violations().iter().map(|violation| violation.property).collect()
     }
 }
 
-fn request(replica: ReplicaId, what: &str) -> Command {
-    if let Some((session, number)) = what.split_once('#') {
+fn parse_request(replica: ReplicaId, request_text: &str) -> Command {
+    if let Some((session, number)) = request_text.split_once('#') {
         let [session, number] = [session, number].map(|text| text.parse().expect("a number"));
         return Command::Ask { replica, ask: StateMachineRequest::Add { session, number, key: 0, by: 1 } };
     }
-    let (verb, who) = what.split_at(what.find(|c: char| c.is_ascii_digit()).unwrap_or(what.len()));
-    let change = |how| Command::ChangeMembers { replica, how, who: set(who) };
+    let (verb, node_digits) =
+        request_text.split_at(request_text.find(|c: char| c.is_ascii_digit()).unwrap_or(request_text.len()));
+    let change = |kind| Command::ChangeMembers { replica, how: kind, who: parse_nodes(node_digits) };
     match verb {
         "reg" => Command::Ask { replica, ask: StateMachineRequest::Register },
-        "to" => Command::Transfer { replica, to: set(who).iter().next() },
+        "to" => Command::Transfer { replica, to: parse_nodes(node_digits).iter().next() },
         "add" => change(MemberChange::Add),
         "rm" => change(MemberChange::Remove),
         "learn" => change(MemberChange::Learn),
         "set" => change(MemberChange::Replace),
-        _ => panic!("{what} is no request"),
+        _ => panic!("{request_text} is no request"),
     }
 }
 
-fn refused(why: RequestError) -> String {
-    match why {
+fn error_text(error: RequestError) -> String {
+    match error {
         RequestError::Transferring { to } => format!("TRANSFERRING({to})"),
         RequestError::NotATarget | RequestError::Change(ChangeError::Invalid) => "INVALID".into(),
         RequestError::NotLeader { .. }
@@ -430,8 +446,8 @@ fn refused(why: RequestError) -> String {
     }
 }
 
-fn answered(answer: ClientResponse) -> String {
-    match answer {
+fn response_text(response: ClientResponse) -> String {
+    match response {
         ClientResponse::Done { value: Some(value), .. } => value.to_string(),
         ClientResponse::Done { value: None, .. } => "not set".into(),
         ClientResponse::NotLeader { .. } => "NOT_LEADER".into(),

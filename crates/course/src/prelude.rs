@@ -4,7 +4,7 @@ pub use crate::beats::Marks;
 pub use crate::chapter::Chapter;
 pub use crate::conditions::*;
 pub use crate::nodes::{ANY_NODE, CLIENT, id};
-pub use crate::plan::{Plan, Played, Topic};
+pub use crate::plan::{LessonPlan, PlayedLesson, Topic};
 pub use crate::script::{Claim, RUN_START, Script, Timeouts, claim, initial_state};
 pub use raftwerk::decision::Outcome::*;
 pub use raftwerk::lesson::beat::{Beat, TaskMark};

@@ -10,7 +10,7 @@ use raftwerk::sim::{Action, ClientOptions, Command, Durations, Groups, LinkCondi
 #[derive(Clone, Copy, Debug)]
 pub enum Step {
     /// In milliseconds, like all times here.
-    Wait(u64),
+    WaitMs(u64),
     ForceTimeout(u8),
     Crash(u8),
     Restart(u8),
@@ -45,7 +45,7 @@ pub enum Step {
     ClientWrite(u64),
     ClientRead,
     /// The client writes at this interval.
-    WriteEvery(u32),
+    WriteEveryMs(u32),
     /// Sets how long a node's disk takes to sync.
     SetSyncTime(u8, u32, SyncMode),
     /// Sets how often a node's disk syncs. With 0, it syncs before the node acknowledges.
@@ -57,12 +57,12 @@ pub enum Step {
 impl Step {
     /// The simulator's actions for this step. Waiting has none, and is left to the caller.
     pub fn actions(self, sim: &Sim) -> Vec<Action> {
-        let message = |from, to| {
+        let oldest_message = |from, to| {
             let numbers = sim.flights().filter(|(key, _)| (key.from, key.to) == (id(from), id(to)));
             (id(from), id(to), numbers.map(|(key, _)| key.number).min().expect("a message in flight"))
         };
         let command = match self {
-            Self::Wait(_) => return Vec::new(),
+            Self::WaitMs(_) => return Vec::new(),
             Self::ForceTimeout(node) => Command::SetTimeout { replica: id(node), after_us: 0 },
             Self::Crash(node) => Command::Crash { replica: id(node), keep_unflushed: false },
             Self::Restart(node) => Command::Restart { replica: id(node), is_wiped: false },
@@ -85,21 +85,21 @@ impl Step {
                 Command::SetLink { link: Some((id(from), id(to))), conditions: latency(ms, ms) }
             }
             Self::DropMessage(from, to) => {
-                let (from, to, number) = message(from, to);
+                let (from, to, number) = oldest_message(from, to);
                 Command::Drop { from, to, number, is_copy: false }
             }
             Self::Hold(from, to) | Self::Release(from, to) => {
                 let is_held = matches!(self, Self::Hold(..));
-                let (from, to, number) = message(from, to);
+                let (from, to, number) = oldest_message(from, to);
                 Command::SetHeld { from, to, number, is_copy: false, is_held }
             }
             Self::Duplicate(from, to) => {
-                let (from, to, number) = message(from, to);
+                let (from, to, number) = oldest_message(from, to);
                 Command::Duplicate { from, to, number, after_us: 20_000 }
             }
             Self::Transfer(from, to) => Command::Transfer { replica: id(from), to: Some(id(to)) },
-            Self::ChangeMembers(node, how, who) => {
-                Command::ChangeMembers { replica: id(node), how, who: ids(who).collect::<ReplicaSet>() }
+            Self::ChangeMembers(node, change, nodes) => {
+                Command::ChangeMembers { replica: id(node), how: change, who: ids(nodes).collect::<ReplicaSet>() }
             }
             Self::TakeSnapshot(node) => Command::TakeSnapshot { replica: id(node) },
             Self::SetClockRate(node, percent) => Command::SetClock { replica: id(node), rate_ppm: percent * 10_000 },
@@ -108,7 +108,7 @@ impl Step {
             }
             Self::ClientWrite(value) => Command::ClientRequest { client: 0, key: 0, value },
             Self::ClientRead => Command::ClientRead { client: 0, key: 0 },
-            Self::WriteEvery(ms) => Command::SetRate { client: 0, every_us: ms * 1_000 },
+            Self::WriteEveryMs(ms) => Command::SetRate { client: 0, every_us: ms * 1_000 },
             Self::SetSyncTime(node, ms, mode) => {
                 return vec![Action::SetDurations {
                     replica: id(node),

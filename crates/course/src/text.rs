@@ -167,7 +167,7 @@ fn separator(language: &str) -> &'static str {
 }
 
 /// A beat's sentence without its markup, and its marked phrase.
-fn beat(written: &str) -> Result<(String, String), String> {
+fn parse_sentence(written: &str) -> Result<(String, String), String> {
     let written = written.replace(['[', ']'], "");
     let sentence = written.replace('*', "");
     if sentences(&sentence).len() != 1 {
@@ -182,7 +182,7 @@ fn beat(written: &str) -> Result<(String, String), String> {
 }
 
 /// The indexes of the choices by their positions. Empty if they have none.
-fn order(choices: &[Choice]) -> Result<Vec<usize>, String> {
+fn choice_order(choices: &[Choice]) -> Result<Vec<usize>, String> {
     if choices.iter().all(|choice| choice.position.is_none()) {
         return Ok(Vec::new());
     }
@@ -201,7 +201,7 @@ impl Prose {
             Self::Whole(text) => Ok(text),
             Self::Beats(written) => {
                 let (sentences, phrases): (Vec<_>, Vec<_>) =
-                    written.iter().map(|sentence| beat(sentence)).collect::<Result<_, _>>()?;
+                    written.iter().map(|sentence| parse_sentence(sentence)).collect::<Result<_, _>>()?;
                 marked.extend(phrases);
                 Ok(sentences.join(separator(language)))
             }
@@ -221,7 +221,7 @@ impl WrittenChapter {
             let last = then.as_mut().unwrap_or(&mut says);
             *last = [last.as_str(), constant(language, "lessons-rule"), &rule].join(separator(language));
         }
-        let order = order(&choices)?;
+        let order = choice_order(&choices)?;
         let (choices, corrections): (Vec<_>, Vec<_>) =
             choices.into_iter().map(|choice| (choice.text, choice.wrong)).unzip();
         let wrong = corrections.into_iter().chain(wrong).collect();

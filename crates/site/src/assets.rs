@@ -25,8 +25,12 @@ pub const SOURCES: &[&str] = &[
 ];
 
 /// Builds the files that the HTML in `source` links. `compile` supplies those of each wasm binary.
-pub(crate) fn expand(source: &str, root: &Path, mut compile: impl FnMut(&Binary) -> Result<Site>) -> Result<Site> {
-    let (mut site, mut html, mut copied) = (Site::default(), String::new(), 0);
+pub(crate) fn expand_links(
+    source: &str,
+    root: &Path,
+    mut compile: impl FnMut(&Binary) -> Result<Site>,
+) -> Result<Site> {
+    let (mut site, mut html, mut copied_up_to) = (Site::default(), String::new(), 0);
     for Ok(token) in Tokenizer::new_with_emitter(source, DefaultEmitter::<usize>::new_with_span()) {
         let Token::StartTag(tag) = token else { continue };
         if attribute(&tag, "data-trunk").is_none() {
@@ -36,11 +40,11 @@ pub(crate) fn expand(source: &str, root: &Path, mut compile: impl FnMut(&Binary)
             Some("rust") => add_binary(&mut site, &tag, &mut compile),
             _ => add_asset(&mut site, &tag, root),
         };
-        html += &source[copied..tag.span.start];
+        html += &source[copied_up_to..tag.span.start];
         html += &replacement.with_context(|| format!("index.html: {}", &source[tag.span.start..tag.span.end]))?;
-        copied = tag.span.end;
+        copied_up_to = tag.span.end;
     }
-    site.files.insert("index.html".into(), (html + &source[copied..]).into_bytes());
+    site.files.insert("index.html".into(), (html + &source[copied_up_to..]).into_bytes());
     Ok(site)
 }
 
@@ -111,7 +115,7 @@ mod tests {
     use super::*;
 
     fn build(html: &str) -> Result<Site> {
-        expand(html, Path::new(env!("CARGO_MANIFEST_DIR")), |_| bail!("no binary is expected"))
+        expand_links(html, Path::new(env!("CARGO_MANIFEST_DIR")), |_| bail!("no binary is expected"))
     }
 
     #[test]

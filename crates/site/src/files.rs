@@ -12,7 +12,7 @@ use walkdir::WalkDir;
 /// Files that the service worker does not cache by name. `index.html` is cached as `./`.
 const ONLINE_ONLY: [&str; 4] = ["offline.js", "embed.html", "picture.png", "index.html"];
 /// The wasm binary that parses imported logs and mail in a worker. It is cached when it is first used.
-pub(crate) const READER: &str = "raftwerk-logs";
+pub(crate) const LOG_READER: &str = "raftwerk-logs";
 
 /// The folder with a file for each lesson and language. The offline copy and the single file have all lessons anyway.
 pub(crate) const LINKED_LESSONS: &str = "lessons/linked/";

@@ -1,28 +1,28 @@
 //! Adds content hashes to the files that the page loads on demand, so that a tab never receives those of another
 //! version.
 
-use crate::files::{READER, Site, hash, on_demand_group};
+use crate::files::{LOG_READER, Site, hash, on_demand_group};
 use anyhow::{Context, Result};
 use std::collections::BTreeMap;
 
 impl Site {
     /// Adds the hashed names, and writes them into the scripts that load the files.
     pub fn hash_on_demand_files(&mut self) -> Result<()> {
-        self.hash_reader()?;
+        self.hash_log_reader()?;
         self.add_hashed_copies()
     }
 
     /// Adds a hash to the names of the log reader's script and wasm. They have none yet, because a script loads them,
     /// not the HTML.
-    fn hash_reader(&mut self) -> Result<()> {
+    fn hash_log_reader(&mut self) -> Result<()> {
         let mut files = Vec::new();
         for suffix in [".js", "_bg.wasm"] {
-            let name = format!("{READER}{suffix}");
+            let name = format!("{LOG_READER}{suffix}");
             files.push((suffix, self.files.remove(&name).with_context(|| format!("the site has no {name}"))?));
         }
-        let stem = format!("{READER}-{}", hash(&files));
+        let stem = format!("{LOG_READER}-{}", hash(&files));
         self.files.extend(files.into_iter().map(|(suffix, content)| (format!("{stem}{suffix}"), content)));
-        self.replace("bridge/reader.js", READER, &stem)
+        self.replace("bridge/reader.js", LOG_READER, &stem)
     }
 
     /// Copies each on-demand file to a hashed name. The originals stay, because cached pages of version 1.3 request

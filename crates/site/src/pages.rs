@@ -50,15 +50,15 @@ fn public_url(base: &str, path: &str) -> String {
 }
 
 /// Splits the path of a lesson's article, `read/<language>/<page>`, into its language and page.
-fn reading_page(path: &str) -> Option<(&str, &str)> {
+fn split_article_path(path: &str) -> Option<(&str, &str)> {
     path.strip_prefix("read/")?.split_once('/')
 }
 
 /// The links from a reading page to its versions in all languages, including its own.
 fn translations(base: &str, path: &str, paths: &[String]) -> String {
-    let Some((_, page)) = reading_page(path) else { return String::new() };
+    let Some((_, page)) = split_article_path(path) else { return String::new() };
     let link = |other: &String| {
-        let (language, _) = reading_page(other).filter(|&(_, other_page)| other_page == page)?;
+        let (language, _) = split_article_path(other).filter(|&(_, other_page)| other_page == page)?;
         Some(format!(r#"<link rel="alternate" hreflang="{language}" href="{}">"#, public_url(base, other)))
     };
     paths.iter().filter_map(link).collect()
@@ -154,7 +154,8 @@ mod tests {
             tags.filter_map(|tag| tag.strip_prefix(r#"link rel="alternate" "#)).collect()
         };
         for (name, end) in [("index", ""), ("timing", "timing.html")] {
-            let both = ["en", "zh"].map(|it| format!(r#"hreflang="{it}" href="https://example.org/read/{it}/{end}""#));
+            let both =
+                ["en", "zh"].map(|text| format!(r#"hreflang="{text}" href="https://example.org/read/{text}/{end}""#));
             assert_eq!(links(&format!("read/en/{name}.html")), both);
             assert_eq!(links(&format!("read/zh/{name}.html")), both);
         }

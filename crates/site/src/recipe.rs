@@ -1,6 +1,6 @@
 //! The steps that build the site, for the development server, `cargo xtask dist` and `cargo install` alike.
 
-use crate::assets::expand;
+use crate::assets::expand_links;
 use crate::files::Site;
 use crate::wasm::Compiler;
 use anyhow::Result;
@@ -22,7 +22,7 @@ impl Recipe<'_> {
     /// Builds all files that do not depend on the site's public address. [`Site::finish`] adds the others.
     pub fn build(&self) -> Result<Site> {
         let index = fs_err::read_to_string(self.root.join("index.html"))?;
-        let mut site = expand(&index, self.root, |binary| self.compiler.binary(binary))?;
+        let mut site = expand_links(&index, self.root, |binary| self.compiler.binary(binary))?;
         if let Some(minify) = self.minify {
             minify(&mut site)?;
         }

@@ -57,10 +57,10 @@ impl Compiler {
     }
 
     fn compile(&self, binary: &Binary) -> Result<()> {
-        let mut cargo = (self.cargo)();
-        cargo.args(["build", "--bin", binary.name, "--features", binary.features]);
-        cargo.args(["--target", TARGET, "--profile", self.profile, "--target-dir"]).arg(&self.target_dir);
-        ensure!(cargo.status().context("cannot start Cargo")?.success(), "compilation failed; see Cargo's output");
+        let mut command = (self.cargo)();
+        command.args(["build", "--bin", binary.name, "--features", binary.features]);
+        command.args(["--target", TARGET, "--profile", self.profile, "--target-dir"]).arg(&self.target_dir);
+        ensure!(command.status().context("cannot start Cargo")?.success(), "compilation failed; see Cargo's output");
         Ok(())
     }
 

@@ -13,53 +13,53 @@ use crate::text::{Answers, Events, GlossaryTerm, Phrases, Sentence, Terminology}
 
 impl<L: Localized> Answers for L {
     /// Puts the answer that `explain` has computed into words.
-    fn because(&self, words: &Terminology, question: Question, because: &QuestionAnswer) -> Sentence {
-        let entry = match question {
+    fn because(&self, terminology: &Terminology, question: Question, answer: &QuestionAnswer) -> Sentence {
+        let offset = match question {
             Question::WhyNotCommitted { offset } => offset,
             // The answers to these questions name no entry.
             Question::WhyNotElected { .. } | Question::WhyNobodyElected | Question::WhyRefused { .. } => 0,
         };
-        let cite = |kip, paper| if words.pulls { kip } else { paper };
+        let cite = |kip, paper| if terminology.pulls { kip } else { paper };
         let replication = cite("KIP-595 · Raft §5.3", "Raft §5.3");
-        let phrases = Phrases { language: self, terminology: words, rules: self.locale().rules };
-        match *because {
+        let phrases = Phrases { language: self, terminology, suffixes: self.locale().suffixes };
+        match *answer {
             QuestionAnswer::IsCommitted { holders } => {
-                say!(self, "because-is-committed", entry = self.locale().entry(words, entry), holders).by(words.source)
+                say!(self, "because-is-committed", entry = self.locale().entry(terminology, offset), holders).by(terminology.source)
             }
-            QuestionAnswer::NoSuchEntry => say!(self, "because-no-such-entry", entry = self.locale().entry(words, entry)),
+            QuestionAnswer::NoSuchEntry => say!(self, "because-no-such-entry", entry = self.locale().entry(terminology, offset)),
             QuestionAnswer::NoLeader { holders } => {
-                say!(self, "because-no-leader", entry = self.locale().entry(words, entry), holders).by(words.source)
+                say!(self, "because-no-leader", entry = self.locale().entry(terminology, offset), holders).by(terminology.source)
             }
             QuestionAnswer::NotInTheLeadersLog { leader } => {
-                say!(self, "because-not-in-the-leaders-log", leader, entry = self.locale().entry(words, entry))
+                say!(self, "because-not-in-the-leaders-log", leader, entry = self.locale().entry(terminology, offset))
                     .by(replication)
             }
             QuestionAnswer::WasCommitted { leader, epoch_start: start } => say!(
                 self,
                 "because-was-committed",
-                entry = self.locale().entry(words, entry),
+                entry = self.locale().entry(terminology, offset),
                 leader,
-                entry_word = words.entry,
-                term_word = words.epoch,
-                start = self.locale().index(words, start)
+                entry_word = terminology.entry,
+                term_word = terminology.epoch,
+                start = self.locale().index(terminology, start)
             )
             .by(cite("KAFKA-12619 · Raft §5.4.2", "Raft §5.4.2")),
             QuestionAnswer::OfAnOlderEpoch { leader, epoch_start: start } => say!(
                 self,
                 "because-older-term",
-                entry = self.locale().entry(words, entry),
-                term_word = words.epoch,
+                entry = self.locale().entry(terminology, offset),
+                term_word = terminology.epoch,
                 leader,
-                entry_word = words.entry,
-                start = self.locale().index(words, start)
+                entry_word = terminology.entry,
+                start = self.locale().index(terminology, start)
             )
             .by(cite("KAFKA-12619 · Raft §5.4.2", "Raft §5.4.2 · figure 8")),
-            QuestionAnswer::TooFewHaveIt { told: holders, need } if words.pulls => {
-                say!(self, "because-too-few-fetched", entry = self.locale().entry(words, entry), need, holders)
+            QuestionAnswer::TooFewHaveIt { told: holders, need } if terminology.pulls => {
+                say!(self, "because-too-few-fetched", entry = self.locale().entry(terminology, offset), need, holders)
                     .by(replication)
             }
             QuestionAnswer::TooFewHaveIt { told: holders, need } => {
-                say!(self, "because-too-few-matched", entry = self.locale().entry(words, entry), need, holders)
+                say!(self, "because-too-few-matched", entry = self.locale().entry(terminology, offset), need, holders)
                     .by(replication)
             }
             QuestionAnswer::Leads => say!(self, "because-leads"),
@@ -105,11 +105,11 @@ impl<L: Localized> Answers for L {
                 self.locale().paragraph(sentences.into_iter().flatten().map(Sentence::capital)).by(reference)
             }
             QuestionAnswer::VotesAreGone { gone: voters, need } => {
-                say!(self, "because-votes-cast", need, voters, term_word = words.epoch).by("Raft §5.2")
+                say!(self, "because-votes-cast", need, voters, term_word = terminology.epoch).by("Raft §5.2")
             }
             QuestionAnswer::Refused { by, note } => self.note(by, &note),
             QuestionAnswer::DisksReplaced { wiped, need } => phrases.disks_replaced(wiped, need),
-            QuestionAnswer::LeaseActive { refusing } => phrases.about("answer-lease-active", refusing).by("D §4.2.3"),
+            QuestionAnswer::LeaseActive { refusing } => phrases.about_nodes("answer-lease-active", refusing).by("D §4.2.3"),
             QuestionAnswer::TooSlow { round_trip_us, timeout_us } => phrases.too_slow(round_trip_us, timeout_us),
             QuestionAnswer::Unknown => say!(self, "answer-unknown"),
             QuestionAnswer::NotRefused => say!(self, "because-not-rejected"),
@@ -119,7 +119,7 @@ impl<L: Localized> Answers for L {
         .capital()
     }
 
-    fn property(&self, words: &Terminology, property: Property) -> (&'static str, String) {
+    fn property(&self, terminology: &Terminology, property: Property) -> (&'static str, String) {
         let name = match property {
             Property::ElectionSafety => self.label("property-election-safety"),
             Property::LeaderAppendOnly => self.label("property-leader-append-only"),
@@ -133,20 +133,32 @@ impl<L: Localized> Answers for L {
             Property::LinearizableReads => self.label("property-linearizable-reads"),
             Property::ExactlyOnce => self.label("property-exactly-once"),
         };
-        let (commit_word, _) = words.committed;
+        let (commit_word, _) = terminology.committed;
         let meaning = match property {
-            Property::ElectionSafety => text!(self, "guarantee-election-safety", term_word = words.epoch),
-            Property::LeaderAppendOnly => text!(self, "guarantee-leader-append-only", entries_word = words.entries),
+            Property::ElectionSafety => text!(self, "guarantee-election-safety", term_word = terminology.epoch),
+            Property::LeaderAppendOnly => {
+                text!(self, "guarantee-leader-append-only", entries_word = terminology.entries)
+            }
             Property::LogMatching => {
-                text!(self, "guarantee-log-matching", term_word = words.epoch, index_word = words.place)
+                text!(self, "guarantee-log-matching", term_word = terminology.epoch, index_word = terminology.place)
             }
             Property::LeaderCompleteness => {
-                text!(self, "guarantee-leader-completeness", entry_word = words.entry, term_word = words.epoch)
+                text!(
+                    self,
+                    "guarantee-leader-completeness",
+                    entry_word = terminology.entry,
+                    term_word = terminology.epoch
+                )
             }
             Property::StateMachineSafety => {
-                text!(self, "guarantee-state-machine-safety", entries_word = words.entries, index_word = words.place)
+                text!(
+                    self,
+                    "guarantee-state-machine-safety",
+                    entries_word = terminology.entries,
+                    index_word = terminology.place
+                )
             }
-            Property::MonotonicEpoch => text!(self, "guarantee-monotonic-epoch", term_word = words.epoch),
+            Property::MonotonicEpoch => text!(self, "guarantee-monotonic-epoch", term_word = terminology.epoch),
             Property::MonotonicCommit => text!(self, "guarantee-monotonic-commit", commit_word),
             Property::HighWatermarkOnMajority => {
                 text!(self, "guarantee-high-watermark-on-majority", commit_word)
@@ -161,8 +173,8 @@ impl<L: Localized> Answers for L {
     }
 
     /// A glossary term and its definition.
-    fn art(&self, words: &Terminology, art: GlossaryTerm) -> (&'static str, String) {
-        glossary::define(self.locale(), words, art)
+    fn art(&self, terminology: &Terminology, term: GlossaryTerm) -> (&'static str, String) {
+        glossary::define(self.locale(), terminology, term)
     }
 
     /// Links the glossary terms in a text.
@@ -170,9 +182,9 @@ impl<L: Localized> Answers for L {
         glossary::link_terms(self.locale(), before, text)
     }
 
-    fn violation(&self, words: &Terminology, violation: &Violation) -> Sentence {
+    fn violation(&self, terminology: &Terminology, violation: &Violation) -> Sentence {
         let locale = self.locale();
-        let (property, meaning) = self.property(words, violation.property);
+        let (property, meaning) = self.property(terminology, violation.property);
         let nodes = [violation.replica].into_iter().chain(violation.other).map(|id| locale.node(id));
         // For these properties, the offset is the end of the committed entries.
         let offset = match violation.property {
@@ -180,8 +192,8 @@ impl<L: Localized> Answers for L {
             Property::HighWatermarkOnMajority => violation.offset.and_then(|end| end.checked_sub(1)),
             _ => violation.offset,
         };
-        let entry = offset.map(|offset| locale.entry(words, offset));
-        let details = locale.list(nodes.chain([locale.term(words, violation.epoch)]).chain(entry));
+        let entry = offset.map(|offset| locale.entry(terminology, offset));
+        let details = locale.list(nodes.chain([locale.term(terminology, violation.epoch)]).chain(entry));
         say!(self, "guarantee-violated", property, event = violation.step, details, meaning)
     }
 }

@@ -9,7 +9,7 @@ use crate::text::keys::key_name;
 use crate::text::{Labels, Referent, Sentence};
 
 /// The name of an event, such as `link 2>3 #17`.
-fn named(event: EventName) -> Sentence {
+fn event_name(event: EventName) -> Sentence {
     match event {
         EventName::Delivery { from, to, number, is_copy } => {
             selectable(Referent::Message((from, to, number, is_copy)), event.to_string())
@@ -29,7 +29,7 @@ pub fn describe(locale: Locale, command: &Command) -> Sentence {
         Command::Restart { replica: node, is_wiped: true } => say!(locale, "command-restart-wiped", node),
         Command::Restart { replica: node, .. } => say!(locale, "command-restart", node),
         Command::Resign { replica: node } => say!(locale, "command-resign", node),
-        Command::ChangeMembers { replica: node, how, who: members } => match how {
+        Command::ChangeMembers { replica: node, how: change, who: members } => match change {
             MemberChange::Add => say!(locale, "command-add-voters", node, members),
             MemberChange::Remove => say!(locale, "command-remove-voters", node, members),
             MemberChange::Learn => say!(locale, "command-add-learners", node, members),
@@ -37,7 +37,7 @@ pub fn describe(locale: Locale, command: &Command) -> Sentence {
         },
         Command::Transfer { replica: node, to: Some(to) } => say!(locale, "command-transfer-to", node, to),
         Command::Transfer { replica: node, to: None } => say!(locale, "command-transfer", node),
-        Command::Ask { replica: node, ask } => match ask {
+        Command::Ask { replica: node, ask: request } => match request {
             StateMachineRequest::Read { key } => say!(locale, "command-read", node, key = key_name(key)),
             StateMachineRequest::Register => say!(locale, "command-register", node),
             StateMachineRequest::Add { session: 0, key, by, .. } => {
@@ -61,7 +61,7 @@ pub fn describe(locale: Locale, command: &Command) -> Sentence {
         Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } } => {
             say!(locale, "command-deliver", message = message((from, to, number, is_copy)))
         }
-        Command::RunNow { event } => say!(locale, "command-run-now", event = named(event)),
+        Command::RunNow { event } => say!(locale, "command-run-now", event = event_name(event)),
         Command::Drop { from, to, number, is_copy } => {
             say!(locale, "command-drop", message = message((from, to, number, is_copy)))
         }
@@ -78,10 +78,10 @@ pub fn describe(locale: Locale, command: &Command) -> Sentence {
             say!(locale, "command-delay", message = message((from, to, number, is_copy)), delay = locale.span(by_us))
         }
         Command::Swap { one, other } => {
-            say!(locale, "command-swap", first = named(one.into()), second = named(other.into()))
+            say!(locale, "command-swap", first = event_name(one.into()), second = event_name(other.into()))
         }
         Command::PushBack { event, by_us } => {
-            say!(locale, "command-push-back", event = named(event), delay = locale.span(by_us))
+            say!(locale, "command-push-back", event = event_name(event), delay = locale.span(by_us))
         }
         Command::SpaceTimers { apart_us: 0 } => say!(locale, "command-align-timers"),
         Command::SpaceTimers { apart_us } => say!(locale, "command-stagger-timers", interval = locale.span(apart_us)),
@@ -105,13 +105,13 @@ pub fn describe(locale: Locale, command: &Command) -> Sentence {
         Command::Partition { groups } => say!(locale, "command-partition", count = groups.last() + 1),
         Command::Heal => say!(locale, "command-heal"),
         Command::AddClient { options } => {
-            let joins = match options.writes {
+            let client_added = match options.writes {
                 Writes::Set => say!(locale, "command-add-client"),
                 Writes::Add => say!(locale, "command-add-counter"),
                 Writes::AddOnce => say!(locale, "command-add-session-counter"),
             };
             locale.paragraph([
-                joins,
+                client_added,
                 say!(locale, "command-client-options", timeout = options.timeout_ms, attempts = options.attempts),
             ])
         }

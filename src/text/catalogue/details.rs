@@ -70,7 +70,7 @@ impl<L: Localized> Details for L {
         }
     }
 
-    fn value(&self, words: &Terminology, value: Value) -> Sentence {
+    fn value(&self, terminology: &Terminology, value: Value) -> Sentence {
         match value {
             Value::Number(number) => number.into(),
             Value::Signed(number) => number.to_string().into(),
@@ -87,14 +87,19 @@ impl<L: Localized> Details for L {
             }
             // The last leader change of which the state machine was notified.
             Value::Told(None) => say!(self, "value-not-notified"),
-            Value::Told(Some((epoch, leader))) => self.told(words, epoch, leader),
+            Value::Told(Some((epoch, leader))) => self.told(terminology, epoch, leader),
             Value::EpochEnd(end) => {
-                say!(self, "value-epoch-end", epoch = self.locale().term(words, end.epoch), offset = end.end_offset)
+                say!(
+                    self,
+                    "value-epoch-end",
+                    epoch = self.locale().term(terminology, end.epoch),
+                    offset = end.end_offset
+                )
             }
             Value::Records(Some(records)) => {
                 let lines = (records.base()..).zip(records.entries());
                 let lines = lines.map(|(offset, entry)| {
-                    says!("{}@{} {}", words.number(offset), entry.epoch, self.payload(entry.payload))
+                    says!("{}@{} {}", terminology.number(offset), entry.epoch, self.payload(entry.payload))
                 });
                 lines.reduce(|before, next| says!("{}; {}", before, next)).unwrap_or_default()
             }
@@ -145,10 +150,10 @@ impl<L: Localized> Details for L {
         self.label("link-state-lost-in-transit")
     }
 
-    fn reply(&self, words: &Terminology, result: ReplyStatus) -> Sentence {
+    fn reply(&self, terminology: &Terminology, result: ReplyStatus) -> Sentence {
         match result {
             ReplyStatus::Committed { offset } => {
-                say!(self, "result-committed", offset = self.locale().index(words, offset))
+                say!(self, "result-committed", offset = self.locale().index(terminology, offset))
             }
             ReplyStatus::Declined { leader: Some(leader) } => say!(self, "result-redirect", leader),
             ReplyStatus::Declined { leader: None } => say!(self, "result-no-leader"),

@@ -10,23 +10,23 @@ use crate::sim::{ClientNote, ClientOperation, Command, CommandError, WAITING_MAX
 use crate::text::{Events, Labels, Language, Referent, Sentence, Terminology};
 
 impl<L: Localized> Events for L {
-    /// Joins the user's command, the step's cause, up to two client events (`calls`) and its effect. A fatal error or a
+    /// Joins the user's command, the step's cause, up to two client events (`client_events`) and its effect. A fatal error or a
     /// rejected request replaces them. A step is open while it still has tasks to run.
-    fn step(&self, words: &Terminology, explanation: &Explanation) -> Sentence {
+    fn step(&self, terminology: &Terminology, explanation: &Explanation) -> Sentence {
         let locale = self.locale();
         if let Some((node, fault)) = explanation.fault {
-            return self.fault(words, node, fault);
+            return self.fault(terminology, node, fault);
         }
         let opening = match &explanation.trigger {
             Trigger::Began => return say!(self, "event-began"),
-            Trigger::Delivery { is_wasted: true, .. } => return trigger(locale, explanation),
+            Trigger::Delivery { is_wasted: true, .. } => return describe_trigger(locale, explanation),
             Trigger::Command(command) => self.command(command),
             Trigger::Delivery { .. } | Trigger::Timer { .. } | Trigger::Task { .. } | Trigger::Client { .. } => {
                 Sentence::default()
             }
         };
         if let (Some((node, error)), []) = (explanation.refused, explanation.calls.as_slice()) {
-            return locale.paragraph([opening, rejected(locale, words, node, error)]);
+            return locale.paragraph([opening, describe_rejection(locale, terminology, node, error)]);
         }
         let cause = explanation.why.as_ref().map(|(node, note)| self.note(*node, note));
         let effect = explanation.then.as_ref().map(|(node, note)| self.note(*node, note));
@@ -35,10 +35,11 @@ impl<L: Localized> Events for L {
         let is_acceptance =
             explanation.why.is_some_and(|(_, note)| note.summary().theme == NoteCategory::WRITE_ACCEPTED);
         let cause = cause.filter(|_| !is_acceptance || explanation.calls.is_empty());
-        let calls = explanation.calls.iter().take(2).map(|&(id, note)| call(locale, words, id, note));
-        let mut text = locale.paragraph([opening].into_iter().chain(cause).chain(calls).chain(effect));
+        let client_events =
+            explanation.calls.iter().take(2).map(|&(id, note)| describe_client_note(locale, terminology, id, note));
+        let mut text = locale.paragraph([opening].into_iter().chain(cause).chain(client_events).chain(effect));
         if text.is_empty() {
-            text = trigger(locale, explanation);
+            text = describe_trigger(locale, explanation);
         }
         if explanation.is_open {
             text = locale.paragraph([text, say!(self, "event-more-tasks")]);
@@ -54,11 +55,11 @@ impl<L: Localized> Events for L {
         commands::describe(self.locale(), command)
     }
 
-    fn fault(&self, words: &Terminology, node: ReplicaId, fault: Fault) -> Sentence {
-        let (commit_word, _) = words.committed;
+    fn fault(&self, terminology: &Terminology, node: ReplicaId, fault: Fault) -> Sentence {
+        let (commit_word, _) = terminology.committed;
         match fault {
             Fault::ContradictoryLeader { epoch: term } => {
-                say!(self, "halt-contradictory-leader", node, term = self.locale().term(words, term))
+                say!(self, "halt-contradictory-leader", node, term = self.locale().term(terminology, term))
             }
             Fault::TruncationBelowHighWatermark { offset, high_watermark: committed } => {
                 say!(self, "halt-truncation", node, offset, commit_word, committed)
@@ -85,7 +86,7 @@ impl<L: Localized> Events for L {
 
 /// Describes a step in which no node decided anything by what triggered it. A delivery is wasted if its receiver is
 /// down.
-fn trigger(locale: Locale, explanation: &Explanation) -> Sentence {
+fn describe_trigger(locale: Locale, explanation: &Explanation) -> Sentence {
     match explanation.trigger {
         Trigger::Delivery { from, to, number, ref summary, is_wasted } => {
             let message = selectable(Referent::Message((from, to, number, false)), locale.message(summary));
@@ -106,8 +107,8 @@ fn trigger(locale: Locale, explanation: &Explanation) -> Sentence {
             say!(locale, "event-task-no-effect", node, task = locale.task(kind))
         }
         Trigger::Task { replica: node, kind: None } => say!(locale, "event-task-queued", node),
-        Trigger::Client { client, alarm } => {
-            say!(locale, "event-timer", owner = locale.client(client), timer = client_timer_name(locale, alarm))
+        Trigger::Client { client, alarm: timer } => {
+            say!(locale, "event-timer", owner = locale.client(client), timer = client_timer_name(locale, timer))
         }
         Trigger::Began | Trigger::Command(_) => Sentence::default(),
     }
@@ -115,7 +116,7 @@ fn trigger(locale: Locale, explanation: &Explanation) -> Sentence {
 }
 
 /// Describes the progress of a client request at `actor`, which is a client or a node.
-fn call(locale: Locale, words: &Terminology, actor: ReplicaId, note: ClientNote) -> Sentence {
+fn describe_client_note(locale: Locale, terminology: &Terminology, actor: ReplicaId, note: ClientNote) -> Sentence {
     match note {
         ClientNote::Asked { number, attempt: 0, to } => say!(locale, "call-sent", actor, number, to),
         ClientNote::Asked { number, attempt, to } => {
@@ -127,7 +128,7 @@ fn call(locale: Locale, words: &Terminology, actor: ReplicaId, note: ClientNote)
             actor,
             client = locale.client(client),
             number,
-            offset = locale.index(words, offset)
+            offset = locale.index(terminology, offset)
         ),
         ClientNote::Declined { client, number, leader: Some(leader) } => {
             say!(locale, "call-declined", actor, number, client = locale.client(client), leader)
@@ -142,13 +143,13 @@ fn call(locale: Locale, words: &Terminology, actor: ReplicaId, note: ClientNote)
             actor,
             client = locale.client(client),
             number,
-            offset = locale.index(words, offset)
+            offset = locale.index(terminology, offset)
         ),
         ClientNote::NoLonger { client, number } => {
             say!(locale, "call-leadership-lost", actor, client = locale.client(client), number)
         }
         ClientNote::Acknowledged { number, offset } => {
-            say!(locale, "call-acknowledged", actor, number, offset = locale.index(words, offset))
+            say!(locale, "call-acknowledged", actor, number, offset = locale.index(terminology, offset))
         }
         ClientNote::Heard { want: ClientOperation::Register, value, .. } => {
             say!(locale, "call-session-opened", actor, session = value.unwrap_or(0))
@@ -164,7 +165,7 @@ fn call(locale: Locale, words: &Terminology, actor: ReplicaId, note: ClientNote)
         }
         ClientNote::SessionEnded { number } => say!(locale, "call-session-ended", actor, number),
         ClientNote::AcknowledgedLate { number, offset } => {
-            say!(locale, "call-acknowledged-late", actor, number, offset = locale.index(words, offset))
+            say!(locale, "call-acknowledged-late", actor, number, offset = locale.index(terminology, offset))
         }
         ClientNote::Redirected { number, to } => say!(locale, "call-redirected", actor, number, to),
         ClientNote::BacksOff { number, to } => say!(locale, "call-backs-off", actor, number, to),
@@ -178,21 +179,26 @@ fn call(locale: Locale, words: &Terminology, actor: ReplicaId, note: ClientNote)
 }
 
 /// Says that a node rejected a request, and why.
-pub fn rejected(locale: Locale, words: &Terminology, node: ReplicaId, error: RequestError) -> Sentence {
+pub fn describe_rejection(locale: Locale, terminology: &Terminology, node: ReplicaId, error: RequestError) -> Sentence {
     let reason = match error {
         RequestError::Append(AppendError::NotLeader { epoch: term }) | RequestError::NotLeader { epoch: term } => {
-            say!(locale, "request-not-leader", term = locale.term(words, term))
+            say!(locale, "request-not-leader", term = locale.term(terminology, term))
         }
         RequestError::Append(AppendError::Ahead { epoch: term }) => {
-            say!(locale, "request-ahead", term = locale.term(words, term))
+            say!(locale, "request-ahead", term = locale.term(terminology, term))
         }
         RequestError::Append(AppendError::Nothing) => say!(locale, "request-nothing"),
         RequestError::Append(AppendError::TooLarge { count: entries }) => {
-            say!(locale, "request-too-large", entries = locale.entries(words, entries))
+            say!(locale, "request-too-large", entries = locale.entries(terminology, entries))
         }
         RequestError::Append(AppendError::Full) => say!(locale, "request-full"),
         RequestError::ResignAhead { epoch: term, current } => {
-            say!(locale, "request-resign-ahead", current = locale.term(words, current), term = locale.term(words, term))
+            say!(
+                locale,
+                "request-resign-ahead",
+                current = locale.term(terminology, current),
+                term = locale.term(terminology, term)
+            )
         }
         RequestError::NoSuchThing => say!(locale, "request-unsupported"),
         RequestError::Transferring { to } => say!(locale, "request-transferring", to),

@@ -5,7 +5,7 @@ use super::locale::{Locale, Localized, selectable};
 use crate::text::{GlossaryTerm, Referent, Sentence, Terminology};
 
 /// A term's name and definition. KRaft ([`Terminology::pulls`]) has other names for some.
-pub fn define(locale: Locale, words: &Terminology, term: GlossaryTerm) -> (&'static str, String) {
+pub fn define(locale: Locale, terminology: &Terminology, term: GlossaryTerm) -> (&'static str, String) {
     match term {
         GlossaryTerm::Node => (locale.label("glossary-node"), locale.label("glossary-node-meaning").into()),
         GlossaryTerm::Leader => (locale.label("glossary-leader"), locale.label("glossary-leader-meaning").into()),
@@ -20,25 +20,34 @@ pub fn define(locale: Locale, words: &Terminology, term: GlossaryTerm) -> (&'sta
         }
         GlossaryTerm::Committed => (
             locale.label("glossary-committed"),
-            text!(locale, "glossary-committed-meaning", entries_word = words.entries, term_word = words.epoch),
+            text!(
+                locale,
+                "glossary-committed-meaning",
+                entries_word = terminology.entries,
+                term_word = terminology.epoch
+            ),
         ),
         GlossaryTerm::Vote => {
-            (locale.label("glossary-vote"), text!(locale, "glossary-vote-meaning", term_word = words.epoch))
+            (locale.label("glossary-vote"), text!(locale, "glossary-vote-meaning", term_word = terminology.epoch))
         }
         GlossaryTerm::Term => (
-            if words.pulls { locale.label("glossary-epoch") } else { locale.label("glossary-term") },
-            text!(locale, "glossary-term-meaning", term_word = words.epoch),
+            if terminology.pulls { locale.label("glossary-epoch") } else { locale.label("glossary-term") },
+            text!(locale, "glossary-term-meaning", term_word = terminology.epoch),
         ),
         GlossaryTerm::Entry => (
-            if words.pulls { locale.label("glossary-record") } else { locale.label("glossary-entry") },
-            text!(locale, "glossary-entry-meaning", term_word = words.epoch),
+            if terminology.pulls { locale.label("glossary-record") } else { locale.label("glossary-entry") },
+            text!(locale, "glossary-entry-meaning", term_word = terminology.epoch),
         ),
         GlossaryTerm::Offset => (
-            if words.pulls { locale.label("glossary-offset") } else { locale.label("glossary-index") },
-            text!(locale, "glossary-index-meaning", first = words.first),
+            if terminology.pulls { locale.label("glossary-offset") } else { locale.label("glossary-index") },
+            text!(locale, "glossary-index-meaning", first = terminology.first),
         ),
         GlossaryTerm::HighWatermark => (
-            if words.pulls { locale.label("glossary-high-watermark") } else { locale.label("glossary-commit-index") },
+            if terminology.pulls {
+                locale.label("glossary-high-watermark")
+            } else {
+                locale.label("glossary-commit-index")
+            },
             locale.label("glossary-commit-index-meaning").into(),
         ),
     }
@@ -71,7 +80,7 @@ pub fn further_terms(locale: Locale) -> Vec<(&'static str, &'static str)> {
 
 /// Makes the first use of each term selectable, unless one of the `earlier_texts` already uses it. Each `forms-`
 /// message lists a term's word forms, separated by commas.
-pub fn link_terms(locale: Locale, before: &[&str], text: &str) -> Sentence {
+pub fn link_terms(locale: Locale, earlier_texts: &[&str], text: &str) -> Sentence {
     let terms = [
         (GlossaryTerm::Leader, locale.label("forms-leader")),
         (GlossaryTerm::Follower, locale.label("forms-follower")),
@@ -86,20 +95,20 @@ pub fn link_terms(locale: Locale, before: &[&str], text: &str) -> Sentence {
     ];
     let first_use = |(term, forms): (GlossaryTerm, &str)| {
         let find = |text: &str| forms.split(',').filter_map(|form| find_word(text, form.trim())).min();
-        find(text).filter(|_| before.iter().all(|text| find(text).is_none())).map(|range| (range, term))
+        find(text).filter(|_| earlier_texts.iter().all(|text| find(text).is_none())).map(|range| (range, term))
     };
     let mut found: Vec<_> = terms.into_iter().filter_map(first_use).collect();
     found.sort_by_key(|&(range, _)| range);
-    let (mut sentence, mut rest) = (Sentence::default(), 0);
+    let (mut sentence, mut copied_up_to) = (Sentence::default(), 0);
     for ((start, end), term) in found {
-        if start >= rest {
+        if start >= copied_up_to {
             sentence = sentence
-                .and(text[rest..start].to_owned().into())
+                .and(text[copied_up_to..start].to_owned().into())
                 .and(selectable(Referent::Art(term), text[start..end].to_owned()));
-            rest = end;
+            copied_up_to = end;
         }
     }
-    sentence.and(text[rest..].to_owned().into())
+    sentence.and(text[copied_up_to..].to_owned().into())
 }
 
 /// The byte range of the first whole `word`. Only cased letters extend a word, because Chinese has no spaces.

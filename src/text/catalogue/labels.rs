@@ -30,8 +30,8 @@ pub fn timer_name(locale: Locale, timer: Timer) -> Sentence {
     timer.peer.map_or_else(|| name.into(), |peer| say!(locale, "timer-for-peer", name, peer))
 }
 
-pub fn client_timer_name(locale: Locale, alarm: ClientTimer) -> &'static str {
-    match alarm {
+pub fn client_timer_name(locale: Locale, timer: ClientTimer) -> &'static str {
+    match timer {
         ClientTimer::Timeout => locale.label("timer-timeout"),
         ClientTimer::Retry => locale.label("timer-retry"),
         ClientTimer::Next => locale.label("timer-next-request"),
@@ -90,9 +90,9 @@ impl<L: Localized> Labels for L {
         if work.is_empty() { say!(self, "label-poll-idle") } else { say!(self, "label-poll-work", work) }
     }
 
-    fn last_task(&self, ran: CompletedTask) -> Sentence {
-        let (number, task) = (ran.number, self.task(ran.kind));
-        match ran.queued_for_us {
+    fn last_task(&self, completed: CompletedTask) -> Sentence {
+        let (number, task) = (completed.number, self.task(completed.kind));
+        match completed.queued_for_us {
             0 => say!(self, "label-last-task", number, task),
             us => say!(self, "label-last-task-queued", number, task, time = self.time(us)),
         }
@@ -120,11 +120,11 @@ impl<L: Localized> Labels for L {
             }
             EventName::Timer { replica, timer, .. } => self.pending_task(replica, timer_name(self.locale(), timer)),
             EventName::Task { replica, number } => self.pending_task(replica, say!(self, "label-task-number", number)),
-            EventName::Client { client, alarm, .. } => say!(
+            EventName::Client { client, alarm: timer, .. } => say!(
                 self,
                 "label-pending",
                 owner = self.locale().client(client),
-                event = client_timer_name(self.locale(), alarm)
+                event = client_timer_name(self.locale(), timer)
             )
             .capital(),
         }
@@ -139,14 +139,19 @@ impl<L: Localized> Labels for L {
         if is_held { self.label("label-held") } else { self.label("label-queued") }
     }
 
-    fn became(&self, words: &Terminology, role: RoleKind, term: u32) -> Sentence {
-        say!(self, "value-in-term", subject = words.role(role), term = self.locale().term(words, term))
+    fn became(&self, terminology: &Terminology, role: RoleKind, term: u32) -> Sentence {
+        say!(self, "value-in-term", subject = terminology.role(role), term = self.locale().term(terminology, term))
     }
 
     /// A node's role, or why it is down.
-    fn condition(&self, words: &Terminology, role: Option<RoleKind>, ended: Option<ShutdownOutcome>) -> &'static str {
-        match (role, ended) {
-            (Some(role), _) => words.role(role),
+    fn condition(
+        &self,
+        terminology: &Terminology,
+        role: Option<RoleKind>,
+        outcome: Option<ShutdownOutcome>,
+    ) -> &'static str {
+        match (role, outcome) {
+            (Some(role), _) => terminology.role(role),
             (None, Some(_)) => self.label("value-shut-down"),
             (None, None) => self.label("value-crashed"),
         }
@@ -154,14 +159,14 @@ impl<L: Localized> Labels for L {
 
     fn replica_name(
         &self,
-        words: &Terminology,
+        terminology: &Terminology,
         id: ReplicaId,
         state: &'static str,
         term: Option<u32>,
         is_paused: bool,
         group: Option<char>,
     ) -> Sentence {
-        let term = term.map(|term| self.locale().term(words, term));
+        let term = term.map(|term| self.locale().term(terminology, term));
         let paused = is_paused.then(|| say!(self, "label-paused"));
         let group = group.map(|letter| say!(self, "label-group", letter = letter.to_string()));
         let details = [Some(state.into()), term, paused, group].into_iter().flatten();
@@ -201,7 +206,14 @@ impl<L: Localized> Labels for L {
     }
 
     /// Describes a cell of the log table.
-    fn record(&self, words: &Terminology, payload: Payload, term: u32, state: usize, reason: Sentence) -> Sentence {
+    fn record(
+        &self,
+        terminology: &Terminology,
+        payload: Payload,
+        term: u32,
+        state: usize,
+        reason: Sentence,
+    ) -> Sentence {
         // In the order of `view::CellState`.
         let state = match state {
             0 => self.label("cell-uncommitted"),
@@ -214,16 +226,16 @@ impl<L: Localized> Labels for L {
             self,
             "cell-description",
             payload = self.payload(payload),
-            term = self.locale().term(words, term),
+            term = self.locale().term(terminology, term),
             state,
             reason
         )
     }
 
     /// The leader and term of which a state machine was last notified.
-    fn told(&self, words: &Terminology, term: u32, leader: Option<ReplicaId>) -> Sentence {
+    fn told(&self, terminology: &Terminology, term: u32, leader: Option<ReplicaId>) -> Sentence {
         let subject = leader.map_or_else(|| say!(self, "value-no-nodes"), |id| self.who(id));
-        say!(self, "value-in-term", subject, term = self.locale().term(words, term))
+        say!(self, "value-in-term", subject, term = self.locale().term(terminology, term))
     }
 
     fn position(&self, event: u64, tasks: u32, total: u64) -> String {

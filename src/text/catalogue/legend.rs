@@ -5,7 +5,7 @@ use crate::text::{LegendSection, LegendSymbol};
 
 /// Each symbol with its name and meaning, under headings. This is built once per language, so it can be leaked.
 pub fn legend_sections(locale: Locale) -> Vec<LegendSection> {
-    let section = |heading, signs: Vec<_>| -> LegendSection { (heading, signs.leak()) };
+    let section = |heading, symbols: Vec<_>| -> LegendSection { (heading, symbols.leak()) };
     vec![
         section(
             locale.label("legend-nodes"),
@@ -97,7 +97,7 @@ pub fn legend_sections(locale: Locale) -> Vec<LegendSection> {
 }
 
 /// Each keyboard shortcut with its effect.
-pub fn keys(locale: Locale) -> Vec<(&'static str, &'static str)> {
+pub fn shortcuts(locale: Locale) -> Vec<(&'static str, &'static str)> {
     vec![
         (locale.label("key-space"), locale.label("key-play")),
         ("→ ←", locale.label("key-step")),

@@ -3,7 +3,7 @@
 
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::client_number;
-use crate::text::changed_rules::Rules;
+use crate::text::changed_rules::Suffixes;
 use crate::text::fluent::{self, Argument};
 use crate::text::{Part, Referent, Sentence, Terminology};
 use std::fmt::Debug;
@@ -13,7 +13,7 @@ use std::fmt::Debug;
 #[derive(Clone, Copy, Debug)]
 pub struct Locale {
     pub code: &'static str,
-    pub rules: Rules,
+    pub suffixes: Suffixes,
 }
 
 /// A type that has a locale, and therefore implements [`Language`](crate::text::Language).
@@ -56,13 +56,13 @@ impl IntoArgument for ReplicaSet {
 }
 
 /// Text that selects `referent` when it is clicked.
-pub fn selectable(thing: Referent, text: String) -> Sentence {
-    Part::Thing(thing, text.into()).into()
+pub fn selectable(referent: Referent, text: String) -> Sentence {
+    Part::Thing(referent, text.into()).into()
 }
 
 impl Locale {
     pub const fn standard(code: &'static str) -> Self {
-        Self { code, rules: Rules::STANDARD }
+        Self { code, suffixes: Suffixes::STANDARD }
     }
 
     pub fn argument(self, value: impl IntoArgument) -> Argument {
@@ -95,18 +95,18 @@ impl Locale {
         selectable(Referent::Client(client), text!(self, "name-client", number = client + 1))
     }
 
-    pub fn term(self, words: &Terminology, number: u32) -> Sentence {
-        selectable(Referent::Term(number), self.numbered(words.epoch, number.into()))
+    pub fn term(self, terminology: &Terminology, number: u32) -> Sentence {
+        selectable(Referent::Term(number), self.numbered(terminology.epoch, number.into()))
     }
 
     /// `entry 5` or `record 4`.
-    pub fn entry(self, words: &Terminology, offset: u64) -> Sentence {
-        selectable(Referent::Entry(offset), self.numbered(words.entry, words.number(offset)))
+    pub fn entry(self, terminology: &Terminology, offset: u64) -> Sentence {
+        selectable(Referent::Entry(offset), self.numbered(terminology.entry, terminology.number(offset)))
     }
 
     /// `index 5` or `offset 4`.
-    pub fn index(self, words: &Terminology, offset: u64) -> Sentence {
-        selectable(Referent::Entry(offset), self.numbered(words.place, words.number(offset)))
+    pub fn index(self, terminology: &Terminology, offset: u64) -> Sentence {
+        selectable(Referent::Entry(offset), self.numbered(terminology.place, terminology.number(offset)))
     }
 
     pub fn numbered(self, noun: &str, number: u64) -> String {
@@ -114,9 +114,9 @@ impl Locale {
     }
 
     /// `4 entries` or `1 record`.
-    pub fn entries(self, words: &Terminology, count: impl Into<u64>) -> String {
+    pub fn entries(self, terminology: &Terminology, count: impl Into<u64>) -> String {
         let count: u64 = count.into();
-        if words.pulls { text!(self, "name-record-count", count) } else { text!(self, "name-entry-count", count) }
+        if terminology.pulls { text!(self, "name-record-count", count) } else { text!(self, "name-entry-count", count) }
     }
 
     pub fn list(self, items: impl IntoIterator<Item = impl Into<Sentence>>) -> Sentence {

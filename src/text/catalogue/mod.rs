@@ -11,7 +11,7 @@ macro_rules! say {
     (@value $name:ident $value:expr) => { $value };
     ($locale:expr, $id:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {{
         let locale = $locale.locale();
-        $crate::text::fluent::format_under(locale.code, locale.rules, $id, &[
+        $crate::text::fluent::format_with_rules(locale.code, locale.suffixes, $id, &[
             $((stringify!($name), locale.argument(say!(@value $name $($value)?)))),*
         ])
     }};
@@ -51,10 +51,11 @@ impl<L: Localized> Language for L {
     }
 
     fn words(&self, family: Family) -> &'static Terminology {
-        static WORDS: [OnceLock<[Terminology; 2]>; fluent::COUNT] = [const { OnceLock::new() }; fluent::COUNT];
+        static TERMINOLOGIES: [OnceLock<[Terminology; 2]>; fluent::BUNDLE_COUNT] =
+            [const { OnceLock::new() }; fluent::BUNDLE_COUNT];
         let locale = self.locale();
-        let [kraft, classic] =
-            WORDS[fluent::index(locale.code)].get_or_init(|| [kraft::words(locale), classic::words(locale)]);
+        let [kraft, classic] = TERMINOLOGIES[fluent::bundle_index(locale.code)]
+            .get_or_init(|| [kraft::terminology(locale), classic::terminology(locale)]);
         match family {
             Family::KRaft => kraft,
             Family::Classic => classic,
@@ -64,12 +65,12 @@ impl<L: Localized> Language for L {
     fn message(&self, summary: &MessageSummary<AnyKind>) -> String {
         let MessageSummary { kind, epoch, verdict, entries } = *summary;
         match kind {
-            Either::KRaft(kind) => kraft::message(
+            Either::KRaft(kind) => kraft::message_name(
                 self.locale(),
                 self.words(Family::KRaft),
                 &MessageSummary { kind, epoch, verdict, entries },
             ),
-            Either::Classic(kind) => classic::message(
+            Either::Classic(kind) => classic::message_name(
                 self.locale(),
                 self.words(Family::Classic),
                 &MessageSummary { kind, epoch, verdict, entries },
@@ -88,8 +89,8 @@ impl<L: Localized> Language for L {
 fn message_label(locale: Locale, summary: &MessageSummary<AnyKind>) -> &'static str {
     let MessageSummary { kind, epoch, verdict, entries } = *summary;
     match kind {
-        Either::KRaft(kind) => kraft::label(locale, &MessageSummary { kind, epoch, verdict, entries }),
-        Either::Classic(kind) => classic::label(locale, &MessageSummary { kind, epoch, verdict, entries }),
+        Either::KRaft(kind) => kraft::flight_label(locale, &MessageSummary { kind, epoch, verdict, entries }),
+        Either::Classic(kind) => classic::flight_label(locale, &MessageSummary { kind, epoch, verdict, entries }),
     }
 }
 

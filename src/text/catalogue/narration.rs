@@ -12,27 +12,40 @@ use crate::sim::Property;
 use crate::text::{ChangeContext, Events, PageTexts, Phrases, Referent, Sentence, Terminology};
 
 /// `x = 3`, linked to its log entry.
-fn written(locale: Locale, write: Write) -> Sentence {
+fn write_name(locale: Locale, write: Write) -> Sentence {
     selectable(Referent::Entry(write.offset), locale.write(write.key, write.value))
 }
 
 /// Says which safety property is violated, or names the committed write that is `missing` if there is one.
-fn violation(locale: Locale, words: &Terminology, property: Property, term: u32, missing: Option<Write>) -> Sentence {
+fn violation(
+    locale: Locale,
+    terminology: &Terminology,
+    property: Property,
+    term: u32,
+    missing: Option<Write>,
+) -> Sentence {
     if let Some(write) = missing {
-        return say!(locale, "violated-write-lost", write = written(locale, write));
+        return say!(locale, "violated-write-lost", write = write_name(locale, write));
     }
-    let (commit_word, _) = words.committed;
+    let (commit_word, _) = terminology.committed;
     match property {
-        Property::ElectionSafety => say!(locale, "violated-election-safety", term = locale.term(words, term)).capital(),
+        Property::ElectionSafety => {
+            say!(locale, "violated-election-safety", term = locale.term(terminology, term)).capital()
+        }
         Property::LeaderAppendOnly => say!(locale, "violated-leader-append-only"),
         Property::LogMatching => {
-            say!(locale, "violated-log-matching", entry_word = words.entry, term_word = words.epoch)
+            say!(locale, "violated-log-matching", entry_word = terminology.entry, term_word = terminology.epoch)
         }
-        Property::LeaderCompleteness => say!(locale, "violated-leader-completeness", entry_word = words.entry),
+        Property::LeaderCompleteness => say!(locale, "violated-leader-completeness", entry_word = terminology.entry),
         Property::StateMachineSafety => {
-            say!(locale, "violated-state-machine-safety", entries_word = words.entries, index_word = words.place)
+            say!(
+                locale,
+                "violated-state-machine-safety",
+                entries_word = terminology.entries,
+                index_word = terminology.place
+            )
         }
-        Property::MonotonicEpoch => say!(locale, "violated-monotonic-epoch", term_word = words.epoch),
+        Property::MonotonicEpoch => say!(locale, "violated-monotonic-epoch", term_word = terminology.epoch),
         Property::MonotonicCommit => say!(locale, "violated-monotonic-commit", commit_word),
         Property::HighWatermarkOnMajority => say!(locale, "violated-high-watermark-on-majority"),
         Property::LeaderHighWatermark => {
@@ -43,17 +56,16 @@ fn violation(locale: Locale, words: &Terminology, property: Property, term: u32,
     }
 }
 
-pub fn headline(locale: Locale, words: &Terminology, headline: &Headline) -> Sentence {
+pub fn headline(locale: Locale, terminology: &Terminology, headline: &Headline) -> Sentence {
     match *headline {
         Headline::Broken { property, epoch, lacks, .. } => {
-            say!(locale, "headline-violation", violation = violation(locale, words, property, epoch, lacks))
+            say!(locale, "headline-violation", violation = violation(locale, terminology, property, epoch, lacks))
         }
-        Headline::Done(write) => say!(locale, "headline-committed", write = written(locale, write)),
+        Headline::Done(write) => say!(locale, "headline-committed", write = write_name(locale, write)),
         Headline::Leaders(ref leaders) => {
-            let list =
-                locale.list(leaders.iter().map(|&(node, term)| {
-                    say!(locale, "headline-leader-in-term", node, term = locale.term(words, term))
-                }));
+            let list = locale.list(leaders.iter().map(|&(node, term)| {
+                say!(locale, "headline-leader-in-term", node, term = locale.term(terminology, term))
+            }));
             say!(locale, "headline-leaders", count = leaders.len(), list)
         }
         Headline::TooFew { left: 0, .. } => say!(locale, "headline-no-voters"),
@@ -66,98 +78,115 @@ pub fn headline(locale: Locale, words: &Terminology, headline: &Headline) -> Sen
         }
         Headline::Rivals { candidates, need } => say!(locale, "headline-candidates", candidates, need).capital(),
         Headline::PreVote { candidates, votes, need } => {
-            Phrases { language: &locale, terminology: words, rules: locale.rules }.pre_vote(candidates, votes, need)
+            Phrases { language: &locale, terminology, suffixes: locale.suffixes }.pre_vote(candidates, votes, need)
         }
-        Headline::SplitVote { epoch, .. } => Phrases { language: &locale, terminology: words, rules: locale.rules }.split_vote(epoch),
+        Headline::SplitVote { epoch, .. } => {
+            Phrases { language: &locale, terminology, suffixes: locale.suffixes }.split_vote(epoch)
+        }
         Headline::Nobody => say!(locale, "headline-no-leader"),
         Headline::Waits { write, on: count, need, is_old } => {
-            let nodes = if words.pulls {
+            let nodes = if terminology.pulls {
                 text!(locale, "headline-controller-count", count)
             } else {
                 text!(locale, "headline-node-count", count)
             };
             if count < need && !is_old {
-                say!(locale, "headline-replicating", write = written(locale, write), nodes, need)
+                say!(locale, "headline-replicating", write = write_name(locale, write), nodes, need)
             } else if is_old {
-                say!(locale, "headline-older-term", write = written(locale, write), nodes, term_word = words.epoch)
+                say!(
+                    locale,
+                    "headline-older-term",
+                    write = write_name(locale, write),
+                    nodes,
+                    term_word = terminology.epoch
+                )
             } else {
-                say!(locale, "headline-replicated", write = written(locale, write), nodes)
+                say!(locale, "headline-replicated", write = write_name(locale, write), nodes)
             }
         }
         Headline::Leads { leader, epoch: term, is_alone: true } => {
-            say!(locale, "headline-leads-alone", leader, term = locale.term(words, term)).capital()
+            say!(locale, "headline-leads-alone", leader, term = locale.term(terminology, term)).capital()
         }
         Headline::Leads { leader, epoch: term, .. } => {
-            say!(locale, "headline-leads", leader, term = locale.term(words, term)).capital()
+            say!(locale, "headline-leads", leader, term = locale.term(terminology, term)).capital()
         }
     }
 }
 
 /// One short sentence about the last change, for the line below the headline.
-pub fn brief(locale: Locale, words: &Terminology, change: Change, around: &ChangeContext) -> Sentence {
-    let ChangeContext { need, of: voters, left, role, epoch: term, leader, write, .. } = *around;
+pub fn brief(locale: Locale, terminology: &Terminology, change: Change, context: &ChangeContext) -> Sentence {
+    let ChangeContext { need, of: voters, left, role, epoch: term, leader, write, .. } = *context;
     match change {
         Change::Elected { .. } if voters == 1 => say!(locale, "brief-elected-alone"),
         Change::Elected { leader, .. } => say!(locale, "brief-elected", leader, need, voters),
-        Change::Campaigns(node) if around.is_by_hand => say!(locale, "brief-forced-timeout", node),
+        Change::Campaigns(node) if context.is_by_hand => say!(locale, "brief-forced-timeout", node),
         Change::Campaigns(node) => say!(locale, "brief-timeout", node),
         Change::Counted { candidate, from, is_yes: true } => say!(locale, "brief-vote-received", candidate, from),
         Change::Counted { candidate, from, .. } => say!(locale, "brief-rejection-received", candidate, from),
         Change::Vote { by: voter, to, is_yes: true } => {
-            say!(locale, "brief-vote-granted", voter, to, term = locale.term(words, term))
+            say!(locale, "brief-vote-granted", voter, to, term = locale.term(terminology, term))
         }
         Change::Vote { by: voter, to, .. } => say!(locale, "brief-vote-rejected", voter, to),
         Change::Stopped(node) if left < need => say!(locale, "brief-quorum-lost", node, need, left),
         Change::Stopped(node) if left == need => say!(locale, "brief-bare-quorum", node, left),
         Change::Stopped(node) => say!(locale, "brief-stopped", node, left),
-        Change::Started(node) => say!(locale, "brief-started", node, term = locale.term(words, term)),
-        Change::Network if around.is_whole => say!(locale, "brief-healed"),
+        Change::Started(node) => say!(locale, "brief-started", node, term = locale.term(terminology, term)),
+        Change::Network if context.is_whole => say!(locale, "brief-healed"),
         Change::Network => say!(locale, "brief-partitioned"),
         Change::Deposed(node) => match leader {
-            Some(leader) => say!(locale, "brief-steps-down-and-follows", node, leader, term = locale.term(words, term)),
-            None => say!(locale, "brief-steps-down", node, term = locale.term(words, term)),
+            Some(leader) => {
+                say!(locale, "brief-steps-down-and-follows", node, leader, term = locale.term(terminology, term))
+            }
+            None => say!(locale, "brief-steps-down", node, term = locale.term(terminology, term)),
         },
-        Change::Role(node) => match (role, leader, around.late) {
+        Change::Role(node) => match (role, leader, context.late) {
             (Some(RoleKind::Follower), Some(leader), _) => {
-                say!(locale, "brief-follows", node, leader, term = locale.term(words, term))
+                say!(locale, "brief-follows", node, leader, term = locale.term(terminology, term))
             }
             (_, _, Some(leader)) => say!(locale, "brief-late-leader", node, leader),
-            _ => say!(locale, "brief-term", node, term = locale.term(words, term)),
+            _ => say!(locale, "brief-term", node, term = locale.term(terminology, term)),
         },
         Change::Committed { .. } => say!(locale, "brief-committed", need, voters),
         Change::Log(node) => match write {
-            Some(write) if around.is_in_vain => {
-                say!(locale, "brief-conflicting-append", node, write = written(locale, write))
+            Some(write) if context.is_in_vain => {
+                say!(locale, "brief-conflicting-append", node, write = write_name(locale, write))
             }
-            Some(write) => say!(locale, "brief-append", node, write = written(locale, write)),
-            None if around.has_new_voters => say!(locale, "brief-configuration", node),
+            Some(write) => say!(locale, "brief-append", node, write = write_name(locale, write)),
+            None if context.has_new_voters => say!(locale, "brief-configuration", node),
             None => say!(locale, "brief-log-changed", node),
         },
         Change::Cut(node) => match leader {
-            Some(leader) => say!(locale, "brief-truncates-to-leader", node, entries_word = words.entries, leader),
-            None => say!(locale, "brief-truncates", node, entries_word = words.entries),
+            Some(leader) => say!(locale, "brief-truncates-to-leader", node, entries_word = terminology.entries, leader),
+            None => say!(locale, "brief-truncates", node, entries_word = terminology.entries),
         },
         Change::Noted { by, note } => locale.note(by, &note),
-        Change::Refused { by, why } => events::rejected(locale, words, by, why),
+        Change::Refused { by, why: error } => events::describe_rejection(locale, terminology, by, error),
     }
     .capital()
 }
 
 /// Introduces a cluster of `count` voters before anything has happened.
-pub fn introduction(locale: Locale, words: &Terminology, count: u32) -> Sentence {
+pub fn introduction(locale: Locale, terminology: &Terminology, count: u32) -> Sentence {
     match count {
         1 => say!(locale, "brief-start-alone"),
-        _ if words.pulls => say!(locale, "brief-start-kraft", count),
+        _ if terminology.pulls => say!(locale, "brief-start-kraft", count),
         _ => say!(locale, "brief-start-raft", count),
     }
 }
 
 /// Why a node is in its current state, such as a candidate that still lacks votes.
-pub fn reason(locale: Locale, words: &Terminology, reason: Reason) -> Sentence {
+pub fn reason(locale: Locale, terminology: &Terminology, reason: Reason) -> Sentence {
     match reason {
-        Reason::Down { epoch: term, entries: 0 } => say!(locale, "reason-down-empty", term = locale.term(words, term)),
+        Reason::Down { epoch: term, entries: 0 } => {
+            say!(locale, "reason-down-empty", term = locale.term(terminology, term))
+        }
         Reason::Down { epoch: term, entries } => {
-            say!(locale, "reason-down", term = locale.term(words, term), entries = locale.entries(words, entries))
+            say!(
+                locale,
+                "reason-down",
+                term = locale.term(terminology, term),
+                entries = locale.entries(terminology, entries)
+            )
         }
         Reason::Paused => say!(locale, "reason-paused"),
         Reason::Leads { of: 1, .. } => say!(locale, "reason-leads-alone"),
@@ -166,9 +195,11 @@ pub fn reason(locale: Locale, words: &Terminology, reason: Reason) -> Sentence {
         Reason::LeadsInVain { with: peers, of: voters } => {
             say!(locale, "reason-minority-leader", peers, count = peers.len() + 1, voters)
         }
-        Reason::LeftBehind { epoch: term } => say!(locale, "reason-stale-leader", term = locale.term(words, term)),
+        Reason::LeftBehind { epoch: term } => {
+            say!(locale, "reason-stale-leader", term = locale.term(terminology, term))
+        }
         Reason::Asks { votes, need } => say!(locale, "reason-candidate", votes, need),
-        Reason::CannotWin => say!(locale, "reason-cannot-win", term_word = words.epoch),
+        Reason::CannotWin => say!(locale, "reason-cannot-win", term_word = terminology.epoch),
         Reason::Follows(leader) => say!(locale, "reason-follows", leader),
         Reason::Observes { voters } if voters.len() > 5 => say!(locale, "reason-observes-many", count = voters.len()),
         Reason::Observes { voters } => say!(locale, "reason-observes", voters),
@@ -176,9 +207,12 @@ pub fn reason(locale: Locale, words: &Terminology, reason: Reason) -> Sentence {
         Reason::WouldLose { is_apart: true } => say!(locale, "reason-minority"),
         Reason::WouldLose { .. } => say!(locale, "reason-would-lose"),
         Reason::AsksPreVotes { votes, need } => say!(locale, "reason-pre-votes", votes, need),
-        Reason::LogBehind { own, ahead, theirs } => Phrases { language: &locale, terminology: words, rules: locale.rules }.log_behind(own, ahead, theirs),
+        Reason::LogBehind { own, ahead, theirs } => {
+            Phrases { language: &locale, terminology, suffixes: locale.suffixes }.log_behind(own, ahead, theirs)
+        }
         Reason::NewDisk => say!(locale, "reason-new-disk").by("KIP-853"),
-        Reason::LacksMajorityOf(voters) => Phrases { language: &locale, terminology: words, rules: locale.rules }.about("reason-lacks-majority", voters),
+        Reason::LacksMajorityOf(voters) => Phrases { language: &locale, terminology, suffixes: locale.suffixes }
+            .about_nodes("reason-lacks-majority", voters),
         Reason::Resigned => say!(locale, "reason-resigned"),
     }
 }

@@ -51,13 +51,13 @@ pub fn text(locale: Locale, notice: &Notice) -> String {
         Notice::Failed(failure) => failure.text(locale.code),
         Notice::LostRun => locale.label("notice-lost-run").into(),
         // The replay of a shared run has diverged. The text names the two points between which it did.
-        Notice::Differs(first, commands) => {
+        Notice::Differs(difference, command_count) => {
             let after = |number: usize| {
                 if number == 0 { say!(locale, "notice-the-start") } else { say!(locale, "notice-command", number) }
             };
-            let (from, to) = match *first {
+            let (from, to) = match *difference {
                 Difference::Command(index) => (after(index), after(index + 1)),
-                Difference::Moment => (after(*commands), say!(locale, "notice-the-shared-moment")),
+                Difference::Moment => (after(*command_count), say!(locale, "notice-the-shared-moment")),
             };
             text!(locale, "notice-differs", from, to)
         }

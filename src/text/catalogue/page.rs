@@ -53,20 +53,20 @@ impl<L: Localized> PageTexts for L {
         super::message_label(self.locale(), summary)
     }
 
-    fn headline(&self, words: &Terminology, headline: &Headline) -> Sentence {
-        narration::headline(self.locale(), words, headline)
+    fn headline(&self, terminology: &Terminology, headline: &Headline) -> Sentence {
+        narration::headline(self.locale(), terminology, headline)
     }
 
-    fn brief(&self, words: &Terminology, change: Change, around: &ChangeContext) -> Sentence {
-        narration::brief(self.locale(), words, change, around)
+    fn brief(&self, terminology: &Terminology, change: Change, context: &ChangeContext) -> Sentence {
+        narration::brief(self.locale(), terminology, change, context)
     }
 
-    fn start(&self, words: &Terminology, voters: u32) -> Sentence {
-        narration::introduction(self.locale(), words, voters)
+    fn start(&self, terminology: &Terminology, voters: u32) -> Sentence {
+        narration::introduction(self.locale(), terminology, voters)
     }
 
-    fn reason(&self, words: &Terminology, reason: Reason) -> Sentence {
-        narration::reason(self.locale(), words, reason)
+    fn reason(&self, terminology: &Terminology, reason: Reason) -> Sentence {
+        narration::reason(self.locale(), terminology, reason)
     }
 
     fn setting(&self, path: &str) -> (&'static str, &'static str) {
@@ -161,8 +161,8 @@ impl<L: Localized> PageTexts for L {
     }
 
     /// The labels of a leader's bar in the timeline, the longest first.
-    fn reign(&self, words: &Terminology, leader: ReplicaId, term: u32) -> [Sentence; 3] {
-        [self.told(words, term, Some(leader)), self.locale().term(words, term), term.into()]
+    fn reign(&self, terminology: &Terminology, leader: ReplicaId, term: u32) -> [Sentence; 3] {
+        [self.told(terminology, term, Some(leader)), self.locale().term(terminology, term), term.into()]
     }
 
     fn link_is_long(&self, length: usize) -> String {
@@ -182,11 +182,11 @@ impl<L: Localized> PageTexts for L {
     }
 
     /// Which rules are changed, in a short and a full form.
-    fn altered(&self, words: &Terminology, rules: &[&str]) -> (String, String) {
+    fn altered(&self, terminology: &Terminology, rules: &[&str]) -> (String, String) {
         if rules.is_empty() {
             return Default::default();
         }
-        let (protocol, count) = (words.protocol, rules.len());
+        let (protocol, count) = (terminology.protocol, rules.len());
         let rules = self.locale().list(rules.iter().map(|rule| say!(self, "view-quoted", text = self.switch(rule))));
         (text!(self, "view-altered", protocol, count), text!(self, "view-altered-rules", protocol, rules))
     }
@@ -245,12 +245,12 @@ impl<L: Localized> PageTexts for L {
         ]
     }
 
-    fn outcome(&self, words: &Terminology, outcome: Outcome) -> String {
+    fn outcome(&self, terminology: &Terminology, outcome: Outcome) -> String {
         match outcome {
             Outcome::Waits => self.label("client-queued").into(),
             Outcome::Asked => self.label("client-no-response-yet").into(),
             Outcome::Acknowledged { offset } => {
-                text!(self, "result-committed", offset = self.locale().index(words, offset))
+                text!(self, "result-committed", offset = self.locale().index(terminology, offset))
             }
             Outcome::Refused => self.label("client-rejected").into(),
             Outcome::Unknown => self.label("client-unknown").into(),
@@ -258,14 +258,14 @@ impl<L: Localized> PageTexts for L {
     }
 
     /// What really became of a request, whatever its client knows.
-    fn truth(&self, words: &Terminology, fate: RequestResult, offset: u64) -> String {
-        let outcome = match fate {
+    fn truth(&self, terminology: &Terminology, result: RequestResult, offset: u64) -> String {
+        let outcome = match result {
             RequestResult::Committed => self.label("client-committed"),
             RequestResult::Overwritten => self.label("client-overwritten"),
             RequestResult::Lost => self.label("client-lost"),
             RequestResult::Open => self.label("client-pending"),
         };
-        text!(self, "client-outcome-at", outcome, index = words.number(offset))
+        text!(self, "client-outcome-at", outcome, index = terminology.number(offset))
     }
 
     /// Feedback on a predicted node. The outer `None` is no prediction, and the inner one “none of the nodes”.
@@ -278,8 +278,8 @@ impl<L: Localized> PageTexts for L {
         }
     }
 
-    fn guess(&self, guess: StudentResponse, choices: &[String]) -> Sentence {
-        match guess {
+    fn guess(&self, response: StudentResponse, choices: &[String]) -> Sentence {
+        match response {
             StudentResponse::Node(id) => self.who(id),
             StudentResponse::Choice(index) => choices.get(index).cloned().unwrap_or_default().into(),
             StudentResponse::ShowMe => say!(self, "quiz-shown"),

@@ -10,28 +10,28 @@ pub struct Tables {
     pub page: PageLabels,
     /// The path of each setting that has options, with their labels.
     pub choices: Vec<(&'static str, Vec<&'static str>)>,
-    signs: Vec<LegendSection>,
+    legend: Vec<LegendSection>,
     /// Each keyboard shortcut with its effect.
-    keys: Vec<(&'static str, &'static str)>,
+    shortcuts: Vec<(&'static str, &'static str)>,
 }
 
 pub fn tables(locale: Locale) -> &'static Tables {
-    static TABLES: [OnceLock<Tables>; fluent::COUNT] = [const { OnceLock::new() }; fluent::COUNT];
-    TABLES[fluent::index(locale.code)].get_or_init(|| Tables {
+    static TABLES: [OnceLock<Tables>; fluent::BUNDLE_COUNT] = [const { OnceLock::new() }; fluent::BUNDLE_COUNT];
+    TABLES[fluent::bundle_index(locale.code)].get_or_init(|| Tables {
         page: PageLabels::translated(&|id| locale.label(id)),
         choices: settings::choices(locale),
-        signs: legend::legend_sections(locale),
-        keys: legend::keys(locale),
+        legend: legend::legend_sections(locale),
+        shortcuts: legend::shortcuts(locale),
     })
 }
 
 impl<L: Localized> Marks for L {
     fn signs(&self) -> &'static [LegendSection] {
-        &tables(self.locale()).signs
+        &tables(self.locale()).legend
     }
 
     fn keys(&self) -> (&'static str, &'static [(&'static str, &'static str)]) {
-        (self.label("key-heading"), &tables(self.locale()).keys)
+        (self.label("key-heading"), &tables(self.locale()).shortcuts)
     }
 
     fn further_terms(&self) -> Vec<(&'static str, &'static str)> {

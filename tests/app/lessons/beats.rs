@@ -16,12 +16,13 @@ fn every_beat_has_one_short_sentence_that_names_what_is_marked() {
         let mut checked = 0;
         for unit in units(code) {
             for (index, beats) in unit.beats.iter().flat_map(|variant| variant.iter().enumerate()) {
-                let (context, words) = (format!("{} {} {code}", unit.lesson.name, index + 1), &unit.beat_words[index]);
+                let (context, words) =
+                    (format!("{} {} {code}", unit.lesson.name, index + 1), &unit.beat_wordings[index]);
                 if beats.opening.is_empty() {
                     assert!(words.marked.is_empty() && words.shows.is_empty(), "{context}");
                     continue;
                 }
-                let prose = unit.words.chapters[index].says.split(constant(code, "lessons-rule")).next().unwrap();
+                let prose = unit.wording.chapters[index].says.split(constant(code, "lessons-rule")).next().unwrap();
                 let (opening, answer) = (sentences(prose), sentences(&words.shows));
                 assert_eq!([opening.len(), answer.len()], [beats.opening.len(), beats.answer.len()], "{context}");
                 assert_eq!(words.marked.len(), opening.len() + answer.len(), "{context}");
@@ -72,8 +73,8 @@ fn a_beat_that_introduces_a_term_waits_for_the_reader() {
     let split = |text: &str| sentences(text).into_iter().map(str::to_owned).collect();
     for unit in units("en") {
         for (index, beats) in unit.beats.iter().take(1).flatten().enumerate() {
-            passages.push((split(&unit.words.chapters[index].says), beats.opening.clone()));
-            passages.push((split(&unit.beat_words[index].shows), beats.answer.clone()));
+            passages.push((split(&unit.wording.chapters[index].says), beats.opening.clone()));
+            passages.push((split(&unit.beat_wordings[index].shows), beats.answer.clone()));
         }
     }
     let story = super::story::story("en");

@@ -43,7 +43,7 @@ fn is_solved_by_repeating(shown: &Challenge, case: &Challenge) -> bool {
         }
         imitate(&mut session, command);
     }
-    case.wait(&mut session) == Outcome::Solved
+    case.play_to_end(&mut session) == Outcome::Solved
 }
 
 #[test]
@@ -153,7 +153,7 @@ fn the_unmet_goal_is_described_correctly_throughout_random_attempts() {
                 imitate(&mut session, if below(2) == 0 { own } else { commands[below(commands.len())].1 });
                 let end_us = session.playhead_us() + case.turn_ms * 1_000;
                 while case.evaluate(&session).is_none() && session.playhead_us() < end_us {
-                    let sentence = &words.lacks[case.unmet(&session).unwrap()];
+                    let sentence = &words.lacks[case.unmet_check(&session).unwrap()];
                     assert!(is_true(sentence, &first, &session), "{sentence} {}", session.run().to_link());
                     session.step();
                 }

@@ -22,7 +22,7 @@ fn with_every_seed_the_solution_succeeds_and_waiting_does_not() {
             let context = format!("{}, seed {seed}", lesson.name);
             let mut untouched = challenge.start(0, seed).unwrap();
             assert_eq!(challenge.evaluate(&untouched), None, "{context}");
-            assert_ne!(challenge.wait(&mut untouched), Outcome::Solved, "{context}");
+            assert_ne!(challenge.play_to_end(&mut untouched), Outcome::Solved, "{context}");
             assert_eq!(challenge.solve(seed).unwrap().1, Outcome::Solved, "{context}");
         }
     }
@@ -30,7 +30,7 @@ fn with_every_seed_the_solution_succeeds_and_waiting_does_not() {
 
 #[test]
 fn every_challenge_has_its_text() {
-    for Unit { lesson, challenge, notes, .. } in TONGUES.iter().flat_map(|tongue| units(tongue.code)) {
+    for Unit { lesson, challenge, notes, .. } in TONGUES.iter().flat_map(|language| units(language.code)) {
         let (challenge, words) = (challenge.unwrap(), notes.challenge);
         let settings = if challenge.runs.len() > 1 { challenge.runs.len() } else { 0 };
         assert!(
@@ -46,9 +46,9 @@ fn every_challenge_has_its_text() {
 
 #[test]
 fn every_exercise_has_its_text_and_a_reason_for_each_way_to_fail() {
-    for unit in TONGUES.iter().flat_map(|tongue| units(tongue.code)) {
+    for unit in TONGUES.iter().flat_map(|language| units(language.code)) {
         for (exercise, follow_up) in unit.exercises.iter().zip(&unit.follow_ups) {
-            let Some(unit::Exercise { challenge, words }) = exercise else { continue };
+            let Some(unit::Exercise { challenge, wording: words }) = exercise else { continue };
             let counts = (words.hints.len(), words.failures.len(), words.lacks.len());
             assert_eq!(counts, (2, challenge.failures.len(), challenge.goal.len()), "{}", words.asks);
             assert!(follow_up.is_none() && !words.says.is_empty() && !words.then.is_empty(), "{}", words.asks);
@@ -62,21 +62,22 @@ fn every_outage_links_to_its_source_and_says_what_is_simplified() {
     for (code, marker) in [("en", "simplified"), ("zh", "简化")] {
         let outages: Vec<_> = units(code).into_iter().filter(|unit| unit.lesson.path == 5).collect();
         assert!(outages.len() >= 8);
-        for Unit { lesson, words, notes, .. } in outages {
+        for Unit { lesson, wording, notes, .. } in outages {
             assert!(matches!(&notes.source[..], [_, url] if url.starts_with("https://")), "{}", lesson.name);
-            assert!(words.chapters.iter().any(|chapter| chapter.says.contains(marker)), "{}", lesson.name);
+            assert!(wording.chapters.iter().any(|chapter| chapter.says.contains(marker)), "{}", lesson.name);
         }
     }
 }
 
 #[test]
 fn exactly_the_wrong_answers_have_an_explanation_in_every_variant() {
-    let languages = TONGUES.iter().map(|tongue| units(tongue.code)).collect::<Vec<_>>();
-    for (index, Unit { lesson, words, corrections, .. }) in units("en").into_iter().enumerate() {
+    let languages = TONGUES.iter().map(|language| units(language.code)).collect::<Vec<_>>();
+    for (index, Unit { lesson, wording, corrections, .. }) in units("en").into_iter().enumerate() {
         for variant in 0..lesson.variants.len() {
             let course =
-                Course::new(lesson.clone(), words.clone(), LessonStart { variant, ..LessonStart::default() }).unwrap();
-            for (chapter, text) in words.chapters.iter().enumerate() {
+                Course::new(lesson.clone(), wording.clone(), LessonStart { variant, ..LessonStart::default() })
+                    .unwrap();
+            for (chapter, text) in wording.chapters.iter().enumerate() {
                 let expected: Vec<bool> = match course.answer(chapter) {
                     Some(StudentResponse::Choice(correct)) => {
                         (0..text.choices.len()).map(|choice| choice != correct).collect()

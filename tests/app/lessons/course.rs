@@ -54,7 +54,7 @@ fn the_course_uses_no_term_before_it_introduces_it() {
     ];
     let texts = |code| course(code).iter().flat_map(reading_order).collect::<Vec<_>>();
     let check = |code| used_too_early(code, &texts(code), &explained);
-    let errors: Vec<_> = TONGUES.iter().flat_map(|tongue| check(tongue.code)).collect();
+    let errors: Vec<_> = TONGUES.iter().flat_map(|language| check(language.code)).collect();
     assert!(errors.is_empty(), "{errors:#?}");
 }
 

@@ -53,22 +53,22 @@ pub fn used_too_early(code: &str, texts: &[impl AsRef<str>], definitions: &[&str
 
 /// All text of a lesson in the order in which it can appear, except for the title, which names the topic.
 pub fn reading_order(unit: &Unit) -> Vec<String> {
-    let question = |words: &ChapterWording, wrong: &[String]| -> Vec<String> {
-        [&words.says, &words.asks]
+    let question = |wording: &ChapterWording, wrong: &[String]| -> Vec<String> {
+        [&wording.says, &wording.asks]
             .into_iter()
-            .chain(&words.choices)
+            .chain(&wording.choices)
             .chain(wrong)
-            .chain([&words.then])
+            .chain([&wording.then])
             .cloned()
             .collect()
     };
     let mut texts = Vec::new();
-    for (index, words) in unit.words.chapters.iter().enumerate() {
-        texts.extend([words.says.clone(), words.asks.clone(), unit.beat_words[index].shows.clone()]);
-        texts.extend(question(words, &unit.corrections[index]));
+    for (index, wording) in unit.wording.chapters.iter().enumerate() {
+        texts.extend([wording.says.clone(), wording.asks.clone(), unit.beat_wordings[index].shows.clone()]);
+        texts.extend(question(wording, &unit.corrections[index]));
         texts.extend(unit.follow_ups[index].iter().flat_map(|it| question(&it.words, &it.wrong)));
-        texts.extend(unit.exercises[index].iter().flat_map(|it| question(&it.words.as_chapter(), &it.words.hints)));
-        texts.push(words.button.clone());
+        texts.extend(unit.exercises[index].iter().flat_map(|it| question(&it.wording.as_chapter(), &it.wording.hints)));
+        texts.push(wording.button.clone());
     }
     let words = unit.notes.challenge.clone();
     [texts, vec![words.says, words.asks], words.settings, words.lacks, words.hints, words.failures, vec![words.then]]

@@ -26,7 +26,7 @@ const WORDS_MAX: usize = 55;
 const BEATS_SHOWN: usize = 3;
 
 /// Whatever the variant, each question has an answer, and only one unless several nodes are right.
-fn check_answers(lesson: &Lesson, words: &LessonWording) {
+fn check_answers(lesson: &Lesson, wording: &LessonWording) {
     for variant in &lesson.variants {
         for (place, chapter) in lesson.chapters.iter().enumerate() {
             let Some(question) = &chapter.asks else { continue };
@@ -39,7 +39,7 @@ fn check_answers(lesson: &Lesson, words: &LessonWording) {
 
                 Question::Choices(all) => {
                     let holding = all.iter().filter(|&&condition| session.holds(condition, 0)).count();
-                    let has_none = words.chapters[place].choices.len() > all.len();
+                    let has_none = wording.chapters[place].choices.len() > all.len();
                     assert!(holding == 1 || holding == 0 && has_none, "{what}: exactly one choice is true");
                 }
                 // Nobody can do it: the lesson has no way either.
@@ -72,9 +72,9 @@ fn openings(said: &ChapterWording, has_beats: bool) -> Vec<String> {
     parts
 }
 
-fn check_words(lesson: &Lesson, words: &LessonWording, beats: &[Beats]) {
-    assert_eq!(lesson.chapters.len(), words.chapters.len(), "{}: as many texts as chapters", lesson.name);
-    for (place, (chapter, said)) in lesson.chapters.iter().zip(&words.chapters).enumerate() {
+fn check_words(lesson: &Lesson, wording: &LessonWording, beats: &[Beats]) {
+    assert_eq!(lesson.chapters.len(), wording.chapters.len(), "{}: as many texts as chapters", lesson.name);
+    for (place, (chapter, said)) in lesson.chapters.iter().zip(&wording.chapters).enumerate() {
         let what = format!("{}, chapter {}", lesson.name, place + 1);
         let has_beats = beats.get(place).is_some_and(|beats| !beats.opening.is_empty());
         for text in openings(said, has_beats).into_iter().chain([said.then.clone()]) {
@@ -97,9 +97,9 @@ fn check_words(lesson: &Lesson, words: &LessonWording, beats: &[Beats]) {
 }
 
 /// Whoever only presses the one button gets to the end.
-fn check_course(lesson: &Lesson, words: &LessonWording) {
+fn check_course(lesson: &Lesson, wording: &LessonWording) {
     let mut course =
-        Course::new(lesson.clone(), words.clone(), LessonStart::default()).expect("its files fit each other");
+        Course::new(lesson.clone(), wording.clone(), LessonStart::default()).expect("its files fit each other");
     loop {
         if course.is_open() {
             course.guess(StudentResponse::ShowMe);
@@ -127,21 +127,21 @@ fn every_claim_holds_and_the_generated_files_are_current() {
 
 #[test]
 fn every_lesson_fits_its_text_and_can_be_completed() {
-    for Unit { lesson, words, beats, .. } in
+    for Unit { lesson, wording, beats, .. } in
         unit::all(&files::read("lessons/all.json"), &files::read("lessons/en.json")).unwrap()
     {
-        if let Some(walkthrough) = lesson::walkthrough::Walkthrough::from_link(&lesson.fragment(&words)).unwrap() {
-            assert!(walkthrough.steps.iter().map(|step| &step.note).eq(words.chapters.iter().map(|it| &it.says)));
+        if let Some(walkthrough) = lesson::walkthrough::Walkthrough::from_link(&lesson.fragment(&wording)).unwrap() {
+            assert!(walkthrough.steps.iter().map(|step| &step.note).eq(wording.chapters.iter().map(|it| &it.says)));
             continue;
         }
         if lesson.chapters.is_empty() {
-            let record = Run::from_link(&lesson.still).expect("a valid link").expect("a link");
-            assert_eq!(words.title, record.title, "lessons/en.json, {}", lesson.name);
+            let run = Run::from_link(&lesson.still).expect("a valid link").expect("a link");
+            assert_eq!(wording.title, run.title, "lessons/en.json, {}", lesson.name);
             continue;
         }
-        check_words(&lesson, &words, beats.first().map_or(&[], Vec::as_slice));
-        check_answers(&lesson, &words);
-        check_course(&lesson, &words);
+        check_words(&lesson, &wording, beats.first().map_or(&[], Vec::as_slice));
+        check_answers(&lesson, &wording);
+        check_course(&lesson, &wording);
     }
 }
 

@@ -41,7 +41,7 @@ fn each_attack_breaks_its_design_and_waiting_does_not() {
         for &seed in &challenge.seeds {
             let (session, outcome) = challenge.solve(seed).unwrap();
             assert!(outcome == Outcome::Solved && solution.flaw.unwrap().holds(&session), "{id}");
-            assert_eq!(challenge.wait(&mut challenge.start(0, seed).unwrap()), Outcome::OutOfTime, "{id}");
+            assert_eq!(challenge.play_to_end(&mut challenge.start(0, seed).unwrap()), Outcome::OutOfTime, "{id}");
         }
         parts.push(part);
     }

@@ -5,8 +5,8 @@ use raftwerk::session::Session;
 
 fn fingerprint(problem: &Problem) -> String {
     let answer: Vec<_> = problem.answer().into_iter().map(|(_, values)| values).collect();
-    let events = problem.demonstrations().into_iter().map(|(record, positions)| {
-        let mut run = record.clone();
+    let events = problem.demonstrations().into_iter().map(|(run, positions)| {
+        let mut run = run.clone();
         run.position = positions.end;
         let session = Session::from_run(run).unwrap();
         format!("{}:{:08x}", positions.start, session.digests().protocol >> 32)
@@ -20,10 +20,10 @@ fn seeds_keep_their_problems() {
     let mut covered = Vec::new();
     for line in include_str!("../../golden/practice.txt").lines().filter(|line| !line.starts_with('#')) {
         let [name, seed, expected] = line.splitn(3, ' ').collect::<Vec<_>>()[..] else { panic!("{line}") };
-        let kind = Kind::ALL.into_iter().find(|kind| kind.name() == name).unwrap();
+        let kind = Kind::SINGLE_QUESTION.into_iter().find(|kind| kind.name() == name).unwrap();
         let problem = Problem::generate(kind, seed.parse().unwrap()).unwrap();
         assert_eq!(fingerprint(&problem), expected, "?practice={name}&seed={seed}");
         covered.push((kind, problem.case));
     }
-    assert!(Kind::ALL.iter().all(|&kind| kind.cases().iter().all(|&case| covered.contains(&(kind, case)))));
+    assert!(Kind::SINGLE_QUESTION.iter().all(|&kind| kind.cases().iter().all(|&case| covered.contains(&(kind, case)))));
 }

@@ -1,6 +1,6 @@
 //! URLs, grading and stored progress.
 
-use crate::outside::Storage;
+use crate::environment::Storage;
 use raftwerk::page::outside::PageEnvironment;
 use raftwerk::page::practice::{Progress, Request};
 use raftwerk::practice::{Case, Kind, Problem};
@@ -36,7 +36,7 @@ fn invalid_parameters_are_named() {
 
 #[test]
 fn every_part_of_an_answer_is_graded() {
-    for kind in Kind::ALL {
+    for kind in Kind::SINGLE_QUESTION {
         let problem = Problem::generate(kind, 1).unwrap();
         let correct: Vec<_> = problem.answer().into_iter().map(|(_, values)| values).collect();
         for wrong in 0..=correct.len() {

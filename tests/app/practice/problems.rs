@@ -12,7 +12,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 static PROBLEMS: LazyLock<Vec<Problem>> = LazyLock::new(|| {
-    Kind::ALL.into_iter().flat_map(|kind| seeds(100).map(move |seed| Problem::generate(kind, seed).unwrap())).collect()
+    Kind::SINGLE_QUESTION
+        .into_iter()
+        .flat_map(|kind| seeds(100).map(move |seed| Problem::generate(kind, seed).unwrap()))
+        .collect()
 });
 
 fn url(problem: &Problem) -> String {
@@ -61,8 +64,8 @@ fn the_statement_and_figure_2_determine_the_answer() {
 fn the_answer_agrees_with_playing_the_linked_run() {
     for problem in &*PROBLEMS {
         let url = url(problem);
-        for (index, (record, positions)) in problem.demonstrations().into_iter().enumerate() {
-            let mut start = record.clone();
+        for (index, (run, positions)) in problem.demonstrations().into_iter().enumerate() {
+            let mut start = run.clone();
             start.position = positions.start;
             let mut session = Session::from_run(Run::from_link(&start.to_link()).unwrap().unwrap()).unwrap();
             let mut copy = session.clone();
@@ -103,7 +106,7 @@ fn winning_guesses(problem: &Problem) -> Vec<String> {
                 add("unchanged", vec![it.before.commit_index]);
                 add("one more", vec![it.before.commit_index + 1]);
                 add("acknowledged index", vec![index]);
-                add("whole log", vec![it.before.last().1]);
+                add("whole log", vec![it.before.last_entry().1]);
             }
         }
         Question::Election(it) => {
@@ -127,7 +130,7 @@ fn every_rule_decides_some_problems_and_guessing_fails() {
         "majority-match own-term",
         "conflict consistency leader-term one-vote own-term up-to-date",
     ];
-    for (kind, rules) in Kind::ALL.into_iter().zip(rules) {
+    for (kind, rules) in Kind::SINGLE_QUESTION.into_iter().zip(rules) {
         let all: Vec<_> = PROBLEMS.iter().filter(|it| it.kind == kind).collect();
         let deciding: BTreeSet<_> = all.iter().map(|it| it.case.rule().id.trim_start_matches("raft-")).collect();
         if is_quick() {

@@ -1,6 +1,6 @@
 //! A wrong answer is reviewed under the rule behind the wrong field.
 
-use crate::outside::Storage;
+use crate::environment::Storage;
 use raftwerk::page::outside::PageEnvironment;
 use raftwerk::page::practice::Progress;
 use raftwerk::practice::{Case, Kind, Problem, Question};
@@ -77,7 +77,7 @@ fn wrong_winners_show_whether_logs_were_compared_or_votes_counted_wrongly() {
     let extremes = |problem: &Problem| {
         let Question::Election(election) = &problem.question else { unreachable!() };
         let logs: Vec<_> =
-            election.candidacies.iter().map(|it| (election.nodes[it.id.index()].last(), it.id)).collect();
+            election.candidacies.iter().map(|it| (election.nodes[it.id.index()].last_entry(), it.id)).collect();
         [logs.iter().max(), logs.iter().min()].map(|extreme| {
             logs.iter().filter(|it| it.0 == extreme.unwrap().0).map(|it| u64::from(it.1.0) + 1).collect::<Vec<_>>()
         })

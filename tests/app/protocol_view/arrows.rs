@@ -40,12 +40,12 @@ fn a_label_stays_on_the_drawn_part_of_its_arrow() {
         if context.ends_with("action 0") {
             previous = Arrows::default();
         }
-        let floor = floors.entry(session.sim().replicas()).or_insert_with(|| floor(session, 390.0, 300.0));
-        let layout = Arrows::new(&scene(session), floor, session.playhead_us(), &previous);
+        let layout = floors.entry(session.sim().replicas()).or_insert_with(|| floor(session, 390.0, 300.0));
+        let arrows = Arrows::new(&scene(session), layout, session.playhead_us(), &previous);
         let hides_arrow = |label: &Label| {
-            layout.arrows.iter().any(|it| label.rect.distance(it.route.at(it.progress(session.playhead_us()))) < 1.0)
+            arrows.arrows.iter().any(|it| label.rect.distance(it.route.at(it.progress(session.playhead_us()))) < 1.0)
         };
-        for (arrow, label) in layout.arrows.iter().filter_map(|arrow| Some((arrow, arrow.label.as_ref()?))) {
+        for (arrow, label) in arrows.arrows.iter().filter_map(|arrow| Some((arrow, arrow.label.as_ref()?))) {
             let before = previous.arrows.iter().find(|it| it.key() == arrow.key()).and_then(|it| it.label.as_ref());
             if let Some(before) = before.filter(|old| old.title.split(" ×").next() == label.title.split(" ×").next())
             {
@@ -63,7 +63,7 @@ fn a_label_stays_on_the_drawn_part_of_its_arrow() {
         for (old, new) in previous
             .arrows
             .iter()
-            .filter_map(|old| Some((old, layout.arrows.iter().find(|it| it.flight == old.flight)?)))
+            .filter_map(|old| Some((old, arrows.arrows.iter().find(|it| it.flight == old.flight)?)))
         {
             // A routine Fetch gives up its label when an election starts.
             let sim = session.sim();
@@ -76,16 +76,16 @@ fn a_label_stays_on_the_drawn_part_of_its_arrow() {
             flickers +=
                 usize::from(!gives_way && old.label.as_ref().is_some_and(|it| !hides_arrow(it)) && new.label.is_none());
         }
-        previous = layout;
+        previous = arrows;
     });
     assert!(is_quick() || labels > 1_000, "{labels}");
     // Otherwise a label is displaced only if the client appears on it, or its arrow becomes shorter.
     assert!(is_quick() || flickers * 100 < labels, "{flickers} of {labels}");
 }
 
-fn assert_apart(layout: &Arrows, floor: &SceneLayout, context: &str) {
-    for (index, arrow) in layout.arrows.iter().enumerate() {
-        for other in &layout.arrows[..index] {
+fn assert_apart(arrows: &Arrows, layout: &SceneLayout, context: &str) {
+    for (index, arrow) in arrows.arrows.iter().enumerate() {
+        for other in &arrows.arrows[..index] {
             let (one, two) = (&arrow.flight, &other.flight);
             if [(two.from, two.to), (two.to, two.from)].contains(&(one.from, one.to)) {
                 let (a, b) = (arrow.route.at(0.5), other.route.at(0.5));
@@ -99,7 +99,8 @@ fn assert_apart(layout: &Arrows, floor: &SceneLayout, context: &str) {
         }
         if arrow.label.is_some() {
             assert!(
-                label_points(arrow).all(|at| floor.spots.iter().all(|spot| distance(at, spot.at) > spot.radius)),
+                label_points(arrow)
+                    .all(|at| layout.spots.iter().all(|position| distance(at, position.at) > position.radius)),
                 "{context}"
             );
         }
@@ -108,25 +109,25 @@ fn assert_apart(layout: &Arrows, floor: &SceneLayout, context: &str) {
 
 #[test]
 fn arrows_equal_the_messages_in_flight() {
-    let (mut floors, mut layout, mut counted) = (BTreeMap::new(), Arrows::default(), 0);
+    let (mut floors, mut arrows, mut counted) = (BTreeMap::new(), Arrows::default(), 0);
     random_schedules(|session, context| {
-        let floor = floors.entry(session.sim().replicas()).or_insert_with(|| floor(session, 514.0, 514.0));
+        let layout = floors.entry(session.sim().replicas()).or_insert_with(|| floor(session, 514.0, 514.0));
         let scene = scene(session);
-        layout = Arrows::new(&scene, floor, session.playhead_us(), &layout);
+        arrows = Arrows::new(&scene, layout, session.playhead_us(), &arrows);
         let mut flights: Vec<_> =
             session.sim().flights().map(|(it, _)| (it.from, it.to, it.number, it.is_copy)).collect();
-        let drawn: Vec<_> = layout.arrows.iter().filter_map(|arrow| arrow.flight.name).collect();
+        let drawn: Vec<_> = arrows.arrows.iter().filter_map(|arrow| arrow.flight.name).collect();
         for name in &drawn {
             flights.remove(flights.iter().position(|it| it == name).unwrap_or_else(|| panic!("{context}: {name:?}")));
         }
         for missing in &flights {
             assert_eq!(drawn.iter().filter(|it| (it.0, it.1) == (missing.0, missing.1)).count(), 3, "{context}");
         }
-        let overflow: usize = layout.overflow.iter().map(|(_, count)| count).sum();
-        assert_eq!(layout.arrows.len() + overflow, scene.flights.len(), "{context}");
+        let overflow: usize = arrows.overflow.iter().map(|(_, count)| count).sum();
+        assert_eq!(arrows.arrows.len() + overflow, scene.flights.len(), "{context}");
         assert!(overflow >= flights.len(), "{context}");
         counted += flights.len();
-        for arrow in &layout.arrows {
+        for arrow in &arrows.arrows {
             let Some((_, count)) = arrow.label.as_ref().and_then(|label| label.title.split_once('×')) else {
                 continue;
             };
@@ -134,11 +135,11 @@ fn arrows_equal_the_messages_in_flight() {
                 let fate = (flight.lost.is_some(), flight.held.is_some(), flight.is_touched);
                 (flight.from, flight.flight_us.0, flight.says.clone(), fate)
             };
-            let copies = layout.arrows.iter().filter(|other| origin(other) == origin(arrow)).count();
+            let copies = arrows.arrows.iter().filter(|other| origin(other) == origin(arrow)).count();
             assert_eq!(count, copies.to_string(), "{context}");
         }
-        assert!(layout.arrows.iter().all(|arrow| arrow.progress(session.playhead_us()) > 0.3), "{context}");
-        assert_apart(&layout, floor, context);
+        assert!(arrows.arrows.iter().all(|arrow| arrow.progress(session.playhead_us()) > 0.3), "{context}");
+        assert_apart(&arrows, layout, context);
     });
     assert!(is_quick() || counted > 0, "some link was full");
 }
@@ -151,9 +152,9 @@ fn any_two_candidates_of_five_have_a_label_for_each_broadcast_and_response() {
         time_out(&mut session, other);
         for phase in ["requests", "replies"] {
             for (width, height) in [(514.0, 514.0), (936.0, 632.0), (390.0, 351.0), (640.0, 372.0)] {
-                let (floor, context) =
+                let (layout, context) =
                     (floor(&session, width, height), format!("{phase} of {one} and {other} at {width}"));
-                let layout = Arrows::new(&scene(&session), &floor, 0, &Arrows::default());
+                let arrows = Arrows::new(&scene(&session), &layout, 0, &Arrows::default());
                 let is_named = |arrow: &&Rc<Arrow>| {
                     let (from, to) = (arrow.flight.from, arrow.flight.to);
                     arrow.label.as_ref().is_some_and(|Label { title, detail, .. }| match phase {
@@ -165,13 +166,13 @@ fn any_two_candidates_of_five_have_a_label_for_each_broadcast_and_response() {
                         }
                     })
                 };
-                let named = layout.arrows.iter().filter(is_named);
+                let named = arrows.arrows.iter().filter(is_named);
                 let groups: BTreeSet<_> =
                     named.map(|it| (it.flight.from, (phase == "replies").then_some(it.flight.to))).collect();
                 assert_eq!(groups.len(), if phase == "requests" { 2 } else { 8 }, "{context}");
-                assert_apart(&layout, &floor, &context);
-                for selected in &layout.arrows {
-                    let arrows = layout.labelled(&scene(&session), &floor, &|arrow| arrow.key() == selected.key());
+                assert_apart(&arrows, &layout, &context);
+                for selected in &arrows.arrows {
+                    let arrows = arrows.labelled(&scene(&session), &layout, &|arrow| arrow.key() == selected.key());
                     assert!(arrows.iter().any(|arrow| arrow.key() == selected.key()), "{context}");
                 }
             }

@@ -30,9 +30,9 @@ fn a_message_passes_through_the_queue_task_by_task() {
 fn the_comparison_counts_the_tasks_of_a_real_run_in_the_other_mode() {
     for family in Family::ALL {
         let mut session = cluster(family, 3);
-        let mut record = Run::of(family).resized(3);
-        record.client.form = ExecutorMode::OnePoll;
-        let (mut other, mut mirror) = (Session::from_run(record).unwrap(), Mirror::new(&session));
+        let mut run = Run::of(family).resized(3);
+        run.client.form = ExecutorMode::OnePoll;
+        let (mut other, mut mirror) = (Session::from_run(run).unwrap(), Mirror::new(&session));
         for _ in 0..300 {
             session.step();
             let comparison = mirror.compare(&session).unwrap();

@@ -1,4 +1,4 @@
-use crate::outside::Storage;
+use crate::environment::Storage;
 use crate::protocol_view::runs::{bulk, cluster, time_out};
 use raftwerk::page::acts::{ClusterAction, Selected};
 use raftwerk::page::keys::Shortcut;
@@ -31,13 +31,13 @@ fn a_link_restores_the_view_and_any_selection() {
         send(&mut start, msg);
     }
     let messages = start.scene.iter().flat_map(|scene| &scene.flights).filter_map(|it| it.name).map(Selected::Message);
-    for chosen in messages.chain([
+    for selected in messages.chain([
         Selected::Node(ReplicaId(4)),
         Selected::Entry(0),
         Selected::Link(ReplicaId(1), ReplicaId(2)),
         Selected::Client(0),
     ]) {
-        for select in [ViewMsg::Choose(Some(chosen)), ViewMsg::Show(Panel::Details(chosen))] {
+        for select in [ViewMsg::Choose(Some(selected)), ViewMsg::Show(Panel::Details(selected))] {
             let mut page = start.clone();
             send(&mut page, Msg::Look(select));
             let screen =
@@ -55,7 +55,7 @@ fn a_selection_that_does_not_exist_is_ignored() {
     for text in ["", "node-0", "node-6", "node-300-details", "message-1-2-9", "entry-0", "client-256", "link-1-99", "-"]
     {
         let page = open(&format!("?view=protocol&tab=nonsense&select={text}"), "");
-        assert_eq!((page.protocol.selected(), page.protocol.pane), (None, Pane::Next), "{text}");
+        assert_eq!((page.protocol_view.selected(), page.protocol_view.pane), (None, Pane::Next), "{text}");
     }
 }
 

@@ -73,12 +73,12 @@ fn every_switch_exists() {
 
 #[test]
 fn a_breakpoint_stops_at_the_first_event_that_applies_its_rule() {
-    let (mut session, mut time) = (cluster(Family::PAPER, 5), PlaybackState::default());
+    let (mut session, mut playback) = (cluster(Family::PAPER, 5), PlaybackState::default());
     let rule = all_rules(Family::PAPER).find(|rule| rule.id == "raft-become-leader").unwrap();
     let drawn = scene(&session);
-    time.update(TimeMsg::UntilRule(rule), &mut session);
-    time.tick(16.0, &mut session, &drawn, 0);
-    assert!(!time.is_going() && session.leader().is_some());
+    playback.update(TimeMsg::UntilRule(rule), &mut session);
+    playback.tick(16.0, &mut session, &drawn, 0);
+    assert!(!playback.is_going() && session.leader().is_some());
     assert_eq!(session.before().unwrap().leader(), None);
 }
 

@@ -4,7 +4,7 @@ use crate::unsynced::{elected, lost_write, set_interval};
 use raftwerk::raft::Family;
 use raftwerk::scenario::link::{self, LinkError};
 use raftwerk::scenario::{
-    Code, Record, Run, command_from_json, from_json, into_record, read_scenario, to_current, to_json, to_wire, v1,
+    Code, Record, Run, command_from_json, from_json, into_record, read_scenario, run_to_wire, to_json, to_wire, v1,
     validate,
 };
 use raftwerk::session::Session;
@@ -51,7 +51,7 @@ fn the_types_of_version_1_1_keep_the_behaviour_and_all_of_a_kraft_run() {
     for fragment in golden_links() {
         let record = link::decode(fragment).unwrap().unwrap();
         let wire = to_wire(&record);
-        assert_eq!(wire.behaviour, to_current(&record.clone().into()).behaviour, "{fragment}");
+        assert_eq!(wire.behaviour, run_to_wire(&record.clone().into()).behaviour, "{fragment}");
         if record.protocol.family() == Family::KRaft {
             assert_eq!(Run::from_json(&serde_json::to_string(&wire).unwrap()), Ok(record.clone().into()), "{fragment}");
             assert_eq!(into_record(wire), Ok(record), "{fragment}");

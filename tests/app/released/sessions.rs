@@ -14,7 +14,8 @@ fn with_every_kind_of_action(family: Family) -> (Run, u64) {
     let session = elected(family, 0);
     let (mut run, now_us) = (session.run().rewound(), session.playhead_us());
     let actions = [restart(1).into(), crash(1).into(), set_interval(2, 77)];
-    run.plans = (1..).zip(actions).map(|(nth, command)| Plan { at_us: now_us + nth * 100_000, command }).collect();
+    run.plans =
+        (1..).zip(actions).map(|(nth, action)| Plan { at_us: now_us + nth * 100_000, command: action }).collect();
     (run, now_us + 400_000)
 }
 
@@ -27,7 +28,7 @@ fn plans(scheduled: &[Plan<Action>]) -> Vec<Plan> {
 }
 
 fn missed(skipped: impl Iterator<Item = (Plan<Action>, CommandError)>) -> Vec<(Plan, CommandError)> {
-    skipped.filter_map(|(plan, why)| Some((plan.as_command()?, why))).collect()
+    skipped.filter_map(|(plan, error)| Some((plan.as_command()?, error))).collect()
 }
 
 #[test]

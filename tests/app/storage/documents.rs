@@ -130,8 +130,8 @@ fn released_document_links_keep_their_content() {
     assert_eq!(table.session().digests(), reader.session().digests());
     assert_eq!((reader.course().title(), reader.course().words().says.as_str()), ("Repair", "Three logs"));
     page_down(&mut reader);
-    let words = reader.course().words();
-    assert_eq!([&words.asks, &words.choices[1], &words.then], ["Does B accept?", "no", "Index 3 conflicts."]);
+    let wording = reader.course().words();
+    assert_eq!([&wording.asks, &wording.choices[1], &wording.then], ["Does B accept?", "no", "Index 3 conflicts."]);
     assert_eq!(
         (reader.course().answer(1), &reader.page.notice),
         (Some(raftwerk::lesson::StudentResponse::Choice(1)), &None)

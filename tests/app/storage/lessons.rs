@@ -19,7 +19,7 @@ fn answer(tab: &mut Tab, choice: usize) {
 }
 
 fn answers(tab: &Tab) -> Vec<Option<StudentResponse>> {
-    tab.course().questions().map(|(.., guess)| guess).collect()
+    tab.course().questions().map(|(.., response)| response).collect()
 }
 
 #[test]
@@ -30,8 +30,8 @@ fn every_step_survives_a_reload_and_continues_in_another_tab() {
         let mut tab = lesson(&origin, name, 0);
         while !tab.course().is_over() {
             assert_eq!(place(&lesson(&origin, name, 0)), place(&tab));
-            let guess = tab.course().answer(tab.course().place().0).filter(|_| tab.course().is_open());
-            tab.send(Msg::School(guess.map_or(LessonMsg::Next, LessonMsg::Guess)));
+            let response = tab.course().answer(tab.course().place().0).filter(|_| tab.course().is_open());
+            tab.send(Msg::School(response.map_or(LessonMsg::Next, LessonMsg::Guess)));
             tab.settle();
             let before = place(&tab);
             tab.reload();

@@ -45,13 +45,13 @@ fn crash(node: u8) -> Action {
     Command::Crash { replica: ReplicaId(node), keep_unflushed: false }.into()
 }
 
-fn commands(record: &Run) -> Vec<(u64, Action)> {
-    record.commands.iter().map(|placed| (placed.step, placed.command)).collect()
+fn commands(run: &Run) -> Vec<(u64, Action)> {
+    run.commands.iter().map(|placed| (placed.step, placed.command)).collect()
 }
 
 /// The Raft options of a run, which must have the changes that the recording made.
-fn changed_options(record: &Run) -> Value {
-    let options = serde_json::from_str::<Value>(&record.to_json()).unwrap()["protocol"]["classic"].take();
+fn changed_options(run: &Run) -> Value {
+    let options = serde_json::from_str::<Value>(&run.to_json()).unwrap()["protocol"]["classic"].take();
     assert_eq!(options["variants"], json!(["no_reset_on_vote", "commit_if_on_all"]));
     assert_eq!(options["quorum"], json!({ "election": 4, "commit": 2 }));
     options
@@ -109,9 +109,9 @@ fn saved_runs_are_listed_and_edited_in_place() {
         let mut tab = upgraded_tab(version);
         assert_eq!(tab.titles(), ["Lecture 5 分支", "Base", "KRaft"]);
         tab.open_saved(&tab.saved()[2].id);
-        let record = tab.session().run();
-        assert_eq!((record.protocol.family(), record.replicas, record.seed), (Family::KRaft, 3, 5));
-        assert_eq!((commands(&record), record.position, tab.session().difference()), (vec![(40, crash(1))], 41, None));
+        let run = tab.session().run();
+        assert_eq!((run.protocol.family(), run.replicas, run.seed), (Family::KRaft, 3, 5));
+        assert_eq!((commands(&run), run.position, tab.session().difference()), (vec![(40, crash(1))], 41, None));
         tab.toggle(1);
         assert_eq!(tab.titles(), ["KRaft", "Lecture 5 分支", "Base"]);
     }

@@ -92,7 +92,7 @@ fn a_failed_write_changes_nothing_and_offers_a_complete_backup() {
     for title in ["a", "b", "c"] {
         tab.start_run(title);
     }
-    let unsaved = tab.page.runs.unsaved().find(|run| run.base().title == "unsaved").unwrap();
+    let unsaved = tab.page.runs.unsaved().find(|session| session.base().title == "unsaved").unwrap();
     let mut elsewhere = Tab::new(&Origin::default());
     elsewhere.paste(&store::backup(unsaved)[0]);
     assert_eq!(elsewhere.branches(), branches);

@@ -49,7 +49,7 @@ fn protocol_fields_in_prose_are_translated_and_keep_their_package_key() {
 fn verbs_agree_with_the_number_of_nodes() {
     let answer = |set| {
         let none = ReplicaSet::default();
-        let because = QuestionAnswer::Standings {
+        let answer = QuestionAnswer::Standings {
             leading: set,
             free: none,
             stopped: set,
@@ -58,7 +58,7 @@ fn verbs_agree_with_the_number_of_nodes() {
             refused: none,
             need: 2,
         };
-        English.because(English.words(Family::Classic), Question::WhyNobodyElected, &because).plain(&[])
+        English.because(English.words(Family::Classic), Question::WhyNobodyElected, &answer).plain(&[])
     };
     let outlook = "No other node can get the required 2 votes.";
     assert_eq!(answer(ReplicaSet(0b1)), format!("Node 1 is the leader. {outlook} Node 1 is down or paused."));

@@ -24,12 +24,12 @@ fn wording(text: &str) -> String {
 /// `visited` has the messages whose fields are collected already.
 fn collect(session: &Session, visited: &mut Vec<EventName>, lines: &mut BTreeSet<String>) {
     let sim = session.sim();
-    let words = STABLE.words_of(sim);
+    let terminology = STABLE.words_of(sim);
     let mut add =
-        |kind: &str, key: &str, value: &str| lines.insert(format!("{} {kind} | {key} | {value}", words.protocol));
+        |kind: &str, key: &str, value: &str| lines.insert(format!("{} {kind} | {key} | {value}", terminology.protocol));
     if session.position() == 0 {
         for property in Property::ALL {
-            add("property", &format!("{property:?}"), STABLE.property(words, property).0);
+            add("property", &format!("{property:?}"), STABLE.property(terminology, property).0);
         }
     }
     let is_affected =
@@ -53,8 +53,8 @@ fn collect(session: &Session, visited: &mut Vec<EventName>, lines: &mut BTreeSet
 fn observed() -> BTreeSet<String> {
     let mut lines = BTreeSet::new();
     for line in std::fs::read_to_string("tests/golden/links.txt").unwrap().lines().take(LINKS) {
-        let record = Run::from_link(line.split(' ').nth(1).unwrap()).unwrap().unwrap();
-        let mut session = Session::from_run(record).unwrap();
+        let run = Run::from_link(line.split(' ').nth(1).unwrap()).unwrap().unwrap();
+        let mut session = Session::from_run(run).unwrap();
         let end = session.position();
         collect(&session, &mut Vec::new(), &mut lines);
         session.seek(0);

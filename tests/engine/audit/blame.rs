@@ -140,10 +140,10 @@ impl Experiment<'_> {
         self.states[usize::try_from(step).unwrap()].now_us()
     }
 
-    fn has_effect(&self, run: &Session) -> bool {
-        let (sim, args) = (run.sim(), &self.blame["effect"]["args"]);
+    fn has_effect(&self, session: &Session) -> bool {
+        let (sim, args) = (session.sim(), &self.blame["effect"]["args"]);
         let became = |test: &dyn Fn(ReplicaId, RoleKind, bool) -> bool| {
-            run.marks().iter().filter(|it| it.step > self.start.position()).any(|mark| {
+            session.marks().iter().filter(|it| it.step > self.start.position()).any(|mark| {
                 matches!(mark.what, MarkKind::Became { role, epoch } if test(mark.replica, role, u64::from(epoch) > number(&args["term"])))
             })
         };
@@ -158,7 +158,7 @@ impl Experiment<'_> {
             "violation" => !sim.violations().is_empty(),
             "no_quorum" => none_has_quorum(sim, |from, to| delivers(sim, from, to)) && !has_healthy_voters(sim),
             // The audit of stalls checks these symptoms.
-            "stall" => headline(run).split_once(':').is_some_and(|(symptom, _)| SYMPTOMS.contains(&symptom)),
+            "stall" => headline(session).split_once(':').is_some_and(|(symptom, _)| SYMPTOMS.contains(&symptom)),
             "wait" => !has_entry(sim.committed_log()),
             "loss" => {
                 !has_entry(sim.committed_log()) && !sim.leader().and_then(|it| sim.log(it.0)).is_some_and(has_entry)
@@ -178,7 +178,7 @@ impl Experiment<'_> {
     }
 
     /// Sets up the network and the nodes as if the omitted factors had not begun.
-    fn undo(&self, run: &mut Session, omits: Omits<'_>) {
+    fn undo(&self, session: &mut Session, omits: Omits<'_>) {
         use Command::{Crash, Heal, Partition, Pause, SetClock, SetCut, SetHeld, SetLink, Shutdown};
         let past: Vec<_> = actions(self.session).into_iter().filter(|it| it.0 <= self.start.position()).collect();
         let subject = |action: Action| match action {
@@ -202,26 +202,26 @@ impl Experiment<'_> {
                 }
             };
             if is_due {
-                let _ = run.perform_without_undo(wanted);
+                let _ = session.perform_without_undo(wanted);
             }
         }
     }
 
     fn replay(&self, omits: Omits<'_>, seed: u32) -> bool {
-        let (mut run, base, end_us) = (self.start.clone(), self.session.base(), number(&self.blame["end_us"]));
-        run.perform_without_undo(Action::Reseed { seed }).unwrap();
-        self.undo(&mut run, omits);
-        let limit = run.position() + 4 * self.end + 4_000;
-        let run_to = |run: &mut Session, at_us: u64, events: usize| {
-            while run.next_due_us() < at_us && run.position() < limit && run.step_unseen() {}
-            (0..events).for_each(|_| _ = run.next_due_us() == at_us && run.step_unseen());
-            run.set_playhead(at_us);
+        let (mut session, base, end_us) = (self.start.clone(), self.session.base(), number(&self.blame["end_us"]));
+        session.perform_without_undo(Action::Reseed { seed }).unwrap();
+        self.undo(&mut session, omits);
+        let limit = session.position() + 4 * self.end + 4_000;
+        let run_to = |session: &mut Session, at_us: u64, events: usize| {
+            while session.next_due_us() < at_us && session.position() < limit && session.step_unseen() {}
+            (0..events).for_each(|_| _ = session.next_due_us() == at_us && session.step_unseen());
+            session.set_playhead(at_us);
         };
         let mut last = self.start.position();
         for placed in self.session.actions().iter().filter(|it| it.step >= self.start.position() && it.at_us <= end_us)
         {
             run_to(
-                &mut run,
+                &mut session,
                 placed.at_us,
                 (last + 1..=placed.step).filter(|&it| self.time(it) == placed.at_us).count(),
             );
@@ -235,18 +235,21 @@ impl Experiment<'_> {
                 continue;
             };
             let replica = action.place();
-            if run.perform_without_undo(action).is_err() && is_forced_timeout(action) {
-                let _ = run.sim().campaign(replica).map(|event| run.perform_without_undo(Command::RunNow { event }));
+            if session.perform_without_undo(action).is_err() && is_forced_timeout(action) {
+                let _ = session
+                    .sim()
+                    .campaign(replica)
+                    .map(|event| session.perform_without_undo(Command::RunNow { event }));
             }
         }
         if self.blame["effect"]["code"] == "stall" {
-            run_to(&mut run, self.session.playhead_us(), 100);
-            if self.has_effect(&run) {
+            run_to(&mut session, self.session.playhead_us(), 100);
+            if self.has_effect(&session) {
                 return true;
             }
         }
-        run_to(&mut run, end_us, 100);
-        self.has_effect(&run)
+        run_to(&mut session, end_us, 100);
+        self.has_effect(&session)
     }
 
     fn confirms(&self, omits: Omits<'_>, expected: bool) -> bool {

@@ -10,121 +10,125 @@ use raftwerk::sim::{ClientOptions, Command, TraceEvent, TraceEventKind, client_i
 use serde_json::{Value, json};
 
 fn led(replicas: u8, settings: Value) -> Session {
-    let mut run = raft(replicas, settings);
-    assert!(run.elect(id(1)));
-    run.run_ms(1_000);
-    run
+    let mut session = raft(replicas, settings);
+    assert!(session.elect(id(1)));
+    session.run_ms(1_000);
+    session
 }
 
-fn until(mut run: Session, is_reached: impl Fn(&Session) -> bool) -> Session {
-    while !is_reached(&run) {
-        assert!(run.step() && run.position() < 5_000, "the moment is reached");
+fn until(mut session: Session, is_reached: impl Fn(&Session) -> bool) -> Session {
+    while !is_reached(&session) {
+        assert!(session.step() && session.position() < 5_000, "the moment is reached");
     }
-    run
+    session
 }
 
-fn has_noted(run: &Session, code: &str) -> bool {
-    run.last_step()
+fn has_noted(session: &Session, code: &str) -> bool {
+    session
+        .last_step()
         .iter()
         .any(|event| matches!(event.what, TraceEventKind::Note(note) if json!(note).to_string().contains(code)))
 }
 
-fn time_out(run: &mut Session, node: u8) {
-    let event = run.sim().campaign(id(node)).expect("the node has an election timer");
-    run.act(Command::RunNow { event }).expect("the timer fires");
+fn time_out(session: &mut Session, node: u8) {
+    let event = session.sim().campaign(id(node)).expect("the node has an election timer");
+    session.act(Command::RunNow { event }).expect("the timer fires");
 }
 
 pub fn late_vote() -> Session {
-    let mut run = Session::newcomer();
-    (0..8).for_each(|_| assert!(run.step()));
-    run
+    let mut session = Session::newcomer();
+    (0..8).for_each(|_| assert!(session.step()));
+    session
 }
 
 /// Nodes 2 and 3 are down, and the leader is replacing them with nodes 4 and 5.
 pub fn joint_without_old_majority(check_quorum: bool) -> Session {
-    let mut run = led(5, json!({"newcomers": [4, 5], "rules": {"no_op": true, "check_quorum": check_quorum}}));
-    run.crash(2);
-    run.crash(3);
-    run.change(1, "replace", &[1, 4, 5]);
-    until(run, |run| if check_quorum { run.leader().is_none() } else { run.sim().voters().both().is_some() })
+    let mut session = led(5, json!({"newcomers": [4, 5], "rules": {"no_op": true, "check_quorum": check_quorum}}));
+    session.crash(2);
+    session.crash(3);
+    session.change(1, "replace", &[1, 4, 5]);
+    until(
+        session,
+        |session| if check_quorum { session.leader().is_none() } else { session.sim().voters().both().is_some() },
+    )
 }
 
 pub fn transfer_vote() -> Session {
-    let mut run = led(3, json!({"rules": {"check_quorum": true}}));
-    run.apply(json!({"transfer": {"replica": 1, "to": 2}}));
-    until(run, |run| run.status(3).voted == Some(id(2)))
+    let mut session = led(3, json!({"rules": {"check_quorum": true}}));
+    session.apply(json!({"transfer": {"replica": 1, "to": 2}}));
+    until(session, |session| session.status(3).voted == Some(id(2)))
 }
 
 pub fn pre_vote_without_lease() -> Session {
-    let mut run = led(3, json!({"rules": {"pre_vote": true}, "off": ["pre_vote_lease"]}));
-    time_out(&mut run, 2);
-    until(run, |run| has_noted(run, "granted\":{"))
+    let mut session = led(3, json!({"rules": {"pre_vote": true}, "off": ["pre_vote_lease"]}));
+    time_out(&mut session, 2);
+    until(session, |session| has_noted(session, "granted\":{"))
 }
 
 pub fn second_change_during_catch_up() -> Session {
-    let mut run = led(5, json!({"newcomers": [4, 5], "rules": {"no_op": true}}));
-    run.change(1, "add", &[4]);
-    run.change(1, "add", &[5]);
-    run
+    let mut session = led(5, json!({"newcomers": [4, 5], "rules": {"no_op": true}}));
+    session.change(1, "add", &[4]);
+    session.change(1, "add", &[5]);
+    session
 }
 
 pub fn kraft_timeout_without_pre_vote() -> Session {
-    let mut run = open(json!({"format": 1, "replicas": 3, "protocol": {"kraft": {"rules": {"pre_vote": false}}}}));
-    time_out(&mut run, 1);
-    run
+    let mut session = open(json!({"format": 1, "replicas": 3, "protocol": {"kraft": {"rules": {"pre_vote": false}}}}));
+    time_out(&mut session, 1);
+    session
 }
 
 pub fn kraft_shutdown() -> Session {
-    let mut run = kraft(2, 3, json!({}));
-    run.apply(json!({"shutdown": {"replica": 2, "timeout_ms": 5_000}}));
-    run
+    let mut session = kraft(2, 3, json!({}));
+    session.apply(json!({"shutdown": {"replica": 2, "timeout_ms": 5_000}}));
+    session
 }
 
 pub fn kraft_batch() -> Session {
-    let mut run = kraft(2, 5, json!({}));
-    let (leader, _) = run.leader().expect("a leader");
-    run.append(leader.0 + 1, 1);
-    until(run, |run| has_noted(run, "drained"))
+    let mut session = kraft(2, 5, json!({}));
+    let (leader, _) = session.leader().expect("a leader");
+    session.append(leader.0 + 1, 1);
+    until(session, |session| has_noted(session, "drained"))
 }
 
 pub fn kraft_lagging_voter() -> Session {
-    let mut run =
+    let mut session =
         open(json!({"format": 1, "replicas": 4, "protocol": {"kraft": {"voters_from": "log", "observers": [4]}}}));
-    (1..=3).for_each(|to| run.apply(json!({"set_cut": {"from": 4, "to": to, "is_cut": true}})));
-    run.run_ms(6_000);
-    run.apply(json!("heal"));
-    run.change(run.leader().expect("a leader").0.0 + 1, "add", &[4]);
-    until(run, |run| has_noted(run, "change_refused"))
+    (1..=3).for_each(|to| session.apply(json!({"set_cut": {"from": 4, "to": to, "is_cut": true}})));
+    session.run_ms(6_000);
+    session.apply(json!("heal"));
+    session.change(session.leader().expect("a leader").0.0 + 1, "add", &[4]);
+    until(session, |session| has_noted(session, "change_refused"))
 }
 
 /// The leader is asked to add a node that has not yet answered its BeginQuorumEpoch.
 fn kraft_busy_connection() -> Session {
-    let mut run = kraft(4, 3, json!({}));
-    run.crash(1);
-    let mut run = until(run, |run| has_noted(run, r#"{"told":1}"#));
-    run.change(2, "remove", &[1]);
-    run.run_ms(1_000);
-    run.change(2, "add", &[1]);
-    run
+    let mut session = kraft(4, 3, json!({}));
+    session.crash(1);
+    let mut session = until(session, |session| has_noted(session, r#"{"told":1}"#));
+    session.change(2, "remove", &[1]);
+    session.run_ms(1_000);
+    session.change(2, "add", &[1]);
+    session
 }
 
 /// The leader resigns while an auto-join request is in flight, so the observer backs off.
 fn kraft_backoff() -> Session {
-    let mut run = kraft(4, 3, json!({"auto_join": true}));
-    run.reboot(3, true);
+    let mut session = kraft(4, 3, json!({"auto_join": true}));
+    session.reboot(3, true);
     let kind = Either::KRaft(MessageKind::ChangeVoters(ChangeKind::Remove));
     let is_request = |it: &TraceEvent| matches!(it.what, TraceEventKind::Sent { summary, .. } if summary.kind == kind);
-    let mut run = until(run, |run| run.last_step().iter().any(is_request));
+    let mut session = until(session, |session| session.last_step().iter().any(is_request));
     // Otherwise EndQuorumEpoch would start an election, which abandons the request.
-    run.apply(json!({"set_cut": {"from": 2, "to": 1, "is_cut": true}}));
-    run.apply(json!({"resign": {"replica": 2}}));
-    until(run, |run| has_noted(run, "change_answered"))
+    session.apply(json!({"set_cut": {"from": 2, "to": 1, "is_cut": true}}));
+    session.apply(json!({"resign": {"replica": 2}}));
+    until(session, |session| has_noted(session, "change_answered"))
 }
 
 pub fn lease_read() -> Session {
-    let mut run = led(3, json!({"reads": "lease", "rules": {"check_quorum": true, "no_op": true}}));
-    run.apply(json!({"read": {"replica": 1, "key": 0}}));
-    run
+    let mut session = led(3, json!({"reads": "lease", "rules": {"check_quorum": true, "no_op": true}}));
+    session.apply(json!({"read": {"replica": 1, "key": 0}}));
+    session
 }
 
 pub const SLOW_PRE_VOTE: &str = "1.AAEBAQABAAEDAQIC4MZb4MZbAAAACA0AkNOiAgH8isrXCgbkB2Gg";
@@ -141,17 +145,17 @@ pub const LEARNERS: &str = "1.AAEBAQQAoJwBAcC4AgKIJwYDBAUGAQIBBgECBQUACRcBBwUAkt
 
 /// The write of `LEARNERS` under a joint configuration, with every node in reach.
 pub fn joint_write() -> Session {
-    let mut run = led(6, json!({"newcomers": [4, 5, 6], "rules": {"no_op": true}}));
-    run.change(1, "replace", &[4, 5, 6]);
-    let mut run = until(run, |run| run.sim().voters().both().is_some());
-    run.append(1, 1);
-    run
+    let mut session = led(6, json!({"newcomers": [4, 5, 6], "rules": {"no_op": true}}));
+    session.change(1, "replace", &[4, 5, 6]);
+    let mut session = until(session, |session| session.sim().voters().both().is_some());
+    session.append(1, 1);
+    session
 }
 
 pub fn deposed_leader() -> Session {
-    let mut run = led(3, json!({}));
-    run.apply(json!({"partition": {"groups": [[1]]}}));
-    until(run, |run| run.leader().is_some_and(|(_, term)| term > 1))
+    let mut session = led(3, json!({}));
+    session.apply(json!({"partition": {"groups": [[1]]}}));
+    until(session, |session| session.leader().is_some_and(|(_, term)| term > 1))
 }
 
 /// Figure 8 without the rule for entries of earlier terms, just after node 3 has restarted.
@@ -161,36 +165,36 @@ pub fn commit_without_own_term() -> Session {
     let restart =
         scenario.commands.iter().find(|it| it.command == Command::Restart { replica: id(3), is_wiped: false }.into());
     let position = restart.expect("node 3 restarts").step + 1;
-    let mut run = Session::from_run(scenario).expect("it opens");
-    run.seek(position);
-    run.forget_ahead();
-    run
+    let mut session = Session::from_run(scenario).expect("it opens");
+    session.seek(position);
+    session.forget_ahead();
+    session
 }
 
 pub fn all_copies_wiped() -> Session {
-    let mut run = led(3, json!({}));
-    run.crash(3);
-    run.append(1, 1);
-    run.run_ms(1_000);
-    run.reboot(1, true);
-    run.reboot(2, true);
-    run
+    let mut session = led(3, json!({}));
+    session.crash(3);
+    session.append(1, 1);
+    session.run_ms(1_000);
+    session.reboot(1, true);
+    session.reboot(2, true);
+    session
 }
 
 pub fn all_holders_crashed() -> Session {
-    let mut run = led(3, json!({}));
-    run.apply(json!({"partition": {"groups": [[3]]}}));
-    run.append(1, 1);
-    let mut run = until(run, |run| run.status(2).end_offset == 1);
-    run.crash(1);
-    run.crash(2);
-    run
+    let mut session = led(3, json!({}));
+    session.apply(json!({"partition": {"groups": [[3]]}}));
+    session.append(1, 1);
+    let mut session = until(session, |session| session.status(2).end_offset == 1);
+    session.crash(1);
+    session.crash(2);
+    session
 }
 
 pub fn three_way_partition() -> Session {
-    let mut run = led(5, json!({}));
-    run.apply(json!({"partition": {"groups": [[1, 2], [3, 4], [5]]}}));
-    run
+    let mut session = led(5, json!({}));
+    session.apply(json!({"partition": {"groups": [[1, 2], [3, 4], [5]]}}));
+    session
 }
 
 /// Without the consistency check, a follower is sent an entry of term 1 to follow its entry of term 2.
@@ -198,53 +202,54 @@ fn decreasing_terms() -> Session {
     let starts =
         json!([{"log": [[1, 2]], "epoch": 3, "voted": 1}, {"log": [[2, 1]], "epoch": 3}, {"log": [], "epoch": 3}]);
     let settings = json!({"off": ["check_prev"]});
-    let mut run = open(json!({"format": 1, "replicas": 3, "protocol": {"classic": settings}, "starts": starts}));
+    let mut session = open(json!({"format": 1, "replicas": 3, "protocol": {"classic": settings}, "starts": starts}));
     for edit in [StateEdit::Leader, StateEdit::Progress { follower: id(2), next_index: 2, match_index: 0 }] {
-        run.act(Command::Edit { replica: id(1), edit }).expect("the edit is possible");
+        session.act(Command::Edit { replica: id(1), edit }).expect("the edit is possible");
     }
-    run.run_ms(1_000);
-    run
+    session.run_ms(1_000);
+    session
 }
 
 fn kraft_upgrade() -> Session {
-    let mut run = open(json!({"format": 1, "replicas": 3, "protocol": {"kraft": {"voters_from": "upgradable"}}}));
-    run.run_ms(10_000);
-    run.act(Command::Upgrade { replica: run.leader().expect("a leader").0 }).expect("the leader is running");
-    run
+    let mut session = open(json!({"format": 1, "replicas": 3, "protocol": {"kraft": {"voters_from": "upgradable"}}}));
+    session.run_ms(10_000);
+    session.act(Command::Upgrade { replica: session.leader().expect("a leader").0 }).expect("the leader is running");
+    session
 }
 
 /// The leader replaces its snapshot while a follower is fetching it.
 fn kraft_replaced_snapshot() -> Session {
-    let mut run = kraft(2, 3, json!({}));
-    let (leader, _) = run.leader().expect("a leader");
+    let mut session = kraft(2, 3, json!({}));
+    let (leader, _) = session.leader().expect("a leader");
     let follower = (leader.0 + 1) % 3 + 1;
-    let take_snapshot = |run: &mut Session| {
-        run.append(leader.0 + 1, 1);
-        run.run_ms(700);
-        run.act(Command::TakeSnapshot { replica: leader }).expect("the leader is running");
+    let take_snapshot = |session: &mut Session| {
+        session.append(leader.0 + 1, 1);
+        session.run_ms(700);
+        session.act(Command::TakeSnapshot { replica: leader }).expect("the leader is running");
     };
-    run.crash(follower);
-    take_snapshot(&mut run);
-    run.apply(json!({"restart": {"replica": follower, "is_wiped": false}}));
-    let asks_for_snapshot =
-        |run: &Session| run.sim().flights().any(|(_, it)| format!("{:?}", it.message).contains("SnapshotRequest"));
-    let mut run = until(run, asks_for_snapshot);
-    let (key, _) = run.sim().flights().find(|(key, _)| key.from == id(follower)).expect("the request");
+    session.crash(follower);
+    take_snapshot(&mut session);
+    session.apply(json!({"restart": {"replica": follower, "is_wiped": false}}));
+    let asks_for_snapshot = |session: &Session| {
+        session.sim().flights().any(|(_, it)| format!("{:?}", it.message).contains("SnapshotRequest"))
+    };
+    let mut session = until(session, asks_for_snapshot);
+    let (key, _) = session.sim().flights().find(|(key, _)| key.from == id(follower)).expect("the request");
     let delay = Command::Delay { from: key.from, to: key.to, number: key.number, is_copy: false, by_us: 1_600_000 };
-    run.act(delay).expect("it is in flight");
-    (0..2).for_each(|_| take_snapshot(&mut run));
-    run.run_ms(1_000);
-    run
+    session.act(delay).expect("it is in flight");
+    (0..2).for_each(|_| take_snapshot(&mut session));
+    session.run_ms(1_000);
+    session
 }
 
 /// The leader of a joint configuration crashes, and a follower requests pre-votes.
 fn joint_pre_vote() -> Session {
-    let mut run = led(5, json!({"newcomers": [4, 5], "rules": {"no_op": true, "pre_vote": true}}));
-    run.change(1, "replace", &[1, 4, 5]);
-    let mut run = until(run, |run| run.sim().votes(id(2)).is_some_and(|it| it.voters.both().is_some()));
-    run.crash(1);
-    time_out(&mut run, 2);
-    run
+    let mut session = led(5, json!({"newcomers": [4, 5], "rules": {"no_op": true, "pre_vote": true}}));
+    session.change(1, "replace", &[1, 4, 5]);
+    let mut session = until(session, |session| session.sim().votes(id(2)).is_some_and(|it| it.voters.both().is_some()));
+    session.crash(1);
+    time_out(&mut session, 2);
+    session
 }
 
 /// Node 1 has a longer log than the others, and all three have an entry of an earlier term.
@@ -252,12 +257,12 @@ fn with_variant(name: &str) -> Session {
     let starts = json!([{"log": [[1, 2]], "epoch": 1}, {"log": [[1, 1]], "epoch": 1}, {"log": [[1, 1]], "epoch": 1}]);
     let (protocol, links) =
         (json!({"classic": {"variants": [name]}}), json!({"reorder_ppm": 500_000, "duplicate_ppm": 500_000}));
-    let mut run = open(json!({"format": 1, "replicas": 3, "protocol": protocol, "starts": starts, "links": links}));
-    assert!(run.elect(id(1)));
-    run.run_ms(2_000);
-    (0..10).for_each(|_| run.append(1, 1));
-    run.run_ms(1_000);
-    run
+    let mut session = open(json!({"format": 1, "replicas": 3, "protocol": protocol, "starts": starts, "links": links}));
+    assert!(session.elect(id(1)));
+    session.run_ms(2_000);
+    (0..10).for_each(|_| session.append(1, 1));
+    session.run_ms(1_000);
+    session
 }
 
 pub fn runs() -> impl Iterator<Item = Run> {
@@ -301,43 +306,43 @@ pub fn runs() -> impl Iterator<Item = Run> {
         KEPT_VOTE_AND_LEASE,
     ]
     .map(open_link);
-    runs.into_iter().chain(links).map(|run| run.run())
+    runs.into_iter().chain(links).map(|session| session.run())
 }
 
-fn block(run: &mut Session, from: u8, to: u8) {
-    run.apply(json!({"set_cut": {"from": from, "to": to, "is_cut": true}}));
+fn block(session: &mut Session, from: u8, to: u8) {
+    session.apply(json!({"set_cut": {"from": from, "to": to, "is_cut": true}}));
 }
 
 fn joint_without_new_majority() -> Session {
-    let mut run = joint_write();
-    run.crash(4);
-    run.crash(5);
-    run
+    let mut session = joint_write();
+    session.crash(4);
+    session.crash(5);
+    session
 }
 
 fn kraft_without_two_disks() -> Session {
-    let mut run = kraft(2, 3, json!({}));
-    let leader = run.leader().expect("a leader").0.0 + 1;
-    (1..=3).filter(|&node| node != leader).for_each(|node| run.reboot(node, true));
-    run
+    let mut session = kraft(2, 3, json!({}));
+    let leader = session.leader().expect("a leader").0.0 + 1;
+    (1..=3).filter(|&node| node != leader).for_each(|node| session.reboot(node, true));
+    session
 }
 
 /// The leader's heartbeats arrive, but no response does.
 pub fn leader_that_cannot_receive() -> Session {
-    let mut run = led(3, json!({}));
-    block(&mut run, 2, 1);
-    block(&mut run, 3, 1);
-    run.append(1, 1);
-    run
+    let mut session = led(3, json!({}));
+    block(&mut session, 2, 1);
+    block(&mut session, 3, 1);
+    session.append(1, 1);
+    session
 }
 
 fn cancelled_timers() -> Session {
-    let mut run = raft(3, json!({}));
-    for replica in run.sim().ids() {
-        let (_, number, _) = run.sim().raft_client(replica).expect("it is running").queue()[0];
-        run.act(Command::Cancel { replica, number: number.try_into().unwrap() }).expect("the task is waiting");
+    let mut session = raft(3, json!({}));
+    for replica in session.sim().ids() {
+        let (_, number, _) = session.sim().raft_client(replica).expect("it is running").queue()[0];
+        session.act(Command::Cancel { replica, number: number.try_into().unwrap() }).expect("the task is waiting");
     }
-    run
+    session
 }
 
 fn only_older_entries() -> Session {
@@ -347,25 +352,25 @@ fn only_older_entries() -> Session {
 
 /// Node 2 has lost its disk under behaviour 2, and node 3 cannot stand in for it.
 fn unrepaired_follower() -> Session {
-    let mut run = open(json!({"format": 1, "behaviour": 2, "replicas": 3, "protocol": {"classic": {}}}));
-    assert!(run.elect(id(1)));
-    run.append(1, 1);
-    run.run_ms(1_000);
-    run.reboot(2, true);
-    run.crash(3);
-    run.append(1, 1);
-    run
+    let mut session = open(json!({"format": 1, "behaviour": 2, "replicas": 3, "protocol": {"classic": {}}}));
+    assert!(session.elect(id(1)));
+    session.append(1, 1);
+    session.run_ms(1_000);
+    session.reboot(2, true);
+    session.crash(3);
+    session.append(1, 1);
+    session
 }
 
 fn disconnected_client() -> Session {
-    let mut run = led(3, json!({}));
+    let mut session = led(3, json!({}));
     let commands = [
         Command::AddClient { options: ClientOptions::default() },
         Command::SetRate { client: 0, every_us: 700_000 },
         Command::SetCut { from: client_id(0), to: id(1), is_cut: true },
     ];
-    run.act_all(&commands).expect("the commands are possible");
-    run
+    session.act_all(&commands).expect("the commands are possible");
+    session
 }
 
 /// Node 3 leads term 1 alone, and the majority is in term 2 without a leader.
@@ -402,7 +407,7 @@ pub fn stalls() -> impl Iterator<Item = Run> {
         open_link(SLOW_ACKNOWLEDGEMENTS),
         open_link(UNAWARE_VOTER),
     ];
-    runs.into_iter().map(|run| run.run())
+    runs.into_iter().map(|session| session.run())
 }
 
 /// The leader is in a minority, and several elections of the majority fail in a row.

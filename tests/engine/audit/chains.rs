@@ -75,8 +75,8 @@ impl Past {
         let works = |kind| each(&|sim, id| sim.node_work(id, sim.now_us()).busy.is_some_and(|it| it.kind == kind));
         let lost = |wanted| {
             let is_it = |event: &&TraceEvent| match event.what {
-                TraceEventKind::Sent { to: end, fate, .. } => {
-                    fate == wanted && to.iter().any(|it| it == end) && from.iter().any(|it| it == event.replica)
+                TraceEventKind::Sent { to: end, fate: outcome, .. } => {
+                    outcome == wanted && to.iter().any(|it| it == end) && from.iter().any(|it| it == event.replica)
                 }
                 TraceEventKind::Command(Command::Drop { .. }) => wanted == SendOutcome::Lost,
                 _ => false,
@@ -139,11 +139,11 @@ impl Past {
             !session.base().protocol.changes().is_empty() || !after.violations().is_empty() || after.has_lost_a_disk();
         let has_received = |response: &Value| {
             let expected = (node(&response["from"]), number(&response["term"]));
-            let is_it = |what| matches!(what, TraceEventKind::Delivered { from, summary, .. } if (from, summary.epoch.into()) == expected);
+            let is_it = |kind| matches!(kind, TraceEventKind::Delivered { from, summary, .. } if (from, summary.epoch.into()) == expected);
             self.events(step).any(|it| it.replica == id() && is_it(it.what))
         };
         let has_sent = |test: &dyn Fn(ReplicaId, Verdict, u8) -> bool| {
-            let is_it = |what| matches!(what, TraceEventKind::Sent { to, summary, .. } if test(to, summary.verdict, summary.entries));
+            let is_it = |kind| matches!(kind, TraceEventKind::Sent { to, summary, .. } if test(to, summary.verdict, summary.entries));
             trace.iter().any(|it| it.replica == id() && is_it(it.what))
         };
         let says = |phrase| link["text"].as_str().unwrap().contains(phrase);

@@ -508,24 +508,24 @@ pub fn sentence(session: &Session, event: &TraceEvent) -> Option<String> {
 /// Whether an event ran several queued inputs. The states around it then do not show what each of them did.
 fn has_several_inputs(trace: &[TraceEvent]) -> bool {
     let count = |test: fn(&TraceEventKind) -> bool| trace.iter().filter(|event| test(&event.what)).count();
-    let requests = count(|what| {
+    let requests = count(|kind| {
         matches!(
-            what,
+            kind,
             TraceEventKind::Task { kind: TaskKind::Message(_) | TaskKind::Arrival(_) | TaskKind::Request, .. }
         )
     });
     let timers = count(
-        |what| matches!(what, TraceEventKind::Task { kind: TaskKind::Timer(it), .. } if it.kind != TimerKind::Heartbeat),
+        |kind| matches!(kind, TraceEventKind::Task { kind: TaskKind::Timer(it), .. } if it.kind != TimerKind::Heartbeat),
     );
     // The poll before a message can also find the election timer expired.
-    let timeouts = count(|what| {
-        matches!(what, TraceEventKind::Note(Either::Classic(Note::Became { cause: Cause::ElectionTimeout, .. })))
+    let timeouts = count(|kind| {
+        matches!(kind, TraceEventKind::Note(Either::Classic(Note::Became { cause: Cause::ElectionTimeout, .. })))
     });
     // A single poll can handle both a timer and a message.
-    let deliveries = count(|what| matches!(what, TraceEventKind::Delivered { .. }));
+    let deliveries = count(|kind| matches!(kind, TraceEventKind::Delivered { .. }));
     // A message that has waited for that poll was delivered in an earlier event.
-    let leader_contacts = count(|what| {
-        matches!(what, TraceEventKind::Note(Either::Classic(Note::Became { cause: Cause::LeaderSpoke, .. })))
+    let leader_contacts = count(|kind| {
+        matches!(kind, TraceEventKind::Note(Either::Classic(Note::Became { cause: Cause::LeaderSpoke, .. })))
     });
     requests.max(deliveries).max(leader_contacts) + timers.max(timeouts) > 1
 }

@@ -129,7 +129,7 @@ fn election_fault(session: &Session, node: u8, row: &Forecast) -> Option<&'stati
                     && format!("{:?}", mark.what).contains("Leader")
             })
         };
-        return (!played.is_some_and(|run| is_won(&run))).then_some("✓ cannot be played");
+        return (!played.is_some_and(|session| is_won(&session))).then_some("✓ cannot be played");
     }
     if row.subject.starts_with('?') {
         let has_work = reason.contains("Work in progress") && sim.ids().any(|id| sim.has_unfinished_work(id));
@@ -217,14 +217,14 @@ fn continuations(session: &Session, random: &mut Random) -> Vec<Sim> {
     restarts.chain([Command::Heal]).for_each(|command| _ = healed.act(command));
     let mut states = Vec::new();
     for replica in session.sim().ids() {
-        let mut run = healed.clone();
-        for leader in leaders(run.sim()) {
-            run.crash(leader);
+        let mut session = healed.clone();
+        for leader in leaders(session.sim()) {
+            session.crash(leader);
         }
-        if run.elect(replica) || run.elect(replica) {
-            let _ = run.act(Command::Append { replica, key: 0, value: 0, count: 1 });
-            (0..80).for_each(|_| _ = run.step());
-            states.push(run.sim().clone());
+        if session.elect(replica) || session.elect(replica) {
+            let _ = session.act(Command::Append { replica, key: 0, value: 0, count: 1 });
+            (0..80).for_each(|_| _ = session.step());
+            states.push(session.sim().clone());
         }
     }
     for _ in 0..12 {
@@ -242,8 +242,9 @@ fn entry_fault(session: &Session, row: &Forecast, text: &str, later: &[Sim]) -> 
     }
     if text.contains("can be overwritten") {
         let (offset, entry) = last_entry(session, row)?;
-        let is_gone =
-            |run: Session| holders(run.sim(), offset, entry).iter().all(|&node| !run.sim().voters().contains(id(node)));
+        let is_gone = |session: Session| {
+            holders(session.sim(), offset, entry).iter().all(|&node| !session.sim().voters().contains(id(node)))
+        };
         return (!row.demonstration.and_then(|it| session.demonstrate(it)).is_some_and(is_gone))
             .then_some("an overwrite cannot be played");
     }

@@ -4,7 +4,7 @@ use super::report::Report;
 use super::{cases, disks, runs};
 use crate::seeds::seeds;
 use raftwerk::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Value, Verdict};
-use raftwerk::reports::inspector::{EventView, When, event_view};
+use raftwerk::reports::inspector::{EventStatus, EventView, event_view};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, NetworkMessage, Sim, TraceEventKind};
 use std::collections::BTreeMap;
@@ -18,9 +18,9 @@ fn number(id: ReplicaId) -> u64 {
 }
 
 /// The numeric arguments of a message.
-pub fn arguments(mail: &NetworkMessage, from: ReplicaId) -> BTreeMap<&'static str, u64> {
+pub fn arguments(message: &NetworkMessage, from: ReplicaId) -> BTreeMap<&'static str, u64> {
     let mut all = BTreeMap::new();
-    if let NetworkMessage::Peer(message) = mail {
+    if let NetworkMessage::Peer(message) = message {
         message.fields(from, &mut |name, value| match value {
             Value::Number(it) => all.extend([(name, it)]),
             Value::Signed(it) => all.extend(u64::try_from(it).ok().map(|it| (name, it))),
@@ -41,9 +41,9 @@ fn expected(
     name: &str,
     sim: &Sim,
     (from, to): (ReplicaId, ReplicaId),
-    mail: &NetworkMessage,
+    message: &NetworkMessage,
 ) -> Option<(Vec<u64>, Vec<u64>, Option<bool>)> {
-    let (own, log, summary, sent) = (sim.status(to)?, sim.log(to)?, mail.summary(), arguments(mail, from));
+    let (own, log, summary, sent) = (sim.status(to)?, sim.log(to)?, message.summary(), arguments(message, from));
     let any = |names: &[&str]| names.iter().find_map(|name| sent.get(name).copied());
     // Kafka counts positions from 0.
     let entry = |term: Option<u64>, end: u64| -> Vec<u64> {
@@ -81,7 +81,7 @@ fn expected(
         "last entry" | "last record" => panic!("this message is not compared with the receiver's {name}"),
         "fetch offset" => (vec![sent["fetchOffset"]], vec![own.end_offset], None),
         _ if name.starts_with("at index") => {
-            let (NetworkMessage::Peer(message), index, mut carried) = (mail, numbers(name)[0], Vec::new()) else {
+            let (NetworkMessage::Peer(message), index, mut carried) = (message, numbers(name)[0], Vec::new()) else {
                 return None;
             };
             message.fields(from, &mut |_, value| {
@@ -163,17 +163,18 @@ fn audit(
     session: &Session,
     name: EventName,
     link @ (from, to): (ReplicaId, ReplicaId),
-    mail: &NetworkMessage,
+    message: &NetworkMessage,
     report: &mut Report,
 ) {
     let (view, sim, mut delivered) = (event_view(session, name, false).unwrap(), session.sim(), session.clone());
     delivered.forget_ahead();
     let mut faults = Vec::new();
     for row in &view.rows {
-        let Some((sent, own, result)) = expected(&row.name, sim, link, mail) else { continue };
+        let Some((sent, own, result)) = expected(&row.name, sim, link, message) else { continue };
         report.reach(&format!("{} {:?}", row.name, row.passed), || format!("{row:?}"));
         let result = result.filter(|_| sim.settings().protocol.variants().next().is_none());
-        if (numbers(&row.sent), numbers(&row.own)) != (sent, own) || row.passed.zip(result).is_some_and(|(a, b)| a != b)
+        if (numbers(&row.message_value), numbers(&row.receiver_value)) != (sent, own)
+            || row.passed.zip(result).is_some_and(|(a, b)| a != b)
         {
             faults.push(format!("the row {}", row.name));
         }
@@ -183,7 +184,7 @@ fn audit(
     if let Some((reaction, was)) = view.reaction.as_ref().zip(sim.replica(to).map(Replica::status)) {
         let (is, effect) = (delivered.sim().status(to).unwrap(), reaction.effect.plain(&[]));
         report.reach(view.title.split(" from ").next().unwrap(), || {
-            format!("{effect} {:?} {:?}", reaction.changes, reaction.reason)
+            format!("{effect} {:?} {:?}", reaction.changes, reaction.deciding_rule)
         });
         let responds = |verdict| {
             delivered
@@ -192,7 +193,7 @@ fn audit(
                 .any(|it| matches!(it.what, TraceEventKind::Sent { to, summary, .. } if to == from && summary.verdict == verdict))
         };
         let has_failed = view.rows.iter().any(|row| row.passed == Some(false));
-        let past = event_view(&delivered, name, false).filter(|it| it.when == When::Past(delivered.position()));
+        let past = event_view(&delivered, name, false).filter(|it| it.when == EventStatus::Past(delivered.position()));
         let has_won = was.role != is.role && is.role == RoleKind::Leader;
         let claims = [
             ("what happened is what was predicted", past.is_some_and(|past| content(&past) == content(&view))),
@@ -203,19 +204,22 @@ fn audit(
             ),
             (
                 "a failed check decides",
-                !has_failed || reaction.reason.as_ref().is_some_and(|it| it.passed == Some(false)),
+                !has_failed || reaction.deciding_rule.as_ref().is_some_and(|it| it.passed == Some(false)),
             ),
             (
                 "a rejection has a failed rule",
                 !responds(Verdict::Refused)
                     || view.rows.is_empty()
-                    || mail.summary().verdict != Verdict::REQUEST
-                    || reaction.reason.as_ref().is_some_and(|it| it.passed == Some(false)),
+                    || message.summary().verdict != Verdict::REQUEST
+                    || reaction.deciding_rule.as_ref().is_some_and(|it| it.passed == Some(false)),
             ),
             ("all changes are listed", lists_changes(&reaction.changes, [sim, delivered.sim()], to)),
             (
                 "a commit names its replicas",
-                reaction.evidence.as_ref().is_none_or(|text| counts_replicas(&text.plain(&[]), delivered.sim(), to)),
+                reaction
+                    .commit_evidence
+                    .as_ref()
+                    .is_none_or(|text| counts_replicas(&text.plain(&[]), delivered.sim(), to)),
             ),
             ("a victory is stated", has_won == effect.contains("becomes the leader")),
             ("a granted vote is not called rejected", !(responds(Verdict::Granted) && effect.contains("rejects"))),
@@ -223,7 +227,7 @@ fn audit(
         faults.extend(claims.into_iter().filter(|(_, holds)| !holds).map(|(claim, _)| claim.to_owned()));
     }
     for fault in faults {
-        report.fault(session, format!("{fault}: {:?}", mail.summary().kind), || content(&view));
+        report.fault(session, format!("{fault}: {:?}", message.summary().kind), || content(&view));
     }
 }
 

@@ -61,7 +61,7 @@ fn the_callout_and_the_inspector_say_what_a_standard_node_would_do() {
         assert_says(&quotation(link), &["Changed rule", standard]);
         let session = open(link);
         let reaction = past_event(&session, session.position()).unwrap().reaction.unwrap();
-        assert_says(&reaction.departure.unwrap(), &[standard]);
+        assert_says(&reaction.standard_behaviour.unwrap(), &[standard]);
     }
 }
 

@@ -13,11 +13,11 @@ use raftwerk::view::protocol::rules::applied_rules;
 use serde_json::json;
 
 /// The rows of *Rules applied* for the last event.
-fn rules(mut run: Session) -> Vec<String> {
-    run.seek(run.position() - 1);
-    assert!(run.step_and_look());
-    let checks = Transition::last(&run).expect("an event has happened").checks;
-    let rows = applied_rules(&run, &checks).into_iter().map(|row| {
+fn rules(mut session: Session) -> Vec<String> {
+    session.seek(session.position() - 1);
+    assert!(session.step_and_look());
+    let checks = Transition::last(&session).expect("an event has happened").checks;
+    let rows = applied_rules(&session, &checks).into_iter().map(|row| {
         let sign = row.passed.map_or('→', |passed| if passed { '✓' } else { '✗' });
         format!("{sign} {} {}", row.rule.id, row.values.join("; ")).trim_end().to_owned()
     });
@@ -25,8 +25,8 @@ fn rules(mut run: Session) -> Vec<String> {
 }
 
 #[track_caller]
-fn assert_lists(run: Session, row: &str) {
-    let rows = rules(run);
+fn assert_lists(session: Session, row: &str) {
+    let rows = rules(session);
     assert!(rows.iter().any(|it| it.starts_with(row)), "{row} is not in {rows:#?}");
 }
 
@@ -71,11 +71,11 @@ fn pre_votes_in_flight_do_not_make_a_slow_candidate_a_winner() {
 
 #[test]
 fn a_node_can_win_after_a_follower_of_a_crashed_leader_times_out() {
-    let run = open_link(cases::CRASHED_KRAFT_LEADER);
-    let rows = lines(elections(&run));
+    let session = open_link(cases::CRASHED_KRAFT_LEADER);
+    let rows = lines(elections(&session));
     assert!(rows[0].starts_with("✓ Node 1 · This node can win after the timeout of node 3"), "{rows:#?}");
     assert!(rows[2].starts_with("✗ Node 3 · This node cannot win: its log"), "{rows:#?}");
-    let played = run.demonstrate(Demonstration::Election(id(1))).expect("it can be played");
+    let played = session.demonstrate(Demonstration::Election(id(1))).expect("it can be played");
     assert_eq!(played.leader().map(|(leader, _)| leader), Some(id(1)));
 }
 
@@ -97,7 +97,7 @@ fn safety_guarantees_are_stated_only_while_their_assumptions_hold() {
 
 #[test]
 fn headlines_count_the_right_nodes() {
-    for (run, expected) in [
+    for (session, expected) in [
         (
             open_link(cases::LATE_SNAPSHOT),
             "Node 3 discarded entry 3, which was committed and is now on too few voters. Safety is violated.",
@@ -112,40 +112,40 @@ fn headlines_count_the_right_nodes() {
             "No new write can commit: no side of the partition has enough running voters for a majority. Heal the partition.",
         ),
     ] {
-        assert_eq!(headline(&run), expected);
+        assert_eq!(headline(&session), expected);
     }
 }
 
 #[test]
 fn a_stall_is_reported_only_after_it_has_lasted_and_also_after_rewinding() {
-    let mut run = cases::leader_that_cannot_receive();
-    run.run_ms(5_000);
-    let (early, before) = (run.position(), "x = 1 is on 3 nodes, a majority.");
-    assert_eq!(headline(&run), before);
-    run.run_ms(2_000);
+    let mut session = cases::leader_that_cannot_receive();
+    session.run_ms(5_000);
+    let (early, before) = (session.position(), "x = 1 is on 3 nodes, a majority.");
+    assert_eq!(headline(&session), before);
+    session.run_ms(2_000);
     assert_eq!(
-        headline(&run),
+        headline(&session),
         "Writes are not committing: node 1 remains the leader, but cannot exchange messages with a majority. \
          Restore the blocked links. With CheckQuorum, this leader would step down."
     );
-    run.seek(early);
-    assert_eq!(headline(&run), before);
+    session.seek(early);
+    assert_eq!(headline(&session), before);
 }
 
 #[test]
 fn a_kraft_leader_whose_removal_timed_out_keeps_leading() {
-    let mut run = kraft(2, 3, json!({}));
-    let (leader, epoch) = run.leader().expect("a leader");
+    let mut session = kraft(2, 3, json!({}));
+    let (leader, epoch) = session.leader().expect("a leader");
     let follower = id((leader.0 + 1) % 3 + 1);
-    run.act(Command::Pause { replica: follower }).expect("it is running");
-    run.change(leader.0 + 1, "remove", &[leader.0 + 1]);
-    run.run_ms(2_100);
-    run.act(Command::Resume { replica: follower }).expect("it is paused");
-    run.run_ms(600_000);
-    assert_eq!(run.leader(), Some((leader, epoch)));
+    session.act(Command::Pause { replica: follower }).expect("it is running");
+    session.change(leader.0 + 1, "remove", &[leader.0 + 1]);
+    session.run_ms(2_100);
+    session.act(Command::Resume { replica: follower }).expect("it is paused");
+    session.run_ms(600_000);
+    assert_eq!(session.leader(), Some((leader, epoch)));
     assert!(
-        !run.sim().voters().contains(leader)
-            && run.sim().committed_log().end_offset() == run.status(leader.0 + 1).end_offset
+        !session.sim().voters().contains(leader)
+            && session.sim().committed_log().end_offset() == session.status(leader.0 + 1).end_offset
     );
 }
 
@@ -164,12 +164,12 @@ fn a_deposed_leader_cannot_win_and_no_node_hears_from_itself() {
 
 #[test]
 fn an_isolated_node_reaches_no_other_voter() {
-    let mut run = raft(3, json!({}));
+    let mut session = raft(3, json!({}));
     for to in [1, 2] {
-        run.apply(json!({"set_cut": {"from": 3, "to": to, "is_cut": true}}));
+        session.apply(json!({"set_cut": {"from": 3, "to": to, "is_cut": true}}));
     }
     assert_eq!(
-        lines(elections(&run))[2],
+        lines(elections(&session))[2],
         "✗ Node 3 · This node needs 2 votes but cannot exchange messages with any other voter."
     );
 }
@@ -203,8 +203,9 @@ fn a_rejected_vote_gives_the_reason_of_the_changed_rule() {
             "names the voter itself, and a new term does not clear it.",
         ),
     ] {
-        let run = open_link(link);
-        let events: Vec<_> = run.traces().map(|(_, trace)| describe(&run, trace, false).plain(run.names())).collect();
+        let session = open_link(link);
+        let events: Vec<_> =
+            session.traces().map(|(_, trace)| describe(&session, trace, false).plain(session.names())).collect();
         assert!(events.iter().any(|event| event.ends_with(reason)), "{events:#?}");
     }
 }
@@ -219,11 +220,15 @@ fn only_a_change_that_endangers_the_log_voids_its_guarantee() {
         (json!({"variants": ["commit_if_on_all"]}), false),
         (json!({"off": ["compare_logs"]}), false),
     ] {
-        let mut run = raft(3, settings.clone());
-        assert!(run.elect(id(1)));
-        run.append(1, 1);
-        run.run_ms(1_000);
-        assert_eq!(entries(&run)[0].reason.starts_with("Every leader of a later term"), is_guaranteed, "{settings}");
+        let mut session = raft(3, settings.clone());
+        assert!(session.elect(id(1)));
+        session.append(1, 1);
+        session.run_ms(1_000);
+        assert_eq!(
+            entries(&session)[0].reason.starts_with("Every leader of a later term"),
+            is_guaranteed,
+            "{settings}"
+        );
     }
 }
 
@@ -238,14 +243,18 @@ fn slow_acknowledgements_are_not_blamed_on_a_timeout() {
 
 #[test]
 fn a_chain_of_three_names_pre_vote_and_links_to_its_lesson() {
-    let mut run = raft(3, json!({}));
-    assert!(run.elect(id(1)));
+    let mut session = raft(3, json!({}));
+    assert!(session.elect(id(1)));
     for (from, to) in [(1, 3), (3, 1)] {
-        run.apply(json!({"set_cut": {"from": from, "to": to, "is_cut": true}}));
+        session.apply(json!({"set_cut": {"from": from, "to": to, "is_cut": true}}));
     }
-    run.run_ms(10_000);
-    assert!(headline(&run).ends_with("PreVote protects a leader against such elections."), "{}", headline(&run));
-    assert_eq!(narration(&run, false).lesson, Some("pre-vote"));
+    session.run_ms(10_000);
+    assert!(
+        headline(&session).ends_with("PreVote protects a leader against such elections."),
+        "{}",
+        headline(&session)
+    );
+    assert_eq!(narration(&session, false).lesson, Some("pre-vote"));
 }
 
 #[test]
@@ -264,9 +273,9 @@ fn a_kept_vote_does_not_hide_that_another_voter_only_has_to_time_out() {
 
 #[test]
 fn an_isolated_leader_is_not_blamed_while_a_majority_holds_elections() {
-    let run = open_link(cases::FAILED_SUCCESSION);
+    let session = open_link(cases::FAILED_SUCCESSION);
     assert_eq!(
-        headline(&run),
+        headline(&session),
         "Writes are not committing: node 3 is isolated from a majority, whose elections have not produced a new leader yet. \
          Wait for another election."
     );

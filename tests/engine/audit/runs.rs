@@ -56,7 +56,7 @@ fn command(sim: &Sim, random: &mut Random) -> Vec<Command> {
     let ids: Vec<ReplicaId> = sim.ids().collect();
     let any = random.pick(&ids);
     let replica = sim.leader().map_or(any, |(leader, _)| leader);
-    let change = |how, who| vec![Command::ChangeMembers { replica, how, who }];
+    let change = |change, who| vec![Command::ChangeMembers { replica, how: change, who }];
     match random.below(24) {
         0 => vec![
             Command::Crash { replica: any, keep_unflushed: false },

@@ -259,14 +259,14 @@ fn is_leaderless_since(session: &Session) -> bool {
 /// Whether a write that is submitted now, to any present or future leader, commits.
 fn new_write_commits(session: &Session) -> bool {
     const MARKER: u64 = u64::MAX;
-    let mut run = session.clone();
+    let mut session = session.clone();
     for _ in 0..4 {
-        for leader in leaders(run.sim()) {
-            let _ = run.act(Command::Append { replica: id(leader), key: 0, value: MARKER, count: 1 });
+        for leader in leaders(session.sim()) {
+            let _ = session.act(Command::Append { replica: id(leader), key: 0, value: MARKER, count: 1 });
         }
-        run.run_ms(run.base().protocol.longest_timeout_us() / 1_000);
+        session.run_ms(session.base().protocol.longest_timeout_us() / 1_000);
     }
-    let committed = run.sim().committed_log();
+    let committed = session.sim().committed_log();
     (0..committed.end_offset()).any(|offset| format!("{:?}", committed.get(offset)).contains(&MARKER.to_string()))
 }
 
@@ -329,13 +329,13 @@ fn follow(session: &mut Session, sentence: &str) -> bool {
 
 /// Whether restarting every node and repairing every link lets a write commit.
 fn recovers_after_all_repairs(session: &Session) -> bool {
-    let mut run = session.clone();
-    let restart = format!("Restart {:?}", those(run.sim(), |_| true));
+    let mut session = session.clone();
+    let restart = format!("Restart {:?}", those(session.sim(), |_| true));
     for sentence in [&restart, "Heal", "Reduce the message loss", "Reset", "Lower the latency,"] {
-        follow(&mut run, sentence);
+        follow(&mut session, sentence);
     }
-    wait(&mut run);
-    new_write_commits(&run)
+    wait(&mut session);
+    new_write_commits(&session)
 }
 
 pub fn audit(mut session: Session, report: &mut Report) {

@@ -8,7 +8,7 @@ use crate::seeds::seeds;
 use raftwerk::hunt::RandomRun;
 use raftwerk::raft::classic::Revision;
 use raftwerk::raft::{Family, ProtocolSettings, Replica};
-use raftwerk::scenario::{Run, to_current};
+use raftwerk::scenario::{Run, run_to_wire};
 use raftwerk::session::Session;
 use raftwerk::sim::Sim;
 use serde_json::{Value, json};
@@ -16,13 +16,13 @@ use serde_json::{Value, json};
 /// Three nodes. Node 1 commits a write, node 2 loses its disk, and node 1 appends another write.
 fn after_lost_disk(mut scenario: Value) -> Session {
     (scenario["format"], scenario["replicas"]) = (1.into(), 3.into());
-    let mut run = open(scenario);
-    assert!(run.elect(id(1)));
-    run.append(1, 1);
-    run.run_ms(1_000);
-    run.reboot(2, true);
-    run.append(1, 1);
-    run
+    let mut session = open(scenario);
+    assert!(session.elect(id(1)));
+    session.append(1, 1);
+    session.run_ms(1_000);
+    session.reboot(2, true);
+    session.append(1, 1);
+    session
 }
 
 /// The most messages in flight on one link.
@@ -39,14 +39,14 @@ fn busiest_link(sim: &Sim) -> usize {
 fn a_follower_with_an_empty_disk_is_repaired() {
     for backtracking in ["one_by_one", "term_hint", "two_sided_hint"] {
         for pipelining in [true, false] {
-            let mut run = after_lost_disk(
+            let mut session = after_lost_disk(
                 json!({"protocol": {"classic": {"backtracking": backtracking, "pipelining": pipelining}}}),
             );
-            run.run_ms(120_000);
-            assert_eq!((run.leader(), run.status(2).committed), (Some((id(1), 1)), Some(2)));
-            assert!(run.position() < 2_500, "{} events", run.position());
-            let shared = open_link(&run.run().to_link());
-            assert_eq!((to_current(&shared.run()).behaviour, shared.difference()), (3, None));
+            session.run_ms(120_000);
+            assert_eq!((session.leader(), session.status(2).committed), (Some((id(1), 1)), Some(2)));
+            assert!(session.position() < 2_500, "{} events", session.position());
+            let shared = open_link(&session.run().to_link());
+            assert_eq!((run_to_wire(&shared.run()).behaviour, shared.difference()), (3, None));
         }
     }
 }
@@ -57,14 +57,14 @@ fn stored_runs_keep_the_older_rules() {
         open_link("1.AAEBAQAAAwECBQQeGQEBBMCNtwHAhD0AAAQMAwABAQABAAEBAQwDAAIBAAAABIKeCG8IOgCAkvQBAYLF2bEH9tSAJQ");
     assert_eq!(stored.difference(), None);
     for behaviour in [1, 2] {
-        let mut run = after_lost_disk(json!({"behaviour": behaviour, "protocol": {"classic": {}}}));
-        run.run_ms(5_000);
-        assert_eq!(log(run.sim(), 2).end_offset(), 0);
+        let mut session = after_lost_disk(json!({"behaviour": behaviour, "protocol": {"classic": {}}}));
+        session.run_ms(5_000);
+        assert_eq!(log(session.sim(), 2).end_offset(), 0);
 
-        let mut file: Value = serde_json::from_str(&run.run().to_json()).unwrap();
+        let mut file: Value = serde_json::from_str(&session.run().to_json()).unwrap();
         file.as_object_mut().unwrap().remove("behaviour");
         let reopened = Session::from_run(Run::from_json(&file.to_string()).unwrap()).unwrap();
-        assert_eq!((reopened.digests(), reopened.difference()), (run.digests(), None));
+        assert_eq!((reopened.digests(), reopened.difference()), (session.digests(), None));
     }
 }
 
@@ -100,13 +100,14 @@ fn messages_in_flight_stay_bounded() {
 #[test]
 fn next_index_advances_on_the_response_unless_pipelining_is_chosen() {
     for (pipelining, after_sending) in [(false, 1), (true, 2)] {
-        let mut run = open(json!({"format": 1, "replicas": 3, "protocol": {"classic": {"pipelining": pipelining}}}));
+        let mut session =
+            open(json!({"format": 1, "replicas": 3, "protocol": {"classic": {"pipelining": pipelining}}}));
         let next_index =
-            |run: &Session| run.sim().replica(id(1)).and_then(Replica::peers).unwrap()[1].next.unwrap() + 1;
-        assert!(run.elect(id(1)));
-        run.append(1, 1);
-        assert_eq!(next_index(&run), after_sending);
-        run.run_ms(240);
-        assert_eq!((next_index(&run), run.status(1).committed), (2, Some(1)));
+            |session: &Session| session.sim().replica(id(1)).and_then(Replica::peers).unwrap()[1].next.unwrap() + 1;
+        assert!(session.elect(id(1)));
+        session.append(1, 1);
+        assert_eq!(next_index(&session), after_sending);
+        session.run_ms(240);
+        assert_eq!((next_index(&session), session.status(1).committed), (2, Some(1)));
     }
 }

@@ -235,7 +235,7 @@ fn rejection(session: &Session, rows: &[AppliedRule]) -> Option<String> {
             Some(format!("{:?}", summary.kind))
         }
         TraceEventKind::Refused(RequestError::NoSuchThing) => None,
-        TraceEventKind::Refused(why) => Some(format!("{why:?}").replace(|it: char| it.is_ascii_digit(), "")),
+        TraceEventKind::Refused(error) => Some(format!("{error:?}").replace(|it: char| it.is_ascii_digit(), "")),
         TraceEventKind::Note(note) if note.ballot().is_some() && json!(note).get("ignored").is_some() => {
             Some("ignored".into())
         }

@@ -105,8 +105,8 @@ impl Event<'_> {
     }
 
     fn answers_from_old_state(&self) -> bool {
-        let offset = |what| {
-            if let TraceEventKind::Note(note) = what {
+        let offset = |kind| {
+            if let TraceEventKind::Note(note) = kind {
                 json!(note)["answered"]["answer"]["done"]["offset"].as_u64()
             } else {
                 None
@@ -191,11 +191,11 @@ impl Past {
             None => report.fault(session, format!("an unknown violation: {text}"), String::new),
         }
 
-        let words = say::words(session);
+        let terminology = say::words(session);
         let details = raftwerk::reports::wording::phrases(session).violation(&violation).plain(&[]);
         let named = Template::new("{*}, (?:entry|record) {n}{*}")
             .read(&details)
-            .map(|parts| numbers(&parts[1])[0] as u64 - words.number(0));
+            .map(|parts| numbers(&parts[1])[0] as u64 - terminology.number(0));
         let exists = |offset| offset < self.highest_commit || offset < log(after, node).end_offset();
         let is_about_commit = format!("{:?}", violation.property).contains("Majority");
         if named.is_some_and(|offset| {

@@ -66,7 +66,7 @@ impl Trial {
     fn new(seed: u64) -> Self {
         let mut random = Stream::of_link(seed ^ 0xC1A5_51C0, ReplicaId(20), ReplicaId(21));
         let classic = settings(&mut random);
-        let form = if scale(random.draw(), 2) == 0 { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
+        let mode = if scale(random.draw(), 2) == 0 { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
         let mut scenario = Run::new(
             ProtocolSettings::Classic(classic),
             3 + 2 * u8::try_from(scale(random.draw(), 2)).expect("small"),
@@ -74,7 +74,7 @@ impl Trial {
         );
         scenario.title = format!("random {seed}");
         scenario.links = ROUGH;
-        scenario.client = ClientSettings { form, ..ClientSettings::default() };
+        scenario.client = ClientSettings { form: mode, ..ClientSettings::default() };
         let sim = Session::from_run(scenario.clone()).expect("a valid run").sim().clone();
         let mut run = Self {
             scenario,
@@ -135,8 +135,8 @@ impl Trial {
     }
 
     fn check(&mut self) {
-        if let Some(broken) = self.sim.violations().first() {
-            self.fail(&format!("{broken:?}"));
+        if let Some(violation) = self.sim.violations().first() {
+            self.fail(&format!("{violation:?}"));
         }
         for event in self.sim.last_step() {
             if let TraceEventKind::Delivered { from, number, .. } = event.what {

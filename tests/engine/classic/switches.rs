@@ -4,11 +4,11 @@
 use raftwerk::raft::classic::{ClassicSettings, Reads, Rule};
 use raftwerk::raft::{ExecutorMode, ProtocolSettings, RoleKind};
 use raftwerk::sim::Property;
-use raftwerk_course::demos::raft::{BREAKING, Given, HINDERING, LEASES, THREE, members, settings};
+use raftwerk_course::demos::raft::{Cluster, LEASES, LIVENESS_DEMOS, SAFETY_DEMOS, THREE_NODES, members, settings};
 use raftwerk_course::play::Play;
 
-fn play(given: &Given, form: ExecutorMode, off: Option<Rule>, events: &str) -> Play {
-    let mut play = Play::of(given.servers, form, ProtocolSettings::Classic(settings(given, off)));
+fn play(given: &Cluster, mode: ExecutorMode, off: Option<Rule>, events: &str) -> Play {
+    let mut play = Play::with_protocol(given.servers, mode, ProtocolSettings::Classic(settings(given, off)));
     play.play(events);
     play
 }
@@ -17,21 +17,27 @@ const FORMS: [ExecutorMode; 2] = [ExecutorMode::SeparateEvents, ExecutorMode::On
 
 /// Without the rule the property is broken; with it none is.
 fn breaks(rule: Rule) {
-    let (_, given, events, property) = BREAKING.iter().find(|script| script.0 == rule).expect("the rule has a script");
-    for form in FORMS {
-        let with = play(given, form, None, events);
-        assert_eq!((with.broken(), &with.faults), (vec![], &vec![]), "with {rule:?}\n#{}", with.link());
-        let without = play(given, form, Some(rule), events);
-        assert!(without.broken().contains(property), "{:?} without {rule:?}\n#{}", without.broken(), without.link());
+    let (_, given, events, property) =
+        SAFETY_DEMOS.iter().find(|script| script.0 == rule).expect("the rule has a script");
+    for mode in FORMS {
+        let with = play(given, mode, None, events);
+        assert_eq!((with.violated_properties(), &with.faults), (vec![], &vec![]), "with {rule:?}\n#{}", with.link());
+        let without = play(given, mode, Some(rule), events);
+        assert!(
+            without.violated_properties().contains(property),
+            "{:?} without {rule:?}\n#{}",
+            without.violated_properties(),
+            without.link()
+        );
     }
 }
 
 /// What differs without the rule, where it is progress and no property.
-fn hinders(rule: Rule, given: &Given, events: &str, is_well: impl Fn(&Play) -> bool) {
-    for form in FORMS {
+fn hinders(rule: Rule, given: &Cluster, events: &str, is_well: impl Fn(&Play) -> bool) {
+    for mode in FORMS {
         for off in [None, Some(rule)] {
-            let play = play(given, form, off, events);
-            assert_eq!(play.broken(), []);
+            let play = play(given, mode, off, events);
+            assert_eq!(play.violated_properties(), []);
             assert_eq!(is_well(&play), off.is_none(), "without {off:?}\n#{}", play.link());
         }
     }
@@ -72,27 +78,27 @@ switches! {
 
 #[test]
 fn rejecting_pre_votes_while_a_leader_is_active_keeps_that_leader() {
-    let (rule, given, events) = &HINDERING[0];
+    let (rule, given, events) = &LIVENESS_DEMOS[0];
     hinders(*rule, given, events, |it| it.leads(1, 1));
 }
 
 #[test]
 fn catching_up_a_new_voter_first_keeps_the_cluster_committing() {
-    let (rule, given, events) = &HINDERING[1];
-    hinders(*rule, given, events, |it| it.commit(1) == it.at(1).last_index());
+    let (rule, given, events) = &LIVENESS_DEMOS[1];
+    hinders(*rule, given, events, |it| it.commit_index(1) == it.replica(1).last_index());
 }
 
 #[test]
 fn a_transfer_succeeds_only_if_it_waits_for_the_target_to_catch_up() {
-    let (rule, given, events) = &HINDERING[2];
+    let (rule, given, events) = &LIVENESS_DEMOS[2];
     hinders(*rule, given, events, |it| it.leads(3, 2));
 }
 
 /// A setting and what differs without it.
 fn needs(setting: fn(&mut ClassicSettings, bool), events: &str, is_well: impl Fn(&mut Play) -> bool) {
-    for form in FORMS {
+    for mode in FORMS {
         for is_on in [true, false] {
-            let mut it = Play::new(3, form, |raft| setting(raft, is_on));
+            let mut it = Play::new(3, mode, |raft| setting(raft, is_on));
             it.play(events);
             assert_eq!(is_well(&mut it), is_on, "{is_on}\n#{}", it.link());
         }
@@ -120,13 +126,13 @@ fn check_quorum_makes_a_leader_without_a_majority_step_down() {
 #[test]
 fn a_no_op_commits_entries_of_earlier_terms() {
     let setting = |raft: &mut ClassicSettings, is_on| raft.rules.no_op = is_on;
-    needs(setting, "T1 * P1 * K1 T2 *23", |it| it.commit(2) == it.at(2).last_index());
+    needs(setting, "T1 * P1 * K1 T2 *23", |it| it.commit_index(2) == it.replica(2).last_index());
 }
 
 #[test]
 fn simultaneous_timeouts_split_the_vote_repeatedly() {
-    for form in FORMS {
-        let mut it = Play::new(3, form, |_| ());
+    for mode in FORMS {
+        let mut it = Play::new(3, mode, |_| ());
         it.play("T1 T2 T3 * T1 T2 T3 * T1 T2 T3 *");
         assert_eq!((it.leaders(), it.role(1).1), (vec![], 3));
     }
@@ -135,9 +141,9 @@ fn simultaneous_timeouts_split_the_vote_repeatedly() {
 #[test]
 fn a_slow_clock_makes_lease_reads_stale() {
     for (slow, broken) in [("", vec![]), ("clock1x50 ", vec![Property::LinearizableReads])] {
-        for form in FORMS {
-            let it = play(&LEASES, form, None, &format!("{slow}T1 * P1 * H1 * cut1 +1000 T2 *23 P2 *23 R1"));
-            assert_eq!(it.broken(), broken, "\n#{}", it.link());
+        for mode in FORMS {
+            let it = play(&LEASES, mode, None, &format!("{slow}T1 * P1 * H1 * cut1 +1000 T2 *23 P2 *23 R1"));
+            assert_eq!(it.violated_properties(), broken, "\n#{}", it.link());
         }
     }
 }
@@ -145,32 +151,32 @@ fn a_slow_clock_makes_lease_reads_stale() {
 #[test]
 fn local_reads_can_be_stale() {
     for (reads, broken) in [(Reads::Index, vec![]), (Reads::Local, vec![Property::LinearizableReads])] {
-        for form in FORMS {
-            let mut it = Play::new(3, form, |raft| raft.reads = reads);
+        for mode in FORMS {
+            let mut it = Play::new(3, mode, |raft| raft.reads = reads);
             it.play("T1 * P1 * cut1 T2 *23 P2 *23 R1");
-            assert_eq!(it.broken(), broken, "\n#{}", it.link());
+            assert_eq!(it.violated_properties(), broken, "\n#{}", it.link());
         }
     }
 }
 
 /// A restart from the disk, and one from an empty disk instead.
-fn needs_its_disk(given: &Given, before: &str, server: u8, after: &str, property: Property) {
-    for form in FORMS {
-        let kept = play(given, form, None, &format!("{before} K{server} U{server} {after}"));
-        assert_eq!(kept.broken(), [], "\n#{}", kept.link());
-        let lost = play(given, form, None, &format!("{before} W{server} {after}"));
-        assert!(lost.broken().contains(&property), "{:?}\n#{}", lost.broken(), lost.link());
+fn needs_its_disk(given: &Cluster, before: &str, server: u8, after: &str, property: Property) {
+    for mode in FORMS {
+        let kept = play(given, mode, None, &format!("{before} K{server} U{server} {after}"));
+        assert_eq!(kept.violated_properties(), [], "\n#{}", kept.link());
+        let lost = play(given, mode, None, &format!("{before} W{server} {after}"));
+        assert!(lost.violated_properties().contains(&property), "{:?}\n#{}", lost.violated_properties(), lost.link());
     }
 }
 
 #[test]
 fn losing_a_vote_with_its_disk_violates_election_safety() {
-    needs_its_disk(&THREE, "T1 1>3", 3, "T2 2>3 *", Property::ElectionSafety);
+    needs_its_disk(&THREE_NODES, "T1 1>3", 3, "T2 2>3 *", Property::ElectionSafety);
 }
 
 #[test]
 fn losing_an_acknowledged_entry_with_its_disk_violates_leader_completeness() {
-    needs_its_disk(&THREE, "T1 * P1 *12 K1", 2, "T3 *23", Property::LeaderCompleteness);
+    needs_its_disk(&THREE_NODES, "T1 * P1 *12 K1", 2, "T3 *23", Property::LeaderCompleteness);
 }
 
 #[test]

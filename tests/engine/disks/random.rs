@@ -74,7 +74,7 @@ fn promise(from: ReplicaId, to: ReplicaId, message: &AnyMessage) -> Option<(u32,
         },
         Either::KRaft(message) => match message.body {
             Body::VoteRequest { epoch, .. } | Body::BeginQuorumEpochRequest { epoch, .. } => (unsigned(epoch), None, 0),
-            Body::VoteResponse { answer, .. } => (unsigned(answer.epoch), None, 0),
+            Body::VoteResponse { answer: header, .. } => (unsigned(header.epoch), None, 0),
             Body::FetchRequest { epoch, offset, .. } => (unsigned(epoch), None, offset.unsigned_abs()),
             _ => return None,
         },

@@ -54,16 +54,16 @@ fn response() -> impl Strategy<Value = Body> {
     let common = (error(), prop::option::of(any_id()), number());
     let common = common.prop_map(|(error, leader, epoch)| ResponseHeader { error, leader, epoch });
     (common, 0..4_u8, any::<bool>(), offset(), 0..12_u32, 0..12_u64).prop_map(
-        |(answer, kind, granted, high_watermark, epoch, end_offset)| match kind {
-            0 => Body::VoteResponse { answer, granted },
-            1 => Body::BeginQuorumEpochResponse { answer },
-            2 => Body::EndQuorumEpochResponse { answer },
+        |(header, kind, granted, high_watermark, epoch, end_offset)| match kind {
+            0 => Body::VoteResponse { answer: header, granted },
+            1 => Body::BeginQuorumEpochResponse { answer: header },
+            2 => Body::EndQuorumEpochResponse { answer: header },
             _ if granted => Body::FetchResponse {
-                answer,
+                answer: header,
                 high_watermark,
                 outcome: FetchOutcome::Diverging(EpochEnd { epoch, end_offset }),
             },
-            _ => Body::FetchResponse { answer, high_watermark, outcome: FetchOutcome::Records(None) },
+            _ => Body::FetchResponse { answer: header, high_watermark, outcome: FetchOutcome::Records(None) },
         },
     )
 }
@@ -91,15 +91,15 @@ fn event() -> impl Strategy<Value = Event> {
     ]
 }
 
-fn start(state: u8, form: ExecutorMode) -> SingleNode {
-    let given = || Given::voter(3, form).log(&[(2, 2), (4, 3)]);
+fn start(state: u8, mode: ExecutorMode) -> SingleNode {
+    let given = || Given::voter(3, mode).log(&[(2, 2), (4, 3)]);
     match state {
         0 => given().stored(5, None, None).start(),
         1 => given().stored(5, Some(1), None).start(),
         2 => given().stored(5, None, Some(0)).start(),
         3 => given().stored(5, Some(0), None).start(),
         4 => given().stored(5, None, None).lead(),
-        _ => Given::observer(3, form).stored(5, Some(1), None).start(),
+        _ => Given::observer(3, mode).stored(5, Some(1), None).start(),
     }
 }
 
@@ -111,8 +111,8 @@ proptest! {
         state in 0..6_u8,
         events in prop::collection::vec(event(), 1..40)
     ) {
-        for form in FORMS {
-            let mut node = start(state, form);
+        for mode in FORMS {
+            let mut node = start(state, mode);
             node.run();
             let mut in_flight = Vec::new();
             for event in &events {
@@ -162,13 +162,13 @@ proptest! {
 
 #[test]
 fn a_candidate_that_wins_during_its_shutdown_resigns_and_grants_no_vote() {
-    for form in FORMS {
-        let mut node = start(2, form);
+    for mode in FORMS {
+        let mut node = start(2, mode);
         node.run();
         let (voter, request) = node.take_sent().pop().unwrap();
         assert!(node.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).is_ok());
-        let answer = ResponseHeader { error: ErrorCode::None, leader: None, epoch: 5 };
-        node.answer(voter.0, &request, Body::VoteResponse { answer, granted: true });
+        let header = ResponseHeader { error: ErrorCode::None, leader: None, epoch: 5 };
+        node.answer(voter.0, &request, Body::VoteResponse { answer: header, granted: true });
         assert_eq!((node.status().role, node.status().epoch), (RoleKind::Resigned, 5));
 
         let rival = Body::VoteRequest { epoch: 5, last_epoch: 4, last_offset: 9, pre_vote: false };

@@ -52,8 +52,8 @@ fn append(local: &mut SingleNode) {
     local.ask_now(UserRequest::Append { epoch: EPOCH, key: 0, value: 1, count: 1 }).expect("it is the leader");
 }
 
-fn change(local: &mut SingleNode, how: MemberChange, node: u8) -> Result<(), TaskError> {
-    local.ask_now(UserRequest::ChangeMembers { how, who: ReplicaSet::only(ReplicaId(node)) })
+fn change(local: &mut SingleNode, change: MemberChange, node: u8) -> Result<(), TaskError> {
+    local.ask_now(UserRequest::ChangeMembers { how: change, who: ReplicaSet::only(ReplicaId(node)) })
 }
 
 /// Adds an observer that has caught up.
@@ -238,8 +238,8 @@ fn a_failed_update_is_followed_by_a_bootstrap_fetch() {
         answer_fetch(&mut local);
         let update = last_request(&mut local);
         assert_eq!(update.summary().kind, UPDATE);
-        let answer = ResponseHeader { error: ErrorCode::RequestTimedOut, ..fine(4, Some(1)) };
-        local.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, answer });
+        let header = ResponseHeader { error: ErrorCode::RequestTimedOut, ..fine(4, Some(1)) };
+        local.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, answer: header });
         sent(&mut local)
     };
     assert_eq!(both(VoterSource::Upgradable, voters(3), after_failure), [[(1, FETCH)], [(0, FETCH)]]);

@@ -20,16 +20,16 @@ fn started(given: Given) -> SingleNode {
 
 #[test]
 fn a_restarted_leader_starts_resigned() {
-    for form in FORMS {
-        let start = || started(Given::voter(2, form).stored(2, Some(0), None));
+    for mode in FORMS {
+        let start = || started(Given::voter(2, mode).stored(2, Some(0), None));
         let mut node = start();
         assert_eq!(at(&node), (RoleKind::Resigned, 2));
         let refused = node.ask_now(UserRequest::Append { epoch: 2, key: 0, value: 0, count: 1 });
-        let why = RequestError::Append(AppendError::NotLeader { epoch: 2 });
-        assert_eq!(refused, Err(TaskError::Refused(why)));
+        let error = RequestError::Append(AppendError::NotLeader { epoch: 2 });
+        assert_eq!(refused, Err(TaskError::Refused(error)));
         let told = node.take_sent();
         assert!(matches!(told[0].1.body, Body::EndQuorumEpochRequest { epoch: 2, .. }));
-        node.reply(1, told[0].1.clone(), |answer| Body::EndQuorumEpochResponse { answer });
+        node.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { answer: header });
         node.sleep(6_000);
         assert_eq!(node.take_sent().len(), 0, "not again once it is acknowledged");
         let body = node.request(1, vote(2, (0, 0)));
@@ -51,8 +51,8 @@ fn a_restarted_leader_starts_resigned() {
 
 #[test]
 fn successors_back_off_according_to_their_rank() {
-    for form in FORMS {
-        let follower = || started(Given::voter(4, form).stored(2, Some(1), None));
+    for mode in FORMS {
+        let follower = || started(Given::voter(4, mode).stored(2, Some(1), None));
         // The first successor does not wait.
         let mut node = follower();
         assert_eq!(answer(&node.request(1, end_quorum(2, 1, &[0]))), (ErrorCode::None, 2, Some(1)));
@@ -75,30 +75,30 @@ fn successors_back_off_according_to_their_rank() {
             )));
         }
         // After the request timeout, EndQuorumEpoch is resent only to the voter that did not respond.
-        let mut node = started(Given::voter(3, form).stored(2, Some(0), None));
+        let mut node = started(Given::voter(3, mode).stored(2, Some(0), None));
         let told = node.take_sent();
-        node.reply(1, told[0].1.clone(), |answer| Body::EndQuorumEpochResponse { answer });
+        node.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { answer: header });
         node.sleep(5_000);
         assert_eq!(node.asked(|body| matches!(body, Body::EndQuorumEpochRequest { .. })), [2]);
         // A leader and a candidate fence an EndQuorumEpoch from an earlier epoch.
-        let mut leader = SingleNode::leader(3, form, 7);
+        let mut leader = SingleNode::leader(3, mode, 7);
         assert_eq!(answer(&leader.request(1, end_quorum(5, 1, &[0]))), (ErrorCode::FencedLeaderEpoch, 7, Some(0)));
         assert_eq!(at(&leader), (RoleKind::Leader, 7));
-        let mut candidate = started(Given::voter(3, form).stored(7, None, Some(0)));
+        let mut candidate = started(Given::voter(3, mode).stored(7, None, Some(0)));
         assert_eq!(answer(&candidate.request(1, end_quorum(5, 1, &[0]))), (ErrorCode::FencedLeaderEpoch, 7, None));
         assert_eq!(at(&candidate), (RoleKind::Candidate, 7));
     }
 }
 
 /// Each state in epoch 2, with its response to a PreVote of that epoch: whether it grants, and which leader it names.
-fn states(form: ExecutorMode) -> Vec<(&'static str, SingleNode, bool, Option<u8>)> {
-    let voter = || Given::voter(3, form);
+fn states(mode: ExecutorMode) -> Vec<(&'static str, SingleNode, bool, Option<u8>)> {
+    let voter = || Given::voter(3, mode);
     let mut fetched_once = started(voter().stored(2, Some(2), None));
     let sent = fetched_once.take_sent();
     fetched_once.answer(2, &sent[0].1, fetched(fine(2, Some(2)), 0, None));
     let mut prospective = started(voter().stored(2, None, None));
     prospective.sleep(ET);
-    let mut resigned = SingleNode::leader(3, form, 2);
+    let mut resigned = SingleNode::leader(3, mode, 2);
     resigned.ask_now(UserRequest::Resign { epoch: 2 }).expect("it leads");
     vec![
         ("follower that has not fetched", started(voter().stored(2, Some(2), None)), true, Some(2)),
@@ -107,15 +107,15 @@ fn states(form: ExecutorMode) -> Vec<(&'static str, SingleNode, bool, Option<u8>
         ("prospective", prospective, true, None),
         ("unattached", started(voter().stored(2, None, None)), true, None),
         ("unattached that has voted", started(voter().stored(2, None, Some(2))), true, None),
-        ("leader", SingleNode::leader(3, form, 2), false, Some(0)),
+        ("leader", SingleNode::leader(3, mode, 2), false, Some(0)),
         ("resigned", resigned, true, Some(0)),
     ]
 }
 
 #[test]
 fn only_the_leader_and_a_follower_that_has_fetched_reject_an_up_to_date_pre_vote() {
-    for form in FORMS {
-        for (name, mut node, is_granted, leader) in states(form) {
+    for mode in FORMS {
+        for (name, mut node, is_granted, leader) in states(mode) {
             let before = node.status();
             let body = node.request(1, pre_vote(1, (9, 1)));
             assert_eq!((answer(&body).0, granted(&body)), (ErrorCode::FencedLeaderEpoch, false), "{name}");
@@ -135,7 +135,7 @@ fn only_the_leader_and_a_follower_that_has_fetched_reject_an_up_to_date_pre_vote
             assert_eq!((granted(&body), answer(&body)), (true, (ErrorCode::None, 3, None)), "{name}");
             assert_eq!((at(&node), node.status().voted), ((RoleKind::Unattached, 3), None), "{name}");
         }
-        let mut node = started(Given::voter(3, form).log(&[(2, 3)]).stored(2, None, None));
+        let mut node = started(Given::voter(3, mode).log(&[(2, 3)]).stored(2, None, None));
         assert!(!granted(&node.request(1, pre_vote(2, (1, 2)))), "its log is behind");
         // A voter key that is not ours: the epoch is taken over first.
         let body = node.request_for(Address::of(ReplicaId(9)), 1, pre_vote(3, (9, 2)));
@@ -145,8 +145,8 @@ fn only_the_leader_and_a_follower_that_has_fetched_reject_an_up_to_date_pre_vote
 
 #[test]
 fn the_high_watermark_needs_the_leaders_first_record() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).log(&[(4, 10)]).stored(4, None, None).lead();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).log(&[(4, 10)]).stored(4, None, None).lead();
         node.ask_now(UserRequest::Append { epoch: 5, key: 0, value: 0, count: 2 }).expect("it leads");
         assert_eq!(node.status().end_offset, 13);
         for (offset, last_epoch, known) in [(10, 4, None), (11, 5, Some(11)), (13, 5, Some(13)), (11, 5, Some(13))] {
@@ -158,16 +158,16 @@ fn the_high_watermark_needs_the_leaders_first_record() {
 
 #[test]
 fn diverging_logs_are_truncated_at_the_end_of_the_common_epoch() {
-    for form in FORMS {
+    for mode in FORMS {
         // The leader names its largest epoch that is not above the follower's.
-        let mut leader = Given::voter(2, form).log(&[(1, 3), (3, 3), (5, 3)]).stored(5, None, None).lead();
+        let mut leader = Given::voter(2, mode).log(&[(1, 3), (3, 3), (5, 3)]).stored(5, None, None).lead();
         let asked =
             Body::FetchRequest { epoch: 6, offset: 6, last_epoch: 2, high_watermark: i64::MAX, max_wait_ms: 500 };
         let body = leader.request(1, asked);
         let known = EpochEnd { epoch: 1, end_offset: 3 };
         assert!(matches!(body, Body::FetchResponse { outcome: FetchOutcome::Diverging(it), .. } if it == known));
         // The follower truncates its log, and fetches from the new end.
-        let mut node = started(Given::voter(2, form).batches(3, &[2, 1]).stored(5, Some(1), None));
+        let mut node = started(Given::voter(2, mode).batches(3, &[2, 1]).stored(5, Some(1), None));
         let sent = node.take_sent();
         let outcome = FetchOutcome::Diverging(EpochEnd { epoch: 3, end_offset: 2 });
         node.answer(1, &sent[0].1, Body::FetchResponse { answer: fine(5, Some(1)), high_watermark: -1, outcome });

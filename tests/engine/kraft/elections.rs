@@ -32,8 +32,8 @@ fn is_pre_vote(body: &Body) -> bool {
 
 #[test]
 fn a_single_voter_becomes_leader_immediately() {
-    for form in FORMS {
-        let node = Given::voter(1, form).start();
+    for mode in FORMS {
+        let node = Given::voter(1, mode).start();
         assert_eq!(at(&node), (RoleKind::Leader, 1));
         assert_eq!(node.status().end_offset, 0, "its first record is not written yet");
     }
@@ -41,8 +41,8 @@ fn a_single_voter_becomes_leader_immediately() {
 
 #[test]
 fn a_single_voter_that_was_leader_starts_a_new_epoch() {
-    for form in FORMS {
-        let mut node = Given::voter(1, form).stored(2, Some(0), None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(1, mode).stored(2, Some(0), None).start();
         node.run();
         assert_eq!(at(&node), (RoleKind::Leader, 3));
         assert_eq!((node.status().end_offset, node.replica().log().last_epoch()), (1, 3));
@@ -51,28 +51,28 @@ fn a_single_voter_that_was_leader_starts_a_new_epoch() {
 
 #[test]
 fn a_single_voter_that_was_a_follower_starts_a_new_epoch() {
-    for form in FORMS {
-        assert_eq!(at(&Given::voter(1, form).stored(2, Some(1), None).start()), (RoleKind::Leader, 3));
+    for mode in FORMS {
+        assert_eq!(at(&Given::voter(1, mode).stored(2, Some(1), None).start()), (RoleKind::Leader, 3));
     }
 }
 
 #[test]
 fn a_single_voter_that_was_a_candidate_wins_the_same_epoch() {
-    for form in FORMS {
-        assert_eq!(at(&Given::voter(1, form).stored(2, None, Some(0)).start()), (RoleKind::Leader, 2));
+    for mode in FORMS {
+        assert_eq!(at(&Given::voter(1, mode).stored(2, None, Some(0)).start()), (RoleKind::Leader, 2));
     }
 }
 
-fn former_leader(form: raftwerk::raft::ExecutorMode) -> SingleNode {
-    let mut node = Given::voter(2, form).stored(2, Some(0), None).start();
+fn former_leader(mode: raftwerk::raft::ExecutorMode) -> SingleNode {
+    let mut node = Given::voter(2, mode).stored(2, Some(0), None).start();
     node.run();
     node
 }
 
 #[test]
 fn a_former_leader_starts_resigned_and_rejects_votes_in_its_epoch() {
-    for form in FORMS {
-        let mut node = former_leader(form);
+    for mode in FORMS {
+        let mut node = former_leader(mode);
         assert_eq!(at(&node), (RoleKind::Resigned, 2));
         let body = node.request(1, vote(2, (0, 0)));
         assert_eq!(answer(&body), (ErrorCode::None, 2, Some(0)));
@@ -82,8 +82,8 @@ fn a_former_leader_starts_resigned_and_rejects_votes_in_its_epoch() {
 
 #[test]
 fn a_former_leader_votes_in_the_next_epoch() {
-    for form in FORMS {
-        let mut node = former_leader(form);
+    for mode in FORMS {
+        let mut node = former_leader(mode);
         let body = node.request(1, vote(3, (0, 0)));
         assert_eq!(answer(&body), (ErrorCode::None, 3, None));
         assert!(granted(&body));
@@ -94,8 +94,8 @@ fn a_former_leader_votes_in_the_next_epoch() {
 
 #[test]
 fn a_former_candidate_restarts_as_a_candidate() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).stored(2, None, Some(0)).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).stored(2, None, Some(0)).start();
         node.run();
         let body = node.request(1, vote(2, (0, 0)));
         assert_eq!((answer(&body), granted(&body)), ((ErrorCode::None, 2, None), false));
@@ -107,8 +107,8 @@ fn a_former_candidate_restarts_as_a_candidate() {
 
 #[test]
 fn a_former_leader_without_responses_times_out_into_the_next_epoch() {
-    for form in FORMS {
-        let mut node = former_leader(form);
+    for mode in FORMS {
+        let mut node = former_leader(mode);
         node.sleep_only(ET);
         assert!(node.poll());
         assert_eq!(at(&node), (RoleKind::Unattached, 3));
@@ -123,11 +123,11 @@ fn a_former_leader_without_responses_times_out_into_the_next_epoch() {
 
 #[test]
 fn a_former_leader_rejects_appends_and_sends_end_quorum_epoch() {
-    for form in FORMS {
-        let mut node = former_leader(form);
+    for mode in FORMS {
+        let mut node = former_leader(mode);
         let refused = node.ask_now(UserRequest::Append { epoch: 2, key: 1, value: 1, count: 1 });
-        let why = RequestError::Append(AppendError::NotLeader { epoch: 2 });
-        assert_eq!(refused, Err(TaskError::Refused(why)));
+        let error = RequestError::Append(AppendError::NotLeader { epoch: 2 });
+        assert_eq!(refused, Err(TaskError::Refused(error)));
         let told = node.take_sent();
         assert!(
             matches!(
@@ -136,7 +136,7 @@ fn a_former_leader_rejects_appends_and_sends_end_quorum_epoch() {
             ),
             "{told:?}"
         );
-        node.reply(1, told[0].1.clone(), |answer| Body::EndQuorumEpochResponse { answer });
+        node.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { answer: header });
         node.sleep_only(ET);
         assert!(node.poll());
         assert_eq!(at(&node), (RoleKind::Unattached, 3));
@@ -146,12 +146,12 @@ fn a_former_leader_rejects_appends_and_sends_end_quorum_epoch() {
 
 #[test]
 fn end_quorum_epoch_is_resent_only_to_a_voter_that_did_not_respond() {
-    for form in FORMS {
-        let mut node = Given::voter(3, form).stored(19, Some(0), None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(3, mode).stored(19, Some(0), None).start();
         node.run();
         let told = node.take_sent();
         assert_eq!(told.len(), 2);
-        node.reply(1, told[0].1.clone(), |answer| Body::EndQuorumEpochResponse { answer });
+        node.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { answer: header });
         node.sleep(6_000);
         let again = node.take_sent();
         assert!(
@@ -166,8 +166,8 @@ fn end_quorum_epoch_is_resent_only_to_a_voter_that_did_not_respond() {
 
 #[test]
 fn a_former_candidate_resends_its_vote_requests() {
-    for form in FORMS {
-        let mut node = Given::voter(3, form).stored(2, None, Some(0)).start();
+    for mode in FORMS {
+        let mut node = Given::voter(3, mode).stored(2, None, Some(0)).start();
         node.run();
         let asked = node.take_sent();
         assert_eq!(asked.len(), 2);
@@ -182,8 +182,8 @@ fn a_former_candidate_resends_its_vote_requests() {
 
 #[test]
 fn a_voter_with_an_empty_store_becomes_leader_through_pre_vote_and_vote() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).set(|settings| settings.bootstrap = Bootstrap::Voters).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).set(|settings| settings.bootstrap = Bootstrap::Voters).start();
         node.run();
         // The local node is on the list of bootstrap servers too; the draw of 0 asks it first.
         let sent = node.take_sent();
@@ -218,8 +218,8 @@ fn a_voter_with_an_empty_store_becomes_leader_through_pre_vote_and_vote() {
 
 #[test]
 fn a_first_vote_is_granted_and_stored() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).stored(2, None, None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).stored(2, None, None).start();
         node.run();
         assert!(granted(&node.request(1, vote(2, (1, 1)))));
         assert_eq!(stored(&node), (None, Some(1), 2));
@@ -228,8 +228,8 @@ fn a_first_vote_is_granted_and_stored() {
 
 #[test]
 fn a_follower_does_not_vote_in_its_leaders_epoch() {
-    for form in FORMS {
-        let mut node = Given::voter(3, form).stored(2, Some(2), None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(3, mode).stored(2, Some(2), None).start();
         node.run();
         let body = node.request(1, vote(2, (1, 1)));
         assert_eq!((answer(&body), granted(&body)), ((ErrorCode::None, 2, Some(2)), false));
@@ -238,8 +238,8 @@ fn a_follower_does_not_vote_in_its_leaders_epoch() {
 
 #[test]
 fn a_node_votes_only_once_per_epoch() {
-    for form in FORMS {
-        let mut node = Given::voter(3, form).stored(2, None, Some(2)).start();
+    for mode in FORMS {
+        let mut node = Given::voter(3, mode).stored(2, None, Some(2)).start();
         node.run();
         let body = node.request(1, vote(2, (1, 1)));
         assert_eq!((answer(&body), granted(&body)), ((ErrorCode::None, 2, None), false));
@@ -248,8 +248,8 @@ fn a_node_votes_only_once_per_epoch() {
 
 #[test]
 fn a_prospective_node_votes_in_the_next_epoch() {
-    for form in FORMS {
-        let mut node = Given::voter(3, form).stored(2, Some(2), None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(3, mode).stored(2, Some(2), None).start();
         node.run();
         node.sleep(FT);
         assert_eq!(at(&node), (RoleKind::Prospective, 2));
@@ -262,8 +262,8 @@ fn a_prospective_node_votes_in_the_next_epoch() {
 
 #[test]
 fn a_vote_is_kept_while_prospective() {
-    for form in FORMS {
-        let mut node = Given::voter(3, form).stored(2, None, Some(2)).start();
+    for mode in FORMS {
+        let mut node = Given::voter(3, mode).stored(2, None, Some(2)).start();
         node.run();
         node.sleep(ET);
         assert_eq!(at(&node), (RoleKind::Prospective, 2));
@@ -275,8 +275,8 @@ fn a_vote_is_kept_while_prospective() {
 
 #[test]
 fn a_request_of_an_old_epoch_is_fenced() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).stored(2, None, None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).stored(2, None, None).start();
         node.run();
         let body = node.request(1, vote(1, (0, 0)));
         assert_eq!(answer(&body), (ErrorCode::FencedLeaderEpoch, 2, None));
@@ -286,8 +286,8 @@ fn a_request_of_an_old_epoch_is_fenced() {
 
 #[test]
 fn an_observer_grants_a_vote() {
-    for form in FORMS {
-        let mut node = Given::observer(2, form).stored(2, None, None).start();
+    for mode in FORMS {
+        let mut node = Given::observer(2, mode).stored(2, None, None).start();
         node.run();
         assert!(granted(&node.request(1, vote(3, (1, 2)))));
         assert_eq!(stored(&node), (None, Some(1), 3));
@@ -296,8 +296,8 @@ fn an_observer_grants_a_vote() {
 
 #[test]
 fn a_leader_does_not_vote_in_its_epoch() {
-    for form in FORMS {
-        let mut node = SingleNode::leader(2, form, 1);
+    for mode in FORMS {
+        let mut node = SingleNode::leader(2, mode, 1);
         let body = node.request(1, vote(1, (5, 0)));
         assert_eq!((answer(&body), granted(&body)), ((ErrorCode::None, 1, Some(0)), false));
     }
@@ -305,8 +305,8 @@ fn a_leader_does_not_vote_in_its_epoch() {
 
 #[test]
 fn an_invalid_vote_request_changes_neither_epoch_nor_leader() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).stored(5, Some(1), None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).stored(5, Some(1), None).start();
         node.run();
         for last in [(-5, 0), (0, -1), (0, 6)] {
             let body = node.request(1, vote(6, last));
@@ -317,8 +317,8 @@ fn an_invalid_vote_request_changes_neither_epoch_nor_leader() {
 
 #[test]
 fn a_vote_request_with_the_wrong_voter_key_is_rejected_after_its_epoch_is_adopted() {
-    for form in FORMS {
-        let mut node = SingleNode::leader(2, form, 1);
+    for mode in FORMS {
+        let mut node = SingleNode::leader(2, mode, 1);
         let other = Address::of(ReplicaId(10));
         assert_eq!(answer(&node.request_for(other, 1, vote(2, (1, 1)))), (ErrorCode::InvalidVoterKey, 2, None));
         let elsewhere = Address { directory: 77, ..Address::of(ReplicaId(0)) };
@@ -328,8 +328,8 @@ fn a_vote_request_with_the_wrong_voter_key_is_rejected_after_its_epoch_is_adopte
 
 #[test]
 fn begin_quorum_epoch_with_the_wrong_voter_key_is_rejected_after_its_leader_is_adopted() {
-    for form in FORMS {
-        let mut node = Given::voter(3, form).stored(4, None, None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(3, mode).stored(4, None, None).start();
         node.run();
         let other = Address::of(ReplicaId(10));
         let body = node.request_for(other, 2, begin_quorum(5, 2));
@@ -342,8 +342,8 @@ fn begin_quorum_epoch_with_the_wrong_voter_key_is_rejected_after_its_leader_is_a
 
 #[test]
 fn a_vote_is_kept_when_a_leader_is_found() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).stored(2, None, Some(1)).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).stored(2, None, Some(1)).start();
         node.run();
         let body = node.request(1, begin_quorum(2, 1));
         assert_eq!(answer(&body), (ErrorCode::None, 2, Some(1)));
@@ -351,8 +351,8 @@ fn a_vote_is_kept_when_a_leader_is_found() {
     }
 }
 
-fn candidate(form: raftwerk::raft::ExecutorMode, part: u32) -> SingleNode {
-    let mut node = Given::voter(2, form).part(part).stored(1, None, Some(0)).start();
+fn candidate(mode: raftwerk::raft::ExecutorMode, part: u32) -> SingleNode {
+    let mut node = Given::voter(2, mode).part(part).stored(1, None, Some(0)).start();
     node.run();
     assert_eq!(at(&node), (RoleKind::Candidate, 1));
     node
@@ -360,8 +360,8 @@ fn candidate(form: raftwerk::raft::ExecutorMode, part: u32) -> SingleNode {
 
 #[test]
 fn a_candidate_that_lost_waits_for_its_timeout() {
-    for form in FORMS {
-        let mut node = candidate(form, 85);
+    for mode in FORMS {
+        let mut node = candidate(mode, 85);
         let asked = node.take_sent();
         node.answer_votes(&asked, false);
         node.sleep(10_084);
@@ -381,8 +381,8 @@ fn a_candidate_that_lost_waits_for_its_timeout() {
 
 #[test]
 fn a_candidate_without_responses_times_out_and_becomes_prospective() {
-    for form in FORMS {
-        let mut node = candidate(form, 100);
+    for mode in FORMS {
+        let mut node = candidate(mode, 100);
         node.sleep(10_100);
         assert_eq!(at(&node), (RoleKind::Prospective, 1));
         assert_eq!(node.left_ms(TimerKind::Election), Some(10_100));
@@ -391,8 +391,8 @@ fn a_candidate_without_responses_times_out_and_becomes_prospective() {
 
 #[test]
 fn a_vote_response_after_the_request_timeout_is_ignored() {
-    for form in FORMS {
-        let mut node = candidate(form, 85);
+    for mode in FORMS {
+        let mut node = candidate(mode, 85);
         let first = node.take_sent();
         node.sleep(RT);
         let second = node.take_sent();
@@ -406,8 +406,8 @@ fn a_vote_response_after_the_request_timeout_is_ignored() {
 
 #[test]
 fn a_candidate_that_finds_a_leader_ignores_the_votes() {
-    for form in FORMS {
-        let mut node = Given::voter(3, form).stored(6, None, Some(0)).start();
+    for mode in FORMS {
+        let mut node = Given::voter(3, mode).stored(6, None, Some(0)).start();
         node.run();
         let asked = node.take_sent();
         assert_eq!(asked.len(), 2);
@@ -420,8 +420,8 @@ fn a_candidate_that_finds_a_leader_ignores_the_votes() {
 
 #[test]
 fn a_follower_whose_fetch_timeout_expires_sends_pre_votes_with_its_log_end() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).log(&[(3, 1)]).stored(5, Some(1), None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).log(&[(3, 1)]).stored(5, Some(1), None).start();
         node.run();
         let sent = node.take_sent();
         assert!(matches!(sent[0].1.body, Body::FetchRequest { epoch: 5, offset: 1, last_epoch: 3, .. }), "{sent:?}");
@@ -438,8 +438,8 @@ fn a_follower_whose_fetch_timeout_expires_sends_pre_votes_with_its_log_end() {
 
 #[test]
 fn an_observer_has_no_fetch_timeout() {
-    for form in FORMS {
-        let mut node = Given::observer(2, form).stored(5, Some(1), None).start();
+    for mode in FORMS {
+        let mut node = Given::observer(2, mode).stored(5, Some(1), None).start();
         node.run();
         node.sleep(FT);
         assert_eq!(at(&node), (RoleKind::Follower, 5));
@@ -453,8 +453,8 @@ fn an_observer_has_no_fetch_timeout() {
 
 #[test]
 fn an_observer_never_requests_votes() {
-    for form in FORMS {
-        let mut node = Given::observer(2, form)
+    for mode in FORMS {
+        let mut node = Given::observer(2, mode)
             .stored(5, None, None)
             .set(|settings| settings.bootstrap = Bootstrap::Voters)
             .start();
@@ -476,9 +476,9 @@ fn an_observer_never_requests_votes() {
 
 #[test]
 fn a_node_discovers_the_leader_from_a_fetch_response() {
-    for form in FORMS {
+    for mode in FORMS {
         for error in [ErrorCode::None, ErrorCode::NotLeaderOrFollower] {
-            let mut node = Given::voter(3, form)
+            let mut node = Given::voter(3, mode)
                 .stored(5, None, None)
                 .set(|settings| settings.bootstrap = Bootstrap::Voters)
                 .start();
@@ -493,8 +493,8 @@ fn a_node_discovers_the_leader_from_a_fetch_response() {
 
 #[test]
 fn a_fetch_with_a_higher_epoch_does_not_change_the_leaders_epoch() {
-    for form in FORMS {
-        let mut node = SingleNode::leader(2, form, 5);
+    for mode in FORMS {
+        let mut node = SingleNode::leader(2, mode, 5);
         assert_eq!(answer(&node.request(1, fetch(6, 0, 0))), (ErrorCode::UnknownLeaderEpoch, 5, Some(0)));
     }
 }

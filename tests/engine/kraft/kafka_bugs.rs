@@ -66,8 +66,8 @@ fn kafka_10527_a_restarted_leader_does_not_resume_its_epoch() {
 
 #[test]
 fn kafka_12619_the_high_watermark_waits_for_the_first_record_of_the_epoch() {
-    for form in FORMS {
-        let mut leader = Given::voter(2, form).log(&[(3, 10)]).stored(3, None, None).lead();
+    for mode in FORMS {
+        let mut leader = Given::voter(2, mode).log(&[(3, 10)]).stored(3, None, None).lead();
         assert_eq!((leader.status().epoch, leader.status().end_offset), (4, 11));
         leader.request(1, fetch(4, 10, 3));
         assert_eq!(leader.status().committed, None);
@@ -78,8 +78,8 @@ fn kafka_12619_the_high_watermark_waits_for_the_first_record_of_the_epoch() {
 
 #[test]
 fn kafka_10842_a_late_fetch_response_is_not_appended_twice() {
-    for form in FORMS {
-        let mut node = started(Given::voter(2, form).stored(5, Some(1), None));
+    for mode in FORMS {
+        let mut node = started(Given::voter(2, mode).stored(5, Some(1), None));
         let first = node.take_sent();
         node.sleep(5_000);
         let second = node.take_sent();
@@ -93,8 +93,8 @@ fn kafka_10842_a_late_fetch_response_is_not_appended_twice() {
 
 #[test]
 fn kafka_12181_a_voter_that_lost_its_disk_can_fetch_from_offset_0() {
-    for form in FORMS {
-        let mut leader = Given::voter(2, form).log(&[(3, 9)]).stored(3, None, None).lead();
+    for mode in FORMS {
+        let mut leader = Given::voter(2, mode).log(&[(3, 9)]).stored(3, None, None).lead();
         leader.request(1, fetch(4, 10, 4));
         assert_eq!(leader.status().committed, Some(10));
         let body = leader.request(1, fetch(4, 0, 0));
@@ -106,8 +106,8 @@ fn kafka_12181_a_voter_that_lost_its_disk_can_fetch_from_offset_0() {
 
 #[test]
 fn kafka_10677_parked_fetches_do_not_delay_the_next_election() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(2, form, 1);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(2, mode, 1);
         let parked = leader.request_later(
             1,
             Body::FetchRequest { epoch: 1, offset: 1, last_epoch: 1, high_watermark: i64::MAX, max_wait_ms: 60_000 },
@@ -121,8 +121,8 @@ fn kafka_10677_parked_fetches_do_not_delay_the_next_election() {
 
 #[test]
 fn kafka_15100_an_expired_parked_fetch_returns_the_response_built_on_arrival() {
-    for form in FORMS {
-        let mut leader = Given::voter(3, form).set(|settings| settings.linger_ms = 500).lead();
+    for mode in FORMS {
+        let mut leader = Given::voter(3, mode).set(|settings| settings.linger_ms = 500).lead();
         leader.request(1, fetch(1, 1, 1));
         let parked = leader.request_later(
             2,
@@ -178,8 +178,8 @@ fn kafka_15489_an_isolated_leader_resigns() {
 
 #[test]
 fn kafka_16144_a_single_voter_never_loses_its_quorum() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(1, form, 1);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(1, mode, 1);
         leader.sleep(1_000_000);
         assert_eq!(leader.role(), RoleKind::Leader);
     }
@@ -187,8 +187,8 @@ fn kafka_16144_a_single_voter_never_loses_its_quorum() {
 
 #[test]
 fn kafka_17067_an_observer_that_voted_does_not_start_an_election() {
-    for form in FORMS {
-        let mut node = started(Given::observer(2, form).stored(2, None, None));
+    for mode in FORMS {
+        let mut node = started(Given::observer(2, mode).stored(2, None, None));
         assert!(granted(&node.request(1, vote(3, (0, 0)))));
         node.sleep(3 * ET);
         assert_eq!((node.role(), node.status().epoch), (RoleKind::Unattached, 3));
@@ -197,8 +197,8 @@ fn kafka_17067_an_observer_that_voted_does_not_start_an_election() {
 
 #[test]
 fn kafka_17333_a_resigned_node_is_not_reported_to_its_listener_as_leader() {
-    for form in FORMS {
-        let mut node = SingleNode::leader(3, form, 7);
+    for mode in FORMS {
+        let mut node = SingleNode::leader(3, mode, 7);
         node.ask_now(UserRequest::Resign { epoch: 7 }).expect("it leads");
         // A change that calls the listeners once more.
         node.request(1, fetch(7, 1, 7));
@@ -208,15 +208,15 @@ fn kafka_17333_a_resigned_node_is_not_reported_to_its_listener_as_leader() {
 
 #[test]
 fn kafka_17751_and_19605_an_expired_timer_does_not_keep_an_observer_polling() {
-    for form in FORMS {
+    for mode in FORMS {
         // An observer without a leader, after its timer and after its vote.
-        let mut node = started(Given::observer(2, form).stored(2, None, None));
+        let mut node = started(Given::observer(2, mode).stored(2, None, None));
         node.sleep(3 * ET);
         node.request(1, vote(3, (0, 0)));
         node.sleep(3 * ET);
         assert_eq!(node.left_ms(TimerKind::Election), None);
         // An observer whose fetch timeout is over.
-        let mut node = started(Given::observer(2, form).stored(2, Some(1), None));
+        let mut node = started(Given::observer(2, mode).stored(2, Some(1), None));
         node.sleep(60_000);
         assert_eq!(node.left_ms(TimerKind::Fetch), None);
         assert_eq!(node.failure(), None);
@@ -238,8 +238,8 @@ fn kafka_18345_a_leader_is_elected_over_slow_links() {
 
 #[test]
 fn kafka_18723_records_of_a_later_epoch_are_not_stored_under_an_old_leader() {
-    for form in FORMS {
-        let mut node = started(Given::voter(2, form).stored(2, Some(1), None));
+    for mode in FORMS {
+        let mut node = started(Given::voter(2, mode).stored(2, Some(1), None));
         let sent = node.take_sent();
         node.answer(1, &sent[0].1, fetched(fine(2, Some(1)), 0, records((2, 0), &[(2, 1), (3, 1)])));
         assert_eq!((node.status().end_offset, node.replica().log().last_epoch()), (1, 2));
@@ -287,8 +287,8 @@ fn kafka_20895_the_first_successor_loses_if_followers_that_have_fetched_reject_p
 #[test]
 fn kafka_18389_a_leader_does_not_persist_its_own_vote() {
     // Kafka's behaviour, harmless while the leader's id protects the epoch.
-    for form in FORMS {
-        let leader = SingleNode::leader(3, form, 1);
+    for mode in FORMS {
+        let leader = SingleNode::leader(3, mode, 1);
         let stored = leader.replica().stored();
         assert_eq!((stored.leader, stored.voted), (Some(ReplicaId(0)), None));
     }
@@ -296,9 +296,9 @@ fn kafka_18389_a_leader_does_not_persist_its_own_vote() {
 
 #[test]
 fn kafka_17030_an_unattached_voter_discovers_the_leader_by_fetching() {
-    for form in FORMS {
+    for mode in FORMS {
         let mut node =
-            started(Given::voter(3, form).stored(5, None, None).set(|settings| settings.bootstrap = Bootstrap::Voters));
+            started(Given::voter(3, mode).stored(5, None, None).set(|settings| settings.bootstrap = Bootstrap::Voters));
         let sent = node.take_sent();
         assert!(matches!(sent[0].1.body, Body::FetchRequest { epoch: 5, .. }));
         node.answer(sent[0].0.0, &sent[0].1, fetched(fine(6, Some(2)), -1, None));
@@ -308,9 +308,9 @@ fn kafka_17030_an_unattached_voter_discovers_the_leader_by_fetching() {
 
 #[test]
 fn kafka_19354_an_observer_resumes_fetching_from_its_leader_after_a_response() {
-    for form in FORMS {
+    for mode in FORMS {
         let mut node = started(
-            Given::observer(2, form).stored(5, Some(1), None).set(|settings| settings.bootstrap = Bootstrap::Voters),
+            Given::observer(2, mode).stored(5, Some(1), None).set(|settings| settings.bootstrap = Bootstrap::Voters),
         );
         assert_eq!(node.asked(|body| matches!(body, Body::FetchRequest { .. })), [1]);
         node.sleep(60_000);
@@ -323,8 +323,8 @@ fn kafka_19354_an_observer_resumes_fetching_from_its_leader_after_a_response() {
 
 #[test]
 fn a_truncation_below_the_high_watermark_is_a_fault() {
-    for form in FORMS {
-        let mut node = started(Given::voter(2, form).log(&[(3, 4)]).stored(5, Some(1), None));
+    for mode in FORMS {
+        let mut node = started(Given::voter(2, mode).log(&[(3, 4)]).stored(5, Some(1), None));
         let sent = node.take_sent();
         node.answer(1, &sent[0].1, fetched(fine(5, Some(1)), 4, None));
         let sent = node.take_sent();

@@ -18,8 +18,8 @@ fn log(runs: &[(u32, u8)]) -> Log {
 }
 
 /// Candidate of epoch 4 among three voters, with five records of epoch 3; the votes it has asked for.
-fn candidate_4(form: ExecutorMode) -> (SingleNode, Vec<(ReplicaId, raftwerk::raft::kraft::KRaftMessage)>) {
-    let mut node = Given::voter(3, form).log(&[(3, 5)]).stored(3, None, None).start();
+fn candidate_4(mode: ExecutorMode) -> (SingleNode, Vec<(ReplicaId, raftwerk::raft::kraft::KRaftMessage)>) {
+    let mut node = Given::voter(3, mode).log(&[(3, 5)]).stored(3, None, None).start();
     node.run();
     node.sleep(ET);
     let asked = node.take_sent();
@@ -47,13 +47,13 @@ fn an_epoch_without_records_is_removed_from_the_log() {
     empty.start_epoch(2);
     empty.append_batch(1, &[SET]);
     assert_eq!((empty.last_epoch(), empty.end_offset_for_epoch(1)), (1, EpochEnd { epoch: 1, end_offset: 1 }));
-    for form in FORMS {
-        let (mut node, asked) = candidate_4(form);
+    for mode in FORMS {
+        let (mut node, asked) = candidate_4(mode);
         node.answer_only(1, &asked[0].1, granted(4));
         assert_eq!((node.role(), node.status().end_offset), (RoleKind::Leader, 5), "it has not written yet");
         let disk = node.crash();
         assert_eq!(disk.log.last_epoch(), 3);
-        let mut again = Given::voter(3, form).disk(disk).start();
+        let mut again = Given::voter(3, mode).disk(disk).start();
         again.run();
         let status = again.status();
         assert_eq!((status.role, status.epoch, status.end_offset), (RoleKind::Resigned, 4, 5));
@@ -69,8 +69,8 @@ fn an_epoch_without_records_is_removed_from_the_log() {
 
 #[test]
 fn the_state_is_polled_between_two_messages() {
-    for form in FORMS {
-        let (mut node, asked) = candidate_4(form);
+    for mode in FORMS {
+        let (mut node, asked) = candidate_4(mode);
         node.answer_later(1, &asked[0].1, granted(4));
         node.request_later(2, begin_quorum(5, 2));
         node.run();
@@ -82,8 +82,8 @@ fn the_state_is_polled_between_two_messages() {
 
 #[test]
 fn an_expired_parked_fetch_returns_the_epoch_and_leader_from_when_it_arrived() {
-    for form in FORMS {
-        let mut leader = Given::voter(3, form).stored(4, None, None).lead();
+    for mode in FORMS {
+        let mut leader = Given::voter(3, mode).stored(4, None, None).lead();
         let parked = leader.request_later(
             1,
             Body::FetchRequest { epoch: 5, offset: 1, last_epoch: 5, high_watermark: i64::MAX, max_wait_ms: 500 },
@@ -99,8 +99,8 @@ fn an_expired_parked_fetch_returns_the_epoch_and_leader_from_when_it_arrived() {
 
 #[test]
 fn truncating_committed_records_is_a_fault_even_after_a_role_change() {
-    for form in FORMS {
-        let mut node = Given::voter(3, form).log(&[(1, 3)]).stored(1, None, None).lead();
+    for mode in FORMS {
+        let mut node = Given::voter(3, mode).log(&[(1, 3)]).stored(1, None, None).lead();
         node.request(1, fetch(2, 4, 2));
         assert_eq!(node.status().committed, Some(4));
         node.ask_now(UserRequest::Resign { epoch: 2 }).expect("it leads");
@@ -118,17 +118,17 @@ fn truncating_committed_records_is_a_fault_even_after_a_role_change() {
 
 #[test]
 fn the_listener_is_notified_of_the_stored_leader_at_startup() {
-    for form in FORMS {
+    for mode in FORMS {
         let heard = |node: &SingleNode| node.replica().listener().heard();
-        let mut follower = Given::voter(2, form).stored(7, Some(1), None).start();
+        let mut follower = Given::voter(2, mode).stored(7, Some(1), None).start();
         follower.run();
         assert_eq!(heard(&follower), Some((7, Some(ReplicaId(1)))));
-        let mut free = Given::voter(2, form).stored(7, None, None).start();
+        let mut free = Given::voter(2, mode).stored(7, None, None).start();
         free.run();
         assert_eq!(heard(&free), Some((7, None)));
         free.request(1, begin_quorum(7, 1));
         assert_eq!(heard(&free), Some((7, Some(ReplicaId(1)))));
-        let mut resigned = Given::voter(2, form).stored(7, Some(0), None).start();
+        let mut resigned = Given::voter(2, mode).stored(7, Some(0), None).start();
         resigned.run();
         assert_eq!(heard(&resigned), None);
     }
@@ -136,8 +136,8 @@ fn the_listener_is_notified_of_the_stored_leader_at_startup() {
 
 #[test]
 fn the_listener_is_not_notified_of_epoch_0_without_a_leader() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).start();
         node.run();
         node.sleep(ET);
         let asked = node.take_sent();
@@ -149,9 +149,9 @@ fn the_listener_is_not_notified_of_epoch_0_without_a_leader() {
 
 #[test]
 fn a_request_that_causes_a_fatal_fault_gets_no_response() {
-    for form in FORMS {
+    for mode in FORMS {
         for body in [begin_quorum(2, 2), end_quorum(2, 2, &[])] {
-            let mut node = Given::voter(3, form).stored(2, Some(1), None).start();
+            let mut node = Given::voter(3, mode).stored(2, Some(1), None).start();
             node.run();
             let asked = node.request_later(2, body);
             node.run();
@@ -163,8 +163,8 @@ fn a_request_that_causes_a_fatal_fault_gets_no_response() {
 
 #[test]
 fn a_second_shutdown_request_replaces_the_timeout_of_the_first() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(2, form, 1);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(2, mode, 1);
         leader.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
         leader.sleep(1_000);
         leader.ask_now(UserRequest::Shutdown { timeout_us: 1_000_000 }).expect("anyone may ask");
@@ -177,10 +177,10 @@ fn a_second_shutdown_request_replaces_the_timeout_of_the_first() {
 
 #[test]
 fn a_leader_and_a_defeated_candidate_adopt_the_epoch_of_a_late_response() {
-    for form in FORMS {
+    for mode in FORMS {
         let fenced =
             |epoch| raftwerk::raft::kraft::ResponseHeader { error: ErrorCode::FencedLeaderEpoch, ..fine(epoch, None) };
-        let mut leader = SingleNode::leader(3, form, 1);
+        let mut leader = SingleNode::leader(3, mode, 1);
         leader.sleep(25_000);
         let told = leader.take_sent();
         let (_, begin) = told.iter().find(|(to, _)| to.0 == 1).expect("it is told");
@@ -188,7 +188,7 @@ fn a_leader_and_a_defeated_candidate_adopt_the_epoch_of_a_late_response() {
         leader.answer(1, begin, Body::BeginQuorumEpochResponse { answer: fenced(2) });
         assert_eq!((leader.role(), leader.status().epoch), (RoleKind::Unattached, 2));
 
-        let mut lost = Given::voter(5, form).part(9_999).stored(6, None, None).start();
+        let mut lost = Given::voter(5, mode).part(9_999).stored(6, None, None).start();
         lost.run();
         lost.sleep(2 * ET - 1);
         let asked = lost.take_sent();
@@ -196,7 +196,7 @@ fn a_leader_and_a_defeated_candidate_adopt_the_epoch_of_a_late_response() {
         lost.grant(2, &asked);
         let asked = lost.take_sent();
         for (to, message) in asked.iter().filter(|(to, _)| to.0 <= 3) {
-            lost.reply(to.0, message.clone(), |answer| Body::VoteResponse { answer, granted: false });
+            lost.reply(to.0, message.clone(), |header| Body::VoteResponse { answer: header, granted: false });
         }
         assert!(matches!(lost.replica().role(), Role::Candidate { is_lost: true, .. }));
         lost.sleep(RT + 1);
@@ -208,8 +208,8 @@ fn a_leader_and_a_defeated_candidate_adopt_the_epoch_of_a_late_response() {
 
 #[test]
 fn a_leader_reports_no_vote_before_or_after_resigning() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(3, form, 1);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(3, mode, 1);
         assert_eq!(leader.status().voted, None);
         leader.ask_now(UserRequest::Resign { epoch: 1 }).expect("it leads");
         assert_eq!(leader.status().voted, None);
@@ -218,9 +218,9 @@ fn a_leader_reports_no_vote_before_or_after_resigning() {
 
 #[test]
 fn a_resigned_node_resends_end_quorum_epoch_when_its_election_timeout_expires() {
-    for form in FORMS {
+    for mode in FORMS {
         let mut node =
-            Given::voter(2, form).set(|settings| settings.request_timeout_ms = 10_000).stored(2, Some(0), None).start();
+            Given::voter(2, mode).set(|settings| settings.request_timeout_ms = 10_000).stored(2, Some(0), None).start();
         node.run();
         assert_eq!(node.take_sent().len(), 1);
         node.sleep(ET);
@@ -231,8 +231,8 @@ fn a_resigned_node_resends_end_quorum_epoch_when_its_election_timeout_expires() 
 
 #[test]
 fn the_first_record_of_an_epoch_is_written_in_its_own_batch() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).set(|settings| settings.linger_ms = 50).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).set(|settings| settings.linger_ms = 50).start();
         node.run();
         node.sleep(ET);
         let asked = node.take_sent();
@@ -249,8 +249,8 @@ fn the_first_record_of_an_epoch_is_written_in_its_own_batch() {
 
 #[test]
 fn an_append_is_rejected_while_ten_completed_batches_are_waiting() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).set(|settings| settings.linger_ms = 50).lead();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).set(|settings| settings.linger_ms = 50).lead();
         let taken = |count: u8| UserRequest::Append { epoch: 1, key: 1, value: 1, count };
         let asked: Vec<_> = std::iter::repeat_n(16, 10).chain([1, 1]).map(|count| node.ask(taken(count))).collect();
         let results = node.results(&asked);
@@ -262,8 +262,8 @@ fn an_append_is_rejected_while_ten_completed_batches_are_waiting() {
 
 #[test]
 fn an_empty_append_with_an_old_epoch_is_rejected_as_empty() {
-    for form in FORMS {
-        let mut node = SingleNode::leader(2, form, 3);
+    for mode in FORMS {
+        let mut node = SingleNode::leader(2, mode, 3);
         let nothing = TaskError::Refused(RequestError::Append(AppendError::Nothing));
         assert_eq!(append(&mut node, 2, 0), Err(nothing));
     }
@@ -288,7 +288,7 @@ fn a_fetch_below_the_followers_previous_offset_is_reported() {
     session.act(Command::Crash { replica, keep_unflushed: true }).expect("it runs");
     session.act(Command::Restart { replica, is_wiped: true }).expect("it is down");
     let tells = |session: &Session| {
-        let fell = |what: TraceEventKind| matches!(what, TraceEventKind::Note(Either::KRaft(Note::FellBack { from, .. })) if from == replica);
+        let fell = |kind: TraceEventKind| matches!(kind, TraceEventKind::Note(Either::KRaft(Note::FellBack { from, .. })) if from == replica);
         session.last_step().iter().any(|event| fell(event.what))
     };
     until(&mut session, &tells);

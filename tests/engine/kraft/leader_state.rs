@@ -5,8 +5,8 @@ use super::single_node::{FORMS, Given, SingleNode, answer, fetch, granted, pre_v
 use raftwerk::raft::kraft::{Body, ErrorCode};
 use raftwerk::raft::{ExecutorMode, RoleKind, TimerKind, UserRequest};
 
-fn leader(voters: u8, epoch_start: u8, form: ExecutorMode) -> SingleNode {
-    leader_of(Given::voter(voters, form), epoch_start)
+fn leader(voters: u8, epoch_start: u8, mode: ExecutorMode) -> SingleNode {
+    leader_of(Given::voter(voters, mode), epoch_start)
 }
 
 fn leader_of(given: Given, epoch_start: u8) -> SingleNode {
@@ -39,9 +39,9 @@ fn fetches(node: &mut SingleNode, from: u8, offset: u64) -> Option<u64> {
 
 #[test]
 fn a_single_voter_commits_its_own_first_record() {
-    for form in FORMS {
+    for mode in FORMS {
         // Before its first poll: nothing of its epoch is in the log, and so nothing is committed.
-        let given = Given::voter(1, form).log(&[(4, 15)]).stored(4, None, None);
+        let given = Given::voter(1, mode).log(&[(4, 15)]).stored(4, None, None);
         let mut node = given.start();
         assert_eq!((node.status().end_offset, node.status().committed), (15, None));
         node.run();
@@ -53,8 +53,8 @@ fn a_single_voter_commits_its_own_first_record() {
 
 #[test]
 fn the_high_watermark_of_two_voters_follows_the_follower_once_it_passes_the_epoch_start() {
-    for form in FORMS {
-        let mut node = leader(2, 10, form);
+    for mode in FORMS {
+        let mut node = leader(2, 10, mode);
         assert_eq!(local(&mut node, 13), None);
         assert_eq!(fetches(&mut node, 1, 10), None);
         assert_eq!(fetches(&mut node, 1, 11), Some(11));
@@ -64,8 +64,8 @@ fn the_high_watermark_of_two_voters_follows_the_follower_once_it_passes_the_epoc
 
 #[test]
 fn the_high_watermark_of_three_voters_follows_the_majority() {
-    for form in FORMS {
-        let mut node = leader(3, 10, form);
+    for mode in FORMS {
+        let mut node = leader(3, 10, mode);
         assert_eq!(local(&mut node, 15), None);
         assert_eq!(fetches(&mut node, 1, 10), None);
         assert_eq!(fetches(&mut node, 2, 10), None);
@@ -78,8 +78,8 @@ fn the_high_watermark_of_three_voters_follows_the_majority() {
 
 #[test]
 fn a_fetch_at_a_lower_offset_does_not_lower_the_high_watermark() {
-    for form in FORMS {
-        let mut node = leader(2, 0, form);
+    for mode in FORMS {
+        let mut node = leader(2, 0, mode);
         local(&mut node, 10);
         assert_eq!(fetches(&mut node, 1, 10), Some(10));
         // Offset 5 is inside a batch of nine records, so it counts as the start of that batch.
@@ -89,8 +89,8 @@ fn a_fetch_at_a_lower_offset_does_not_lower_the_high_watermark() {
 
 #[test]
 fn successors_are_ordered_by_their_fetch_offset() {
-    for form in FORMS {
-        let mut node = leader(3, 10, form);
+    for mode in FORMS {
+        let mut node = leader(3, 10, mode);
         local(&mut node, 15);
         fetches(&mut node, 1, 10);
         fetches(&mut node, 2, 15);
@@ -107,8 +107,8 @@ fn successors_are_ordered_by_their_fetch_offset() {
 
 #[test]
 fn the_check_quorum_timer_resets_when_a_majority_has_fetched() {
-    for form in FORMS {
-        let mut node = leader_of(Given::voter(5, form).beside_an_observer(), 0);
+    for mode in FORMS {
+        let mut node = leader_of(Given::voter(5, mode).beside_an_observer(), 0);
         node.sleep(1_500);
         fetches(&mut node, 1, 0);
         fetches(&mut node, 2, 0);
@@ -124,8 +124,8 @@ fn the_check_quorum_timer_resets_when_a_majority_has_fetched() {
 
 #[test]
 fn check_quorum_counts_each_voter_once() {
-    for form in FORMS {
-        let mut node = leader(5, 0, form);
+    for mode in FORMS {
+        let mut node = leader(5, 0, mode);
         node.sleep(1_500);
         fetches(&mut node, 1, 0);
         fetches(&mut node, 1, 0);
@@ -137,15 +137,15 @@ fn check_quorum_counts_each_voter_once() {
 
 #[test]
 fn a_single_voter_has_no_check_quorum_timer() {
-    for form in FORMS {
-        assert_eq!(leader(1, 0, form).left_ms(TimerKind::CheckQuorum), None);
+    for mode in FORMS {
+        assert_eq!(leader(1, 0, mode).left_ms(TimerKind::CheckQuorum), None);
     }
 }
 
 #[test]
 fn begin_quorum_epoch_is_resent_periodically() {
-    for form in FORMS {
-        let mut node = leader(2, 0, form);
+    for mode in FORMS {
+        let mut node = leader(2, 0, mode);
         assert_eq!(node.left_ms(TimerKind::BeginQuorumEpoch), Some(1_000));
         node.sleep(5);
         assert_eq!(node.left_ms(TimerKind::BeginQuorumEpoch), Some(995));
@@ -157,8 +157,8 @@ fn begin_quorum_epoch_is_resent_periodically() {
 
 #[test]
 fn a_leader_rejects_every_vote_and_pre_vote_in_its_epoch() {
-    for form in FORMS {
-        let mut node = leader(3, 0, form);
+    for mode in FORMS {
+        let mut node = leader(3, 0, mode);
         for last in [(0, 0), (99, 4), (99, 5)] {
             for asker in [1, 2] {
                 assert!(!granted(&node.request(asker, vote(5, last))));

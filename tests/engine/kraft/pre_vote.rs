@@ -12,14 +12,14 @@ fn at(node: &SingleNode) -> (RoleKind, u32) {
     (node.role(), node.status().epoch)
 }
 
-fn follower_of_2(form: ExecutorMode) -> SingleNode {
-    let mut node = Given::voter(3, form).stored(2, Some(2), None).start();
+fn follower_of_2(mode: ExecutorMode) -> SingleNode {
+    let mut node = Given::voter(3, mode).stored(2, Some(2), None).start();
     node.run();
     node
 }
 
-fn having_fetched(form: ExecutorMode) -> SingleNode {
-    let mut node = follower_of_2(form);
+fn having_fetched(mode: ExecutorMode) -> SingleNode {
+    let mut node = follower_of_2(mode);
     let sent = node.take_sent();
     node.answer(2, &sent[0].1, fetched(fine(2, Some(2)), 0, None));
     node
@@ -27,8 +27,8 @@ fn having_fetched(form: ExecutorMode) -> SingleNode {
 
 #[test]
 fn a_follower_that_has_not_fetched_grants_a_pre_vote() {
-    for form in FORMS {
-        let mut node = follower_of_2(form);
+    for mode in FORMS {
+        let mut node = follower_of_2(mode);
         let before = node.replica().stored();
         let body = node.request(1, pre_vote(2, (1, 2)));
         assert_eq!((answer(&body), granted(&body)), ((ErrorCode::None, 2, Some(2)), true));
@@ -38,9 +38,9 @@ fn a_follower_that_has_not_fetched_grants_a_pre_vote() {
 
 #[test]
 fn a_follower_that_has_fetched_rejects_a_pre_vote() {
-    for form in FORMS {
+    for mode in FORMS {
         for asker in [1, 3] {
-            let mut node = having_fetched(form);
+            let mut node = having_fetched(mode);
             assert!(!granted(&node.request(asker, pre_vote(2, (1, 2)))));
         }
     }
@@ -48,8 +48,8 @@ fn a_follower_that_has_fetched_rejects_a_pre_vote() {
 
 #[test]
 fn a_node_adopts_the_higher_epoch_of_a_pre_vote() {
-    for form in FORMS {
-        let mut node = having_fetched(form);
+    for mode in FORMS {
+        let mut node = having_fetched(mode);
         let body = node.request(1, pre_vote(3, (1, 3)));
         assert_eq!((answer(&body), granted(&body)), ((ErrorCode::None, 3, None), true));
         assert_eq!((at(&node), node.status().voted), ((RoleKind::Unattached, 3), None));
@@ -58,8 +58,8 @@ fn a_node_adopts_the_higher_epoch_of_a_pre_vote() {
 
 #[test]
 fn a_candidate_grants_pre_votes() {
-    for form in FORMS {
-        let mut node = Given::voter(3, form).stored(2, None, Some(0)).start();
+    for mode in FORMS {
+        let mut node = Given::voter(3, mode).stored(2, None, Some(0)).start();
         node.run();
         assert!(granted(&node.request(1, pre_vote(2, (1, 2)))));
         assert_eq!((at(&node), node.status().voted), ((RoleKind::Candidate, 2), Some(ReplicaId(0))));
@@ -70,8 +70,8 @@ fn a_candidate_grants_pre_votes() {
 
 #[test]
 fn a_node_that_has_voted_grants_pre_votes_to_any_node() {
-    for form in FORMS {
-        let mut node = Given::voter(3, form).stored(2, None, Some(2)).start();
+    for mode in FORMS {
+        let mut node = Given::voter(3, mode).stored(2, None, Some(2)).start();
         node.run();
         for asker in [1, 1, 2, 3] {
             assert!(granted(&node.request(asker, pre_vote(2, (1, 2)))));
@@ -82,8 +82,8 @@ fn a_node_that_has_voted_grants_pre_votes_to_any_node() {
 
 #[test]
 fn a_leader_rejects_a_pre_vote() {
-    for form in FORMS {
-        let mut node = SingleNode::leader(2, form, 1);
+    for mode in FORMS {
+        let mut node = SingleNode::leader(2, mode, 1);
         let body = node.request(1, pre_vote(1, (9, 1)));
         assert_eq!((answer(&body), granted(&body)), ((ErrorCode::None, 1, Some(0)), false));
     }
@@ -91,8 +91,8 @@ fn a_leader_rejects_a_pre_vote() {
 
 #[test]
 fn a_resigned_leader_grants_a_pre_vote() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).stored(2, Some(0), None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).stored(2, Some(0), None).start();
         node.run();
         let body = node.request(1, pre_vote(2, (0, 0)));
         assert_eq!((answer(&body), granted(&body)), ((ErrorCode::None, 2, Some(0)), true));
@@ -103,8 +103,8 @@ fn a_resigned_leader_grants_a_pre_vote() {
 
 #[test]
 fn a_pre_vote_is_fenced_for_an_old_epoch_and_rejected_for_a_stale_log() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).log(&[(2, 3)]).stored(2, None, None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).log(&[(2, 3)]).stored(2, None, None).start();
         node.run();
         assert_eq!(answer(&node.request(1, pre_vote(1, (3, 1)))).0, ErrorCode::FencedLeaderEpoch);
         let body = node.request(1, pre_vote(2, (2, 1)));
@@ -112,8 +112,8 @@ fn a_pre_vote_is_fenced_for_an_old_epoch_and_rejected_for_a_stale_log() {
     }
 }
 
-fn prospective(voters: u8, form: ExecutorMode) -> SingleNode {
-    let mut node = Given::voter(voters, form).stored(5, None, None).start();
+fn prospective(voters: u8, mode: ExecutorMode) -> SingleNode {
+    let mut node = Given::voter(voters, mode).stored(5, None, None).start();
     node.run();
     node.sleep(ET);
     assert_eq!(at(&node), (RoleKind::Prospective, 5));
@@ -122,8 +122,8 @@ fn prospective(voters: u8, form: ExecutorMode) -> SingleNode {
 
 #[test]
 fn a_prospective_node_becomes_a_candidate_if_a_voter_does_not_support_pre_vote() {
-    for form in FORMS {
-        let mut node = prospective(3, form);
+    for mode in FORMS {
+        let mut node = prospective(3, mode);
         let asked = node.take_sent();
         assert_eq!(asked.len(), 2);
         let unsupported = ResponseHeader { error: ErrorCode::UnsupportedVersion, ..fine(0, None) };
@@ -136,9 +136,9 @@ fn a_prospective_node_becomes_a_candidate_if_a_voter_does_not_support_pre_vote()
 
 #[test]
 fn a_node_that_loses_a_pre_vote_without_a_known_leader_becomes_unattached() {
-    for form in FORMS {
+    for mode in FORMS {
         for is_refused in [false, true] {
-            let mut node = prospective(2, form);
+            let mut node = prospective(2, mode);
             let asked = node.take_sent();
             if is_refused {
                 node.answer_votes(&asked, false);
@@ -155,9 +155,9 @@ fn a_node_that_loses_a_pre_vote_without_a_known_leader_becomes_unattached() {
 
 #[test]
 fn a_node_that_loses_a_pre_vote_with_a_known_leader_becomes_a_follower() {
-    for form in FORMS {
+    for mode in FORMS {
         let start = || {
-            let mut node = Given::voter(3, form).stored(5, Some(1), None).start();
+            let mut node = Given::voter(3, mode).stored(5, Some(1), None).start();
             node.run();
             node.sleep(FT);
             assert_eq!(at(&node), (RoleKind::Prospective, 5));
@@ -184,8 +184,8 @@ fn a_node_that_loses_a_pre_vote_with_a_known_leader_becomes_a_follower() {
 
 #[test]
 fn a_stored_leader_outside_the_voter_set_is_not_followed() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).stored(2, Some(3), None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).stored(2, Some(3), None).start();
         node.run();
         let leader = Some(ReplicaId(3));
         assert_eq!((at(&node), node.status().leader), ((RoleKind::Unattached, 2), leader));
@@ -204,8 +204,8 @@ fn a_stored_leader_outside_the_voter_set_is_not_followed() {
 
 #[test]
 fn a_node_follows_the_leader_named_in_a_granted_pre_vote() {
-    for form in FORMS {
-        let mut node = prospective(2, form);
+    for mode in FORMS {
+        let mut node = prospective(2, mode);
         let asked = node.take_sent();
         node.answer(1, &asked[0].1, Body::VoteResponse { answer: fine(5, Some(1)), granted: true });
         assert_eq!((at(&node), node.status().leader), ((RoleKind::Follower, 5), Some(ReplicaId(1))));
@@ -214,12 +214,12 @@ fn a_node_follows_the_leader_named_in_a_granted_pre_vote() {
 
 #[test]
 fn a_prospective_node_follows_only_a_leader_that_it_did_not_know() {
-    for form in FORMS {
-        let mut node = prospective(2, form);
+    for mode in FORMS {
+        let mut node = prospective(2, mode);
         node.request(1, begin_quorum(5, 1));
         assert_eq!(at(&node), (RoleKind::Follower, 5));
 
-        let mut node = Given::voter(2, form).stored(5, Some(1), None).start();
+        let mut node = Given::voter(2, mode).stored(5, Some(1), None).start();
         node.run();
         node.sleep(FT);
         let body = node.request(1, begin_quorum(5, 1));
@@ -230,8 +230,8 @@ fn a_prospective_node_follows_only_a_leader_that_it_did_not_know() {
 
 #[test]
 fn an_invalid_pre_vote_request_is_rejected() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).stored(5, Some(1), None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).stored(5, Some(1), None).start();
         node.run();
         for last in [(-5, 0), (0, -1), (0, 6)] {
             assert_eq!(answer(&node.request(1, pre_vote(5, last))), (ErrorCode::InvalidRequest, 5, Some(1)));
@@ -243,8 +243,8 @@ fn an_invalid_pre_vote_request_is_rejected() {
 
 #[test]
 fn records_of_a_later_epoch_are_not_appended() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).stored(2, Some(1), None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).stored(2, Some(1), None).start();
         node.run();
         let sent = node.take_sent();
         node.answer(1, &sent[0].1, fetched(fine(2, Some(1)), 0, records((2, 0), &[(2, 10), (3, 10)])));
@@ -264,8 +264,8 @@ fn is_parked(leader: &mut SingleNode, high_watermark: i64) -> Option<u32> {
 
 #[test]
 fn a_fetch_with_an_outdated_high_watermark_is_not_parked() {
-    for form in FORMS {
-        let mut leader = Given::voter(2, form).beside_an_observer().lead();
+    for mode in FORMS {
+        let mut leader = Given::voter(2, mode).beside_an_observer().lead();
         leader.request(1, super::single_node::fetch(1, 1, 1));
         assert_eq!(leader.status().committed, Some(1));
         for (known, parks) in [(i64::MAX, true), (-1, false), (0, false), (1, true)] {
@@ -276,8 +276,8 @@ fn a_fetch_with_an_outdated_high_watermark_is_not_parked() {
 
 #[test]
 fn a_fetch_waits_for_the_first_high_watermark() {
-    for form in FORMS {
-        let mut leader = Given::voter(2, form).beside_an_observer().lead();
+    for mode in FORMS {
+        let mut leader = Given::voter(2, mode).beside_an_observer().lead();
         assert_eq!(leader.status().committed, None);
         let parked = is_parked(&mut leader, -1).expect("nothing to learn yet");
         leader.request(1, super::single_node::fetch(1, 1, 1));

@@ -10,8 +10,8 @@ use raftwerk::raft::{ExecutorMode, Fault, Replica, ReplicaId, RoleKind, TimerKin
 const ET: u64 = 5_000;
 const FT: u64 = 10_000;
 
-fn given(voters: u8, form: ExecutorMode) -> Given {
-    Given::voter(voters, form).set(|settings| {
+fn given(voters: u8, mode: ExecutorMode) -> Given {
+    Given::voter(voters, mode).set(|settings| {
         settings.election_timeout_ms = 5_000;
         settings.fetch_timeout_ms = 10_000;
     })
@@ -20,8 +20,8 @@ fn given(voters: u8, form: ExecutorMode) -> Given {
 /// Kafka rejects a stored vote only on a node without an id. Every node here has an id, so even an observer keeps its vote.
 #[test]
 fn an_observer_starts_with_its_stored_vote() {
-    for form in FORMS {
-        let mut node = started(Given::observer(3, form).stored(5, None, Some(1)));
+    for mode in FORMS {
+        let mut node = started(Given::observer(3, mode).stored(5, None, Some(1)));
         assert_eq!((at(&node), stored(&node), node.failure()), ((RoleKind::Unattached, 5), (None, Some(1), 5), None));
         assert!(!granted(&node.request(2, vote(5, (0, 0)))));
         assert!(granted(&node.request(1, vote(5, (0, 0)))));
@@ -46,9 +46,9 @@ fn started(given: Given) -> SingleNode {
 
 #[test]
 fn a_node_without_a_stored_leader_starts_unattached() {
-    for form in FORMS {
+    for mode in FORMS {
         for voted in [None, Some(1)] {
-            let node = started(given(3, form).part(2_500).stored(5, None, voted));
+            let node = started(given(3, mode).part(2_500).stored(5, None, voted));
             assert_eq!((at(&node), stored(&node)), ((RoleKind::Unattached, 5), (None, voted, 5)));
             assert_eq!(node.left_ms(TimerKind::Election), Some(7_500));
         }
@@ -57,9 +57,9 @@ fn a_node_without_a_stored_leader_starts_unattached() {
 
 #[test]
 fn a_node_with_a_stored_leader_starts_as_a_follower() {
-    for form in FORMS {
+    for mode in FORMS {
         for voted in [None, Some(2)] {
-            let node = started(given(3, form).stored(5, Some(1), voted));
+            let node = started(given(3, mode).stored(5, Some(1), voted));
             assert_eq!((at(&node), stored(&node)), ((RoleKind::Follower, 5), (Some(1), voted, 5)));
             assert_eq!(node.left_ms(TimerKind::Fetch), Some(10_000));
         }
@@ -68,16 +68,16 @@ fn a_node_with_a_stored_leader_starts_as_a_follower() {
 
 #[test]
 fn a_stored_leader_that_is_unknown_is_kept() {
-    for form in FORMS {
-        let node = started(given(3, form).stored(5, Some(3), None));
+    for mode in FORMS {
+        let node = started(given(3, mode).stored(5, Some(3), None));
         assert_eq!((at(&node), stored(&node)), ((RoleKind::Unattached, 5), (Some(3), None, 5)));
     }
 }
 
 #[test]
 fn a_node_with_a_stored_vote_for_itself_starts_as_a_candidate() {
-    for form in FORMS {
-        let node = started(given(3, form).part(2_500).stored(5, None, Some(0)));
+    for mode in FORMS {
+        let node = started(given(3, mode).part(2_500).stored(5, None, Some(0)));
         assert_eq!(at(&node), (RoleKind::Candidate, 5));
         let summary = node.replica().votes();
         assert_eq!((summary.granted.iter().collect::<Vec<_>>(), summary.refused.len()), (vec![ReplicaId(0)], 0));
@@ -87,8 +87,8 @@ fn a_node_with_a_stored_vote_for_itself_starts_as_a_candidate() {
 
 #[test]
 fn a_node_stored_as_leader_starts_resigned() {
-    for form in FORMS {
-        let node = started(given(3, form).part(2_500).stored(5, Some(0), None));
+    for mode in FORMS {
+        let node = started(given(3, mode).part(2_500).stored(5, Some(0), None));
         assert_eq!(at(&node), (RoleKind::Resigned, 5));
         let Role::Resigned { unacked, .. } = node.replica().role() else { panic!("it is resigned") };
         assert_eq!(unacked.iter().map(|id| id.0).collect::<Vec<_>>(), [1, 2]);
@@ -98,19 +98,19 @@ fn a_node_stored_as_leader_starts_resigned() {
 
 #[test]
 fn a_node_starts_in_the_epoch_of_its_log_if_the_stored_epoch_is_lower() {
-    for form in FORMS {
-        let node = started(given(3, form).log(&[(4, 1)]).stored(0, None, None));
+    for mode in FORMS {
+        let node = started(given(3, mode).log(&[(4, 1)]).stored(0, None, None));
         assert_eq!((at(&node), stored(&node)), ((RoleKind::Unattached, 4), (None, None, 4)));
     }
 }
 
 #[test]
 fn a_higher_epoch_does_not_reset_the_election_timer() {
-    for form in FORMS {
-        let mut node = started(given(3, form).part(2_500).stored(5, None, None));
+    for mode in FORMS {
+        let mut node = started(given(3, mode).part(2_500).stored(5, None, None));
         node.sleep(1_000);
         // Behind, so that it gets no vote, and with it no new timer.
-        let mut lone_with_log = started(given(3, form).part(2_500).log(&[(5, 2)]).stored(5, None, None));
+        let mut lone_with_log = started(given(3, mode).part(2_500).log(&[(5, 2)]).stored(5, None, None));
         lone_with_log.sleep(1_000);
         assert!(!granted(&lone_with_log.request(1, vote(6, (1, 5)))));
         assert_eq!(at(&lone_with_log), (RoleKind::Unattached, 6));
@@ -122,8 +122,8 @@ fn a_higher_epoch_does_not_reset_the_election_timer() {
 
 #[test]
 fn granting_a_vote_resets_the_election_timer() {
-    for form in FORMS {
-        let mut node = started(given(3, form).part(2_500).stored(5, None, None));
+    for mode in FORMS {
+        let mut node = started(given(3, mode).part(2_500).stored(5, None, None));
         node.sleep(1_000);
         assert!(granted(&node.request(1, vote(5, (1, 1)))));
         assert_eq!(stored(&node), (None, Some(1), 5));
@@ -133,8 +133,8 @@ fn granting_a_vote_resets_the_election_timer() {
 
 #[test]
 fn an_unattached_node_becomes_prospective_and_then_a_candidate() {
-    for form in FORMS {
-        let mut node = started(given(2, form).part(2_500));
+    for mode in FORMS {
+        let mut node = started(given(2, mode).part(2_500));
         node.sleep(7_500);
         assert_eq!((at(&node), stored(&node)), ((RoleKind::Prospective, 0), (None, None, 0)));
         assert_eq!(node.left_ms(TimerKind::Election), Some(7_500));
@@ -148,8 +148,8 @@ fn an_unattached_node_becomes_prospective_and_then_a_candidate() {
 
 #[test]
 fn a_vote_survives_role_changes_within_its_epoch() {
-    for form in FORMS {
-        let mut node = started(given(3, form).stored(0, None, Some(1)));
+    for mode in FORMS {
+        let mut node = started(given(3, mode).stored(0, None, Some(1)));
         node.sleep(ET);
         assert_eq!(at(&node), (RoleKind::Prospective, 0));
         node.request(2, begin_quorum(0, 2));
@@ -157,7 +157,7 @@ fn a_vote_survives_role_changes_within_its_epoch() {
         node.sleep(FT);
         assert_eq!((at(&node), stored(&node)), ((RoleKind::Prospective, 0), (Some(2), Some(1), 0)));
 
-        let mut node = started(given(3, form).stored(0, None, Some(1)));
+        let mut node = started(given(3, mode).stored(0, None, Some(1)));
         node.sleep(ET);
         node.sleep_only(ET);
         assert!(node.poll());
@@ -167,8 +167,8 @@ fn a_vote_survives_role_changes_within_its_epoch() {
 
 #[test]
 fn a_candidate_can_become_unattached_a_follower_or_prospective() {
-    for form in FORMS {
-        let start = || started(given(3, form).part(3_000).stored(1, None, Some(0)));
+    for mode in FORMS {
+        let start = || started(given(3, mode).part(3_000).stored(1, None, Some(0)));
         let mut node = start();
         node.request(1, pre_vote(5, (0, 0)));
         assert_eq!((at(&node), stored(&node)), ((RoleKind::Unattached, 5), (None, None, 5)));
@@ -187,8 +187,8 @@ fn a_candidate_can_become_unattached_a_follower_or_prospective() {
 
 #[test]
 fn a_new_leader_starts_without_a_high_watermark() {
-    for form in FORMS {
-        let mut node = started(given(2, form).stored(1, None, Some(0)));
+    for mode in FORMS {
+        let mut node = started(given(2, mode).stored(1, None, Some(0)));
         assert_eq!(at(&node), (RoleKind::Candidate, 1));
         let asked = node.take_sent();
         node.grant(1, &asked);
@@ -198,11 +198,11 @@ fn a_new_leader_starts_without_a_high_watermark() {
 
 #[test]
 fn a_leader_adopts_a_higher_epoch() {
-    for form in FORMS {
-        let mut node = given(2, form).lead();
+    for mode in FORMS {
+        let mut node = given(2, mode).lead();
         node.request(1, pre_vote(5, (9, 1)));
         assert_eq!((at(&node), stored(&node)), ((RoleKind::Unattached, 5), (None, None, 5)));
-        let mut node = given(2, form).lead();
+        let mut node = given(2, mode).lead();
         node.request(1, begin_quorum(5, 1));
         assert_eq!((at(&node), stored(&node)), ((RoleKind::Follower, 5), (Some(1), None, 5)));
     }
@@ -210,8 +210,8 @@ fn a_leader_adopts_a_higher_epoch() {
 
 #[test]
 fn a_second_leader_in_a_followers_epoch_is_a_fault() {
-    for form in FORMS {
-        let mut node = started(given(3, form).stored(8, Some(2), None));
+    for mode in FORMS {
+        let mut node = started(given(3, mode).stored(8, Some(2), None));
         node.request(2, begin_quorum(8, 2));
         assert_eq!((at(&node), node.failure()), ((RoleKind::Follower, 8), None));
         assert!(!granted(&node.request(1, vote(8, (9, 1)))), "no vote in an epoch that has a leader");
@@ -224,10 +224,10 @@ fn a_second_leader_in_a_followers_epoch_is_a_fault() {
 
 #[test]
 fn the_high_watermark_survives_role_changes_until_the_node_becomes_leader() {
-    for form in FORMS {
-        let mut disk = Given::voter(2, form).log(&[(5, 10)]).taken_disk();
+    for mode in FORMS {
+        let mut disk = Given::voter(2, mode).log(&[(5, 10)]).taken_disk();
         disk.high_watermark = Some(10);
-        let mut node = started(given(2, form).disk(disk).stored(5, Some(1), None));
+        let mut node = started(given(2, mode).disk(disk).stored(5, Some(1), None));
         let known = |node: &SingleNode| node.status().committed;
         assert_eq!((node.role(), known(&node)), (RoleKind::Follower, Some(10)));
         assert!(granted(&node.request(1, vote(6, (10, 5)))));
@@ -245,8 +245,8 @@ fn the_high_watermark_survives_role_changes_until_the_node_becomes_leader() {
 
 #[test]
 fn a_request_that_names_its_receiver_as_the_new_leader_is_a_fault() {
-    for form in FORMS {
-        let mut node = started(given(3, form).stored(5, None, None));
+    for mode in FORMS {
+        let mut node = started(given(3, mode).stored(5, None, None));
         node.request_later(1, begin_quorum(6, 0));
         node.run();
         let fault = node.failure().map(|failure| failure.fault);
@@ -256,8 +256,8 @@ fn a_request_that_names_its_receiver_as_the_new_leader_is_a_fault() {
 
 #[test]
 fn an_observer_that_loses_its_leader_has_no_election_timer() {
-    for form in FORMS {
-        let mut node = started(Given::observer(3, form).stored(5, Some(1), None));
+    for mode in FORMS {
+        let mut node = started(Given::observer(3, mode).stored(5, Some(1), None));
         node.request(2, pre_vote(6, (0, 0)));
         assert_eq!((at(&node), node.left_ms(TimerKind::Election)), ((RoleKind::Unattached, 6), None));
         assert!(granted(&node.request(2, vote(6, (0, 0)))));
@@ -268,8 +268,8 @@ fn an_observer_that_loses_its_leader_has_no_election_timer() {
 
 #[test]
 fn a_resigned_node_adopts_a_higher_epoch_and_fails_on_another_leader_of_its_epoch() {
-    for form in FORMS {
-        let start = || started(given(3, form).stored(5, Some(0), None));
+    for mode in FORMS {
+        let start = || started(given(3, mode).stored(5, Some(0), None));
         let mut node = start();
         node.request(1, pre_vote(6, (0, 0)));
         assert_eq!(at(&node), (RoleKind::Unattached, 6));

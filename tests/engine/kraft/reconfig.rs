@@ -20,8 +20,8 @@ fn set(ids: &[u8]) -> ReplicaSet {
 }
 
 /// So many voters in the log, and observers beside them.
-fn bootstrapped(voters: u8, observers: u8, form: ExecutorMode) -> Given {
-    let mut given = Given::voter(voters, form);
+fn bootstrapped(voters: u8, observers: u8, mode: ExecutorMode) -> Given {
+    let mut given = Given::voter(voters, mode);
     for _ in 0..observers {
         given = given.beside_an_observer();
     }
@@ -29,15 +29,15 @@ fn bootstrapped(voters: u8, observers: u8, form: ExecutorMode) -> Given {
 }
 
 /// Node 0 as their leader in epoch 4, with end offset 3.
-fn leader(voters: u8, observers: u8, form: ExecutorMode) -> SingleNode {
-    let node = bootstrapped(voters, observers, form).stored(3, None, None).lead();
+fn leader(voters: u8, observers: u8, mode: ExecutorMode) -> SingleNode {
+    let node = bootstrapped(voters, observers, mode).stored(3, None, None).lead();
     assert_eq!((node.status().epoch, node.status().end_offset), (4, 3));
     node
 }
 
 /// The same after node 1 has fetched the three records, so that they are committed.
-fn committed(voters: u8, observers: u8, form: ExecutorMode) -> SingleNode {
-    let mut node = leader(voters, observers, form);
+fn committed(voters: u8, observers: u8, mode: ExecutorMode) -> SingleNode {
+    let mut node = leader(voters, observers, mode);
     fetches(&mut node, 1, 3);
     if voters > 3 {
         fetches(&mut node, 2, 3);
@@ -107,23 +107,23 @@ fn payloads(log: &Log) -> Vec<Payload> {
 
 #[test]
 fn the_first_leader_writes_the_voters_into_the_log() {
-    for form in FORMS {
-        let node = leader(2, 0, form);
+    for mode in FORMS {
+        let node = leader(2, 0, mode);
         let log = node.replica().log();
         assert!(matches!(
             payloads(log)[..],
             [Payload::LeaderChange { .. }, Payload::Upgraded, Payload::Voters { members, .. }] if members == set(&[0, 1])
         ));
         assert_eq!(log.batch_start(2), 0, "it is one batch");
-        let fixed = Given::voter(2, form).stored(3, None, None).lead();
+        let fixed = Given::voter(2, mode).stored(3, None, None).lead();
         assert!(matches!(payloads(fixed.replica().log())[..], [Payload::LeaderChange { .. }]));
     }
 }
 
 #[test]
 fn a_first_fetch_gets_records_and_no_snapshot() {
-    for form in FORMS {
-        let mut node = leader(2, 0, form);
+    for mode in FORMS {
+        let mut node = leader(2, 0, mode);
         let body = node.request_for(from_first(), 1, fetch(4, 0, 0));
         assert!(matches!(body, Body::FetchResponse { outcome: FetchOutcome::Records(Some(_)), .. }), "{body:?}");
     }
@@ -139,8 +139,8 @@ fn follower(given: Given, epoch: u32) -> (SingleNode, KRaftMessage) {
 
 #[test]
 fn the_bootstrap_snapshot_is_not_fetched() {
-    for form in FORMS {
-        let (mut node, asked) = follower(bootstrapped(2, 0, form), 1);
+    for mode in FORMS {
+        let (mut node, asked) = follower(bootstrapped(2, 0, mode), 1);
         let outcome = FetchOutcome::Snapshot(EpochEnd::default());
         node.answer(1, &asked, Body::FetchResponse { answer: fine(1, Some(1)), high_watermark: -1, outcome });
         assert!(matches!(node.take_sent()[..], [(_, KRaftMessage { body: Body::FetchRequest { .. }, .. })]));
@@ -163,8 +163,8 @@ fn voters_record(members: &[u8], changed: u8, directory: u16) -> Payload {
 
 #[test]
 fn an_uncommitted_voter_set_takes_effect_immediately() {
-    for form in FORMS {
-        let (mut node, asked) = follower(bootstrapped(2, 1, form), 4);
+    for mode in FORMS {
+        let (mut node, asked) = follower(bootstrapped(2, 1, mode), 4);
         assert_eq!(voters(&node), set(&[0, 1]));
         node.answer(1, &asked, said(0, &[voters_record(&[0, 1, 2], 2, 1)]));
         assert_eq!((voters(&node), node.status().committed), (set(&[0, 1, 2]), Some(0)));
@@ -172,8 +172,8 @@ fn an_uncommitted_voter_set_takes_effect_immediately() {
 }
 
 /// A leader that is adding node 2, which has caught up and supports dynamic quorums.
-fn adding(form: ExecutorMode, change: Change) -> (SingleNode, u32) {
-    let mut node = committed(2, 1, form);
+fn adding(mode: ExecutorMode, change: Change) -> (SingleNode, u32) {
+    let mut node = committed(2, 1, mode);
     fetches(&mut node, 2, 3);
     let correlation = begun(&mut node, change);
     assert_eq!(ended(&mut node, correlation), None, "the new voter is asked first");
@@ -184,8 +184,8 @@ fn adding(form: ExecutorMode, change: Change) -> (SingleNode, u32) {
 
 #[test]
 fn adding_a_voter_responds_after_the_commit() {
-    for form in FORMS {
-        let (mut node, correlation) = adding(form, add(2));
+    for mode in FORMS {
+        let (mut node, correlation) = adding(mode, add(2));
         assert_eq!(ended(&mut node, correlation), None);
         assert_eq!(fetches(&mut node, 1, 4), Some(4));
         assert_eq!(ended(&mut node, correlation), Some(ErrorCode::None));
@@ -194,10 +194,10 @@ fn adding_a_voter_responds_after_the_commit() {
 
 #[test]
 fn adding_a_voter_responds_before_the_commit_if_requested() {
-    for form in FORMS {
+    for mode in FORMS {
         let voter = ReplicaId(2);
         let change = Change::Add { voter, directory: FIRST, has_listener: true, acks_when_committed: false };
-        let (mut node, correlation) = adding(form, change);
+        let (mut node, correlation) = adding(mode, change);
         assert_eq!(ended(&mut node, correlation), Some(ErrorCode::None));
         assert_eq!(asked(&mut node, remove(1)), ErrorCode::RequestTimedOut, "it is under way until it is committed");
         fetches(&mut node, 1, 4);
@@ -208,14 +208,14 @@ fn adding_a_voter_responds_before_the_commit_if_requested() {
 
 #[test]
 fn a_change_is_rejected_before_the_first_commit_during_another_change_or_in_a_static_quorum() {
-    for form in FORMS {
-        let mut node = leader(2, 2, form);
+    for mode in FORMS {
+        let mut node = leader(2, 2, mode);
         assert_eq!(asked(&mut node, add(2)), ErrorCode::RequestTimedOut, "nothing is committed");
-        let (mut node, _) = adding(form, add(2));
+        let (mut node, _) = adding(mode, add(2));
         for change in [add(2), remove(1), update(4, 1, 1)] {
             assert_eq!(asked(&mut node, change), ErrorCode::RequestTimedOut, "{change:?}");
         }
-        let mut fixed = Given::voter(2, form).beside_an_observer().stored(3, None, None).lead();
+        let mut fixed = Given::voter(2, mode).beside_an_observer().stored(3, None, None).lead();
         fixed.request(1, fetch(4, 1, 4));
         assert_eq!(fixed.status().committed, Some(1));
         for change in [add(2), remove(1)] {
@@ -226,8 +226,8 @@ fn a_change_is_rejected_before_the_first_commit_during_another_change_or_in_a_st
 
 #[test]
 fn adding_an_existing_voter_with_another_directory_is_rejected() {
-    for form in FORMS {
-        let mut node = committed(2, 0, form);
+    for mode in FORMS {
+        let mut node = committed(2, 0, mode);
         let again = Change::Add { voter: ReplicaId(1), directory: 7, has_listener: true, acks_when_committed: true };
         assert_eq!(asked(&mut node, again), ErrorCode::DuplicateVoter);
     }
@@ -235,8 +235,8 @@ fn adding_an_existing_voter_with_another_directory_is_rejected() {
 
 #[test]
 fn a_node_that_has_not_caught_up_is_not_added() {
-    for form in FORMS {
-        let mut node = committed(2, 1, form);
+    for mode in FORMS {
+        let mut node = committed(2, 1, mode);
         let correlation = begun(&mut node, add(2));
         supports(&mut node, 2, 1);
         assert_eq!(ended(&mut node, correlation), Some(ErrorCode::RequestTimedOut));
@@ -246,8 +246,8 @@ fn a_node_that_has_not_caught_up_is_not_added() {
 
 #[test]
 fn a_node_that_does_not_support_dynamic_quorums_is_not_added() {
-    for form in FORMS {
-        let mut node = committed(2, 1, form);
+    for mode in FORMS {
+        let mut node = committed(2, 1, mode);
         fetches(&mut node, 2, 3);
         let correlation = begun(&mut node, add(2));
         supports(&mut node, 2, 0);
@@ -257,8 +257,8 @@ fn a_node_that_does_not_support_dynamic_quorums_is_not_added() {
 
 #[test]
 fn a_change_that_times_out_stays_in_the_log() {
-    for form in FORMS {
-        let (mut node, correlation) = adding(form, add(2));
+    for mode in FORMS {
+        let (mut node, correlation) = adding(mode, add(2));
         node.sleep(5_000);
         assert_eq!(ended(&mut node, correlation), Some(ErrorCode::RequestTimedOut));
         assert_eq!(voters(&node), set(&[0, 1, 2]));
@@ -267,11 +267,11 @@ fn a_change_that_times_out_stays_in_the_log() {
 
 #[test]
 fn a_leader_that_resigns_fails_the_pending_change() {
-    for form in FORMS {
-        let (mut node, adds) = adding(form, add(2));
+    for mode in FORMS {
+        let (mut node, adds) = adding(mode, add(2));
         node.ask_now(UserRequest::Resign { epoch: 4 }).expect("it leads");
         assert_eq!(ended(&mut node, adds), Some(ErrorCode::NotLeaderOrFollower));
-        let mut node = committed(3, 0, form);
+        let mut node = committed(3, 0, mode);
         let removes = begun(&mut node, remove(2));
         node.ask_now(UserRequest::Resign { epoch: 4 }).expect("it leads");
         assert_eq!(ended(&mut node, removes), Some(ErrorCode::NotLeaderOrFollower));
@@ -280,8 +280,8 @@ fn a_leader_that_resigns_fails_the_pending_change() {
 
 #[test]
 fn an_incomplete_or_misdirected_request_to_add_a_voter_is_rejected() {
-    for form in FORMS {
-        let mut node = committed(2, 1, form);
+    for mode in FORMS {
+        let mut node = committed(2, 1, mode);
         let given = |directory, has_listener| {
             let voter = ReplicaId(2);
             Change::Add { voter, directory, has_listener, acks_when_committed: true }
@@ -291,15 +291,15 @@ fn an_incomplete_or_misdirected_request_to_add_a_voter_is_rejected() {
         let foreign = Address { cluster: ClusterId::Other, ..from_first() };
         let body = node.request_for(foreign, 1, Body::ChangeRequest(add(2)));
         assert_eq!(answer(&body).0, ErrorCode::InconsistentClusterId);
-        let (mut other, _) = follower(bootstrapped(2, 1, form), 4);
+        let (mut other, _) = follower(bootstrapped(2, 1, mode), 4);
         assert_eq!(asked(&mut other, add(2)), ErrorCode::NotLeaderOrFollower);
     }
 }
 
 #[test]
 fn removing_a_voter_takes_effect_immediately_and_responds_after_the_commit() {
-    for form in FORMS {
-        let mut node = committed(3, 0, form);
+    for mode in FORMS {
+        let mut node = committed(3, 0, mode);
         let correlation = begun(&mut node, remove(2));
         assert_eq!((voters(&node), node.status().end_offset), (set(&[0, 1]), 4));
         assert_eq!(ended(&mut node, correlation), None);
@@ -310,8 +310,8 @@ fn removing_a_voter_takes_effect_immediately_and_responds_after_the_commit() {
 
 #[test]
 fn a_leader_that_removes_itself_leads_until_that_is_committed() {
-    for form in FORMS {
-        let mut node = committed(3, 0, form);
+    for mode in FORMS {
+        let mut node = committed(3, 0, mode);
         let correlation = begun(&mut node, remove(0));
         assert_eq!((voters(&node), node.role()), (set(&[1, 2]), RoleKind::Leader));
         assert_eq!(fetches(&mut node, 1, 4), Some(3), "it does not count itself");
@@ -322,7 +322,7 @@ fn a_leader_that_removes_itself_leads_until_that_is_committed() {
             node.driver().client().executor().counters().0 - 1
         );
         node.run();
-        let mut node = committed(3, 0, form);
+        let mut node = committed(3, 0, mode);
         let correlation = begun(&mut node, remove(0));
         fetches(&mut node, 1, 4);
         let body = node.request_for(from_first(), 2, fetch(4, 4, 4));
@@ -339,10 +339,10 @@ fn a_leader_that_removes_itself_leads_until_that_is_committed() {
 
 #[test]
 fn removing_the_last_voter_or_an_unknown_voter_is_rejected() {
-    for form in FORMS {
-        let mut only = leader(1, 0, form);
+    for mode in FORMS {
+        let mut only = leader(1, 0, mode);
         assert_eq!(asked(&mut only, remove(0)), ErrorCode::VoterNotFound);
-        let mut node = committed(3, 1, form);
+        let mut node = committed(3, 1, mode);
         let other_disk = Change::Remove { voter: ReplicaId(2), directory: 7 };
         assert_eq!(asked(&mut node, other_disk), ErrorCode::VoterNotFound);
         assert_eq!(asked(&mut node, remove(3)), ErrorCode::VoterNotFound);
@@ -351,8 +351,8 @@ fn removing_the_last_voter_or_an_unknown_voter_is_rejected() {
 
 #[test]
 fn a_voter_update_responds_before_the_commit() {
-    for form in FORMS {
-        let mut node = committed(2, 0, form);
+    for mode in FORMS {
+        let mut node = committed(2, 0, mode);
         assert_eq!(asked(&mut node, update(4, 1, 1)), ErrorCode::None);
         assert_eq!((node.status().end_offset, node.status().committed), (4, Some(3)));
         let last = payloads(node.replica().log()).pop();
@@ -362,11 +362,11 @@ fn a_voter_update_responds_before_the_commit() {
 
 #[test]
 fn a_voter_update_is_accepted_only_by_the_leader_of_its_epoch() {
-    for form in FORMS {
-        let mut node = committed(2, 0, form);
+    for mode in FORMS {
+        let mut node = committed(2, 0, mode);
         assert_eq!(asked(&mut node, update(3, 1, 1)), ErrorCode::FencedLeaderEpoch);
         assert_eq!(asked(&mut node, update(5, 1, 1)), ErrorCode::UnknownLeaderEpoch);
-        let (mut other, _) = follower(bootstrapped(2, 0, form), 4);
+        let (mut other, _) = follower(bootstrapped(2, 0, mode), 4);
         assert_eq!(asked(&mut other, update(4, 1, 1)), ErrorCode::NotLeaderOrFollower);
     }
 }
@@ -390,8 +390,8 @@ fn follow(node: &mut SingleNode, ms: u64) -> Vec<(ReplicaId, KRaftMessage)> {
 
 #[test]
 fn a_follower_with_new_listeners_sends_its_leader_an_update() {
-    for form in FORMS {
-        let given = bootstrapped(3, 0, form).set(|settings| settings.moved.insert(ReplicaId(0)));
+    for mode in FORMS {
+        let given = bootstrapped(3, 0, mode).set(|settings| settings.moved.insert(ReplicaId(0)));
         let (mut node, asked) = follower(given, 4);
         node.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
         let others = follow(&mut node, 52_000);
@@ -402,9 +402,9 @@ fn a_follower_with_new_listeners_sends_its_leader_an_update() {
         ));
         // An answer of a later epoch is taken over like any other.
         node.take_sent();
-        let answer = ResponseHeader { error: ErrorCode::NotLeaderOrFollower, ..fine(5, Some(2)) };
+        let header = ResponseHeader { error: ErrorCode::NotLeaderOrFollower, ..fine(5, Some(2)) };
         let (mut node, asked) = follower(
-            bootstrapped(3, 0, form).set(|settings| {
+            bootstrapped(3, 0, mode).set(|settings| {
                 settings.moved.insert(ReplicaId(0));
                 settings.fetch_timeout_ms = 1_000;
             }),
@@ -417,7 +417,7 @@ fn a_follower_with_new_listeners_sends_its_leader_an_update() {
         node.answer(1, &fetch, fetched(fine(4, Some(1)), 0, None));
         let (_, update) = node.take_sent().pop().expect("it says that it has moved");
         assert!(matches!(update.body, Body::ChangeRequest(_)), "{update:?}");
-        node.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, answer });
+        node.answer(1, &update, Body::ChangeResponse { kind: ChangeKind::Update, answer: header });
         assert_eq!((node.status().leader, node.status().epoch), (Some(ReplicaId(2)), 5));
         let next = node.take_sent();
         assert!(matches!(next[..], [(ReplicaId(2), KRaftMessage { body: Body::FetchRequest { epoch: 5, .. }, .. })]));
@@ -426,8 +426,8 @@ fn a_follower_with_new_listeners_sends_its_leader_an_update() {
 
 #[test]
 fn a_follower_with_unchanged_listeners_sends_no_update_and_does_not_spin() {
-    for form in FORMS {
-        let (mut node, asked) = follower(bootstrapped(3, 0, form), 4);
+    for mode in FORMS {
+        let (mut node, asked) = follower(bootstrapped(3, 0, mode), 4);
         node.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
         assert_eq!(follow(&mut node, 150_000).len(), 0);
         node.run();
@@ -437,15 +437,15 @@ fn a_follower_with_unchanged_listeners_sends_no_update_and_does_not_spin() {
 
 #[test]
 fn a_static_voter_sends_one_update_per_epoch() {
-    for form in FORMS {
+    for mode in FORMS {
         for error in [ErrorCode::None, ErrorCode::UnsupportedVersion] {
-            let given = Given::voter(3, form).set(|settings| settings.voters_from = VoterSource::Upgradable);
+            let given = Given::voter(3, mode).set(|settings| settings.voters_from = VoterSource::Upgradable);
             let (mut node, asked) = follower(given, 4);
             node.answer(1, &asked, fetched(fine(4, Some(1)), 0, None));
             let updates = follow(&mut node, 52_000);
             let [(ReplicaId(1), update)] = &updates[..] else { panic!("{updates:?}") };
-            let answer = ResponseHeader { error, ..fine(4, Some(1)) };
-            node.answer(1, update, Body::ChangeResponse { kind: ChangeKind::Update, answer });
+            let header = ResponseHeader { error, ..fine(4, Some(1)) };
+            node.answer(1, update, Body::ChangeResponse { kind: ChangeKind::Update, answer: header });
             assert_eq!(follow(&mut node, 500_000).len(), 0, "not in this epoch");
             node.request_for(from_first(), 1, super::single_node::begin_quorum(5, 1));
             assert_eq!(follow(&mut node, 52_000).len(), 1, "the same leader in another epoch");
@@ -455,8 +455,8 @@ fn a_static_voter_sends_one_update_per_epoch() {
 
 #[test]
 fn a_new_leader_writes_its_changed_listeners_to_the_log() {
-    for form in FORMS {
-        let given = bootstrapped(2, 0, form).set(|settings| settings.moved.insert(ReplicaId(0)));
+    for mode in FORMS {
+        let given = bootstrapped(2, 0, mode).set(|settings| settings.moved.insert(ReplicaId(0)));
         let mut node = given.stored(3, None, None).lead();
         let last = payloads(node.replica().log()).pop();
         assert!(matches!(last, Some(Payload::Voters { changed: ReplicaId(0), listeners: 1, .. })), "{last:?}");
@@ -466,7 +466,7 @@ fn a_new_leader_writes_its_changed_listeners_to_the_log() {
 
 #[test]
 fn an_observer_joins_automatically_only_if_the_settings_allow_it() {
-    for form in FORMS {
+    for mode in FORMS {
         for (joins, flushes, source) in [
             (true, true, VoterSource::Log),
             (false, true, VoterSource::Log),
@@ -474,13 +474,13 @@ fn an_observer_joins_automatically_only_if_the_settings_allow_it() {
             (true, true, VoterSource::Upgradable),
         ] {
             // It was a voter with another disk.
-            let mut disk = Given::voter(3, form).stored(4, Some(1), None).taken_disk();
+            let mut disk = Given::voter(3, mode).stored(4, Some(1), None).taken_disk();
             disk.directory = 2;
             let is_in_log = source == VoterSource::Log;
             if is_in_log {
                 disk.log.append_batch(4, &[voters_record(&[0, 1, 2], 1, 1)]);
             }
-            let given = Given::voter(3, form).disk(disk).set(|settings| {
+            let given = Given::voter(3, mode).disk(disk).set(|settings| {
                 (settings.auto_join, settings.observers_flush, settings.voters_from) = (joins, flushes, source);
                 if !is_in_log {
                     settings.observers.insert(ReplicaId(0));
@@ -518,8 +518,8 @@ fn an_observer_joins_automatically_only_if_the_settings_allow_it() {
 
 #[test]
 fn a_voter_update_resets_the_check_quorum_timer() {
-    for form in FORMS {
-        let mut node = committed(3, 0, form);
+    for mode in FORMS {
+        let mut node = committed(3, 0, mode);
         node.sleep(37_500);
         let body = node.request_for(from_first(), 2, Body::ChangeRequest(update(4, 2, 1)));
         assert_eq!(answer(&body).0, ErrorCode::None);
@@ -532,8 +532,8 @@ fn a_voter_update_resets_the_check_quorum_timer() {
 }
 
 /// A leader of epoch 5 whose epoch starts at `start`, with its end offset at 15.
-fn measured(voters: u8, observers: u8, start: u8, form: ExecutorMode) -> SingleNode {
-    let mut node = bootstrapped(voters, observers, form).log(&[(4, start)]).stored(4, None, None).lead();
+fn measured(voters: u8, observers: u8, start: u8, mode: ExecutorMode) -> SingleNode {
+    let mut node = bootstrapped(voters, observers, mode).log(&[(4, start)]).stored(4, None, None).lead();
     let missing = u8::try_from(15 - node.status().end_offset).expect("it is small");
     for value in 0..missing {
         let value = value.into();
@@ -554,8 +554,8 @@ fn reaches(node: &mut SingleNode, from: u8, offset: u64) -> Option<u64> {
 
 #[test]
 fn a_new_voter_counts_towards_the_high_watermark_once_its_record_is_appended() {
-    for form in FORMS {
-        let mut node = measured(2, 1, 5, form);
+    for mode in FORMS {
+        let mut node = measured(2, 1, 5, mode);
         assert_eq!(reaches(&mut node, 1, 10), Some(10));
         assert_eq!(reaches(&mut node, 2, 15), Some(10), "an observer does not count");
         begun(&mut node, add(2));
@@ -567,8 +567,8 @@ fn a_new_voter_counts_towards_the_high_watermark_once_its_record_is_appended() {
 
 #[test]
 fn adding_a_fourth_voter_raises_the_majority_to_three() {
-    for form in FORMS {
-        let mut node = measured(3, 1, 5, form);
+    for mode in FORMS {
+        let mut node = measured(3, 1, 5, mode);
         assert_eq!(reaches(&mut node, 3, 15), None);
         assert_eq!(reaches(&mut node, 1, 15), Some(15));
         reaches(&mut node, 2, 10);
@@ -585,9 +585,9 @@ fn adding_a_fourth_voter_raises_the_majority_to_three() {
 
 #[test]
 fn removing_a_voter_does_not_lower_the_high_watermark() {
-    for form in FORMS {
+    for mode in FORMS {
         for gone in [1, 0] {
-            let mut node = measured(3, 0, 10, form);
+            let mut node = measured(3, 0, 10, mode);
             assert_eq!(reaches(&mut node, 1, 15), Some(15));
             reaches(&mut node, 2, 10);
             begun(&mut node, remove(gone));
@@ -608,12 +608,12 @@ fn removing_a_voter_does_not_lower_the_high_watermark() {
 
 #[test]
 fn a_cluster_is_upgraded_once_every_voter_is_known_to_support_it() {
-    for form in FORMS {
-        let given = Given::voter(3, form).set(|settings| settings.voters_from = VoterSource::Upgradable);
+    for mode in FORMS {
+        let given = Given::voter(3, mode).set(|settings| settings.voters_from = VoterSource::Upgradable);
         let mut node = given.stored(4, None, None).lead();
         node.request_for(from_first(), 1, fetch(5, 1, 5));
         let upgrade = |node: &mut SingleNode, epoch| node.ask_now(UserRequest::Upgrade { epoch });
-        let refused = |why| Err(TaskError::Refused(RequestError::Change(why)));
+        let refused = |error| Err(TaskError::Refused(RequestError::Change(error)));
         assert_eq!(upgrade(&mut node, 5), refused(ChangeError::NotSupported));
         assert_eq!(upgrade(&mut node, 4), refused(ChangeError::NotLeader));
         assert_eq!(upgrade(&mut node, 6), refused(ChangeError::Invalid));
@@ -634,8 +634,8 @@ fn a_cluster_is_upgraded_once_every_voter_is_known_to_support_it() {
 
 #[test]
 fn a_vote_is_bound_to_the_candidates_directory_id() {
-    for form in FORMS {
-        let mut node = bootstrapped(3, 0, form).stored(4, None, None).start();
+    for mode in FORMS {
+        let mut node = bootstrapped(3, 0, mode).stored(4, None, None).start();
         node.run();
         let ask = |node: &mut SingleNode, sender| {
             let address = Address { sender, ..Address::default() };

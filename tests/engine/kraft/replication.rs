@@ -35,8 +35,8 @@ fn high_watermark(node: &SingleNode) -> Option<u64> {
     node.status().committed
 }
 
-fn follower_of_1(form: ExecutorMode, epoch: u32) -> SingleNode {
-    let mut node = Given::voter(2, form).stored(epoch, Some(1), None).start();
+fn follower_of_1(mode: ExecutorMode, epoch: u32) -> SingleNode {
+    let mut node = Given::voter(2, mode).stored(epoch, Some(1), None).start();
     node.run();
     node
 }
@@ -51,8 +51,8 @@ fn fetch_in_flight(node: &mut SingleNode) -> (u8, KRaftMessage) {
 
 #[test]
 fn records_are_committed_when_a_majority_has_fetched_them() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(2, form, 5);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(2, mode, 5);
         assert_eq!(high_watermark(&leader), None);
         leader.request(1, fetch(5, 1, 5));
         assert_eq!(high_watermark(&leader), Some(1));
@@ -69,8 +69,8 @@ fn records_are_committed_when_a_majority_has_fetched_them() {
 
 #[test]
 fn a_diverging_fetch_is_not_parked() {
-    for form in FORMS {
-        let mut leader = Given::voter(2, form).log(&[(1, 3), (3, 3), (5, 3)]).stored(5, None, None).lead();
+    for mode in FORMS {
+        let mut leader = Given::voter(2, mode).log(&[(1, 3), (3, 3), (5, 3)]).stored(5, None, None).lead();
         let body = leader.request(1, parkable(6, 6, 2, -1, 500));
         assert_eq!(answer(&body), (ErrorCode::None, 6, Some(0)));
         let known = EpochEnd { epoch: 1, end_offset: 3 };
@@ -80,8 +80,8 @@ fn a_diverging_fetch_is_not_parked() {
 
 #[test]
 fn invalid_fetch_requests_are_rejected() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(2, form, 5);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(2, mode, 5);
         for (body, error) in [
             (fetch(5, -5, 0), ErrorCode::InvalidRequest),
             (fetch(5, 0, -1), ErrorCode::InvalidRequest),
@@ -94,8 +94,8 @@ fn invalid_fetch_requests_are_rejected() {
     }
 }
 
-fn parked_at_a_leader(form: ExecutorMode) -> (SingleNode, u32) {
-    let mut leader = SingleNode::leader(2, form, 5);
+fn parked_at_a_leader(mode: ExecutorMode) -> (SingleNode, u32) {
+    let mut leader = SingleNode::leader(2, mode, 5);
     let parked = leader.request_later(1, parkable(5, 1, 5, i64::MAX, 500));
     leader.run();
     assert!(leader.answer_to(1, parked).is_none());
@@ -104,8 +104,8 @@ fn parked_at_a_leader(form: ExecutorMode) -> (SingleNode, u32) {
 
 #[test]
 fn a_parked_fetch_returns_no_records_when_it_expires() {
-    for form in FORMS {
-        let (mut leader, parked) = parked_at_a_leader(form);
+    for mode in FORMS {
+        let (mut leader, parked) = parked_at_a_leader(mode);
         leader.sleep(499);
         assert!(leader.answer_to(1, parked).is_none());
         leader.sleep(1);
@@ -116,8 +116,8 @@ fn a_parked_fetch_returns_no_records_when_it_expires() {
 
 #[test]
 fn a_parked_fetch_returns_newly_appended_records() {
-    for form in FORMS {
-        let (mut leader, parked) = parked_at_a_leader(form);
+    for mode in FORMS {
+        let (mut leader, parked) = parked_at_a_leader(mode);
         append(&mut leader, 3);
         assert_eq!(brought(&leader.answer_to(1, parked).expect("at once")), 3);
     }
@@ -125,8 +125,8 @@ fn a_parked_fetch_returns_newly_appended_records() {
 
 #[test]
 fn a_parked_fetch_fails_when_the_leader_changes() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(3, form, 5);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(3, mode, 5);
         let parked = leader.request_later(1, parkable(5, 1, 5, i64::MAX, 500));
         leader.run();
         leader.request(2, begin_quorum(6, 2));
@@ -137,8 +137,8 @@ fn a_parked_fetch_fails_when_the_leader_changes() {
 
 #[test]
 fn a_fetch_response_after_the_fetch_timeout_is_ignored() {
-    for form in FORMS {
-        let mut node = follower_of_1(form, 5);
+    for mode in FORMS {
+        let mut node = follower_of_1(mode, 5);
         node.sleep(FT - 1);
         let (_, fetch) = fetch_in_flight(&mut node);
         node.sleep(1);
@@ -150,8 +150,8 @@ fn a_fetch_response_after_the_fetch_timeout_is_ignored() {
 
 #[test]
 fn a_fetch_response_from_the_previous_leader_is_ignored() {
-    for form in FORMS {
-        let mut node = Given::voter(3, form).stored(5, Some(1), None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(3, mode).stored(5, Some(1), None).start();
         node.run();
         let (_, fetch) = fetch_in_flight(&mut node);
         node.request(2, begin_quorum(6, 2));
@@ -163,9 +163,9 @@ fn a_fetch_response_from_the_previous_leader_is_ignored() {
 
 #[test]
 fn a_follower_with_an_unreachable_leader_fetches_from_a_bootstrap_server() {
-    for form in FORMS {
+    for mode in FORMS {
         for times_out in [false, true] {
-            let mut node = Given::voter(3, form)
+            let mut node = Given::voter(3, mode)
                 .stored(5, Some(1), None)
                 .set(|settings| settings.bootstrap = Bootstrap::Voters)
                 .start();
@@ -188,8 +188,8 @@ fn a_follower_with_an_unreachable_leader_fetches_from_a_bootstrap_server() {
 
 #[test]
 fn only_one_fetch_is_in_flight_at_a_time() {
-    for form in FORMS {
-        let mut node = Given::observer(2, form)
+    for mode in FORMS {
+        let mut node = Given::observer(2, mode)
             .stored(5, Some(1), None)
             .set(|settings| settings.bootstrap = Bootstrap::Voters)
             .start();
@@ -207,9 +207,9 @@ fn only_one_fetch_is_in_flight_at_a_time() {
 
 #[test]
 fn a_voter_flushes_fetched_records_and_a_permanent_observer_does_not() {
-    for form in FORMS {
-        let observer = Given::observer(2, form).stored(5, Some(1), None).start();
-        for (mut node, flushed) in [(follower_of_1(form, 5), 2), (observer, 0)] {
+    for mode in FORMS {
+        let observer = Given::observer(2, mode).stored(5, Some(1), None).start();
+        for (mut node, flushed) in [(follower_of_1(mode, 5), 2), (observer, 0)] {
             node.run();
             let (_, fetch) = fetch_in_flight(&mut node);
             node.answer(1, &fetch, fetched(fine(5, Some(1)), 0, records((5, 0), &[(5, 2)])));
@@ -220,8 +220,8 @@ fn a_voter_flushes_fetched_records_and_a_permanent_observer_does_not() {
 
 #[test]
 fn a_follower_learns_the_high_watermark_from_fetch_responses() {
-    for form in FORMS {
-        let mut node = follower_of_1(form, 5);
+    for mode in FORMS {
+        let mut node = follower_of_1(mode, 5);
         let mut carried = Vec::new();
         for (told, runs, known) in [(0, &[][..], 0), (0, &[(5, 2)][..], 0), (2, &[][..], 2)] {
             let (_, fetch) = fetch_in_flight(&mut node);
@@ -238,8 +238,8 @@ fn a_follower_learns_the_high_watermark_from_fetch_responses() {
 
 #[test]
 fn a_diverging_follower_truncates_its_log_and_fetches_again() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).stored(5, Some(1), None).batches(3, &[2, 1]).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).stored(5, Some(1), None).batches(3, &[2, 1]).start();
         node.run();
         let (_, fetch) = fetch_in_flight(&mut node);
         assert!(matches!(fetch.body, Body::FetchRequest { epoch: 5, offset: 3, last_epoch: 3, .. }));
@@ -253,8 +253,8 @@ fn a_diverging_follower_truncates_its_log_and_fetches_again() {
 
 #[test]
 fn a_single_voter_commits_records_as_it_writes_them() {
-    for form in FORMS {
-        let mut node = SingleNode::leader(1, form, 1);
+    for mode in FORMS {
+        let mut node = SingleNode::leader(1, mode, 1);
         assert_eq!(high_watermark(&node), Some(1));
         append(&mut node, 3);
         assert_eq!(high_watermark(&node), Some(4));
@@ -263,8 +263,8 @@ fn a_single_voter_commits_records_as_it_writes_them() {
 
 #[test]
 fn a_new_leader_notifies_its_listener_once_its_first_record_is_committed() {
-    for form in FORMS {
-        let given = Given::voter(2, form).log(&[(1, 3), (1, 3), (2, 3)]).stored(4, None, None);
+    for mode in FORMS {
+        let given = Given::voter(2, mode).log(&[(1, 3), (1, 3), (2, 3)]).stored(4, None, None);
         let mut node = given.lead();
         assert_eq!(node.status().end_offset, 10);
         node.request(1, fetch(5, 3, 1));
@@ -279,8 +279,8 @@ fn a_new_leader_notifies_its_listener_once_its_first_record_is_committed() {
 
 #[test]
 fn the_first_leader_notifies_its_listener_only_after_offset_0_is_committed() {
-    for form in FORMS {
-        let mut node = SingleNode::leader(2, form, 1);
+    for mode in FORMS {
+        let mut node = SingleNode::leader(2, mode, 1);
         node.request(1, fetch(1, 0, 0));
         assert_eq!((node.replica().listener().next_offset(), node.replica().listener().heard()), (0, Some((1, None))));
         node.request(1, fetch(1, 1, 1));
@@ -291,8 +291,8 @@ fn the_first_leader_notifies_its_listener_only_after_offset_0_is_committed() {
 
 #[test]
 fn a_deposed_leader_keeps_its_high_watermark_and_notifies_its_listener() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).log(&[(6, 9)]).stored(6, None, None).lead();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).log(&[(6, 9)]).stored(6, None, None).lead();
         node.request(1, fetch(7, 10, 7));
         assert_eq!(high_watermark(&node), Some(10));
         assert!(granted(&node.request(1, vote(8, (10, 7)))));
@@ -304,12 +304,12 @@ fn a_deposed_leader_keeps_its_high_watermark_and_notifies_its_listener() {
 
 #[test]
 fn a_resigned_node_does_not_notify_its_listener() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).stored(7, Some(0), None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).stored(7, Some(0), None).start();
         node.run();
         assert_eq!((node.role(), node.replica().listener().heard()), (RoleKind::Resigned, None));
         // A leader that has not been fed its own first record was told only that nobody led.
-        let mut node = SingleNode::leader(2, form, 4);
+        let mut node = SingleNode::leader(2, mode, 4);
         node.ask_now(UserRequest::Resign { epoch: 4 }).expect("it leads");
         assert_eq!((node.role(), node.replica().listener().heard()), (RoleKind::Resigned, Some((4, None))));
     }
@@ -317,8 +317,8 @@ fn a_resigned_node_does_not_notify_its_listener() {
 
 #[test]
 fn appended_records_are_written_after_the_linger_time() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).set(|settings| settings.linger_ms = 50).lead();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).set(|settings| settings.linger_ms = 50).lead();
         append(&mut node, 1);
         assert_eq!(node.left_ms(TimerKind::Linger), Some(50));
         node.sleep(20);
@@ -331,11 +331,11 @@ fn appended_records_are_written_after_the_linger_time() {
 
 #[test]
 fn lingering_records_are_discarded_when_leadership_is_lost() {
-    for form in FORMS {
+    for mode in FORMS {
         let up_to_date = (vote(2, (1, 1)), RoleKind::Unattached, Some(ReplicaId(1)));
         let behind = (vote(2, (0, 0)), RoleKind::Unattached, None);
         for (body, role, voted) in [(begin_quorum(2, 1), RoleKind::Follower, None), up_to_date, behind] {
-            let mut node = Given::voter(2, form).set(|settings| settings.linger_ms = 50).lead();
+            let mut node = Given::voter(2, mode).set(|settings| settings.linger_ms = 50).lead();
             append(&mut node, 1);
             assert_eq!(node.replica().waiting_records(), 1);
             node.request(1, body);
@@ -349,13 +349,13 @@ fn lingering_records_are_discarded_when_leadership_is_lost() {
 
 #[test]
 fn begin_quorum_epoch_is_not_resent_to_a_voter_that_has_fetched() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).start();
         node.run();
         node.win();
         let told = node.take_sent();
         assert!(matches!(told[..], [(ReplicaId(1), KRaftMessage { body: Body::BeginQuorumEpochRequest { .. }, .. })]));
-        node.reply(1, told[0].1.clone(), |answer| Body::BeginQuorumEpochResponse { answer });
+        node.reply(1, told[0].1.clone(), |header| Body::BeginQuorumEpochResponse { answer: header });
         node.sleep(20_000);
         node.request(1, fetch(1, 0, 0));
         node.sleep(5_000);
@@ -366,8 +366,8 @@ fn begin_quorum_epoch_is_not_resent_to_a_voter_that_has_fetched() {
 
 #[test]
 fn a_follower_that_fetches_a_lower_offset_is_described_by_the_start_of_that_batch() {
-    for form in FORMS {
-        let mut node = SingleNode::leader(2, form, 1);
+    for mode in FORMS {
+        let mut node = SingleNode::leader(2, mode, 1);
         append(&mut node, 2);
         node.request(1, fetch(1, 3, 1));
         assert_eq!(high_watermark(&node), Some(3));
@@ -381,8 +381,8 @@ fn a_follower_that_fetches_a_lower_offset_is_described_by_the_start_of_that_batc
 
 #[test]
 fn an_observer_that_does_not_fetch_is_forgotten() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).beside_an_observer().lead();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).beside_an_observer().lead();
         node.request(2, fetch(1, 0, 0));
         for _ in 0..11 {
             node.sleep(25_000);
@@ -402,8 +402,8 @@ fn an_observer_that_does_not_fetch_is_forgotten() {
 
 #[test]
 fn only_a_leader_describes_the_quorum() {
-    for form in FORMS {
-        let mut node = Given::voter(2, form).stored(2, None, None).start();
+    for mode in FORMS {
+        let mut node = Given::voter(2, mode).stored(2, None, None).start();
         node.run();
         assert_eq!(node.describe_quorum(), Err(ErrorCode::NotLeaderOrFollower));
     }
@@ -411,14 +411,14 @@ fn only_a_leader_describes_the_quorum() {
 
 #[test]
 fn requests_from_another_cluster_are_rejected() {
-    for form in FORMS {
+    for mode in FORMS {
         for (cluster, error) in [
             (ClusterId::Other, ErrorCode::InconsistentClusterId),
             (ClusterId::Unnamed, ErrorCode::None),
             (ClusterId::Ours, ErrorCode::None),
         ] {
             let address = Address { cluster, ..Address::default() };
-            let mut leader = SingleNode::leader(2, form, 1);
+            let mut leader = SingleNode::leader(2, mode, 1);
             for body in [fetch(1, 0, 0), vote(1, (0, 0)), begin_quorum(2, 1), end_quorum(2, 1, &[])] {
                 assert_eq!(answer(&leader.request_for(address, 1, body)).0, error, "{cluster:?}");
             }
@@ -430,8 +430,8 @@ fn requests_from_another_cluster_are_rejected() {
 
 #[test]
 fn a_decreasing_high_watermark_is_a_fault() {
-    for form in FORMS {
-        let mut node = follower_of_1(form, 5);
+    for mode in FORMS {
+        let mut node = follower_of_1(mode, 5);
         let (_, fetch) = fetch_in_flight(&mut node);
         node.answer(1, &fetch, fetched(fine(5, Some(1)), 2, records((5, 0), &[(5, 2)])));
         let (_, fetch) = fetch_in_flight(&mut node);

@@ -17,8 +17,8 @@ const FETCH: fn(&Body) -> bool = |body| matches!(body, Body::FetchRequest { .. }
 
 #[test]
 fn voters_that_do_not_fetch_receive_two_heartbeats_per_fetch_timeout() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(3, form, 1);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(3, mode, 1);
         leader.sleep(25_000);
         assert_eq!(leader.asked(BEGIN), [1, 2]);
         leader.sleep(12_500);
@@ -30,8 +30,8 @@ fn voters_that_do_not_fetch_receive_two_heartbeats_per_fetch_timeout() {
 
 #[test]
 fn a_voter_that_fetched_gets_no_heartbeat() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(3, form, 1);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(3, mode, 1);
         leader.sleep(25_000);
         assert_eq!(leader.asked(BEGIN), [1, 2]);
         leader.sleep(8_333);
@@ -46,8 +46,8 @@ fn a_voter_that_fetched_gets_no_heartbeat() {
 
 #[test]
 fn a_leader_stays_as_long_as_a_majority_fetches_and_observers_do_not_count() {
-    for form in FORMS {
-        let mut leader = Given::voter(3, form).beside_an_observer().lead();
+    for mode in FORMS {
+        let mut leader = Given::voter(3, mode).beside_an_observer().lead();
         for fetcher in [1, 2, 3] {
             leader.sleep(37_500);
             leader.request(fetcher, fetch(1, 0, 0));
@@ -62,8 +62,8 @@ fn a_leader_stays_as_long_as_a_majority_fetches_and_observers_do_not_count() {
 
 #[test]
 fn a_single_voter_stays_leader_without_fetches() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(1, form, 1);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(1, mode, 1);
         leader.sleep(75_000);
         assert_eq!(leader.role(), RoleKind::Leader);
     }
@@ -71,8 +71,8 @@ fn a_single_voter_stays_leader_without_fetches() {
 
 #[test]
 fn resigning_from_an_earlier_epoch_is_ignored() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(3, form, 2);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(3, mode, 2);
         assert_eq!(leader.ask_now(UserRequest::Resign { epoch: 1 }), Ok(()));
         leader.sleep(2 * ET);
         assert_eq!((leader.role(), leader.status().epoch), (RoleKind::Leader, 2));
@@ -81,13 +81,13 @@ fn resigning_from_an_earlier_epoch_is_ignored() {
 
 #[test]
 fn only_the_leader_of_an_epoch_can_resign_from_it() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(3, form, 2);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(3, mode, 2);
         let ahead = RequestError::ResignAhead { epoch: 3, current: 2 };
         assert_eq!(leader.ask_now(UserRequest::Resign { epoch: 3 }), Err(TaskError::Refused(ahead)));
         assert_eq!(leader.role(), RoleKind::Leader);
 
-        let mut follower = SingleNode::new(3, form, 0, disk(2, Some(1), None));
+        let mut follower = SingleNode::new(3, mode, 0, disk(2, Some(1), None));
         follower.run();
         let not_leader = RequestError::NotLeader { epoch: 2 };
         assert_eq!(follower.ask_now(UserRequest::Resign { epoch: 2 }), Err(TaskError::Refused(not_leader)));
@@ -98,13 +98,13 @@ fn only_the_leader_of_an_epoch_can_resign_from_it() {
 
 #[test]
 fn a_resigned_leader_sends_end_quorum_epoch_once_and_moves_to_the_next_epoch() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(2, form, 1);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(2, mode, 1);
         assert_eq!(leader.ask_now(UserRequest::Resign { epoch: 1 }), Ok(()));
         assert_eq!(leader.role(), RoleKind::Resigned);
         let told = leader.take_sent();
         assert!(told.len() == 1 && END(&told[0].1.body), "{told:?}");
-        leader.reply(1, told[0].1.clone(), |answer| Body::EndQuorumEpochResponse { answer });
+        leader.reply(1, told[0].1.clone(), |header| Body::EndQuorumEpochResponse { answer: header });
         leader.sleep(50);
         assert_eq!(leader.asked(END), [0; 0]);
         let refused = leader.request(1, fetch(1, 0, 0));
@@ -123,8 +123,8 @@ fn a_resigned_leader_sends_end_quorum_epoch_once_and_moves_to_the_next_epoch() {
 
 #[test]
 fn a_resigned_leader_follows_the_next_one() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(3, form, 1);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(3, mode, 1);
         leader.ask_now(UserRequest::Resign { epoch: 1 }).expect("it leads");
         assert_eq!(leader.role(), RoleKind::Resigned);
         let told = leader.request(1, begin_quorum(2, 1));
@@ -136,8 +136,8 @@ fn a_resigned_leader_follows_the_next_one() {
 
 #[test]
 fn a_leader_that_shuts_down_fails_its_parked_fetches() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(2, form, 1);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(2, mode, 1);
         let parked = leader.request_later(
             1,
             Body::FetchRequest { epoch: 1, offset: 1, last_epoch: 1, high_watermark: i64::MAX, max_wait_ms: 1_000 },
@@ -157,8 +157,8 @@ fn a_leader_that_shuts_down_fails_its_parked_fetches() {
 
 #[test]
 fn a_leader_completes_its_shutdown_once_a_new_leader_is_elected() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(2, form, 1);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(2, mode, 1);
         leader.ask(UserRequest::Shutdown { timeout_us: 5_000_000 });
         while leader.role() == RoleKind::Leader {
             assert!(leader.poll());
@@ -183,8 +183,8 @@ fn a_leader_completes_its_shutdown_once_a_new_leader_is_elected() {
 
 #[test]
 fn a_shutdown_ends_when_its_timeout_expires() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(2, form, 1);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(2, mode, 1);
         leader.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
         leader.sleep(4_999);
         assert!(leader.driver().is_running());
@@ -195,10 +195,10 @@ fn a_shutdown_ends_when_its_timeout_expires() {
 
 #[test]
 fn a_follower_an_observer_and_a_single_voter_shut_down_immediately() {
-    for form in FORMS {
-        let follower = SingleNode::new(3, form, 0, disk(2, Some(1), None));
-        let observer = Given::observer(3, form).stored(2, None, None).start();
-        for mut node in [follower, observer, SingleNode::leader(1, form, 1)] {
+    for mode in FORMS {
+        let follower = SingleNode::new(3, mode, 0, disk(2, Some(1), None));
+        let observer = Given::observer(3, mode).stored(2, None, None).start();
+        for mut node in [follower, observer, SingleNode::leader(1, mode, 1)] {
             node.run();
             node.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
             assert_eq!(node.driver().state(), DriverState::Ended(ShutdownOutcome::Completed));
@@ -208,13 +208,13 @@ fn a_follower_an_observer_and_a_single_voter_shut_down_immediately() {
 
 #[test]
 fn a_leader_that_shuts_down_orders_its_successors_by_their_fetch_offset() {
-    for form in FORMS {
+    for mode in FORMS {
         // Two records of epoch 1, then the leader's own: end offset 3.
         let mut on_disk: Disk = disk(1, None, None);
         for key in 0..2 {
             on_disk.log.append_batch(1, &[Payload::Set { key, value: 7 }]);
         }
-        let mut leader = Given::voter(3, form).disk(on_disk).lead();
+        let mut leader = Given::voter(3, mode).disk(on_disk).lead();
         assert_eq!(leader.status().end_offset, 3);
         leader.request(1, fetch(2, 1, 1));
         leader.request(2, fetch(2, 3, 2));
@@ -233,8 +233,8 @@ fn a_leader_that_shuts_down_orders_its_successors_by_their_fetch_offset() {
 
 #[test]
 fn the_first_successor_does_not_wait() {
-    for form in FORMS {
-        let mut follower = SingleNode::new(2, form, 0, disk(2, Some(1), None));
+    for mode in FORMS {
+        let mut follower = SingleNode::new(2, mode, 0, disk(2, Some(1), None));
         follower.run();
         let ended = follower.request(1, end_quorum(2, 1, &[0]));
         assert_eq!(answer(&ended), (ErrorCode::None, 2, Some(1)));
@@ -245,8 +245,8 @@ fn the_first_successor_does_not_wait() {
 
 #[test]
 fn the_second_successor_backs_off() {
-    for form in FORMS {
-        let mut follower = SingleNode::new(3, form, 0, disk(2, Some(1), None));
+    for mode in FORMS {
+        let mut follower = SingleNode::new(3, mode, 0, disk(2, Some(1), None));
         follower.run();
         let ended = follower.request(1, end_quorum(2, 1, &[2, 0]));
         assert_eq!(answer(&ended), (ErrorCode::None, 2, Some(1)));
@@ -265,8 +265,8 @@ fn the_second_successor_backs_off() {
 
 #[test]
 fn a_node_without_a_leader_follows_the_resigning_one_first() {
-    for form in FORMS {
-        let mut node = SingleNode::new(3, form, 0, disk(2, None, None));
+    for mode in FORMS {
+        let mut node = SingleNode::new(3, mode, 0, disk(2, None, None));
         node.run();
         let ended = node.request(1, end_quorum(2, 1, &[0, 2]));
         assert_eq!(answer(&ended), (ErrorCode::None, 2, Some(1)));
@@ -277,8 +277,8 @@ fn a_node_without_a_leader_follows_the_resigning_one_first() {
 
 #[test]
 fn a_candidate_fences_the_leader_of_an_earlier_epoch() {
-    for form in FORMS {
-        let mut candidate = SingleNode::new(3, form, 85, disk(5, None, Some(0)));
+    for mode in FORMS {
+        let mut candidate = SingleNode::new(3, mode, 85, disk(5, None, Some(0)));
         candidate.run();
         let fenced = candidate.request(1, end_quorum(3, 1, &[0]));
         assert_eq!(answer(&fenced), (ErrorCode::FencedLeaderEpoch, 5, None));
@@ -291,8 +291,8 @@ fn a_candidate_fences_the_leader_of_an_earlier_epoch() {
 
 #[test]
 fn a_leader_fences_the_leader_of_an_earlier_epoch() {
-    for form in FORMS {
-        let mut leader = SingleNode::leader(3, form, 7);
+    for mode in FORMS {
+        let mut leader = SingleNode::leader(3, mode, 7);
         let fenced = leader.request(1, end_quorum(5, 1, &[0]));
         assert_eq!(answer(&fenced), (ErrorCode::FencedLeaderEpoch, 7, Some(0)));
         leader.sleep(49_999);
@@ -309,8 +309,8 @@ mod raft_client_driver_test {
     /// Upstream's `testShutdown`.
     #[test]
     fn a_shutdown_stops_the_driver_and_finishes_its_executor() {
-        for form in FORMS {
-            let mut node = SingleNode::new(3, form, 0, disk(2, Some(1), None));
+        for mode in FORMS {
+            let mut node = SingleNode::new(3, mode, 0, disk(2, Some(1), None));
             assert!(node.poll(), "the driver asked for the first poll");
             node.run();
             node.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
@@ -331,8 +331,8 @@ mod raft_client_driver_test {
     /// Upstream's `testUncaughtException`.
     #[test]
     fn a_fatal_fault_stops_the_driver_and_is_reported_once() {
-        for form in FORMS {
-            let mut node = SingleNode::new(3, form, 0, disk(2, Some(1), None));
+        for mode in FORMS {
+            let mut node = SingleNode::new(3, mode, 0, disk(2, Some(1), None));
             node.run();
             contradict(&mut node);
             let failure = node.failure().expect("the handler was told");
@@ -348,8 +348,8 @@ mod raft_client_driver_test {
 
     #[test]
     fn a_rejected_resubmission_stops_polling_without_a_fault() {
-        for form in FORMS {
-            let mut node = SingleNode::new(3, form, 0, disk(2, Some(1), None));
+        for mode in FORMS {
+            let mut node = SingleNode::new(3, mode, 0, disk(2, Some(1), None));
             node.shut_executor_down();
             node.run();
             node.sleep(100_000);
@@ -360,13 +360,13 @@ mod raft_client_driver_test {
 
     #[test]
     fn a_full_executor_is_a_fault() {
-        for form in FORMS {
+        for mode in FORMS {
             let mut node =
-                Given::voter(3, form).stored(2, None, None).on(MockEventExecutor::with_capacity_limit(1)).start();
+                Given::voter(3, mode).stored(2, None, None).on(MockEventExecutor::with_capacity_limit(1)).start();
             node.sleep(ET);
             assert_eq!(
                 node.failure().map(|failure| failure.fault),
-                match form {
+                match mode {
                     // The election timer has taken the only place, so the first look at the state finds none.
                     ExecutorMode::SeparateEvents => Some(Fault::ExecutorFull),
                     // One poll is all it needs.
@@ -378,8 +378,8 @@ mod raft_client_driver_test {
 
     #[test]
     fn too_many_tasks_at_one_instant_are_a_fault_with_replica_and_task() {
-        for form in FORMS {
-            let mut node = SingleNode::new(3, form, 0, disk(2, Some(1), None));
+        for mode in FORMS {
+            let mut node = SingleNode::new(3, mode, 0, disk(2, Some(1), None));
             node.run();
             for _ in 0..TASKS_AT_ONCE_MAX {
                 node.ask(UserRequest::Resign { epoch: 1 });
@@ -390,7 +390,7 @@ mod raft_client_driver_test {
             assert!(matches!(failure.task, TaskKind::Request | TaskKind::PollState | TaskKind::Poll), "{failure:?}");
 
             // The same number, one after the other, is not.
-            let mut node = SingleNode::new(3, form, 0, disk(2, Some(1), None));
+            let mut node = SingleNode::new(3, mode, 0, disk(2, Some(1), None));
             node.run();
             for _ in 0..TASKS_AT_ONCE_MAX {
                 node.ask_now(UserRequest::Resign { epoch: 1 }).expect("that epoch is over");
@@ -406,14 +406,14 @@ mod raft_client_driver_test {
     #[test]
     fn the_executor_stays_open_until_the_leader_has_sent_end_quorum_epoch() {
         // Shut down right after the request, as in Kafka's proposal, it could not even resign and tell.
-        for form in FORMS {
-            let mut leader = SingleNode::leader(3, form, 1);
+        for mode in FORMS {
+            let mut leader = SingleNode::leader(3, mode, 1);
             leader.ask(UserRequest::Shutdown { timeout_us: 5_000_000 });
             leader.shut_executor_down();
             leader.run();
             assert_eq!(leader.asked(END), [0; 0], "as proposed");
 
-            let mut leader = SingleNode::leader(3, form, 1);
+            let mut leader = SingleNode::leader(3, mode, 1);
             leader.ask_now(UserRequest::Shutdown { timeout_us: 5_000_000 }).expect("anyone may ask");
             assert_eq!(leader.asked(END), [1, 2]);
             assert_eq!(leader.driver().client().executor().phase(), Phase::Open);

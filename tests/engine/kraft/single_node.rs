@@ -75,7 +75,7 @@ pub fn disk(epoch: u32, leader: Option<u8>, voted: Option<u8>) -> Disk {
 pub struct Given {
     id: u8,
     replicas: u8,
-    form: ExecutorMode,
+    mode: ExecutorMode,
     part: u32,
     disk: Disk,
     settings: KRaftSettings,
@@ -84,14 +84,14 @@ pub struct Given {
 
 impl Given {
     /// Node 0 of `voters`, with nothing on disk.
-    pub fn voter(voters: u8, form: ExecutorMode) -> Self {
+    pub fn voter(voters: u8, mode: ExecutorMode) -> Self {
         let executor = MockEventExecutor::for_simulation(0);
-        Self { id: 0, replicas: voters, form, part: 0, disk: disk(0, None, None), settings: settings(), executor }
+        Self { id: 0, replicas: voters, mode, part: 0, disk: disk(0, None, None), settings: settings(), executor }
     }
 
     /// An observer beside `voters`; its id is the first after theirs.
-    pub fn observer(voters: u8, form: ExecutorMode) -> Self {
-        let mut given = Self::voter(voters + 1, form);
+    pub fn observer(voters: u8, mode: ExecutorMode) -> Self {
+        let mut given = Self::voter(voters + 1, mode);
         given.id = voters;
         given.settings.observers.insert(ReplicaId(voters));
         given
@@ -157,11 +157,11 @@ impl Given {
 
     /// Starts it, without its first poll.
     pub fn start(self) -> SingleNode {
-        let Self { id, replicas, form, part, disk, settings, executor } = self;
+        let Self { id, replicas, mode, part, disk, settings, executor } = self;
         let settings = ProtocolSettings::KRaft(settings);
         let (mut random, mut effects) = (Part(part), Effects::default());
         let mut env = Environment { settings: &settings, random: &mut random, effects: &mut effects };
-        let client = ClientSettings { form, poll_state_max_age_ms: 0 };
+        let client = ClientSettings { form: mode, poll_state_max_age_ms: 0 };
         let clock = LocalClock::default();
         let client = RaftClient::new(ReplicaId(id), replicas, Either::KRaft(disk), executor, client, clock, &mut env);
         let mut driver = RaftClientDriver::new(client);
@@ -188,7 +188,7 @@ impl Given {
             let told = node.take_sent();
             assert_eq!(told.len(), voters.len() as usize - 1, "{told:?}");
             for (to, message) in told {
-                node.reply(to.0, message, |answer| Body::BeginQuorumEpochResponse { answer });
+                node.reply(to.0, message, |header| Body::BeginQuorumEpochResponse { answer: header });
             }
         }
         assert_eq!(node.role(), RoleKind::Leader);
@@ -199,8 +199,8 @@ impl Given {
 
 impl SingleNode {
     /// Starts node 0 of `voters` from `disk`, without its first poll.
-    pub fn new(voters: u8, form: ExecutorMode, part: u32, disk: Disk) -> Self {
-        Given::voter(voters, form).part(part).disk(disk).start()
+    pub fn new(voters: u8, mode: ExecutorMode, part: u32, disk: Disk) -> Self {
+        Given::voter(voters, mode).part(part).disk(disk).start()
     }
 
     /// Waits for its election timeout and gets as many votes as it needs.
@@ -215,8 +215,8 @@ impl SingleNode {
     }
 
     /// Node 0 as the leader of `epoch` of `voters`, BeginQuorumEpoch answered by all.
-    pub fn leader(voters: u8, form: ExecutorMode, epoch: u32) -> Self {
-        Given::voter(voters, form).stored(epoch - 1, None, None).lead()
+    pub fn leader(voters: u8, mode: ExecutorMode, epoch: u32) -> Self {
+        Given::voter(voters, mode).stored(epoch - 1, None, None).lead()
     }
 
     /// From now on, another random part of election timeouts.
@@ -351,10 +351,10 @@ impl SingleNode {
             | Body::ChangeRequest(Change::Update { epoch, .. }) => epoch,
             ref other => panic!("not a request: {other:?}"),
         };
-        let answer = ResponseHeader { error: ErrorCode::None, leader: None, epoch };
+        let header = ResponseHeader { error: ErrorCode::None, leader: None, epoch };
         self.receive(
             from,
-            KRaftMessage { address: Address::default(), correlation: request.correlation, body: body(answer) },
+            KRaftMessage { address: Address::default(), correlation: request.correlation, body: body(header) },
         );
         self.run();
     }
@@ -403,7 +403,7 @@ impl SingleNode {
     pub fn answer_votes(&mut self, asked: &[(ReplicaId, KRaftMessage)], is_granted: bool) {
         for (to, message) in asked {
             if matches!(message.body, Body::VoteRequest { .. }) {
-                self.reply(to.0, message.clone(), |answer| Body::VoteResponse { answer, granted: is_granted });
+                self.reply(to.0, message.clone(), |header| Body::VoteResponse { answer: header, granted: is_granted });
             }
         }
     }
@@ -429,7 +429,7 @@ impl SingleNode {
     pub fn grant(&mut self, from: u8, asked: &[(ReplicaId, KRaftMessage)]) {
         for (to, message) in asked {
             if to.0 == from && matches!(message.body, Body::VoteRequest { .. }) {
-                self.reply(from, message.clone(), |answer| Body::VoteResponse { answer, granted: true });
+                self.reply(from, message.clone(), |header| Body::VoteResponse { answer: header, granted: true });
             }
         }
     }
@@ -463,16 +463,16 @@ impl SingleNode {
 
 /// The answer part of a response.
 pub fn answer(body: &Body) -> (ErrorCode, i32, Option<u8>) {
-    let (Body::VoteResponse { answer, .. }
-    | Body::BeginQuorumEpochResponse { answer }
-    | Body::EndQuorumEpochResponse { answer }
-    | Body::FetchResponse { answer, .. }
-    | Body::FetchSnapshotResponse { answer, .. }
-    | Body::ChangeResponse { answer, .. }) = body
+    let (Body::VoteResponse { answer: header, .. }
+    | Body::BeginQuorumEpochResponse { answer: header }
+    | Body::EndQuorumEpochResponse { answer: header }
+    | Body::FetchResponse { answer: header, .. }
+    | Body::FetchSnapshotResponse { answer: header, .. }
+    | Body::ChangeResponse { answer: header, .. }) = body
     else {
         panic!("not an answer: {body:?}");
     };
-    (answer.error, answer.epoch, answer.leader.map(|id| id.0))
+    (header.error, header.epoch, header.leader.map(|id| id.0))
 }
 
 /// `Fetch(epoch, offset, last epoch)` as the tables deliver it: high watermark MAX, no wait.
@@ -496,8 +496,8 @@ pub fn fine(epoch: i32, leader: Option<u8>) -> ResponseHeader {
 }
 
 /// An answer to a fetch: the records of a log from an offset on, and the leader's high watermark.
-pub fn fetched(answer: ResponseHeader, high_watermark: i64, records: Option<Records>) -> Body {
-    Body::FetchResponse { answer, high_watermark, outcome: FetchOutcome::Records(records) }
+pub fn fetched(header: ResponseHeader, high_watermark: i64, records: Option<Records>) -> Body {
+    Body::FetchResponse { answer: header, high_watermark, outcome: FetchOutcome::Records(records) }
 }
 
 /// Records as a leader's log gives them: `base` records of `before`, then runs of (epoch, how many) that are read.

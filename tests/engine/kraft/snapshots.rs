@@ -22,21 +22,21 @@ fn named(body: &Body) -> Option<EpochEnd> {
 }
 
 /// A leader of two voters in epoch 5 whose disk held `log` and a snapshot, with the log deleted before that or not.
-fn leader(form: ExecutorMode, log: &[(u32, u8)], snapshot: EpochEnd, is_deleted: bool) -> SingleNode {
-    let mut disk = Given::voter(2, form).log(log).stored(4, None, None).taken_disk();
+fn leader(mode: ExecutorMode, log: &[(u32, u8)], snapshot: EpochEnd, is_deleted: bool) -> SingleNode {
+    let mut disk = Given::voter(2, mode).log(log).stored(4, None, None).taken_disk();
     if is_deleted {
         disk.log.drop_before(snapshot.end_offset);
     }
     disk.snapshots = vec![Arc::new(Snapshot { id: snapshot, map: vec![(1, 0)], voters: None })];
-    let mut node = Given::voter(2, form).disk(disk).lead();
+    let mut node = Given::voter(2, mode).disk(disk).lead();
     assert_eq!(node.status().epoch, 5);
     node.take_sent();
     node
 }
 
 /// Epoch 1, end offset 4, all committed, and a snapshot of it.
-fn leader_with_all_in_a_snapshot(form: ExecutorMode) -> SingleNode {
-    let mut node = SingleNode::leader(2, form, 1);
+fn leader_with_all_in_a_snapshot(mode: ExecutorMode) -> SingleNode {
+    let mut node = SingleNode::leader(2, mode, 1);
     node.ask_now(UserRequest::Append { epoch: 1, key: 1, value: 7, count: 3 }).expect("it leads");
     node.request(1, fetch(1, 4, 1));
     assert_eq!((node.status().end_offset, node.status().committed), (4, Some(4)));
@@ -47,8 +47,8 @@ fn leader_with_all_in_a_snapshot(form: ExecutorMode) -> SingleNode {
 
 #[test]
 fn a_fetch_below_the_log_start_returns_the_snapshot_id() {
-    for form in FORMS {
-        let mut node = leader_with_all_in_a_snapshot(form);
+    for mode in FORMS {
+        let mut node = leader_with_all_in_a_snapshot(mode);
         let body = node.request(1, fetch(1, 2, 1));
         assert_eq!((answer(&body), named(&body)), ((ErrorCode::None, 1, Some(0)), Some(id(4, 1))));
     }
@@ -56,8 +56,8 @@ fn a_fetch_below_the_log_start_returns_the_snapshot_id() {
 
 #[test]
 fn an_empty_follower_gets_the_snapshot_even_if_the_log_starts_at_0() {
-    for form in FORMS {
-        let mut node = leader(form, &[(1, 4)], id(4, 1), false);
+    for mode in FORMS {
+        let mut node = leader(mode, &[(1, 4)], id(4, 1), false);
         assert_eq!(node.replica().log().start(), id(0, 0));
         let body = node.request(1, fetch(5, 0, 0));
         assert_eq!(named(&body), Some(id(4, 1)));
@@ -66,8 +66,8 @@ fn an_empty_follower_gets_the_snapshot_even_if_the_log_starts_at_0() {
 
 #[test]
 fn a_log_that_differs_after_the_snapshot_diverges() {
-    for form in FORMS {
-        let mut node = leader(form, &[(2, 3), (4, 3)], id(3, 2), false);
+    for mode in FORMS {
+        let mut node = leader(mode, &[(2, 3), (4, 3)], id(3, 2), false);
         let body = node.request(1, fetch(5, 4, 3));
         assert!(matches!(outcome(&body), FetchOutcome::Diverging(known) if *known == id(3, 2)), "{body:?}");
     }
@@ -75,8 +75,8 @@ fn a_log_that_differs_after_the_snapshot_diverges() {
 
 #[test]
 fn a_fetch_that_matches_the_snapshot_end_gets_records_and_a_mismatch_gets_the_snapshot() {
-    for form in FORMS {
-        let mut node = leader(form, &[(2, 6), (4, 3)], id(3, 2), true);
+    for mode in FORMS {
+        let mut node = leader(mode, &[(2, 6), (4, 3)], id(3, 2), true);
         let body = node.request(1, fetch(5, 3, 2));
         assert!(matches!(outcome(&body), FetchOutcome::Records(Some(found)) if found.base() == 3), "{body:?}");
         assert_eq!(named(&node.request(1, fetch(5, 3, 3))), Some(id(3, 2)));
@@ -86,8 +86,8 @@ fn a_fetch_that_matches_the_snapshot_end_gets_records_and_a_mismatch_gets_the_sn
 
 #[test]
 fn an_invalid_fetch_snapshot_request_returns_its_error_code() {
-    for form in FORMS {
-        let mut node = leader_with_all_in_a_snapshot(form);
+    for mode in FORMS {
+        let mut node = leader_with_all_in_a_snapshot(mode);
         let size = 2;
         let mut ask = |epoch, id, position| {
             let body = node.request(1, Body::FetchSnapshotRequest { epoch, id, position });
@@ -108,8 +108,8 @@ fn an_invalid_fetch_snapshot_request_returns_its_error_code() {
 }
 
 /// A follower of node 1 in epoch 1 that was told that it needs the snapshot (100, 1), and its request for that.
-fn downloading(form: ExecutorMode) -> (SingleNode, KRaftMessage) {
-    let mut node = Given::voter(3, form).stored(1, Some(1), None).start();
+fn downloading(mode: ExecutorMode) -> (SingleNode, KRaftMessage) {
+    let mut node = Given::voter(3, mode).stored(1, Some(1), None).start();
     node.run();
     let (_, asked) = node.take_sent().pop().expect("it fetches");
     assert!(matches!(asked.body, Body::FetchRequest { .. }));
@@ -125,8 +125,8 @@ fn downloading(form: ExecutorMode) -> (SingleNode, KRaftMessage) {
 
 #[test]
 fn a_follower_returns_to_fetching_when_its_snapshot_is_not_found() {
-    for form in FORMS {
-        let (mut node, asked) = downloading(form);
+    for mode in FORMS {
+        let (mut node, asked) = downloading(mode);
         node.sleep(2_000);
         let mut gone = fine(1, Some(1));
         gone.error = ErrorCode::SnapshotNotFound;
@@ -138,8 +138,8 @@ fn a_follower_returns_to_fetching_when_its_snapshot_is_not_found() {
 
 #[test]
 fn a_snapshot_arrives_in_chunks_and_fetching_resumes_after_it() {
-    for form in FORMS {
-        let (mut node, mut asked) = downloading(form);
+    for mode in FORMS {
+        let (mut node, mut asked) = downloading(mode);
         let map: Vec<(u16, u64)> = (0..20).map(|key| (key, u64::from(key) + 100)).collect();
         let snapshot = Arc::new(Snapshot { id: id(100, 1), map: map.clone(), voters: None });
         for wanted in [0, 16] {
@@ -155,7 +155,7 @@ fn a_snapshot_arrives_in_chunks_and_fetching_resumes_after_it() {
         // It keeps that over a crash.
         let disk = node.crash();
         assert_eq!((disk.log.start(), disk.log.end_offset()), (id(100, 1), 100));
-        let mut node = Given::voter(3, form).disk(disk).start();
+        let mut node = Given::voter(3, mode).disk(disk).start();
         node.run();
         let (_, asked) = node.take_sent().pop().expect("it fetches");
         let more = records((1, 0), &[(1, 1)]);
@@ -167,8 +167,8 @@ fn a_snapshot_arrives_in_chunks_and_fetching_resumes_after_it() {
 
 #[test]
 fn a_leader_takes_periodic_snapshots_and_keeps_the_log_since_the_previous_one() {
-    for form in FORMS {
-        let mut node = Given::voter(1, form).set(|settings| settings.snapshot_every = 10).lead();
+    for mode in FORMS {
+        let mut node = Given::voter(1, mode).set(|settings| settings.snapshot_every = 10).lead();
         let mut starts = Vec::new();
         for value in 0..30 {
             node.ask_now(UserRequest::Append { epoch: 1, key: 1, value, count: 1 }).expect("it leads");

@@ -1,20 +1,25 @@
 //! Shows why each rule of KRaft is needed. The same events violate a safety property only if the rule is disabled.
 
 use raftwerk::raft::ExecutorMode;
-use raftwerk_course::demos::kraft::{SCRIPTS, settings};
+use raftwerk_course::demos::kraft::{DEMOS, settings};
 use raftwerk_course::play::Play;
 
 /// Without the rule the property is broken; with it none is.
 fn breaks(rule: &str) {
-    let script = SCRIPTS.iter().find(|script| script.0 == rule).expect("it has a script");
+    let script = DEMOS.iter().find(|script| script.0 == rule).expect("it has a script");
     let (_, servers, _, events, property) = script;
-    for form in [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll] {
-        let mut is_on = Play::of(*servers, form, settings(script, true));
+    for mode in [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll] {
+        let mut is_on = Play::with_protocol(*servers, mode, settings(script, true));
         is_on.play(events);
-        assert_eq!((is_on.broken(), &is_on.faults), (vec![], &vec![]), "\n#{}", is_on.link());
-        let mut is_off = Play::of(*servers, form, settings(script, false));
+        assert_eq!((is_on.violated_properties(), &is_on.faults), (vec![], &vec![]), "\n#{}", is_on.link());
+        let mut is_off = Play::with_protocol(*servers, mode, settings(script, false));
         is_off.play(events);
-        assert!(is_off.broken().contains(property), "{:?}\n#{}", is_off.broken(), is_off.link());
+        assert!(
+            is_off.violated_properties().contains(property),
+            "{:?}\n#{}",
+            is_off.violated_properties(),
+            is_off.link()
+        );
     }
 }
 

@@ -30,47 +30,49 @@ fn assert_has(text: &str, part: &str) {
     assert!(text.contains(part), "{part:?} is not in {text:?}");
 }
 
-fn answer(run: &Session, question: Question) -> String {
-    say::plain(run, &say::answer(run, question))
+fn answer(session: &Session, question: Question) -> String {
+    say::plain(session, &say::answer(session, question))
 }
 
-fn code(run: &Session, question: Question) -> Value {
-    json!(say::answer_code(run, question))
+fn code(session: &Session, question: Question) -> Value {
+    json!(say::answer_code(session, question))
 }
 
-fn headline(run: &Session) -> String {
-    narration(run, false).headline.plain(&[])
+fn headline(session: &Session) -> String {
+    narration(session, false).headline.plain(&[])
 }
 
 #[test]
 fn a_node_with_a_new_disk_is_an_observer() {
-    let mut run = kraft(2, 3, json!({}));
-    run.reboot(3, true);
-    run.run_ms(3_000);
+    let mut session = kraft(2, 3, json!({}));
+    session.reboot(3, true);
+    session.run_ms(3_000);
     assert!(
-        inspect::replica(&run, run.sim(), id(3)).iter().any(|row| row.name == "membership" && row.value == "observer")
+        inspect::replica(&session, session.sim(), id(3))
+            .iter()
+            .any(|row| row.name == "membership" && row.value == "observer")
     );
-    assert!(!run.sim().replica(id(2)).and_then(Replica::peers).expect("it leads")[2].is_voter);
-    assert!(run.holds(Condition::Spare(0), 0));
-    run.crash(1);
-    run.append(2, 1);
-    run.run_ms(1_000);
+    assert!(!session.sim().replica(id(2)).and_then(Replica::peers).expect("it leads")[2].is_voter);
+    assert!(session.holds(Condition::Spare(0), 0));
+    session.crash(1);
+    session.append(2, 1);
+    session.run_ms(1_000);
     let question = Question::WhyNotCommitted { offset: 3 };
-    assert_eq!(code(&run, question), json!({"too_few_have_it": {"told": [2], "need": 2}}));
-    assert_has(&answer(&run, question), "Node 3 has a new directory ID");
-    run.run_ms(120_000);
-    assert_has(&answer(&run, Question::WhyNobodyElected), "Node 3 has a new directory ID");
-    assert!(run.holds(Condition::NoMajority, 0) && !run.holds(Condition::CanWin { node: 0 }, 0));
+    assert_eq!(code(&session, question), json!({"too_few_have_it": {"told": [2], "need": 2}}));
+    assert_has(&answer(&session, question), "Node 3 has a new directory ID");
+    session.run_ms(120_000);
+    assert_has(&answer(&session, Question::WhyNobodyElected), "Node 3 has a new directory ID");
+    assert!(session.holds(Condition::NoMajority, 0) && !session.holds(Condition::CanWin { node: 0 }, 0));
 }
 
 #[test]
 fn a_node_can_win_as_soon_as_a_kraft_leader_is_isolated_and_does_win() {
-    let mut run = kraft(2, 3, json!({}));
-    assert!(!run.holds(Condition::CanWin { node: 1 }, 0));
-    run.apply(json!({"partition": {"groups": [[2]]}}));
+    let mut session = kraft(2, 3, json!({}));
+    assert!(!session.holds(Condition::CanWin { node: 1 }, 0));
+    session.apply(json!({"partition": {"groups": [[2]]}}));
     for node in [1, 3] {
-        assert!(run.holds(Condition::CanWin { node }, 0));
-        let mut election = run.demonstrate(Demonstration::Election(id(node))).expect("an election");
+        assert!(session.holds(Condition::CanWin { node }, 0));
+        let mut election = session.demonstrate(Demonstration::Election(id(node))).expect("an election");
         election.run_ms(5_000);
         assert_eq!(election.leader().map(|(leader, _)| leader), Some(id(node)));
     }
@@ -78,64 +80,64 @@ fn a_node_can_win_as_soon_as_a_kraft_leader_is_isolated_and_does_win() {
 
 #[test]
 fn a_snapshot_holds_the_entries_that_it_covers() {
-    let mut run = raft(1, json!({}));
-    assert!(run.elect(id(1)));
-    run.append(1, 4);
-    run.apply(json!({"take_snapshot": {"replica": 1}}));
-    run.append(1, 4);
+    let mut session = raft(1, json!({}));
+    assert!(session.elect(id(1)));
+    session.append(1, 4);
+    session.apply(json!({"take_snapshot": {"replica": 1}}));
+    session.append(1, 4);
     assert_eq!(
-        answer(&run, Question::WhyNotCommitted { offset: 1 }),
+        answer(&session, Question::WhyNotCommitted { offset: 1 }),
         "Entry 2 from term 1 is stored on node 1. It is committed."
     );
 }
 
 #[test]
 fn a_joint_configuration_names_the_missing_majority() {
-    let mut run = raft(5, json!({"newcomers": [4, 5], "rules": {"no_op": true}}));
-    assert!(run.elect(id(1)));
-    run.run_ms(1_000);
-    run.crash(2);
-    run.crash(3);
-    run.change(1, "replace", &[1, 4, 5]);
-    run.run_ms(3_000);
+    let mut session = raft(5, json!({"newcomers": [4, 5], "rules": {"no_op": true}}));
+    assert!(session.elect(id(1)));
+    session.run_ms(1_000);
+    session.crash(2);
+    session.crash(3);
+    session.change(1, "replace", &[1, 4, 5]);
+    session.run_ms(3_000);
     let [commit, election] = [Question::WhyNotCommitted { offset: 1 }, Question::WhyNotElected { replica: id(4) }];
-    assert_eq!(code(&run, commit), json!({"too_few_have_it": {"told": [1], "need": 2}}));
-    assert_eq!(code(&run, election), json!({"too_few_in_reach": {"reach": [1], "need": 2}}));
+    assert_eq!(code(&session, commit), json!({"too_few_have_it": {"told": [1], "need": 2}}));
+    assert_eq!(code(&session, election), json!({"too_few_in_reach": {"reach": [1], "need": 2}}));
     for question in [commit, election] {
-        assert_has(&answer(&run, question), "no majority among the old voters (nodes 1, 2, 3)");
+        assert_has(&answer(&session, question), "no majority among the old voters (nodes 1, 2, 3)");
     }
 }
 
 #[test]
 fn a_candidate_counts_by_its_own_voters() {
-    let mut run = kraft(1, 2, json!({}));
-    run.apply(json!({"partition": {"groups": [[1]]}}));
-    run.change(2, "remove", &[2]);
-    run.run_ms(8_000);
-    run.apply(json!("heal"));
-    run.run_ms(20_000);
-    assert_eq!(code(&run, Question::WhyNobodyElected)["standings"]["need"], 2);
-    assert_has(&answer(&run, Question::WhyNobodyElected), "1 of the 2 votes");
+    let mut session = kraft(1, 2, json!({}));
+    session.apply(json!({"partition": {"groups": [[1]]}}));
+    session.change(2, "remove", &[2]);
+    session.run_ms(8_000);
+    session.apply(json!("heal"));
+    session.run_ms(20_000);
+    assert_eq!(code(&session, Question::WhyNobodyElected)["standings"]["need"], 2);
+    assert_has(&answer(&session, Question::WhyNobodyElected), "1 of the 2 votes");
 }
 
 #[test]
 fn figure_7_is_explained_by_the_last_term() {
-    let run = open_link(FIGURE_7);
+    let session = open_link(FIGURE_7);
     let expected = "its last log term, 3, is lower than that of a, b, c, d, e";
-    assert_has(&say::plain(&run, &phrases(&run).reason(reason(run.sim(), id(7)))), expected);
-    assert_has(&answer(&run, Question::WhyNobodyElected), expected);
-    let nodes = say::who_can_win(&run);
+    assert_has(&say::plain(&session, &phrases(&session).reason(reason(session.sim(), id(7)))), expected);
+    assert_has(&answer(&session, Question::WhyNobodyElected), expected);
+    let nodes = say::who_can_win(&session);
     assert_eq!(
-        nodes.iter().filter(|it| it.can_win).map(|it| say::short_node_name(&run, it.id)).collect::<Vec<_>>(),
+        nodes.iter().filter(|it| it.can_win).map(|it| say::short_node_name(&session, it.id)).collect::<Vec<_>>(),
         ["a", "c", "d"]
     );
-    assert_eq!(say::plain(&run, &nodes[1].says), "This node can win with the votes of a, b, e, f.");
+    assert_eq!(say::plain(&session, &nodes[1].says), "This node can win with the votes of a, b, e, f.");
 }
 
 #[test]
 fn the_selected_entry_is_described() {
-    let run = open_link(DIVERGED_LOGS);
-    let selected = |offset| details(&run, Selected::EntryOn(id(1), offset)).expect("an entry");
+    let session = open_link(DIVERGED_LOGS);
+    let selected = |offset| details(&session, Selected::EntryOn(id(1), offset)).expect("an entry");
     assert_has(&selected(2).reason.plain(&[]), "Entry 3 from term 2 is stored on nodes 1, 3, 5.");
     assert_eq!(selected(2).tables[0].caption, say::language().on_nodes(3));
     assert_has(&selected(2).reason.plain(&[]), "node 2 can win an election without it");
@@ -144,59 +146,59 @@ fn the_selected_entry_is_described() {
 
 #[test]
 fn figure_8_is_about_index_2_and_both_entries_can_survive() {
-    let run = open_link(FIGURE_8C);
-    let table = log_table(run.sim(), Some(0), 3);
+    let session = open_link(FIGURE_8C);
+    let table = log_table(session.sim(), Some(0), 3);
     let cell = |row: usize| table.rows[row].cells[1].clone().expect("an entry");
     assert_eq!(cell(4).state, CellState::Differs);
-    assert_has(&headline(&run).replace(' ', ""), &cell(0).label.replace(' ', ""));
-    assert_has(&headline(&run), "on 3 nodes but is from an older term");
+    assert_has(&headline(&session).replace(' ', ""), &cell(0).label.replace(' ', ""));
+    assert_has(&headline(&session), "on 3 nodes but is from an older term");
 }
 
 #[test]
 fn a_round_trip_longer_than_the_timeout_is_named() {
-    let mut run = open_link(SLOW_NETWORK);
+    let mut session = open_link(SLOW_NETWORK);
     for _ in 0..200 {
         assert_has(
-            &answer(&run, Question::WhyNobodyElected),
+            &answer(&session, Question::WhyNobodyElected),
             "at least 400 ms, but this node’s election timeout is at most 300 ms",
         );
-        assert!(run.step() && run.leader().is_none() && !run.holds(Condition::CanWin { node: 0 }, 0));
+        assert!(session.step() && session.leader().is_none() && !session.holds(Condition::CanWin { node: 0 }, 0));
     }
 }
 
 #[test]
 fn a_run_is_idle_once_the_logs_are_repaired() {
-    let mut run = open_link(LOG_REPAIR);
-    run.seek(0);
-    assert_eq!(run.search(Condition::Idle, 0, 200), Search::Found);
-    assert!(run.sim().ids().all(|node| run.sim().log(node).is_none_or(|log| log.last() == (6, 4))));
-    assert_has(&headline(&run), "x = 4");
-    let mut run = kraft(2, 3, json!({}));
-    run.append(2, 1);
-    assert_eq!(run.search(Condition::Idle, 0, 200), Search::Found);
-    assert!((1..=3).all(|node| run.status(node).committed == Some(4)));
+    let mut session = open_link(LOG_REPAIR);
+    session.seek(0);
+    assert_eq!(session.search(Condition::Idle, 0, 200), Search::Found);
+    assert!(session.sim().ids().all(|node| session.sim().log(node).is_none_or(|log| log.last() == (6, 4))));
+    assert_has(&headline(&session), "x = 4");
+    let mut session = kraft(2, 3, json!({}));
+    session.append(2, 1);
+    assert_eq!(session.search(Condition::Idle, 0, 200), Search::Found);
+    assert!((1..=3).all(|node| session.status(node).committed == Some(4)));
 }
 
 #[test]
 fn a_split_vote_is_announced_once_the_last_vote_is_cast() {
-    let mut run = open_link(SPLIT_VOTE);
-    assert_eq!(headline(&run), "Split vote: no candidate can win the election for term 1.");
-    run.seek(3);
-    assert_has(&headline(&run), "Node 3 can still win. Node 1 cannot win term 1");
-    run.step();
-    assert_has(&headline(&run), "Split vote");
+    let mut session = open_link(SPLIT_VOTE);
+    assert_eq!(headline(&session), "Split vote: no candidate can win the election for term 1.");
+    session.seek(3);
+    assert_has(&headline(&session), "Node 3 can still win. Node 1 cannot win term 1");
+    session.step();
+    assert_has(&headline(&session), "Split vote");
 }
 
 #[test]
 fn pre_votes_and_a_fetch_to_oneself_are_named() {
     for protocol in [json!({"kraft": {}}), json!({"classic": {"rules": {"pre_vote": true}}})] {
-        let mut run = open(json!({"format": 1, "replicas": 3, "protocol": protocol}));
+        let mut session = open(json!({"format": 1, "replicas": 3, "protocol": protocol}));
         let mut text = String::new();
-        while run.leader().is_none() && run.step() {
+        while session.leader().is_none() && session.step() {
             text.extend([
-                headline(&run),
-                narration(&run, false).brief.plain(&[]),
-                say::plain(&run, &describe(&run, run.last_trace(), false)),
+                headline(&session),
+                narration(&session, false).brief.plain(&[]),
+                say::plain(&session, &describe(&session, session.last_trace(), false)),
             ]);
         }
         let (pre_vote, vote) = text.split_once("won the pre-vote").expect("a pre-vote is won");

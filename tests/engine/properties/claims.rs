@@ -123,7 +123,7 @@ impl Election {
     }
 }
 
-fn is_confirmed(sim: &Sim, id: ReplicaId, because: QuestionAnswer, votes: ReplicaSet) -> bool {
+fn is_confirmed(sim: &Sim, id: ReplicaId, answer: QuestionAnswer, votes: ReplicaSet) -> bool {
     let (election, term) = (Election::hold(sim, id), sim.status(id).expect("a node").epoch);
     let is_lost = election.won_term().is_none();
     let vote_of = |voter| sim.status(voter).filter(|it| it.epoch == term).and_then(|it| it.voted);
@@ -141,7 +141,7 @@ fn is_confirmed(sim: &Sim, id: ReplicaId, because: QuestionAnswer, votes: Replic
     if sim.ids().any(awaits_timeout) {
         return true;
     }
-    match because {
+    match answer {
         QuestionAnswer::Nothing => {
             let tally = sim.votes(id).expect("it is running");
             let replying =
@@ -285,10 +285,10 @@ fn headlines_and_conditions_agree_with_elections() {
             }
             #[expect(clippy::disallowed_methods, reason = "`Phrases` is public only for the selected language")]
             for language in TONGUES.iter().map(|it| it.catalogue) {
-                let words = language.words(Family::PAPER);
+                let terminology = language.words(Family::PAPER);
                 assert!(
-                    !language.headline(words, &said).is_empty()
-                        && !language.reason(words, reason(sim, ReplicaId(0))).is_empty()
+                    !language.headline(terminology, &said).is_empty()
+                        && !language.reason(terminology, reason(sim, ReplicaId(0))).is_empty()
                 );
             }
         });

@@ -53,12 +53,12 @@ fn safe_entries_survive_and_overwritable_ones_are_overwritten() {
                         }
                     }
                     Outlook::Overwritable(demonstration) => {
-                        let run = Session::from_run(session.demonstrate(demonstration).unwrap().run()).unwrap();
+                        let session = Session::from_run(session.demonstrate(demonstration).unwrap().run()).unwrap();
                         assert!(
-                            run.sim().ids().all(|id| entry_on(run.sim(), id, offset) != Some(entry)),
+                            session.sim().ids().all(|id| entry_on(session.sim(), id, offset) != Some(entry)),
                             "seed {seed}"
                         );
-                        assert_eq!(run.sim().violations(), []);
+                        assert_eq!(session.sim().violations(), []);
                         overwritten += 1;
                     }
                     Outlook::Undetermined => undetermined += 1,
@@ -93,8 +93,11 @@ fn an_election_is_shown_with_the_predicted_result() {
             disturb(&mut session, &mut random);
             for (id, forecast) in session.sim().ids().zip(elections(&session)) {
                 let Some(demonstration) = forecast.demonstration else { continue };
-                let run = session.demonstrate(demonstration).unwrap_or_else(|| panic!("seed {seed}: {forecast:?}"));
-                assert_eq!(run.sim().status(id).unwrap().role == RoleKind::Leader, forecast.subject.starts_with('✓'));
+                let session = session.demonstrate(demonstration).unwrap_or_else(|| panic!("seed {seed}: {forecast:?}"));
+                assert_eq!(
+                    session.sim().status(id).unwrap().role == RoleKind::Leader,
+                    forecast.subject.starts_with('✓')
+                );
             }
         }
     }

@@ -241,13 +241,13 @@ impl Runner {
 
     /// One line for the node and, if it is a leader, one for its view of each other node.
     fn state(&self, id: ReplicaId) -> Vec<String> {
-        let (sim, words) = (self.session.sim(), words(&self.session));
+        let (sim, terminology) = (self.session.sim(), words(&self.session));
         let name = |id| short_node_name(&self.session, id);
         let Some(replica) = sim.replica(id) else {
             return vec![format!("{}: down, {}", name(id), format_log(sim.disk_log(id).expect("a disk")))];
         };
         let status = replica.status();
-        let committed = match (words.pulls, status.committed) {
+        let committed = match (terminology.pulls, status.committed) {
             (false, index) => format!("commitIndex {}", index.unwrap_or(0)),
             (true, Some(offset)) => format!("high watermark {offset}"),
             (true, None) => "high watermark unknown".to_owned(),
@@ -255,8 +255,8 @@ impl Runner {
         let mut lines = vec![format!(
             "{}: {}, {} {}, voted for {}, {}, {committed}",
             name(id),
-            words.role(status.role),
-            words.epoch,
+            terminology.role(status.role),
+            terminology.epoch,
             status.epoch,
             status.voted.map_or_else(|| "nobody".to_owned(), name),
             format_log(replica.log()),

@@ -1,6 +1,6 @@
 //! A KRaft file without `behaviour` opens under the first of behaviours 2, 4 and 1 that reproduces it.
 
-use raftwerk::scenario::{Code, InputError, Run, to_current};
+use raftwerk::scenario::{Code, InputError, Run, run_to_wire};
 use raftwerk::session::{Difference, Opening, Session};
 use serde_json::{Value, json};
 
@@ -26,7 +26,7 @@ fn open(file: &Value) -> Result<Session, InputError> {
 
 fn outcome(file: &Value) -> (u16, Option<Difference>) {
     let session = open(file).unwrap();
-    (to_current(&session.run()).behaviour, session.difference())
+    (run_to_wire(&session.run()).behaviour, session.difference())
 }
 
 /// The same cluster after 1,000 events without commands, so that only the digest identifies the behaviour.
@@ -82,7 +82,7 @@ fn a_file_that_fits_every_behaviour_gets_the_fourth_only_without_a_recorded_run(
         let file = with(with(without_commands(1), "view", view), "plans", plans.clone());
         assert_eq!(outcome(&file), (behaviour, None));
         let shared = Run::from_link(&Run::from_json(&file.to_string()).unwrap().to_link()).unwrap().unwrap();
-        assert_eq!(to_current(&shared).behaviour, behaviour);
+        assert_eq!(run_to_wire(&shared).behaviour, behaviour);
     }
 }
 
@@ -119,8 +119,8 @@ fn all_replays_respect_the_step_budget() {
 fn every_golden_kraft_run_opens_without_its_behaviour() {
     let mut count = 0;
     for line in include_str!("../../golden/links.txt").lines() {
-        let record = Run::from_link(line.split(' ').nth(1).unwrap()).unwrap().unwrap();
-        let file = without_behaviour(&record.to_json());
+        let run = Run::from_link(line.split(' ').nth(1).unwrap()).unwrap().unwrap();
+        let file = without_behaviour(&run.to_json());
         if file["protocol"].get("kraft").is_some() {
             assert_eq!(outcome(&file).1, None, "{line}");
             count += 1;

@@ -27,15 +27,15 @@ fn the_example_link_has_the_documented_bytes() {
     let said: Vec<u8> = table("| Bytes | Meaning |").iter().flat_map(|row| hex(row[0])).collect();
     let payload = URL_SAFE_NO_PAD.decode(&fragment[2..fragment.len() - 6]).expect("base64url");
     assert_eq!(said, payload);
-    let record = Run::from_link(fragment).expect("it is good").expect("it is a link");
-    assert_eq!(record.to_link(), fragment);
-    let json: Value = serde_json::from_str(&record.to_json()).expect("JSON");
+    let run = Run::from_link(fragment).expect("it is good").expect("it is a link");
+    assert_eq!(run.to_link(), fragment);
+    let json: Value = serde_json::from_str(&run.to_json()).expect("JSON");
     assert_eq!(json["title"], "Two");
     assert_eq!(json["protocol"]["classic"]["heartbeat_ms"], 200);
     assert_eq!(json["commands"][0]["command"]["crash"]["replica"], 3);
     assert_eq!(json["commands"][1]["command"]["set_cut"]["to"], 3);
     assert_eq!(json["view"]["digest"], 3_173_277_718_u32);
-    let session = raftwerk::session::Session::from_run(record).expect("it opens");
+    let session = raftwerk::session::Session::from_run(run).expect("it opens");
     assert_eq!(session.difference(), None, "and it is the run that was shared");
 }
 

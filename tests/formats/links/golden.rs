@@ -35,8 +35,8 @@ fn digests(session: &Session) -> String {
 }
 
 /// A run of a few hundred steps with a crash, a restart and an append.
-fn played(record: Run) -> Session {
-    let mut session = Session::from_run(record).expect("it opens");
+fn played(run: Run) -> Session {
+    let mut session = Session::from_run(run).expect("it opens");
     for turn in 0..4_u8 {
         session.seek(session.position() + 60);
         let leader = session.leader().map_or(ReplicaId(0), |(leader, _)| leader);
@@ -194,22 +194,22 @@ fn commands(said: &mut BTreeSet<String>, add: &mut dyn FnMut(String, Run)) {
             break;
         }
         let session = if seed % 3 == 0 { common::run_with_tasks(seed, 400) } else { common::faulty_run(seed, 400) };
-        let mut record = session.run();
-        let value: Value = serde_json::from_str(&record.to_json()).expect("JSON");
+        let mut run = session.run();
+        let value: Value = serde_json::from_str(&run.to_json()).expect("JSON");
         let new =
             |command: &Value| schema::said(&json!({ "commands": [command] })).iter().any(|name| !said.contains(name));
         let Some(last) = value["commands"].as_array().expect("a list").iter().rposition(new) else { continue };
-        record.commands.truncate(last + 1);
-        record.plans.clear();
-        let end = record.commands[last].step + 1;
-        (record.position, record.tasks, record.playhead_us, record.digest) = (end, 0, 0, None);
-        let mut session = Session::from_run(record).expect("the beginning of a run is a run");
+        run.commands.truncate(last + 1);
+        run.plans.clear();
+        let end = run.commands[last].step + 1;
+        (run.position, run.tasks, run.playhead_us, run.digest) = (end, 0, 0, None);
+        let mut session = Session::from_run(run).expect("the beginning of a run is a run");
         for _ in 0..10 {
             session.step();
         }
-        let record = session.run();
-        said.extend(schema::said(&serde_json::from_str(&record.to_json()).expect("JSON")));
-        add(format!("commands-{seed}"), record);
+        let run = session.run();
+        said.extend(schema::said(&serde_json::from_str(&run.to_json()).expect("JSON")));
+        add(format!("commands-{seed}"), run);
     }
 }
 
@@ -218,22 +218,22 @@ fn every_option_and_command_has_a_golden_link() {
     let known: BTreeMap<String, String> = lines().into_iter().map(|(name, link, _)| (name, link)).collect();
     let mut said = BTreeSet::new();
     for link in known.values() {
-        let record = opened(link);
-        said.extend(schema::said(&serde_json::from_str(&record.to_json()).expect("JSON")));
+        let run = opened(link);
+        said.extend(schema::said(&serde_json::from_str(&run.to_json()).expect("JSON")));
     }
     for (_, run) in super::extensions::golden() {
         said.extend(schema::said(&serde_json::from_str(&run.to_json()).expect("JSON")));
     }
     if raftwerk_course::files::is_updating() {
         let mut list = std::fs::read_to_string(LIST).expect("the list is there");
-        let mut add = |name: String, record: Run| {
-            let session = Session::from_run(record.clone()).expect("it opens");
-            list += &format!("{name} {} {}\n", record.to_link(), digests(&session));
+        let mut add = |name: String, run: Run| {
+            let session = Session::from_run(run.clone()).expect("it opens");
+            list += &format!("{name} {} {}\n", run.to_link(), digests(&session));
         };
-        for (name, record) in wanted() {
+        for (name, run) in wanted() {
             if !known.contains_key(&name) {
-                said.extend(schema::said(&serde_json::from_str(&record.to_json()).expect("JSON")));
-                add(name, record);
+                said.extend(schema::said(&serde_json::from_str(&run.to_json()).expect("JSON")));
+                add(name, run);
             }
         }
         commands(&mut said, &mut add);
@@ -254,8 +254,8 @@ fn golden_links_give_the_same_runs_and_encode_to_the_same_links() {
     let lines = lines();
     assert!(lines.len() >= 75, "{} links", lines.len());
     for (name, link, expected) in lines {
-        let record = opened(&link);
-        let session = Session::from_run(record).expect("it opens");
+        let run = opened(&link);
+        let session = Session::from_run(run).expect("it opens");
         assert_eq!(digests(&session), expected, "{name}");
         assert_eq!(session.difference(), None, "{name}");
         assert_eq!(session.run().to_link(), link, "{name}: shared again");
@@ -280,8 +280,8 @@ impl Future<'_> {
 #[test]
 fn a_later_version_with_more_state_opens_the_same_links_as_the_same_runs() {
     for (name, link, expected) in lines() {
-        let record = opened(&link);
-        let session = Session::from_run(record).expect("it opens");
+        let run = opened(&link);
+        let session = Session::from_run(run).expect("it opens");
         let digest = |rack| format!("{:016x}", Future { sim: session.sim(), rack }.digest());
         assert!(expected.starts_with(&digest(0)), "{name}: the new part is as it always was");
         assert!(!expected.starts_with(&digest(1)), "{name}: the new part is in use");
@@ -296,15 +296,15 @@ fn golden_files_open_as_the_same_runs_as_their_links() {
     let links = lines().into_iter().map(|(name, link, _)| (name, link));
     let records: Vec<(String, Run)> = links.map(|(name, link)| (name, opened(&link))).collect();
     if raftwerk_course::files::is_updating() {
-        for (_, record) in &records[files.lines().count()..] {
-            let file: Value = serde_json::from_str(&record.to_json()).expect("JSON");
+        for (_, run) in &records[files.lines().count()..] {
+            let file: Value = serde_json::from_str(&run.to_json()).expect("JSON");
             files += &format!("{file}\n");
         }
         std::fs::write(FILES, &files).expect("the list can be written");
     }
     assert_eq!(files.lines().count(), records.len(), "cargo xtask fix adds what is missing");
-    for (file, (name, record)) in files.lines().zip(records) {
-        assert_eq!(Run::from_json(file).unwrap_or_else(|error| panic!("{name}: {error}")), record, "{name}");
+    for (file, (name, run)) in files.lines().zip(records) {
+        assert_eq!(Run::from_json(file).unwrap_or_else(|error| panic!("{name}: {error}")), run, "{name}");
     }
 }
 

@@ -24,8 +24,8 @@ fn file(recorded: &Value) -> Run {
 fn each_file_and_its_link_give_the_recorded_run_and_link() {
     for recorded in recordings().filter(|it| it["file"]["disk"].is_null()) {
         let (name, fragment) = (&recorded["name"], recorded["link"].as_str().unwrap().split_once('#').unwrap().1);
-        for record in [file(&recorded), Run::from_link(fragment).unwrap().unwrap()] {
-            let session = Session::from_run(record).unwrap();
+        for run in [file(&recorded), Run::from_link(fragment).unwrap().unwrap()] {
+            let session = Session::from_run(run).unwrap();
             assert_eq!((&digests(&session), session.difference()), (&recorded["digest"], None), "{name}");
             assert_eq!(session.run().to_link(), fragment, "{name}");
         }

@@ -17,24 +17,24 @@ proptest! {
     #[test]
     fn any_scenario_survives_a_round_trip_through_a_link_and_json(seed: u64) {
         let text = schema::anything(seed).to_string();
-        let record = Run::from_json(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-        let fragment = record.to_link();
-        prop_assert_eq!(Run::from_link(&fragment), Ok(Some(record.clone())));
-        let again = Run::from_json(&record.to_json());
-        prop_assert_eq!(again.as_ref(), Ok(&record));
-        prop_assert_eq!(record.to_link(), fragment);
+        let run = Run::from_json(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+        let fragment = run.to_link();
+        prop_assert_eq!(Run::from_link(&fragment), Ok(Some(run.clone())));
+        let again = Run::from_json(&run.to_json());
+        prop_assert_eq!(again.as_ref(), Ok(&run));
+        prop_assert_eq!(run.to_link(), fragment);
     }
 
     /// Nothing in a link needs escaping, and what escapes it anyway does no harm. It ends in a letter or digit.
     #[test]
     fn a_link_needs_no_escaping_and_survives_percent_encoding(seed: u64) {
-        let record = Run::from_json(&schema::anything(seed).to_string()).expect("a good scenario");
-        let fragment = record.to_link();
+        let run = Run::from_json(&schema::anything(seed).to_string()).expect("a good scenario");
+        let fragment = run.to_link();
         prop_assert!(fragment.bytes().all(|letter| letter.is_ascii_alphanumeric() || b"-_.".contains(&letter)));
         prop_assert!(fragment.ends_with(|letter: char| letter.is_ascii_alphanumeric()));
         let escape = |letter: char| if letter.is_ascii_alphanumeric() { letter.to_string() } else { format!("%{:02X}", u32::from(letter)) };
         let escaped: String = fragment.chars().map(escape).collect();
-        prop_assert_eq!(Run::from_link(&escaped), Ok(Some(record)));
+        prop_assert_eq!(Run::from_link(&escaped), Ok(Some(run)));
     }
 }
 
@@ -53,11 +53,11 @@ fn the_random_scenarios_cover_the_whole_schema() {
 fn node_names_survive_a_round_trip() {
     let names =
         ["50% & up", "a+b=c?#/", "节点 ①", "👩‍👩‍👧‍👦", "__proto__", "constructor", "toString", "hasOwnProperty", "NaN", ""];
-    let mut record = Run::default().resized(10);
-    record.names = names.map(str::to_owned).to_vec();
-    let again = Run::from_link(&record.to_link()).expect("a good link").expect("a link");
+    let mut run = Run::default().resized(10);
+    run.names = names.map(str::to_owned).to_vec();
+    let again = Run::from_link(&run.to_link()).expect("a good link").expect("a link");
     assert_eq!(again.names, names);
-    assert_eq!(Run::from_json(&record.to_json()).expect("a good file").names, names);
+    assert_eq!(Run::from_json(&run.to_json()).expect("a good file").names, names);
 }
 
 /// Fifty things done by hand, as somebody does who clicks while events pass.
@@ -108,8 +108,8 @@ fn a_link_with_fifty_manual_commands_stays_under_600_characters() {
 #[test]
 fn seeds_survive_json_without_rounding() {
     let digest = |seed: u64| {
-        let record = Run::default().at_start(seed);
-        let again = Run::from_json(&record.to_json()).expect("a good file");
+        let run = Run::default().at_start(seed);
+        let again = Run::from_json(&run.to_json()).expect("a good file");
         assert_eq!(again.seed, seed);
         let mut session = Session::from_run(again).expect("it opens");
         session.seek(200);

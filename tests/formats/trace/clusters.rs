@@ -7,7 +7,7 @@ use raftwerk::page::time::TimeMsg;
 use raftwerk::page::traced::ImportedLogs;
 use raftwerk::raft::{ReplicaId, RoleKind};
 use raftwerk::sim::{Stream, scale};
-use raftwerk::trace::{Coverage, Replay, judge};
+use raftwerk::trace::{Coverage, Replay, state_checker};
 use raftwerk::view::log_report::report;
 use raftwerk::view::traced::{leadership_timeline, narration, plain, scene};
 use regex::{Captures, Regex};
@@ -162,15 +162,15 @@ fn every_moment_can_be_simulated() {
     let extreme = "{\"node\":0,\"term\":4294967295,\"log\":[3,1,0,4294967295]}\n{\"node\":\"#0\",\"term\":0,\"vote\":0,\"last\":3}";
     for log in CLUSTERS.map(joined).iter().map(String::as_str).chain([include_str!("../../trace/tikv.ndjson"), extreme])
     {
-        let mut traced = ImportedLogs::new(log).expect("a log");
+        let mut imported_logs = ImportedLogs::new(log).expect("a log");
         for position in 0..=text(log).sections[0].trace.events.len() {
-            traced.move_time(TimeMsg::GoToStep(position as u64));
-            assert!(traced.take_over().unwrap_or_else(|error| panic!("at {position}: {error}")).is_some());
+            imported_logs.move_time(TimeMsg::GoToStep(position as u64));
+            assert!(imported_logs.take_over().unwrap_or_else(|error| panic!("at {position}: {error}")).is_some());
         }
     }
-    let mut traced = ImportedLogs::new(&joined("etcd-json")).expect("a log");
-    traced.move_time(TimeMsg::GoToStep(u64::MAX));
-    let session = traced.take_over().expect("valid").expect("a run");
+    let mut imported_logs = ImportedLogs::new(&joined("etcd-json")).expect("a log");
+    imported_logs.move_time(TimeMsg::GoToStep(u64::MAX));
+    let session = imported_logs.take_over().expect("valid").expect("a run");
     assert_eq!((session.run().names.join(" "), session.leader()), ("n1 n3 n4".into(), Some((ReplicaId(1), 7))));
 }
 

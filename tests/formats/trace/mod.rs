@@ -24,7 +24,7 @@ mod test_output;
 use crate::seeds::{is_quick, seeds};
 use raftwerk::raft::ReplicaId;
 use raftwerk::sim::{Stream, scale};
-use raftwerk::trace::{Fault, FaultKind, Replay, judge, read};
+use raftwerk::trace::{Fault, FaultKind, Replay, read, state_checker};
 use raftwerk::view::traced::{narration, plain, scene};
 use serde_json::Value;
 use student::{Cluster, Mistake};
@@ -36,22 +36,22 @@ fn faults(lines: &[String]) -> Vec<Fault> {
 }
 
 /// Whether a mistake is called what it is.
-fn fits(mistake: Mistake, wrong: FaultKind) -> bool {
+fn fits(mistake: Mistake, fault: FaultKind) -> bool {
     match mistake {
-        Mistake::VotesTwice | Mistake::ForgetsItsVote => matches!(wrong, FaultKind::VotedTwice { .. }),
-        Mistake::ComparesNoLogs => matches!(wrong, FaultKind::VotedForOlderLog { .. }),
-        Mistake::KeepsItsVote => matches!(wrong, FaultKind::KeptVote { .. }),
-        Mistake::CountsLateVotes => matches!(wrong, FaultKind::LedWithoutMajority { .. }),
-        Mistake::IgnoresHigherTerms => matches!(wrong, FaultKind::IgnoredTerm { .. }),
-        Mistake::ObeysOldLeaders => matches!(wrong, FaultKind::ObeyedOldLeader { .. }),
-        Mistake::ChecksNoEntryBefore => matches!(wrong, FaultKind::TookWithoutMatch { .. }),
-        Mistake::AlwaysCuts => matches!(wrong, FaultKind::CutLog { .. }),
-        Mistake::TakesCommitWhole => matches!(wrong, FaultKind::CommittedTooFar { .. }),
-        Mistake::CommitsOldTerms => matches!(wrong, FaultKind::CommittedOldTerm { .. }),
-        Mistake::MatchesItsOwnLog => matches!(wrong, FaultKind::CommittedWithoutMajority { .. }),
-        Mistake::ForgetsItsTerm => matches!(wrong, FaultKind::ForgotTerm { .. }),
-        Mistake::ForgetsItsLog => matches!(wrong, FaultKind::ForgotLog { .. }),
-        Mistake::AppliesTwice => matches!(wrong, FaultKind::AppliedOutOfOrder { .. }),
+        Mistake::VotesTwice | Mistake::ForgetsItsVote => matches!(fault, FaultKind::VotedTwice { .. }),
+        Mistake::ComparesNoLogs => matches!(fault, FaultKind::VotedForOlderLog { .. }),
+        Mistake::KeepsItsVote => matches!(fault, FaultKind::KeptVote { .. }),
+        Mistake::CountsLateVotes => matches!(fault, FaultKind::LedWithoutMajority { .. }),
+        Mistake::IgnoresHigherTerms => matches!(fault, FaultKind::IgnoredTerm { .. }),
+        Mistake::ObeysOldLeaders => matches!(fault, FaultKind::ObeyedOldLeader { .. }),
+        Mistake::ChecksNoEntryBefore => matches!(fault, FaultKind::TookWithoutMatch { .. }),
+        Mistake::AlwaysCuts => matches!(fault, FaultKind::CutLog { .. }),
+        Mistake::TakesCommitWhole => matches!(fault, FaultKind::CommittedTooFar { .. }),
+        Mistake::CommitsOldTerms => matches!(fault, FaultKind::CommittedOldTerm { .. }),
+        Mistake::MatchesItsOwnLog => matches!(fault, FaultKind::CommittedWithoutMajority { .. }),
+        Mistake::ForgetsItsTerm => matches!(fault, FaultKind::ForgotTerm { .. }),
+        Mistake::ForgetsItsLog => matches!(fault, FaultKind::ForgotLog { .. }),
+        Mistake::AppliesTwice => matches!(fault, FaultKind::AppliedOutOfOrder { .. }),
     }
 }
 

@@ -115,12 +115,12 @@ fn the_replay_shows_only_terms_and_entries_that_the_nodes_have() {
         let mut replay = ImportedLogs::new(&join(&lines)).expect("a log").read.expect("a trace");
         for (time, states) in &recording.states {
             replay.go_to(lines.partition_point(|line| line.0 <= time + 1e-9));
-            for (mind, (term, log)) in
-                replay.minds().iter().zip(states).filter_map(|(mind, it)| Some((mind, it.as_ref()?)))
+            for (inferred_node, (term, log)) in
+                replay.minds().iter().zip(states).filter_map(|(inferred_node, it)| Some((inferred_node, it.as_ref()?)))
             {
-                assert!(mind.term <= Some(*term), "seed {seed} at {time}");
+                assert!(inferred_node.term <= Some(*term), "seed {seed} at {time}");
                 let first = log.keys().next().copied().unwrap_or(u64::MAX);
-                for (index, term) in mind.log.range(first..) {
+                for (index, term) in inferred_node.log.range(first..) {
                     assert_eq!(log.get(index), Some(term), "seed {seed} at {time}, index {index}");
                     entries += 1;
                 }

@@ -79,17 +79,17 @@ impl Recording {
     pub fn new(seed: u64, change: &str, steps: u32) -> Self {
         let mut random = Stream::of_link(seed, ReplicaId(7), ReplicaId(8));
         let mut draw = |bound: u32| scale(random.draw(), bound);
-        let mut record = Run::of(Family::PAPER).into_new_run();
-        (record.seed, record.replicas) = (seed, [3, 3, 4, 5][draw(4) as usize]);
-        (record.links.latency_min_us, record.links.latency_max_us) = (1_000, [5_000, 40_000, 90_000][draw(3) as usize]);
-        record.links.reorder_ppm = PPM / 2 * draw(3);
-        let ProtocolSettings::Classic(raft) = &mut record.protocol else { unreachable!() };
+        let mut run = Run::of(Family::PAPER).into_new_run();
+        (run.seed, run.replicas) = (seed, [3, 3, 4, 5][draw(4) as usize]);
+        (run.links.latency_min_us, run.links.latency_max_us) = (1_000, [5_000, 40_000, 90_000][draw(3) as usize]);
+        run.links.reorder_ppm = PPM / 2 * draw(3);
+        let ProtocolSettings::Classic(raft) = &mut run.protocol else { unreachable!() };
         (raft.rules.pre_vote, raft.rules.check_quorum, raft.rules.no_op) = (draw(4) == 0, false, draw(2) == 0);
         (raft.snapshot_every, raft.snapshot_keep, raft.snapshot_chunks) = ([0, 0, 4][draw(3) as usize], 0, 1);
         raft.batch = [1, 3, 8][draw(3) as usize];
         raft.off.set_pipelining(draw(2) == 0);
-        assert!(change.is_empty() || record.protocol.apply_change(change), "{change}");
-        let (omits_terms, sim) = (draw(4) == 0, Session::from_run(record).expect("valid settings").sim().clone());
+        assert!(change.is_empty() || run.protocol.apply_change(change), "{change}");
+        let (omits_terms, sim) = (draw(4) == 0, Session::from_run(run).expect("valid settings").sim().clone());
         let lifetimes = sim.ids().map(|id| (-1.0, id, true)).collect();
         let (calls, flights, disconnected, leaderships, leaders, states) = Default::default();
         let mut recording =

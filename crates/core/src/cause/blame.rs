@@ -6,11 +6,11 @@
 
 use super::builder::Builder;
 use super::chain::{Blame, Effect};
-use super::factor::{Factor, Kind};
+use super::factor::{Factor, FactorKind};
 use super::journal::Change;
 use super::lifetime::factors;
 use super::replay::{Episode, Replay};
-use super::verdict::{CONTINUATIONS, Evidence, Set, Trial};
+use super::verdict::{CONTINUATIONS, Evidence, FactorSet, Trial};
 use crate::sim::{Action, Command};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -18,14 +18,14 @@ use std::ops::Range;
 /// The most events of all replays for one chain.
 pub const REPLAYED_EVENTS_MAX: u64 = 500_000;
 /// How many events are deducted from the budget for setting up a replay.
-const START_COST: u64 = 200;
+const REPLAY_SETUP_EVENTS: u64 = 200;
 /// How many events before [`Builder::onset`] the replays may start. A replay that starts before a fault can omit it
 /// altogether, instead of only ending it.
-const LEAD_MAX: u64 = 2_000;
+const EVENTS_BEFORE_ONSET_MAX: u64 = 2_000;
 
 /// A search in progress for the causes of one effect.
 #[derive(Clone, Debug)]
-pub(super) struct Search {
+pub(super) struct CauseSearch {
     pub episode: Episode,
     /// The factors that are active during the episode. Bit `i` of a [`FactorSet`] stands for `factors[i]`.
     factors: Vec<Factor>,
@@ -47,84 +47,94 @@ pub(super) enum Progress {
 impl Builder<'_> {
     /// The factors that are active at some time during `steps`.
     pub fn factors(&self, steps: &Range<u64>) -> Vec<Factor> {
-        factors(self.session, &self.journal.refused, &|at_us| self.journal.position_at(at_us), steps)
+        factors(self.session, &self.journal.refused_steps, &|at_us| self.journal.position_at(at_us), steps)
     }
 
     /// Whether a significant factor would explain one of the chain's clues, as a partition explains a missing
     /// heartbeat.
     pub fn has_observed(&self, factor: &Factor) -> bool {
-        !factor.is_negligible(self.session.base()) && self.clues.iter().any(|clue| factor.fits(clue))
+        !factor.is_negligible(self.session.base()) && self.clues.iter().any(|clue| factor.explains(clue))
     }
 
     /// Whether a factor may have caused an effect that developed between the positions `onset` and `end`.
-    fn suspects(&self, factor: &Factor, effect: Effect, onset: u64, end: u64) -> bool {
-        use Kind::{BlockedLinks, Crash, MessageLoss, Partition, Pause, Shutdown};
+    fn is_suspect(&self, factor: &Factor, effect: Effect, onset: u64, end: u64) -> bool {
+        use FactorKind::{BlockedLinks, Crash, MessageLoss, Partition, Pause, Shutdown};
         match (effect, factor.kind) {
             // Only a broken assumption can cause a violation. Raft tolerates all other faults.
-            (Effect::Violation, Kind::DataLoss | Kind::SyncInterval) => factor.acts(&(onset..end)),
-            (Effect::Violation, Kind::Clock) => self.has_observed(factor),
+            (Effect::Violation, FactorKind::DataLoss | FactorKind::SyncInterval) => {
+                factor.is_active_during(&(onset..end))
+            }
+            (Effect::Violation, FactorKind::Clock) => self.has_observed(factor),
             (Effect::Violation, _) => false,
             _ if factor.is_negligible(self.session.base()) => false,
             _ if self.has_observed(factor) => true,
             (Effect::NoQuorum, _) if factor.is_random() => false,
             (Effect::NoQuorum, Crash | Shutdown | Pause | Partition | BlockedLinks | MessageLoss)
-            | (Effect::Stall, _) => factor.acts(&(end..end)),
-            (Effect::NoQuorum, _) | (_, Kind::MembershipChange) => false,
-            _ => factor.acts(&(onset..end)),
+            | (Effect::Stall, _) => factor.is_active_during(&(end..end)),
+            (Effect::NoQuorum, _) | (_, FactorKind::MembershipChange) => false,
+            _ => factor.is_active_during(&(onset..end)),
         }
     }
 
     /// Whether an effect follows from the faults alone, whoever leads and whenever the messages arrive.
-    fn is_static(&self, effect: Effect) -> bool {
+    fn is_independent_of_timing(&self, effect: Effect) -> bool {
         let is_gradual =
             |action| matches!(action, Action::Command(Command::ChangeMembers { .. } | Command::Shutdown { .. }));
         effect == Effect::NoQuorum
             && !self.session.sim().has_lost_a_disk()
-            && !self.session.actions().iter().any(|it| is_gradual(it.command))
+            && !self.session.actions().iter().any(|placed| is_gradual(placed.command))
     }
 
     /// The position at which the replays branch off the run. An earlier start could change the leader, and so the
     /// meaning of each later action.
     fn start_of_replays(&self, suspects: &[Factor], effect: Effect, onset: u64) -> u64 {
-        let is_static = self.is_static(effect);
-        let election = self.journal.last(onset, &|fact| !is_static && matches!(fact.change, Change::Elected { .. }));
-        let earliest = election.map_or(0, |fact| fact.step).max(onset.saturating_sub(LEAD_MAX));
+        let is_independent_of_timing = self.is_independent_of_timing(effect);
+        let election = self
+            .journal
+            .last(onset, &|fact| !is_independent_of_timing && matches!(fact.change, Change::Elected { .. }));
+        let earliest = election.map_or(0, |fact| fact.step).max(onset.saturating_sub(EVENTS_BEFORE_ONSET_MAX));
         let starts = suspects.iter().filter_map(|factor| {
-            let first = factor.parts.iter().find(|part| part.acts(&(onset..u64::MAX))).unwrap_or(&factor.parts[0]);
-            let is_seen = self.has_observed(factor) || is_static;
-            first.step.checked_sub(1).filter(|&step| !factor.kind.lasts() || is_seen && step >= earliest)
+            let first =
+                factor.parts.iter().find(|part| part.is_active_during(&(onset..u64::MAX))).unwrap_or(&factor.parts[0]);
+            let is_seen = self.has_observed(factor) || is_independent_of_timing;
+            first.step.checked_sub(1).filter(|&step| !factor.kind.is_lasting() || is_seen && step >= earliest)
         });
         starts.fold(onset, u64::min).max(self.earliest_replay_start())
     }
 
     /// Prepares the search for the causes of an effect. `end` is the position after the effect. Returns `None` if there
     /// is no suspect.
-    pub fn search(&self, effect: Effect, end: u64) -> Option<Search> {
+    pub fn search_for_causes(&self, effect: Effect, end: u64) -> Option<CauseSearch> {
         let (session, journal) = (self.session, self.journal);
         let onset = self.onset.min(end).max(self.earliest_replay_start());
-        let is_suspect = |factor: &Factor| self.suspects(factor, effect, onset, end);
+        let is_suspect = |factor: &Factor| self.is_suspect(factor, effect, onset, end);
         let suspects: Vec<Factor> =
             self.factors(&(self.earliest_replay_start()..end)).into_iter().filter(is_suspect).collect();
         suspects.first()?;
         let start = self.start_of_replays(&suspects, effect, onset);
         let mut factors = self.factors(&(start..end));
-        factors.retain(|it| it.kind != Kind::MembershipChange || is_suspect(it));
+        factors.retain(|factor| factor.kind != FactorKind::MembershipChange || is_suspect(factor));
         let set = |test: &dyn Fn(&Factor) -> bool| {
-            (0..Set::BITS).zip(&factors).filter(|(_, it)| test(it)).fold(0, |set, (index, _)| set | 1 << index)
+            (0..FactorSet::BITS)
+                .zip(&factors)
+                .filter(|(_, factor)| test(factor))
+                .fold(0, |set, (index, _)| set | 1 << index)
         };
-        let last_observed = factors.iter().rfind(|it| self.has_observed(it)).map_or(0, Factor::step);
+        let last_observed = factors.iter().rfind(|factor| self.has_observed(factor)).map_or(0, Factor::step);
         let evidence = Evidence {
             all: set(&|_| true),
             suspects: set(&is_suspect),
-            observed: set(&|it| is_suspect(it) && self.has_observed(it)),
-            evident: set(&|it| effect == Effect::Stall || it.kind.disconnects() && it.step() < last_observed),
+            observed: set(&|factor| is_suspect(factor) && self.has_observed(factor)),
+            evident: set(&|factor| {
+                effect == Effect::Stall || factor.kind.disconnects() && factor.step() < last_observed
+            }),
             random: set(&Factor::is_random),
             is_exact: matches!(effect, Effect::NoQuorum | Effect::Violation),
-            continuations: if self.is_static(effect) { 2 } else { CONTINUATIONS },
+            continuations: if self.is_independent_of_timing(effect) { 2 } else { CONTINUATIONS },
             results: BTreeMap::new(),
         };
-        let budget = if factors.len() > Set::BITS as usize { 0 } else { REPLAYED_EVENTS_MAX };
-        Some(Search {
+        let budget = if factors.len() > FactorSet::BITS as usize { 0 } else { REPLAYED_EVENTS_MAX };
+        Some(CauseSearch {
             episode: Episode::new(session, journal, effect, start, end),
             factors,
             evidence,
@@ -134,41 +144,45 @@ impl Builder<'_> {
     }
 }
 
-impl Search {
-    fn select(&self, set: Set) -> Vec<Factor> {
-        (0..Set::BITS).zip(&self.factors).filter(|(index, _)| set >> index & 1 == 1).map(|(_, it)| it.clone()).collect()
+impl CauseSearch {
+    fn factors_in(&self, set: FactorSet) -> Vec<Factor> {
+        (0..FactorSet::BITS)
+            .zip(&self.factors)
+            .filter(|(index, _)| set >> index & 1 == 1)
+            .map(|(_, factor)| factor.clone())
+            .collect()
     }
 
     /// Replays about this many events. The verdict does not depend on how the work is divided.
     pub fn advance(&mut self, events: u64) -> Progress {
-        let stop = self.budget.saturating_sub(events);
-        while self.budget > stop {
+        let budget_after_slice = self.budget.saturating_sub(events);
+        while self.budget > budget_after_slice {
             if let Some((trial, replay)) = &mut self.replay {
-                let mut slice = self.budget - stop;
+                let mut slice = self.budget - budget_after_slice;
                 if let Some(has_effect) = replay.advance(&self.episode, &mut slice) {
                     self.evidence.results.insert(*trial, has_effect);
                     self.replay = None;
                 }
-                self.budget = stop + slice;
+                self.budget = budget_after_slice + slice;
                 continue;
             }
             match self.evidence.verdict() {
                 Ok(verdict) => {
                     let Episode { effect, ref start, end_us, .. } = self.episode;
                     // The causes of a stall must include the one that the headline names.
-                    let agrees = |set: Set| effect != Effect::Stall || set & self.evidence.observed != 0;
+                    let agrees = |set: FactorSet| effect != Effect::Stall || set & self.evidence.observed != 0;
                     let blame = |(set, claim)| Blame {
                         effect,
                         claim,
-                        causes: self.select(set),
+                        causes: self.factors_in(set),
                         start: start.position(),
                         end_us,
                     };
                     return Progress::Finished(verdict.filter(|&(set, _)| agrees(set)).map(blame));
                 }
                 Err(trial @ (omitted, continuation)) => {
-                    self.replay = Some((trial, Replay::new(&self.episode, self.select(omitted), continuation)));
-                    self.budget = self.budget.saturating_sub(START_COST);
+                    self.replay = Some((trial, Replay::new(&self.episode, self.factors_in(omitted), continuation)));
+                    self.budget = self.budget.saturating_sub(REPLAY_SETUP_EVENTS);
                 }
             }
         }

@@ -5,7 +5,7 @@
 //! question, are in the neighbouring files.
 
 use super::chain::{EntryId, Event, Hop, Link, Premise};
-use super::factor::{Clue, Kind, node_of};
+use super::factor::{Clue, FactorKind, node_of};
 use super::journal::{Change, Fact, Journal};
 use crate::raft::{ReplicaId, Traffic, Value, Verdict};
 use crate::session::Session;
@@ -27,7 +27,7 @@ pub(super) struct Builder<'a> {
     pub clues: Vec<Clue>,
     /// Clues to factors that the chain mentions as circumstances, such as slow links during the election after a crash.
     /// They do not make a factor a suspect.
-    pub aftermath: Vec<Clue>,
+    pub circumstances: Vec<Clue>,
     /// The last position before anything that the chain depends on went wrong.
     pub onset: u64,
     /// The position after the election of the leader that the chain is about.
@@ -52,7 +52,7 @@ impl<'a> Builder<'a> {
             journal,
             links: Vec::new(),
             clues: Vec::new(),
-            aftermath: Vec::new(),
+            circumstances: Vec::new(),
             onset: u64::MAX,
             leader_since: None,
             entry: None,
@@ -60,18 +60,18 @@ impl<'a> Builder<'a> {
     }
 
     /// The cluster right after a step.
-    pub fn state(&self, step: u64) -> Sim {
+    pub fn sim_after(&self, step: u64) -> Sim {
         self.session.after_step(step).unwrap_or_else(|| self.session.sim().clone())
     }
 
     /// The user's action at a step. `None` if that step was an ordinary event.
-    pub fn action(&self, step: u64) -> Option<Action> {
+    pub fn action_at(&self, step: u64) -> Option<Action> {
         let actions = self.session.actions();
         actions.binary_search_by_key(&step, |placed| placed.step + 1).ok().map(|index| actions[index].command)
     }
 
     /// Adds a link, unless it already exists. Links of one step keep the order in which they are added.
-    pub fn link(&mut self, step: u64, node: Option<ReplicaId>, event: Event, weight: u8) -> &mut Link {
+    pub fn add_link(&mut self, step: u64, node: Option<ReplicaId>, event: Event, weight: u8) -> &mut Link {
         let is_same = |link: &Link| link.step == step && (link.event == event || event == Event::Other);
         let index = self.links.iter().rposition(is_same).unwrap_or_else(|| {
             self.links.push(Link::new(step, node, event, weight));
@@ -83,14 +83,14 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds the link of a fact, with the message that caused it.
-    pub fn add(&mut self, fact: &Fact, event: Event, weight: u8) {
-        let hop = self.journal.hop(fact.step, None);
-        self.add_with(fact, event, weight, hop);
+    pub fn add_fact(&mut self, fact: &Fact, event: Event, weight: u8) {
+        let hop = self.journal.handled_message(fact.step, None);
+        self.add_fact_with_hops(fact, event, weight, hop);
     }
 
     /// Adds the link of a fact, with the given messages as those that it depends on.
-    pub fn add_with(&mut self, fact: &Fact, event: Event, weight: u8, hops: impl IntoIterator<Item = Hop>) {
-        self.link(fact.step, Some(fact.node), event, weight).hops = hops.into_iter().collect();
+    pub fn add_fact_with_hops(&mut self, fact: &Fact, event: Event, weight: u8, hops: impl IntoIterator<Item = Hop>) {
+        self.add_link(fact.step, Some(fact.node), event, weight).hops = hops.into_iter().collect();
     }
 
     /// Adds the link of a campaign, a vote or a change of a log, if the step is one.
@@ -107,7 +107,7 @@ impl<'a> Builder<'a> {
                 self.add_vote(fact, weight);
             }
             [Fact { node, change: Change::Gained(entries), .. }, ..] if let Some(&entry) = entries.last() => {
-                if self.state(step).status(*node).is_some_and(|it| it.leader == Some(*node)) {
+                if self.sim_after(step).status(*node).is_some_and(|status| status.leader == Some(*node)) {
                     if self.creation(entry).is_some_and(|fact| fact.step == step) {
                         self.add_append(entry, weight);
                     }
@@ -115,7 +115,9 @@ impl<'a> Builder<'a> {
                     self.add_store(*node, entry, step, weight);
                 }
             }
-            [fact @ Fact { change: Change::Lost(entries), .. }, ..] if journal.hop(step, None).is_some() => {
+            [fact @ Fact { change: Change::Lost(entries), .. }, ..]
+                if journal.handled_message(step, None).is_some() =>
+            {
                 self.add_loss(fact, entries[0], weight);
             }
             _ => {}
@@ -125,10 +127,10 @@ impl<'a> Builder<'a> {
     /// Adds any event, and up to `depth` events that led to it through messages.
     pub fn add_with_origins(&mut self, step: u64, weight: u8, depth: u8) {
         self.add_fact_at(step, weight);
-        let hop = self.journal.hop(step, None);
+        let hop = self.journal.handled_message(step, None);
         let mut node = hop.map(|hop| hop.to);
         self.session.visit_traces(step, step, &mut |_, trace| node = node.or_else(|| event_node(trace)));
-        let link = self.link(step, node, Event::Other, weight);
+        let link = self.add_link(step, node, Event::Other, weight);
         if link.hops.is_empty() {
             link.hops.extend(hop);
         }
@@ -138,8 +140,8 @@ impl<'a> Builder<'a> {
     }
 
     /// The arguments of a message, if it is an AppendEntries request.
-    fn append_request(&self, hop: Hop) -> Option<Event> {
-        let sim = self.state(hop.delivered - 1);
+    fn append_entries_event(&self, hop: Hop) -> Option<Event> {
+        let sim = self.sim_after(hop.delivered - 1);
         let (_, flight) =
             sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (hop.from, hop.to, hop.number))?;
         let NetworkMessage::Peer(message) = &flight.message else { return None };
@@ -167,21 +169,21 @@ impl<'a> Builder<'a> {
         {
             return self.add_campaign(campaign, DETAIL);
         }
-        match self.append_request(hop) {
-            Some(event) => _ = self.link(hop.sent, Some(hop.from), event, DETAIL),
+        match self.append_entries_event(hop) {
+            Some(event) => _ = self.add_link(hop.sent, Some(hop.from), event, DETAIL),
             None => self.add_with_origins(hop.sent, DETAIL, 0),
         }
     }
 
     /// Records a [`Clue`]: a factor of one of these kinds, at these nodes or between them, would explain a link.
-    pub fn observe(&mut self, kinds: &'static [Kind], nodes: [ReplicaId; 2], steps: Range<u64>) {
+    pub fn add_clue(&mut self, kinds: &'static [FactorKind], nodes: [ReplicaId; 2], steps: Range<u64>) {
         self.onset = self.onset.min(steps.start);
         self.clues.push(Clue { kinds, nodes: Some(nodes), steps });
     }
 
     /// Adds a setting of the protocol at the start of the chain. `is_cause` marks it as being at fault.
     pub fn add_premise(&mut self, kind: Premise, is_cause: bool) {
-        self.link(0, None, Event::Premise { kind }, ESSENTIAL).is_cause |= is_cause;
+        self.add_link(0, None, Event::Premise { kind }, ESSENTIAL).is_cause |= is_cause;
     }
 
     /// The earliest position at which a replay may branch off the run.

@@ -4,7 +4,7 @@
 //! The names of serialised variants and fields are the codes and arguments that programs see.
 
 use super::deviation::Difference;
-use super::factor::{Factor, Kind};
+use super::factor::{Factor, FactorKind};
 use crate::raft::{AnyKind, AnyNote, Entry, LogEnd, MessageSummary, Payload, ReplicaId, ReplicaSet};
 use serde::Serialize;
 
@@ -246,19 +246,19 @@ pub enum Event {
     /// The user injected a fault with this many actions.
     Fault {
         actions: usize,
-        kind: Kind,
+        kind: FactorKind,
     },
     /// The parts of a fault in the link's factor have ended. It is serialised as `other`.
     #[serde(rename = "other")]
     Repaired {
-        kind: Kind,
+        kind: FactorKind,
     },
     Request {
-        kind: Kind,
+        kind: FactorKind,
     },
     /// An initial setting of the network or the disks.
     Setting {
-        kind: Kind,
+        kind: FactorKind,
     },
     #[serde(rename = "setting")]
     Premise {

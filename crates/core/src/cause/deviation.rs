@@ -52,30 +52,32 @@ pub enum Difference {
 
 /// The variables of a node. Each precedes those that are derived from it.
 fn variables(sim: &Sim, id: ReplicaId) -> Vec<Variable> {
-    let mut all = Vec::new();
+    let mut variables = Vec::new();
     if let Some(replica) = sim.replica(id) {
         let (status, peers) = (replica.status(), replica.peers().into_iter().flatten());
-        all.extend([Variable::Term(status.epoch), Variable::Vote(status.voted)]);
-        all.extend(
+        variables.extend([Variable::Term(status.epoch), Variable::Vote(status.voted)]);
+        variables.extend(
             peers.filter(|peer| peer.id != id).map(|peer| Variable::Matched(peer.id, peer.matched.unwrap_or(0))),
         );
-        all.extend([
+        variables.extend([
             Variable::Commit(status.committed),
             Variable::Voters(replica.votes().voters.all()),
             Variable::Sessions(replica.listener().sessions().len() as u64),
         ]);
     }
-    all.push(Variable::LogLength(stored_log(sim, id).map_or(0, Log::end_offset)));
-    all
+    variables.push(Variable::LogLength(stored_log(sim, id).map_or(0, Log::end_offset)));
+    variables
 }
 
 /// The first difference between a node's states in the two clusters.
 fn state_difference(standard: &Sim, actual: &Sim, id: ReplicaId) -> Option<Difference> {
-    let values = variables(actual, id);
-    let pair = |one: Variable| Some([one, *values.iter().find(|&&other| one.differs_from(other))?]);
-    let last = |sim: &Sim| sim.log(id).and_then(|log| log.get(log.end_offset().checked_sub(1)?));
-    let is_joint =
-        |sim| last(sim).is_some_and(|it| matches!(it.payload, Payload::Members { old, .. } if !old.is_empty()));
+    let actual_variables = variables(actual, id);
+    let pair =
+        |variable: Variable| Some([variable, *actual_variables.iter().find(|&&other| variable.differs_from(other))?]);
+    let last_entry = |sim: &Sim| sim.log(id).and_then(|log| log.get(log.end_offset().checked_sub(1)?));
+    let is_joint = |sim| {
+        last_entry(sim).is_some_and(|entry| matches!(entry.payload, Payload::Members { old, .. } if !old.is_empty()))
+    };
     match variables(standard, id).into_iter().find_map(pair) {
         Some(pair) => Some(Difference::State(id, pair)),
         None => (is_joint(standard) && !is_joint(actual)).then_some(Difference::Joint(id)),
@@ -91,9 +93,9 @@ fn effects(sim: &Sim) -> impl Iterator<Item = &TraceEvent> {
 
 /// The most informative difference between the last steps of the two clusters.
 fn difference(standard: &Sim, actual: &Sim) -> Option<Difference> {
-    let answering =
-        |sim| effects(sim).find(|it| matches!(it.what, TraceEventKind::Note(note) if note.answer().is_some()));
-    if let (None, Some(event)) = (answering(standard), answering(actual)) {
+    let client_answer =
+        |sim| effects(sim).find(|event| matches!(event.what, TraceEventKind::Note(note) if note.answer().is_some()));
+    if let (None, Some(event)) = (client_answer(standard), client_answer(actual)) {
         return Some(Difference::NoAnswer(event.replica));
     }
     let decision = effects(standard).find_map(|event| match event.what {
@@ -107,12 +109,14 @@ fn difference(standard: &Sim, actual: &Sim) -> Option<Difference> {
     });
     let state = || actual.ids().find_map(|id| state_difference(standard, actual, id));
     // A variable says more than a routine note, or than a decision that both runs make with different values.
-    let is_made = |note: &AnyNote| {
-        effects(actual).any(|it| matches!(it.what, TraceEventKind::Note(own) if own.summary() == note.summary()))
+    let is_also_in_actual = |note: &AnyNote| {
+        effects(actual).any(|event| matches!(event.what, TraceEventKind::Note(own) if own.summary() == note.summary()))
     };
     let messages = |sim| effects(sim).filter(|event| !matches!(event.what, TraceEventKind::Note(_)));
     match &decision {
-        Some(Difference::Decision(_, note)) if note.summary().theme == NoteCategory::Other || is_made(note) => {
+        Some(Difference::Decision(_, note))
+            if note.summary().theme == NoteCategory::Other || is_also_in_actual(note) =>
+        {
             state().or(decision)
         }
         Some(_) => decision,

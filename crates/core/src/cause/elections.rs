@@ -12,13 +12,13 @@ const VOTES_SHOWN: usize = 2;
 /// A vote that a candidate counted.
 #[derive(Clone, Copy)]
 pub(super) struct Vote<'a> {
-    pub granted: &'a Fact,
+    pub grant: &'a Fact,
     pub response: Hop,
 }
 
 /// An election that a candidate won.
 pub(super) struct Election<'a> {
-    pub won: &'a Fact,
+    pub win: &'a Fact,
     pub term: u32,
     /// The winner's start as a candidate. `None` if the journal has none, as when the user set the role.
     pub campaign: Option<&'a Fact>,
@@ -29,7 +29,7 @@ pub(super) struct Election<'a> {
 
 impl<'a> Election<'a> {
     pub fn vote_of(&self, voter: ReplicaId) -> Option<Vote<'a>> {
-        self.votes.iter().copied().find(|vote| vote.granted.node == voter)
+        self.votes.iter().copied().find(|vote| vote.grant.node == voter)
     }
 }
 
@@ -45,31 +45,33 @@ impl<'a> Builder<'a> {
     /// The latest election up to `step` that `node` won in `term`. `None` matches any node.
     pub fn election(&self, node: Option<ReplicaId>, term: u32, step: u64) -> Option<Election<'a>> {
         let journal = self.journal;
-        let won = journal.last(step, &|fact| {
+        let win = journal.last(step, &|fact| {
             node.is_none_or(|id| id == fact.node) && matches!(fact.change, Change::Elected { term: it } if it == term)
         })?;
-        let campaign = self.campaign(Some(won.node), term, won.step);
-        let steps = campaign.map_or(u64::MAX, |fact| fact.step)..=won.step;
-        let members = self.state(won.step).votes(won.node).map(|it| it.voters.all());
-        let mut voters = campaign.map(|_| ReplicaSet::only(won.node)).unwrap_or_default();
+        let campaign = self.campaign(Some(win.node), term, win.step);
+        let steps = campaign.map_or(u64::MAX, |fact| fact.step)..=win.step;
+        let members = self.sim_after(win.step).votes(win.node).map(|votes| votes.voters.all());
+        let mut voters = campaign.map(|_| ReplicaSet::only(win.node)).unwrap_or_default();
         let mut votes = Vec::new();
-        for fact in journal.facts.iter().filter(|fact| fact.node == won.node && steps.contains(&fact.step)) {
+        for fact in journal.facts.iter().filter(|fact| fact.node == win.node && steps.contains(&fact.step)) {
             let Change::Counted { voter } = fact.change else { continue };
             let is_vote = |it: &Fact| {
-                it.node == voter && matches!(it.change, Change::Voted { candidate, .. } if candidate == won.node)
+                it.node == voter && matches!(it.change, Change::Voted { candidate, .. } if candidate == win.node)
             };
-            let response = journal.hop(fact.step, Some(voter)).filter(|_| !voters.contains(voter));
+            let response = journal.handled_message(fact.step, Some(voter)).filter(|_| !voters.contains(voter));
             votes.extend(
-                response.and_then(|response| Some(Vote { granted: journal.last(response.sent, &is_vote)?, response })),
+                response.and_then(|response| Some(Vote { grant: journal.last(response.sent, &is_vote)?, response })),
             );
             voters.insert(voter);
         }
-        Some(Election { won, term, campaign, votes, voters: members.map_or(voters, |all| voters.intersection(all)) })
+        Some(Election { win, term, campaign, votes, voters: members.map_or(voters, |all| voters.intersection(all)) })
     }
 
     /// The position after a node's last restart up to a step, or else 0.
     pub fn last_start(&self, node: ReplicaId, step: u64) -> u64 {
-        self.journal.last(step, &|it| it.node == node && matches!(it.change, Change::Started)).map_or(0, |it| it.step)
+        self.journal
+            .last(step, &|fact| fact.node == node && matches!(fact.change, Change::Started))
+            .map_or(0, |fact| fact.step)
     }
 
     /// Adds the event in which a node began to seek votes or pre-votes.
@@ -77,19 +79,19 @@ impl<'a> Builder<'a> {
         let (Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger }) = fact.change else { return };
         // A KRaft node that stopped as a candidate restarts as one, without a timeout.
         if self.last_start(fact.node, fact.step) == fact.step
-            && self.state(fact.step).status(fact.node).is_some_and(|it| it.leader != Some(fact.node))
+            && self.sim_after(fact.step).status(fact.node).is_some_and(|status| status.leader != Some(fact.node))
         {
-            self.link(fact.step, Some(fact.node), Event::Other, weight);
+            self.add_link(fact.step, Some(fact.node), Event::Other, weight);
             return;
         }
-        let Trigger { contact, is_forced, told_by: request, .. } = trigger;
+        let Trigger { contact, is_forced, handover_request: request, .. } = trigger;
         let (leader, told_by) = (contact.map(|it| it.leader), request.map(|hop| hop.from));
         let silent_us = contact.map_or(0, |it| fact.at_us - it.at_us);
         let event = match fact.change {
             Change::Campaigned { term, .. } => Event::StartedElection { term, leader, silent_us, is_forced, told_by },
             _ => Event::RequestedPreVotes { is_forced, told_by },
         };
-        self.add_with(fact, event, weight, request);
+        self.add_fact_with_hops(fact, event, weight, request);
     }
 
     /// Adds a granted vote, with the ends of the two logs that the voter compared.
@@ -101,30 +103,41 @@ impl<'a> Builder<'a> {
             return self.add_with_origins(fact.step, weight, 0);
         };
         let is_other_vote = |it: &Fact| match it.change {
-            Change::Voted { candidate: other, term: then, .. } => {
-                it.node == fact.node && then == term && other != candidate
+            Change::Voted { candidate: other, term: other_term, .. } => {
+                it.node == fact.node && other_term == term && other != candidate
             }
-            Change::Campaigned { term: then, .. } => it.node == fact.node && then == term,
+            Change::Campaigned { term: other_term, .. } => it.node == fact.node && other_term == term,
             _ => false,
         };
         let is_second = self.journal.last(fact.step, &is_other_vote).is_some();
-        let request = self.journal.hop(fact.step, Some(candidate));
-        self.add_with(fact, Event::Voted { candidate, term, own, theirs: *theirs, is_second }, weight, request);
+        let request = self.journal.handled_message(fact.step, Some(candidate));
+        self.add_fact_with_hops(
+            fact,
+            Event::Voted { candidate, term, own, theirs: *theirs, is_second },
+            weight,
+            request,
+        );
     }
 
     /// Adds the win, with the responses of the voters in `shown_voters`, or else with the deciding one. `missing_entry`
     /// is an entry that the winner lacks, if the chain should say so.
-    pub fn add_win(&mut self, election: &Election<'_>, lacks: Option<EntryId>, shown: ReplicaSet, weight: u8) {
+    pub fn add_win(
+        &mut self,
+        election: &Election<'_>,
+        missing_entry: Option<EntryId>,
+        shown_voters: ReplicaSet,
+        weight: u8,
+    ) {
         let mut hops: Vec<Hop> = election.votes.iter().map(|vote| vote.response).collect();
-        if hops.iter().any(|hop| shown.contains(hop.from)) {
-            hops.retain(|hop| shown.contains(hop.from));
+        if hops.iter().any(|hop| shown_voters.contains(hop.from)) {
+            hops.retain(|hop| shown_voters.contains(hop.from));
         } else {
             hops.drain(..hops.len().saturating_sub(1));
         }
         let stale = election.votes.iter().map(|vote| vote.response).find(|hop| hop.summary.epoch < election.term);
         let stale_vote = stale.map(|hop| Response { from: hop.from, term: hop.summary.epoch });
-        let event = Event::Elected { term: election.term, voters: election.voters, lacks, stale_vote };
-        self.add_with(election.won, event, weight, hops);
+        let event = Event::Elected { term: election.term, voters: election.voters, lacks: missing_entry, stale_vote };
+        self.add_fact_with_hops(election.win, event, weight, hops);
     }
 
     /// Builds the chain for the win in `fact`. If the winner replaced a leader, returns that as the effect whose causes
@@ -132,14 +145,15 @@ impl<'a> Builder<'a> {
     pub fn explain_leader(&mut self, fact: &Fact) -> Option<Effect> {
         let Change::Elected { term } = fact.change else { return None };
         let election = self.election(Some(fact.node), term, fact.step)?;
-        let previous = election.campaign.and_then(|it| self.leadership(term.checked_sub(1)?, it.step));
+        let previous_leadership =
+            election.campaign.and_then(|it| self.latest_leadership(term.checked_sub(1)?, it.step));
         if let Some(campaign) = election.campaign {
-            previous.into_iter().for_each(|leader| self.add_election_reason(campaign, leader));
+            previous_leadership.into_iter().for_each(|leader| self.add_election_reason(campaign, leader));
             self.add_campaign(campaign, ESSENTIAL);
         }
-        let shown = &election.votes[election.votes.len().saturating_sub(VOTES_SHOWN)..];
-        shown.iter().for_each(|vote| self.add_vote(vote.granted, DETAIL));
-        self.add_win(&election, None, shown.iter().map(|vote| vote.granted.node).collect(), ESSENTIAL);
-        previous.map(|leader| Effect::Election { node: leader.node, term: leader.term })
+        let shown_votes = &election.votes[election.votes.len().saturating_sub(VOTES_SHOWN)..];
+        shown_votes.iter().for_each(|vote| self.add_vote(vote.grant, DETAIL));
+        self.add_win(&election, None, shown_votes.iter().map(|vote| vote.grant.node).collect(), ESSENTIAL);
+        previous_leadership.map(|leader| Effect::Election { node: leader.node, term: leader.term })
     }
 }

@@ -5,9 +5,9 @@
 
 use super::builder::{Builder, ESSENTIAL};
 use super::chain::{Event, Link};
-use super::factor::{Factor, Kind, Part, node_of};
+use super::factor::{Factor, FactorKind, Part, node_of};
 use super::journal::Change;
-use super::obstacles::sources;
+use super::obstacles::possible_causes;
 use crate::sim::{Action, Command, Placed};
 
 /// The lasting faults of a run and its actions, up to the last event of a chain.
@@ -23,14 +23,14 @@ const fn describes_action(link: &Link) -> bool {
 }
 
 /// Whether a link says that a part of a fault is in force.
-fn shows(link: &Link, kind: Kind, part: &Part) -> bool {
+fn mentions(link: &Link, kind: FactorKind, part: &Part) -> bool {
     match (link.event, &link.factor) {
         (_, Some(factor)) => factor.kind == kind && factor.parts.contains(part),
         (Event::Unheard { obstacle, nodes, to, since, .. }, _) => {
             let receivers = if to.is_empty() { nodes } else { to };
             kind.disconnects()
-                && sources(obstacle).contains(&kind)
-                && part.acts(&(since..link.step))
+                && possible_causes(obstacle).contains(&kind)
+                && part.is_active_during(&(since..link.step))
                 && nodes.iter().any(|sender| receivers.iter().any(|receiver| part.affects([sender, receiver])))
         }
         _ => link.step == part.step && describes_action(link),
@@ -39,7 +39,7 @@ fn shows(link: &Link, kind: Kind, part: &Part) -> bool {
 
 /// Adds the end of one part of a fault that covers several network links or nodes. Consecutive repairs share one link
 /// of the chain.
-fn add_repair(added: &mut Vec<Link>, kind: Kind, part: Part) {
+fn add_repair(added: &mut Vec<Link>, kind: FactorKind, part: Part) {
     let event = Event::Repaired { kind };
     match added.iter_mut().rfind(|link| link.event == event && link.step + 1 >= part.until) {
         Some(Link { step, factor: Some(factor), .. }) => {
@@ -55,7 +55,7 @@ fn add_repair(added: &mut Vec<Link>, kind: Kind, part: Part) {
 
 impl Endings {
     pub fn new(builder: &Builder<'_>, mut faults: Vec<Factor>, end: u64) -> Self {
-        faults.retain(|factor| factor.kind.lasts());
+        faults.retain(|factor| factor.kind.is_lasting());
         // A node that stops by itself is down like one that has crashed.
         let journal = builder.journal;
         let stops = journal.facts.iter().filter(|fact| matches!(fact.change, Change::Stopped));
@@ -64,8 +64,9 @@ impl Endings {
                 fact.node == stop.node && fact.step > stop.step && matches!(fact.change, Change::Started)
             });
             let action = Command::Crash { replica: stop.node, keep_unflushed: false }.into();
-            let part = restart.map(|restart| Part { action, step: stop.step, until: restart.step, replaces: None });
-            faults.extend(part.map(|part| Factor { kind: Kind::Crash, parts: vec![part] }));
+            let part =
+                restart.map(|restart| Part { action, step: stop.step, until: restart.step, replaced_step: None });
+            faults.extend(part.map(|part| Factor { kind: FactorKind::Crash, parts: vec![part] }));
         }
         Self { faults, actions: builder.session.actions().iter().filter(|placed| placed.step < end).copied().collect() }
     }
@@ -76,32 +77,36 @@ impl Endings {
 
     /// The links to add to a chain, so that it also shows where each of its faults ended or was replaced by another.
     pub fn missing_from(&self, links: &[Link]) -> Vec<Link> {
-        let is_shown = |(factor, part): &(&Factor, Part)| links.iter().any(|link| shows(link, factor.kind, part));
-        let (mut open, mut added): (Vec<_>, Vec<Link>) = (self.parts().filter(is_shown).collect(), Vec::new());
+        let is_shown = |(factor, part): &(&Factor, Part)| links.iter().any(|link| mentions(link, factor.kind, part));
+        let (mut active_parts, mut added): (Vec<_>, Vec<Link>) = (self.parts().filter(is_shown).collect(), Vec::new());
         for placed in &self.actions {
             let (step, action) = (placed.step + 1, placed.command);
-            let ended: Vec<_> = open.extract_if(.., |(_, part)| part.until == step).collect();
+            let ended: Vec<_> = active_parts.extract_if(.., |(_, part)| part.until == step).collect();
             for (&Factor { kind, .. }, part) in ended {
                 // The sentence of a disk stall already says when it expires.
-                if kind == Kind::DiskStall && !matches!(action, Action::StallDisk { .. }) {
+                if kind == FactorKind::DiskStall && !matches!(action, Action::StallDisk { .. }) {
                     continue;
                 }
-                let all = || links.iter().chain(&added);
-                let replacement =
-                    self.parts().find(|(next, first)| first.step == step && [kind, Kind::Crash].contains(&next.kind));
-                if let Some((next, first)) = replacement {
+                let all_links = || links.iter().chain(&added);
+                let replacement = self.parts().find(|(next_factor, next_part)| {
+                    next_part.step == step && [kind, FactorKind::Crash].contains(&next_factor.kind)
+                });
+                if let Some((next_factor, next_part)) = replacement {
                     // Of several replacements in a row, only those that are in force at some link matter.
-                    let is_needed = links.iter().any(|link| (step..first.until).contains(&link.step))
-                        && !all()
-                            .any(|link| !matches!(link.event, Event::Unheard { .. }) && shows(link, next.kind, &first));
-                    added.extend(is_needed.then(|| Link::of_factor(next, ESSENTIAL)));
-                    let followed = next.parts.iter().filter(|&&other| is_needed || other == first);
-                    let new: Vec<_> =
-                        followed.map(|&other| (next, other)).filter(|pair| !open.contains(pair)).collect();
-                    open.extend(new);
+                    let is_needed = links.iter().any(|link| (step..next_part.until).contains(&link.step))
+                        && !all_links().any(|link| {
+                            !matches!(link.event, Event::Unheard { .. }) && mentions(link, next_factor.kind, &next_part)
+                        });
+                    added.extend(is_needed.then(|| Link::of_factor(next_factor, ESSENTIAL)));
+                    let tracked_parts = next_factor.parts.iter().filter(|&&other| is_needed || other == next_part);
+                    let new: Vec<_> = tracked_parts
+                        .map(|&other| (next_factor, other))
+                        .filter(|pair| !active_parts.contains(pair))
+                        .collect();
+                    active_parts.extend(new);
                 } else if kind.is_collective() && action != Command::Heal.into() {
                     add_repair(&mut added, kind, part);
-                } else if !all().any(|link| link.step == step && describes_action(link)) {
+                } else if !all_links().any(|link| link.step == step && describes_action(link)) {
                     added.push(Link::new(step, node_of(action), Event::Other, ESSENTIAL));
                 }
             }

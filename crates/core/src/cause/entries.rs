@@ -6,8 +6,8 @@
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
 use super::chain::{EntryId, Event, Hop, Loss, Obstacle, Premise, Response};
-use super::factor::Kind;
-use super::journal::{Change, Fact, writes};
+use super::factor::FactorKind;
+use super::journal::{Change, Fact, writes_key};
 use super::obstacles::awaits_sync;
 use crate::explain::{entry_on, holders};
 use crate::raft::{Payload, Replica, ReplicaId, ReplicaSet, Verdict};
@@ -19,26 +19,27 @@ const FOLLOWERS_SHOWN: usize = 2;
 const ELECTIONS_MAX: usize = 16;
 
 fn gains(fact: &Fact, entry: EntryId) -> bool {
-    matches!(&fact.change, Change::Gained(all) if all.contains(&entry))
+    matches!(&fact.change, Change::Gained(entries) if entries.contains(&entry))
 }
 
 impl<'a> Builder<'a> {
     /// The event in which a node last lost an entry, up to a step.
-    pub fn loss(&self, node: ReplicaId, entry: EntryId, step: u64) -> Option<&'a Fact> {
-        self.journal
-            .last(step, &|fact| fact.node == node && matches!(&fact.change, Change::Lost(all) if all.contains(&entry)))
+    pub fn last_loss(&self, node: ReplicaId, entry: EntryId, step: u64) -> Option<&'a Fact> {
+        self.journal.last(step, &|fact| {
+            fact.node == node && matches!(&fact.change, Change::Lost(entries) if entries.contains(&entry))
+        })
     }
 
     /// The first event in which any node's commit index covered an offset.
     pub fn first_commit(&self, offset: u64) -> Option<&'a Fact> {
         let fact = self.journal.first(&|fact| matches!(fact.change, Change::Committed { end, .. } if end > offset))?;
-        let was_known = || self.state(fact.step - 1).ever_committed(offset).is_some();
+        let was_known = || self.sim_after(fact.step - 1).ever_committed(offset).is_some();
         (!was_known()).then_some(fact)
     }
 
     /// The entry at an offset of a node's log after a step.
     pub fn entry_of(&self, node: ReplicaId, offset: u64, step: u64) -> Option<EntryId> {
-        entry_on(&self.state(step), node, offset).map(|entry| EntryId::new(offset, entry))
+        entry_on(&self.sim_after(step), node, offset).map(|entry| EntryId::new(offset, entry))
     }
 
     /// The first event in which any node gained an entry.
@@ -50,58 +51,60 @@ impl<'a> Builder<'a> {
     pub fn add_append(&mut self, entry: EntryId, weight: u8) -> Option<&'a Fact> {
         let fact = self.creation(entry)?;
         // The entries of an initial state have no such event.
-        if !holders(&self.state(fact.step - 1), entry.offset, entry.entry()).is_empty()
+        if !holders(&self.sim_after(fact.step - 1), entry.offset, entry.entry()).is_empty()
             || self
-                .state(fact.step)
+                .sim_after(fact.step)
                 .status(fact.node)
-                .is_none_or(|it| it.epoch != entry.term || it.leader.is_some_and(|id| id != fact.node))
-            || self.action(fact.step) == Some(Command::NumberEntries.into())
+                .is_none_or(|status| status.epoch != entry.term || status.leader.is_some_and(|id| id != fact.node))
+            || self.action_at(fact.step) == Some(Command::NumberEntries.into())
         {
             return None;
         }
-        let request = self.journal.hop(fact.step, None).filter(|hop| hop.from.0 >= self.session.sim().replicas());
+        let request =
+            self.journal.handled_message(fact.step, None).filter(|hop| hop.from.0 >= self.session.sim().replicas());
         let is_configuration = matches!(entry.payload, Payload::Members { .. } | Payload::Voters { .. });
-        let voters = |step| self.state(step).votes(fact.node).map(|it| it.voters);
-        let before = is_configuration.then(|| voters(fact.step - 1)).flatten();
-        let replaces = before.filter(|it| it.both().is_none() && Some(*it) != voters(fact.step)).map(|it| it.all());
-        self.add_with(fact, Event::Appended { entry, replaces }, weight, request);
+        let voters = |step| self.sim_after(step).votes(fact.node).map(|votes| votes.voters);
+        let previous_voters = is_configuration.then(|| voters(fact.step - 1)).flatten();
+        let replaces =
+            previous_voters.filter(|it| it.both().is_none() && Some(*it) != voters(fact.step)).map(|it| it.all());
+        self.add_fact_with_hops(fact, Event::Appended { entry, replaces }, weight, request);
         Some(fact)
     }
 
     /// Adds the event in which a follower last stored an entry, up to a step.
     pub fn add_store(&mut self, node: ReplicaId, entry: EntryId, step: u64, weight: u8) {
         let Some(fact) = self.journal.last(step, &|fact| fact.node == node && gains(fact, entry)) else { return };
-        let is_own = self.state(fact.step).status(node).is_some_and(|it| it.leader == Some(node));
-        if let Some(hop) = self.journal.hop(fact.step, None).filter(|_| !is_own) {
-            self.add(fact, Event::Stored { entry, from: hop.from }, weight);
+        let is_leader = self.sim_after(fact.step).status(node).is_some_and(|status| status.leader == Some(node));
+        if let Some(hop) = self.journal.handled_message(fact.step, None).filter(|_| !is_leader) {
+            self.add_fact(fact, Event::Stored { entry, from: hop.from }, weight);
         }
     }
 
     /// Adds the event in which a node's commit index covered an entry, and returns the nodes that stored it then.
     /// `against` is another entry that this commit contradicts.
     pub fn add_commit(&mut self, fact: &Fact, entry: EntryId, against: Option<EntryId>, weight: u8) -> ReplicaSet {
-        let sim = self.state(fact.step);
+        let sim = self.sim_after(fact.step);
         let holders = holders(&sim, entry.offset, entry.entry());
         // After a violation, the node may have committed another entry at this index.
         if holders.is_empty() || self.entry_of(fact.node, entry.offset, fact.step).is_some_and(|own| own != entry) {
             return holders;
         }
         // A leader that is deposed by this very message commits as a follower.
-        let term = |sim: &Sim| sim.status(fact.node).map(|it| it.epoch);
+        let term = |sim: &Sim| sim.status(fact.node).map(|status| status.epoch);
         let is_deposed =
-            term(&self.state(fact.step - 1)) < term(&sim) && sim.leader().is_none_or(|(id, _)| id != fact.node);
+            term(&self.sim_after(fact.step - 1)) < term(&sim) && sim.leader().is_none_or(|(id, _)| id != fact.node);
         let event = if matches!(fact.change, Change::Committed { is_leader: true, .. }) && !is_deposed {
-            let voters = sim.votes(fact.node).map_or_else(|| sim.voters(), |it| it.voters);
+            let voters = sim.votes(fact.node).map_or_else(|| sim.voters(), |votes| votes.voters);
             let is_on_majority = crate::raft::Voters::new(voters.all()).is_majority(holders);
             let peers = sim.replica(fact.node).and_then(Replica::peers).unwrap_or_default();
             let is_miscounted = |hop: &Hop| {
                 !holders.contains(hop.from)
-                    && peers.iter().any(|it| it.id == hop.from && it.matched > Some(entry.offset))
+                    && peers.iter().any(|peer| peer.id == hop.from && peer.matched > Some(entry.offset))
             };
-            let response = self.journal.hop(fact.step, None).filter(is_miscounted);
+            let response = self.journal.handled_message(fact.step, None).filter(is_miscounted);
             Event::Committed {
                 entry,
-                term: sim.status(fact.node).map_or(0, |it| it.epoch),
+                term: sim.status(fact.node).map_or(0, |status| status.epoch),
                 holders,
                 is_on_majority,
                 miscounted: response.map(|hop| Response { from: hop.from, term: hop.summary.epoch }),
@@ -109,9 +112,10 @@ impl<'a> Builder<'a> {
             }
         } else {
             let is_rejection =
-                |what| matches!(what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
+                |kind| matches!(kind, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
             let mut has_rejected = false;
-            if self.journal.hop(fact.step, None).is_some_and(|hop| hop.summary.verdict == Verdict::REQUEST) {
+            if self.journal.handled_message(fact.step, None).is_some_and(|hop| hop.summary.verdict == Verdict::REQUEST)
+            {
                 self.session.visit_traces(fact.step, fact.step, &mut |_, trace| {
                     let mut sent =
                         trace.events.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. }));
@@ -120,13 +124,13 @@ impl<'a> Builder<'a> {
             }
             Event::LearnedCommit { entry, has_rejected, against }
         };
-        self.add(fact, event, weight);
+        self.add_fact(fact, event, weight);
         holders
     }
 
     /// Adds the event in which an entry left a node's log.
     pub fn add_loss(&mut self, fact: &Fact, entry: EntryId, weight: u8) {
-        let how = match (self.action(fact.step), self.journal.hop(fact.step, None)) {
+        let loss = match (self.action_at(fact.step), self.journal.handled_message(fact.step, None)) {
             (Some(Action::Command(Command::Restart { is_wiped: true, .. })), _) => Loss::Wiped,
             (Some(Action::RestartFromBackup { .. }), _) => Loss::Backup,
             (Some(Action::RestartTruncated { .. }), _) => Loss::Damaged,
@@ -134,49 +138,53 @@ impl<'a> Builder<'a> {
             (_, Some(hop)) => Loss::Truncated(hop.from),
             (_, None) => return self.add_with_origins(fact.step, weight, 0),
         };
-        if !matches!(how, Loss::Truncated(_)) {
-            let kinds: &[Kind] = if how == Loss::Unsynced { &[Kind::SyncInterval] } else { &[Kind::DataLoss] };
-            self.observe(kinds, [fact.node; 2], fact.step - 1..fact.step);
+        if !matches!(loss, Loss::Truncated(_)) {
+            let kinds: &[FactorKind] =
+                if loss == Loss::Unsynced { &[FactorKind::SyncInterval] } else { &[FactorKind::DataLoss] };
+            self.add_clue(kinds, [fact.node; 2], fact.step - 1..fact.step);
         }
-        self.add(fact, Event::Lost { entry, how }, weight);
+        self.add_fact(fact, Event::Lost { entry, how: loss }, weight);
     }
 
     /// Explains the commit in `fact`: the leader appended the entry, and enough followers stored it.
     pub fn explain_commit(&mut self, fact: &Fact, entry: EntryId) {
         self.entry = Some(entry);
         self.add_append(entry, ESSENTIAL);
-        let sim = self.state(fact.step);
-        let (term, last) = (sim.status(fact.node).map_or(0, |it| it.epoch), self.journal.hop(fact.step, None));
+        let sim = self.sim_after(fact.step);
+        let (term, last_hop) =
+            (sim.status(fact.node).map_or(0, |status| status.epoch), self.journal.handled_message(fact.step, None));
         // An entry from an earlier term commits with a later one.
         let Change::Committed { end, .. } = fact.change else { return };
-        let counted = self.entry_of(fact.node, end - 1, fact.step).filter(|it| entry.term < term && it.term == term);
-        if let Some(counted) = counted {
-            self.add_append(counted, ESSENTIAL);
+        let deciding_entry =
+            self.entry_of(fact.node, end - 1, fact.step).filter(|it| entry.term < term && it.term == term);
+        if let Some(deciding_entry) = deciding_entry {
+            self.add_append(deciding_entry, ESSENTIAL);
         }
-        let counted = counted.unwrap_or(entry);
-        let others = holders(&sim, counted.offset, counted.entry()).without(ReplicaSet::only(fact.node));
-        let deciding = last.map(|hop| hop.from).filter(|&id| others.contains(id));
-        let followers =
-            deciding.into_iter().chain(others.iter().filter(|&id| Some(id) != deciding && sim.is_voter(id)));
+        let deciding_entry = deciding_entry.unwrap_or(entry);
+        let others = holders(&sim, deciding_entry.offset, deciding_entry.entry()).without(ReplicaSet::only(fact.node));
+        let deciding_follower = last_hop.map(|hop| hop.from).filter(|&id| others.contains(id));
+        let followers = deciding_follower
+            .into_iter()
+            .chain(others.iter().filter(|&id| Some(id) != deciding_follower && sim.is_voter(id)));
         let needed = sim.committers().majority().saturating_sub(1) as usize;
         for follower in followers.take(needed.min(FOLLOWERS_SHOWN)) {
-            self.add_store(follower, counted, fact.step, CONTEXT);
+            self.add_store(follower, deciding_entry, fact.step, CONTEXT);
         }
         self.add_commit(fact, entry, None, ESSENTIAL);
     }
 
     /// Adds the first leader of a later term, up to a step, that lacks an uncommitted entry.
     fn add_successor(&mut self, entry: EntryId, appended: Option<&Fact>, step: u64) {
-        let later =
+        let later_wins =
             self.journal.facts.iter().take_while(|fact| fact.step <= step).filter_map(|fact| match fact.change {
                 Change::Elected { term } if term > entry.term => Some((fact, term)),
                 _ => None,
             });
         let lacks = |(fact, _): &(&Fact, u32)| self.entry_of(fact.node, entry.offset, fact.step) != Some(entry);
-        let Some((fact, term)) = later.take(ELECTIONS_MAX).find(lacks) else { return };
+        let Some((fact, term)) = later_wins.take(ELECTIONS_MAX).find(lacks) else { return };
         let Some(election) = self.election(Some(fact.node), term, fact.step) else { return };
         if let Some(campaign) = election.campaign {
-            self.leadership(entry.term, campaign.step)
+            self.latest_leadership(entry.term, campaign.step)
                 .into_iter()
                 .for_each(|leader| self.add_election_reason(campaign, leader));
             self.add_campaign(campaign, DETAIL);
@@ -193,19 +201,19 @@ impl<'a> Builder<'a> {
 
     /// Adds what kept an entry from the next leader, which need not be what caused the election.
     fn add_failed_replication(&mut self, entry: EntryId, appended: &Fact, elected: &Fact) {
-        let has_left = |it: &Fact| {
-            it.step > appended.step
-                && (it.node == appended.node && matches!(it.change, Change::SteppedDown { .. } | Change::Stopped)
-                    || it.node == elected.node && matches!(it.change, Change::Campaigned { .. }))
+        let ends_replication = |fact: &Fact| {
+            fact.step > appended.step
+                && (fact.node == appended.node && matches!(fact.change, Change::SteppedDown { .. } | Change::Stopped)
+                    || fact.node == elected.node && matches!(fact.change, Change::Campaigned { .. }))
         };
-        let end = self.journal.first(&has_left).map_or(elected.step, |it| it.step.min(elected.step)) - 1;
+        let end = self.journal.first(&ends_replication).map_or(elected.step, |fact| fact.step.min(elected.step)) - 1;
         let period = self.period(appended.node, appended.step..end);
-        let sim = self.state(end);
+        let sim = self.sim_after(end);
         let finding = if awaits_sync(&sim, appended.node, entry.offset) && !sim.is_blocked(appended.node, elected.node)
         {
-            period.state_of(appended.node)
+            period.final_outage(appended.node)
         } else {
-            period.find(elected.node, self.replication())
+            period.main_obstacle(elected.node, self.awaited_replication())
         };
         let is_new = |found| {
             !self.links.iter().any(|link| matches!(link.event, Event::Unheard { obstacle, .. } if obstacle == found))
@@ -219,21 +227,21 @@ impl<'a> Builder<'a> {
     pub fn explain_loss(&mut self, entry: EntryId, removal: Option<&Fact>) {
         self.entry = Some(entry);
         let step = removal.map_or(self.session.position(), |fact| fact.step);
-        let (appended, sim) = (self.add_append(entry, ESSENTIAL), self.state(step));
-        let committed = sim.committed_log();
-        let offset = entry.offset.min(committed.end_offset().saturating_sub(1));
-        let rival = committed.get(offset).map(|it| EntryId::new(offset, it));
-        let is_truncated = removal.is_none_or(|fact| self.journal.hop(fact.step, None).is_some());
+        let (appended, sim) = (self.add_append(entry, ESSENTIAL), self.sim_after(step));
+        let committed_log = sim.committed_log();
+        let offset = entry.offset.min(committed_log.end_offset().saturating_sub(1));
+        let committed_entry = committed_log.get(offset).map(|it| EntryId::new(offset, it));
+        let is_truncated = removal.is_none_or(|fact| self.journal.handled_message(fact.step, None).is_some());
         if is_truncated {
             self.add_successor(entry, appended, step);
         }
-        if let Some((rival, fact)) = rival.zip(self.first_commit(offset)) {
-            if rival == entry {
+        if let Some((committed_entry, fact)) = committed_entry.zip(self.first_commit(offset)) {
+            if committed_entry == entry {
                 self.add_commit(fact, entry, None, ESSENTIAL);
-            } else if is_truncated && (offset == entry.offset || rival.term > entry.term) {
+            } else if is_truncated && (offset == entry.offset || committed_entry.term > entry.term) {
                 // A reader must see that a retry of the same write has succeeded.
-                let is_retry = entry.is_write() && rival.payload == entry.payload;
-                self.add_commit(fact, rival, Some(entry), if is_retry { ESSENTIAL } else { CONTEXT });
+                let is_retry = entry.is_write() && committed_entry.payload == entry.payload;
+                self.add_commit(fact, committed_entry, Some(entry), if is_retry { ESSENTIAL } else { CONTEXT });
             }
         }
         removal.into_iter().for_each(|fact| self.add_loss(fact, entry, ESSENTIAL));
@@ -241,13 +249,13 @@ impl<'a> Builder<'a> {
 
     /// Explains the result of a read by the last write to its key that the node had applied. For a stale read,
     /// `missed_entry` is the committed entry that the result should have reflected.
-    pub fn explain_read(&mut self, fact: &Fact, misses: Option<EntryId>) {
+    pub fn explain_read(&mut self, fact: &Fact, missed_entry: Option<EntryId>) {
         let Change::Read { key, value, applied } = fact.change else { return };
-        let sim = self.state(fact.step);
+        let sim = self.sim_after(fact.step);
         let mut entries = (0..applied).rev().map_while(|at| Some(EntryId::new(at, entry_on(&sim, fact.node, at)?)));
-        if let Some(entry) = entries.find(|entry| writes(entry.payload, key)) {
+        if let Some(entry) = entries.find(|entry| writes_key(entry.payload, key)) {
             self.add_append(entry, DETAIL);
-            let weight = if misses.is_some() { DETAIL } else { ESSENTIAL };
+            let weight = if missed_entry.is_some() { DETAIL } else { ESSENTIAL };
             // After a violation, another entry may have been committed at the same index.
             let is_about_entry = |it: &&Fact| self.entry_of(it.node, entry.offset, it.step) == Some(entry);
             let commit = self.first_commit(entry.offset).filter(is_about_entry);
@@ -261,10 +269,10 @@ impl<'a> Builder<'a> {
             }
         }
         if self.session.base().has_local_reads() {
-            self.add_premise(Premise::LocalReads, misses.is_some());
+            self.add_premise(Premise::LocalReads, missed_entry.is_some());
         } else if self.session.base().protocol.has_leases() && self.session.base().protocol.changes().is_empty() {
             self.add_premise(Premise::LeaseReads, false);
         }
-        self.add(fact, Event::Read { key, value, applied, misses }, ESSENTIAL);
+        self.add_fact(fact, Event::Read { key, value, applied, misses: missed_entry }, ESSENTIAL);
     }
 }

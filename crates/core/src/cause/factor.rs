@@ -13,7 +13,7 @@ use std::ops::Range;
 /// The kind of a [`Factor`]. The order matters: kinds that stay in force until they are ended come first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Kind {
+pub enum FactorKind {
     Crash,
     Shutdown,
     Pause,
@@ -40,9 +40,9 @@ pub enum Kind {
     MembershipChange,
 }
 
-impl Kind {
+impl FactorKind {
     /// Whether it stays in force, like a partition, instead of happening in an instant.
-    pub(super) const fn lasts(self) -> bool {
+    pub(super) const fn is_lasting(self) -> bool {
         (self as u8) < Self::DataLoss as u8
     }
 
@@ -69,7 +69,7 @@ impl Kind {
 
     /// Whether simultaneous actions of this kind form one factor, such as blocking several network links at once.
     pub(super) const fn is_collective(self) -> bool {
-        use Kind::{ApplyTime, BlockedLinks, Latency, MessageLoss, SnapshotTime, SyncInterval, SyncTime};
+        use FactorKind::{ApplyTime, BlockedLinks, Latency, MessageLoss, SnapshotTime, SyncInterval, SyncTime};
         matches!(self, BlockedLinks | MessageLoss | Latency | SyncTime | ApplyTime | SnapshotTime | SyncInterval)
     }
 }
@@ -83,18 +83,18 @@ pub struct Part {
     /// The first position at which it is no longer active. `u64::MAX` if it never ends.
     pub(super) until: u64,
     /// The position of an earlier fault that this one overwrote, as a second partition replaces the first.
-    pub(super) replaces: Option<u64>,
+    pub(super) replaced_step: Option<u64>,
 }
 
 impl Part {
     /// Whether it is active at some time between two positions, both inclusive.
-    pub(super) const fn acts(&self, steps: &Range<u64>) -> bool {
+    pub(super) const fn is_active_during(&self, steps: &Range<u64>) -> bool {
         self.step <= steps.end && self.until > steps.start
     }
 
     /// Whether it disturbs one of two nodes, or the link between them.
     pub(super) fn affects(&self, [one, other]: [ReplicaId; 2]) -> bool {
-        match (self.action.as_command(), self.link()) {
+        match (self.action.as_command(), self.network_link()) {
             (Some(Command::Partition { groups }), _) => groups.are_apart(one, other),
             (_, Some(link)) => link == (one, other) || link == (other, one),
             _ => node_of(self.action).is_none_or(|id| id == one || id == other),
@@ -103,7 +103,7 @@ impl Part {
 
     /// The sender and the receiver, if the action concerns one network link.
     #[must_use]
-    pub fn link(&self) -> Option<(ReplicaId, ReplicaId)> {
+    pub fn network_link(&self) -> Option<(ReplicaId, ReplicaId)> {
         match self.action.as_command()? {
             Command::SetLink { link, .. } => link,
             Command::SetCut { from, to, .. }
@@ -118,7 +118,7 @@ impl Part {
 /// A fault, request or unusual setting that may be a cause. A replay omits it as a whole.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Factor {
-    pub kind: Kind,
+    pub kind: FactorKind,
     /// Never empty.
     pub parts: Vec<Part>,
 }
@@ -132,12 +132,12 @@ impl Factor {
 
     #[must_use]
     pub fn nodes(&self) -> ReplicaSet {
-        let places = self.parts.iter().filter_map(|part| node_of(part.action));
-        places.filter(|id| id.0 < crate::raft::REPLICAS_MAX).collect()
+        let nodes = self.parts.iter().filter_map(|part| node_of(part.action));
+        nodes.filter(|id| id.0 < crate::raft::REPLICAS_MAX).collect()
     }
 
-    pub(super) fn acts(&self, steps: &Range<u64>) -> bool {
-        self.parts.iter().any(|part| part.acts(steps))
+    pub(super) fn is_active_during(&self, steps: &Range<u64>) -> bool {
+        self.parts.iter().any(|part| part.is_active_during(steps))
     }
 
     pub(super) fn is_negligible(&self, run: &Run) -> bool {
@@ -146,21 +146,25 @@ impl Factor {
 
     /// The position of an earlier fault that this factor overwrote, unless that fault is among `omitted`. A replay
     /// without this factor does not restore the earlier fault.
-    pub fn replaced(&self, omitted: &[Self]) -> Option<u64> {
-        let parts = || omitted.iter().chain([self]).filter(|it| it.kind == self.kind).flat_map(|it| &it.parts);
-        self.parts.iter().filter_map(|part| part.replaces).find(|&step| parts().all(|it| it.step != step))
+    pub fn replaced_step(&self, omitted: &[Self]) -> Option<u64> {
+        let parts =
+            || omitted.iter().chain([self]).filter(|factor| factor.kind == self.kind).flat_map(|factor| &factor.parts);
+        self.parts.iter().filter_map(|part| part.replaced_step).find(|&step| parts().all(|part| part.step != step))
     }
 
     /// Whether it takes effect at random, which is true of message loss below 100%.
     pub(super) fn is_random(&self) -> bool {
-        self.kind == Kind::MessageLoss
+        self.kind == FactorKind::MessageLoss
             && matches!(self.parts[0].action, Action::Command(Command::SetLink { conditions, .. }) if conditions.loss_ppm < PPM)
     }
 
     /// Whether it has the kind, the nodes and the time that the clue asks for.
-    pub(super) fn fits(&self, clue: &Clue) -> bool {
+    pub(super) fn explains(&self, clue: &Clue) -> bool {
         clue.kinds.contains(&self.kind)
-            && self.parts.iter().any(|part| part.acts(&clue.steps) && clue.nodes.is_none_or(|it| part.affects(it)))
+            && self
+                .parts
+                .iter()
+                .any(|part| part.is_active_during(&clue.steps) && clue.nodes.is_none_or(|it| part.affects(it)))
     }
 }
 
@@ -168,7 +172,7 @@ impl Factor {
 /// leader and that follower, during the steps before its timeout.
 #[derive(Clone, Debug)]
 pub(super) struct Clue {
-    pub kinds: &'static [Kind],
+    pub kinds: &'static [FactorKind],
     /// The endpoints of a link, or one node twice. `None` matches any nodes.
     pub nodes: Option<[ReplicaId; 2]>,
     pub steps: Range<u64>,
@@ -197,45 +201,53 @@ pub(super) fn high_latency_us(run: &Run) -> u32 {
 }
 
 /// The kinds of the factors that an action introduces. Empty for a harmless action, such as a write.
-pub(super) fn kinds(run: &Run, action: Action) -> Vec<Kind> {
-    let those = |all: &[(Kind, bool)]| all.iter().filter_map(|&(kind, applies)| applies.then_some(kind)).collect();
+pub(super) fn factor_kinds(run: &Run, action: Action) -> Vec<FactorKind> {
+    let applicable =
+        |all: &[(FactorKind, bool)]| all.iter().filter_map(|&(kind, applies)| applies.then_some(kind)).collect();
     vec![match action {
-        Action::SetDurations { durations: it, .. } => {
-            let (sync, apply, snapshot) = (it.sync_us > 0, it.apply_us > 0, it.snapshot_us > 0);
-            return those(&[(Kind::SyncTime, sync), (Kind::ApplyTime, apply), (Kind::SnapshotTime, snapshot)]);
+        Action::SetDurations { durations, .. } => {
+            let (sync, apply, snapshot) = (durations.sync_us > 0, durations.apply_us > 0, durations.snapshot_us > 0);
+            return applicable(&[
+                (FactorKind::SyncTime, sync),
+                (FactorKind::ApplyTime, apply),
+                (FactorKind::SnapshotTime, snapshot),
+            ]);
         }
-        Action::StallDisk { duration_us: 1.., .. } => Kind::DiskStall,
-        Action::SetSyncInterval { interval_us: 1.., .. } => Kind::SyncInterval,
-        Action::RestartFromBackup { .. } | Action::RestartTruncated { .. } => Kind::DataLoss,
-        Action::FailTask { .. } => Kind::Crash,
+        Action::StallDisk { duration_us: 1.., .. } => FactorKind::DiskStall,
+        Action::SetSyncInterval { interval_us: 1.., .. } => FactorKind::SyncInterval,
+        Action::RestartFromBackup { .. } | Action::RestartTruncated { .. } => FactorKind::DataLoss,
+        Action::FailTask { .. } => FactorKind::Crash,
         Action::Command(command) => match command {
-            Command::SetLink { conditions: it, .. } => {
-                let is_slow = it.latency_max_us > high_latency_us(run);
-                return those(&[(Kind::MessageLoss, it.loss_ppm > 0), (Kind::Latency, is_slow)]);
+            Command::SetLink { conditions, .. } => {
+                let is_slow = conditions.latency_max_us > high_latency_us(run);
+                return applicable(&[
+                    (FactorKind::MessageLoss, conditions.loss_ppm > 0),
+                    (FactorKind::Latency, is_slow),
+                ]);
             }
-            Command::Crash { .. } => Kind::Crash,
-            Command::Shutdown { .. } => Kind::Shutdown,
-            Command::Pause { .. } => Kind::Pause,
-            Command::Partition { groups } if groups != Groups::default() => Kind::Partition,
-            Command::SetCut { is_cut: true, .. } => Kind::BlockedLinks,
-            Command::SetHeld { is_held: true, .. } => Kind::HeldMessage,
-            Command::SetClock { rate_ppm, .. } if rate_ppm != PPM => Kind::Clock,
-            Command::Restart { is_wiped: true, .. } => Kind::DataLoss,
-            Command::Drop { .. } => Kind::DroppedMessages,
-            Command::Delay { .. } => Kind::DelayedMessage,
-            Command::Cancel { .. } => Kind::CancelledTask,
+            Command::Crash { .. } => FactorKind::Crash,
+            Command::Shutdown { .. } => FactorKind::Shutdown,
+            Command::Pause { .. } => FactorKind::Pause,
+            Command::Partition { groups } if groups != Groups::default() => FactorKind::Partition,
+            Command::SetCut { is_cut: true, .. } => FactorKind::BlockedLinks,
+            Command::SetHeld { is_held: true, .. } => FactorKind::HeldMessage,
+            Command::SetClock { rate_ppm, .. } if rate_ppm != PPM => FactorKind::Clock,
+            Command::Restart { is_wiped: true, .. } => FactorKind::DataLoss,
+            Command::Drop { .. } => FactorKind::DroppedMessages,
+            Command::Delay { .. } => FactorKind::DelayedMessage,
+            Command::Cancel { .. } => FactorKind::CancelledTask,
             Command::RunNow { event: EventName::Timer { timer, .. } }
                 if matches!(timer.kind, TimerKind::Election | TimerKind::Fetch) =>
             {
-                Kind::ForcedTimeout
+                FactorKind::ForcedTimeout
             }
             Command::RunNow { event: EventName::Timer { .. } }
             | Command::PushBack { event: EventName::Timer { .. }, .. }
             | Command::SetTimeout { .. }
-            | Command::SpaceTimers { .. } => Kind::ChangedTimer,
-            Command::Transfer { .. } => Kind::Transfer,
-            Command::Resign { .. } => Kind::Resignation,
-            Command::ChangeMembers { .. } => Kind::MembershipChange,
+            | Command::SpaceTimers { .. } => FactorKind::ChangedTimer,
+            Command::Transfer { .. } => FactorKind::Transfer,
+            Command::Resign { .. } => FactorKind::Resignation,
+            Command::ChangeMembers { .. } => FactorKind::MembershipChange,
             _ => return Vec::new(),
         },
         _ => return Vec::new(),

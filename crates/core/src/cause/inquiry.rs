@@ -9,7 +9,7 @@ use super::chain::{Effect, EntryId, Event, Link, Premise, Remark, Topic};
 use super::deviation;
 use super::investigation::Investigation;
 use super::journal::{ANY_STEP, Change, EVENTS_MAX, Fact, Journal};
-use super::succession::is_timeout;
+use super::succession::starts_campaign;
 use crate::explain::stall::{Past, Stall, diagnose, without_quorum};
 use crate::explain::{Headline, headline, is_superseded, stored_log};
 use crate::raft::{NoteCategory, ReplicaId, RoleKind};
@@ -39,16 +39,16 @@ pub struct Inquiry {
 }
 
 /// The first write among some entries, or else the first entry.
-fn notable(entries: &[EntryId]) -> Option<EntryId> {
+fn first_write_or_entry(entries: &[EntryId]) -> Option<EntryId> {
     entries.iter().find(|entry| entry.is_write()).or(entries.first()).copied()
 }
 
 /// The topics for which `priority` returns a value, the highest first. Ties keep the order of [`Topic::ALL`].
-fn ranked(urgency: impl Fn(Topic) -> Option<u64>) -> Vec<Topic> {
-    let mut all: Vec<(u64, usize)> =
-        Topic::ALL.into_iter().filter_map(|topic| Some((u64::MAX - urgency(topic)?, topic as usize))).collect();
-    all.sort();
-    all.into_iter().map(|(_, index)| Topic::ALL[index]).collect()
+fn ranked(priority: impl Fn(Topic) -> Option<u64>) -> Vec<Topic> {
+    let mut sort_keys: Vec<(u64, usize)> =
+        Topic::ALL.into_iter().filter_map(|topic| Some((u64::MAX - priority(topic)?, topic as usize))).collect();
+    sort_keys.sort();
+    sort_keys.into_iter().map(|(_, index)| Topic::ALL[index]).collect()
 }
 
 impl Inquiry {
@@ -67,11 +67,14 @@ impl Inquiry {
 
     /// Why the cluster makes no progress, if it makes none.
     pub fn stall(&self) -> Option<Stall> {
-        let run = &self.session;
-        if matches!(headline(run.sim(), None), Headline::TooFew { .. }) {
-            return without_quorum(run.sim());
+        let session = &self.session;
+        if matches!(headline(session.sim(), None), Headline::TooFew { .. }) {
+            return without_quorum(session.sim());
         }
-        diagnose(run.sim(), Past { now_us: run.playhead_us(), marks: run.marks(), commands: run.actions() })
+        diagnose(
+            session.sim(),
+            Past { now_us: session.playhead_us(), marks: session.marks(), actions: session.actions() },
+        )
     }
 
     /// False if the headline has this topic, but names another entry.
@@ -80,41 +83,41 @@ impl Inquiry {
     }
 
     /// The first uncommitted write in the leader's log, or the one that the headline names.
-    fn uncommitted(&self) -> Option<EntryId> {
+    fn uncommitted_write(&self) -> Option<EntryId> {
         let sim = self.session.sim();
         let (leader, _) = sim.leader()?;
-        let (log, known) = (sim.log(leader)?, sim.status(leader)?.committed.unwrap_or(0));
-        let offsets = known.max(sim.committed_log().end_offset())..log.end_offset();
+        let (log, commit_end) = (sim.log(leader)?, sim.status(leader)?.committed.unwrap_or(0));
+        let offsets = commit_end.max(sim.committed_log().end_offset())..log.end_offset();
         let mut entries = offsets.filter_map(|at| Some(EntryId::new(at, log.get(at)?)));
-        entries.find(|it| it.is_write() && self.matches_focus(Topic::Uncommitted, *it))
+        entries.find(|entry| entry.is_write() && self.matches_focus(Topic::Uncommitted, *entry))
     }
 
     fn seeks_votes(&self, id: ReplicaId) -> bool {
         let sim = self.session.sim();
         sim.replica(id)
             .and(sim.status(id))
-            .is_some_and(|it| matches!(it.role, RoleKind::Prospective | RoleKind::Candidate))
+            .is_some_and(|status| matches!(status.role, RoleKind::Prospective | RoleKind::Candidate))
     }
 
     /// Whether the run has begun, and has neither a leader nor a node that seeks votes.
-    fn is_vacant(&self) -> bool {
+    fn has_no_leader_or_candidate(&self) -> bool {
         let sim = self.session.sim();
         self.session.position() > 0 && sim.leader().is_none() && !sim.ids().any(|id| self.seeks_votes(id))
     }
 
     /// A write that a running voter still holds, although it conflicts with the committed log.
-    fn superseded(&self) -> Option<EntryId> {
+    fn superseded_write(&self) -> Option<EntryId> {
         let sim = self.session.sim();
         sim.ids().filter(|&id| sim.is_voter(id) && sim.replica(id).is_some()).find_map(|id| {
             let log = stored_log(sim, id)?;
             let entries = (0..log.end_offset()).rev().map_while(|at| Some(EntryId::new(at, log.get(at)?)));
-            let lost = entries.take_while(|it| is_superseded(sim, it.offset, it.entry()));
-            lost.filter(|it| it.is_write() && self.matches_focus(Topic::Loss, *it)).last()
+            let lost = entries.take_while(|entry| is_superseded(sim, entry.offset, entry.entry()));
+            lost.filter(|entry| entry.is_write() && self.matches_focus(Topic::Loss, *entry)).last()
         })
     }
 
     /// The latest committed write, or the one that the headline names, with the event that first committed it.
-    fn commit(&self) -> Option<(&Fact, EntryId)> {
+    fn committed_write(&self) -> Option<(&Fact, EntryId)> {
         let committed = self.session.sim().committed_log();
         let mut entries = (0..committed.end_offset()).rev().map_while(|at| Some(EntryId::new(at, committed.get(at)?)));
         let entry = entries.find(|entry| entry.is_write() && self.matches_focus(Topic::Commit, *entry))?;
@@ -124,17 +127,17 @@ impl Inquiry {
     /// The fact that a topic is about.
     fn fact(&self, topic: Topic) -> Option<&Fact> {
         if topic == Topic::Commit {
-            return self.commit().map(|(fact, _)| fact);
+            return self.committed_write().map(|(fact, _)| fact);
         }
         if topic == Topic::Election {
-            let is_meant = |id| self.focus.node.is_none_or(|it| it == id) && self.seeks_votes(id);
-            return self.journal.last(ANY_STEP, &|fact| is_timeout(fact) && is_meant(fact.node));
+            let is_in_focus = |id| self.focus.node.is_none_or(|node| node == id) && self.seeks_votes(id);
+            return self.journal.last(ANY_STEP, &|fact| starts_campaign(fact) && is_in_focus(fact.node));
         }
         if topic == Topic::Leader && self.focus.topic == topic {
             let leader = self.session.sim().leader();
             return self.journal.last(
                 ANY_STEP,
-                &|it| matches!(it.change, Change::Elected { term } if leader == Some((it.node, term))),
+                &|fact| matches!(fact.change, Change::Elected { term } if leader == Some((fact.node, term))),
             );
         }
         self.journal.last(ANY_STEP, &|fact| {
@@ -153,11 +156,13 @@ impl Inquiry {
         let (sim, position) = (self.session.sim(), self.session.position());
         let is_vote = |event: &TraceEvent| matches!(event.what, TraceEventKind::Note(note) if matches!(note.summary().theme, NoteCategory::Vote | NoteCategory::VoteRefused));
         match topic {
-            Topic::Violation => sim.violations().first().filter(|it| it.step > self.journal.start).map(|_| u64::MAX),
+            Topic::Violation => {
+                sim.violations().first().filter(|violation| violation.step > self.journal.start).map(|_| u64::MAX)
+            }
             Topic::Stall => self.stall().map(|_| u64::MAX),
-            Topic::Loss if self.superseded().is_some() => Some(position.saturating_sub(1)),
-            Topic::Uncommitted => self.uncommitted().map(|_| position),
-            Topic::Election if self.is_vacant() => Some(position),
+            Topic::Loss if self.superseded_write().is_some() => Some(position.saturating_sub(1)),
+            Topic::Uncommitted => self.uncommitted_write().map(|_| position),
+            Topic::Election if self.has_no_leader_or_candidate() => Some(position),
             Topic::Event if self.session.last_step().iter().any(is_vote) => Some(position),
             Topic::Event => (position > 0).then_some(0),
             _ => self.fact(topic).map(|fact| fact.step),
@@ -177,7 +182,7 @@ impl Inquiry {
         ranked(|topic| {
             let step = self.recency(topic)?;
             Some(match topic {
-                Topic::Loss if self.superseded().is_some() => u64::MAX,
+                Topic::Loss if self.superseded_write().is_some() => u64::MAX,
                 Topic::Event if self.session.sim().leader().is_none() => self.session.position(),
                 Topic::Violation
                 | Topic::Stall
@@ -196,13 +201,13 @@ impl Inquiry {
     #[must_use]
     pub fn topics(&self) -> Vec<Topic> {
         let position = self.session.position();
-        let urgency = |topic| {
+        let priority = |topic| {
             let step = self.recency(topic)?;
             // While the headline only names the leader, what has just happened is of more interest.
-            let is_news = self.focus.topic == Topic::Leader
+            let has_just_happened = self.focus.topic == Topic::Leader
                 && step == position
                 && !matches!(topic, Topic::Uncommitted | Topic::Commit);
-            Some(step.max(if is_news {
+            Some(step.max(if has_just_happened {
                 position + 2
             } else if topic == self.focus.topic {
                 position + 1
@@ -210,26 +215,26 @@ impl Inquiry {
                 0
             }))
         };
-        ranked(urgency)
+        ranked(priority)
     }
 
     /// The node and the entry that a topic is about, without the cost of its chain.
     #[must_use]
     pub fn subject(&self, topic: Topic) -> (Option<ReplicaId>, Option<EntryId>) {
         match (topic, self.fact(topic)) {
-            (Topic::Loss, _) if let Some(entry) = self.superseded() => (None, Some(entry)),
-            (_, Some(Fact { node, change: Change::Lost(all), .. })) => {
-                let named = all.iter().find(|it| it.is_write() && self.matches_focus(topic, **it));
-                (Some(*node), named.copied().or_else(|| notable(all)))
+            (Topic::Loss, _) if let Some(entry) = self.superseded_write() => (None, Some(entry)),
+            (_, Some(Fact { node, change: Change::Lost(entries), .. })) => {
+                let named = entries.iter().find(|entry| entry.is_write() && self.matches_focus(topic, **entry));
+                (Some(*node), named.copied().or_else(|| first_write_or_entry(entries)))
             }
-            (Topic::Uncommitted, _) => (None, self.uncommitted()),
-            (Topic::Commit, Some(fact)) => (Some(fact.node), self.commit().map(|(_, entry)| entry)),
+            (Topic::Uncommitted, _) => (None, self.uncommitted_write()),
+            (Topic::Commit, Some(fact)) => (Some(fact.node), self.committed_write().map(|(_, entry)| entry)),
             (_, fact) => (fact.map(|fact| fact.node), None),
         }
     }
 
     /// Adds the links of a topic, and returns the effect that faults may have caused.
-    fn follow(&self, topic: Topic, builder: &mut Builder<'_>) -> Option<Effect> {
+    fn build_chain(&self, topic: Topic, builder: &mut Builder<'_>) -> Option<Effect> {
         let (sim, position, fact) = (self.session.sim(), self.session.position(), self.fact(topic));
         match topic {
             Topic::Violation => {
@@ -248,11 +253,11 @@ impl Inquiry {
                 return Some(Effect::StepDown { node: leader.node, term: leader.term });
             }
             Topic::Leader => return builder.explain_leader(fact?),
-            Topic::Uncommitted => return builder.explain_wait(self.uncommitted()?),
-            Topic::Election if self.is_vacant() => return builder.explain_vacancy(),
+            Topic::Uncommitted => return builder.explain_uncommitted(self.uncommitted_write()?),
+            Topic::Election if self.has_no_leader_or_candidate() => return builder.explain_no_leader(),
             Topic::Election => return builder.explain_campaign(fact?),
             Topic::Read => builder.explain_read(fact?, None),
-            Topic::Commit => builder.explain_commit(fact?, self.commit()?.1),
+            Topic::Commit => builder.explain_commit(fact?, self.committed_write()?.1),
             Topic::Event => {
                 builder.add_with_origins(Some(position).filter(|&it| it > 0)?, ESSENTIAL, 2);
                 let failures =
@@ -278,12 +283,12 @@ impl Inquiry {
 
     /// Whether the standard rules would give the same answer: a majority has an entry of its leader's term, or no
     /// majority can communicate.
-    fn is_standard(&self, builder: &Builder<'_>, topic: Topic, effect: Option<Effect>) -> bool {
+    fn holds_under_standard_rules(&self, builder: &Builder<'_>, topic: Topic, effect: Option<Effect>) -> bool {
         let is_ordinary_commit = |link: &Link| match link.event {
             Event::Committed { entry, term, holders, miscounted: None, .. } if entry.term == term => link
                 .node
-                .and_then(|id| builder.state(link.step).votes(id))
-                .is_some_and(|it| it.voters.both().is_none() && it.voters.is_majority(holders)),
+                .and_then(|id| builder.sim_after(link.step).votes(id))
+                .is_some_and(|votes| votes.voters.both().is_none() && votes.voters.is_majority(holders)),
             _ => false,
         };
         self.session.base().protocol.quorum().is_none()
@@ -298,13 +303,14 @@ impl Inquiry {
     pub fn investigate(&self, topic: Topic) -> Option<Investigation> {
         let session = &self.session;
         let mut builder = Builder::new(session, &self.journal);
-        let effect = self.follow(topic, &mut builder);
+        let effect = self.build_chain(topic, &mut builder);
         let end = builder.links.iter().map(|link| link.step).max()?;
-        let is_changed = !session.base().protocol.changes().is_empty() && !self.is_standard(&builder, topic, effect);
+        let has_changed_rules =
+            !session.base().protocol.changes().is_empty() && !self.holds_under_standard_rules(&builder, topic, effect);
         let is_marked =
-            is_changed && effect == Some(Effect::Violation) && self.add_deviation(&mut builder, end).is_some();
+            has_changed_rules && effect == Some(Effect::Violation) && self.add_deviation(&mut builder, end).is_some();
         // Once a changed rule has acted, a reader must not take the events for those of the standard protocol.
-        if is_changed && !is_marked && (end > COMPARED_EVENTS_MAX || deviation::first(session, end).is_some()) {
+        if has_changed_rules && !is_marked && (end > COMPARED_EVENTS_MAX || deviation::first(session, end).is_some()) {
             builder.add_premise(Premise::ChangedRules, false);
         }
         Some(Investigation::new(builder, topic, effect, end))

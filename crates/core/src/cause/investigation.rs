@@ -4,11 +4,11 @@
 //! The events are known at once. Finding out which factors are causes takes many replays, so the caller shows a
 //! provisional chain and calls [`Investigation::advance`] until it is finished.
 
-use super::blame::{Progress, REPLAYED_EVENTS_MAX, Search};
+use super::blame::{CauseSearch, Progress, REPLAYED_EVENTS_MAX};
 use super::builder::{Builder, CONTEXT, ESSENTIAL};
 use super::chain::{Blame, Chain, Effect, Event, Link, Obstacle, Remark, SENTENCES_MAX, Topic};
 use super::endings::Endings;
-use super::factor::{Factor, Kind};
+use super::factor::{Factor, FactorKind};
 use super::replay::Replay;
 use crate::session::Session;
 
@@ -20,17 +20,17 @@ pub struct Investigation {
     /// The links without factors, before the chain was shortened.
     links: Vec<Link>,
     endings: Endings,
-    search: Option<Search>,
+    search: Option<CauseSearch>,
     is_finished: bool,
 }
 
 /// The link that shows a factor, which is added if there is none.
-fn link_of<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Link {
+fn find_or_add_link<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Link {
     let (kind, step, nodes) = (factor.kind, factor.step(), factor.nodes());
     for link in links.iter_mut() {
         // "Node 1 crashes" says more than "node 1 is down".
         if let Event::Unheard { obstacle, nodes: subjects, .. } = &mut link.event
-            && matches!((*obstacle, kind), (Obstacle::Down, Kind::Crash) | (Obstacle::Paused, Kind::Pause))
+            && matches!((*obstacle, kind), (Obstacle::Down, FactorKind::Crash) | (Obstacle::Paused, FactorKind::Pause))
         {
             *subjects = subjects.without(nodes);
             link.node = subjects.iter().next();
@@ -38,18 +38,18 @@ fn link_of<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Link {
     }
     links.retain(|link| match link.event {
         Event::Unheard { nodes, .. } => !nodes.is_empty(),
-        event => (link.step, event, kind) != (step, Event::Other, Kind::Crash),
+        event => (link.step, event, kind) != (step, Event::Other, FactorKind::Crash),
     });
-    let tells_it = |link: &Link| {
+    let describes_factor = |link: &Link| {
         link.factor.as_ref() == Some(factor)
             || link.step == step
                 && matches!(
                     (link.event, kind),
-                    (Event::Lost { .. }, Kind::Crash | Kind::DataLoss)
-                        | (Event::StartedElection { .. }, Kind::ForcedTimeout)
+                    (Event::Lost { .. }, FactorKind::Crash | FactorKind::DataLoss)
+                        | (Event::StartedElection { .. }, FactorKind::ForcedTimeout)
                 )
     };
-    let index = links.iter().position(tells_it).unwrap_or_else(|| {
+    let index = links.iter().position(describes_factor).unwrap_or_else(|| {
         links.retain(|link| (link.step, link.event) != (step, Event::Other));
         // A factor precedes the other links of its step.
         let index = links.iter().take_while(|link| link.factor.is_some()).count();
@@ -93,36 +93,38 @@ impl Investigation {
     /// Builds the provisional chain, and prepares the search for the causes of `effect`. `end` is the position after
     /// the effect.
     pub(super) fn new(builder: Builder<'_>, topic: Topic, effect: Option<Effect>, end: u64) -> Self {
-        let search = effect.and_then(|effect| builder.search(effect, end));
+        let search = effect.and_then(|effect| builder.search_for_causes(effect, end));
         // Until causes are established, the chain shows the factors whose effects it has observed, and claims nothing.
-        let (mut links, mut shown) = (builder.links.clone(), builder.links.clone());
-        let all = builder.factors(&(builder.journal.start..end));
-        let is_aftermath = |it: &Factor| {
-            !it.is_negligible(builder.session.base()) && builder.aftermath.iter().any(|clue| it.fits(clue))
+        let (mut links, mut provisional_links) = (builder.links.clone(), builder.links.clone());
+        let factors = builder.factors(&(builder.journal.start..end));
+        let is_circumstance = |factor: &Factor| {
+            !factor.is_negligible(builder.session.base())
+                && builder.circumstances.iter().any(|clue| factor.explains(clue))
         };
-        for factor in all.iter().filter(|it| builder.has_observed(it) || is_aftermath(it)) {
+        for factor in factors.iter().filter(|factor| builder.has_observed(factor) || is_circumstance(factor)) {
             // A violation has many events of its own, and a tolerated fault is only their context.
-            let is_context = topic == Topic::Violation && !matches!(factor.kind, Kind::DataLoss | Kind::SyncInterval);
-            let link = link_of(&mut shown, factor);
+            let is_context =
+                topic == Topic::Violation && !matches!(factor.kind, FactorKind::DataLoss | FactorKind::SyncInterval);
+            let link = find_or_add_link(&mut provisional_links, factor);
             link.weight = if is_context { link.weight } else { ESSENTIAL };
             // The headline of a stall counts every stopped node, even if a replay cannot tell its faults apart.
-            if factor.kind.is_request() || is_aftermath(factor) || effect == Some(Effect::NoQuorum) {
-                link_of(&mut links, factor).weight = ESSENTIAL;
+            if factor.kind.is_request() || is_circumstance(factor) || effect == Some(Effect::NoQuorum) {
+                find_or_add_link(&mut links, factor).weight = ESSENTIAL;
             }
         }
-        let may_hinder = |it: &&Factor| {
-            effect == Some(Effect::Stall) && !it.is_negligible(builder.session.base())
-                || topic == Topic::Election && (it.kind.disconnects() || it.kind == Kind::MessageLoss)
+        let may_hinder = |factor: &&Factor| {
+            effect == Some(Effect::Stall) && !factor.is_negligible(builder.session.base())
+                || topic == Topic::Election && (factor.kind.disconnects() || factor.kind == FactorKind::MessageLoss)
         };
         let now = builder.session.position();
-        for factor in all.iter().filter(may_hinder).filter(|it| it.acts(&(now..now))) {
-            link_of(&mut shown, factor);
+        for factor in factors.iter().filter(may_hinder).filter(|factor| factor.is_active_during(&(now..now))) {
+            find_or_add_link(&mut provisional_links, factor);
         }
-        let endings = Endings::new(&builder, all, end);
+        let endings = Endings::new(&builder, factors, end);
         let chain = Chain {
             topic,
             entry: builder.entry,
-            links: shorten(shown, &endings),
+            links: shorten(provisional_links, &endings),
             blame: None,
             has_untested_faults: false,
         };
@@ -137,9 +139,9 @@ impl Investigation {
     /// Replaces the provisional chain with one that shows the established causes.
     fn mark_causes(&mut self, blame: Blame) {
         let mut links = std::mem::take(&mut self.links);
-        links.retain(|link| link.factor.as_ref().is_none_or(|it| !blame.causes.contains(it)));
+        links.retain(|link| link.factor.as_ref().is_none_or(|factor| !blame.causes.contains(factor)));
         for (number, factor) in (1..).zip(&blame.causes) {
-            let link = link_of(&mut links, factor);
+            let link = find_or_add_link(&mut links, factor);
             (link.is_cause, link.weight) = (true, ESSENTIAL);
             link.remark = (number == blame.causes.len()).then_some(Remark::Blame);
         }
@@ -165,11 +167,11 @@ impl Investigation {
 
     /// The run without some of the chain's causes. It leaves the original run at [`Blame::start`].
     #[must_use]
-    pub fn without(&self, causes: &[Factor]) -> Option<Session> {
+    pub fn replay_without(&self, causes: &[Factor]) -> Option<Session> {
         let episode = &self.search.as_ref()?.episode;
         let mut replay = Replay::new(episode, causes.to_vec(), 0);
         replay.advance(episode, &mut { REPLAYED_EVENTS_MAX })?;
-        replay.run.look_back();
-        Some(replay.run)
+        replay.session.look_back();
+        Some(replay.session)
     }
 }

@@ -38,7 +38,7 @@ pub(super) struct Trigger {
     /// Whether the user made the timer fire.
     pub is_forced: bool,
     /// A TimeoutNow or EndQuorumEpoch request.
-    pub told_by: Option<Hop>,
+    pub handover_request: Option<Hop>,
 }
 
 /// What happened to a node.
@@ -107,7 +107,7 @@ pub(super) struct Journal {
     /// The leader at its start, with its term.
     pub first_leader: Option<(ReplicaId, u32)>,
     /// The positions after the actions that a node refused.
-    pub refused: Vec<u64>,
+    pub refused_steps: Vec<u64>,
     /// One for each position from `start`.
     instants: Vec<Instant>,
 }
@@ -121,7 +121,7 @@ struct Instant {
 
 /// The state of a node that is kept from one step to the next.
 #[derive(Clone, Default)]
-struct Node {
+struct NodeState {
     log: Vec<Entry>,
     term: u32,
     committed: u64,
@@ -131,18 +131,18 @@ struct Node {
     /// The messages that have arrived and wait for the node's work.
     inbox: Vec<Hop>,
     /// The end of the last entry whose own result the node has sent to a client.
-    answered: u64,
+    answered_end: u64,
 }
 
 /// Builds a journal from the successive states of a cluster.
 #[derive(Default)]
 struct Recorder {
     journal: Journal,
-    nodes: Vec<Node>,
+    nodes: Vec<NodeState>,
     /// The step that sent each message, by sender, receiver and message number.
-    sent: BTreeMap<(ReplicaId, ReplicaId, u32), u64>,
+    sent_steps: BTreeMap<(ReplicaId, ReplicaId, u32), u64>,
     /// The keys that clients have read, the latest last.
-    keys: Vec<u16>,
+    read_keys: Vec<u16>,
     instant: Instant,
 }
 
@@ -169,12 +169,12 @@ impl Recorder {
     }
 
     /// Records the step that `sim` has just taken. The first call only establishes the initial state.
-    fn observe(&mut self, sim: &Sim) {
+    fn record_step(&mut self, sim: &Sim) {
         let (step, trace) = (sim.steps(), sim.last_trace());
-        let is_action =
-            trace.action().is_some() || trace.events.iter().any(|it| matches!(it.what, TraceEventKind::Command(_)));
+        let is_action = trace.action().is_some()
+            || trace.events.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));
         let is_first = self.nodes.is_empty();
-        self.nodes.resize(sim.replicas().into(), Node::default());
+        self.nodes.resize(sim.replicas().into(), NodeState::default());
         if self.instant.at_us != sim.now_us() {
             self.instant = Instant { at_us: sim.now_us(), events: 0 };
         }
@@ -182,23 +182,23 @@ impl Recorder {
         self.journal.instants.push(self.instant);
         let stays_down = |(_, note)| matches!(note, ExtendedNote::NoBackup | ExtendedNote::EntryNotInLog { .. });
         if is_action
-            && (matches!(trace.events.last().map(|it| it.what), Some(TraceEventKind::Refused(_)))
+            && (matches!(trace.events.last().map(|event| event.what), Some(TraceEventKind::Refused(_)))
                 || trace.notes().any(stays_down))
         {
-            self.journal.refused.push(step);
+            self.journal.refused_steps.push(step);
         }
         for event in trace.events {
-            self.read(sim, event.replica, event.what);
+            self.record_event(sim, event.replica, event.what);
         }
         for id in sim.ids().filter(|&id| is_first || is_action || trace.involves(id)) {
-            self.compare(sim, id);
+            self.record_state_changes(sim, id);
         }
         // An answer follows the commit that allows it.
         for event in trace.events {
             if let TraceEventKind::Note(note) = event.what
                 && let Some(ClientResponse::Done { offset, value }) = note.answer()
             {
-                self.answer(sim, event.replica, offset, value);
+                self.record_read(sim, event.replica, offset, value);
             }
         }
         if is_first {
@@ -207,14 +207,15 @@ impl Recorder {
         }
     }
 
-    fn read(&mut self, sim: &Sim, id: ReplicaId, what: TraceEventKind) {
+    fn record_event(&mut self, sim: &Sim, id: ReplicaId, kind: TraceEventKind) {
         let step = sim.steps();
-        match what {
-            TraceEventKind::Sent { to, number, .. } => _ = self.sent.insert((id, to, number), step),
+        match kind {
+            TraceEventKind::Sent { to, number, .. } => _ = self.sent_steps.insert((id, to, number), step),
             TraceEventKind::Delivered { from, number, summary, is_wasted: false } => {
-                if let (Some(node), Some(&sent)) = (self.nodes.get_mut(id.index()), self.sent.get(&(from, id, number)))
+                if let (Some(node), Some(&sent_steps)) =
+                    (self.nodes.get_mut(id.index()), self.sent_steps.get(&(from, id, number)))
                 {
-                    node.inbox.push(Hop { from, to: id, number, sent, delivered: step, summary });
+                    node.inbox.push(Hop { from, to: id, number, sent: sent_steps, delivered: step, summary });
                 }
             }
             TraceEventKind::Task { kind: TaskKind::Message(from), .. } => {
@@ -224,7 +225,7 @@ impl Recorder {
                 }
             }
             TraceEventKind::Task { kind: TaskKind::Poll | TaskKind::Request, .. } => {
-                let is_poll = matches!(what, TraceEventKind::Task { kind: TaskKind::Poll, .. });
+                let is_poll = matches!(kind, TraceEventKind::Task { kind: TaskKind::Poll, .. });
                 let is_handled = |hop: &mut Hop| is_poll || hop.from.0 >= sim.replicas();
                 self.journal
                     .hops
@@ -237,27 +238,30 @@ impl Recorder {
             TraceEventKind::Command(
                 Command::Ask { ask: StateMachineRequest::Read { key }, .. } | Command::ClientRead { key, .. },
             ) => {
-                self.keys.retain(|&other| other != key);
-                self.keys.push(key);
+                self.read_keys.retain(|&other| other != key);
+                self.read_keys.push(key);
             }
-            TraceEventKind::Note(note) => self.note(sim, id, note),
+            TraceEventKind::Note(note) => self.record_note(sim, id, note),
             _ => {}
         }
     }
 
     /// Records the change of role or the vote that a node's note reports.
-    fn note(&mut self, sim: &Sim, id: ReplicaId, note: AnyNote) {
+    fn record_note(&mut self, sim: &Sim, id: ReplicaId, note: AnyNote) {
         let node = &mut self.nodes[id.index()];
         let (log, term) = (log_end(&node.log), node.term);
         if let Some(role) = note.role_change() {
-            let is_told =
+            let is_handover =
                 |hop: &Hop| is_resignation(hop) || role.to == RoleKind::Candidate && reason_code(note) == "told";
-            node.trigger.told_by = self.journal.hop(sim.steps(), None).filter(is_told).or(node.trigger.told_by);
+            node.trigger.handover_request =
+                self.journal.handled_message(sim.steps(), None).filter(is_handover).or(node.trigger.handover_request);
             let trigger = node.trigger;
             // The trigger of a pre-vote is also that of the election that follows it.
             if role.to != RoleKind::Prospective {
-                node.trigger =
-                    role.from.map(|_| Trigger { is_forced: false, told_by: None, ..trigger }).unwrap_or_default();
+                node.trigger = role
+                    .from
+                    .map(|_| Trigger { is_forced: false, handover_request: None, ..trigger })
+                    .unwrap_or_default();
             }
             if role.from == Some(RoleKind::Leader) {
                 self.push(sim, id, Change::SteppedDown { term, later_term: role.epoch, note });
@@ -283,34 +287,41 @@ impl Recorder {
     }
 
     /// Records how a node's log and commit index have changed.
-    fn compare(&mut self, sim: &Sim, id: ReplicaId) {
+    fn record_state_changes(&mut self, sim: &Sim, id: ReplicaId) {
         let Some(status) = sim.status(id) else { return };
         let (node, is_running) = (&mut self.nodes[id.index()], sim.replica(id).is_some());
         let end = stored_log(sim, id).map_or(0, Log::end_offset);
-        let mut same = node.log.len().min(usize::try_from(end).unwrap_or(usize::MAX));
-        while same > 0 && entry_on(sim, id, same as u64 - 1).is_some_and(|it| !is_same(it, node.log[same - 1])) {
-            same -= 1;
+        let mut common_length = node.log.len().min(usize::try_from(end).unwrap_or(usize::MAX));
+        while common_length > 0
+            && entry_on(sim, id, common_length as u64 - 1)
+                .is_some_and(|entry| !is_same(entry, node.log[common_length - 1]))
+        {
+            common_length -= 1;
         }
-        let lost: Vec<_> = (same as u64..).zip(node.log.drain(same..)).map(|(at, it)| EntryId::new(at, it)).collect();
+        let lost: Vec<_> = (common_length as u64..)
+            .zip(node.log.drain(common_length..))
+            .map(|(at, entry)| EntryId::new(at, entry))
+            .collect();
         let gained: Vec<_> =
-            (same as u64..end).map_while(|at| Some(EntryId::new(at, entry_on(sim, id, at)?))).collect();
-        node.log.extend(gained.iter().map(|it| it.entry()));
+            (common_length as u64..end).map_while(|at| Some(EntryId::new(at, entry_on(sim, id, at)?))).collect();
+        node.log.extend(gained.iter().map(|entry| entry.entry()));
         let committed = status.committed.filter(|_| is_running).unwrap_or(0);
         let (start, is_leader) = (node.committed, node.is_leader || status.role == RoleKind::Leader);
         (node.term, node.committed, node.is_leader) =
             (status.epoch, committed, is_running && status.role == RoleKind::Leader);
-        let heard = self.journal.hops.last().filter(|(step, hop)| *step == sim.steps() && hop.to == id);
+        let handled = self.journal.hops.last().filter(|(step, hop)| *step == sim.steps() && hop.to == id);
         if let Some((step, hop)) =
-            heard.filter(|(_, hop)| status.leader == Some(hop.from) && hop.summary.epoch == status.epoch)
+            handled.filter(|(_, hop)| status.leader == Some(hop.from) && hop.summary.epoch == status.epoch)
         {
             node.trigger.contact = Some(Contact { leader: hop.from, step: *step, at_us: sim.now_us(), sent: hop.sent });
             if is_replication(hop.summary) {
                 node.trigger.replication = node.trigger.contact;
             }
-            node.trigger.told_by =
-                Some(*hop).filter(is_resignation).or(node.trigger.told_by.filter(|it| it.from == hop.from));
+            node.trigger.handover_request =
+                Some(*hop).filter(is_resignation).or(node.trigger.handover_request.filter(|it| it.from == hop.from));
         }
-        if !sim.has_unfinished_work(id) && sim.raft_client(id).is_none_or(|it| it.next_due_us() > sim.now_us()) {
+        if !sim.has_unfinished_work(id) && sim.raft_client(id).is_none_or(|client| client.next_due_us() > sim.now_us())
+        {
             node.inbox.clear();
         }
         if std::mem::replace(&mut node.is_running, is_running) != is_running {
@@ -329,25 +340,26 @@ impl Recorder {
 
     /// Records a response to a client if it answers a read. A response does not name its request, so it counts as a
     /// read unless it is the result of the last applied entry. The key is inferred from the value.
-    fn answer(&mut self, sim: &Sim, id: ReplicaId, applied: u64, value: Option<u64>) {
+    fn record_read(&mut self, sim: &Sim, id: ReplicaId, applied: u64, value: Option<u64>) {
         let node = &mut self.nodes[id.index()];
         let log = node.log.get(..usize::try_from(applied).unwrap_or(usize::MAX)).unwrap_or(&node.log);
-        let has_result = log.last().is_some_and(|it| matches!(it.payload, Payload::Register | Payload::Add { .. }));
-        if has_result && std::mem::replace(&mut node.answered, applied) != applied {
+        let has_result =
+            log.last().is_some_and(|entry| matches!(entry.payload, Payload::Register | Payload::Add { .. }));
+        if has_result && std::mem::replace(&mut node.answered_end, applied) != applied {
             return;
         }
-        let fits = |key: &u16| match log.iter().rev().find(|entry| writes(entry.payload, *key)) {
+        let has_this_value = |key: &u16| match log.iter().rev().find(|entry| writes_key(entry.payload, *key)) {
             Some(Entry { payload: Payload::Set { value: set, .. }, .. }) => value == Some(*set),
             last => last.is_some() == value.is_some(),
         };
-        if let Some(key) = self.keys.iter().copied().rfind(fits) {
+        if let Some(key) = self.read_keys.iter().copied().rfind(has_this_value) {
             self.push(sim, id, Change::Read { key, value, applied });
         }
     }
 }
 
 /// Whether an entry changes the value of a key.
-pub(super) const fn writes(payload: Payload, wanted: u16) -> bool {
+pub(super) const fn writes_key(payload: Payload, wanted: u16) -> bool {
     matches!(payload, Payload::Set { key, .. } | Payload::Add { key, .. } if key == wanted)
 }
 
@@ -356,7 +368,7 @@ impl Journal {
     pub fn of(session: &Session) -> Self {
         let mut recorder = Recorder::default();
         recorder.journal.start = session.position().saturating_sub(EVENTS_MAX);
-        session.visit_states(recorder.journal.start, session.position(), &mut |sim| recorder.observe(sim));
+        session.visit_states(recorder.journal.start, session.position(), &mut |sim| recorder.record_step(sim));
         recorder.journal
     }
 
@@ -370,7 +382,7 @@ impl Journal {
     }
 
     /// The last message that a step handled, or the last one from a sender.
-    pub fn hop(&self, step: u64, from: Option<ReplicaId>) -> Option<Hop> {
+    pub fn handled_message(&self, step: u64, from: Option<ReplicaId>) -> Option<Hop> {
         let earlier = self.hops[..self.hops.partition_point(|&(at, _)| at <= step)].iter().rev();
         earlier.take_while(|&&(at, _)| at == step).map(|&(_, hop)| hop).find(|hop| from.is_none_or(|id| id == hop.from))
     }

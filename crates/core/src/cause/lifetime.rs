@@ -4,7 +4,7 @@
 //! For example, a crash lasts until that node restarts, a second partition replaces the first, and setting the same
 //! latency again continues the existing factor.
 
-use super::factor::{Factor, Kind, Part, kinds};
+use super::factor::{Factor, FactorKind, Part, factor_kinds};
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
 use crate::session::Session;
@@ -13,13 +13,13 @@ use std::ops::Range;
 
 /// An action, or an initial setting, which has no time.
 #[derive(Clone, Copy)]
-struct Timed {
+struct TimedAction {
     action: Action,
     step: u64,
     at_us: Option<u64>,
 }
 
-impl Timed {
+impl TimedAction {
     /// When it ends by itself. Only a disk stall does.
     fn expiry_us(self) -> Option<u64> {
         let Action::StallDisk { duration_us, .. } = self.action else { return None };
@@ -28,7 +28,7 @@ impl Timed {
 }
 
 /// Whether a later action ends or replaces a lasting one.
-fn ends(fault: Action, later: Action) -> bool {
+fn is_ended_by(fault: Action, later: Action) -> bool {
     use Command::{Crash, Heal, Partition, Pause, Restart, Resume, SetClock, SetCut, SetHeld, SetLink, Shutdown};
     let is_same_node = fault.place() == later.place();
     // A failed task leaves its node down, like a crash.
@@ -55,7 +55,7 @@ fn ends(fault: Action, later: Action) -> bool {
 }
 
 /// An action with its node or link blanked out, so that the same setting for different targets compares equal.
-fn value(mut action: Action) -> Action {
+fn without_target(mut action: Action) -> Action {
     match &mut action {
         Action::SetDurations { replica, .. } | Action::SetSyncInterval { replica, .. } => *replica = ReplicaId(0),
         Action::Command(Command::SetLink { link, .. }) => *link = None,
@@ -66,35 +66,38 @@ fn value(mut action: Action) -> Action {
 }
 
 /// Whether two actions give one setting the same value.
-fn agree(kind: Kind, one: Action, other: Action) -> bool {
+fn set_same_value(kind: FactorKind, one: Action, other: Action) -> bool {
     use Command::SetLink;
     match (one, other) {
         (Action::Command(SetLink { conditions: a, .. }), Action::Command(SetLink { conditions: b, .. })) => {
             match kind {
-                Kind::MessageLoss => a.loss_ppm == b.loss_ppm,
+                FactorKind::MessageLoss => a.loss_ppm == b.loss_ppm,
                 _ => (a.latency_min_us, a.latency_max_us) == (b.latency_min_us, b.latency_max_us),
             }
         }
         (Action::SetDurations { durations: a, .. }, Action::SetDurations { durations: b, .. }) => match kind {
-            Kind::SyncTime => (a.sync_us, a.sync_mode) == (b.sync_us, b.sync_mode),
-            Kind::ApplyTime => a.apply_us == b.apply_us,
+            FactorKind::SyncTime => (a.sync_us, a.sync_mode) == (b.sync_us, b.sync_mode),
+            FactorKind::ApplyTime => a.apply_us == b.apply_us,
             _ => a.snapshot_us == b.snapshot_us,
         },
-        _ => matches!(kind, Kind::SyncInterval | Kind::Clock | Kind::Partition) && one == other,
+        _ => matches!(kind, FactorKind::SyncInterval | FactorKind::Clock | FactorKind::Partition) && one == other,
     }
 }
 
 /// The indexes of the actions whose values an action overwrites, the latest first.
-fn overwritten(earlier: &[Timed], action: Action) -> Vec<usize> {
+fn overwritten(earlier: &[TimedAction], action: Action) -> Vec<usize> {
     let mut found: Vec<usize> = Vec::new();
     // Only a setting for all links can overwrite several actions.
     let is_for_all = matches!(action, Action::Command(Command::SetLink { link: None, .. }));
     for (index, it) in earlier.iter().enumerate().rev() {
-        if ends(action, it.action) {
+        if is_ended_by(action, it.action) {
             found.push(index);
             break;
         }
-        if is_for_all && ends(it.action, action) && !found.iter().any(|&later| ends(it.action, earlier[later].action)) {
+        if is_for_all
+            && is_ended_by(it.action, action)
+            && !found.iter().any(|&later| is_ended_by(it.action, earlier[later].action))
+        {
             found.push(index);
         }
     }
@@ -103,19 +106,29 @@ fn overwritten(earlier: &[Timed], action: Action) -> Vec<usize> {
 
 /// Traces the setting at `index` back through the actions that set the same value. Returns their indexes, the latest
 /// first, and the position of the fault that the earliest of them replaced.
-fn lineage(run: &Run, all: &[Timed], mut index: usize, kind: Kind) -> (Vec<usize>, Option<u64>) {
+fn trace_repetitions(
+    run: &Run,
+    actions: &[TimedAction],
+    mut index: usize,
+    kind: FactorKind,
+) -> (Vec<usize>, Option<u64>) {
     let mut indexes = vec![index];
-    while kind.lasts() {
-        let Timed { action, at_us, .. } = all[index];
-        let old = overwritten(&all[..index], action);
-        let Some(&previous) = old.last().filter(|_| old.iter().all(|&it| agree(kind, all[it].action, action))) else {
-            let is_fault = |it: &Timed| {
+    while kind.is_lasting() {
+        let TimedAction { action, at_us, .. } = actions[index];
+        let old = overwritten(&actions[..index], action);
+        let Some(&previous) =
+            old.last().filter(|_| old.iter().all(|&it| set_same_value(kind, actions[it].action, action)))
+        else {
+            let is_fault = |it: &TimedAction| {
                 // An action that sets a latency can also end a loss of messages.
-                let is_replaced = |old: Kind| old == kind || old.is_collective() && !agree(old, it.action, action);
-                kinds(run, it.action).into_iter().any(|old| is_replaced(old) && !old.is_negligible(run, it.action))
+                let is_replaced =
+                    |old: FactorKind| old == kind || old.is_collective() && !set_same_value(old, it.action, action);
+                factor_kinds(run, it.action)
+                    .into_iter()
+                    .any(|old| is_replaced(old) && !old.is_negligible(run, it.action))
                     && it.expiry_us().is_none_or(|end_us| Some(end_us) > at_us)
             };
-            return (indexes, old.iter().map(|&it| all[it]).find(is_fault).map(|it| it.step));
+            return (indexes, old.iter().map(|&it| actions[it]).find(is_fault).map(|it| it.step));
         };
         index = previous;
         indexes.push(index);
@@ -124,7 +137,7 @@ fn lineage(run: &Run, all: &[Timed], mut index: usize, kind: Kind) -> (Vec<usize
 }
 
 /// The initial disk and network settings as actions, followed by the run's actions that were not refused.
-fn timeline(session: &Session, refused: &[u64]) -> Vec<Timed> {
+fn timed_actions(session: &Session, refused: &[u64]) -> Vec<TimedAction> {
     let (run, disk) = (session.base(), session.base().extensions.disk);
     let disks = session.sim().ids().flat_map(|replica| {
         [
@@ -133,10 +146,13 @@ fn timeline(session: &Session, refused: &[u64]) -> Vec<Timed> {
         ]
     });
     let settings = disks.chain([Command::SetLink { link: None, conditions: run.links }.into()]);
-    let actions =
-        session.actions().iter().map(|it| Timed { action: it.command, step: it.step + 1, at_us: Some(it.at_us) });
-    let accepted = actions.filter(|it| refused.binary_search(&it.step).is_err());
-    settings.map(|action| Timed { action, step: 0, at_us: None }).chain(accepted).collect()
+    let actions = session.actions().iter().map(|placed| TimedAction {
+        action: placed.command,
+        step: placed.step + 1,
+        at_us: Some(placed.at_us),
+    });
+    let accepted = actions.filter(|action| refused.binary_search(&action.step).is_err());
+    settings.map(|action| TimedAction { action, step: 0, at_us: None }).chain(accepted).collect()
 }
 
 /// The factors that act between two positions, in the order of the run. All dropped messages are one factor.
@@ -147,40 +163,49 @@ pub(super) fn factors(
     position_at: &dyn Fn(u64) -> u64,
     steps: &Range<u64>,
 ) -> Vec<Factor> {
-    let (run, actions) = (session.base(), timeline(session, refused));
-    let part = |index: usize, kind: Kind, replaces| {
-        let Timed { action, step, .. } = actions[index];
+    let (run, actions) = (session.base(), timed_actions(session, refused));
+    let part = |index: usize, kind: FactorKind, replaced_step| {
+        let TimedAction { action, step, .. } = actions[index];
         let expiry = actions[index].expiry_us().map_or(u64::MAX, |at_us| position_at(at_us) + 1);
-        let end =
-            || actions[index + 1..].iter().find(|it| ends(action, it.action)).map_or(expiry, |it| expiry.min(it.step));
-        Part { action, step, until: if kind.lasts() { end() } else { step }, replaces }
+        let end = || {
+            actions[index + 1..]
+                .iter()
+                .find(|it| is_ended_by(action, it.action))
+                .map_or(expiry, |it| expiry.min(it.step))
+        };
+        Part { action, step, until: if kind.is_lasting() { end() } else { step }, replaced_step }
     };
     // Each factor is paired with the time of its first action.
-    let mut all: Vec<(Option<u64>, Factor)> = Vec::new();
-    for (index, timed) in actions.iter().enumerate().take_while(|(_, it)| it.step <= steps.end) {
-        for kind in kinds(run, timed.action).into_iter().filter(|&kind| part(index, kind, None).acts(steps)) {
+    let mut timed_factors: Vec<(Option<u64>, Factor)> = Vec::new();
+    for (index, timed) in actions.iter().enumerate().take_while(|(_, action)| action.step <= steps.end) {
+        for kind in
+            factor_kinds(run, timed.action).into_iter().filter(|&kind| part(index, kind, None).is_active_during(steps))
+        {
             // A value that an action leaves unchanged belongs to the action that first set it.
-            let (indexes, replaces) = lineage(run, &actions, index, kind);
+            let (indexes, replaced_step) = trace_repetitions(run, &actions, index, kind);
             let first = actions[indexes[indexes.len() - 1]];
-            let is_joined = |(start_us, it): &(Option<u64>, Factor)| {
-                let is_alike = *start_us == first.at_us && value(it.parts[0].action) == value(first.action);
-                it.kind == kind
-                    && (kind == Kind::DroppedMessages || is_alike && (kind.is_collective() || it.step() == first.step))
+            let is_same_factor = |(start_us, factor): &(Option<u64>, Factor)| {
+                let is_alike =
+                    *start_us == first.at_us && without_target(factor.parts[0].action) == without_target(first.action);
+                factor.kind == kind
+                    && (kind == FactorKind::DroppedMessages
+                        || is_alike && (kind.is_collective() || factor.step() == first.step))
             };
-            let place = all.iter().rposition(is_joined).unwrap_or_else(|| {
-                let place = all.iter().rposition(|(_, factor)| factor.step() <= first.step).map_or(0, |it| it + 1);
-                all.insert(place, (first.at_us, Factor { kind, parts: Vec::new() }));
-                place
+            let factor_index = timed_factors.iter().rposition(is_same_factor).unwrap_or_else(|| {
+                let factor_index =
+                    timed_factors.iter().rposition(|(_, factor)| factor.step() <= first.step).map_or(0, |it| it + 1);
+                timed_factors.insert(factor_index, (first.at_us, Factor { kind, parts: Vec::new() }));
+                factor_index
             });
-            let (_, Factor { parts, .. }) = &mut all[place];
-            for new in indexes.into_iter().map(|it| part(it, kind, replaces)) {
-                let end = parts.partition_point(|it| it.step <= new.step);
-                if parts[..end].iter().rev().take_while(|it| it.step == new.step).any(|it| *it == new) {
+            let (_, Factor { parts, .. }) = &mut timed_factors[factor_index];
+            for new_part in indexes.into_iter().map(|it| part(it, kind, replaced_step)) {
+                let end = parts.partition_point(|it| it.step <= new_part.step);
+                if parts[..end].iter().rev().take_while(|it| it.step == new_part.step).any(|it| *it == new_part) {
                     break;
                 }
-                parts.insert(end, new);
+                parts.insert(end, new_part);
             }
         }
     }
-    all.into_iter().map(|(_, factor)| factor).collect()
+    timed_factors.into_iter().map(|(_, factor)| factor).collect()
 }

@@ -44,7 +44,7 @@ pub use chain::{
     Topic,
 };
 pub use deviation::{Difference, Variable};
-pub use factor::{Factor, Kind, Part};
+pub use factor::{Factor, FactorKind, Part};
 pub use inquiry::{Focus, Inquiry};
 pub use investigation::Investigation;
 pub use journal::EVENTS_MAX;

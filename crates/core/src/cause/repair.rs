@@ -3,16 +3,16 @@
 //! If the fault's action still lies ahead, [`harmless_replacement`] neutralises it. If the fault is already active when
 //! the replay starts, [`ending_actions`] ends it, for example by restarting a crashed node.
 
-use super::factor::{Kind, high_latency_us};
+use super::factor::{FactorKind, high_latency_us};
 use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::{Action, Command, Groups, LinkConditions, PPM, client_id};
 
 /// A link's conditions without its message loss or without its high latency, depending on `kind`.
-fn healthy(run: &Run, kind: Kind, link: LinkConditions) -> LinkConditions {
+fn healthy_conditions(run: &Run, kind: FactorKind, link: LinkConditions) -> LinkConditions {
     let high_us = high_latency_us(run);
     let (latency_min_us, latency_max_us) = match [run.links, LinkConditions::default()] {
-        _ if kind == Kind::MessageLoss => return LinkConditions { loss_ppm: 0, ..link },
+        _ if kind == FactorKind::MessageLoss => return LinkConditions { loss_ppm: 0, ..link },
         [usual, _] | [_, usual] if usual.latency_max_us <= high_us => (usual.latency_min_us, usual.latency_max_us),
         _ => (high_us / 8, high_us / 4),
     };
@@ -21,18 +21,18 @@ fn healthy(run: &Run, kind: Kind, link: LinkConditions) -> LinkConditions {
 
 /// The action to perform instead of `action` when its factor of this kind is omitted, or `None` to skip it. Skipping is
 /// not always enough: the action may have replaced an earlier fault of its kind, which must still end.
-pub(super) fn without(run: &Session, kind: Kind, mut action: Action) -> Option<Action> {
-    let (sim, id) = (run.sim(), action.place());
+pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut action: Action) -> Option<Action> {
+    let (sim, id) = (session.sim(), action.place());
     match (&mut action, kind) {
-        (_, Kind::DataLoss) => return Some(Command::Restart { replica: id, is_wiped: false }.into()),
-        (Action::SetDurations { durations, .. }, Kind::SyncTime) => durations.sync_us = 0,
-        (Action::SetDurations { durations, .. }, Kind::ApplyTime) => durations.apply_us = 0,
+        (_, FactorKind::DataLoss) => return Some(Command::Restart { replica: id, is_wiped: false }.into()),
+        (Action::SetDurations { durations, .. }, FactorKind::SyncTime) => durations.sync_us = 0,
+        (Action::SetDurations { durations, .. }, FactorKind::ApplyTime) => durations.apply_us = 0,
         (Action::SetDurations { durations, .. }, _) => durations.snapshot_us = 0,
         (Action::Command(Command::SetLink { conditions, .. }), _) => {
-            *conditions = healthy(run.base(), kind, *conditions);
+            *conditions = healthy_conditions(session.base(), kind, *conditions);
         }
-        _ if id.0 >= sim.replicas() && kind != Kind::BlockedLinks => return None,
-        (Action::StallDisk { duration_us, .. }, _) if sim.stalled_until_us(id, run.playhead_us()).is_some() => {
+        _ if id.0 >= sim.replicas() && kind != FactorKind::BlockedLinks => return None,
+        (Action::StallDisk { duration_us, .. }, _) if sim.stalled_until_us(id, session.playhead_us()).is_some() => {
             *duration_us = 0;
         }
         (Action::SetSyncInterval { interval_us, .. }, _) if sim.sync_interval_us(id) > 0 => *interval_us = 0,
@@ -49,20 +49,24 @@ pub(super) fn without(run: &Session, kind: Kind, mut action: Action) -> Option<A
 }
 
 /// Ends the loss or the latency that was set for all links, except where a link has another value by now.
-fn end_on_all_links(run: &Session, kind: Kind, set: LinkConditions) -> Vec<Action> {
-    let sim = run.sim();
-    let value = |it: LinkConditions| if kind == Kind::MessageLoss { it.loss_ppm } else { it.latency_max_us };
-    let ends = || sim.ids().chain((0..).take(sim.clients().len()).map(client_id));
-    let links =
-        || ends().flat_map(|from| ends().map(move |to| (from, to))).filter(|&(from, to)| sim.has_link(from, to));
-    let wanted = |(from, to)| {
-        let now = sim.link(from, to);
-        if value(now) == value(set) { healthy(run.base(), kind, now) } else { now }
+fn end_on_all_links(session: &Session, kind: FactorKind, faulty: LinkConditions) -> Vec<Action> {
+    let sim = session.sim();
+    let severity = |conditions: LinkConditions| {
+        if kind == FactorKind::MessageLoss { conditions.loss_ppm } else { conditions.latency_max_us }
     };
-    let Some(common) = links().find(|&(from, to)| value(sim.link(from, to)) == value(set)).map(wanted) else {
+    let endpoints = || sim.ids().chain((0..).take(sim.clients().len()).map(client_id));
+    let links = || {
+        endpoints().flat_map(|from| endpoints().map(move |to| (from, to))).filter(|&(from, to)| sim.has_link(from, to))
+    };
+    let repaired = |(from, to)| {
+        let current = sim.link(from, to);
+        if severity(current) == severity(faulty) { healthy_conditions(session.base(), kind, current) } else { current }
+    };
+    let Some(common) = links().find(|&(from, to)| severity(sim.link(from, to)) == severity(faulty)).map(repaired)
+    else {
         return Vec::new();
     };
-    let others = links().filter(|&link| wanted(link) != common).map(|link| (Some(link), wanted(link)));
+    let others = links().filter(|&link| repaired(link) != common).map(|link| (Some(link), repaired(link)));
     [(None, common)]
         .into_iter()
         .chain(others)
@@ -71,8 +75,8 @@ fn end_on_all_links(run: &Session, kind: Kind, set: LinkConditions) -> Vec<Actio
 }
 
 /// The actions that end a factor that an earlier action has introduced.
-pub(super) fn end(run: &Session, kind: Kind, mut action: Action) -> Vec<Action> {
-    let (sim, replica) = (run.sim(), action.place());
+pub(super) fn ending_actions(session: &Session, kind: FactorKind, mut action: Action) -> Vec<Action> {
+    let (sim, replica) = (session.sim(), action.place());
     match &mut action {
         Action::Command(Command::Crash { .. } | Command::Shutdown { .. }) | Action::FailTask { .. } => {
             return vec![Command::Restart { replica, is_wiped: false }.into()];
@@ -83,7 +87,7 @@ pub(super) fn end(run: &Session, kind: Kind, mut action: Action) -> Vec<Action> 
             return vec![action];
         }
         Action::Command(Command::SetLink { link: None, conditions }) => {
-            return end_on_all_links(run, kind, *conditions);
+            return end_on_all_links(session, kind, *conditions);
         }
         // Another factor of the same action may have been ended already.
         Action::Command(Command::SetLink { link: Some((from, to)), conditions }) => *conditions = sim.link(*from, *to),
@@ -92,5 +96,5 @@ pub(super) fn end(run: &Session, kind: Kind, mut action: Action) -> Vec<Action> 
         }
         _ => {}
     }
-    without(run, kind, action).into_iter().collect()
+    harmless_replacement(session, kind, action).into_iter().collect()
 }

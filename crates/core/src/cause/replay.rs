@@ -4,7 +4,7 @@
 //! The user's actions are repeated at their original times, because the steps of a replay differ from those of the run.
 
 use super::chain::{Effect, EntryId};
-use super::factor::{Factor, Kind, kinds};
+use super::factor::{Factor, FactorKind, factor_kinds};
 use super::journal::Journal;
 use super::repair;
 use crate::explain::stall::{Past, has_symptom, without_quorum};
@@ -19,13 +19,13 @@ const EXTRA_EVENTS_PER_NODE: u64 = 600;
 
 /// An action of the original run that the replays repeat.
 #[derive(Clone, Copy, Debug)]
-struct Scripted {
+struct ScriptedAction {
     action: Action,
     /// The position after it in the original run.
     step: u64,
     at_us: u64,
     /// The number of events that preceded it at the same instant.
-    events: u32,
+    events_at_instant: u32,
 }
 
 /// The part of a run that led to an effect. All replays for that effect share it.
@@ -35,8 +35,8 @@ pub(super) struct Episode {
     /// The run up to the position at which the replays branch off.
     pub start: Session,
     /// The number of events at the instant of `start`.
-    events: u32,
-    script: Vec<Scripted>,
+    events_at_instant: u32,
+    script: Vec<ScriptedAction>,
     /// When the effect occurred in the original run.
     effect_us: u64,
     pub end_us: u64,
@@ -52,23 +52,30 @@ impl Episode {
         };
         let end_us = effect_us + timeouts * session.base().protocol.longest_timeout_us();
         // After the effect, faults still end, but no new ones begin.
-        let actions = session.actions().iter().filter(|it| it.step >= start && it.at_us <= end_us);
+        let actions = session.actions().iter().filter(|placed| placed.step >= start && placed.at_us <= end_us);
         let script = actions
-            .filter(|it| it.step < end || kinds(session.base(), it.command).is_empty())
-            .map(|it| Scripted {
-                action: it.command,
-                step: it.step + 1,
-                at_us: it.at_us,
-                events: journal.events_at(it.step + 1),
+            .filter(|placed| placed.step < end || factor_kinds(session.base(), placed.command).is_empty())
+            .map(|placed| ScriptedAction {
+                action: placed.command,
+                step: placed.step + 1,
+                at_us: placed.at_us,
+                events_at_instant: journal.events_at(placed.step + 1),
             })
             .collect();
-        Self { effect, start: session.ending_at(start), events: journal.events_at(start), script, effect_us, end_us }
+        Self {
+            effect,
+            start: session.ending_at(start),
+            events_at_instant: journal.events_at(start),
+            script,
+            effect_us,
+            end_us,
+        }
     }
 
-    fn has_effect(&self, run: &Session) -> bool {
-        let (sim, marks) = (run.sim(), run.marks());
-        let new = &marks[marks.partition_point(|mark| mark.step <= self.start.position())..];
-        let mut roles = new.iter().filter_map(|mark| match mark.what {
+    fn has_effect(&self, session: &Session) -> bool {
+        let (sim, marks) = (session.sim(), session.marks());
+        let new_marks = &marks[marks.partition_point(|mark| mark.step <= self.start.position())..];
+        let mut role_changes = new_marks.iter().filter_map(|mark| match mark.what {
             MarkKind::Became { role, epoch } => Some((mark.replica, role, epoch)),
             _ => None,
         });
@@ -81,22 +88,26 @@ impl Episode {
         match self.effect {
             Effect::Violation => !sim.violations().is_empty(),
             Effect::NoQuorum => without_quorum(sim).is_some(),
-            Effect::Stall => has_symptom(sim, Past { now_us: run.playhead_us(), marks, commands: run.actions() }),
+            Effect::Stall => {
+                has_symptom(sim, Past { now_us: session.playhead_us(), marks, actions: session.actions() })
+            }
             Effect::Wait { entry } => !holds(sim.committed_log(), entry),
             Effect::Loss { entry } => {
                 let leader_log = sim.leader().and_then(|(id, _)| sim.log(id));
                 !holds(sim.committed_log(), entry) && !leader_log.is_some_and(|log| holds(log, entry))
             }
             Effect::Election { node, term } => {
-                sim.leader() != Some((node, term)) || roles.any(|(_, role, epoch)| role == RoleKind::Leader && epoch > term)
+                sim.leader() != Some((node, term))
+                    || role_changes.any(|(_, role, epoch)| role == RoleKind::Leader && epoch > term)
             }
             Effect::Timeout { node, term } => {
-                sim.status(node).is_some_and(|it| it.epoch > term)
-                    || roles.any(|(id, role, _)| id == node && matches!(role, RoleKind::Prospective | RoleKind::Candidate))
+                sim.status(node).is_some_and(|status| status.epoch > term)
+                    || role_changes
+                        .any(|(id, role, _)| id == node && matches!(role, RoleKind::Prospective | RoleKind::Candidate))
             }
             Effect::StepDown { node, term } => {
                 // A leader that has been replaced steps down as soon as it learns of that.
-                roles.any(|(id, role, epoch)| id == node || role == RoleKind::Leader && epoch > term)
+                role_changes.any(|(id, role, epoch)| id == node || role == RoleKind::Leader && epoch > term)
             }
         }
     }
@@ -105,90 +116,97 @@ impl Episode {
 /// A replay in progress.
 #[derive(Clone, Debug)]
 pub(super) struct Replay {
-    pub run: Session,
+    pub session: Session,
     omitted: Vec<Factor>,
     /// The number of scripted actions that have been performed.
-    actions: usize,
+    next_action: usize,
     /// The number of events at the present instant.
-    events: u32,
+    events_at_instant: u32,
     /// The last position, once the time of the effect has passed.
-    limit: Option<u64>,
+    last_position: Option<u64>,
 }
 
 impl Replay {
     /// Starts a replay. An omitted factor that began before the episode ends at its start. `continuation` selects the
     /// random numbers: 0 keeps the run's own, and each other value gives another seed.
     pub fn new(episode: &Episode, omitted: Vec<Factor>, continuation: u32) -> Self {
-        let (mut run, start) = (episode.start.clone(), episode.start.position());
+        let (mut session, start) = (episode.start.clone(), episode.start.position());
         if continuation > 0 {
-            let _ = run.perform_without_undo(Action::Reseed { seed: u32::MAX - continuation });
+            let _ = session.perform_without_undo(Action::Reseed { seed: u32::MAX - continuation });
         }
         for factor in &omitted {
-            for part in factor.parts.iter().filter(|part| part.acts(&(start..start))) {
-                repair::end(&run, factor.kind, part.action).into_iter().for_each(|it| _ = run.perform_without_undo(it));
+            for part in factor.parts.iter().filter(|part| part.is_active_during(&(start..start))) {
+                repair::ending_actions(&session, factor.kind, part.action)
+                    .into_iter()
+                    .for_each(|action| _ = session.perform_without_undo(action));
             }
         }
-        Self { run, omitted, actions: 0, events: episode.events, limit: None }
+        Self { session, omitted, next_action: 0, events_at_instant: episode.events_at_instant, last_position: None }
     }
 
     /// Runs the events before `at_us`, and the first `events_at_instant` at that time. `None` if the budget ends first.
-    fn run_to(&mut self, at_us: u64, events: u32, budget: &mut u64) -> Option<()> {
+    fn run_to(&mut self, at_us: u64, events_at_instant: u32, budget: &mut u64) -> Option<()> {
         loop {
-            let (due_us, now_us) = (self.run.next_due_us(), self.run.sim().now_us());
-            let done = if due_us == now_us { self.events } else { 0 };
-            if (due_us, done) >= (at_us, events) || self.limit.is_some_and(|limit| self.run.position() >= limit) {
+            let (due_us, now_us) = (self.session.next_due_us(), self.session.sim().now_us());
+            let done = if due_us == now_us { self.events_at_instant } else { 0 };
+            if (due_us, done) >= (at_us, events_at_instant)
+                || self.last_position.is_some_and(|last_position| self.session.position() >= last_position)
+            {
                 break;
             }
             *budget = budget.checked_sub(1)?;
-            if !self.run.step_unseen() {
+            if !self.session.step_unseen() {
                 break;
             }
-            self.events = done + 1;
+            self.events_at_instant = done + 1;
         }
-        if self.run.sim().now_us() < at_us {
-            self.events = 0;
+        if self.session.sim().now_us() < at_us {
+            self.events_at_instant = 0;
         }
-        self.run.set_playhead(at_us);
+        self.session.set_playhead(at_us);
         Some(())
     }
 
     /// Repeats an action without its omitted factors. An action that has become impossible is left out.
-    fn perform(&mut self, Scripted { action, step, .. }: Scripted) {
-        let mut omitted = self.omitted.iter().filter(|it| it.parts.iter().any(|part| part.step == step));
-        let Some(action) = omitted.try_fold(action, |action, it| repair::without(&self.run, it.kind, action)) else {
+    fn perform(&mut self, ScriptedAction { action, step, .. }: ScriptedAction) {
+        let mut omitted = self.omitted.iter().filter(|factor| factor.parts.iter().any(|part| part.step == step));
+        let Some(action) =
+            omitted.try_fold(action, |action, factor| repair::harmless_replacement(&self.session, factor.kind, action))
+        else {
             return;
         };
         // A timer can have another number in this replay.
-        if self.run.perform_without_undo(action).is_err()
-            && kinds(self.run.base(), action) == [Kind::ForcedTimeout]
-            && let Some(event) = self.run.sim().campaign(action.place())
+        if self.session.perform_without_undo(action).is_err()
+            && factor_kinds(self.session.base(), action) == [FactorKind::ForcedTimeout]
+            && let Some(event) = self.session.sim().campaign(action.place())
         {
-            let _ = self.run.perform_without_undo(Command::RunNow { event });
+            let _ = self.session.perform_without_undo(Command::RunNow { event });
         }
     }
 
     /// Runs all events and scripted actions up to and including `end_us`. `None` if the budget ends first.
     fn play_to(&mut self, episode: &Episode, end_us: u64, budget: &mut u64) -> Option<()> {
-        while let Some(&next) = episode.script.get(self.actions).filter(|it| it.at_us <= end_us) {
-            self.run_to(next.at_us, next.events, budget)?;
+        while let Some(&next) = episode.script.get(self.next_action).filter(|action| action.at_us <= end_us) {
+            self.run_to(next.at_us, next.events_at_instant, budget)?;
             *budget = budget.checked_sub(1)?;
             self.perform(next);
-            self.actions += 1;
+            self.next_action += 1;
         }
         self.run_to(end_us, u32::MAX, budget)
     }
 
     /// Whether the replay has the effect. `None` if the budget of events ends first; another call then continues.
     pub fn advance(&mut self, episode: &Episode, budget: &mut u64) -> Option<bool> {
-        if self.limit.is_none() {
+        if self.last_position.is_none() {
             self.play_to(episode, episode.effect_us, budget)?;
             let is_final = !matches!(episode.effect, Effect::Wait { .. } | Effect::Loss { .. });
-            if is_final && episode.has_effect(&self.run) {
+            if is_final && episode.has_effect(&self.session) {
                 return Some(true);
             }
-            self.limit = Some(self.run.position() + EXTRA_EVENTS_PER_NODE * u64::from(self.run.sim().replicas()));
+            self.last_position =
+                Some(self.session.position() + EXTRA_EVENTS_PER_NODE * u64::from(self.session.sim().replicas()));
         }
         self.play_to(episode, episode.end_us, budget)?;
-        Some(episode.has_effect(&self.run))
+        Some(episode.has_effect(&self.session))
     }
 }

@@ -7,7 +7,7 @@
 
 use super::builder::{Builder, CONTEXT, ESSENTIAL};
 use super::chain::{Event, Obstacle, Premise};
-use super::factor::{Kind, kinds};
+use super::factor::{FactorKind, factor_kinds};
 use super::journal::{Change, Fact, is_replication, reason_code};
 use super::obstacles::Awaited;
 use crate::raft::{Family, ReplicaId, ReplicaSet};
@@ -25,20 +25,24 @@ pub(super) struct Leadership {
 }
 
 /// Whether a node began to seek votes or pre-votes.
-pub(super) const fn is_timeout(fact: &Fact) -> bool {
+pub(super) const fn starts_campaign(fact: &Fact) -> bool {
     matches!(fact.change, Change::Campaigned { .. } | Change::RequestedPreVotes { .. })
 }
 
 impl<'a> Builder<'a> {
     /// The leadership with the highest term up to `term` that began before a step.
-    pub fn leadership(&self, term: u32, step: u64) -> Option<Leadership> {
+    pub fn latest_leadership(&self, term: u32, step: u64) -> Option<Leadership> {
         let elected =
             self.journal.facts.iter().take_while(|fact| fact.step < step).filter_map(|fact| match fact.change {
                 Change::Elected { term } => Some(Leadership { node: fact.node, term, since: fact.step }),
                 _ => None,
             });
         let first = self.journal.first_leader.map(|(node, term)| Leadership { node, term, since: self.journal.start });
-        first.into_iter().chain(elected).filter(|it| it.term <= term).max_by_key(|it| it.term)
+        first
+            .into_iter()
+            .chain(elected)
+            .filter(|leadership| leadership.term <= term)
+            .max_by_key(|leadership| leadership.term)
     }
 
     /// The step-down or the stop that ended a leadership.
@@ -52,41 +56,41 @@ impl<'a> Builder<'a> {
 
     /// Records a clue that points to the last accepted action of one of these kinds, up to `step`. With a `node`, only
     /// actions on that node count.
-    pub fn observe_last(&mut self, wanted: &'static [Kind], node: Option<ReplicaId>, step: u64) {
-        let found = self.session.actions().iter().rfind(|it| {
-            it.step < step
-                && node.is_none_or(|id| id == it.command.place())
-                && !self.journal.refused.contains(&(it.step + 1))
-                && kinds(self.session.base(), it.command).iter().any(|kind| wanted.contains(kind))
+    pub fn suspect_last_action(&mut self, wanted: &'static [FactorKind], node: Option<ReplicaId>, step: u64) {
+        let found = self.session.actions().iter().rfind(|placed| {
+            placed.step < step
+                && node.is_none_or(|id| id == placed.command.place())
+                && !self.journal.refused_steps.contains(&(placed.step + 1))
+                && factor_kinds(self.session.base(), placed.command).iter().any(|kind| wanted.contains(kind))
         });
-        if let Some(it) = found {
-            self.observe(wanted, [it.command.place(); 2], it.step..it.step + 1);
+        if let Some(placed) = found {
+            self.add_clue(wanted, [placed.command.place(); 2], placed.step..placed.step + 1);
         }
     }
 
     pub fn add_election_of(&mut self, leader: Leadership, weight: u8) {
-        if let Some(own) = self.election(Some(leader.node), leader.term, leader.since) {
-            self.add_win(&own, None, ReplicaSet::default(), weight);
+        if let Some(election) = self.election(Some(leader.node), leader.term, leader.since) {
+            self.add_win(&election, None, ReplicaSet::default(), weight);
         }
     }
 
     /// If a node is down at a step because of a fatal error, adds that error and the loss of data that preceded it.
     pub fn add_fatal_error(&mut self, node: ReplicaId, step: u64) {
         let stop = self.journal.last(step, &|fact| fact.node == node && matches!(fact.change, Change::Stopped));
-        if let Some((stop, failure)) = stop.zip(self.state(step).fault(node)) {
+        if let Some((stop, failure)) = stop.zip(self.sim_after(step).fault(node)) {
             self.add_with_origins(stop.step, ESSENTIAL, 0);
             // A full executor has nothing to do with the node's data.
             if failure.fault != crate::raft::Fault::ExecutorFull {
-                self.observe_last(&[Kind::DataLoss], Some(node), stop.step);
+                self.suspect_last_action(&[FactorKind::DataLoss], Some(node), stop.step);
             }
         }
     }
 
     /// Adds the event that ended a leadership, and what led to it.
-    pub fn add_end(&mut self, fact: &Fact) {
+    pub fn add_leadership_end(&mut self, fact: &Fact) {
         if matches!(fact.change, Change::Stopped) {
             self.add_with_origins(fact.step, ESSENTIAL, 0);
-            self.observe(&[Kind::Crash, Kind::Shutdown], [fact.node; 2], fact.step - 1..fact.step);
+            self.add_clue(&[FactorKind::Crash, FactorKind::Shutdown], [fact.node; 2], fact.step - 1..fact.step);
         } else {
             self.add_step_down(fact);
         }
@@ -99,15 +103,21 @@ impl<'a> Builder<'a> {
         let (period, steps) = (self.period(leader.node, since..timeout.step - 1), since..timeout.step);
         let silent_ms = (timeout.at_us - self.journal.time_us(since)) / 1_000;
         let is_early = since > leader.since && silent_ms < timing.idle_timeout_ms.into();
-        let finding = period.find(node, self.replication()).filter(|it| !is_early || it.obstacle != Obstacle::InFlight);
+        let finding = period
+            .main_obstacle(node, self.awaited_replication())
+            .filter(|finding| !is_early || finding.obstacle != Obstacle::InFlight);
         if is_early && finding.is_none() {
-            self.observe(&[Kind::Clock, Kind::ChangedTimer], [node; 2], steps);
+            self.add_clue(&[FactorKind::Clock, FactorKind::ChangedTimer], [node; 2], steps);
         } else if !is_early && finding.is_none_or(|it| it.obstacle == Obstacle::InFlight) {
             if timing.idle_interval_ms >= timing.idle_timeout_ms {
                 return self.add_premise(Premise::IdleInterval, true);
             }
             if finding.is_none() {
-                self.observe(&[Kind::Clock, Kind::ChangedTimer, Kind::CancelledTask], [leader.node; 2], steps);
+                self.add_clue(
+                    &[FactorKind::Clock, FactorKind::ChangedTimer, FactorKind::CancelledTask],
+                    [leader.node; 2],
+                    steps,
+                );
             }
         }
         let finding = finding.or_else(|| period.silence(node).filter(|_| !is_early));
@@ -116,7 +126,7 @@ impl<'a> Builder<'a> {
 
     /// Whether a TimeoutNow request started a campaign.
     pub(super) fn is_transfer(&self, fact: &Fact) -> bool {
-        matches!(fact.change, Change::Campaigned { trigger, .. } if trigger.told_by.is_some())
+        matches!(fact.change, Change::Campaigned { trigger, .. } if trigger.handover_request.is_some())
             && self.session.base().protocol.family() == Family::PAPER
     }
 
@@ -127,30 +137,34 @@ impl<'a> Builder<'a> {
         };
         let node = campaign.node;
         self.leader_since.get_or_insert(leader.since);
-        let end = self.end_of(leader).filter(|it| it.step <= campaign.step);
+        let end = self.end_of(leader).filter(|fact| fact.step <= campaign.step);
         if self.is_transfer(campaign) {
-            return self.observe_last(&[Kind::Transfer], None, campaign.step);
+            return self.suspect_last_action(&[FactorKind::Transfer], None, campaign.step);
         }
-        let contact = trigger.replication.filter(|it| it.leader == leader.node && it.step > leader.since);
-        let heard = contact.map_or_else(|| self.last_start(node, campaign.step).max(leader.since), |it| it.step);
-        let timeout =
-            self.journal.first(&|it| it.node == node && it.step > heard && is_timeout(it)).unwrap_or(campaign);
+        let contact =
+            trigger.replication.filter(|contact| contact.leader == leader.node && contact.step > leader.since);
+        let last_heard_step =
+            contact.map_or_else(|| self.last_start(node, campaign.step).max(leader.since), |it| it.step);
+        let timeout = self
+            .journal
+            .first(&|fact| fact.node == node && fact.step > last_heard_step && starts_campaign(fact))
+            .unwrap_or(campaign);
         if timeout.step < campaign.step && self.is_transfer(timeout) {
             self.add_campaign(timeout, ESSENTIAL);
-            return self.observe_last(&[Kind::Transfer], None, timeout.step);
+            return self.suspect_last_action(&[FactorKind::Transfer], None, timeout.step);
         }
-        let since = contact.map_or(heard, |it| it.sent);
-        let is_forced = |it: &Fact| matches!(it.change, Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger, .. } if trigger.is_forced);
+        let since = contact.map_or(last_heard_step, |it| it.sent);
+        let is_forced = |fact: &Fact| matches!(fact.change, Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger, .. } if trigger.is_forced);
         if node != leader.node {
             self.onset = self.onset.min(since);
         }
         if is_forced(timeout) {
-            self.observe_last(&[Kind::ForcedTimeout], Some(node), timeout.step);
+            self.suspect_last_action(&[FactorKind::ForcedTimeout], Some(node), timeout.step);
         }
-        let has_ended = end.is_some_and(|it| it.step <= timeout.step);
+        let has_ended = end.is_some_and(|fact| fact.step <= timeout.step);
         // A crash just before the timeout does not explain the silence that preceded it.
-        let is_late = |it: &Fact| {
-            matches!(it.change, Change::Stopped) && it.at_us > self.journal.time_us(since).midpoint(timeout.at_us)
+        let is_late = |fact: &Fact| {
+            matches!(fact.change, Change::Stopped) && fact.at_us > self.journal.time_us(since).midpoint(timeout.at_us)
         };
         if (!has_ended || end.is_some_and(is_late))
             && !is_forced(timeout)
@@ -160,24 +174,32 @@ impl<'a> Builder<'a> {
             self.add_silence(leader, timeout, since);
         }
         if let Some(end) =
-            end.filter(|it| has_ended || trigger.told_by.is_some() || matches!(it.change, Change::Stopped))
+            end.filter(|fact| has_ended || trigger.handover_request.is_some() || matches!(fact.change, Change::Stopped))
         {
-            self.add_end(end);
+            self.add_leadership_end(end);
         }
     }
 
     /// Adds what kept the voters' messages from a leader that then gave up.
     fn add_lost_quorum(&mut self, leader: Leadership, fact: &Fact) {
         let (journal, protocol) = (self.journal, &self.session.base().protocol);
-        let before = |us: u64| journal.position_at(fact.at_us.saturating_sub(us)).clamp(leader.since, fact.step - 1);
-        let recent = before(u64::from(protocol.timing().idle_timeout_ms) * 1_000)..fact.step - 1;
-        let voters = self.state(fact.step - 1).votes(fact.node).map(|it| it.voters.all()).unwrap_or_default();
-        let silent =
-            voters.without(journal.senders(fact.node, &recent, &is_replication)).without(ReplicaSet::only(fact.node));
-        let period = self.period(fact.node, before(protocol.longest_timeout_us())..recent.end).without_votes();
-        let findings: Vec<_> = silent.iter().filter_map(|peer| period.find(peer, Awaited::Exchange)).collect();
+        let position_before =
+            |us: u64| journal.position_at(fact.at_us.saturating_sub(us)).clamp(leader.since, fact.step - 1);
+        let recent_steps = position_before(u64::from(protocol.timing().idle_timeout_ms) * 1_000)..fact.step - 1;
+        let voters = self.sim_after(fact.step - 1).votes(fact.node).map(|votes| votes.voters.all()).unwrap_or_default();
+        let silent_voters = voters
+            .without(journal.senders(fact.node, &recent_steps, &is_replication))
+            .without(ReplicaSet::only(fact.node));
+        let period =
+            self.period(fact.node, position_before(protocol.longest_timeout_us())..recent_steps.end).without_votes();
+        let findings: Vec<_> =
+            silent_voters.iter().filter_map(|peer| period.main_obstacle(peer, Awaited::Exchange)).collect();
         if findings.is_empty() {
-            self.observe(&[Kind::Clock, Kind::ChangedTimer], [fact.node; 2], recent.start..fact.step);
+            self.add_clue(
+                &[FactorKind::Clock, FactorKind::ChangedTimer],
+                [fact.node; 2],
+                recent_steps.start..fact.step,
+            );
         }
         let timing = protocol.timing();
         if timing.idle_interval_ms >= timing.idle_timeout_ms {
@@ -185,25 +207,30 @@ impl<'a> Builder<'a> {
         }
         self.add_obstacles(&period, findings);
         // A leader that is paused or busy notices the silence only afterwards, however long ago it began.
-        let last_contact = journal.last_contact(fact.node, recent.start).unwrap_or(leader.since);
-        self.onset = self.onset.min(before(2 * protocol.longest_timeout_us())).min(last_contact);
+        let last_contact = journal.last_contact(fact.node, recent_steps.start).unwrap_or(leader.since);
+        self.onset = self.onset.min(position_before(2 * protocol.longest_timeout_us())).min(last_contact);
     }
 
     /// Adds a step-down and what led to it, and returns the leadership that it ends.
     pub fn add_step_down(&mut self, fact: &Fact) -> Option<Leadership> {
         let Change::SteppedDown { term, later_term, note } = fact.change else { return None };
-        let since = self.election(Some(fact.node), term, fact.step).map_or(self.journal.start, |it| it.won.step);
+        let since =
+            self.election(Some(fact.node), term, fact.step).map_or(self.journal.start, |election| election.win.step);
         let leader = Leadership { node: fact.node, term, since: since.min(fact.step - 1) };
         self.leader_since.get_or_insert(since);
-        let Some(hop) = self.journal.hop(fact.step, None).filter(|_| later_term > term) else {
+        let Some(hop) = self.journal.handled_message(fact.step, None).filter(|_| later_term > term) else {
             match reason_code(note).as_str() {
                 "quorum_lost" => self.add_lost_quorum(leader, fact),
-                "removed" => self.observe_last(&[Kind::MembershipChange], Some(fact.node), fact.step),
-                "shutting_down" => self.observe_last(&[Kind::Shutdown], Some(fact.node), fact.step),
-                "resign_asked" => self.observe_last(&[Kind::Resignation, Kind::Transfer], Some(fact.node), fact.step),
+                "removed" => self.suspect_last_action(&[FactorKind::MembershipChange], Some(fact.node), fact.step),
+                "shutting_down" => self.suspect_last_action(&[FactorKind::Shutdown], Some(fact.node), fact.step),
+                "resign_asked" => self.suspect_last_action(
+                    &[FactorKind::Resignation, FactorKind::Transfer],
+                    Some(fact.node),
+                    fact.step,
+                ),
                 _ => {}
             }
-            self.add_with(fact, Event::Resigned { term, note }, ESSENTIAL, None);
+            self.add_fact_with_hops(fact, Event::Resigned { term, note }, ESSENTIAL, None);
             return Some(leader);
         };
         let successor = self.journal.facts.iter().take_while(|it| it.step <= hop.sent).find_map(|it| match it.change {
@@ -213,7 +240,7 @@ impl<'a> Builder<'a> {
         let is_first = |it: &Fact| {
             it.step < fact.step && matches!(it.change, Change::Campaigned { term, .. } if term == later_term)
         };
-        let campaign = successor.as_ref().and_then(|it| it.campaign);
+        let campaign = successor.as_ref().and_then(|election| election.campaign);
         let campaign = campaign
             .or_else(|| self.campaign(Some(hop.from), later_term, hop.sent))
             .or_else(|| self.journal.first(&is_first));
@@ -224,7 +251,7 @@ impl<'a> Builder<'a> {
             self.add_campaign(campaign, ESSENTIAL);
         }
         successor.iter().for_each(|successor| self.add_win(successor, None, ReplicaSet::default(), CONTEXT));
-        self.add(fact, Event::SteppedDown { term, later_term, from: hop.from }, ESSENTIAL);
+        self.add_fact(fact, Event::SteppedDown { term, later_term, from: hop.from }, ESSENTIAL);
         Some(leader)
     }
 }

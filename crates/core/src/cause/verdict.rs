@@ -10,41 +10,44 @@ use super::chain::Claim;
 use std::collections::BTreeMap;
 
 /// A set of factors, with one bit for each.
-pub(super) type Set = u64;
+pub(super) type FactorSet = u64;
 
 /// The omitted factors of a replay, and the number of its continuation.
-pub(super) type Trial = (Set, u32);
+pub(super) type Trial = (FactorSet, u32);
 
 /// A claim must hold in this many continuations.
 pub(super) const CONTINUATIONS: u32 = 12;
 /// The search estimates how often an effect occurs from this many continuations, or from half as many that agree.
-const SAMPLE: u32 = 8;
+const SAMPLE_SIZE: u32 = 8;
 /// An effect that occurs at least this often in a sample does not depend on chance.
-const RELIABLE: u32 = 7;
+const RELIABLE_FREQUENCY: u32 = 7;
 /// "Any k of these suffice" is tested only for sets up to this size.
 const COMBINED_MAX: u32 = 9;
 
 /// Each factor of a set, as a set of one.
-pub(super) fn members(set: Set) -> impl DoubleEndedIterator<Item = Set> {
-    (0..Set::BITS).map(|index| 1 << index).filter(move |bit| set & bit != 0)
+pub(super) fn members(set: FactorSet) -> impl DoubleEndedIterator<Item = FactorSet> {
+    (0..FactorSet::BITS).map(|index| 1 << index).filter(move |bit| set & bit != 0)
 }
 
 /// Like [`Iterator::all`], for a test that may need another replay.
-fn every(sets: impl Iterator<Item = Set>, test: &dyn Fn(Set) -> Result<bool, Trial>) -> Result<bool, Trial> {
+fn every(
+    sets: impl Iterator<Item = FactorSet>,
+    test: &dyn Fn(FactorSet) -> Result<bool, Trial>,
+) -> Result<bool, Trial> {
     sets.map(test).find(|result| *result != Ok(true)).unwrap_or(Ok(true))
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct Evidence {
-    pub all: Set,
+    pub all: FactorSet,
     /// The factors that may be named.
-    pub suspects: Set,
+    pub suspects: FactorSet,
     /// The suspects whose effects the chain has observed.
-    pub observed: Set,
+    pub observed: FactorSet,
     /// The factors that may be named beside the observed ones, even if their own effects were not observed.
-    pub evident: Set,
+    pub evident: FactorSet,
     /// The factors that take effect at random. They never suffice, and while one remains, samples are larger.
-    pub random: Set,
+    pub random: FactorSet,
     /// Whether the search needs only the run's own random numbers.
     pub is_exact: bool,
     pub continuations: u32,
@@ -53,89 +56,91 @@ pub(super) struct Evidence {
 }
 
 impl Evidence {
-    fn occurs(&self, omitted: Set, continuation: u32) -> Result<bool, Trial> {
+    fn occurs(&self, omitted: FactorSet, continuation: u32) -> Result<bool, Trial> {
         self.results.get(&(omitted, continuation)).copied().ok_or((omitted, continuation))
     }
 
-    fn count(&self, omitted: Set, continuations: u32) -> Result<u32, Trial> {
+    fn occurrences(&self, omitted: FactorSet, continuations: u32) -> Result<u32, Trial> {
         (0..continuations).map(|it| self.occurs(omitted, it).map(u32::from)).sum()
     }
 
     /// In how many of [`SAMPLE_SIZE`] continuations the effect occurs if all suspects but `kept` are omitted.
-    fn frequency(&self, kept: Set) -> Result<u32, Trial> {
+    fn frequency(&self, kept: FactorSet) -> Result<u32, Trial> {
         let omitted = self.suspects & !kept;
-        let first = if self.is_exact {
+        let initial_sample = if self.is_exact {
             1
         } else if self.random & !omitted == 0 {
-            SAMPLE / 2
+            SAMPLE_SIZE / 2
         } else {
-            SAMPLE
+            SAMPLE_SIZE
         };
-        match self.count(omitted, first)? {
+        match self.occurrences(omitted, initial_sample)? {
             0 => Ok(0),
-            count if count == first => Ok(SAMPLE),
-            _ => self.count(omitted, SAMPLE),
+            count if count == initial_sample => Ok(SAMPLE_SIZE),
+            _ => self.occurrences(omitted, SAMPLE_SIZE),
         }
     }
 
     /// Whether the effect occurs in every continuation (`expected` is true) or in none (false).
-    fn is_always(&self, omitted: Set, expected: bool) -> Result<bool, Trial> {
+    fn is_always(&self, omitted: FactorSet, expected: bool) -> Result<bool, Trial> {
         let continuations = self.continuations * if self.random & !omitted == 0 { 1 } else { 2 };
         let mut results = (0..continuations).map(|it| self.occurs(omitted, it));
         results.find(|it| *it != Ok(expected)).map_or(Ok(true), |it| it.map(|_| false))
     }
 
-    fn prevents(&self, omitted: Set) -> Result<bool, Trial> {
+    fn prevents(&self, omitted: FactorSet) -> Result<bool, Trial> {
         self.is_always(omitted, false)
     }
 
     /// Whether these factors always produce the effect when all others are omitted.
-    fn suffices(&self, kept: Set) -> Result<bool, Trial> {
+    fn suffices(&self, kept: FactorSet) -> Result<bool, Trial> {
         Ok(kept & self.random == 0 && self.is_always(self.all & !kept, true)?)
     }
 
     /// A subset of `kept` that still has the effect, and in which each member makes a large difference. Empty if the
     /// effect occurs in less than half of a sample.
-    fn minimal(&self, mut kept: Set) -> Result<Set, Trial> {
-        if self.frequency(kept & self.observed)? >= RELIABLE {
+    fn minimal_subset(&self, mut kept: FactorSet) -> Result<FactorSet, Trial> {
+        if self.frequency(kept & self.observed)? >= RELIABLE_FREQUENCY {
             kept &= self.observed;
         }
         loop {
             let before = kept;
             for factor in members(kept & !self.observed).rev().chain(members(kept & self.observed).rev()) {
-                let tolerance = if factor & self.observed == 0 { RELIABLE - 1 } else { SAMPLE / 2 };
-                let left = self.frequency(kept & !factor)?;
-                if left + tolerance > self.frequency(kept)? && left > 0 {
+                let tolerance = if factor & self.observed == 0 { RELIABLE_FREQUENCY - 1 } else { SAMPLE_SIZE / 2 };
+                let frequency_without = self.frequency(kept & !factor)?;
+                if frequency_without + tolerance > self.frequency(kept)? && frequency_without > 0 {
                     kept &= !factor;
                 }
             }
             if kept == before {
-                return Ok(if self.frequency(kept)? >= SAMPLE / 2 { kept } else { 0 });
+                return Ok(if self.frequency(kept)? >= SAMPLE_SIZE / 2 { kept } else { 0 });
             }
         }
     }
 
     /// Extends a minimal set to all causes: the factors that could replace one of its members, and other minimal sets.
     /// For example, if any two of three crashes stop the cluster, all three are causes.
-    fn causes(&self, first: Set) -> Result<Set, Trial> {
-        let (mut causes, mut core) = (0, first);
-        while core != 0 {
-            causes |= core;
+    fn causes(&self, first_minimal_set: FactorSet) -> Result<FactorSet, Trial> {
+        let (mut causes, mut minimal_set) = (0, first_minimal_set);
+        while minimal_set != 0 {
+            causes |= minimal_set;
             for other in members(self.suspects & !causes) {
-                let is_irreplaceable =
-                    |it: Set| Ok(self.frequency(core & !it)? > 0 || self.frequency(core & !it | other)? < SAMPLE);
-                if !every(members(core), &is_irreplaceable)? {
+                let is_irreplaceable = |it: FactorSet| {
+                    Ok(self.frequency(minimal_set & !it)? > 0
+                        || self.frequency(minimal_set & !it | other)? < SAMPLE_SIZE)
+                };
+                if !every(members(minimal_set), &is_irreplaceable)? {
                     causes |= other;
                 }
             }
             let rest = self.suspects & !causes;
-            core = if self.frequency(rest)? == SAMPLE { self.minimal(rest)? } else { 0 };
+            minimal_set = if self.frequency(rest)? == SAMPLE_SIZE { self.minimal_subset(rest)? } else { 0 };
         }
         Ok(causes)
     }
 
     /// The strongest claim that holds. `size` is that of a minimal set.
-    fn claim(&self, causes: Set, size: u32) -> Result<Option<Claim>, Trial> {
+    fn claim(&self, causes: FactorSet, size: u32) -> Result<Option<Claim>, Trial> {
         if every(members(causes), &|it| self.prevents(it))? {
             return Ok(Some(Claim::EachNeeded));
         }
@@ -143,36 +148,37 @@ impl Evidence {
             return Ok((self.suffices(causes)? && self.prevents(self.all)?).then_some(Claim::Sufficient));
         }
         let subsets = std::iter::successors(Some(causes), |it| Some(it.checked_sub(1)? & causes));
-        let is_any = (size + 1..=COMBINED_MAX).contains(&causes.count_ones())
+        let any_subset_suffices = (size + 1..=COMBINED_MAX).contains(&causes.count_ones())
             && every(subsets.filter(|it| it.count_ones() == size), &|it| self.suffices(it))?;
-        Ok(Some(if is_any { Claim::AnySufficient(size) } else { Claim::Together }))
+        Ok(Some(if any_subset_suffices { Claim::AnySufficient(size) } else { Claim::Together }))
     }
 
     /// A claim without the causes whose effects the chain has not observed, such as the partition of a crashed node.
     /// They are left out if the others suffice, unless they are evident and can have the effect by themselves.
-    fn narrow_claim(&self, causes: Set, size: u32) -> Result<Option<(Set, Claim)>, Trial> {
-        let seen = causes & self.observed;
-        if seen == 0 || seen == causes || !self.suffices(seen)? {
+    fn narrow_claim(&self, causes: FactorSet, size: u32) -> Result<Option<(FactorSet, Claim)>, Trial> {
+        let observed_causes = causes & self.observed;
+        if observed_causes == 0 || observed_causes == causes || !self.suffices(observed_causes)? {
             return Ok(None);
         }
-        let kept = if self.prevents(seen)? { seen } else { causes & (seen | self.evident) };
+        let kept =
+            if self.prevents(observed_causes)? { observed_causes } else { causes & (observed_causes | self.evident) };
         Ok(self.claim(kept, size)?.map(|claim| (kept, claim)))
     }
 
     /// The causes, if any are established.
-    pub fn verdict(&self) -> Result<Option<(Set, Claim)>, Trial> {
+    pub fn verdict(&self) -> Result<Option<(FactorSet, Claim)>, Trial> {
         // A replay by time can differ from the run, for example after an action within an event.
         if !self.occurs(0, 0)? {
             return Ok(None);
         }
-        if self.is_exact || self.count(0, SAMPLE)? >= RELIABLE {
-            let core = self.minimal(self.suspects)?;
-            let causes = self.causes(core)?;
-            if let Some(verdict) = self.narrow_claim(causes, core.count_ones())? {
+        if self.is_exact || self.occurrences(0, SAMPLE_SIZE)? >= RELIABLE_FREQUENCY {
+            let minimal_set = self.minimal_subset(self.suspects)?;
+            let causes = self.causes(minimal_set)?;
+            if let Some(verdict) = self.narrow_claim(causes, minimal_set.count_ones())? {
                 return Ok(Some(verdict));
             }
-            if core != 0
-                && let Some(claim) = self.claim(causes, core.count_ones())?
+            if minimal_set != 0
+                && let Some(claim) = self.claim(causes, minimal_set.count_ones())?
             {
                 return Ok(Some((causes, claim)));
             }

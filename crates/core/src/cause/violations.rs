@@ -6,14 +6,14 @@
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
 use super::chain::{EntryId, Event};
-use super::factor::Kind;
+use super::factor::FactorKind;
 use super::journal::{Change, Fact};
 use super::obstacles::Awaited;
 use crate::explain::{entry_on, holders};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::{Property, Violation};
 
-const DATA_LOSS_KINDS: &[Kind] = &[Kind::DataLoss, Kind::SyncInterval];
+const DATA_LOSS_KINDS: &[FactorKind] = &[FactorKind::DataLoss, FactorKind::SyncInterval];
 
 impl Builder<'_> {
     /// Builds the chain of a violation. If the property's own method does not reach the violating step, that step is
@@ -41,8 +41,8 @@ impl Builder<'_> {
                 }
             }
             self.add_fact_at(step, CONTEXT);
-            let hops = self.journal.hop(step, None);
-            self.link(step, Some(replica), Event::Violated, ESSENTIAL).hops.extend(hops);
+            let hops = self.journal.handled_message(step, None);
+            self.add_link(step, Some(replica), Event::Violated, ESSENTIAL).hops.extend(hops);
             hops.into_iter().for_each(|hop| self.add_origin(hop));
         }
         // The leader has every committed entry, so the changed rule alone explains its high watermark.
@@ -55,63 +55,68 @@ impl Builder<'_> {
         // If the chain shows no loss of data, any such loss may matter.
         if !self.clues.iter().any(|clue| clue.kinds.iter().any(|kind| DATA_LOSS_KINDS.contains(kind))) {
             for loss in self.session.sim().disk_losses().iter().filter(|loss| loss.step <= step) {
-                self.observe(DATA_LOSS_KINDS, [loss.replica; 2], loss.step.saturating_sub(1)..step);
+                self.add_clue(DATA_LOSS_KINDS, [loss.replica; 2], loss.step.saturating_sub(1)..step);
             }
         }
     }
 
     /// Adds the commit that a new leader's high watermark falls behind, and that leader's election.
     fn explain_low_watermark(&mut self, leader: ReplicaId, term: u32, step: u64) -> Option<()> {
-        let entry = self.committed(self.state(step).committed_log().end_offset().checked_sub(1)?, step)?;
+        let entry = self.committed_entry(self.sim_after(step).committed_log().end_offset().checked_sub(1)?, step)?;
         self.add_commit(self.first_commit(entry.offset)?, entry, None, ESSENTIAL);
         self.add_win(&self.election(Some(leader), term, step)?, None, ReplicaSet::default(), ESSENTIAL);
-        self.link(step, Some(leader), Event::Violated, ESSENTIAL);
+        self.add_link(step, Some(leader), Event::Violated, ESSENTIAL);
         Some(())
     }
 
     /// Adds the earlier entry with the same command as a retry.
     fn add_first_attempt(&mut self, node: ReplicaId, retry: EntryId, step: u64) {
-        let sim = self.state(step);
+        let sim = self.sim_after(step);
         let mut earlier = (0..retry.offset).filter_map(|at| Some(EntryId::new(at, entry_on(&sim, node, at)?)));
         if let Some(first) = earlier.find(|entry| entry.payload == retry.payload) {
             self.add_append(first, CONTEXT);
         }
     }
 
-    fn committed(&self, offset: u64, step: u64) -> Option<EntryId> {
-        self.state(step).ever_committed(offset).map(|entry| EntryId::new(offset, entry))
+    fn committed_entry(&self, offset: u64, step: u64) -> Option<EntryId> {
+        self.sim_after(step).ever_committed(offset).map(|entry| EntryId::new(offset, entry))
     }
 
     /// Explains two leaders in one term by their elections, and by the node that voted for both, if there is one.
     fn explain_two_leaders(&mut self, leaders: [ReplicaId; 2], term: u32, step: u64) -> Option<()> {
         let elections = [self.election(Some(leaders[0]), term, step)?, self.election(Some(leaders[1]), term, step)?];
-        let both = elections[0].voters.intersection(elections[1].voters).iter().next();
-        let mut steps = Vec::new();
+        let double_voter = elections[0].voters.intersection(elections[1].voters).iter().next();
+        let mut vote_steps = Vec::new();
         for election in &elections {
-            match both.and_then(|voter| election.vote_of(voter)) {
+            match double_voter.and_then(|voter| election.vote_of(voter)) {
                 Some(vote) => {
-                    self.add_vote(vote.granted, ESSENTIAL);
-                    steps.push(vote.granted.step);
+                    self.add_vote(vote.grant, ESSENTIAL);
+                    vote_steps.push(vote.grant.step);
                 }
                 None => {
                     election.campaign.into_iter().for_each(|fact| self.add_campaign(fact, DETAIL));
-                    steps.extend(election.campaign.map(|fact| fact.step));
+                    vote_steps.extend(election.campaign.map(|fact| fact.step));
                 }
             }
-            self.add_win(election, None, both.into_iter().collect(), ESSENTIAL);
+            self.add_win(election, None, double_voter.into_iter().collect(), ESSENTIAL);
         }
-        let (voter, between) = (both?, *steps.iter().min()?..*steps.iter().max()?);
+        let (voter, between_votes) = (double_voter?, *vote_steps.iter().min()?..*vote_steps.iter().max()?);
         // A later crash finds the vote already forgotten.
-        let remembers =
-            |step| self.state(step).status(voter).is_some_and(|it| (it.epoch, it.voted.is_some()) > (term, false));
-        let is_stop = |it: &Fact| it.node == voter && it.step > between.start && matches!(it.change, Change::Stopped);
-        let stop = self.journal.last(between.end, &|it| is_stop(it) && remembers(it.step - 1));
-        if let Some(stop) = stop.or_else(|| self.journal.last(between.end, &is_stop)) {
-            if self.state(stop.step).sync_interval_us(voter) > 0 {
+        let remembers_vote = |step| {
+            self.sim_after(step)
+                .status(voter)
+                .is_some_and(|status| (status.epoch, status.voted.is_some()) > (term, false))
+        };
+        let is_stop = |fact: &Fact| {
+            fact.node == voter && fact.step > between_votes.start && matches!(fact.change, Change::Stopped)
+        };
+        let stop = self.journal.last(between_votes.end, &|fact| is_stop(fact) && remembers_vote(fact.step - 1));
+        if let Some(stop) = stop.or_else(|| self.journal.last(between_votes.end, &is_stop)) {
+            if self.sim_after(stop.step).sync_interval_us(voter) > 0 {
                 self.add_with_origins(stop.step, ESSENTIAL, 0);
             }
             for voter in elections[0].voters.intersection(elections[1].voters).iter() {
-                self.observe(DATA_LOSS_KINDS, [voter; 2], between.clone());
+                self.add_clue(DATA_LOSS_KINDS, [voter; 2], between_votes.clone());
             }
         }
         Some(())
@@ -119,23 +124,30 @@ impl Builder<'_> {
 
     /// Explains how a leader was elected without a committed entry. It looks for a *witness*: a node that had stored
     /// the entry, and yet voted for that leader.
-    fn explain_incomplete_leader(&mut self, leader: ReplicaId, term: u32, last: u64, step: u64) -> Option<()> {
+    fn explain_incomplete_leader(
+        &mut self,
+        leader: ReplicaId,
+        term: u32,
+        reported_offset: u64,
+        step: u64,
+    ) -> Option<()> {
         let election = self.election(Some(leader), term, step)?;
-        let sim = self.state(step);
-        let committed = (last..sim.committed_log().end_offset()).chain((0..last).rev());
+        let sim = self.sim_after(step);
+        let committed = (reported_offset..sim.committed_log().end_offset()).chain((0..reported_offset).rev());
         let entries = committed.filter_map(|offset| Some(EntryId::new(offset, sim.ever_committed(offset)?)));
-        let mut missing = entries
-            .filter(|it| entry_on(&sim, leader, it.offset).is_none_or(|own| EntryId::new(it.offset, own) != *it));
-        let entry = missing.clone().find(|it| it.is_write()).or_else(|| missing.next())?;
+        let mut missing = entries.filter(|entry| {
+            entry_on(&sim, leader, entry.offset).is_none_or(|own_entry| EntryId::new(entry.offset, own_entry) != *entry)
+        });
+        let entry = missing.clone().find(|entry| entry.is_write()).or_else(|| missing.next())?;
         self.entry = Some(entry);
         let commit = self.first_commit(entry.offset);
-        let stored = match commit {
+        let holders_at_commit = match commit {
             Some(fact) => self.add_commit(fact, entry, None, ESSENTIAL),
-            None => holders(&self.state(self.journal.start), entry.offset, entry.entry()),
+            None => holders(&self.sim_after(self.journal.start), entry.offset, entry.entry()),
         };
-        let witnesses = stored.intersection(election.voters);
-        let losers = witnesses.iter().filter_map(|id| self.loss(id, entry, election.won.step));
-        let loss = losers.min_by_key(|fact| fact.step);
+        let witnesses = holders_at_commit.intersection(election.voters);
+        let losses = witnesses.iter().filter_map(|id| self.last_loss(id, entry, election.win.step));
+        let loss = losses.min_by_key(|fact| fact.step);
         let witness = loss.map(|fact| fact.node).or_else(|| witnesses.iter().next());
         if let Some(fact) = loss {
             self.add_store(fact.node, entry, fact.step, DETAIL);
@@ -143,21 +155,21 @@ impl Builder<'_> {
             for id in sim.ids() {
                 let is_lacking =
                     entry_on(&sim, id, entry.offset).is_none_or(|it| EntryId::new(entry.offset, it) != entry);
-                if let Some(fact) = self.loss(id, entry, election.won.step).filter(|_| is_lacking) {
+                if let Some(fact) = self.last_loss(id, entry, election.win.step).filter(|_| is_lacking) {
                     self.add_loss(fact, entry, ESSENTIAL);
                 }
             }
-        } else if let Some(last) = sim.log(leader).and_then(|log| {
+        } else if let Some(last_entry) = sim.log(leader).and_then(|log| {
             (0..log.end_offset()).rev().filter_map(|at| Some(EntryId::new(at, log.get(at)?))).find(|it| it.term < term)
         }) {
             // The entry with which the leader's log passed the voters' comparison.
-            self.add_append(last, CONTEXT);
+            self.add_append(last_entry, CONTEXT);
         }
         if loss.is_none() {
             self.add_append(entry, DETAIL);
         }
         if let Some(vote) = witness.and_then(|id| election.vote_of(id)) {
-            self.add_vote(vote.granted, ESSENTIAL);
+            self.add_vote(vote.grant, ESSENTIAL);
         }
         self.add_win(&election, Some(entry), witness.into_iter().collect(), ESSENTIAL);
         Some(())
@@ -165,7 +177,7 @@ impl Builder<'_> {
 
     /// Explains why a committed entry is on too few voters: a node lost it, or the leader miscounted.
     fn explain_minority(&mut self, node: ReplicaId, offset: u64, step: u64) -> Option<()> {
-        let entry = self.committed(offset, step)?;
+        let entry = self.committed_entry(offset, step)?;
         self.entry = Some(entry);
         self.add_append(entry, CONTEXT);
         let commit = self.first_commit(offset);
@@ -173,7 +185,8 @@ impl Builder<'_> {
             self.add_commit(fact, entry, None, ESSENTIAL);
         }
         let others = self.session.sim().ids().filter(|&id| id != node);
-        let losses: Vec<&Fact> = [node].into_iter().chain(others).filter_map(|id| self.loss(id, entry, step)).collect();
+        let losses: Vec<&Fact> =
+            [node].into_iter().chain(others).filter_map(|id| self.last_loss(id, entry, step)).collect();
         for fact in losses {
             self.add_store(fact.node, entry, fact.step, DETAIL);
             self.add_loss(fact, entry, ESSENTIAL);
@@ -183,20 +196,20 @@ impl Builder<'_> {
 
     /// Explains how `node` came to commit another entry than the one that was first committed at `offset`.
     fn explain_two_commits(&mut self, node: ReplicaId, offset: u64, step: u64) -> Option<()> {
-        let (first, own) = (self.committed(offset, step)?, self.entry_of(node, offset, step)?);
-        let second =
+        let (first, own_entry) = (self.committed_entry(offset, step)?, self.entry_of(node, offset, step)?);
+        let second_commit =
             self.journal.last(step, &|fact| fact.node == node && matches!(fact.change, Change::Committed { .. }));
-        let second = second.filter(|fact| fact.step == step && first != own)?;
-        self.add_append(own, CONTEXT);
+        let second_commit = second_commit.filter(|fact| fact.step == step && first != own_entry)?;
+        self.add_append(own_entry, CONTEXT);
         self.add_append(first, DETAIL);
         if let Some(fact) = self.first_commit(offset) {
             for holder in self.add_commit(fact, first, None, ESSENTIAL).iter() {
-                if let Some(loss) = self.loss(holder, first, step) {
+                if let Some(loss) = self.last_loss(holder, first, step) {
                     self.add_loss(loss, first, ESSENTIAL);
                 }
             }
         }
-        self.add_commit(second, own, Some(first), ESSENTIAL);
+        self.add_commit(second_commit, own_entry, Some(first), ESSENTIAL);
         Some(())
     }
 
@@ -212,15 +225,15 @@ impl Builder<'_> {
     /// Explains why `node` answered a read without the committed entry at `offset`.
     fn explain_stale_read(&mut self, node: ReplicaId, offset: u64, step: u64) -> Option<()> {
         let read = self.journal.last(step, &|fact| fact.node == node && matches!(fact.change, Change::Read { .. }));
-        let (read, entry) = (read.filter(|fact| fact.step == step)?, self.committed(offset, step)?);
+        let (read, entry) = (read.filter(|fact| fact.step == step)?, self.committed_entry(offset, step)?);
         self.entry = Some(entry);
         if let Some(fact) = self.first_commit(offset) {
             // Either the entry's leader has replaced this node, or this node has replaced it.
-            let term = [fact.node, node].map(|id| self.state(step).status(id).map_or(0, |it| it.epoch));
+            let term = [fact.node, node].map(|id| self.sim_after(step).status(id).map_or(0, |status| status.epoch));
             if let Some(election) = self.election(None, term[0].max(term[1]), step) {
                 // Voters ignore the lease of a leader that transfers its leadership.
                 if let Some(campaign) = election.campaign.filter(|campaign| self.is_transfer(campaign)) {
-                    self.observe_last(&[Kind::Transfer], None, campaign.step);
+                    self.suspect_last_action(&[FactorKind::Transfer], None, campaign.step);
                     self.add_campaign(campaign, ESSENTIAL);
                 }
                 self.add_win(&election, None, ReplicaSet::default(), CONTEXT);
@@ -230,15 +243,15 @@ impl Builder<'_> {
                 self.session
                     .sim()
                     .ids()
-                    .for_each(|id| self.observe(&[Kind::Clock], [id; 2], self.lease_start(step)..step));
+                    .for_each(|id| self.add_clue(&[FactorKind::Clock], [id; 2], self.lease_start(step)..step));
             }
             let (run, restart) = (self.session.base(), self.last_start(node, step));
             if run.has_local_reads() && restart > fact.step {
-                self.link(restart, Some(node), Event::Other, ESSENTIAL);
+                self.add_link(restart, Some(node), Event::Other, ESSENTIAL);
             }
             if fact.node != node && fact.step < step && (run.has_local_reads() || run.protocol.changes().is_empty()) {
                 let period = self.period(fact.node, fact.step..step - 1);
-                self.add_obstacles(&period, period.find(node, Awaited::Heartbeat).into_iter().collect());
+                self.add_obstacles(&period, period.main_obstacle(node, Awaited::Heartbeat).into_iter().collect());
             }
         }
         self.explain_read(read, Some(entry));

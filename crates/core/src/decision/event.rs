@@ -39,19 +39,28 @@ pub(super) struct Event<'a> {
 impl<'a> Event<'a> {
     /// `None` if no node did anything.
     pub fn new(sim: &'a Sim, checks: &'a Checks) -> Option<Self> {
-        let noted = sim.last_step().iter().find(|event| matches!(event.what, TraceEventKind::Note(_)))?;
-        Some(Self { sim, checks, node: noted.replica })
+        let first_note = sim.last_step().iter().find(|event| matches!(event.what, TraceEventKind::Note(_)))?;
+        Some(Self { sim, checks, node: first_note.replica })
     }
 
     pub fn most_significant(&self) -> Option<Finding<'a>> {
-        let by_significance =
-            [Self::step_down, Self::tally, Self::vote, Self::append, Self::rejection, Self::commit, Self::other];
+        let by_significance = [
+            Self::find_step_down,
+            Self::find_vote_count,
+            Self::find_vote,
+            Self::find_append,
+            Self::find_rejection,
+            Self::find_commit,
+            Self::find_other,
+        ];
         by_significance.into_iter().find_map(|find| find(self))
     }
 
     /// A node's decision about the message that made it step down or end its election.
     pub fn after_role_change(&self) -> Option<Finding<'a>> {
-        [Self::vote, Self::append, Self::rejection, Self::follower_update].into_iter().find_map(|find| find(self))
+        [Self::find_vote, Self::find_append, Self::find_rejection, Self::find_follower_update]
+            .into_iter()
+            .find_map(|find| find(self))
     }
 
     fn notes(&self) -> impl Iterator<Item = AnyNote> {
@@ -61,7 +70,7 @@ impl<'a> Event<'a> {
         })
     }
 
-    fn has_left(&self, role: RoleKind) -> bool {
+    fn has_left_role(&self, role: RoleKind) -> bool {
         self.notes().filter_map(|note| note.role_change()).any(|change| change.from == Some(role) && change.to != role)
     }
 
@@ -79,7 +88,7 @@ impl<'a> Event<'a> {
         }
     }
 
-    fn step_down(&self) -> Option<Finding<'a>> {
+    fn find_step_down(&self) -> Option<Finding<'a>> {
         let causes = [
             RuleName::HigherTerm,
             RuleName::HigherEpoch,
@@ -89,11 +98,11 @@ impl<'a> Event<'a> {
             RuleName::StepDown,
         ];
         let cause = self.checks.of_rules(&causes).find(|check| check.recorded.passed != Some(true))?;
-        self.has_left(RoleKind::Leader).then(|| self.finding(Outcome::StepDown, cause))
+        self.has_left_role(RoleKind::Leader).then(|| self.finding(Outcome::StepDown, cause))
     }
 
     /// The result of a candidate's count of its votes.
-    fn tally(&self) -> Option<Finding<'a>> {
+    fn find_vote_count(&self) -> Option<Finding<'a>> {
         let check = self.checks.last(&[RuleName::MajorityVotes, RuleName::MajorityPreVotes])?;
         let outcome = match check.name {
             _ if check.has_failed() => Outcome::AwaitVotes,
@@ -103,7 +112,7 @@ impl<'a> Event<'a> {
         Some(self.finding(outcome, check))
     }
 
-    fn vote(&self) -> Option<Finding<'a>> {
+    fn find_vote(&self) -> Option<Finding<'a>> {
         // The checks of several requests could not be told apart.
         let [ballot] = self.notes().filter(|note| note.ballot().is_some()).collect::<Vec<_>>()[..] else { return None };
         let (failed, (candidate, is_granted)) = (self.checks.last_failed(&VOTE_RULES), ballot.vote().unzip());
@@ -117,7 +126,7 @@ impl<'a> Event<'a> {
         Some(Finding { peer: candidate.or(finding.peer), ..finding })
     }
 
-    fn append(&self) -> Option<Finding<'a>> {
+    fn find_append(&self) -> Option<Finding<'a>> {
         if let Some(check) = self.checks.last(&[RuleName::Conflict, RuleName::Truncate]) {
             return Some(self.finding(Outcome::Truncate, check));
         }
@@ -127,9 +136,9 @@ impl<'a> Event<'a> {
         Some(self.finding(Outcome::Append, condition.unwrap_or(append)))
     }
 
-    fn rejection(&self) -> Option<Finding<'a>> {
+    fn find_rejection(&self) -> Option<Finding<'a>> {
         let check = self.checks.last_failed(&[RuleName::Consistency, RuleName::LeaderTerm, RuleName::CurrentEpoch])?;
-        let rejected = self.sim.last_step().iter().find_map(|event| match event.what {
+        let rejected_node = self.sim.last_step().iter().find_map(|event| match event.what {
             TraceEventKind::Sent { to, summary, .. }
                 if summary.verdict == Verdict::Refused && to.0 < self.sim.replicas() =>
             {
@@ -138,22 +147,22 @@ impl<'a> Event<'a> {
             _ => None,
         });
         // KRaft also checks the epoch of a response, which it then merely ignores.
-        let is_request = check.name != RuleName::CurrentEpoch || rejected.is_some();
+        let is_request = check.name != RuleName::CurrentEpoch || rejected_node.is_some();
         let finding = self.finding(Outcome::RejectRequest, check);
         (is_request && is_enforced(&self.sim.settings().protocol, &check.recorded))
-            .then(|| Finding { peer: finding.peer.or(rejected), ..finding })
+            .then(|| Finding { peer: finding.peer.or(rejected_node), ..finding })
     }
 
     /// Whether a leader commits after an acknowledgement, and if not, what it waits for.
-    fn commit(&self) -> Option<Finding<'a>> {
-        let own_term = self
+    fn find_commit(&self) -> Option<Finding<'a>> {
+        let own_term_check = self
             .checks
             .of_rules(&[RuleName::OwnTerm, RuleName::OwnEpoch])
             .rfind(|check| check.recorded.passed.is_some());
         if let Some(commit) = self.checks.last(&[RuleName::Commit, RuleName::HighWatermark]) {
             // Under the standard rules, a failed check belongs to another attempt in the same event.
-            let is_other_attempt = own_term?.has_failed() && self.sim.settings().protocol.changes().is_empty();
-            return Some(self.finding(Outcome::Commit, if is_other_attempt { commit } else { own_term? }));
+            let is_other_attempt = own_term_check?.has_failed() && self.sim.settings().protocol.changes().is_empty();
+            return Some(self.finding(Outcome::Commit, if is_other_attempt { commit } else { own_term_check? }));
         }
         // A new KRaft leader has no high watermark, but what it has applied is committed.
         let leader = self.sim.replica(self.node)?;
@@ -173,21 +182,25 @@ impl<'a> Event<'a> {
     }
 
     /// Reports `outcome` if the node evaluated any of these rules, with the first such check.
-    fn first(&self, outcome: Outcome, rules: &[RuleName]) -> Option<Finding<'a>> {
+    fn outcome_if_checked(&self, outcome: Outcome, rules: &[RuleName]) -> Option<Finding<'a>> {
         self.checks.of_rules(rules).next().map(|check| self.finding(outcome, check))
     }
 
-    fn follower_update(&self) -> Option<Finding<'a>> {
-        self.first(Outcome::InstallSnapshot, &[RuleName::InstallSnapshot])
-            .or_else(|| self.first(Outcome::LearnCommit, &[RuleName::FollowerCommit, RuleName::FollowerWatermark]))
+    fn find_follower_update(&self) -> Option<Finding<'a>> {
+        self.outcome_if_checked(Outcome::InstallSnapshot, &[RuleName::InstallSnapshot]).or_else(|| {
+            self.outcome_if_checked(Outcome::LearnCommit, &[RuleName::FollowerCommit, RuleName::FollowerWatermark])
+        })
     }
 
-    fn other(&self) -> Option<Finding<'a>> {
+    fn find_other(&self) -> Option<Finding<'a>> {
         // A preferred successor can end one election and start the next in the same event.
         let is_candidate = self.sim.status(self.node).is_some_and(|status| status.role == RoleKind::Candidate);
-        self.first(Outcome::Concede, &[RuleName::HigherTerm, RuleName::HigherEpoch, RuleName::FollowLeader])
-            .filter(|_| self.has_left(RoleKind::Candidate) && !is_candidate)
-            .or_else(|| self.first(Outcome::Backtrack, &[RuleName::NextIndex]))
-            .or_else(|| self.follower_update())
+        self.outcome_if_checked(
+            Outcome::Concede,
+            &[RuleName::HigherTerm, RuleName::HigherEpoch, RuleName::FollowLeader],
+        )
+        .filter(|_| self.has_left_role(RoleKind::Candidate) && !is_candidate)
+        .or_else(|| self.outcome_if_checked(Outcome::Backtrack, &[RuleName::NextIndex]))
+        .or_else(|| self.find_follower_update())
     }
 }

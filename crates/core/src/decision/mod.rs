@@ -55,7 +55,7 @@ impl Decision {
     }
 
     /// The event's second result, after the node has stepped down or ended its election. `sim` is the cluster after it.
-    pub fn sequel(&self, sim: &Sim) -> Option<Self> {
+    pub fn follow_up(&self, sim: &Sim) -> Option<Self> {
         let event =
             Event::new(sim, &self.checks).filter(|_| matches!(self.outcome, Outcome::StepDown | Outcome::Concede))?;
         let Finding { outcome, check, peer } = event.after_role_change()?;
@@ -70,14 +70,14 @@ impl Decision {
 
     /// The decisions after a position and up to the current one, each with the position after its event.
     pub fn since(session: &Session, position: u64) -> Vec<(u64, Self)> {
-        let (mut replay, mut all) = (session.clone(), Vec::new());
+        let (mut replay, mut decisions) = (session.clone(), Vec::new());
         replay.seek(position);
         while replay.position() < session.position()
             && let (true, decision) = Self::step(&mut replay)
         {
-            all.extend(decision.map(|decision| (replay.position(), decision)));
+            decisions.extend(decision.map(|decision| (replay.position(), decision)));
         }
-        all
+        decisions
     }
 
     /// Whether the node went ahead although the check failed, because the run changes or disables that rule.

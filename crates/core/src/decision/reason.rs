@@ -9,7 +9,7 @@ use crate::raft::{ProtocolSettings, Verdict};
 use crate::sim::{Sim, TraceEventKind};
 
 /// Conditions that a node evaluates while it waits for a quorum. Failing one is not a rejection.
-const PENDING: [RuleName; 11] = [
+const QUORUM_CONDITIONS: [RuleName; 11] = [
     RuleName::MajorityVotes,
     RuleName::MajorityPreVotes,
     RuleName::MajorityMatch,
@@ -24,7 +24,7 @@ const PENDING: [RuleName; 11] = [
 ];
 
 /// The actions that best describe an event without a decision, the most telling first.
-const ROUTINE: [RuleName; 8] = [
+const ROUTINE_ACTIONS: [RuleName; 8] = [
     RuleName::StartElection,
     RuleName::PreVote,
     RuleName::HigherTerm,
@@ -37,14 +37,16 @@ const ROUTINE: [RuleName; 8] = [
 
 /// Whether a check let the event continue. `None` for an action, a disabled rule or a quorum that is still incomplete.
 pub fn verdict(protocol: &ProtocolSettings, check: &Check) -> Option<bool> {
-    check.passed.filter(|&passed| is_enforced(protocol, check) && (passed || !PENDING.contains(&check.rule.name)))
+    check
+        .passed
+        .filter(|&passed| is_enforced(protocol, check) && (passed || !QUORUM_CONDITIONS.contains(&check.rule.name)))
 }
 
 /// The check behind the last result of the last event of `sim`. Without a decision, that is the condition that stopped
 /// the event, or else its main action.
 pub fn deciding_check(sim: &Sim, checks: &[Check]) -> Option<Check> {
     if let Some(decision) = Decision::of(sim, checks.to_vec()) {
-        return Some(decision.sequel(sim).unwrap_or(decision).check.recorded);
+        return Some(decision.follow_up(sim).unwrap_or(decision).check.recorded);
     }
     let protocol = &sim.settings().protocol;
     let mut events = sim.last_step().iter();
@@ -55,8 +57,8 @@ pub fn deciding_check(sim: &Sim, checks: &[Check]) -> Option<Check> {
     let disabled = || checks.iter().find(|check| rejects && check.passed == Some(false) && check.rule.switch.is_some());
     let action = || {
         checks.iter().filter(|check| is_enforced(protocol, check)).min_by_key(|check| {
-            let rank = ROUTINE.iter().position(|&name| name == check.rule.name);
-            (rank.unwrap_or(ROUTINE.len()), check.passed.is_some())
+            let rank = ROUTINE_ACTIONS.iter().position(|&name| name == check.rule.name);
+            (rank.unwrap_or(ROUTINE_ACTIONS.len()), check.passed.is_some())
         })
     };
     failed.or_else(disabled).or_else(action).cloned()

@@ -55,7 +55,7 @@ fn involves(event: &TraceEvent, node: ReplicaId) -> bool {
 
 /// The state that a node would have at a position under the standard rules. `None` means that its actual state is to be
 /// used.
-fn twin(session: &Session, node: ReplicaId, position: u64) -> Option<NodeState> {
+fn twin_state(session: &Session, node: ReplicaId, position: u64) -> Option<NodeState> {
     let (first, mut own_events) = (position.saturating_sub(EVENTS_MAX), BTreeSet::new());
     session.visit(first + 1, position, &mut |step, trace| {
         own_events.extend(trace.iter().any(|event| involves(event, node)).then_some(step));
@@ -99,20 +99,20 @@ fn answers_client(sim: &Sim) -> bool {
 
 /// A difference only in the bookkeeping that a decision reports: the votes counted, or a follower's matchIndex or
 /// nextIndex.
-fn stated_difference(
+fn bookkeeping_difference(
     Decision { node, peer, outcome, .. }: &Decision,
     actual: &Sim,
     standard: &Sim,
 ) -> Option<Departure> {
     let progress = |sim: &Sim| sim.replica(*node)?.peers()?.into_iter().find(|view| Some(view.id) == *peer);
-    let [own, other] = [actual, standard].map(progress);
+    let [actual_progress, standard_progress] = [actual, standard].map(progress);
     let votes = |sim: &Sim| sim.votes(*node).map(|votes| votes.granted);
     match outcome {
         Outcome::AwaitVotes => (votes(actual) != votes(standard)).then_some(Departure::CountsOthers),
         Outcome::AwaitReplicas | Outcome::RefuseCommit => {
-            (own?.matched != other?.matched).then_some(Departure::CountsOthers)
+            (actual_progress?.matched != standard_progress?.matched).then_some(Departure::CountsOthers)
         }
-        Outcome::Backtrack => (own?.next != other?.next).then_some(Departure::ActsDifferently),
+        Outcome::Backtrack => (actual_progress?.next != standard_progress?.next).then_some(Departure::ActsDifferently),
         _ => None,
     }
 }
@@ -129,23 +129,24 @@ impl Departure {
         if before.settings().protocol.changes().is_empty() {
             return None;
         }
-        let state = (before.tasks_into() == 0).then(|| twin(session, node, before.steps())).flatten();
+        let state = (before.tasks_into() == 0).then(|| twin_state(session, node, before.steps())).flatten();
         let mut standard = before.with_standard_rules(node, state.as_ref());
         run_event(&mut standard);
         let committed = |sim: &Sim| sim.replica(node).and_then(|replica| replica.status().committed).unwrap_or(0);
-        let (was, is, would) = (committed(before), committed(actual), committed(&standard));
-        let is_about_commits =
-            is > was || decision.is_some_and(|it| matches!(it.outcome, Outcome::AwaitReplicas | Outcome::RefuseCommit));
+        let (committed_before, actual_committed, standard_committed) =
+            (committed(before), committed(actual), committed(&standard));
+        let is_about_commits = actual_committed > committed_before
+            || decision.is_some_and(|it| matches!(it.outcome, Outcome::AwaitReplicas | Outcome::RefuseCommit));
         let differs = role(actual, node) != role(&standard, node) || log_end(actual, node) != log_end(&standard, node);
         Some(match ((wins(actual), wins(&standard)), (accepts(actual, node), accepts(&standard, node))) {
             ((true, false), _) => Self::DoesNotWin,
             ((false, true), _) => Self::Wins,
-            _ if is > was && would < is => Self::CommitsLess,
+            _ if actual_committed > committed_before && standard_committed < actual_committed => Self::CommitsLess,
             (_, (true, false)) if !is_about_commits || differs => Self::DoesNotAccept,
             (_, (false, true)) if !is_about_commits || differs => Self::Accepts,
-            _ if is_about_commits && would > is => Self::CommitsMore,
+            _ if is_about_commits && standard_committed > actual_committed => Self::CommitsMore,
             _ if differs || answers_client(actual) && !answers_client(&standard) => Self::ActsDifferently,
-            _ => return stated_difference(decision?, actual, &standard),
+            _ => return bookkeeping_difference(decision?, actual, &standard),
         })
     }
 }

@@ -79,19 +79,21 @@ impl Preset {
     /// The values that the omitted fields of a setting take.
     #[must_use]
     pub fn defaults_for(self, base: &Run) -> Setting {
-        let (own, links) = (self.defaults(), base.links);
+        let (preset_defaults, links) = (self.defaults(), base.links);
         let timeouts = match &base.protocol {
             ProtocolSettings::KRaft(kraft) => [kraft.election_timeout_ms, kraft.election_timeout_ms.saturating_mul(2)],
             ProtocolSettings::Classic(raft) => [raft.election_min_ms, raft.election_max_ms],
         };
         Setting {
-            nodes: own.nodes.or(Some(base.replicas)),
-            election_timeout_ms: own.election_timeout_ms.or(Some(timeouts)),
-            latency_ms: own.latency_ms.or(Some([links.latency_min_us, links.latency_max_us].map(|us| us / 1_000))),
-            loss_percent: own.loss_percent.or(Some(links.loss_ppm / (PPM / 100))),
+            nodes: preset_defaults.nodes.or(Some(base.replicas)),
+            election_timeout_ms: preset_defaults.election_timeout_ms.or(Some(timeouts)),
+            latency_ms: preset_defaults
+                .latency_ms
+                .or(Some([links.latency_min_us, links.latency_max_us].map(|us| us / 1_000))),
+            loss_percent: preset_defaults.loss_percent.or(Some(links.loss_ppm / (PPM / 100))),
             sync_ms: Some(base.extensions.disk.durations.sync_us / 1_000)
                 .filter(|&ms| ms > 0 && self != Self::Figure16),
-            ..own
+            ..preset_defaults
         }
     }
 
@@ -220,18 +222,18 @@ fn set_timeouts(protocol: &mut ProtocolSettings, [min, max]: [u32; 2], preset: P
             (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (min, max, heartbeat_ms.max(1));
         }
         ProtocolSettings::KRaft(_) if max != min && max != min.saturating_mul(2) => {
-            let says = "KRaft draws its election timeout from a value to twice that value";
-            return Err(InputError::new(Code::Contradiction, "election_timeout_ms", says));
+            let message = "KRaft draws its election timeout from a value to twice that value";
+            return Err(InputError::new(Code::Contradiction, "election_timeout_ms", message));
         }
-        ProtocolSettings::KRaft(it) => {
-            let old = std::mem::replace(&mut it.election_timeout_ms, min);
+        ProtocolSettings::KRaft(settings) => {
+            let old = std::mem::replace(&mut settings.election_timeout_ms, min);
             let others = [
-                &mut it.fetch_timeout_ms,
-                &mut it.request_timeout_ms,
-                &mut it.fetch_max_wait_ms,
-                &mut it.retry_backoff_ms,
+                &mut settings.fetch_timeout_ms,
+                &mut settings.request_timeout_ms,
+                &mut settings.fetch_max_wait_ms,
+                &mut settings.retry_backoff_ms,
             ];
-            for value in others.into_iter().chain([&mut it.election_backoff_max_ms]) {
+            for value in others.into_iter().chain([&mut settings.election_backoff_max_ms]) {
                 *value = scaled(*value, min, old);
             }
         }
@@ -241,7 +243,7 @@ fn set_timeouts(protocol: &mut ProtocolSettings, [min, max]: [u32; 2], preset: P
 
 impl Setting {
     /// This setting with one value of a sweep.
-    pub(super) fn swept(&self, sweep: Sweep, value: u32, base: &Run, preset: Preset) -> Self {
+    pub(super) fn with_swept_value(&self, sweep: Sweep, value: u32, base: &Run, preset: Preset) -> Self {
         let defaults = preset.defaults_for(base);
         let [min, max] = self.election_timeout_ms.or(defaults.election_timeout_ms).unwrap_or_default();
         let family = self.protocol.or(defaults.protocol).map_or(base.protocol.family(), Family::from);
@@ -265,26 +267,26 @@ impl Setting {
     /// the setting.
     pub(super) fn cluster(&self, base: &Run, preset: Preset) -> Result<Run, InputError> {
         let defaults = preset.defaults();
-        let contradiction = |path, says: &str| Err(InputError::new(Code::Contradiction, path, says));
+        let contradiction = |path, message: &str| Err(InputError::new(Code::Contradiction, path, message));
         let family = self.protocol.or(defaults.protocol).map_or(base.protocol.family(), Family::from);
-        let mut record = Run { starts: Vec::new(), names: Vec::new(), title: String::new(), ..base.at_start(0) };
+        let mut run = Run { starts: Vec::new(), names: Vec::new(), title: String::new(), ..base.at_start(0) };
         if preset == Preset::Figure16 {
             if family != Family::PAPER {
                 return contradiction("protocol", "Figure 16 is an experiment with the paper's Raft");
             }
-            record = Run::of(family).into_new_run();
+            run = Run::of(family).into_new_run();
         } else if family != base.protocol.family() {
-            record = record.under(family).into_new_run();
+            run = run.under(family).into_new_run();
         }
-        record.replicas = self.nodes.or(defaults.nodes).unwrap_or(record.replicas);
-        if preset == Preset::CurrentMoment && record.replicas != base.replicas {
+        run.replicas = self.nodes.or(defaults.nodes).unwrap_or(run.replicas);
+        if preset == Preset::CurrentMoment && run.replicas != base.replicas {
             return contradiction("nodes", "the current moment has a fixed number of nodes");
         }
         if let Some(range) = self.election_timeout_ms.or(defaults.election_timeout_ms) {
-            set_timeouts(&mut record.protocol, range, preset)?;
+            set_timeouts(&mut run.protocol, range, preset)?;
         }
         if let Some(range) = self.latency_ms.or(defaults.latency_ms) {
-            [record.links.latency_min_us, record.links.latency_max_us] = range.map(|ms| ms.saturating_mul(1_000));
+            [run.links.latency_min_us, run.links.latency_max_us] = range.map(|ms| ms.saturating_mul(1_000));
         }
         if let Some(percent) = self.loss_percent.or(defaults.loss_percent) {
             if percent > 100 {
@@ -294,7 +296,7 @@ impl Setting {
                     format!("{percent} is not between 0 and 100"),
                 ));
             }
-            record.links.loss_ppm = percent * (PPM / 100);
+            run.links.loss_ppm = percent * (PPM / 100);
         }
         if let Some(ms) = self.sync_ms {
             if ms > SYNC_MS_MAX {
@@ -304,33 +306,33 @@ impl Setting {
                     format!("{ms} is not between 0 and {SYNC_MS_MAX}"),
                 ));
             }
-            record.extensions.disk.durations.sync_us = ms * 1_000;
+            run.extensions.disk.durations.sync_us = ms * 1_000;
         }
-        match (&mut record.protocol, self.pre_vote) {
+        match (&mut run.protocol, self.pre_vote) {
             (ProtocolSettings::Classic(raft), Some(is_enabled)) => raft.rules.pre_vote = is_enabled,
             (ProtocolSettings::KRaft(kraft), Some(is_enabled)) => kraft.rules.pre_vote = is_enabled,
             (_, None) => {}
         }
-        if let Some(name) = self.change.as_ref().filter(|name| !record.protocol.apply_change(name)) {
+        if let Some(name) = self.change.as_ref().filter(|name| !run.protocol.apply_change(name)) {
             return Err(InputError::new(
                 Code::NoSuch,
                 "change",
                 format!("this protocol has no rule or variant “{name}”"),
             ));
         }
-        if self.quorum.is_some_and(|it| !record.protocol.set_quorum(Quorum::new(it.election, it.commit))) {
+        if self.quorum.is_some_and(|sizes| !run.protocol.set_quorum(Quorum::new(sizes.election, sizes.commit))) {
             return contradiction("quorum", "only the paper's Raft has separate quorum sizes");
         }
         if let Some(NodeTimeout { node, ms }) = self.node_timeout {
-            if !(1..=record.replicas).contains(&node) {
+            if !(1..=run.replicas).contains(&node) {
                 return Err(InputError::new(Code::NoSuch, "node_timeout.node", format!("there is no node {node}")));
             }
             if ms > TIMEOUT_MS_MAX {
-                let says = format!("{ms} is not between 0 and {TIMEOUT_MS_MAX}");
-                return Err(InputError::new(Code::Range, "node_timeout.ms", says));
+                let message = format!("{ms} is not between 0 and {TIMEOUT_MS_MAX}");
+                return Err(InputError::new(Code::Range, "node_timeout.ms", message));
             }
         }
-        record.validate()?;
-        Ok(record)
+        run.validate()?;
+        Ok(run)
     }
 }

@@ -18,15 +18,15 @@ pub(super) struct Moment {
     table: Table,
     /// The actions that restore what a table does not hold: the [extensions](crate::sim::Extensions), such as disk
     /// speeds.
-    changes: Vec<Action>,
+    extension_changes: Vec<Action>,
     /// If messages are kept: the run up to the moment, and the nodes that get new timers.
-    run: Option<(Run, ReplicaSet)>,
+    original: Option<(Run, ReplicaSet)>,
 }
 
 /// The nodes whose running election timers the user has set or moved.
 fn fixed_timers(session: &Session) -> ReplicaSet {
     let is_fixed = |&id: &ReplicaId| {
-        let last = session.actions().iter().rfind(|placed| match placed.command.as_command() {
+        let last_timer_action = session.actions().iter().rfind(|placed| match placed.command.as_command() {
             Some(
                 Command::SetTimeout { replica, .. } | Command::PushBack { event: EventName::Timer { replica, .. }, .. },
             ) => replica == id,
@@ -34,16 +34,17 @@ fn fixed_timers(session: &Session) -> ReplicaSet {
         });
         // A run that was built from a table edits the roles right after setting the timers, so look after those edits.
         let is_edit = |placed: &&Placed<Action>| matches!(placed.command.as_command(), Some(Command::Edit { .. }));
-        let end = last.map(|last| {
+        let set_at_step = last_timer_action.map(|last_timer_action| {
             session
                 .actions()
                 .iter()
                 .filter(is_edit)
-                .rfind(|it| it.at_us == last.at_us)
-                .map_or(last.step, |it| it.step.max(last.step))
+                .rfind(|placed| placed.at_us == last_timer_action.at_us)
+                .map_or(last_timer_action.step, |placed| placed.step.max(last_timer_action.step))
         });
-        end.and_then(|step| session.after_step(step + 1)?.campaign(id))
-            .is_some_and(|it| Some(it) == session.sim().campaign(id))
+        set_at_step
+            .and_then(|step| session.after_step(step + 1)?.campaign(id))
+            .is_some_and(|name| Some(name) == session.sim().campaign(id))
     };
     session.sim().ids().filter(is_fixed).collect()
 }
@@ -53,17 +54,18 @@ impl Moment {
         let session = Session::from_run(base.clone())?;
         let session = session.ending_at(session.position());
         let (sim, mut table) = (session.sim(), Table::at_moment(&session));
-        let kept = if design.keep_timers { fixed_timers(&session) } else { ReplicaSet::default() };
-        for (_, row) in sim.ids().zip(&mut table.rows).filter(|&(id, _)| !kept.contains(id)) {
+        let kept_timers = if design.keep_timers { fixed_timers(&session) } else { ReplicaSet::default() };
+        for (_, row) in sim.ids().zip(&mut table.rows).filter(|&(id, _)| !kept_timers.contains(id)) {
             row.set(Column::Timeout, "");
         }
         // The fetch timeout of a KRaft follower is not random.
         let is_random = |id| {
-            base.protocol.family() == Family::PAPER || sim.status(id).is_some_and(|it| it.role != RoleKind::Follower)
+            base.protocol.family() == Family::PAPER
+                || sim.status(id).is_some_and(|status| status.role != RoleKind::Follower)
         };
-        let redrawn = sim.ids().filter(|&id| !kept.contains(id) && is_random(id)).collect();
-        let run = design.keep_messages.then(|| (Run { chapters: Vec::new(), ..session.run() }, redrawn));
-        Ok(Self { table, changes: sim.extension_changes(), run })
+        let redrawn = sim.ids().filter(|&id| !kept_timers.contains(id) && is_random(id)).collect();
+        let original = design.keep_messages.then(|| (Run { chapters: Vec::new(), ..session.run() }, redrawn));
+        Ok(Self { table, extension_changes: sim.extension_changes(), original })
     }
 
     /// The base run with the link conditions of this moment.
@@ -73,33 +75,35 @@ impl Moment {
 
     /// The run from which one trial starts: the captured state, with the settings and the seed of `cluster`.
     pub fn start(&self, cluster: &Run, setting: &Setting) -> Result<Run, InputError> {
-        let changes = self.changes.iter().map(|&action| match action {
+        let extension_changes = self.extension_changes.iter().map(|&action| match action {
             Action::SetDurations { replica, mut durations } if setting.sync_ms.is_some() => {
                 durations.sync_us = cluster.extensions.disk.durations.sync_us;
                 Action::SetDurations { replica, durations }
             }
             action => action,
         });
-        if let Some((run, redrawn)) = &self.run {
-            return continuation(run, *redrawn, cluster, setting);
+        if let Some((original, redrawn)) = &self.original {
+            return continuation(original, *redrawn, cluster, setting);
         }
         let mut table = self.table.clone();
         table.set_settings(cluster);
-        let says = "a run with this setting cannot start from the current moment";
-        let mut run = evaluate(&table).run.ok_or_else(|| InputError::new(Code::CannotBeDone, "protocol", says))?;
-        for action in changes {
-            run.commands.push(Placed::manual(run.position, run.playhead_us, action));
-            (run.position, run.digest) = (run.position + 1, None);
+        let message = "a run with this setting cannot start from the current moment";
+        let mut original =
+            evaluate(&table).run.ok_or_else(|| InputError::new(Code::CannotBeDone, "protocol", message))?;
+        for action in extension_changes {
+            original.commands.push(Placed::manual(original.position, original.playhead_us, action));
+            (original.position, original.digest) = (original.position + 1, None);
         }
-        Ok(run)
+        Ok(original)
     }
 }
 
 /// Continues the original run with a new random seed. The setting may change only values that an action can change.
 fn continuation(run: &Run, redrawn: ReplicaSet, cluster: &Run, setting: &Setting) -> Result<Run, InputError> {
     if cluster.protocol != run.protocol {
-        let says = "with the messages in flight kept, a setting cannot change the protocol, its rules or its timeouts";
-        return Err(InputError::new(Code::Contradiction, "protocol", says));
+        let message =
+            "with the messages in flight kept, a setting cannot change the protocol, its rules or its timeouts";
+        return Err(InputError::new(Code::Contradiction, "protocol", message));
     }
     let mut session = Session::from_run(run.clone())?;
     let mut actions = Vec::new();

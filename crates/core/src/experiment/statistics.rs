@@ -59,13 +59,13 @@ impl Measure {
 /// value: they would have taken longer than any other.
 #[must_use]
 pub fn ranked(trials: &[Trial], measure: Measure) -> Vec<(u32, Option<f64>)> {
-    let mut all: Vec<_> = (0..)
+    let mut values: Vec<_> = (0..)
         .zip(trials)
-        .filter(|(_, it)| it.is_limited || measure.of(it).is_some())
-        .map(|(number, it)| (number, measure.of(it)))
+        .filter(|(_, trial)| trial.is_limited || measure.of(trial).is_some())
+        .map(|(number, trial)| (number, measure.of(trial)))
         .collect();
-    all.sort_by(|(_, one), (_, other)| one.unwrap_or(f64::INFINITY).total_cmp(&other.unwrap_or(f64::INFINITY)));
-    all
+    values.sort_by(|(_, one), (_, other)| one.unwrap_or(f64::INFINITY).total_cmp(&other.unwrap_or(f64::INFINITY)));
+    values
 }
 
 /// The distribution of a measured quantity. A percentile is `None` if it falls among the trials that reached the limit.
@@ -91,10 +91,11 @@ impl Distribution {
     /// `None` if no trial has measured the quantity.
     #[must_use]
     pub fn of(trials: &[Trial], measure: Measure) -> Option<Self> {
-        let all = ranked(trials, measure);
-        let [p50, p90, p99, max] = [50, 90, 99, 100].map(|percent| Self::at(&all, percent).and_then(|(_, value)| value));
-        let mean = all.iter().map(|&(_, value)| value).sum::<Option<f64>>().map(|sum| sum / all.len() as f64);
-        (!all.is_empty()).then_some(Self { trials: all.len(), mean, p50, p90, p99, max })
+        let values = ranked(trials, measure);
+        let [p50, p90, p99, max] =
+            [50, 90, 99, 100].map(|percent| Self::at(&values, percent).and_then(|(_, value)| value));
+        let mean = values.iter().map(|&(_, value)| value).sum::<Option<f64>>().map(|sum| sum / values.len() as f64);
+        (!values.is_empty()).then_some(Self { trials: values.len(), mean, p50, p90, p99, max })
     }
 }
 
@@ -111,7 +112,7 @@ pub struct Share {
 impl Share {
     fn of(trials: &[Trial], test: impl Fn(&Trial) -> bool) -> Self {
         const Z: f64 = 1.96;
-        let (count, total) = (trials.iter().filter(|it| test(it)).count(), trials.len().max(1) as f64);
+        let (count, total) = (trials.iter().filter(|trial| test(trial)).count(), trials.len().max(1) as f64);
         let (share, correction) = (count as f64 / total, Z * Z / total);
         let centre = (share + correction / 2.0) / (1.0 + correction);
         let margin = Z * ((share * (1.0 - share) + correction / 4.0) / total).sqrt() / (1.0 + correction);
@@ -166,26 +167,27 @@ pub struct SweepInterval {
 impl Summary {
     #[must_use]
     pub fn of(trials: &[Trial]) -> Self {
-        let last = trials.iter().filter_map(|it| it.winner).max().unwrap_or(0);
-        let winners = (1..=last).map(|node| Winner { node, share: Share::of(trials, |it| it.winner == Some(node)) });
+        let last = trials.iter().filter_map(|trial| trial.winner).max().unwrap_or(0);
+        let winners =
+            (1..=last).map(|node| Winner { node, share: Share::of(trials, |trial| trial.winner == Some(node)) });
         Self {
-            limited: Share::of(trials, |it| it.is_limited),
-            violated: Share::of(trials, |it| it.is_violated),
-            one_candidate: Share::of(trials, |it| it.candidates == 1 && !it.is_limited),
-            split_vote: Share::of(trials, |it| it.is_split),
-            winners: winners.filter(|it| it.share.count > 0).collect(),
+            limited: Share::of(trials, |trial| trial.is_limited),
+            violated: Share::of(trials, |trial| trial.is_violated),
+            one_candidate: Share::of(trials, |trial| trial.candidates == 1 && !trial.is_limited),
+            split_vote: Share::of(trials, |trial| trial.is_split),
+            winners: winners.filter(|winner| winner.share.count > 0).collect(),
         }
     }
 
     /// The endings with their shares. A trial can have a split vote before its winner or its limit.
     pub fn endings(&self) -> impl Iterator<Item = (Ending, Share)> {
-        let winners = self.winners.iter().map(|it| (Ending::Winner(it.node), it.share));
+        let winners = self.winners.iter().map(|winner| (Ending::Winner(winner.node), winner.share));
         [(Ending::Limit, self.limited), (Ending::SplitVote, self.split_vote)].into_iter().chain(winners)
     }
 
     /// The first of the [endings](Self::endings) that more than half of the trials have.
     #[must_use]
     pub fn usual_ending(&self) -> Option<Ending> {
-        self.endings().find(|(_, it)| it.share > 0.5).map(|(ending, _)| ending)
+        self.endings().find(|(_, share)| share.share > 0.5).map(|(ending, _)| ending)
     }
 }

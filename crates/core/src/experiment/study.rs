@@ -62,24 +62,28 @@ impl Study {
             (Some(sweep), _) if sweep.from >= sweep.to => {
                 return Err(InputError::new(Code::Range, "sweep.to", "the end of the range must exceed its start"));
             }
-            (Some(sweep), [setting]) => {
-                sweep.values().into_iter().map(|value| setting.swept(sweep, value, base, design.preset)).collect()
-            }
+            (Some(sweep), [setting]) => sweep
+                .values()
+                .into_iter()
+                .map(|value| setting.with_swept_value(sweep, value, base, design.preset))
+                .collect(),
             (Some(_), _) => return Err(InputError::new(Code::TooMuch, "settings", "a sweep takes one setting")),
         };
         let is_sweep = design.sweep.is_some();
-        let within = |index: usize, error: InputError| InputError {
+        let with_setting_path = |index: usize, error: InputError| InputError {
             path: if is_sweep { format!("sweep.{}", error.path) } else { format!("settings[{index}].{}", error.path) },
             ..error
         };
-        let clusters = settings
-            .iter()
-            .enumerate()
-            .map(|(index, it)| it.cluster(base, design.preset).map_err(|error| within(index, error)));
+        let clusters = settings.iter().enumerate().map(|(index, setting)| {
+            setting.cluster(base, design.preset).map_err(|error| with_setting_path(index, error))
+        });
         let clusters = clusters.collect::<Result<_, _>>()?;
         let study = Self { design, settings, clusters, moment };
         for setting in 0..study.clusters.len() {
-            study.start(setting, 0).and_then(Session::from_run).map_err(|error| within(setting, error))?;
+            study
+                .initial_run(setting, 0)
+                .and_then(Session::from_run)
+                .map_err(|error| with_setting_path(setting, error))?;
         }
         Ok(study)
     }
@@ -102,7 +106,7 @@ impl Study {
     }
 
     /// The run from which a trial starts. `setting` is an index, and `number` counts that setting's trials from 0.
-    fn start(&self, setting: usize, number: u32) -> Result<Run, InputError> {
+    fn initial_run(&self, setting: usize, number: u32) -> Result<Run, InputError> {
         let cluster = self.clusters[setting].at_start(u64::from(self.design.seed) + u64::from(number));
         match &self.moment {
             Some(moment) => moment.start(&cluster, &self.settings[setting]),
@@ -110,8 +114,8 @@ impl Study {
         }
     }
 
-    fn player(&self, setting: usize, number: u32) -> Result<Player, InputError> {
-        Player::play(self.start(setting, number)?, self.design.preset, self.settings[setting].node_timeout)
+    fn play_trial(&self, setting: usize, number: u32) -> Result<Player, InputError> {
+        Player::play(self.initial_run(setting, number)?, self.design.preset, self.settings[setting].node_timeout)
     }
 
     /// Plays the trial at a position in `0..total_trials()`, which counts through one setting after another.
@@ -121,7 +125,7 @@ impl Study {
     pub fn play(&self, position: usize) -> Result<Trial, InputError> {
         let trials = self.design.trials as usize;
         let number = u32::try_from(position % trials).unwrap_or(u32::MAX);
-        self.player(position / trials, number).map(|player| player.trial())
+        self.play_trial(position / trials, number).map(|player| player.trial())
     }
 
     /// One trial as a run, positioned at its end.
@@ -132,7 +136,7 @@ impl Study {
         if setting >= self.clusters.len() || number >= self.design.trials {
             return Err(InputError::new(Code::NoSuch, "trial", "there is no such trial"));
         }
-        self.player(setting, number).map(Player::into_record)
+        self.play_trial(setting, number).map(Player::into_run)
     }
 
     /// Checks the number of events that the trials have taken so far.
@@ -140,8 +144,8 @@ impl Study {
     /// # Errors
     /// [`InputError`] beyond [`EVENTS_MAX`].
     pub fn check_events(events: u64) -> Result<(), InputError> {
-        let says = format!("the trials take more than {EVENTS_MAX} events; use fewer trials or settings");
-        if events > EVENTS_MAX { Err(InputError::new(Code::TooMuch, "trials", says)) } else { Ok(()) }
+        let message = format!("the trials take more than {EVENTS_MAX} events; use fewer trials or settings");
+        if events > EVENTS_MAX { Err(InputError::new(Code::TooMuch, "trials", message)) } else { Ok(()) }
     }
 }
 
@@ -162,7 +166,7 @@ impl Report {
     /// A report of trials that were played elsewhere.
     #[must_use]
     pub fn with_trials(study: Study, trials: Vec<Trial>) -> Self {
-        Self { study, events: trials.iter().map(|it| it.events).sum(), trials }
+        Self { study, events: trials.iter().map(|trial| trial.events).sum(), trials }
     }
 
     #[must_use]
@@ -227,23 +231,23 @@ impl Report {
             result
         };
         let results: Vec<Value> = self.settings().enumerate().map(result).collect();
-        let mut all = json!({ "preset": design.preset, "trials": design.trials, "seed": design.seed, "events": self.events, "results": results });
+        let mut report = json!({ "preset": design.preset, "trials": design.trials, "seed": design.seed, "events": self.events, "results": results });
         if let Some(sweep) = design.sweep {
-            all["sweep"] = json!({ "field": sweep.field, "values": sweep.values(), "stretches": self.stretches() });
+            report["sweep"] = json!({ "field": sweep.field, "values": sweep.values(), "stretches": self.stretches() });
         }
-        all
+        report
     }
 
     /// One line per trial. Settings count from 1.
     #[must_use]
     pub fn to_csv(&self) -> String {
-        let names: Vec<&str> = Measure::ALL.iter().map(|it| it.name()).collect();
+        let names: Vec<&str> = Measure::ALL.iter().map(|measure| measure.name()).collect();
         let mut text = format!("setting,seed,reached_limit,violated,winner,{}\n", names.join(","));
         for (setting, (_, trials)) in (1..).zip(self.settings()) {
             for (seed, trial) in (u64::from(self.study.design.seed)..).zip(trials) {
                 let cell =
                     |value: Option<f64>| value.map(|it| ((it * 1e3).round() / 1e3).to_string()).unwrap_or_default();
-                let values: Vec<String> = Measure::ALL.iter().map(|it| cell(it.of(trial))).collect();
+                let values: Vec<String> = Measure::ALL.iter().map(|measure| cell(measure.of(trial))).collect();
                 let winner = cell(trial.winner.map(f64::from));
                 let _ = writeln!(
                     text,

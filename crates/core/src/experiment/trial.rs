@@ -50,7 +50,7 @@ pub(super) fn time_limit_us(cluster: &Run) -> u64 {
 
 /// A run that is being played and measured.
 pub(super) struct Player {
-    record: Run,
+    run: Run,
     sim: Sim,
     now_us: u64,
     limit_us: u64,
@@ -64,16 +64,16 @@ fn highest_term(sim: &Sim) -> u32 {
     sim.ids().filter_map(|id| sim.status(id)).map(|status| status.epoch).max().unwrap_or(0)
 }
 
-fn messages(sim: &Sim) -> u64 {
+fn messages_sent(sim: &Sim) -> u64 {
     sim.sent().iter().copied().map(u64::from).sum()
 }
 
 impl Player {
-    fn new(record: Run) -> Result<Self, InputError> {
-        let sim = Session::from_run(record.clone())?.sim().clone();
-        let (now_us, limit_us) = (sim.now_us(), sim.now_us() + time_limit_us(&record));
+    fn new(run: Run) -> Result<Self, InputError> {
+        let sim = Session::from_run(run.clone())?.sim().clone();
+        let (now_us, limit_us) = (sim.now_us(), sim.now_us() + time_limit_us(&run));
         Ok(Self {
-            record,
+            run,
             sim,
             now_us,
             limit_us,
@@ -86,7 +86,7 @@ impl Player {
     fn apply(&mut self, command: Command) {
         let placed = Placed::by_hand(self.sim.steps(), self.now_us, command);
         if self.sim.apply(placed).is_ok() {
-            self.record.commands.push(placed.into());
+            self.run.commands.push(placed.into());
         }
     }
 
@@ -98,7 +98,7 @@ impl Player {
     }
 
     /// Runs until a condition holds or until `end_us`. Returns whether it holds.
-    fn run(&mut self, end_us: u64, mut is_reached: impl FnMut(&Sim) -> bool) -> bool {
+    fn run_until(&mut self, end_us: u64, mut is_reached: impl FnMut(&Sim) -> bool) -> bool {
         while !is_reached(&self.sim) {
             let due_us = self.sim.next_due_us().max(self.now_us);
             if self.sim.steps() >= TRIAL_EVENTS_MAX {
@@ -125,23 +125,23 @@ impl Player {
         true
     }
 
-    fn elect(&mut self) -> Option<(ReplicaId, u32)> {
-        self.run(self.limit_us, |sim| sim.leader().is_some()).then(|| self.sim.leader())?
+    fn await_leader(&mut self) -> Option<(ReplicaId, u32)> {
+        self.run_until(self.limit_us, |sim| sim.leader().is_some()).then(|| self.sim.leader())?
     }
 
     /// Submits a write, again to each new leader, until it is committed. Its latency starts at the first submission.
-    fn write(&mut self, value: u64) -> Option<()> {
-        let (mut seen, mut submitted_us) = (self.sim.committed_log().end_offset(), None);
+    fn commit_write(&mut self, value: u64) -> Option<()> {
+        let (mut checked_end, mut submitted_us) = (self.sim.committed_log().end_offset(), None);
         let mut is_committed = false;
         while !is_committed {
-            let leader @ (replica, _) = self.elect()?;
+            let leader @ (replica, _) = self.await_leader()?;
             submitted_us.get_or_insert(self.now_us);
             self.apply(Command::Append { replica, key: 0, value, count: 1 });
-            let has_ended = self.run(self.limit_us, |sim| {
+            let has_ended = self.run_until(self.limit_us, |sim| {
                 let log = sim.committed_log();
-                let mut new =
-                    (std::mem::replace(&mut seen, log.end_offset())..log.end_offset()).filter_map(|it| log.get(it));
-                is_committed |= new.any(|entry| entry.payload == Payload::Set { key: 0, value });
+                let mut new_entries = (std::mem::replace(&mut checked_end, log.end_offset())..log.end_offset())
+                    .filter_map(|it| log.get(it));
+                is_committed |= new_entries.any(|entry| entry.payload == Payload::Set { key: 0, value });
                 is_committed || sim.leader() != Some(leader)
             });
             has_ended.then_some(())?;
@@ -154,30 +154,30 @@ impl Player {
     /// Crashes the leader at a uniformly random time within the next `within_us`.
     fn crash_leader(&mut self, within_us: u64) -> Option<()> {
         // The two ids only select a random stream for this purpose.
-        let draw = Stream::of_link(self.record.seed, ReplicaId(30), ReplicaId(31)).draw();
+        let draw = Stream::of_link(self.run.seed, ReplicaId(30), ReplicaId(31)).draw();
         let delay_us = scale(draw, u32::try_from(within_us).unwrap_or(u32::MAX));
-        self.run(self.now_us + u64::from(delay_us), |_| false);
-        let (replica, _) = self.elect()?;
+        self.run_until(self.now_us + u64::from(delay_us), |_| false);
+        let (replica, _) = self.await_leader()?;
         self.apply(Command::Crash { replica, keep_unflushed: false });
         Some(())
     }
 
     /// Brings the cluster to the moment at which the measurement starts.
     fn prepare(&mut self, preset: Preset) -> Option<()> {
-        let interval_us = u64::from(self.record.protocol.timing().idle_interval_ms) * 1_000;
+        let interval_us = u64::from(self.run.protocol.timing().idle_interval_ms) * 1_000;
         match preset {
             Preset::ColdStart | Preset::CurrentMoment => Some(()),
-            Preset::SteadyWrites | Preset::LossyNetwork => self.write(FIRST_VALUE - 1),
+            Preset::SteadyWrites | Preset::LossyNetwork => self.commit_write(FIRST_VALUE - 1),
             Preset::LogRepair => {
-                for replica in self.sim.ids().skip(usize::from(self.record.replicas / 2 + 1)) {
+                for replica in self.sim.ids().skip(usize::from(self.run.replicas / 2 + 1)) {
                     self.apply(Command::Crash { replica, keep_unflushed: true });
                 }
                 Some(())
             }
             Preset::LeaderCrash => {
-                self.write(FIRST_VALUE - 1)?;
+                self.commit_write(FIRST_VALUE - 1)?;
                 // The followers catch up and the cluster becomes idle.
-                self.run(self.now_us + 2 * interval_us + 2 * u64::from(self.record.links.latency_max_us), |_| false);
+                self.run_until(self.now_us + 2 * interval_us + 2 * u64::from(self.run.links.latency_max_us), |_| false);
                 self.crash_leader(interval_us)
             }
             Preset::Figure16 => {
@@ -195,20 +195,20 @@ impl Player {
     /// Runs the measured part of the trial. `None` if it reaches the limit of time or events.
     fn measure(&mut self, preset: Preset) -> Option<()> {
         match preset {
-            Preset::Figure16 => self.elect().map(drop),
+            Preset::Figure16 => self.await_leader().map(drop),
             Preset::SteadyWrites | Preset::LossyNetwork => {
-                (0..STEADY_WRITES).try_for_each(|number| self.write(FIRST_VALUE + u64::from(number)))
+                (0..STEADY_WRITES).try_for_each(|number| self.commit_write(FIRST_VALUE + u64::from(number)))
             }
             Preset::ColdStart | Preset::LeaderCrash | Preset::LogRepair | Preset::CurrentMoment => {
-                self.write(FIRST_VALUE)
+                self.commit_write(FIRST_VALUE)
             }
         }
     }
 
     /// Plays a trial from the end of `run`.
-    pub(super) fn play(mut record: Run, preset: Preset, timeout: Option<NodeTimeout>) -> Result<Self, InputError> {
+    pub(super) fn play(mut run: Run, preset: Preset, timeout: Option<NodeTimeout>) -> Result<Self, InputError> {
         if preset == Preset::Figure16 {
-            let up_to_date = usize::from(record.replicas / 2 + 1);
+            let up_to_date = usize::from(run.replicas / 2 + 1);
             let start = |node| Start {
                 log: vec![1; if node < up_to_date { 2 } else { 1 }],
                 epoch: 1,
@@ -216,46 +216,48 @@ impl Player {
                 leader: None,
                 high_watermark: None,
             };
-            record.starts = (0..record.replicas.into()).map(start).collect();
+            run.starts = (0..run.replicas.into()).map(start).collect();
         }
         if preset == Preset::LogRepair {
-            let lagging = record.replicas / 2;
+            let lagging = run.replicas / 2;
             let start = |node| Start {
                 log: vec![1; if node == lagging { 0 } else { MISSING_ENTRIES }],
                 epoch: 1,
                 ..Start::default()
             };
-            record.starts = (0..record.replicas).map(start).collect();
+            run.starts = (0..run.replicas).map(start).collect();
         }
-        let mut it = Self::new(record)?;
-        let is_prepared = it.prepare(preset).is_some();
+        let mut player = Self::new(run)?;
+        let is_prepared = player.prepare(preset).is_some();
         if is_prepared {
-            (it.trial, it.candidates) = (Trial::default(), ReplicaSet::default());
-            it.limit_us = it.now_us + time_limit_us(&it.record);
-            let running = it.sim.ids().filter(|&id| it.sim.replica(id).is_some()).filter_map(|id| it.sim.status(id));
-            it.first_term =
+            (player.trial, player.candidates) = (Trial::default(), ReplicaSet::default());
+            player.limit_us = player.now_us + time_limit_us(&player.run);
+            let running =
+                player.sim.ids().filter(|&id| player.sim.replica(id).is_some()).filter_map(|id| player.sim.status(id));
+            player.first_term =
                 running.filter(|status| status.role == RoleKind::Candidate).map(|status| status.epoch).max();
-            it.first_term = it.first_term.filter(|&term| it.sim.leader().is_none_or(|(_, led)| led < term));
-            it.trial.is_split = it.first_term.is_some();
+            player.first_term =
+                player.first_term.filter(|&term| player.sim.leader().is_none_or(|(_, leader_term)| leader_term < term));
+            player.trial.is_split = player.first_term.is_some();
             if let Some(NodeTimeout { node, ms }) = timeout {
-                it.apply(Command::SetTimeout { replica: ReplicaId(node - 1), after_us: ms * 1_000 });
+                player.apply(Command::SetTimeout { replica: ReplicaId(node - 1), after_us: ms * 1_000 });
             }
         }
-        let (term, sent) = (highest_term(&it.sim), messages(&it.sim));
-        let was_electing = it.first_term.is_some();
-        let is_limited = !is_prepared || it.measure(preset).is_none();
-        let terms = highest_term(&it.sim).saturating_sub(term);
-        it.trial = Trial {
+        let (term, sent) = (highest_term(&player.sim), messages_sent(&player.sim));
+        let was_electing = player.first_term.is_some();
+        let is_limited = !is_prepared || player.measure(preset).is_none();
+        let terms = highest_term(&player.sim).saturating_sub(term);
+        player.trial = Trial {
             is_limited,
-            is_violated: !it.sim.violations().is_empty(),
+            is_violated: !player.sim.violations().is_empty(),
             terms,
-            candidates: it.candidates.len(),
-            winner: it.sim.leader().filter(|_| (terms > 0 || was_electing) && !is_limited).map(|(id, _)| id.0 + 1),
-            messages: messages(&it.sim) - sent,
-            events: it.sim.steps(),
-            ..it.trial
+            candidates: player.candidates.len(),
+            winner: player.sim.leader().filter(|_| (terms > 0 || was_electing) && !is_limited).map(|(id, _)| id.0 + 1),
+            messages: messages_sent(&player.sim) - sent,
+            events: player.sim.steps(),
+            ..player.trial
         };
-        Ok(it)
+        Ok(player)
     }
 
     pub(super) const fn trial(&self) -> Trial {
@@ -263,7 +265,7 @@ impl Player {
     }
 
     /// The run, positioned at its end.
-    pub(super) fn into_record(self) -> Run {
-        Run { position: self.sim.steps(), playhead_us: self.sim.now_us(), tasks: 0, digest: None, ..self.record }
+    pub(super) fn into_run(self) -> Run {
+        Run { position: self.sim.steps(), playhead_us: self.sim.now_us(), tasks: 0, digest: None, ..self.run }
     }
 }

@@ -3,7 +3,7 @@
 //! An answer is a reason code with the values that determine it. The values come from the cluster's state or from the
 //! trace of a step, and are never estimated.
 
-use super::because::QuestionAnswer;
+use super::answer::QuestionAnswer;
 use super::election::{group_by_electability, prospect};
 use super::entry::{commit_status, entry_at};
 use crate::raft::{AnyNote, NoteCategory, ReplicaId, TaskKind, Verdict};
@@ -37,26 +37,29 @@ pub fn ask<'a>(
 ) -> QuestionAnswer {
     match question {
         Question::WhyRefused { by, to, number } => {
-            let sent = |event: &TraceEvent| {
+            let sends_response = |event: &TraceEvent| {
                 event.replica == by
-                    && matches!(event.what, TraceEventKind::Sent { to: whom, number: n, .. } if (whom, n) == (to, number))
+                    && matches!(event.what, TraceEventKind::Sent { to: receiver, number: sent_number, .. } if (receiver, sent_number) == (to, number))
             };
             let mut steps = steps.into_iter();
-            let Some(trace) = steps.find(|trace| trace.iter().any(sent)) else { return QuestionAnswer::Forgotten };
+            let Some(trace) = steps.find(|trace| trace.iter().any(sends_response)) else {
+                return QuestionAnswer::Forgotten;
+            };
             let is_rejection = |event: &TraceEvent| matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
             let mut before_tasks = trace.iter().take_while(|event| !matches!(event.what, TraceEventKind::Task { .. }));
-            if !before_tasks.any(|event| sent(event) && is_rejection(event)) {
+            if !before_tasks.any(|event| sends_response(event) && is_rejection(event)) {
                 return why_refused(trace, by);
             }
             // The rejection was sent before any task ran, so it had been waiting for a disk sync. Its reason is in the
             // earlier step that handled the request.
-            let hears = |event: &TraceEvent| match event.what {
+            let receives_request = |event: &TraceEvent| match event.what {
                 TraceEventKind::Delivered { from, .. } | TraceEventKind::Task { kind: TaskKind::Message(from), .. } => {
                     (event.replica, from) == (by, to)
                 }
                 _ => false,
             };
-            let mut reasons = steps.filter(|trace| trace.iter().any(hears)).map(|trace| why_refused(trace, by));
+            let mut reasons =
+                steps.filter(|trace| trace.iter().any(receives_request)).map(|trace| why_refused(trace, by));
             reasons.find(|reason| *reason != QuestionAnswer::NotRefused).unwrap_or(QuestionAnswer::Forgotten)
         }
         Question::WhyNotCommitted { offset } => {

@@ -15,19 +15,21 @@ type LastTermAndLength = (u32, u64);
 
 /// The least up-to-date state of a follower's log while a leader repairs it.
 fn lowest_log_during_repair(sim: &Sim, leader: ReplicaId, follower: ReplicaId) -> Option<LastTermAndLength> {
-    let shorter = sim.log(leader)?.end_offset().min(sim.log(follower)?.end_offset());
-    let shared = divergence(sim, leader, follower, (0, shorter));
+    let shorter_length = sim.log(leader)?.end_offset().min(sim.log(follower)?.end_offset());
+    let common_length = divergence(sim, leader, follower, (0, shorter_length));
     // Raft replaces a conflicting entry in one step. KRaft truncates first, and fetches later.
-    let end = shared + u64::from(shared < shorter && sim.settings().protocol.family() == Family::PAPER);
+    let end =
+        common_length + u64::from(common_length < shorter_length && sim.settings().protocol.family() == Family::PAPER);
     Some((entry_on(sim, leader, end.checked_sub(1)?)?.epoch, end))
 }
 
 /// Whether a node is a leader, or may have received the vote of a node in `ahead`.
 fn may_lead(sim: &Sim, id: ReplicaId, ahead: ReplicaSet) -> bool {
-    sim.status(id).is_none_or(|own| {
-        let mut voters = ahead.iter().filter_map(|it| sim.status(it));
-        let may_have_vote = voters.any(|it| it.epoch > own.epoch || (it.epoch, it.voted) == (own.epoch, Some(id)));
-        own.role == RoleKind::Leader || own.role == RoleKind::Candidate && may_have_vote
+    sim.status(id).is_none_or(|status| {
+        let mut voters = ahead.iter().filter_map(|node| sim.status(node));
+        let may_have_vote =
+            voters.any(|it| it.epoch > status.epoch || (it.epoch, it.voted) == (status.epoch, Some(id)));
+        status.role == RoleKind::Leader || status.role == RoleKind::Candidate && may_have_vote
     })
 }
 
@@ -35,13 +37,14 @@ fn may_lead(sim: &Sim, id: ReplicaId, ahead: ReplicaSet) -> bool {
 fn has_stray_entries(sim: &Sim) -> bool {
     let is_raft = sim.settings().protocol.family() == Family::PAPER;
     sim.flights().any(|(key, flight)| {
-        let it = flight.message.summary();
+        let summary = flight.message.summary();
         let changes_log = if is_raft {
-            (it.traffic(), it.verdict) == (Traffic::Entries, Verdict::REQUEST)
+            (summary.traffic(), summary.verdict) == (Traffic::Entries, Verdict::REQUEST)
         } else {
-            matches!(it.traffic(), Traffic::Entries | Traffic::HEARTBEATS) && it.verdict != Verdict::REQUEST
+            matches!(summary.traffic(), Traffic::Entries | Traffic::HEARTBEATS) && summary.verdict != Verdict::REQUEST
         };
-        changes_log && sim.status(key.from).is_none_or(|from| (from.role, from.epoch) != (RoleKind::Leader, it.epoch))
+        changes_log
+            && sim.status(key.from).is_none_or(|from| (from.role, from.epoch) != (RoleKind::Leader, summary.epoch))
     })
 }
 
@@ -57,19 +60,20 @@ pub fn blocking_voters(sim: &Sim, offset: u64, entry: Entry) -> Option<ReplicaSe
         return None;
     }
     let sim = &Some(restarted(sim)).filter(|sim| !has_stray_entries(sim))?;
-    let last = |id| sim.log(id).map(Log::last);
-    let voters = sim.votes(sim.ids().max_by_key(|&id| last(id))?)?.voters;
-    let best = holders.iter().filter_map(last).max()?;
-    let bounds: BTreeSet<LastTermAndLength> = sim.ids().filter_map(last).filter(|&it| it >= best).collect();
+    let log_end = |id| sim.log(id).map(Log::last);
+    let voters = sim.votes(sim.ids().max_by_key(|&id| log_end(id))?)?.voters;
+    let best_holder_log = holders.iter().filter_map(log_end).max()?;
+    let bounds: BTreeSet<LastTermAndLength> =
+        sim.ids().filter_map(log_end).filter(|&it| it >= best_holder_log).collect();
     bounds.into_iter().map(Some).find_map(|bound| {
-        let ahead: ReplicaSet = sim.ids().filter(|&id| last(id) > bound).collect();
+        let ahead: ReplicaSet = sim.ids().filter(|&id| log_end(id) > bound).collect();
         let stays_ahead = |id| {
             let keep_unflushed = false;
-            sim.replica(id).map(|it| it.clone().stop(keep_unflushed).log().last()) > bound
+            sim.replica(id).map(|replica| replica.clone().stop(keep_unflushed).log().last()) > bound
                 && ahead.iter().all(|leader| lowest_log_during_repair(sim, leader, id) > bound)
         };
         let is_proven = !voters.is_majority(voters.all().without(ahead))
             && sim.ids().all(|id| if ahead.contains(id) { stays_ahead(id) } else { !may_lead(sim, id, ahead) });
-        Some(ahead.intersection(voters.all())).filter(|it| is_proven && !it.is_empty())
+        Some(ahead.intersection(voters.all())).filter(|nodes| is_proven && !nodes.is_empty())
     })
 }

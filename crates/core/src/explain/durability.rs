@@ -40,22 +40,25 @@ fn uncommitted_from(sim: &Sim, id: ReplicaId) -> u64 {
 
 /// All entries that are not committed, ordered by offset and term.
 pub fn segments(sim: &Sim) -> Vec<Segment> {
-    let mut runs = BTreeMap::new();
+    let mut term_ranges = BTreeMap::new();
     for (id, log) in sim.ids().filter_map(|id| Some((id, stored_log(sim, id)?))) {
         let mut first = uncommitted_from(sim, id);
         while let Some(term) = log.get(first).map(|entry| entry.epoch) {
             let last = log.end_offset_for_epoch(term).end_offset.max(first + 1) - 1;
-            runs.extend(log.get(last).map(|entry| ((term, last), (first, entry))));
+            term_ranges.extend(log.get(last).map(|entry| ((term, last), (first, entry))));
             first = last + 1;
         }
     }
-    let mut all: Vec<Segment> = Vec::new();
-    for ((term, last), (first, entry)) in runs {
-        let first = all.last().filter(|it| it.entry.epoch == term).map_or(first, |it| first.max(it.last + 1));
-        all.push(Segment { first, last, entry, holders: holders(sim, last, entry) });
+    let mut segments: Vec<Segment> = Vec::new();
+    for ((term, last), (first, entry)) in term_ranges {
+        let first = segments
+            .last()
+            .filter(|segment| segment.entry.epoch == term)
+            .map_or(first, |segment| first.max(segment.last + 1));
+        segments.push(Segment { first, last, entry, holders: holders(sim, last, entry) });
     }
-    all.sort_by_key(|it| (it.first, it.entry.epoch));
-    all
+    segments.sort_by_key(|segment| (segment.first, segment.entry.epoch));
+    segments
 }
 
 /// Whether Raft's guarantees apply: no change endangers the log, safety has held, and the disks keep what they
@@ -77,44 +80,56 @@ pub fn is_provable(sim: &Sim) -> bool {
 
 /// The cluster with all nodes restarted from their disks, whose configurations are then known.
 pub fn restarted(sim: &Sim) -> Sim {
-    let mut fork = sim.clone();
+    let mut copy = sim.clone();
     for replica in sim.ids().filter(|&id| sim.replica(id).is_none()) {
-        let _ = fork.apply(Placed::by_hand(fork.steps(), fork.now_us(), Command::Restart { replica, is_wiped: false }));
+        let _ = copy.apply(Placed::by_hand(copy.steps(), copy.now_us(), Command::Restart { replica, is_wiped: false }));
     }
-    fork
+    copy
 }
 
 /// Whether every future leader holds a segment, in a cluster that [`is_provable`].
 pub fn is_protected(sim: &Sim, &Segment { last, entry, holders, .. }: &Segment) -> bool {
-    let Some(voters) = holders.iter().find_map(|id| sim.votes(id)).map(|it| it.voters) else { return false };
+    let Some(voters) = holders.iter().find_map(|id| sim.votes(id)).map(|votes| votes.voters) else { return false };
     let lacking: ReplicaSet = sim.ids().filter(|&id| !holders.contains(id)).collect();
     // A KRaft leader loses the records that it has not flushed if it crashes.
     let keep_unflushed = false;
     let durable: ReplicaSet = holders
         .iter()
-        .filter(|&id| sim.replica(id).is_none_or(|it| it.clone().stop(keep_unflushed).log().end_offset() > last))
+        .filter(|&id| {
+            sim.replica(id).is_none_or(|replica| replica.clone().stop(keep_unflushed).log().end_offset() > last)
+        })
         .collect();
-    let others = voters.all().without(durable);
+    let without_durable_copy = voters.all().without(durable);
     let is_threat = |id: ReplicaId| {
-        let later = sim.status(id).filter(|it| it.epoch > entry.epoch);
-        let may_lead = later.is_some_and(|status| match status.role {
+        let later_status = sim.status(id).filter(|status| status.epoch > entry.epoch);
+        let may_lead = later_status.is_some_and(|status| match status.role {
             RoleKind::Leader => sim.replica(id).is_some(),
             // A holder may have voted before it received the entry, and moved on to a later term since.
             RoleKind::Candidate => {
                 let moved_on =
-                    sim.ids().filter(|&it| sim.status(it).is_some_and(|it| it.epoch > status.epoch)).collect();
-                voters.is_majority(votes_cast(sim, status.epoch, |it| it == id).union(moved_on).union(others))
+                    sim.ids().filter(|&node| sim.status(node).is_some_and(|it| it.epoch > status.epoch)).collect();
+                voters.is_majority(
+                    votes_cast(sim, status.epoch, |node| node == id).union(moved_on).union(without_durable_copy),
+                )
             }
             _ => false,
         });
         may_lead || stored_log(sim, id).is_some_and(|log| log.last_epoch() > entry.epoch)
     };
-    let has_holding_leader =
-        |term| holders.iter().filter_map(|id| sim.status(id)).any(|it| (it.role, it.epoch) == (RoleKind::Leader, term));
-    let may_conflict = sim.flights().map(|(_, flight)| flight.message.summary()).any(|it| {
-        let may_truncate = it.traffic() == Traffic::Entries && it.verdict != Verdict::Refused
-            || sim.settings().protocol.family() != crate::raft::Family::PAPER && it.traffic() == Traffic::HEARTBEATS;
-        may_truncate && it.epoch > entry.epoch && !has_holding_leader(it.epoch)
+    let has_holding_leader = |term| {
+        holders
+            .iter()
+            .filter_map(|id| sim.status(id))
+            .any(|status| (status.role, status.epoch) == (RoleKind::Leader, term))
+    };
+    let may_conflict = sim.flights().map(|(_, flight)| flight.message.summary()).any(|summary| {
+        let may_truncate = summary.traffic() == Traffic::Entries && summary.verdict != Verdict::Refused
+            || sim.settings().protocol.family() != crate::raft::Family::PAPER
+                && summary.traffic() == Traffic::HEARTBEATS;
+        may_truncate && summary.epoch > entry.epoch && !has_holding_leader(summary.epoch)
     });
-    !voters.all().is_empty() && !voters.is_majority(others) && !lacking.iter().any(is_threat) && !may_conflict
+    !voters.all().is_empty()
+        && !voters.is_majority(without_durable_copy)
+        && !lacking.iter().any(is_threat)
+        && !may_conflict
 }

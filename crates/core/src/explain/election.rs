@@ -3,8 +3,8 @@
 //! A node *can win* if it is elected when it times out first, again if necessary, and its messages arrive in time. Each
 //! candidate is judged by its own configuration (dissertation §4.1).
 
-use super::because::{QuestionAnswer, saturating_u8};
-use super::trial::{Trial, is_counted, rejects_until_timer_fires};
+use super::answer::{QuestionAnswer, saturating_u8};
+use super::trial::{TrialElection, is_counted, rejects_until_timer_fires};
 use crate::raft::{AnyReplica, Ballot, Family, Replica, ReplicaId, ReplicaSet, RoleKind, Variant, Voters};
 use crate::sim::{PPM, Sim, WorkKind};
 
@@ -18,12 +18,12 @@ pub struct Prospect {
     pub votes: ReplicaSet,
     /// The voters that vote for it only after they have timed out on a leader that is gone.
     #[doc(hidden)]
-    pub after: ReplicaSet,
+    pub votes_after_timeout: ReplicaSet,
 }
 
 impl Prospect {
-    fn new(because: QuestionAnswer, votes: ReplicaSet) -> Self {
-        Self { because, votes, after: ReplicaSet::default() }
+    fn new(answer: QuestionAnswer, votes: ReplicaSet) -> Self {
+        Self { because: answer, votes, votes_after_timeout: ReplicaSet::default() }
     }
 }
 
@@ -51,13 +51,13 @@ pub fn wiped_voters(sim: &Sim, replica: &AnyReplica) -> ReplicaSet {
 /// Whether the task of the timer that would start a node's next election was cancelled.
 pub fn is_timer_cancelled(sim: &Sim, id: ReplicaId) -> bool {
     sim.raft_client(id).is_some_and(|client| {
-        client.replica().campaigns_on().is_some_and(|timer| client.waking().all(|(waking, _)| waking != timer))
+        client.replica().campaigns_on().is_some_and(|timer| client.waking().all(|(scheduled, _)| scheduled != timer))
     })
 }
 
 /// The running voters whose own logs do not list them as voters yet.
 pub fn unaware_voters(sim: &Sim) -> ReplicaSet {
-    sim.ids().filter(|&id| sim.is_voter(id) && sim.replica(id).is_some_and(|it| !it.may_campaign())).collect()
+    sim.ids().filter(|&id| sim.is_voter(id) && sim.replica(id).is_some_and(|replica| !replica.may_campaign())).collect()
 }
 
 /// Whether a node is a running leader, or keeps hearing from one.
@@ -67,7 +67,9 @@ pub fn has_active_leader(sim: &Sim, id: ReplicaId) -> bool {
         // A KRaft follower hears from its leader only in response to its own requests.
         let is_pushed = sim.settings().protocol.family() == Family::PAPER;
         let is_in_touch = id == leader || delivers(sim, leader, id) && (is_pushed || delivers(sim, id, leader));
-        is_running(sim, leader) && sim.status(leader).is_some_and(|it| it.role == RoleKind::Leader) && is_in_touch
+        is_running(sim, leader)
+            && sim.status(leader).is_some_and(|status| status.role == RoleKind::Leader)
+            && is_in_touch
     })
 }
 
@@ -75,7 +77,7 @@ pub fn has_active_leader(sim: &Sim, id: ReplicaId) -> bool {
 pub fn deposing_voters(sim: &Sim, leader: ReplicaId) -> Option<ReplicaSet> {
     let (term, voters) = (sim.status(leader)?.epoch, sim.settings().protocol.committers(sim.votes(leader)?.voters));
     let later: ReplicaSet =
-        voters.all().iter().filter(|&id| sim.status(id).is_some_and(|it| it.epoch > term)).collect();
+        voters.all().iter().filter(|&id| sim.status(id).is_some_and(|status| status.epoch > term)).collect();
     (!later.is_empty() && !voters.is_majority(voters.all().without(later))).then_some(later)
 }
 
@@ -90,28 +92,32 @@ pub fn suppressing_leader(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
 
 /// Whether a node is a leader or may start an election, and `available` includes a majority of its own voters.
 pub(crate) fn has_quorum(sim: &Sim, id: ReplicaId, available: impl Fn(Voters) -> ReplicaSet) -> bool {
-    sim.replica(id).filter(|it| it.may_campaign() || it.status().role == RoleKind::Leader).is_some_and(|it| {
-        let voters = it.votes().voters;
-        voters.is_majority(available(voters).without(wiped_voters(sim, it)))
-    })
+    sim.replica(id).filter(|replica| replica.may_campaign() || replica.status().role == RoleKind::Leader).is_some_and(
+        |replica| {
+            let voters = replica.votes().voters;
+            voters.is_majority(available(voters).without(wiped_voters(sim, replica)))
+        },
+    )
 }
 
 /// The nodes that have voted in `term` for a node that satisfies `is_for`.
 pub(super) fn votes_cast(sim: &Sim, term: u32, is_for: impl Fn(ReplicaId) -> bool) -> ReplicaSet {
-    sim.ids().filter(|&id| sim.status(id).is_some_and(|it| it.epoch == term && it.voted.is_some_and(&is_for))).collect()
+    sim.ids()
+        .filter(|&id| sim.status(id).is_some_and(|status| status.epoch == term && status.voted.is_some_and(&is_for)))
+        .collect()
 }
 
 /// Whether a node can be elected at `now_us`, in global microseconds.
 #[must_use]
 pub fn prospect(sim: &Sim, now_us: u64, id: ReplicaId) -> Prospect {
-    let because = match sim.replica(id) {
+    let answer = match sim.replica(id) {
         None => QuestionAnswer::IsDown,
         Some(_) if sim.is_paused(id) => QuestionAnswer::IsPaused,
-        Some(it) if it.status().role == RoleKind::Leader => QuestionAnswer::Leads,
-        Some(it) if !it.may_campaign() => QuestionAnswer::IsObserver,
-        Some(it) => return simulate_election_after_timeouts(sim, now_us, id, it),
+        Some(replica) if replica.status().role == RoleKind::Leader => QuestionAnswer::Leads,
+        Some(replica) if !replica.may_campaign() => QuestionAnswer::IsObserver,
+        Some(replica) => return simulate_election_after_timeouts(sim, now_us, id, replica),
     };
-    Prospect::new(because, ReplicaSet::default())
+    Prospect::new(answer, ReplicaSet::default())
 }
 
 /// Simulates an election. A voter stops rejecting candidates on behalf of a lost leader once it times out, so such
@@ -128,33 +134,36 @@ fn simulate_election_after_timeouts(sim: &Sim, now_us: u64, id: ReplicaId, candi
         _ => return immediate,
     };
     let never_times_out = |voter| is_timer_cancelled(sim, voter) && rejects_until_timer_fires(sim, voter, id);
-    let lapsing: ReplicaSet =
+    let timed_out: ReplicaSet =
         refusing.iter().filter(|&voter| !has_active_leader(sim, voter) && !never_times_out(voter)).collect();
-    if lapsing.is_empty() {
+    if timed_out.is_empty() {
         return immediate;
     }
-    let later = simulate_election(sim, now_us, id, candidate, lapsing);
-    Prospect { after: lapsing.intersection(later.votes), ..later }
+    let later = simulate_election(sim, now_us, id, candidate, timed_out);
+    Prospect { votes_after_timeout: timed_out.intersection(later.votes), ..later }
 }
 
 /// Lets a copy of the candidate campaign until it wins or meets a lasting obstacle. The voters in `timed_out` first
 /// give up on their leader.
-fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica, lapsing: ReplicaSet) -> Prospect {
+fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica, timed_out: ReplicaSet) -> Prospect {
     let (status, tally) = (candidate.status(), candidate.votes());
     let (voters, reach) = (tally.voters, reach(sim, id, tally.voters));
-    let wins = |votes| Prospect::new(timing_obstacle(sim, now_us, id, votes).unwrap_or(QuestionAnswer::Nothing), votes);
-    let mut trial = Trial::new(sim, now_us, id, candidate, reach);
-    trial.let_time_out(lapsing);
-    if lapsing.is_empty() && matches!(status.role, RoleKind::Candidate | RoleKind::Prospective) {
+    let win_if_in_time =
+        |votes| Prospect::new(timing_obstacle(sim, now_us, id, votes).unwrap_or(QuestionAnswer::Nothing), votes);
+    let mut trial = TrialElection::new(sim, now_us, id, candidate, reach);
+    trial.let_time_out(timed_out);
+    if timed_out.is_empty() && matches!(status.role, RoleKind::Candidate | RoleKind::Prospective) {
         trial.finish_current_round();
         if trial.is_won() {
-            return wins(trial.supporters());
+            return win_if_in_time(trial.supporters());
         }
     }
-    if let Some(set) = voters.lacking(reach) {
-        let because =
-            QuestionAnswer::TooFewInReach { reach: reach.intersection(set.all()), need: saturating_u8(set.majority()) };
-        return Prospect::new(because, reach);
+    if let Some(unmet_quorum) = voters.lacking(reach) {
+        let answer = QuestionAnswer::TooFewInReach {
+            reach: reach.intersection(unmet_quorum.all()),
+            need: saturating_u8(unmet_quorum.majority()),
+        };
+        return Prospect::new(answer, reach);
     }
     // A round can end with the candidate learning one later term or its leader, so the number of rounds is bounded.
     let mut obstacle = None;
@@ -171,47 +180,52 @@ fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyRepli
     if !trial.is_won() {
         return obstacle.unwrap_or_else(|| Prospect::new(QuestionAnswer::Unknown, votes));
     }
-    let gone = votes_cast(sim, status.epoch, |other| other != id).intersection(voters.all());
-    let left = votes.without(gone).union(tally.granted);
-    match (wins(votes), voters.lacking(left)) {
-        (Prospect { because: QuestionAnswer::Nothing, .. }, Some(set)) if status.role == RoleKind::Candidate => {
-            Prospect::new(QuestionAnswer::VotesAreGone { gone, need: saturating_u8(set.majority()) }, left)
+    let voted_for_others = votes_cast(sim, status.epoch, |other| other != id).intersection(voters.all());
+    let remaining_votes = votes.without(voted_for_others).union(tally.granted);
+    match (win_if_in_time(votes), voters.lacking(remaining_votes)) {
+        (Prospect { because: QuestionAnswer::Nothing, .. }, Some(unmet_quorum))
+            if status.role == RoleKind::Candidate =>
+        {
+            Prospect::new(
+                QuestionAnswer::VotesAreGone { gone: voted_for_others, need: saturating_u8(unmet_quorum.majority()) },
+                remaining_votes,
+            )
         }
         (prospect, _) => prospect,
     }
 }
 
 /// The rejections of the last round that deny the candidate a majority, the most lasting cause first.
-fn rejection(sim: &Sim, trial: &Trial<'_>, voters: Voters, reach: ReplicaSet) -> Option<Prospect> {
+fn rejection(sim: &Sim, trial: &TrialElection<'_>, voters: Voters, reach: ReplicaSet) -> Option<Prospect> {
     let wiped = trial.voters_with_ballot(Ballot::WrongDisk);
     let votes = reach.without(wiped);
-    if let Some(set) = voters.lacking(votes) {
+    if let Some(unmet_quorum) = voters.lacking(votes) {
         return Some(Prospect::new(
-            QuestionAnswer::DisksReplaced { wiped, need: saturating_u8(set.majority()) },
+            QuestionAnswer::DisksReplaced { wiped, need: saturating_u8(unmet_quorum.majority()) },
             votes,
         ));
     }
     let (ahead, refusing) = (trial.voters_with_ballot(Ballot::LogBehind), trial.voters_with_ballot(Ballot::HasLeader));
-    if let Some(set) = voters.lacking(votes.without(ahead)) {
-        let rest = trial.supporters().intersection(votes.without(ahead)).intersection(set.all());
-        let because = QuestionAnswer::LogBehind { ahead, rest, need: saturating_u8(set.majority()) };
-        return Some(Prospect::new(because, votes.without(ahead)));
+    if let Some(unmet_quorum) = voters.lacking(votes.without(ahead)) {
+        let rest = trial.supporters().intersection(votes.without(ahead)).intersection(unmet_quorum.all());
+        let answer = QuestionAnswer::LogBehind { ahead, rest, need: saturating_u8(unmet_quorum.majority()) };
+        return Some(Prospect::new(answer, votes.without(ahead)));
     }
     let votes = votes.without(ahead).without(refusing);
     voters.lacking(votes)?;
     let mut leaders = refusing.iter().map(|id| sim.status(id).and_then(|status| status.leader));
-    let because = match leaders.next()? {
+    let answer = match leaders.next()? {
         Some(leader) if leaders.all(|other| other == Some(leader)) => QuestionAnswer::OthersFollow { refusing, leader },
         _ => QuestionAnswer::LeaseActive { refusing },
     };
-    Some(Prospect::new(because, votes))
+    Some(Prospect::new(answer, votes))
 }
 
 /// Compares the shortest round trip to a majority of `votes` with the longest time that the candidate waits (§5.6).
 fn timing_obstacle(sim: &Sim, now_us: u64, id: ReplicaId, votes: ReplicaSet) -> Option<QuestionAnswer> {
     let (candidate, clock) = (sim.replica(id)?, sim.clock(id));
     let (tally, status) = (candidate.votes(), candidate.status());
-    let round_trip = |voter| {
+    let round_trip_us_to = |voter| {
         if voter == id {
             0
         } else {
@@ -223,9 +237,10 @@ fn timing_obstacle(sim: &Sim, now_us: u64, id: ReplicaId, votes: ReplicaSet) -> 
             one_way(id, voter) + one_way(voter, id)
         }
     };
-    let within = |limit_us: u64| votes.iter().filter(|&voter| round_trip(voter) <= limit_us).collect::<ReplicaSet>();
+    let voters_within =
+        |limit_us: u64| votes.iter().filter(|&voter| round_trip_us_to(voter) <= limit_us).collect::<ReplicaSet>();
     let timeout_us = sim.settings().protocol.vote_timeout_us() * u64::from(PPM) / u64::from(clock.rate_ppm.max(1));
-    if tally.voters.is_majority(within(timeout_us)) {
+    if tally.voters.is_majority(voters_within(timeout_us)) {
         return None;
     }
     if status.role == RoleKind::Candidate {
@@ -235,33 +250,35 @@ fn timing_obstacle(sim: &Sim, now_us: u64, id: ReplicaId, votes: ReplicaSet) -> 
             key.to == id && key.at_us < deadline_us && is_counted(sim, now_us, id, key.from, &flight.message)
         });
         let in_time = tally.granted.union(arriving.map(|(key, _)| key.from).collect());
-        if tally.voters.is_majority(in_time.union(within(deadline_us.saturating_sub(now_us)))) {
+        if tally.voters.is_majority(in_time.union(voters_within(deadline_us.saturating_sub(now_us)))) {
             return None;
         }
     }
-    let round_trip_us = votes.iter().map(round_trip).filter(|&us| tally.voters.is_majority(within(us))).min()?;
+    let round_trip_us =
+        votes.iter().map(round_trip_us_to).filter(|&us| tally.voters.is_majority(voters_within(us))).min()?;
     Some(QuestionAnswer::TooSlow { round_trip_us, timeout_us })
 }
 
 /// Groups the nodes by whether they can win an election, and by the obstacle if not. Observers are in no group.
 pub(super) fn group_by_electability(sim: &Sim, now_us: u64) -> QuestionAnswer {
-    let [mut leading, mut free, mut stopped, mut apart, mut behind, mut refused] = [ReplicaSet::default(); 6];
+    let [mut leading, mut electable, mut stopped, mut unreachable, mut behind, mut refused] =
+        [ReplicaSet::default(); 6];
     for id in sim.ids() {
         let group = match prospect(sim, now_us, id).because {
             QuestionAnswer::Leads => &mut leading,
-            QuestionAnswer::Nothing | QuestionAnswer::VotesAreGone { .. } => &mut free,
+            QuestionAnswer::Nothing | QuestionAnswer::VotesAreGone { .. } => &mut electable,
             QuestionAnswer::IsDown | QuestionAnswer::IsPaused if sim.is_voter(id) => &mut stopped,
             QuestionAnswer::TooFewInReach { .. }
             | QuestionAnswer::DisksReplaced { .. }
-            | QuestionAnswer::TooSlow { .. } => &mut apart,
+            | QuestionAnswer::TooSlow { .. } => &mut unreachable,
             QuestionAnswer::LogBehind { .. } => &mut behind,
             QuestionAnswer::OthersFollow { .. } | QuestionAnswer::LeaseActive { .. } => &mut refused,
             _ => continue,
         };
         group.insert(id);
     }
-    let candidates = free.union(apart).union(behind).union(refused);
+    let candidates = electable.union(unreachable).union(behind).union(refused);
     let need = candidates.iter().filter_map(|id| sim.votes(id)).map(|votes| votes.voters.majority()).max();
     let need = saturating_u8(need.unwrap_or_else(|| sim.voters().majority()));
-    QuestionAnswer::Standings { leading, free, stopped, apart, behind, refused, need }
+    QuestionAnswer::Standings { leading, free: electable, stopped, apart: unreachable, behind, refused, need }
 }

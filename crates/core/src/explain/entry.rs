@@ -1,6 +1,6 @@
 //! Which nodes hold a log entry, and whether it is committed. An entry is identified by its offset and its term.
 
-use super::because::{QuestionAnswer, saturating_u8};
+use super::answer::{QuestionAnswer, saturating_u8};
 use crate::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet};
 use crate::sim::Sim;
 
@@ -23,7 +23,8 @@ pub fn entry_on(sim: &Sim, id: ReplicaId, offset: u64) -> Option<Entry> {
 }
 
 fn knows_commit(sim: &Sim, id: ReplicaId, offset: u64) -> bool {
-    sim.replica(id).is_some_and(|it| offset < it.status().committed.unwrap_or(0).max(it.log().start().end_offset))
+    sim.replica(id)
+        .is_some_and(|replica| offset < replica.status().committed.unwrap_or(0).max(replica.log().start().end_offset))
 }
 
 /// The committed entry at an offset. A commit index from a custom initial state counts too.
@@ -67,7 +68,11 @@ pub fn is_superseded(sim: &Sim, offset: u64, entry: Entry) -> bool {
 /// The voters that a leader knows to hold its entry at an offset.
 pub fn acknowledged(sim: &Sim, leader: ReplicaId, offset: u64) -> ReplicaSet {
     let peers = sim.replica(leader).and_then(Replica::peers).unwrap_or_default();
-    peers.iter().filter(|it| it.is_voter && it.matched.is_some_and(|end| end > offset)).map(|it| it.id).collect()
+    peers
+        .iter()
+        .filter(|peer| peer.is_voter && peer.matched.is_some_and(|end| end > offset))
+        .map(|peer| peer.id)
+        .collect()
 }
 
 /// Whether an entry is committed, and if not, why.
@@ -91,11 +96,12 @@ pub fn commit_status(sim: &Sim, offset: u64, entry: Entry) -> QuestionAnswer {
     if !holders.contains(leader) {
         return QuestionAnswer::NotInTheLeadersLog { leader };
     }
-    let told = acknowledged(sim, leader, offset);
-    match sim.committers().lacking(told) {
-        Some(set) => {
-            QuestionAnswer::TooFewHaveIt { told: told.intersection(set.all()), need: saturating_u8(set.majority()) }
-        }
+    let acknowledgers = acknowledged(sim, leader, offset);
+    match sim.committers().lacking(acknowledgers) {
+        Some(unmet_quorum) => QuestionAnswer::TooFewHaveIt {
+            told: acknowledgers.intersection(unmet_quorum.all()),
+            need: saturating_u8(unmet_quorum.majority()),
+        },
         None if offset < epoch_start => QuestionAnswer::OfAnOlderEpoch { leader, epoch_start },
         None => QuestionAnswer::Unknown,
     }

@@ -8,8 +8,8 @@
 //!
 //! Each step has exactly one explanation.
 
+mod answer;
 mod ask;
-mod because;
 #[doc(hidden)]
 pub mod dead_end;
 #[doc(hidden)]
@@ -25,8 +25,8 @@ pub mod stall;
 mod trial;
 
 pub use crate::compat::explain::*;
+pub use answer::QuestionAnswer;
 pub use ask::{Question, ask};
-pub use because::QuestionAnswer;
 pub use election::{Prospect, prospect, reach};
 pub(crate) use election::{delivers, has_quorum};
 #[doc(hidden)]
@@ -122,8 +122,8 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
             TraceEventKind::Fired { event: EventName::Timer { replica, timer, .. } } => {
                 Some(Trigger::Timer { replica, timer })
             }
-            TraceEventKind::Fired { event: EventName::Client { client, alarm, .. } } => {
-                Some(Trigger::Client { client, alarm })
+            TraceEventKind::Fired { event: EventName::Client { client, alarm: timer, .. } } => {
+                Some(Trigger::Client { client, alarm: timer })
             }
             TraceEventKind::Fired { event: EventName::Task { replica, .. } } => Some(Trigger::Task {
                 replica,
@@ -140,15 +140,15 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
         TraceEventKind::Note(note) => Some((event.replica, note)),
         _ => None,
     });
-    let all: Vec<_> = notes.map(|(id, note)| (id, note, note.summary())).collect();
-    let role = all.iter().rev().find(|(.., summary)| summary.theme == NoteCategory::Role).copied();
-    let others = all.iter().filter(|(.., summary)| summary.theme != NoteCategory::Role);
-    let other = others.max_by_key(|(.., summary)| summary.weight).copied();
-    let line = |part: Option<(ReplicaId, AnyNote, NoteSummary)>| part.map(|(id, note, _)| (id, note));
-    let (why, then) = match (role, other.map(|(.., summary)| summary.theme)) {
+    let summarised_notes: Vec<_> = notes.map(|(id, note)| (id, note, note.summary())).collect();
+    let role_note = summarised_notes.iter().rev().find(|(.., summary)| summary.theme == NoteCategory::Role).copied();
+    let other_notes = summarised_notes.iter().filter(|(.., summary)| summary.theme != NoteCategory::Role);
+    let main_note = other_notes.max_by_key(|(.., summary)| summary.weight).copied();
+    let without_summary = |part: Option<(ReplicaId, AnyNote, NoteSummary)>| part.map(|(id, note, _)| (id, note));
+    let (why, consequence) = match (role_note, main_note.map(|(.., summary)| summary.theme)) {
         _ if matches!(trigger, Trigger::Began) => (None, None),
         // The counted vote is the reason for the new role.
-        (Some(_), Some(NoteCategory::Count)) => (line(other), line(role)),
+        (Some(_), Some(NoteCategory::Count)) => (without_summary(main_note), without_summary(role_note)),
         // The node first adopted the higher epoch, and then handled the request of the candidate or the new leader.
         (
             Some(_),
@@ -160,48 +160,58 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
                 | NoteCategory::Refusal
                 | NoteCategory::Snapshot,
             ),
-        ) => (line(role), line(other)),
-        (Some(_), _) => (line(role), None),
+        ) => (without_summary(role_note), without_summary(main_note)),
+        (Some(_), _) => (without_summary(role_note), None),
         // The node appended entries, and learned in the same step that more entries are committed.
         (None, Some(NoteCategory::Commit)) => {
-            let log = all
+            let log = summarised_notes
                 .iter()
                 .rev()
                 .find(|(.., summary)| matches!(summary.theme, NoteCategory::Log | NoteCategory::TRUNCATION))
                 .copied();
-            if log.is_some() { (line(log), line(other)) } else { (line(other), None) }
+            if log.is_some() {
+                (without_summary(log), without_summary(main_note))
+            } else {
+                (without_summary(main_note), None)
+            }
         }
         // A commit can trigger a snapshot.
         (None, Some(NoteCategory::Snapshot)) => {
-            let snapshot = all.iter().rposition(|(.., summary)| summary.theme == NoteCategory::Snapshot).unwrap_or(0);
-            match all[..snapshot].iter().rfind(|(.., summary)| summary.theme == NoteCategory::Commit).copied() {
-                commit @ Some(_) => (line(commit), line(other)),
-                None => (line(other), None),
+            let snapshot =
+                summarised_notes.iter().rposition(|(.., summary)| summary.theme == NoteCategory::Snapshot).unwrap_or(0);
+            match summarised_notes[..snapshot]
+                .iter()
+                .rfind(|(.., summary)| summary.theme == NoteCategory::Commit)
+                .copied()
+            {
+                commit @ Some(_) => (without_summary(commit), without_summary(main_note)),
+                None => (without_summary(main_note), None),
             }
         }
-        (None, _) => (line(other), None),
+        (None, _) => (without_summary(main_note), None),
     };
     let fault = trace.iter().find_map(|event| match event.what {
         TraceEventKind::Failed(fault, _) => Some((event.replica, fault)),
         _ => None,
     });
     let refused = trace.iter().find_map(|event| match event.what {
-        TraceEventKind::Refused(why) => Some((event.replica, why)),
+        TraceEventKind::Refused(error) => Some((event.replica, error)),
         _ => None,
     });
-    let call = |event: &TraceEvent| match event.what {
+    let client_note = |event: &TraceEvent| match event.what {
         TraceEventKind::Call(note) => Some((event.replica, note)),
         _ => None,
     };
-    let calls = trace.iter().filter_map(call).collect();
+    let calls = trace.iter().filter_map(client_note).collect();
     let sent = trace.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. })).count();
-    Explanation { trigger, why, then, fault, refused, calls, sent, is_open }
+    Explanation { trigger, why, then: consequence, fault, refused, calls, sent, is_open }
 }
 
 /// Whether the user fired a node's timer in this step, directly or by running the timer's task.
 #[doc(hidden)]
 pub fn is_forced_timeout(trace: &[TraceEvent]) -> bool {
-    let runs_timer = || trace.iter().any(|it| matches!(it.what, TraceEventKind::Task { kind: TaskKind::Timer(_), .. }));
+    let runs_timer =
+        || trace.iter().any(|event| matches!(event.what, TraceEventKind::Task { kind: TaskKind::Timer(_), .. }));
     trace.iter().any(|event| match event.what {
         TraceEventKind::Command(Command::RunNow { event: EventName::Timer { .. } }) => true,
         TraceEventKind::Command(Command::RunNow { event: EventName::Task { .. } }) => runs_timer(),
@@ -218,7 +228,7 @@ mod tests {
 
     #[test]
     fn a_vote_is_told_after_the_epoch_and_an_election_after_the_count() {
-        let event = |what| TraceEvent { at_us: 0, replica: ReplicaId(1), what };
+        let event = |kind| TraceEvent { at_us: 0, replica: ReplicaId(1), what: kind };
         let summary =
             MessageSummary { kind: Either::KRaft(MessageKind::Vote), epoch: 1, verdict: Verdict::REQUEST, entries: 0 };
         let delivered = TraceEventKind::Delivered { from: ReplicaId(0), number: 1, summary, is_wasted: false };

@@ -86,7 +86,9 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
                 Change::Network
             }
             // A restart that is not a command, such as one from a backup.
-            TraceEventKind::Note(note) if note.role_change().is_some_and(|it| it.from.is_none()) && !has_command() => {
+            TraceEventKind::Note(note)
+                if note.role_change().is_some_and(|change| change.from.is_none()) && !has_command() =>
+            {
                 Change::Started(id)
             }
             TraceEventKind::Note(note) => {
@@ -113,8 +115,8 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
                     }
                 }
             }
-            TraceEventKind::Refused(why @ (RequestError::Change(_) | RequestError::NothingNew)) => {
-                Change::Refused { by: id, why }
+            TraceEventKind::Refused(error @ (RequestError::Change(_) | RequestError::NothingNew)) => {
+                Change::Refused { by: id, why: error }
             }
             _ => return None,
         })
@@ -246,7 +248,7 @@ const fn write_of_entry(offset: u64, entry: Entry) -> Option<Write> {
 
 /// The uncommitted write to report. That is usually the first one, but entries of earlier terms stay uncommitted while
 /// logs are repaired: then it is the one that was replicated last, or else the next one to be replicated.
-fn uncommitted_write_headline(sim: &Sim, leader: ReplicaId, last: Option<Change>) -> Option<Headline> {
+fn uncommitted_write_headline(sim: &Sim, leader: ReplicaId, last_change: Option<Change>) -> Option<Headline> {
     let (status, log) = (sim.status(leader)?, sim.log(leader)?);
     // A new leader does not know yet what earlier leaders committed.
     let (start, end) = (status.committed.unwrap_or(0).max(sim.committed_log().end_offset()), log.end_offset());
@@ -254,7 +256,7 @@ fn uncommitted_write_headline(sim: &Sim, leader: ReplicaId, last: Option<Change>
     let mut write = first_write(start)?;
     if log.get(write.offset)?.epoch < status.epoch {
         let matched = |id| divergence(sim, leader, id, (start, end));
-        let offset = match last {
+        let offset = match last_change {
             Some(Change::Log(id) | Change::Cut(id)) if id != leader => matched(id).saturating_sub(1),
             _ => sim
                 .ids()
@@ -278,33 +280,39 @@ fn uncommitted_write_headline(sim: &Sim, leader: ReplicaId, last: Option<Change>
 
 /// Whether each candidate lacks a majority in `epoch` only because of the votes that its rivals got.
 fn is_split(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
-    let had_leader = sim.ids().filter_map(|id| sim.status(id)).any(|it| it.epoch == epoch && it.leader.is_some());
+    let had_leader =
+        sim.ids().filter_map(|id| sim.status(id)).any(|status| status.epoch == epoch && status.leader.is_some());
     let running: ReplicaSet = sim.ids().filter(|&id| sim.replica(id).is_some()).collect();
     let is_blocked = |id: ReplicaId| {
         let Votes { granted, refused, voters } = sim.votes(id).unwrap_or_default();
-        let (own, rivals) = (votes_cast(sim, epoch, |it| it == id), votes_cast(sim, epoch, |it| it != id));
+        let (own, rivals) = (votes_cast(sim, epoch, |node| node == id), votes_cast(sim, epoch, |node| node != id));
         let possible = running.without(rivals).without(refused).union(own).union(granted);
         !voters.is_majority(possible) && voters.is_majority(possible.union(rivals))
     };
     candidates.len() > 1
         && !had_leader
         && candidates.iter().all(is_blocked)
-        && !sim.settings().protocol.changes().iter().any(|it| {
-            ["one_vote", "volatile_vote", "volatile_term", "clear_vote_on_append", "count_stale_votes"].contains(it)
+        && !sim.settings().protocol.changes().iter().any(|text| {
+            ["one_vote", "volatile_vote", "volatile_term", "clear_vote_on_append", "count_stale_votes"].contains(text)
         })
 }
 
 /// The latest epoch with an election or a pre-vote in progress, and its headline. `None` if there is neither.
 fn election_headline(sim: &Sim, running: &[(ReplicaId, Status, Votes)]) -> Option<(u32, Headline)> {
     let phase = |status: &Status| (status.epoch, status.role == RoleKind::Candidate);
-    let askers = running.iter().filter(|(_, status, _)| matches!(status.role, RoleKind::Candidate | RoleKind::Prospective));
-    let (epoch, is_vote) = askers.clone().map(|(_, status, _)| phase(status)).max()?;
-    let count = |it: &Votes| (it.granted.intersection(it.voters.all()).len(), it.voters.needed_with(it.granted));
-    let rivals: Vec<_> = askers.filter(|(_, status, _)| phase(status) == (epoch, is_vote)).map(|(id, _, votes)| (*id, count(votes))).collect();
+    let campaigners =
+        running.iter().filter(|(_, status, _)| matches!(status.role, RoleKind::Candidate | RoleKind::Prospective));
+    let (epoch, is_real_vote) = campaigners.clone().map(|(_, status, _)| phase(status)).max()?;
+    let votes_and_needed =
+        |votes: &Votes| (votes.granted.intersection(votes.voters.all()).len(), votes.voters.needed_with(votes.granted));
+    let rivals: Vec<_> = campaigners
+        .filter(|(_, status, _)| phase(status) == (epoch, is_real_vote))
+        .map(|(id, _, votes)| (*id, votes_and_needed(votes)))
+        .collect();
     let &(candidate, (votes, need)) = rivals.iter().max_by_key(|(_, (votes, _))| votes)?;
     let candidates = rivals.iter().map(|(id, _)| *id).collect();
     let is_tie = rivals.iter().any(|&(id, (theirs, _))| id != candidate && theirs == votes);
-    let said = if !is_vote {
+    let headline = if !is_real_vote {
         Headline::PreVote { candidates, votes, need }
     } else if is_split(sim, epoch, candidates) {
         Headline::SplitVote { candidates, epoch }
@@ -313,53 +321,59 @@ fn election_headline(sim: &Sim, running: &[(ReplicaId, Status, Votes)]) -> Optio
     } else {
         Headline::Asks { candidate, votes, need }
     };
-    Some((epoch, said))
+    Some((epoch, headline))
 }
 
 /// The headline for the current state. `last_change` is `None` if its trace is no longer retained.
 #[must_use]
-pub fn headline(sim: &Sim, last: Option<Change>) -> Headline {
-    if let Some(broken) = sim.violations().first() {
-        let Violation { property, epoch, step, offset, .. } = *broken;
-        let lacks = offset
+pub fn headline(sim: &Sim, last_change: Option<Change>) -> Headline {
+    if let Some(violation) = sim.violations().first() {
+        let Violation { property, epoch, step, offset, .. } = *violation;
+        let missing_write = offset
             .filter(|_| property == Property::LeaderCompleteness)
             .and_then(|offset| write_of_entry(offset, sim.ever_committed(offset)?));
-        return Headline::Broken { property, epoch, step, lacks };
+        return Headline::Broken { property, epoch, step, lacks: missing_write };
     }
-    let is_steady = sim.clients().iter().any(|client| client.every_us() > 0);
-    if let Some(Change::Committed { leader, end }) = last
-        && !is_steady
+    let has_steady_writes = sim.clients().iter().any(|client| client.every_us() > 0);
+    if let Some(Change::Committed { leader, end }) = last_change
+        && !has_steady_writes
         && let Some(write) = end.checked_sub(1).and_then(|offset| write_at(sim, leader, offset))
     {
         return Headline::Done(write);
     }
     let voters = sim.voters();
-    let runs = |id: ReplicaId| sim.replica(id).map(|replica| (id, replica.status(), replica.votes()));
-    let running: Vec<_> = sim.ids().filter_map(runs).collect();
+    let running_state = |id: ReplicaId| sim.replica(id).map(|replica| (id, replica.status(), replica.votes()));
+    let running: Vec<_> = sim.ids().filter_map(running_state).collect();
     let mut leaders: Vec<(ReplicaId, u32)> = running
         .iter()
         .filter(|(_, status, _)| status.role == RoleKind::Leader)
         .map(|(id, status, _)| (*id, status.epoch))
         .collect();
     leaders.sort_by_key(|&(id, epoch)| (u32::MAX - epoch, id));
-    let asks = election_headline(sim, &running);
+    let election = election_headline(sim, &running);
     match leaders[..] {
         [] => {
             let up: ReplicaSet = running.iter().map(|(id, ..)| *id).collect();
-            let left: ReplicaSet = up.iter().filter(|&id| sim.is_voter(id)).collect();
-            let is_short = !voters.is_majority(left) && !up.iter().any(|id| has_quorum(sim, id, |_| up));
-            match asks {
-                _ if is_short => Headline::TooFew { left: left.len(), need: voters.needed_with(left) },
-                Some((_, said)) => said,
+            let running_voters: ReplicaSet = up.iter().filter(|&id| sim.is_voter(id)).collect();
+            let has_too_few = !voters.is_majority(running_voters) && !up.iter().any(|id| has_quorum(sim, id, |_| up));
+            match election {
+                _ if has_too_few => {
+                    Headline::TooFew { left: running_voters.len(), need: voters.needed_with(running_voters) }
+                }
+                Some((_, headline)) => headline,
                 None => Headline::Nobody,
             }
         }
-        [(leader, epoch)] => match asks {
+        [(leader, epoch)] => match election {
             // The others are already electing its successor.
-            Some((later, said)) if later > epoch => said,
+            Some((election_epoch, headline)) if election_epoch > epoch => headline,
             _ => {
-                let waits = uncommitted_write_headline(sim, leader, last).filter(|_| !is_steady);
-                waits.unwrap_or(Headline::Leads { leader, epoch, is_alone: voters.all() == ReplicaSet::only(leader) })
+                let uncommitted = uncommitted_write_headline(sim, leader, last_change).filter(|_| !has_steady_writes);
+                uncommitted.unwrap_or(Headline::Leads {
+                    leader,
+                    epoch,
+                    is_alone: voters.all() == ReplicaSet::only(leader),
+                })
             }
         },
         _ => Headline::Leaders(leaders),

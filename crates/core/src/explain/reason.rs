@@ -1,7 +1,7 @@
 //! Explains a node's current state, for example why it is the leader. The page shows this at the top of the node's
 //! menu.
 
-use super::because::QuestionAnswer;
+use super::answer::QuestionAnswer;
 use super::election::{deposing_voters, prospect, reach, wiped_voters};
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::sim::Sim;
@@ -80,8 +80,8 @@ pub enum Reason {
 impl Reason {
     #[doc(hidden)]
     pub fn log_behind(sim: &Sim, id: ReplicaId, ahead: ReplicaSet) -> Self {
-        let last = |id| sim.log(id).map_or((0, 0), |log| log.last());
-        Self::LogBehind { own: last(id), ahead, theirs: ahead.iter().map(last).min().unwrap_or_default() }
+        let log_end = |id| sim.log(id).map_or((0, 0), |log| log.last());
+        Self::LogBehind { own: log_end(id), ahead, theirs: ahead.iter().map(log_end).min().unwrap_or_default() }
     }
 }
 
@@ -97,23 +97,25 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
     let (status, votes) = (replica.status(), replica.votes());
     let voters = votes.voters;
     let compares_as_usual = !sim.settings().protocol.changes_log_comparison();
-    let because = || prospect(sim, sim.now_us(), id).because;
+    let election_obstacle = || prospect(sim, sim.now_us(), id).because;
     match status.role {
         RoleKind::Leader => {
             let voters = sim.settings().protocol.committers(voters);
             let deposing = deposing_voters(sim, id).unwrap_or_default().iter().filter_map(|id| sim.status(id));
-            let latest = deposing.map(|it| it.epoch).fold(sim.leader().map_or(0, |(_, epoch)| epoch), u32::max);
-            let (reach, of) = (reach(sim, id, voters).without(wiped_voters(sim, replica)), voters.all().len());
+            let latest_epoch = deposing.map(|it| it.epoch).fold(sim.leader().map_or(0, |(_, epoch)| epoch), u32::max);
+            let (reach, voter_count) = (reach(sim, id, voters).without(wiped_voters(sim, replica)), voters.all().len());
             match voters.lacking(reach) {
-                _ if latest > status.epoch => Reason::LeftBehind { epoch: latest },
-                Some(set) if set != voters || !voters.contains(id) => Reason::LacksMajorityOf(set.all()),
-                Some(_) => Reason::LeadsInVain { with: reach.without(ReplicaSet::only(id)), of },
-                None => Reason::Leads { need: voters.needed_with(ReplicaSet::default()), of },
+                _ if latest_epoch > status.epoch => Reason::LeftBehind { epoch: latest_epoch },
+                Some(unmet_quorum) if unmet_quorum != voters || !voters.contains(id) => {
+                    Reason::LacksMajorityOf(unmet_quorum.all())
+                }
+                Some(_) => Reason::LeadsInVain { with: reach.without(ReplicaSet::only(id)), of: voter_count },
+                None => Reason::Leads { need: voters.needed_with(ReplicaSet::default()), of: voter_count },
             }
         }
         RoleKind::Candidate | RoleKind::Prospective => {
             let (votes, need) = (votes.granted.intersection(voters.all()).len(), voters.needed_with(votes.granted));
-            match because() {
+            match election_obstacle() {
                 QuestionAnswer::VotesAreGone { .. } => Reason::CannotWin,
                 QuestionAnswer::LogBehind { ahead, .. } if compares_as_usual => Reason::log_behind(sim, id, ahead),
                 _ if status.role == RoleKind::Prospective => Reason::AsksPreVotes { votes, need },
@@ -124,14 +126,14 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
         _ if !sim.is_voter(id) => Reason::NewDisk,
         RoleKind::Resigned => Reason::Resigned,
         RoleKind::Follower | RoleKind::Unattached => {
-            let leads = |&leader: &ReplicaId| {
+            let is_reachable_leader = |&leader: &ReplicaId| {
                 reach(sim, id, Voters::new(ReplicaSet::only(leader))).contains(leader)
                     && sim.status(leader).is_some_and(|it| it.role == RoleKind::Leader)
             };
-            if let Some(leader) = status.leader.filter(leads) {
+            if let Some(leader) = status.leader.filter(is_reachable_leader) {
                 return Reason::Follows(leader);
             }
-            match because() {
+            match election_obstacle() {
                 QuestionAnswer::TooFewInReach { .. } | QuestionAnswer::DisksReplaced { .. } => {
                     Reason::WouldLose { is_apart: true }
                 }

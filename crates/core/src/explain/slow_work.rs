@@ -33,11 +33,11 @@ fn threshold_us(sim: &Sim) -> u64 {
 /// The reason why a node is slow now, if its work in progress is long or has kept tasks queued for long.
 pub fn current_slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slowness> {
     sim.work_event(id).filter(|_| is_running(sim, id))?;
-    let node = sim.node_work(id, now_us);
-    let waited_us = node.ready.first().map_or(0, |task| now_us - task.due_us);
-    let mut all = node.busy.into_iter().chain(node.background_sync);
-    let kind = all.find(|work| waited_us.max(work.end_us - work.start_us) >= threshold_us(sim))?.kind;
-    if kind != WorkKind::Apply && node.stalled_until_us.is_some() {
+    let node_work = sim.node_work(id, now_us);
+    let waited_us = node_work.ready.first().map_or(0, |task| now_us - task.due_us);
+    let mut in_progress = node_work.busy.into_iter().chain(node_work.background_sync);
+    let kind = in_progress.find(|work| waited_us.max(work.end_us - work.start_us) >= threshold_us(sim))?.kind;
+    if kind != WorkKind::Apply && node_work.stalled_until_us.is_some() {
         return Some(Slowness::Stalled);
     }
     (sim.disk_settings(id).wait_us(kind) > 0).then_some(Slowness::Duration(kind))
@@ -45,28 +45,28 @@ pub fn current_slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slownes
 
 /// The longest delay that a node's work in progress or its next write causes, if that is long. Future applies and
 /// snapshots count only if the cluster `is_committing`. A stalled disk counts as a practically endless delay.
-pub(crate) fn delay_us(sim: &Sim, now_us: u64, id: ReplicaId, commits: bool) -> Option<(u64, Slowness)> {
+pub(crate) fn delay_us(sim: &Sim, now_us: u64, id: ReplicaId, is_committing: bool) -> Option<(u64, Slowness)> {
     let current = current_slowness(sim, now_us, id);
     let is_stalled = sim.stalled_until_us(id, now_us).is_some() && sim.sync_interval_us(id) == 0;
     if is_stalled || current == Some(Slowness::Stalled) {
         return is_running(sim, id).then_some((u32::MAX.into(), Slowness::Stalled));
     }
-    let of = |kind| {
+    let delay_of = |kind| {
         let (slowness, wait_us) = (Slowness::Duration(kind), u64::from(sim.disk_settings(id).wait_us(kind)));
         if current == Some(slowness) {
-            let node = sim.node_work(id, now_us);
-            let waited_us = node.ready.first().map_or(0, |task| now_us - task.due_us);
-            let busy_us = node.busy.filter(|it| it.kind == kind).map_or(0, |it| it.end_us - it.start_us);
+            let node_work = sim.node_work(id, now_us);
+            let waited_us = node_work.ready.first().map_or(0, |task| now_us - task.due_us);
+            let busy_us = node_work.busy.filter(|work| work.kind == kind).map_or(0, |work| work.end_us - work.start_us);
             return Some((wait_us.max(waited_us).max(busy_us), slowness));
         }
         let is_used = match kind {
-            WorkKind::Apply => commits && sim.committed_log().end_offset() > 0,
-            WorkKind::Snapshot => commits && sim.latest_snapshot(id).is_some(),
+            WorkKind::Apply => is_committing && sim.committed_log().end_offset() > 0,
+            WorkKind::Snapshot => is_committing && sim.latest_snapshot(id).is_some(),
             _ => true,
         };
         (is_used && is_running(sim, id) && wait_us >= threshold_us(sim).max(1)).then_some((wait_us, slowness))
     };
-    [WorkKind::Snapshot, WorkKind::Apply, WorkKind::Sync].into_iter().filter_map(of).max_by_key(|&(us, _)| us)
+    [WorkKind::Snapshot, WorkKind::Apply, WorkKind::Sync].into_iter().filter_map(delay_of).max_by_key(|&(us, _)| us)
 }
 
 /// The reason for a node's longest delay, assuming that the cluster keeps committing.
@@ -76,9 +76,9 @@ pub fn slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slowness> {
 
 impl SlowNodes {
     /// The nodes that are slow like the leader, or else like the first slow node.
-    pub fn find(sim: &Sim, of: impl Fn(ReplicaId) -> Option<Slowness>) -> Option<Self> {
-        let slowness = sim.leader().map(|(leader, _)| leader).into_iter().chain(sim.ids()).find_map(&of)?;
-        let nodes: ReplicaSet = sim.ids().filter(|&id| of(id) == Some(slowness)).collect();
+    pub fn find(sim: &Sim, slowness_of: impl Fn(ReplicaId) -> Option<Slowness>) -> Option<Self> {
+        let slowness = sim.leader().map(|(leader, _)| leader).into_iter().chain(sim.ids()).find_map(&slowness_of)?;
+        let nodes: ReplicaSet = sim.ids().filter(|&id| slowness_of(id) == Some(slowness)).collect();
         let duration_us = match slowness {
             Slowness::Stalled => 0,
             Slowness::Duration(kind) => nodes.iter().map(|id| sim.disk_settings(id).wait_us(kind)).max()?,

@@ -18,10 +18,10 @@ impl Random for NoJitter {
     }
 }
 
-pub(super) struct Trial<'a> {
+pub(super) struct TrialElection<'a> {
     sim: &'a Sim,
     now_us: u64,
-    id: ReplicaId,
+    candidate_id: ReplicaId,
     candidate: AnyReplica,
     /// The other voters that the candidate can reach, by index.
     voters: Vec<Option<AnyReplica>>,
@@ -39,13 +39,19 @@ pub(super) struct Trial<'a> {
     has_failed: bool,
 }
 
-impl<'a> Trial<'a> {
-    pub(super) fn new(sim: &'a Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica, reach: ReplicaSet) -> Self {
-        let copy = |voter| sim.replica(voter).filter(|_| voter != id && reach.contains(voter)).cloned();
+impl<'a> TrialElection<'a> {
+    pub(super) fn new(
+        sim: &'a Sim,
+        now_us: u64,
+        candidate_id: ReplicaId,
+        candidate: &AnyReplica,
+        reach: ReplicaSet,
+    ) -> Self {
+        let copy = |voter| sim.replica(voter).filter(|_| voter != candidate_id && reach.contains(voter)).cloned();
         Self {
             sim,
             now_us,
-            id,
+            candidate_id,
             candidate: candidate.clone(),
             voters: sim.ids().map(copy).collect(),
             ballots: vec![None; sim.replicas().into()],
@@ -60,11 +66,13 @@ impl<'a> Trial<'a> {
     /// Lets voters time out on their leader. A voter that rejects candidates until its timer fires becomes prospective.
     pub(super) fn let_time_out(&mut self, voters: ReplicaSet) {
         self.timed_out = voters;
-        for id in voters.iter() {
-            let now_us = self.request_time_us(id);
-            let Some(voter) = &mut self.voters[id.index()] else { continue };
-            if let Some(timer) = voter.campaigns_on().filter(|_| rejects_until_timer_fires(self.sim, id, self.id)) {
-                with_context(self.sim, now_us, id, |cx| {
+        for candidate_id in voters.iter() {
+            let now_us = self.request_time_us(candidate_id);
+            let Some(voter) = &mut self.voters[candidate_id.index()] else { continue };
+            if let Some(timer) =
+                voter.campaigns_on().filter(|_| rejects_until_timer_fires(self.sim, candidate_id, self.candidate_id))
+            {
+                with_context(self.sim, now_us, candidate_id, |cx| {
                     voter.fire(timer, cx);
                     while voter.poll_state(cx) {}
                 });
@@ -88,7 +96,7 @@ impl<'a> Trial<'a> {
 
     /// The voters that gave this response in the last round.
     pub(super) fn voters_with_ballot(&self, ballot: Ballot) -> ReplicaSet {
-        self.sim.ids().filter(|id| self.ballots[id.index()] == Some(ballot)).collect()
+        self.sim.ids().filter(|candidate_id| self.ballots[candidate_id.index()] == Some(ballot)).collect()
     }
 
     /// The voters that voted for the candidate in the last round, including the candidate if its own vote counts.
@@ -100,17 +108,18 @@ impl<'a> Trial<'a> {
     pub(super) fn finish_current_round(&mut self) {
         let mut flights: Vec<_> = self.sim.flights().collect();
         // Requests come last, in sending order, so that a voter's ballot is its response to the latest one.
-        flights
-            .sort_by_key(|(key, _)| if key.from == self.id { (u64::MAX, key.number) } else { (key.at_us, key.number) });
+        flights.sort_by_key(|(key, _)| {
+            if key.from == self.candidate_id { (u64::MAX, key.number) } else { (key.at_us, key.number) }
+        });
         for (key, flight) in flights {
             let NetworkMessage::Peer(message) = &flight.message else { continue };
             let summary = message.summary();
             match (summary.traffic(), summary.verdict) {
-                (Traffic::Votes, Verdict::REQUEST) if key.from == self.id => {
+                (Traffic::Votes, Verdict::REQUEST) if key.from == self.candidate_id => {
                     self.deliver_request(key.to, message.clone());
                 }
-                (Traffic::Votes, Verdict::Granted | Verdict::Refused) if key.to == self.id => {
-                    if is_counted(self.sim, self.now_us, self.id, key.from, &flight.message) {
+                (Traffic::Votes, Verdict::Granted | Verdict::Refused) if key.to == self.candidate_id => {
+                    if is_counted(self.sim, self.now_us, self.candidate_id, key.from, &flight.message) {
                         self.counted.insert(key.from);
                     }
                     self.responses.push_back((key.from, message.clone()));
@@ -139,7 +148,7 @@ impl<'a> Trial<'a> {
 
     /// Calls the candidate, polls it as its executor would, and delivers the vote requests that it sends.
     fn drive(&mut self, call: impl FnOnce(&mut AnyReplica, &mut Cx<'_>)) {
-        let effects = with_context(self.sim, self.now_us, self.id, |cx| {
+        let effects = with_context(self.sim, self.now_us, self.candidate_id, |cx| {
             call(&mut self.candidate, cx);
             while self.candidate.status().role != RoleKind::Leader && self.candidate.poll_state(cx) {}
         });
@@ -147,7 +156,7 @@ impl<'a> Trial<'a> {
         let mut transitions = effects.notes.iter().filter_map(AnyNote::role_change);
         if transitions.any(|change| matches!(change.to, RoleKind::Prospective | RoleKind::Candidate)) {
             self.ballots.fill(None);
-            (self.asked, self.counted) = (ReplicaSet::default(), ReplicaSet::only(self.id));
+            (self.asked, self.counted) = (ReplicaSet::default(), ReplicaSet::only(self.candidate_id));
         }
         for (to, message) in effects.sends {
             if message.summary().traffic() == Traffic::Votes && !self.asked.contains(to) {
@@ -157,25 +166,27 @@ impl<'a> Trial<'a> {
         }
     }
 
-    fn deliver_request(&mut self, id: ReplicaId, request: AnyMessage) {
-        let now_us = self.request_time_us(id);
-        let Some(voter) = &mut self.voters[id.index()] else { return };
-        let effects = with_context(self.sim, now_us, id, |cx| voter.handle(self.id, request, cx));
-        self.ballots[id.index()] = effects.notes.iter().find_map(AnyNote::ballot);
-        let responses =
-            effects.sends.into_iter().filter(|(to, it)| *to == self.id && it.summary().traffic() == Traffic::Votes);
-        self.responses.extend(responses.map(|(_, message)| (id, message)));
+    fn deliver_request(&mut self, candidate_id: ReplicaId, request: AnyMessage) {
+        let now_us = self.request_time_us(candidate_id);
+        let Some(voter) = &mut self.voters[candidate_id.index()] else { return };
+        let effects = with_context(self.sim, now_us, candidate_id, |cx| voter.handle(self.candidate_id, request, cx));
+        self.ballots[candidate_id.index()] = effects.notes.iter().find_map(AnyNote::ballot);
+        let responses = effects
+            .sends
+            .into_iter()
+            .filter(|(to, message)| *to == self.candidate_id && message.summary().traffic() == Traffic::Votes);
+        self.responses.extend(responses.map(|(_, message)| (candidate_id, message)));
     }
 }
 
 /// Whether a voter rejects a candidate, however much time passes, until its own timer fires.
 pub(crate) fn rejects_until_timer_fires(sim: &Sim, voter: ReplicaId, candidate: ReplicaId) -> bool {
-    sim.replica(voter).is_some_and(|it| it.loyal_to(&sim.settings().protocol, u64::MAX, candidate).is_some())
+    sim.replica(voter).is_some_and(|replica| replica.loyal_to(&sim.settings().protocol, u64::MAX, candidate).is_some())
 }
 
 /// Whether a node would count a message as a vote in its current round. A late pre-vote looks much like a vote.
-pub(super) fn is_counted(sim: &Sim, now_us: u64, id: ReplicaId, from: ReplicaId, mail: &NetworkMessage) -> bool {
-    let (NetworkMessage::Peer(message), Some(candidate)) = (mail, sim.replica(id)) else { return false };
+pub(super) fn is_counted(sim: &Sim, now_us: u64, id: ReplicaId, from: ReplicaId, message: &NetworkMessage) -> bool {
+    let (NetworkMessage::Peer(message), Some(candidate)) = (message, sim.replica(id)) else { return false };
     let summary = message.summary();
     (summary.traffic(), summary.verdict) == (Traffic::Votes, Verdict::Granted) && {
         let effects = with_context(sim, now_us, id, |cx| candidate.clone().handle(from, message.clone(), cx));

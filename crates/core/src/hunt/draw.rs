@@ -49,8 +49,8 @@ pub fn random_record(seed: u64) -> Run {
     } else {
         ProtocolSettings::Classic(random_classic_settings(&mut random, replicas))
     };
-    let form = if uses_separate_events(seed) { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
-    let client = ClientSettings { form, ..ClientSettings::default() };
+    let mode = if uses_separate_events(seed) { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
+    let client = ClientSettings { form: mode, ..ClientSettings::default() };
     Run { replicas, seed, links, client, protocol, ..Run::default() }
 }
 
@@ -80,15 +80,15 @@ pub fn random_record_without_rule(rule: &str, seed: u64) -> Option<Run> {
 /// A three-node cluster whose elections take the fewest messages. Returns `None` if the protocol does not have the rule
 /// `disabled_rule`.
 #[must_use]
-pub fn minimal_cluster(family: Family, off: Option<&str>) -> Option<Run> {
+pub fn minimal_cluster(family: Family, disabled_rule: Option<&str>) -> Option<Run> {
     let links = LinkConditions { latency_min_us: 1_000, latency_max_us: 1_000, ..LinkConditions::default() };
     let mut protocol = ProtocolSettings::of(family);
     if let ProtocolSettings::KRaft(settings) = &mut protocol {
         settings.rules.pre_vote = false;
     }
     let mut run = Run { replicas: 3, links, protocol, ..Run::default() };
-    if let Some(off) = off {
-        return run.protocol.apply_change(off).then_some(run);
+    if let Some(disabled_rule) = disabled_rule {
+        return run.protocol.apply_change(disabled_rule).then_some(run);
     }
     Some(run)
 }
@@ -120,12 +120,16 @@ fn random_classic_settings(random: &mut Stream, replicas: u8) -> ClassicSettings
 }
 
 /// A random membership change, usually of a kind that both protocols support.
-pub(super) fn random_member_change(random: &mut Stream, one: ReplicaSet, replicas: u8) -> (MemberChange, ReplicaSet) {
+pub(super) fn random_member_change(
+    random: &mut Stream,
+    target: ReplicaSet,
+    replicas: u8,
+) -> (MemberChange, ReplicaSet) {
     match scale(random.draw(), 8) {
-        0..=3 => (MemberChange::Add, one),
-        4 | 5 => (MemberChange::Remove, one),
-        6 => (MemberChange::Learn, one),
-        _ => (MemberChange::Replace, ReplicaSet(scale(random.draw(), 1 << replicas)).union(one)),
+        0..=3 => (MemberChange::Add, target),
+        4 | 5 => (MemberChange::Remove, target),
+        6 => (MemberChange::Learn, target),
+        _ => (MemberChange::Replace, ReplicaSet(scale(random.draw(), 1 << replicas)).union(target)),
     }
 }
 
@@ -139,8 +143,8 @@ pub fn random_command(
     with_tasks: bool,
 ) -> Command {
     let pending = sim.pending();
-    let place = scale(random.draw(), u32::try_from(pending.len()).expect("few"));
-    let event = pending.get(place as usize).map(|event| event.name);
+    let event_index = scale(random.draw(), u32::try_from(pending.len()).expect("few"));
+    let event = pending.get(event_index as usize).map(|event| event.name);
     let deliveries: Vec<FlightName> = pending
         .iter()
         .filter_map(|event| match event.name {
@@ -149,8 +153,8 @@ pub fn random_command(
         })
         .collect();
     let delivery = deliveries.first().copied();
-    let waiting = sim.raft_client(replica).map(|client| client.queue()).unwrap_or_default();
-    let task = waiting.first().map(|&(_, number, _)| u32::try_from(number).expect("few"));
+    let queue = sim.raft_client(replica).map(|client| client.queue()).unwrap_or_default();
+    let task = queue.first().map(|&(_, number, _)| u32::try_from(number).expect("few"));
     let client = u8::try_from(scale(random.draw(), 3)).expect("small");
     // Each number is one chance in 40. A command that lacks its event or message falls through to the last arm.
     match (scale(random.draw(), 40), event, delivery) {
@@ -212,7 +216,7 @@ pub fn random_command(
             Command::Transfer { replica, to }
         }
         (37 | 38, ..) => {
-            let asks = [
+            let requests = [
                 StateMachineRequest::Read { key: 7 },
                 StateMachineRequest::Register,
                 StateMachineRequest::Add {
@@ -222,13 +226,13 @@ pub fn random_command(
                     by: 1,
                 },
             ];
-            Command::Ask { replica, ask: asks[scale(random.draw(), 3) as usize] }
+            Command::Ask { replica, ask: requests[scale(random.draw(), 3) as usize] }
         }
         (25 | 26, ..) => Command::ClientRequest { client, key: 7, value: scale(random.draw(), 1_000).into() },
         (28 | 29, ..) => {
             let leader = sim.leader().map_or(replica, |(leader, _)| leader);
-            let (how, who) = random_member_change(random, ReplicaSet::only(to), sim.replicas());
-            Command::ChangeMembers { replica: leader, how, who }
+            let (change, members) = random_member_change(random, ReplicaSet::only(to), sim.replicas());
+            Command::ChangeMembers { replica: leader, how: change, who: members }
         }
         (30 | 31, ..) => Command::TakeSnapshot { replica },
         (32, ..) => Command::Upgrade { replica: sim.leader().map_or(replica, |(leader, _)| leader) },

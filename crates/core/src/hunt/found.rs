@@ -6,7 +6,7 @@
 
 #![expect(deprecated, reason = "these are the released calls")]
 
-use super::play::{FoundRun, SearchFinding};
+use super::replay::{FoundRun, SearchFinding};
 use crate::scenario::Record;
 use crate::session::Session;
 
@@ -28,14 +28,14 @@ impl From<Found> for FoundRun {
 
 impl Found {
     /// `None` if the run uses an extension.
-    pub(super) fn of(found: FoundRun) -> Option<Self> {
-        Some(Self { shows: found.shows, record: found.run.try_into().ok()? })
+    pub(super) fn try_from_found_run(found_run: FoundRun) -> Option<Self> {
+        Some(Self { shows: found_run.shows, record: found_run.run.try_into().ok()? })
     }
 
     /// The run of a session up to its first violation. `None` if it has no violation, or uses an extension.
     #[must_use]
     pub fn here(session: &Session) -> Option<Self> {
-        Self::of(FoundRun::here(session)?)
+        Self::try_from_found_run(FoundRun::here(session)?)
     }
 }
 

@@ -3,23 +3,23 @@
 //! A seed determines a random run's settings and faults, so every result can be reproduced and shared as a link. This
 //! module does not check the safety properties. The simulation checks them after every event.
 
-mod all;
 mod draw;
+mod exhaustive;
 mod found;
-mod play;
 mod random;
 mod released;
+mod replay;
 mod search;
 mod shrink;
 
 pub use crate::compat::hunt::*;
-pub use all::{Bounds, ExhaustiveSearch};
 pub use draw::{minimal_cluster, random_command, random_record, random_record_without_rule};
+pub use exhaustive::{Bounds, ExhaustiveSearch};
 #[expect(deprecated, reason = "a released path")]
 pub use found::Found;
-pub use play::{FoundRun, SearchFinding};
 pub use random::RandomRun;
 #[expect(deprecated, reason = "released paths")]
 pub use released::{shrink, without};
+pub use replay::{FoundRun, SearchFinding};
 pub use search::{RandomSearch, SearchCriteria};
 pub use shrink::{RunShrinker, without_action};

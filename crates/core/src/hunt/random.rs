@@ -8,7 +8,7 @@
 //! perform that at once and return the last command.
 
 use super::draw::{self, random_command};
-use super::play::{FoundRun, SearchFinding};
+use super::replay::{FoundRun, SearchFinding};
 use crate::executor::NEVER;
 use crate::raft::{MemberChange, ReplicaId, ReplicaSet, RoleKind, StateMachineRequest, TimerKind};
 use crate::scenario::Run;
@@ -34,19 +34,19 @@ fn election_timer_node(event: EventName) -> Option<ReplicaId> {
 /// A run in progress that injects random faults.
 #[derive(Clone, Debug)]
 pub struct RandomRun {
-    record: Run,
+    run: Run,
     sim: Sim,
-    commands: Vec<Placed<Action>>,
+    actions: Vec<Placed<Action>>,
     random: Stream,
     /// Whether disks may be lost.
-    wipes: bool,
+    may_wipe_disks: bool,
     /// Whether reads use leases, which assume bounded clock drift.
     has_leases: bool,
     /// Whether election timers must not fire early. Leases are safe only under that assumption. It is dropped if a rule
     /// is disabled, because safety is then not guaranteed anyway.
-    keeps_time: bool,
+    forbids_early_timeouts: bool,
     /// The mean number of events between faults in a faulty phase.
-    pace: u32,
+    fault_interval_events: u32,
 }
 
 impl RandomRun {
@@ -55,25 +55,35 @@ impl RandomRun {
     /// # Panics
     /// If `run` was not validated.
     #[must_use]
-    pub fn starting_from(record: Run) -> Self {
-        let sim = Session::from_run(record.clone()).expect("the record is good").sim().clone();
+    pub fn starting_from(run: Run) -> Self {
+        let sim = Session::from_run(run.clone()).expect("the record is good").sim().clone();
         // The constants only select a random stream that is independent of the simulation's own.
-        let random = Stream::of_link(record.seed ^ 0x4855_4e54, ReplicaId(20), ReplicaId(21));
+        let random = Stream::of_link(run.seed ^ 0x4855_4e54, ReplicaId(20), ReplicaId(21));
         // If voters are identified by their directory ids, a node with a new disk is a different voter, so safety still
         // holds.
-        let wipes = record.protocol.knows_disks();
-        let has_leases = record.protocol.has_leases();
-        let keeps_time = has_leases && record.protocol.switched_off().is_empty();
-        let mut run = Self { record, sim, commands: Vec::new(), random, wipes, has_leases, keeps_time, pace: 20 };
-        run.pace = [3, 6, 12, 30][run.random_below(4) as usize];
+        let may_wipe_disks = run.protocol.knows_disks();
+        let has_leases = run.protocol.has_leases();
+        let forbids_early_timeouts = has_leases && run.protocol.switched_off().is_empty();
+        let mut random_run = Self {
+            run,
+            sim,
+            actions: Vec::new(),
+            random,
+            may_wipe_disks,
+            has_leases,
+            forbids_early_timeouts,
+            fault_interval_events: 20,
+        };
+        random_run.fault_interval_events = [3, 6, 12, 30][random_run.random_below(4) as usize];
         // If the protocol has client sessions, one of the clients uses one.
-        let once = if run.record.protocol.answers_clients() { Writes::AddOnce } else { Writes::Set };
-        for (client, writes) in [(0, Writes::Set), (1, once)] {
+        let second_client_writes =
+            if random_run.run.protocol.answers_clients() { Writes::AddOnce } else { Writes::Set };
+        for (client, writes) in [(0, Writes::Set), (1, second_client_writes)] {
             let options = ClientOptions { timeout_ms: 400, writes, ..ClientOptions::default() };
-            run.try_perform(Command::AddClient { options });
-            run.try_perform(Command::SetRate { client, every_us: 90_000 });
+            random_run.try_perform(Command::AddClient { options });
+            random_run.try_perform(Command::SetRate { client, every_us: 90_000 });
         }
-        run
+        random_run
     }
 
     /// How many events have happened.
@@ -85,7 +95,7 @@ impl RandomRun {
     /// The run with its actions so far, at the current position.
     #[must_use]
     pub fn run(&self) -> Run {
-        Run { commands: self.commands.clone(), position: self.sim.steps(), ..self.record.clone() }
+        Run { commands: self.actions.clone(), position: self.sim.steps(), ..self.run.clone() }
     }
 
     /// The current state of the cluster, including the trace of the last step.
@@ -98,8 +108,8 @@ impl RandomRun {
     pub fn advance(&mut self, events: u64) -> Option<FoundRun> {
         let end = self.events() + events;
         while self.events() < end && self.step() {
-            let broken = self.sim.violations().iter().find(|violation| self.guarantees(violation.property));
-            if let Some(violation) = broken {
+            let violation = self.sim.violations().iter().find(|violation| self.guarantees(violation.property));
+            if let Some(violation) = violation {
                 return Some(FoundRun::new(SearchFinding::Broken(violation.property), self.run()));
             }
         }
@@ -109,16 +119,17 @@ impl RandomRun {
     /// Runs the next event, possibly after injecting a fault. All faults are repaired after each faulty phase, so that
     /// the cluster can make progress. Returns false if nothing more can happen.
     pub fn step(&mut self) -> bool {
-        let (into, is_rough) = (self.events() % PHASE_EVENTS, (self.events() / PHASE_EVENTS).is_multiple_of(2));
-        if into == 0 && !is_rough {
+        let (events_into_phase, is_faulty_phase) =
+            (self.events() % PHASE_EVENTS, (self.events() / PHASE_EVENTS).is_multiple_of(2));
+        if events_into_phase == 0 && !is_faulty_phase {
             self.repair_all();
         }
-        if self.random_below(if is_rough { self.pace } else { CALM_INTERVAL_EVENTS }) == 0 {
-            if is_rough && self.has_durations() && self.random_below(4) == 0 {
+        if self.random_below(if is_faulty_phase { self.fault_interval_events } else { CALM_INTERVAL_EVENTS }) == 0 {
+            if is_faulty_phase && self.has_slow_disks() && self.random_below(4) == 0 {
                 let action = self.draw_disk_fault();
                 self.try_perform(action);
             }
-            let command = if is_rough { self.draw_fault() } else { self.draw_change() };
+            let command = if is_faulty_phase { self.draw_fault() } else { self.draw_change() };
             self.try_perform(command);
         }
         if self.sim.next_due_us() < NEVER && self.sim.step() {
@@ -132,7 +143,7 @@ impl RandomRun {
     /// Whether the protocol guarantees a property under these faults. A node that loses its disk loses its epoch too,
     /// and a committed entry may then no longer be on a majority.
     fn guarantees(&self, property: Property) -> bool {
-        !(self.wipes && matches!(property, Property::HighWatermarkOnMajority | Property::MonotonicEpoch))
+        !(self.may_wipe_disks && matches!(property, Property::HighWatermarkOnMajority | Property::MonotonicEpoch))
     }
 
     fn random_below(&mut self, bound: u32) -> u32 {
@@ -145,48 +156,49 @@ impl RandomRun {
 
     /// A random node in the leader role, which may be a stale leader.
     fn random_leader(&mut self) -> Option<ReplicaId> {
-        let leads = |id: &ReplicaId| self.sim.status(*id).is_some_and(|it| it.role == RoleKind::Leader);
-        let all: Vec<ReplicaId> = self.sim.ids().filter(leads).collect();
-        all.get(self.random_below(u32::try_from(all.len()).unwrap_or(0)) as usize).copied()
+        let is_leader = |id: &ReplicaId| self.sim.status(*id).is_some_and(|status| status.role == RoleKind::Leader);
+        let leaders: Vec<ReplicaId> = self.sim.ids().filter(is_leader).collect();
+        leaders.get(self.random_below(u32::try_from(leaders.len()).unwrap_or(0)) as usize).copied()
     }
 
     /// The command that fires a node's election timer now, if the timer is pending and may fire early.
-    fn force_election(&self, who: ReplicaId) -> Option<Command> {
-        let mut waiting = self.sim.pending().into_iter().map(|event| event.name);
-        let event = waiting.find(|&name| election_timer_node(name) == Some(who)).filter(|_| !self.keeps_time)?;
+    fn early_timeout_command(&self, node: ReplicaId) -> Option<Command> {
+        let mut pending = self.sim.pending().into_iter().map(|event| event.name);
+        let event =
+            pending.find(|&name| election_timer_node(name) == Some(node)).filter(|_| !self.forbids_early_timeouts)?;
         Some(Command::RunNow { event })
     }
 
     /// Crashes a node, which loses its unflushed state, and returns the command that restarts it.
-    fn crash_for_restart(&mut self, who: ReplicaId) -> Command {
-        self.try_perform(Command::Crash { replica: who, keep_unflushed: false });
-        Command::Restart { replica: who, is_wiped: false }
+    fn crash_for_restart(&mut self, node: ReplicaId) -> Command {
+        self.try_perform(Command::Crash { replica: node, keep_unflushed: false });
+        Command::Restart { replica: node, is_wiped: false }
     }
 
     /// A fault or request that stresses elections and leaders, such as an early timeout, a partitioned leader, or a
     /// request to a leader that may be stale.
     fn draw_leadership_fault(&mut self) -> Option<Command> {
-        let any = self.random_node();
+        let node = self.random_node();
         // A lease is short, so frequent reads are needed to reach its holder while another node is the leader.
         if self.has_leases && self.random_below(2) == 0 {
             return Some(Command::Ask { replica: self.random_leader()?, ask: StateMachineRequest::Read { key: 0 } });
         }
         match self.random_below(10) {
-            0 | 1 => self.force_election(any),
-            2 => Some(self.crash_for_restart(any)),
+            0 | 1 => self.early_timeout_command(node),
+            2 => Some(self.crash_for_restart(node)),
             // Isolate a leader, possibly in the middle of a transfer or a change, or after its voters have restarted.
             3 => {
                 let leader = self.random_leader()?;
                 match self.random_below(5) {
                     0 => {
-                        self.try_perform(Command::Transfer { replica: leader, to: Some(any) });
+                        self.try_perform(Command::Transfer { replica: leader, to: Some(node) });
                     }
                     2 => {
                         let change = self.draw_change();
                         self.try_perform(change);
                     }
                     1 => {
-                        for voter in self.sim.ids().filter(|&id| id != leader && id != any) {
+                        for voter in self.sim.ids().filter(|&id| id != leader && id != node) {
                             let restart = self.crash_for_restart(voter);
                             self.try_perform(restart);
                         }
@@ -196,7 +208,7 @@ impl RandomRun {
                 let mut groups = Groups::default();
                 groups.put(leader, 1);
                 self.try_perform(Command::Partition { groups });
-                self.force_election(any)
+                self.early_timeout_command(node)
             }
             4 | 5 => Some(self.draw_change()),
             6 | 7 => Some(Command::Ask { replica: self.random_leader()?, ask: StateMachineRequest::Read { key: 0 } }),
@@ -208,8 +220,8 @@ impl RandomRun {
     }
 
     /// Whether disk work takes time. Disk faults are injected only then.
-    fn has_durations(&self) -> bool {
-        self.record.extensions.disk.durations != Durations::default()
+    fn has_slow_disks(&self) -> bool {
+        self.run.extensions.disk.durations != Durations::default()
     }
 
     /// A stall of up to a timeout, or a crash during a sync.
@@ -218,7 +230,7 @@ impl RandomRun {
         if self.sim.work_event(replica).is_some() {
             return self.crash_for_restart(replica).into();
         }
-        let longest_us = self.record.protocol.timing().shortest_timeout_ms.saturating_mul(1_000);
+        let longest_us = self.run.protocol.timing().shortest_timeout_ms.saturating_mul(1_000);
         Action::StallDisk { replica, duration_us: self.random_below(longest_us) }
     }
 
@@ -229,47 +241,50 @@ impl RandomRun {
         {
             return command;
         }
-        let who = (self.random_node(), self.random_node(), self.random_node());
+        let targets = (self.random_node(), self.random_node(), self.random_node());
         let with_tasks = false;
-        match random_command(&self.sim, &mut self.random, who, with_tasks) {
+        match random_command(&self.sim, &mut self.random, targets, with_tasks) {
             Command::Restart { replica, .. } => {
-                let is_wiped = self.wipes && self.random_below(4) == 0;
+                let is_wiped = self.may_wipe_disks && self.random_below(4) == 0;
                 Command::Restart { replica, is_wiped }
             }
             // The drift is at most 4 %, so that two clocks differ by less than leases allow for.
             Command::SetClock { replica, rate_ppm } if self.has_leases => {
                 Command::SetClock { replica, rate_ppm: PPM - 40_000 + rate_ppm % 80_000 }
             }
-            Command::RunNow { event } if self.keeps_time && election_timer_node(event).is_some() => Command::Heal,
+            Command::RunNow { event } if self.forbids_early_timeouts && election_timer_node(event).is_some() => {
+                Command::Heal
+            }
             command => command,
         }
     }
 
     /// Usually a membership change. Otherwise a disk loss, a read, a leadership transfer, an upgrade or a snapshot.
     fn draw_change(&mut self) -> Command {
-        let any = self.random_node();
+        let node = self.random_node();
         match (self.random_leader(), self.random_below(6)) {
-            (Some(_), 0) if self.wipes && self.sim.replica(any).is_some() => {
-                self.try_perform(Command::Crash { replica: any, keep_unflushed: false });
-                Command::Restart { replica: any, is_wiped: true }
+            (Some(_), 0) if self.may_wipe_disks && self.sim.replica(node).is_some() => {
+                self.try_perform(Command::Crash { replica: node, keep_unflushed: false });
+                Command::Restart { replica: node, is_wiped: true }
             }
             (Some(_), 0) => Command::ClientRead { client: 0, key: 1 },
-            (Some(leader), 1) if self.record.protocol.answers_clients() => {
-                Command::Transfer { replica: leader, to: Some(any) }
+            (Some(leader), 1) if self.run.protocol.answers_clients() => {
+                Command::Transfer { replica: leader, to: Some(node) }
             }
             (Some(leader), 1) => Command::Upgrade { replica: leader },
             (Some(leader), _) => {
-                let one = ReplicaSet::only(any);
-                let (how, who) = match draw::random_member_change(&mut self.random, one, self.sim.replicas()) {
-                    (MemberChange::Add | MemberChange::Remove, _) if self.sim.voters().contains(any) => {
-                        (MemberChange::Remove, one)
+                let target = ReplicaSet::only(node);
+                let (change, members) = match draw::random_member_change(&mut self.random, target, self.sim.replicas())
+                {
+                    (MemberChange::Add | MemberChange::Remove, _) if self.sim.voters().contains(node) => {
+                        (MemberChange::Remove, target)
                     }
-                    (MemberChange::Remove, _) => (MemberChange::Add, one),
+                    (MemberChange::Remove, _) => (MemberChange::Add, target),
                     other => other,
                 };
-                Command::ChangeMembers { replica: leader, how, who }
+                Command::ChangeMembers { replica: leader, how: change, who: members }
             }
-            (None, _) => Command::TakeSnapshot { replica: any },
+            (None, _) => Command::TakeSnapshot { replica: node },
         }
     }
 
@@ -289,7 +304,7 @@ impl RandomRun {
         let placed = Placed::manual(self.sim.steps(), self.sim.now_us(), action.into());
         let is_done = self.sim.perform(placed).is_ok();
         if is_done {
-            self.commands.push(placed);
+            self.actions.push(placed);
         }
         is_done
     }

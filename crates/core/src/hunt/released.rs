@@ -5,10 +5,10 @@
 
 #![expect(deprecated, reason = "these are the released calls")]
 
-use super::all::{Bounds, ExhaustiveSearch};
+use super::exhaustive::{Bounds, ExhaustiveSearch};
 use super::found::Found;
-use super::play::FoundRun;
 use super::random::RandomRun;
+use super::replay::FoundRun;
 use super::search::RandomSearch;
 use super::shrink::{RunShrinker, without_action};
 use crate::scenario::Record;
@@ -34,7 +34,7 @@ impl RandomRun {
     /// Runs this many events, or until a safety property is violated.
     #[deprecated(since = "1.6.0", note = "use `advance`")]
     pub fn go(&mut self, events: u64) -> Option<Found> {
-        Found::of(self.advance(events)?)
+        Found::try_from_found_run(self.advance(events)?)
     }
 }
 
@@ -45,7 +45,7 @@ impl RandomSearch {
     /// If the cluster was not validated.
     #[deprecated(since = "1.6.0", note = "use `search`")]
     pub fn go(&mut self, events: u64) -> Option<Found> {
-        Found::of(self.search(events)?)
+        Found::try_from_found_run(self.search(events)?)
     }
 }
 
@@ -63,7 +63,7 @@ impl ExhaustiveSearch {
     /// See [`explore`](Self::explore). A run that uses an extension is not returned.
     #[deprecated(since = "1.6.0", note = "use `explore`")]
     pub fn deepen(&mut self) -> Option<Found> {
-        Found::of(self.explore()?)
+        Found::try_from_found_run(self.explore()?)
     }
 }
 
@@ -82,7 +82,7 @@ impl RunShrinker {
     #[must_use]
     #[deprecated(since = "1.6.0", note = "use `smallest`")]
     pub const fn least(&self) -> &Found {
-        &self.released
+        &self.legacy_smallest
     }
 }
 
@@ -102,6 +102,6 @@ pub fn shrink(found: Found) -> Found {
 /// If the run cannot be opened.
 #[must_use]
 #[deprecated(since = "1.6.0", note = "use `without_action`")]
-pub fn without(record: &Record, act: usize) -> Record {
-    Record::without_extensions(without_action(&record.clone().into(), act))
+pub fn without(record: &Record, action_index: usize) -> Record {
+    Record::without_extensions(without_action(&record.clone().into(), action_index))
 }

@@ -1,14 +1,14 @@
 //! Plays random runs until one violates a safety property or meets a condition.
 
 use super::draw::{random_record, random_record_without_rule};
-use super::play::{FoundRun, depends_on_rule_change, run_until_condition};
 use super::random::RandomRun;
+use super::replay::{FoundRun, depends_on_rule_change, run_until_condition};
 use crate::raft::Family;
 use crate::scenario::Run;
 use crate::session::Condition;
 
 /// The lengths of successive runs, in events. Short runs find more in the same time, and are easier to shrink.
-const LENGTHS: [u64; 4] = [300, 300, 300, 1_000];
+const RUN_LENGTHS: [u64; 4] = [300, 300, 300, 1_000];
 
 /// The clusters to search, and the target of the search.
 #[derive(Clone, Debug, Default)]
@@ -28,30 +28,30 @@ pub struct SearchCriteria {
 impl SearchCriteria {
     /// The cluster for a seed, or `None` if it does not match the criteria.
     fn cluster_for_seed(&self, cluster: Option<&Run>, seed: u64) -> Option<Run> {
-        let record = match (cluster, &self.off) {
-            (Some(cluster), off) => {
-                let mut record = cluster.at_start(seed);
-                if let Some(off) = off {
-                    record.protocol.apply_change(off);
+        let run = match (cluster, &self.off) {
+            (Some(cluster), rule) => {
+                let mut run = cluster.at_start(seed);
+                if let Some(rule) = rule {
+                    run.protocol.apply_change(rule);
                 }
                 // The change may conflict with one that the cluster already has.
-                return record.validate().is_ok().then_some(record);
+                return run.validate().is_ok().then_some(run);
             }
             (None, None) => random_record(seed),
             // Three to five nodes are easy to break, and easy to understand.
-            (None, Some(off)) => {
-                random_record_without_rule(off, seed).filter(|record| (3..=5).contains(&record.replicas))?
+            (None, Some(rule)) => {
+                random_record_without_rule(rule, seed).filter(|run| (3..=5).contains(&run.replicas))?
             }
         };
-        let is_wanted = self.family.is_none_or(|family| family == record.protocol.family());
-        is_wanted.then_some(record)
+        let is_wanted = self.family.is_none_or(|family| family == run.protocol.family());
+        is_wanted.then_some(run)
     }
 }
 
 /// An incremental random search. The caller decides how long it continues.
 #[derive(Debug)]
 pub struct RandomSearch {
-    wanted: SearchCriteria,
+    criteria: SearchCriteria,
     cluster: Option<Run>,
     seed: u64,
     /// The current run, and its number of remaining events.
@@ -63,8 +63,8 @@ pub struct RandomSearch {
 impl RandomSearch {
     /// Creates a search whose first run uses `seed`.
     #[must_use]
-    pub const fn new(wanted: SearchCriteria, seed: u64) -> Self {
-        Self { wanted, cluster: None, seed, run: None, events: 0, runs: 0 }
+    pub const fn new(criteria: SearchCriteria, seed: u64) -> Self {
+        Self { criteria, cluster: None, seed, run: None, events: 0, runs: 0 }
     }
 
     /// Searches only this cluster, if there is one, with different seeds.
@@ -92,29 +92,29 @@ impl RandomSearch {
     pub fn search(&mut self, events: u64) -> Option<FoundRun> {
         let mut end = self.events + events;
         while self.events < end {
-            let Some((mut run, left)) = self.run.take().or_else(|| self.next_run()) else {
+            let Some((mut run, events_left)) = self.run.take().or_else(|| self.next_run()) else {
                 // A skipped seed counts as an event, so that the loop ends even if no seed gives a matching cluster.
                 end -= 1;
                 continue;
             };
             let before = run.events();
-            let found = run.advance(left.min(end - self.events));
-            let done = run.events() - before;
-            self.events += done;
-            match self.wanted.condition {
+            let found = run.advance(events_left.min(end - self.events));
+            let events_run = run.events() - before;
+            self.events += events_run;
+            match self.criteria.condition {
                 None if found.is_some() => {
-                    let found = found.filter(|found| self.wanted.off.is_none() || depends_on_rule_change(found));
+                    let found = found.filter(|found| self.criteria.off.is_none() || depends_on_rule_change(found));
                     if found.is_some() {
                         return found;
                     }
                 }
-                Some(condition) if found.is_some() || done >= left => {
+                Some(condition) if found.is_some() || events_run >= events_left => {
                     let found = run_until_condition(&run.run(), condition);
                     if found.is_some() {
                         return found;
                     }
                 }
-                _ if done > 0 && done < left => self.run = Some((run, left - done)),
+                _ if events_run > 0 && events_run < events_left => self.run = Some((run, events_left - events_run)),
                 _ => {}
             }
         }
@@ -122,14 +122,14 @@ impl RandomSearch {
     }
 
     fn next_run(&mut self) -> Option<(RandomRun, u64)> {
-        let seed = self.seed;
-        self.seed = seed.wrapping_add(1);
+        let current_seed = self.seed;
+        self.seed = current_seed.wrapping_add(1);
         if self.cluster.is_none() {
-            self.cluster = self.wanted.cluster.take().map(Run::from);
+            self.cluster = self.criteria.cluster.take().map(Run::from);
         }
-        let record = self.wanted.cluster_for_seed(self.cluster.as_ref(), seed)?;
-        let length = LENGTHS[usize::try_from(self.runs % LENGTHS.len() as u64).unwrap_or(0)];
+        let run = self.criteria.cluster_for_seed(self.cluster.as_ref(), current_seed)?;
+        let length = RUN_LENGTHS[usize::try_from(self.runs % RUN_LENGTHS.len() as u64).unwrap_or(0)];
         self.runs += 1;
-        Some((RandomRun::starting_from(record), length))
+        Some((RandomRun::starting_from(run), length))
     }
 }

@@ -4,7 +4,7 @@
 //! Each simplification is tested by a replay, and is kept if the result is still reproduced. Actions keep their times
 //! until no more of them can be removed. An action that has become impossible is skipped.
 
-use super::play::{FoundRun, Player, TimedAction, depends_on_rule_change, play, timed_actions};
+use super::replay::{FoundRun, Player, TimedAction, depends_on_rule_change, play, timed_actions};
 use crate::scenario::Run;
 use crate::sim::Durations;
 use crate::sim::{Extensions, LinkConditions};
@@ -20,34 +20,34 @@ const SHIFT_MIN_US: u64 = 1_000;
 #[derive(Clone, Copy, Debug)]
 enum ShrinkStep {
     /// Use the default links, which do not lose, duplicate or reorder messages.
-    Gentler,
+    ResetLinks,
     /// Reset all extended settings, or else only the durations or the sync interval.
-    Unextended,
+    ResetExtensions,
     /// Remove one node.
-    Smaller,
+    RemoveNode,
     /// Remove `size` actions, starting at the index `from`.
-    Fewer { from: usize, size: usize },
+    RemoveActions { from: usize, size: usize },
     /// Move an action and all later ones earlier by `by_us`.
-    Earlier { act: usize, by_us: u64 },
+    MoveEarlier { action_index: usize, by_us: u64 },
     /// Try `left` more seeds, and keep one that reproduces the result in fewer events.
-    Luck { left: u64 },
+    TrySeeds { left: u64 },
 }
 
 /// An incremental shrinker. When it has finished, no single action can be removed.
 #[derive(Debug)]
 pub struct RunShrinker {
-    least: FoundRun,
-    /// The value that [`least`](Self::least) returns.
+    smallest: FoundRun,
+    /// The value that [`smallest`](Self::least) returns.
     #[expect(deprecated, reason = "a released call returns a reference to it")]
-    pub(super) released: super::found::Found,
-    acts: Vec<TimedAction>,
+    pub(super) legacy_smallest: super::found::Found,
+    actions: Vec<TimedAction>,
     next: Option<ShrinkStep>,
     /// The maximum length of a replay, in events.
-    most: u64,
+    events_max: u64,
     /// Whether a simplification was accepted in the current pass.
     has_changed: bool,
     /// Whether the result depends on a rule change. If so, each smaller run must depend on it too.
-    wants_rule: bool,
+    needs_rule_change: bool,
 }
 
 impl RunShrinker {
@@ -55,88 +55,97 @@ impl RunShrinker {
     /// If the run of `found` cannot be opened.
     #[must_use]
     pub fn of(found: FoundRun) -> Self {
-        let acts = timed_actions(&found.run);
-        let most = found.run.position * LENGTH_FACTOR_MAX + 100;
-        let wants_rule = depends_on_rule_change(&found);
+        let actions = timed_actions(&found.run);
+        let events_max = found.run.position * LENGTH_FACTOR_MAX + 100;
+        let needs_rule_change = depends_on_rule_change(&found);
         Self {
-            released: found.without_extensions(),
-            least: found,
-            acts,
-            next: Some(ShrinkStep::Gentler),
-            most,
+            legacy_smallest: found.without_extensions(),
+            smallest: found,
+            actions,
+            next: Some(ShrinkStep::ResetLinks),
+            events_max,
             has_changed: false,
-            wants_rule,
+            needs_rule_change,
         }
     }
 
     /// The smallest run so far.
     #[must_use]
     pub const fn smallest(&self) -> &FoundRun {
-        &self.least
+        &self.smallest
     }
 
     /// Tries one simplification. Returns false if none is left.
     pub fn step(&mut self) -> bool {
         let Some(next) = self.next else { return false };
-        let half = self.acts.len().div_ceil(2);
+        let half = self.actions.len().div_ceil(2);
         self.next = match next {
-            ShrinkStep::Gentler => {
-                let record = &self.least.run;
+            ShrinkStep::ResetLinks => {
+                let run = &self.smallest.run;
                 let links = LinkConditions::default();
-                let _ = record.links != links && self.try_candidate(Run { links, ..record.clone() }, self.acts.clone());
-                Some(ShrinkStep::Unextended)
+                let _ = run.links != links && self.try_candidate(Run { links, ..run.clone() }, self.actions.clone());
+                Some(ShrinkStep::ResetExtensions)
             }
-            ShrinkStep::Unextended => {
-                let run = self.least.run.clone();
-                let (mut instant, mut reliable) = (run.extensions.clone(), run.extensions.clone());
-                (instant.disk.durations, reliable.disk.sync_interval_us) = (Durations::default(), 0);
-                let mut simpler =
-                    [Extensions::default(), instant, reliable].into_iter().filter(|it| *it != run.extensions);
-                let _ =
-                    simpler.any(|extensions| self.try_candidate(Run { extensions, ..run.clone() }, self.acts.clone()));
-                Some(ShrinkStep::Smaller)
+            ShrinkStep::ResetExtensions => {
+                let run = self.smallest.run.clone();
+                let (mut instant_disks, mut reliable_disks) = (run.extensions.clone(), run.extensions.clone());
+                (instant_disks.disk.durations, reliable_disks.disk.sync_interval_us) = (Durations::default(), 0);
+                let mut simpler = [Extensions::default(), instant_disks, reliable_disks]
+                    .into_iter()
+                    .filter(|extensions| *extensions != run.extensions);
+                let _ = simpler
+                    .any(|extensions| self.try_candidate(Run { extensions, ..run.clone() }, self.actions.clone()));
+                Some(ShrinkStep::RemoveNode)
             }
             // Quorum sizes mean something else in a smaller cluster.
-            ShrinkStep::Smaller if self.least.run.protocol.quorum().is_some() => {
-                Some(ShrinkStep::Fewer { from: 0, size: half })
+            ShrinkStep::RemoveNode if self.smallest.run.protocol.quorum().is_some() => {
+                Some(ShrinkStep::RemoveActions { from: 0, size: half })
             }
-            ShrinkStep::Smaller => {
-                let mut record = self.least.run.clone();
-                record.replicas -= 1;
-                record.names.truncate(record.replicas.into());
-                record.starts.truncate(record.replicas.into());
-                let is_taken = record.replicas > 0 && self.try_candidate(record, self.acts.clone());
-                Some(if is_taken { next } else { ShrinkStep::Fewer { from: 0, size: half } })
+            ShrinkStep::RemoveNode => {
+                let mut run = self.smallest.run.clone();
+                run.replicas -= 1;
+                run.names.truncate(run.replicas.into());
+                run.starts.truncate(run.replicas.into());
+                let is_accepted = run.replicas > 0 && self.try_candidate(run, self.actions.clone());
+                Some(if is_accepted { next } else { ShrinkStep::RemoveActions { from: 0, size: half } })
             }
-            ShrinkStep::Fewer { size: 0, .. } if std::mem::take(&mut self.has_changed) => Some(ShrinkStep::Gentler),
-            ShrinkStep::Fewer { size: 0, .. } => Some(self.shift_attempt(0)),
-            ShrinkStep::Fewer { from, size } if from >= self.acts.len() => {
-                Some(ShrinkStep::Fewer { from: 0, size: size.min(half) / 2 })
+            ShrinkStep::RemoveActions { size: 0, .. } if std::mem::take(&mut self.has_changed) => {
+                Some(ShrinkStep::ResetLinks)
             }
-            ShrinkStep::Fewer { from, size } => {
-                let mut fewer = self.acts.clone();
+            ShrinkStep::RemoveActions { size: 0, .. } => Some(self.shift_attempt(0)),
+            ShrinkStep::RemoveActions { from, size } if from >= self.actions.len() => {
+                Some(ShrinkStep::RemoveActions { from: 0, size: size.min(half) / 2 })
+            }
+            ShrinkStep::RemoveActions { from, size } => {
+                let mut fewer = self.actions.clone();
                 fewer.drain(from..(from + size).min(fewer.len()));
-                let is_taken = self.try_candidate(self.least.run.clone(), fewer);
-                Some(ShrinkStep::Fewer { from: if is_taken { from } else { from + size }, size })
+                let is_accepted = self.try_candidate(self.smallest.run.clone(), fewer);
+                Some(ShrinkStep::RemoveActions { from: if is_accepted { from } else { from + size }, size })
             }
-            ShrinkStep::Earlier { act, by_us } if by_us < SHIFT_MIN_US => Some(self.shift_attempt(act + 1)),
-            ShrinkStep::Earlier { act, by_us } => {
-                let mut earlier = self.acts.clone();
-                earlier[act..].iter_mut().for_each(|it| it.at_us -= by_us);
-                let is_taken = self.try_candidate(self.least.run.clone(), earlier);
-                Some(if is_taken { self.shift_attempt(act + 1) } else { ShrinkStep::Earlier { act, by_us: by_us / 2 } })
+            ShrinkStep::MoveEarlier { action_index, by_us } if by_us < SHIFT_MIN_US => {
+                Some(self.shift_attempt(action_index + 1))
             }
-            ShrinkStep::Luck { left: 0 } => self.has_changed.then_some(ShrinkStep::Gentler),
-            ShrinkStep::Luck { left } => {
-                let record = self.least.run.clone();
-                let most = std::mem::replace(&mut self.most, record.position - 1);
-                let is_taken =
-                    self.try_candidate(Run { seed: record.seed.wrapping_add(left), ..record }, self.acts.clone());
-                self.most = most;
-                Some(if is_taken {
-                    ShrinkStep::Fewer { from: 0, size: half }
+            ShrinkStep::MoveEarlier { action_index, by_us } => {
+                let mut earlier = self.actions.clone();
+                earlier[action_index..].iter_mut().for_each(|action| action.at_us -= by_us);
+                let is_accepted = self.try_candidate(self.smallest.run.clone(), earlier);
+                Some(if is_accepted {
+                    self.shift_attempt(action_index + 1)
                 } else {
-                    ShrinkStep::Luck { left: left - 1 }
+                    ShrinkStep::MoveEarlier { action_index, by_us: by_us / 2 }
+                })
+            }
+            ShrinkStep::TrySeeds { left: 0 } => self.has_changed.then_some(ShrinkStep::ResetLinks),
+            ShrinkStep::TrySeeds { left } => {
+                let run = self.smallest.run.clone();
+                let events_max = std::mem::replace(&mut self.events_max, run.position - 1);
+                let is_accepted =
+                    self.try_candidate(Run { seed: run.seed.wrapping_add(left), ..run }, self.actions.clone());
+                self.events_max = events_max;
+                Some(if is_accepted {
+                    ShrinkStep::RemoveActions { from: 0, size: half }
+                } else {
+                    ShrinkStep::TrySeeds { left: left - 1 }
                 })
             }
         };
@@ -144,18 +153,22 @@ impl RunShrinker {
     }
 
     /// The attempt to move an action to the time of its predecessor. After the last action, other seeds are tried.
-    fn shift_attempt(&self, act: usize) -> ShrinkStep {
-        let Some(&TimedAction { at_us, .. }) = self.acts.get(act) else { return ShrinkStep::Luck { left: SEEDS } };
-        let before_us = act.checked_sub(1).map_or(0, |before| self.acts[before].at_us);
-        ShrinkStep::Earlier { act, by_us: at_us - before_us }
+    fn shift_attempt(&self, action_index: usize) -> ShrinkStep {
+        let Some(&TimedAction { at_us, .. }) = self.actions.get(action_index) else {
+            return ShrinkStep::TrySeeds { left: SEEDS };
+        };
+        let before_us = action_index.checked_sub(1).map_or(0, |before| self.actions[before].at_us);
+        ShrinkStep::MoveEarlier { action_index, by_us: at_us - before_us }
     }
 
     /// Replays a candidate, and accepts it as the smallest run if it reproduces the result.
-    fn try_candidate(&mut self, record: Run, acts: Vec<TimedAction>) -> bool {
-        let found = play(&record, &acts, self.least.shows, self.most);
-        let Some(found) = found.filter(|found| !self.wants_rule || depends_on_rule_change(found)) else { return false };
-        (self.least, self.acts, self.has_changed) = (found, acts, true);
-        self.released = self.least.without_extensions();
+    fn try_candidate(&mut self, run: Run, actions: Vec<TimedAction>) -> bool {
+        let found = play(&run, &actions, self.smallest.shows, self.events_max);
+        let Some(found) = found.filter(|found| !self.needs_rule_change || depends_on_rule_change(found)) else {
+            return false;
+        };
+        (self.smallest, self.actions, self.has_changed) = (found, actions, true);
+        self.legacy_smallest = self.smallest.without_extensions();
         true
     }
 }
@@ -167,9 +180,9 @@ impl FoundRun {
     /// If the run cannot be opened.
     #[must_use]
     pub fn shrunk(self) -> Self {
-        let mut shrink = RunShrinker::of(self);
-        while shrink.step() {}
-        shrink.least
+        let mut shrinker = RunShrinker::of(self);
+        while shrinker.step() {}
+        shrinker.smallest
     }
 }
 
@@ -178,19 +191,21 @@ impl FoundRun {
 /// # Panics
 /// If the run cannot be opened.
 #[must_use]
-pub fn without_action(record: &Run, act: usize) -> Run {
-    let mut end = Player::new(record).expect("the run can be opened");
-    let mut acts = timed_actions(record);
-    let mut all = acts.iter().peekable();
-    while end.sim.steps() < record.position && end.perform_or_step(record.replicas, &mut all, &mut Vec::new()) {}
-    let end_us = end.sim.now_us();
-    acts.remove(act);
-    let (mut player, mut commands) = (Player::new(record).expect("the run can be opened"), Vec::new());
-    let mut acts = acts.iter().peekable();
-    while player.sim.next_due_us() <= end_us || acts.peek().is_some() {
-        if !player.perform_or_step(record.replicas, &mut acts, &mut commands) {
+pub fn without_action(run: &Run, action_index: usize) -> Run {
+    let mut original = Player::new(run).expect("the run can be opened");
+    let mut actions = timed_actions(run);
+    let mut original_actions = actions.iter().peekable();
+    while original.sim.steps() < run.position
+        && original.perform_or_step(run.replicas, &mut original_actions, &mut Vec::new())
+    {}
+    let end_us = original.sim.now_us();
+    actions.remove(action_index);
+    let (mut player, mut commands) = (Player::new(run).expect("the run can be opened"), Vec::new());
+    let mut actions = actions.iter().peekable();
+    while player.sim.next_due_us() <= end_us || actions.peek().is_some() {
+        if !player.perform_or_step(run.replicas, &mut actions, &mut commands) {
             break;
         }
     }
-    Run { commands, position: player.sim.steps(), ..record.at_start(record.seed) }
+    Run { commands, position: player.sim.steps(), ..run.at_start(run.seed) }
 }

@@ -62,7 +62,7 @@ pub struct Beats {
 /// The text that only a chapter with beats has.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default)]
-pub struct BeatWords {
+pub struct BeatWording {
     /// Narrates the run from the question to its answer.
     pub shows: String,
     /// For each beat of the chapter, the phrase that names what the picture marks. It may be empty.

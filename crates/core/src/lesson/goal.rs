@@ -4,7 +4,7 @@
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::{Condition, Jump, Session};
 
-const GENERAL: [(&str, Condition); 5] = [
+const CLUSTER_GOALS: [(&str, Condition); 5] = [
     ("commit", Condition::Next(Jump::Commit)),
     ("two-leaders", Condition::Leaders(2)),
     ("no-majority", Condition::NoMajority),
@@ -13,17 +13,17 @@ const GENERAL: [(&str, Condition); 5] = [
 ];
 
 /// All goals for a cluster of these nodes, with their names.
-fn for_nodes(ids: impl Iterator<Item = ReplicaId>) -> impl Iterator<Item = (String, Condition)> {
+fn all_goals(ids: impl Iterator<Item = ReplicaId>) -> impl Iterator<Item = (String, Condition)> {
     let elect = |node| (format!("elect-{node}"), Condition::Role { node, role: RoleKind::Leader });
-    GENERAL.into_iter().map(|(name, goal)| (name.to_owned(), goal)).chain(ids.map(move |id| elect(id.0 + 1)))
+    CLUSTER_GOALS.into_iter().map(|(name, goal)| (name.to_owned(), goal)).chain(ids.map(move |id| elect(id.0 + 1)))
 }
 
 /// The goal with this name, in a cluster with this many nodes.
-pub fn named(name: &str, nodes: u8) -> Option<Condition> {
-    for_nodes((0..nodes).map(ReplicaId)).find(|(other, _)| other == name).map(|(_, goal)| goal)
+pub fn named(name: &str, node_count: u8) -> Option<Condition> {
+    all_goals((0..node_count).map(ReplicaId)).find(|(other, _)| other == name).map(|(_, goal)| goal)
 }
 
 /// The goals that are not met at the current moment, with their names.
 pub fn unmet(session: &Session) -> Vec<(String, Condition)> {
-    for_nodes(session.sim().ids()).filter(|&(_, goal)| !session.holds(goal, session.position())).collect()
+    all_goals(session.sim().ids()).filter(|&(_, goal)| !session.holds(goal, session.position())).collect()
 }

@@ -66,9 +66,9 @@ fn run_within(
     is_over: impl Fn(&Session, Option<Outcome>) -> bool,
 ) -> Option<u64> {
     for _ in 0..STEPS_MAX {
-        let leaving: Vec<_> =
+        let outbound: Vec<_> =
             session.sim().flights().map(|(key, _)| key).filter(|key| !group.contains(key.to)).collect();
-        for key in leaving {
+        for key in outbound {
             session.act(Command::Drop { from: key.from, to: key.to, number: key.number, is_copy: key.is_copy }).ok()?;
         }
         let (_, decision) = Decision::step(session);
@@ -107,7 +107,7 @@ impl Majorities {
         self.nodes(group).len() == MAJORITY
     }
 
-    pub const fn shared(self) -> ReplicaSet {
+    pub const fn overlap(self) -> ReplicaSet {
         self.holders.intersection(self.voters)
     }
 
@@ -149,8 +149,9 @@ impl Majorities {
         let (mut start, mut end) = (session.position(), session.position());
         if let Some(leader) = leader {
             start_election(&mut session, leader)?;
-            start =
-                run_within(&mut session, ReplicaSet::first(NODES), |run, _| run.leader().is_some() && is_idle(run))?;
+            start = run_within(&mut session, ReplicaSet::first(NODES), |session, _| {
+                session.leader().is_some() && is_idle(session)
+            })?;
             session.act(Command::Append { replica: leader, key: 0, value: VALUE, count: 1 }).ok()?;
             end = run_within(&mut session, self.holders, |_, outcome| outcome == Some(Outcome::Commit))?;
             if group == Group::Voters {
@@ -163,9 +164,12 @@ impl Majorities {
     /// Restarts the leader, and holds an election among the voters. Returns the positions before the election and after
     /// its deciding event.
     fn elect(self, session: &mut Session, leader: ReplicaId) -> Option<(u64, u64)> {
-        let has_applied =
-            |run: &Session, id| run.sim().replica(id).is_some_and(|node| node.listener().value(0) == Some(VALUE));
-        run_within(session, self.holders, |run, _| is_idle(run) && self.holders.iter().all(|id| has_applied(run, id)))?;
+        let has_applied = |session: &Session, id| {
+            session.sim().replica(id).is_some_and(|node| node.listener().value(0) == Some(VALUE))
+        };
+        run_within(session, self.holders, |session, _| {
+            is_idle(session) && self.holders.iter().all(|id| has_applied(session, id))
+        })?;
         session.act(Command::Crash { replica: leader, keep_unflushed: false }).ok()?;
         session.act(Command::Restart { replica: leader, is_wiped: false }).ok()?;
         let start = session.position();

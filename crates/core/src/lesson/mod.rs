@@ -41,7 +41,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The lesson of a first visit. It is compiled in, so that it needs no download.
-const FIRST: &str = include_str!("first.json");
+const FIRST_LESSON_JSON: &str = include_str!("first.json");
 
 /// A lesson without its text, which is in a [`LessonWording`]: its chapters, and the runs that they show.
 ///
@@ -72,11 +72,15 @@ impl Lesson {
     /// The URL fragment that opens an entry without chapters. A walkthrough takes its title and notes from `wording`.
     #[doc(hidden)]
     #[must_use]
-    pub fn fragment(&self, words: &LessonWording) -> String {
-        let translated = walkthrough::Walkthrough::from_link(&self.still).ok().flatten().and_then(|mut it| {
-            it.title.clone_from(&words.title);
-            it.steps.iter_mut().zip(&words.chapters).for_each(|(step, chapter)| step.note.clone_from(&chapter.says));
-            it.link().ok()
+    pub fn fragment(&self, wording: &LessonWording) -> String {
+        let translated = walkthrough::Walkthrough::from_link(&self.still).ok().flatten().and_then(|mut walkthrough| {
+            walkthrough.title.clone_from(&wording.title);
+            walkthrough
+                .steps
+                .iter_mut()
+                .zip(&wording.chapters)
+                .for_each(|(step, chapter)| step.note.clone_from(&chapter.says));
+            walkthrough.link().ok()
         });
         translated.unwrap_or_else(|| self.still.clone())
     }
@@ -169,9 +173,9 @@ impl LessonWording {
     /// word before it, as in "figure 2", because most lessons contain most digits.
     #[must_use]
     pub fn matches(&self, query: &str) -> bool {
-        let chapters = self.chapters.iter().flat_map(|it| [&it.says, &it.asks, &it.then]);
+        let chapters = self.chapters.iter().flat_map(|wording| [&wording.says, &wording.asks, &wording.then]);
         let texts: Vec<_> =
-            [&self.title, &self.found_by].into_iter().chain(chapters).map(|it| it.to_lowercase()).collect();
+            [&self.title, &self.found_by].into_iter().chain(chapters).map(|text| text.to_lowercase()).collect();
         let query = query.to_lowercase();
         let words: Vec<_> = query.split_whitespace().collect();
         let mut phrases = words.chunk_by(|_, next| next.parse::<u32>().is_ok()).map(|phrase| phrase.join(" "));
@@ -200,14 +204,14 @@ pub struct ChapterWording {
 
 /// Parses the lessons file and the text file of one language. `None` if a file is damaged or a lesson has no text.
 #[must_use]
-pub fn all(lessons: &str, words: &str) -> Option<Vec<(Lesson, LessonWording)>> {
+pub fn all(lessons: &str, wording_json: &str) -> Option<Vec<(Lesson, LessonWording)>> {
     let lessons: Vec<Lesson> = serde_json::from_str(lessons).ok()?;
-    let mut words: BTreeMap<String, LessonWording> = serde_json::from_str(words).ok()?;
-    lessons.into_iter().map(|lesson| words.remove(&lesson.name).map(|words| (lesson, words))).collect()
+    let mut wordings: BTreeMap<String, LessonWording> = serde_json::from_str(wording_json).ok()?;
+    lessons.into_iter().map(|lesson| wordings.remove(&lesson.name).map(|wording| (lesson, wording))).collect()
 }
 
 /// The lesson of a first visit, which is embedded in the page. `wording_json` is its text.
 #[must_use]
-pub fn first(words: &str) -> Option<(Lesson, LessonWording)> {
-    Some((serde_json::from_str(FIRST).ok()?, serde_json::from_str(words).ok()?))
+pub fn first(wording_json: &str) -> Option<(Lesson, LessonWording)> {
+    Some((serde_json::from_str(FIRST_LESSON_JSON).ok()?, serde_json::from_str(wording_json).ok()?))
 }

@@ -6,7 +6,7 @@ pub const PLAY_A_NODE: &str = "play-a-node";
 
 /// The seed of that run. It gives one of the shortest runs, which starts with a vote and then an append without a
 /// conflict.
-pub const NODE_SEED: u64 = 1_515;
+pub const PLAY_A_NODE_SEED: u64 = 1_515;
 
 /// The chapters that only repeat the story, each as the lesson's name and the chapter's number from 1.
 pub(super) const REPEATED_CHAPTERS: [(&str, usize); 3] = [("who-leads", 4), ("who-leads", 5), ("what-a-node-knows", 2)];

@@ -3,7 +3,7 @@
 //! The released [`Lesson`] and [`LessonWording`] cannot gain fields. A [`Unit`] therefore wraps them, and adds what
 //! else those files hold, such as the final challenge and the explanations of wrong answers.
 
-use super::beat::{BeatWords, Beats};
+use super::beat::{BeatWording, Beats};
 use super::challenge::Challenge;
 use super::majorities::Group;
 use super::story::Story;
@@ -19,7 +19,7 @@ pub struct Unit {
     /// chapters.
     pub story: Option<Arc<Story>>,
     pub lesson: Lesson,
-    pub words: LessonWording,
+    pub wording: LessonWording,
     pub challenge: Option<Challenge>,
     pub notes: Notes,
     /// For each chapter, why each choice is wrong; empty for the correct one. A question that asks for a node has one
@@ -35,7 +35,7 @@ pub struct Unit {
     /// For each [variant](super::Variant) and each chapter, the [events that its sentences describe](super::beat).
     /// Empty if the lesson has none.
     pub beats: Vec<Vec<Beats>>,
-    pub beat_words: Vec<BeatWords>,
+    pub beat_wordings: Vec<BeatWording>,
 }
 
 /// A common question that a lesson answers.
@@ -81,17 +81,17 @@ pub struct OutlineLine {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exercise {
     pub challenge: Challenge,
-    pub words: ChallengeWords,
+    pub wording: ChallengeWording,
 }
 
 /// The text of a lesson that belongs to no chapter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default)]
 pub struct Notes {
-    pub challenge: ChallengeWords,
+    pub challenge: ChallengeWording,
     /// The same text with `{1}`, `{2}` and so on for the nodes whose roles vary.
     #[serde(skip)]
-    pub template: ChallengeWords,
+    pub template: ChallengeWording,
     /// The name and the URL of the report that the lesson retells.
     pub source: Vec<String>,
     /// The section of the Raft paper that the lesson follows, such as `5.2`.
@@ -111,7 +111,7 @@ pub struct Successor {
 /// The text of a [`Challenge`].
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-pub struct ChallengeWords {
+pub struct ChallengeWording {
     /// The description of the initial situation.
     pub says: String,
     /// The task.
@@ -130,11 +130,11 @@ pub struct ChallengeWords {
 }
 
 /// Replaces each role, such as `{2}`, with the name of its node.
-fn fill(text: &str, name: impl Fn(u8) -> String) -> String {
+fn fill_roles(text: &str, name: impl Fn(u8) -> String) -> String {
     (1..=9).fold(text.to_owned(), |text, role| text.replace(&format!("{{{role}}}"), &name(role)))
 }
 
-impl ChallengeWords {
+impl ChallengeWording {
     pub fn as_chapter(&self) -> ChapterWording {
         let Self { says, asks, then, .. } = self.clone();
         ChapterWording { says, asks, then, ..ChapterWording::default() }
@@ -143,18 +143,20 @@ impl ChallengeWords {
     /// Fills the placeholders of a template from [`Challenge::roles`]. Without roles, `{2}` is node 2.
     #[must_use]
     pub fn with_roles(&self, roles: &[u8]) -> Self {
-        let mut words = self.clone();
-        let lists = [&mut words.hints, &mut words.lacks, &mut words.failures].into_iter().flatten();
-        for text in lists.chain([&mut words.says, &mut words.asks, &mut words.then]).filter(|it| it.contains('{')) {
-            *text = fill(text, |role| roles.get(usize::from(role) - 1).unwrap_or(&role).to_string());
+        let mut wording = self.clone();
+        let lists = [&mut wording.hints, &mut wording.lacks, &mut wording.failures].into_iter().flatten();
+        for text in
+            lists.chain([&mut wording.says, &mut wording.asks, &mut wording.then]).filter(|text| text.contains('{'))
+        {
+            *text = fill_roles(text, |role| roles.get(usize::from(role) - 1).unwrap_or(&role).to_string());
         }
-        words
+        wording
     }
 
     /// The task of a template, with `N` in place of each node.
     #[must_use]
     pub fn general_task(&self) -> String {
-        fill(&self.asks, |_| "N".to_owned())
+        fill_roles(&self.asks, |_| "N".to_owned())
     }
 }
 
@@ -193,26 +195,26 @@ struct ChapterEntry {
     #[serde(default)]
     wrong: Vec<String>,
     why: Option<FollowUp>,
-    exercise: Option<ChallengeWords>,
+    exercise: Option<ChallengeWording>,
     #[serde(flatten)]
-    beat_words: BeatWords,
+    beat_words: BeatWording,
 }
 
-fn join(LessonEntry { lesson, challenge, beats, mut exercises, groups }: LessonEntry, text: TextEntry) -> Unit {
+fn build_unit(LessonEntry { lesson, challenge, beats, mut exercises, groups }: LessonEntry, text: TextEntry) -> Unit {
     let TextEntry { title, found_by, mut chapters, answers, mut notes } = text;
     (notes.challenge, notes.template) = (notes.challenge.with_roles(&[]), notes.challenge);
-    let follow_ups = chapters.iter_mut().map(|it| it.why.take()).collect();
+    let follow_ups = chapters.iter_mut().map(|entry| entry.why.take()).collect();
     let exercise = |(chapter, number): (&mut ChapterEntry, usize)| {
-        Some(Exercise { challenge: exercises.remove(&number.to_string())?, words: chapter.exercise.take()? })
+        Some(Exercise { challenge: exercises.remove(&number.to_string())?, wording: chapter.exercise.take()? })
     };
     let exercises = chapters.iter_mut().zip(1..).map(exercise).collect();
-    let beat_words = chapters.iter().map(|chapter| chapter.beat_words.clone()).collect();
-    let (chapters, corrections) = chapters.into_iter().map(|it| (it.words, it.wrong)).unzip();
-    let words = LessonWording { title, found_by, chapters };
+    let beat_wordings = chapters.iter().map(|chapter| chapter.beat_words.clone()).collect();
+    let (chapters, corrections) = chapters.into_iter().map(|entry| (entry.words, entry.wrong)).unzip();
+    let wording = LessonWording { title, found_by, chapters };
     Unit {
         story: None,
         lesson,
-        words,
+        wording,
         challenge,
         notes,
         corrections,
@@ -221,7 +223,7 @@ fn join(LessonEntry { lesson, challenge, beats, mut exercises, groups }: LessonE
         groups,
         answers,
         beats,
-        beat_words,
+        beat_wordings,
     }
 }
 
@@ -232,16 +234,16 @@ impl Unit {
 
     /// The number of chapters, with the challenge.
     pub fn step_count(&self) -> usize {
-        self.words.chapters.len() + usize::from(self.challenge.is_some())
+        self.wording.chapters.len() + usize::from(self.challenge.is_some())
     }
 }
 
 impl From<(Lesson, LessonWording)> for Unit {
-    fn from((lesson, words): (Lesson, LessonWording)) -> Self {
+    fn from((lesson, wording): (Lesson, LessonWording)) -> Self {
         Self {
             story: None,
             lesson,
-            words,
+            wording,
             challenge: None,
             notes: Notes::default(),
             corrections: Vec::new(),
@@ -250,7 +252,7 @@ impl From<(Lesson, LessonWording)> for Unit {
             groups: Vec::new(),
             answers: Vec::new(),
             beats: Vec::new(),
-            beat_words: Vec::new(),
+            beat_wordings: Vec::new(),
         }
     }
 }
@@ -264,10 +266,10 @@ impl From<Story> for Unit {
 
 /// All lessons. `None` if a file is damaged or lacks a lesson.
 #[must_use]
-pub fn all(lessons: &str, words: &str) -> Option<Vec<Unit>> {
+pub fn all(lessons: &str, wording_json: &str) -> Option<Vec<Unit>> {
     let lessons: Vec<LessonEntry> = serde_json::from_str(lessons).ok()?;
-    let mut texts: BTreeMap<String, TextEntry> = serde_json::from_str(words).ok()?;
-    lessons.into_iter().map(|entry| texts.remove(&entry.lesson.name).map(|text| join(entry, text))).collect()
+    let mut texts: BTreeMap<String, TextEntry> = serde_json::from_str(wording_json).ok()?;
+    lessons.into_iter().map(|entry| texts.remove(&entry.lesson.name).map(|text| build_unit(entry, text))).collect()
 }
 
 /// The file that holds one lesson in one language, as the site builder writes it.
@@ -283,7 +285,7 @@ struct LessonFile {
 /// The lesson in a file of its own. `None` if the file is damaged.
 #[doc(hidden)]
 #[must_use]
-pub fn single(file: &str) -> Option<Unit> {
+pub fn from_lesson_file(file: &str) -> Option<Unit> {
     let LessonFile { story, runs, text } = serde_json::from_str(file).ok()?;
     match story {
         Some(name) => Story::read(&name, &runs, &text).map(Unit::from),
@@ -293,6 +295,6 @@ pub fn single(file: &str) -> Option<Unit> {
 
 /// The lesson of a first visit, which is part of the page.
 #[must_use]
-pub fn first(words: &str) -> Option<Unit> {
-    Some(join(serde_json::from_str(super::FIRST).ok()?, serde_json::from_str(words).ok()?))
+pub fn first(wording_json: &str) -> Option<Unit> {
+    Some(build_unit(serde_json::from_str(super::FIRST_LESSON_JSON).ok()?, serde_json::from_str(wording_json).ok()?))
 }

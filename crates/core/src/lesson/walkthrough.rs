@@ -148,13 +148,13 @@ impl Step {
     /// # Errors
     /// If the link is invalid or its run is too long.
     pub fn run(&self) -> Result<Run, LinkError> {
-        let record = Run::from_link(link::fragment_of(&self.link))?.ok_or(LinkError::Damaged)?;
-        if record.commands.last().map_or(0, |last| last.step).max(record.position) > EVENTS_MAX {
+        let run = Run::from_link(link::fragment_of(&self.link))?.ok_or(LinkError::Damaged)?;
+        if run.commands.last().map_or(0, |last| last.step).max(run.position) > EVENTS_MAX {
             return Err(
                 InputError::new(Code::TooMuch, "link", format!("the run has more than {EVENTS_MAX} events")).into()
             );
         }
-        Ok(Run { chapters: Vec::new(), ..record })
+        Ok(Run { chapters: Vec::new(), ..run })
     }
 
     /// # Errors
@@ -205,7 +205,7 @@ impl Walkthrough {
         }
         for (index, step) in self.steps.iter().enumerate() {
             step.check_structure()
-                .map_err(|(field, says)| InputError::new(Code::Shape, format!("steps[{index}].{field}"), says))?;
+                .map_err(|(field, message)| InputError::new(Code::Shape, format!("steps[{index}].{field}"), message))?;
         }
         Ok(())
     }
@@ -230,7 +230,11 @@ impl Walkthrough {
     /// # Errors
     /// If the link or the walkthrough is invalid.
     pub fn from_link(fragment: &str) -> Result<Option<Self>, LinkError> {
-        Self::decode(fragment)?.map(|it| it.check_structure().and_then(|()| it.check_text()).map(|()| it)).transpose()
+        Self::decode(fragment)?
+            .map(|walkthrough| {
+                walkthrough.check_structure().and_then(|()| walkthrough.check_text()).map(|()| walkthrough)
+            })
+            .transpose()
     }
 
     /// `None` if the text is not a walkthrough file. A downloaded draft opens even if its text exceeds a limit.

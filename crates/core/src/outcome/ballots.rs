@@ -32,16 +32,16 @@ pub enum Outcome {
 
 /// The nodes that are candidates in a term.
 pub(super) fn candidates(sim: &Sim, term: u32) -> ReplicaSet {
-    let is_candidate = |it: crate::raft::Status| (it.role, it.epoch) == (RoleKind::Candidate, term);
+    let is_candidate = |status: crate::raft::Status| (status.role, status.epoch) == (RoleKind::Candidate, term);
     sim.ids().filter(|&id| sim.replica(id).is_some() && sim.status(id).is_some_and(is_candidate)).collect()
 }
 
 /// The highest term that has a candidate, unless that term or a later one has a leader.
-pub(super) fn open_term(sim: &Sim) -> Option<u32> {
+pub(super) fn contested_term(sim: &Sim) -> Option<u32> {
     let running = sim.ids().filter(|&id| sim.replica(id).is_some()).filter_map(|id| sim.status(id));
-    let term = running.filter(|it| it.role == RoleKind::Candidate).map(|it| it.epoch).max()?;
+    let term = running.filter(|status| status.role == RoleKind::Candidate).map(|status| status.epoch).max()?;
     let mut statuses = sim.ids().filter_map(|id| sim.status(id));
-    (!statuses.any(|it| it.epoch >= term && it.leader.is_some())).then_some(term)
+    (!statuses.any(|status| status.epoch >= term && status.leader.is_some())).then_some(term)
 }
 
 /// How the voters have responded to one node.
@@ -63,9 +63,9 @@ pub(super) struct Ballots {
     pub term: u32,
     pub winner: Option<ReplicaId>,
     /// By the index of the node.
-    nodes: Vec<Candidacy>,
+    candidacies: Vec<Candidacy>,
     /// The voters that have ignored a request because they still hear from a leader.
-    loyal: ReplicaSet,
+    following_leader: ReplicaSet,
     /// Whether a vote is for one term, and excludes any other in it.
     is_vote_final: bool,
 }
@@ -73,30 +73,32 @@ pub(super) struct Ballots {
 impl Ballots {
     /// Reads the responses so far from the state.
     pub fn new(sim: &Sim, term: u32) -> Self {
-        let (protocol, nodes) = (&sim.settings().protocol, vec![Candidacy::default(); sim.replicas().into()]);
+        let (protocol, candidacies) = (&sim.settings().protocol, vec![Candidacy::default(); sim.replicas().into()]);
         let is_changed = |name| protocol.changes().contains(&name);
         let is_vote_final = !is_changed("one_vote") && !is_changed("keep_vote_across_terms");
         let compares_logs = !is_changed("compare_logs") && !protocol.changes_log_comparison();
-        let mut ballots = Self { term, winner: None, nodes, loyal: ReplicaSet::default(), is_vote_final };
-        let in_term = || sim.ids().filter_map(|id| Some((id, sim.status(id).filter(|it| it.epoch == term)?.voted)));
+        let mut ballots =
+            Self { term, winner: None, candidacies, following_leader: ReplicaSet::default(), is_vote_final };
+        let in_term =
+            || sim.ids().filter_map(|id| Some((id, sim.status(id).filter(|status| status.epoch == term)?.voted)));
         for (voter, candidate) in in_term().filter_map(|(id, voted)| Some((id, voted?))) {
-            ballots.nodes[candidate.index()].cast.insert(voter);
+            ballots.candidacies[candidate.index()].cast.insert(voter);
         }
         for id in candidates(sim, term).iter() {
             ballots.add_candidate(sim, id);
-            let is_ahead = |it| compares_logs && sim.log(it).map(Log::last) > sim.log(id).map(Log::last);
-            ballots.nodes[id.index()].rejecting_log =
-                in_term().filter(|&(it, voted)| voted.is_none() && is_ahead(it)).map(|(it, _)| it).collect();
+            let is_ahead = |node| compares_logs && sim.log(node).map(Log::last) > sim.log(id).map(Log::last);
+            ballots.candidacies[id.index()].rejecting_log =
+                in_term().filter(|&(node, voted)| voted.is_none() && is_ahead(node)).map(|(node, _)| node).collect();
         }
         ballots
     }
 
     fn add_candidate(&mut self, sim: &Sim, id: ReplicaId) {
-        let (node, tally) = (&mut self.nodes[id.index()], sim.votes(id).unwrap_or_default());
-        node.voters = Some(tally.voters);
-        node.reachable = if is_running(sim, id) { reach(sim, id, tally.voters) } else { ReplicaSet::default() };
-        node.received = tally.granted.union(ReplicaSet::only(id));
-        node.cast = node.cast.union(node.received);
+        let (candidacy, tally) = (&mut self.candidacies[id.index()], sim.votes(id).unwrap_or_default());
+        candidacy.voters = Some(tally.voters);
+        candidacy.reachable = if is_running(sim, id) { reach(sim, id, tally.voters) } else { ReplicaSet::default() };
+        candidacy.received = tally.granted.union(ReplicaSet::only(id));
+        candidacy.cast = candidacy.cast.union(candidacy.received);
     }
 
     /// Adds the last event of `sim`.
@@ -109,21 +111,21 @@ impl Ballots {
     }
 
     fn add_note(&mut self, sim: &Sim, id: ReplicaId, note: AnyNote) {
-        match note.role_change().filter(|it| it.epoch == self.term).map(|it| it.to) {
+        match note.role_change().filter(|change| change.epoch == self.term).map(|change| change.to) {
             Some(RoleKind::Candidate) => self.add_candidate(sim, id),
             Some(RoleKind::Leader) => self.winner = self.winner.or(Some(id)),
             _ => {}
         }
-        let term = || sim.status(id).map_or(0, |it| it.epoch);
+        let term = || sim.status(id).map_or(0, |status| status.epoch);
         match (note.ballot(), note.vote()) {
             _ if note.is_pre_vote() => {}
             (Some(Ballot::HasLeader), _) if term() < self.term && !candidates(sim, self.term).is_empty() => {
-                self.loyal.insert(id);
+                self.following_leader.insert(id);
             }
             (ballot, Some((other, is_granted))) if term() == self.term => match ballot {
-                Some(Ballot::Granted) => self.nodes[other.index()].cast.insert(id),
-                Some(Ballot::LogBehind) => self.nodes[other.index()].rejecting_log.insert(id),
-                None if is_granted => self.nodes[id.index()].received.insert(other),
+                Some(Ballot::Granted) => self.candidacies[other.index()].cast.insert(id),
+                Some(Ballot::LogBehind) => self.candidacies[other.index()].rejecting_log.insert(id),
+                None if is_granted => self.candidacies[id.index()].received.insert(other),
                 _ => {}
             },
             _ => {}
@@ -131,23 +133,27 @@ impl Ballots {
     }
 
     fn nodes_where(&self, test: impl Fn(&Candidacy) -> bool) -> ReplicaSet {
-        (0..).zip(&self.nodes).filter(|(_, it)| test(it)).map(|(index, _)| ReplicaId(index)).collect()
+        (0..)
+            .zip(&self.candidacies)
+            .filter(|(_, candidacy)| test(candidacy))
+            .map(|(index, _)| ReplicaId(index))
+            .collect()
     }
 
     /// Why a candidate loses. Voters are subtracted for one reason after another, until the rest are no majority.
     /// `None` if the node was no candidate.
-    fn defeat(&self, node: &Candidacy) -> Option<Defeat> {
-        let (voters, mut left) = (node.voters?, node.reachable);
-        let cast = self.nodes.iter().filter(|_| self.is_vote_final).flat_map(|it| it.cast.iter()).collect();
+    fn defeat(&self, candidacy: &Candidacy) -> Option<Defeat> {
+        let (voters, mut remaining) = (candidacy.voters?, candidacy.reachable);
+        let cast = self.candidacies.iter().filter(|_| self.is_vote_final).flat_map(|it| it.cast.iter()).collect();
         let losses = [
             (Defeat::Unreachable, ReplicaSet::default()),
-            (Defeat::LogRejected, node.rejecting_log),
-            (Defeat::LeaderActive, self.loyal),
+            (Defeat::LogRejected, candidacy.rejecting_log),
+            (Defeat::LeaderActive, self.following_leader),
             (Defeat::SplitVote, cast),
         ];
         let decisive = losses.into_iter().find(|&(_, lost)| {
-            left = left.without(lost);
-            !voters.is_majority(left.union(node.cast))
+            remaining = remaining.without(lost);
+            !voters.is_majority(remaining.union(candidacy.cast))
         });
         Some(decisive.map_or(Defeat::VotesMissing, |(defeat, _)| defeat))
     }
@@ -155,14 +161,19 @@ impl Ballots {
     /// The outcome if the term ends now, with the winner's voters or else the candidates that lose in this way.
     pub fn outcome(&self) -> (Outcome, ReplicaSet) {
         if let Some(id) = self.winner {
-            let Candidacy { voters, received, .. } = self.nodes[id.index()];
+            let Candidacy { voters, received, .. } = self.candidacies[id.index()];
             return (Outcome::Winner(id), received.intersection(voters.unwrap_or_default().all()));
         }
-        let defeat = self.nodes.iter().filter_map(|it| self.defeat(it)).max().unwrap_or(Defeat::VotesMissing);
-        let nodes = match defeat {
-            Defeat::SplitVote => self.nodes_where(|it| !it.cast.is_empty()),
-            _ => self.nodes_where(|it| self.defeat(it) == Some(defeat)),
+        let defeat = self
+            .candidacies
+            .iter()
+            .filter_map(|candidacy| self.defeat(candidacy))
+            .max()
+            .unwrap_or(Defeat::VotesMissing);
+        let candidacies = match defeat {
+            Defeat::SplitVote => self.nodes_where(|candidacy| !candidacy.cast.is_empty()),
+            _ => self.nodes_where(|candidacy| self.defeat(candidacy) == Some(defeat)),
         };
-        (Outcome::NoWinner(defeat), nodes)
+        (Outcome::NoWinner(defeat), candidacies)
     }
 }

@@ -2,8 +2,8 @@
 //!
 //! The commands are tried on a [`DryRun`], a throwaway copy of the cluster, and are returned only if they work.
 
-use super::ballots::{candidates, open_term};
-use super::script::{BUDGET, messages};
+use super::ballots::{candidates, contested_term};
+use super::script::{BUDGET, flush_vote_messages};
 use crate::explain::{change, is_running, rejects_until_timer_fires};
 use crate::raft::{Log, ReplicaId, ReplicaSet, RoleKind, Verdict};
 use crate::session::{Driver, DryRun, Session};
@@ -29,9 +29,11 @@ pub fn tie_crash(sim: &Sim) -> Option<ReplicaId> {
 
 /// The pairs of possible candidates: those with the best logs first, and then those that are furthest apart on the
 /// ring in which the page draws the nodes.
-fn pairs(sim: &Sim) -> Vec<[ReplicaId; 2]> {
+fn candidate_pairs(sim: &Sim) -> Vec<[ReplicaId; 2]> {
     let mut nodes = running_voters(sim);
-    nodes.retain(|&id| sim.campaign(id).is_some() && sim.status(id).is_some_and(|it| it.role != RoleKind::Leader));
+    nodes.retain(|&id| {
+        sim.campaign(id).is_some() && sim.status(id).is_some_and(|status| status.role != RoleKind::Leader)
+    });
     let mut pairs: Vec<_> = nodes
         .iter()
         .flat_map(|&one| nodes.iter().filter(move |&&other| other > one).map(move |&other| [one, other]))
@@ -46,50 +48,60 @@ fn pairs(sim: &Sim) -> Vec<[ReplicaId; 2]> {
 }
 
 /// Makes both nodes candidates in one term, and returns that term. Their pre-votes are completed at once.
-fn nominate(run: &mut DryRun, pair: [ReplicaId; 2]) -> Option<u32> {
-    let term_before = run.sim().ids().filter_map(|id| Some(run.sim().status(id)?.epoch)).max()?;
+fn nominate(dry_run: &mut DryRun, pair: [ReplicaId; 2]) -> Option<u32> {
+    let term_before = dry_run.sim().ids().filter_map(|id| Some(dry_run.sim().status(id)?.epoch)).max()?;
     for id in pair {
-        run.time_out(id).then_some(())?;
+        dry_run.time_out(id).then_some(())?;
     }
     let is_prospective = |sim: &Sim, id| sim.status(id).is_some_and(|status| status.role == RoleKind::Prospective);
-    if pair.iter().any(|&id| is_prospective(run.sim(), id)) {
+    if pair.iter().any(|&id| is_prospective(dry_run.sim(), id)) {
         // A follower that would reject the pre-vote until its own timeout has to time out as well.
-        for voter in running_voters(run.sim()) {
-            if rejects_until_timer_fires(run.sim(), voter, pair[0]) && !pair.contains(&voter) && run.time_out(voter) {
-                run.drop_where(|(from, ..)| from == voter);
+        for voter in running_voters(dry_run.sim()) {
+            if rejects_until_timer_fires(dry_run.sim(), voter, pair[0])
+                && !pair.contains(&voter)
+                && dry_run.time_out(voter)
+            {
+                dry_run.drop_where(|(from, ..)| from == voter);
             }
         }
-        let requests = messages(run).into_iter().filter(|it| pair.contains(&it.from) && it.verdict == Verdict::REQUEST);
+        let requests = flush_vote_messages(dry_run)
+            .into_iter()
+            .filter(|message| pair.contains(&message.from) && message.verdict == Verdict::REQUEST);
         for request in requests {
-            run.run_now(request.event);
+            dry_run.run_now(request.event);
         }
         // A response that arrives after the pre-vote is won has no effect, but would crowd the picture.
-        let responses = messages(run).into_iter().filter(|it| pair.contains(&it.to) && it.verdict != Verdict::REQUEST);
+        let responses = flush_vote_messages(dry_run)
+            .into_iter()
+            .filter(|message| pair.contains(&message.to) && message.verdict != Verdict::REQUEST);
         for response in responses {
-            run.run_now(response.event);
+            dry_run.run_now(response.event);
         }
     }
-    run.finish_work(BUDGET, |_, id| pair.contains(&id));
-    let term = open_term(run.sim()).filter(|&term| term > term_before)?;
-    (candidates(run.sim(), term) == pair.into_iter().collect::<ReplicaSet>()).then_some(term)
+    dry_run.finish_work(BUDGET, |_, id| pair.contains(&id));
+    let term = contested_term(dry_run.sim()).filter(|&term| term > term_before)?;
+    (candidates(dry_run.sim(), term) == pair.into_iter().collect::<ReplicaSet>()).then_some(term)
 }
 
 /// Delays requests so that each half of the other voters hears first from its own candidate.
-fn divide_voters(run: &mut DryRun, pair: [ReplicaId; 2], term: u32) -> Option<()> {
-    let others = running_voters(run.sim()).into_iter().filter(|id| !pair.contains(id));
-    let favourites: Vec<_> = others.zip(pair.into_iter().cycle()).collect();
-    let requests = messages(run).into_iter().filter(|it| (it.verdict, it.term) == (Verdict::REQUEST, term));
-    let (first, second): (Vec<_>, Vec<_>) = requests.partition(|it| favourites.contains(&(it.to, it.from)));
-    let pending = run.sim().pending();
+fn divide_voters(dry_run: &mut DryRun, pair: [ReplicaId; 2], term: u32) -> Option<()> {
+    let others = running_voters(dry_run.sim()).into_iter().filter(|id| !pair.contains(id));
+    let assignments: Vec<_> = others.zip(pair.into_iter().cycle()).collect();
+    let requests = flush_vote_messages(dry_run)
+        .into_iter()
+        .filter(|message| (message.verdict, message.term) == (Verdict::REQUEST, term));
+    let (favoured_requests, other_requests): (Vec<_>, Vec<_>) =
+        requests.partition(|message| assignments.contains(&(message.to, message.from)));
+    let pending = dry_run.sim().pending();
     let arrival_us = |event| pending.iter().find(|next| next.name == event).map(|next| next.at_us);
-    let Some(last_vote_us) = first.iter().filter_map(|request| arrival_us(request.event)).max() else {
+    let Some(last_vote_us) = favoured_requests.iter().filter_map(|request| arrival_us(request.event)).max() else {
         return Some(());
     };
-    for request in second {
+    for request in other_requests {
         let EventName::Delivery { from, to, number, is_copy } = request.event else { continue };
         let by_us = (last_vote_us + REJECTIONS_AFTER_US).saturating_sub(arrival_us(request.event)?);
-        if by_us > 0 && is_running(run.sim(), to) {
-            run.apply(Command::Delay { from, to, number, is_copy, by_us: by_us.try_into().ok()? }).then_some(())?;
+        if by_us > 0 && is_running(dry_run.sim(), to) {
+            dry_run.apply(Command::Delay { from, to, number, is_copy, by_us: by_us.try_into().ok()? }).then_some(())?;
         }
     }
     Some(())
@@ -97,34 +109,36 @@ fn divide_voters(run: &mut DryRun, pair: [ReplicaId; 2], term: u32) -> Option<()
 
 /// How many steps with a visible [change] it takes to elect a leader after the tie. `None` unless both candidates get
 /// half of the votes in `term`, and a later term has a winner.
-fn changes_to_resolve(mut run: DryRun, pair: [ReplicaId; 2], term: u32) -> Option<usize> {
+fn changes_to_resolve(mut dry_run: DryRun, pair: [ReplicaId; 2], term: u32) -> Option<usize> {
     let votes = |sim: &Sim, id| {
-        sim.ids().filter(|&voter| sim.status(voter).is_some_and(|it| (it.epoch, it.voted) == (term, Some(id)))).count()
+        sim.ids()
+            .filter(|&voter| sim.status(voter).is_some_and(|status| (status.epoch, status.voted) == (term, Some(id))))
+            .count()
     };
-    let half = running_voters(run.sim()).len() / 2;
+    let half = running_voters(dry_run.sim()).len() / 2;
     let (mut changes, mut has_tied) = (0, false);
     for _ in 0..BUDGET.0 {
-        has_tied |= pair.iter().all(|&id| votes(run.sim(), id) == half);
-        if let Some((_, led)) = run.sim().leader().filter(|&(_, led)| led >= term) {
-            return (has_tied && led > term).then_some(changes);
+        has_tied |= pair.iter().all(|&id| votes(dry_run.sim(), id) == half);
+        if let Some((_, leader_term)) = dry_run.sim().leader().filter(|&(_, leader_term)| leader_term >= term) {
+            return (has_tied && leader_term > term).then_some(changes);
         }
-        run.step().then_some(())?;
+        dry_run.step().then_some(())?;
         let is_commit = false;
-        changes += usize::from(change(run.sim().last_step(), is_commit).is_some());
+        changes += usize::from(change(dry_run.sim().last_step(), is_commit).is_some());
     }
     None
 }
 
-fn commands(run: &DryRun) -> Vec<Command> {
-    run.commands().map(|placed| placed.command).collect()
+fn commands(dry_run: &DryRun) -> Vec<Command> {
+    dry_run.commands().map(|placed| placed.command).collect()
 }
 
 /// The commands that make two nodes candidates in the same term. The network then decides between them.
 #[must_use]
 pub fn two_candidates(session: &Session) -> Option<Vec<Command>> {
-    pairs(session.sim()).into_iter().find_map(|pair| {
-        let mut run = DryRun::new(session);
-        nominate(&mut run, pair).map(|_| commands(&run))
+    candidate_pairs(session.sim()).into_iter().find_map(|pair| {
+        let mut dry_run = DryRun::new(session);
+        nominate(&mut dry_run, pair).map(|_| commands(&dry_run))
     })
 }
 
@@ -136,12 +150,12 @@ pub fn tie(session: &Session) -> Option<Vec<Command>> {
         start.apply(Command::Crash { replica, keep_unflushed: false }).then_some(())?;
     }
     // The order within a pair decides which candidate gets which voters.
-    let orders = pairs(start.sim()).into_iter().flat_map(|[one, other]| [[one, other], [other, one]]);
+    let orders = candidate_pairs(start.sim()).into_iter().flat_map(|[one, other]| [[one, other], [other, one]]);
     let ties = orders.filter_map(|pair| {
-        let mut run = start.clone();
-        let term = nominate(&mut run, pair)?;
-        divide_voters(&mut run, pair, term)?;
-        Some((changes_to_resolve(run.clone(), pair, term)?, run))
+        let mut dry_run = start.clone();
+        let term = nominate(&mut dry_run, pair)?;
+        divide_voters(&mut dry_run, pair, term)?;
+        Some((changes_to_resolve(dry_run.clone(), pair, term)?, dry_run))
     });
-    ties.min_by_key(|&(changes, _)| changes).map(|(_, run)| commands(&run))
+    ties.min_by_key(|&(changes, _)| changes).map(|(_, dry_run)| commands(&dry_run))
 }

@@ -9,13 +9,13 @@
 
 mod ballots;
 #[doc(hidden)]
+pub mod candidate_status;
+#[doc(hidden)]
 pub mod contest;
 mod no_winner;
 mod obstacle;
 mod script;
 mod shares;
-#[doc(hidden)]
-pub mod standing;
 mod win;
 
 pub use ballots::{Defeat, Outcome};
@@ -25,7 +25,7 @@ pub use shares::{RUNS, Share, Shares, shares, wait_us};
 use crate::explain::{QuestionAnswer, is_timer_cancelled, prospect, reach};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Demonstration, Session};
-use ballots::open_term;
+use ballots::contested_term;
 use no_winner::no_winner;
 use obstacle::Proofs;
 use win::win;
@@ -49,8 +49,8 @@ impl Example {
     pub fn play(self, session: &Session) -> Option<Session> {
         match self {
             Self::Campaign(id) => session.ending_at(session.position()).demonstrate(Demonstration::Election(id)),
-            Self::Win(id, term) => win(session, id, term)?.run.replay(session),
-            Self::NoWinner => no_winner(session)?.run.replay(session),
+            Self::Win(id, term) => win(session, id, term)?.dry_run.replay(session),
+            Self::NoWinner => no_winner(session)?.dry_run.replay(session),
             Self::Sample(seed) => shares::example(session, seed),
         }
     }
@@ -78,21 +78,23 @@ pub struct Outcomes {
 impl Outcomes {
     /// Adds what happened in random runs. Such a run is also the better example of an election without a winner.
     #[must_use]
-    pub fn with(&self, shares: &Shares) -> Self {
-        let mut all = self.clone();
+    pub fn with_samples(&self, shares: &Shares) -> Self {
+        let mut merged = self.clone();
         for &Share { outcome, nodes, seed, .. } in &shares.outcomes {
-            all.excluded.retain(|&(id, _)| outcome != Outcome::Winner(id));
-            all.possible.retain(|it| it.outcome != outcome || it.example != Example::NoWinner);
-            if all.possible.iter().all(|it| it.outcome != outcome) {
-                all.possible.push(Possibility { outcome, nodes, example: Example::Sample(seed) });
+            merged.excluded.retain(|&(id, _)| outcome != Outcome::Winner(id));
+            merged
+                .possible
+                .retain(|possibility| possibility.outcome != outcome || possibility.example != Example::NoWinner);
+            if merged.possible.iter().all(|possibility| possibility.outcome != outcome) {
+                merged.possible.push(Possibility { outcome, nodes, example: Example::Sample(seed) });
             }
         }
-        all.possible.sort_by_key(|it| it.outcome);
-        all
+        merged.possible.sort_by_key(|possibility| possibility.outcome);
+        merged
     }
 }
 
-fn winner_of(session: &Session, id: ReplicaId, term: u32) -> Option<Possibility> {
+fn scripted_win(session: &Session, id: ReplicaId, term: u32) -> Option<Possibility> {
     let (outcome, nodes) = win(session, id, term)?.ballots.outcome();
     Some(Possibility { outcome, nodes, example: Example::Win(id, term) })
 }
@@ -106,42 +108,42 @@ fn next_winner(session: &Session, id: ReplicaId) -> Result<Possibility, Obstacle
     let obstacle = match prospect.because {
         QuestionAnswer::IsDown => return Err(Obstacle::Down),
         QuestionAnswer::IsPaused => return Err(Obstacle::Paused),
-        because @ (QuestionAnswer::Leads | QuestionAnswer::IsObserver | QuestionAnswer::TooFewInReach { .. }) => {
-            return Err(Obstacle::Now(because));
+        answer @ (QuestionAnswer::Leads | QuestionAnswer::IsObserver | QuestionAnswer::TooFewInReach { .. }) => {
+            return Err(Obstacle::Now(answer));
         }
         QuestionAnswer::Nothing if is_timer_cancelled(sim, id) => Obstacle::Now(QuestionAnswer::Nothing),
         QuestionAnswer::Nothing if is_doubtful && example.play(session).is_none() => Obstacle::NotFound,
         QuestionAnswer::Nothing => {
             return Ok(Possibility { outcome: Outcome::Winner(id), nodes: prospect.votes, example });
         }
-        because => Obstacle::Now(because),
+        answer => Obstacle::Now(answer),
     };
     let peers = reach(sim, id, sim.votes(id).unwrap_or_default().voters);
-    let term = peers.iter().chain([id]).filter_map(|it| Some(sim.status(it)?.epoch + 1)).max();
+    let term = peers.iter().chain([id]).filter_map(|node| Some(sim.status(node)?.epoch + 1)).max();
     let term = term.filter(|&term| Proofs::new(session, term).obstacle(id).is_none());
-    term.and_then(|term| winner_of(session, id, term)).ok_or(obstacle)
+    term.and_then(|term| scripted_win(session, id, term)).ok_or(obstacle)
 }
 
 #[must_use]
 pub fn outcomes(session: &Session) -> Outcomes {
-    let (sim, term) = (session.sim(), open_term(session.sim()));
+    let (sim, term) = (session.sim(), contested_term(session.sim()));
     let election = term.map(|term| (term, Proofs::new(session, term)));
     let (mut possible, mut excluded) = (Vec::new(), Vec::new());
     for id in sim.ids() {
         let verdict = match &election {
             None => next_winner(session, id),
             Some((_, proofs)) if let Some(obstacle) = proofs.obstacle(id) => Err(obstacle),
-            Some((term, _)) => winner_of(session, id, *term).ok_or(Obstacle::NotFound),
+            Some((term, _)) => scripted_win(session, id, *term).ok_or(Obstacle::NotFound),
         };
         match verdict {
             Ok(possibility) => possible.push(possibility),
             Err(obstacle) => excluded.push((id, obstacle)),
         }
     }
-    let undecided = no_winner(session).map(|it| it.ballots.outcome());
-    possible.extend(undecided.map(|(outcome, nodes)| Possibility { outcome, nodes, example: Example::NoWinner }));
-    let is_exhaustive = excluded.iter().all(|(_, it)| !matches!(it, Obstacle::NotFound | Obstacle::Now(_)))
-        && (undecided.is_some() || sim.replicas() == 1)
+    let without_winner = no_winner(session).map(|script| script.ballots.outcome());
+    possible.extend(without_winner.map(|(outcome, nodes)| Possibility { outcome, nodes, example: Example::NoWinner }));
+    let is_exhaustive = excluded.iter().all(|(_, obstacle)| !matches!(obstacle, Obstacle::NotFound | Obstacle::Now(_)))
+        && (without_winner.is_some() || sim.replicas() == 1)
         && session.scheduled().is_empty();
     Outcomes { term, possible, excluded, is_exhaustive }
 }

@@ -51,58 +51,63 @@ pub(super) struct Proofs<'a> {
     /// The nodes whose messages wait for their disks.
     withholding: ReplicaSet,
     /// The nodes whose logs can change before they reach the term.
-    changing: ReplicaSet,
+    changing_logs: ReplicaSet,
 }
 
 impl<'a> Proofs<'a> {
     pub fn new(session: &'a Session, term: u32) -> Self {
         let sim = session.sim();
         let is_raft = sim.settings().protocol.family() == Family::PAPER;
-        let has_changed_members = session.actions().iter().any(|it| {
-            it.step < session.position() && matches!(it.command, Action::Command(Command::ChangeMembers { .. }))
+        let has_changed_members = session.actions().iter().any(|placed| {
+            placed.step < session.position() && matches!(placed.command, Action::Command(Command::ChangeMembers { .. }))
         });
         // An observer of a dynamic quorum can join by itself.
         let can_join = !is_raft && sim.ids().any(|id| !sim.is_voter(id));
-        let agree = sim.ids().filter_map(|id| sim.votes(id)).all(|it| it.voters == sim.voters());
+        let agree_on_voters = sim.ids().filter_map(|id| sim.votes(id)).all(|votes| votes.voters == sim.voters());
         let work = |id| sim.node_work(id, sim.now_us());
         let mut proofs = Self {
             sim,
             term,
             is_raft,
-            are_voters_fixed: !sim.settings().protocol.changes_voters() || agree && !has_changed_members && !can_join,
+            are_voters_fixed: !sim.settings().protocol.changes_voters()
+                || agree_on_voters && !has_changed_members && !can_join,
             queueing: sim.ids().filter(|&id| work(id).inbox > 0 || !work(id).ready.is_empty()).collect(),
             withholding: sim.ids().filter(|&id| work(id).withheld > 0).collect(),
-            changing: ReplicaSet::default(),
+            changing_logs: ReplicaSet::default(),
         };
-        proofs.changing = proofs.changing_logs();
+        proofs.changing_logs = proofs.find_changing_logs();
         proofs
     }
 
-    fn has(&self, id: ReplicaId, test: impl FnOnce(Status) -> bool) -> bool {
+    fn status_satisfies(&self, id: ReplicaId, test: impl FnOnce(Status) -> bool) -> bool {
         self.sim.status(id).is_some_and(test)
     }
 
-    fn changing_logs(&self) -> ReplicaSet {
+    fn find_changing_logs(&self) -> ReplicaSet {
         let Self { sim, term, .. } = *self;
-        let may_lead_earlier = |it: Status| {
-            it.epoch + 1 < term || it.epoch < term && matches!(it.role, RoleKind::Leader | RoleKind::Candidate)
+        let may_lead_earlier = |status: Status| {
+            status.epoch + 1 < term
+                || status.epoch < term && matches!(status.role, RoleKind::Leader | RoleKind::Candidate)
         };
-        let sources: ReplicaSet = sim
+        let possible_senders: ReplicaSet = sim
             .ids()
-            .filter(|&id| is_running(sim, id) && (self.has(id, may_lead_earlier) || self.withholding.contains(id)))
+            .filter(|&id| {
+                is_running(sim, id) && (self.status_satisfies(id, may_lead_earlier) || self.withholding.contains(id))
+            })
             .collect();
-        let carrying = sim.flights().filter(|(_, flight)| {
-            let it = flight.message.summary();
-            match it.traffic() {
-                Traffic::Entries => !self.is_raft || it.verdict == Verdict::REQUEST,
+        let log_messages = sim.flights().filter(|(_, flight)| {
+            let summary = flight.message.summary();
+            match summary.traffic() {
+                Traffic::Entries => !self.is_raft || summary.verdict == Verdict::REQUEST,
                 // An empty Fetch response can truncate.
-                Traffic::HEARTBEATS => !self.is_raft && it.verdict != Verdict::REQUEST,
+                Traffic::HEARTBEATS => !self.is_raft && summary.verdict != Verdict::REQUEST,
                 _ => false,
             }
         });
-        let receiving = self.queueing.union(carrying.map(|(key, _)| key.to).collect());
-        let can_change = |id| receiving.contains(id) || sources.iter().any(|it| it == id || delivers(sim, it, id));
-        sim.ids().filter(|&id| self.has(id, |it| it.epoch < term) && can_change(id)).collect()
+        let receiving = self.queueing.union(log_messages.map(|(key, _)| key.to).collect());
+        let can_change =
+            |id| receiving.contains(id) || possible_senders.iter().any(|node| node == id || delivers(sim, node, id));
+        sim.ids().filter(|&id| self.status_satisfies(id, |status| status.epoch < term) && can_change(id)).collect()
     }
 
     /// Whether an election message of this kind may be on its way: withheld, in flight or queued.
@@ -111,8 +116,8 @@ impl<'a> Proofs<'a> {
         self.queueing.contains(to)
             || self.withholding.contains(from) && delivers(self.sim, from, to)
             || flights.any(|(_, flight)| {
-                let it = flight.message.summary();
-                (it.traffic(), it.verdict, it.epoch) == (Traffic::Votes, verdict, term)
+                let summary = flight.message.summary();
+                (summary.traffic(), summary.verdict, summary.epoch) == (Traffic::Votes, verdict, term)
             })
     }
 
@@ -121,7 +126,7 @@ impl<'a> Proofs<'a> {
         let (sim, tally) = (self.sim, self.sim.votes(id).unwrap_or_default());
         // A KRaft voter responds to a pre-vote with its own epoch, which the prospective node then adopts.
         let may_pre_vote = |&voter: &ReplicaId| {
-            is_running(sim, voter) && self.has(voter, |it| it.epoch < self.term)
+            is_running(sim, voter) && self.status_satisfies(voter, |it| it.epoch < self.term)
                 || status.role == RoleKind::Prospective
                     && (tally.granted.contains(voter) || self.is_pending(voter, id, Verdict::Granted, status.epoch))
         };
@@ -136,19 +141,20 @@ impl<'a> Proofs<'a> {
 
     /// Whether a voter's log is more up-to-date than a node's, and stays so until the term.
     fn stays_ahead(&self, voter: ReplicaId, id: ReplicaId) -> bool {
-        let [theirs, own] = [voter, id].map(|it| self.sim.log(it).map(Log::last));
+        let [theirs, own] = [voter, id].map(|node| self.sim.log(node).map(Log::last));
         // No leader before this term deletes an entry of the previous one.
         let only_grows = theirs.is_some_and(|(last, _)| last + 1 == self.term);
-        theirs > own && !self.changing.contains(id) && (only_grows || !self.changing.contains(voter))
+        theirs > own && !self.changing_logs.contains(id) && (only_grows || !self.changing_logs.contains(voter))
     }
 
     fn is_candidate(&self, id: ReplicaId) -> bool {
-        self.has(id, |it| (it.role, it.epoch) == (RoleKind::Candidate, self.term))
+        self.status_satisfies(id, |status| (status.role, status.epoch) == (RoleKind::Candidate, self.term))
     }
 
     fn may_have_voted(&self, voter: ReplicaId, id: ReplicaId) -> bool {
-        let is_possible = |it: Status| it.epoch > self.term || (it.epoch, it.voted) == (self.term, Some(id));
-        voter == id || self.is_candidate(id) && self.has(voter, is_possible)
+        let is_possible =
+            |status: Status| status.epoch > self.term || (status.epoch, status.voted) == (self.term, Some(id));
+        voter == id || self.is_candidate(id) && self.status_satisfies(voter, is_possible)
     }
 
     /// The voters whose vote a node neither has nor can get, whatever its log. Assumes the standard rules.
@@ -164,7 +170,9 @@ impl<'a> Proofs<'a> {
         let can_ask = !is_candidate || !self.is_raft;
         let is_free = |voter| {
             is_running(sim, voter)
-                && self.has(voter, |it| it.epoch < term || it.epoch == term && it.voted.is_none_or(|it| it == id))
+                && self.status_satisfies(voter, |status| {
+                    status.epoch < term || status.epoch == term && status.voted.is_none_or(|node| node == id)
+                })
                 && delivers(sim, voter, id)
                 && (can_ask && delivers(sim, id, voter)
                     || is_candidate && self.is_pending(id, voter, Verdict::REQUEST, term))
@@ -193,23 +201,23 @@ impl<'a> Proofs<'a> {
         }
         let is_standard = has_guarantees(sim) && sim.settings().protocol.changes().is_empty();
         // A node that can still receive entries can also get another configuration.
-        if !is_standard || !self.are_voters_fixed && self.changing.contains(id) {
+        if !is_standard || !self.are_voters_fixed && self.changing_logs.contains(id) {
             return None;
         }
         if !is_candidate && !replica.may_campaign() {
             return Some(Obstacle::NotAVoter);
         }
-        let left = tally.voters.all().without(self.unavailable_votes(id));
-        if let Some(set) = tally.voters.lacking(left) {
-            let left = left.intersection(set.all());
+        let available = tally.voters.all().without(self.unavailable_votes(id));
+        if let Some(unmet_quorum) = tally.voters.lacking(available) {
+            let available = available.intersection(unmet_quorum.all());
             return Some(Obstacle::TooFewVotes {
-                unavailable: set.all().without(left),
-                left: left.len(),
-                need: set.majority(),
+                unavailable: unmet_quorum.all().without(available),
+                left: available.len(),
+                need: unmet_quorum.majority(),
             });
         }
-        let ahead = self.voters_ahead(id).intersection(left);
-        if !tally.voters.is_majority(left.without(ahead)) {
+        let ahead = self.voters_ahead(id).intersection(available);
+        if !tally.voters.is_majority(available.without(ahead)) {
             return Some(Obstacle::LogBehind { ahead });
         }
         self.skips_term(id, status).then_some(Obstacle::PastTerm)

@@ -14,40 +14,40 @@ pub(super) const BUDGET: Budget = Budget(2_000);
 /// A throwaway copy of the cluster, with a tally of one term's votes that is updated after each step.
 #[derive(Clone)]
 pub(super) struct Script {
-    pub run: DryRun,
+    pub dry_run: DryRun,
     pub ballots: Ballots,
 }
 
 impl Script {
-    pub fn new(run: DryRun, term: u32) -> Self {
-        Self { ballots: Ballots::new(run.sim(), term), run }
+    pub fn new(dry_run: DryRun, term: u32) -> Self {
+        Self { ballots: Ballots::new(dry_run.sim(), term), dry_run }
     }
 }
 
 impl Driver for Script {
     fn sim(&self) -> &Sim {
-        self.run.sim()
+        self.dry_run.sim()
     }
 
     fn apply(&mut self, command: Command) -> bool {
-        self.run.apply(command).then(|| self.ballots.observe(self.run.sim())).is_some()
+        self.dry_run.apply(command).then(|| self.ballots.observe(self.dry_run.sim())).is_some()
     }
 
     fn step(&mut self) -> bool {
-        self.run.step().then(|| self.ballots.observe(self.run.sim())).is_some()
+        self.dry_run.step().then(|| self.ballots.observe(self.dry_run.sim())).is_some()
     }
 }
 
 /// Whether a message belongs to an election.
-pub(super) fn is_vote(sim: &Sim, name: FlightName) -> bool {
-    sim.flights().any(|(key, it)| {
-        (key.from, key.to, key.number, key.is_copy) == name && it.message.summary().traffic() == Traffic::Votes
+pub(super) fn is_vote_message(sim: &Sim, name: FlightName) -> bool {
+    sim.flights().any(|(key, flight)| {
+        (key.from, key.to, key.number, key.is_copy) == name && flight.message.summary().traffic() == Traffic::Votes
     })
 }
 
 /// A request for a vote or a pre-vote, or its response.
 #[derive(Clone, Copy)]
-pub(super) struct Message {
+pub(super) struct VoteMessage {
     pub event: EventName,
     pub from: ReplicaId,
     pub to: ReplicaId,
@@ -57,12 +57,12 @@ pub(super) struct Message {
 
 /// Completes the nodes' disk syncs and other work, which may release messages. Then returns the election's messages in
 /// the order in which they are due.
-pub(super) fn messages(run: &mut impl Driver) -> Vec<Message> {
+pub(super) fn flush_vote_messages(run: &mut impl Driver) -> Vec<VoteMessage> {
     run.finish_work(BUDGET, |_, _| true);
     let mut flights: Vec<_> =
         run.sim().flights().filter(|(_, flight)| flight.message.summary().traffic() == Traffic::Votes).collect();
     flights.sort_by_key(|(key, _)| (key.at_us, key.to, key.from));
-    let messages = flights.into_iter().map(|(key, flight)| Message {
+    let messages = flights.into_iter().map(|(key, flight)| VoteMessage {
         event: (key.from, key.to, key.number, key.is_copy).into(),
         from: key.from,
         to: key.to,

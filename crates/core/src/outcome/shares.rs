@@ -1,7 +1,7 @@
 //! Estimates how likely each [`Outcome`] of an election is, such as "node 2 wins" or "split vote", by continuing the
 //! run many times with other random numbers.
 
-use super::ballots::{Ballots, Outcome, candidates, open_term};
+use super::ballots::{Ballots, Outcome, candidates, contested_term};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Session, elected};
 use crate::sim::{Action, Placed, Sim};
@@ -45,7 +45,7 @@ pub struct Shares {
 impl Shares {
     #[must_use]
     pub fn of(&self, outcome: Outcome) -> Option<&Share> {
-        self.outcomes.iter().find(|it| it.outcome == outcome)
+        self.outcomes.iter().find(|share| share.outcome == outcome)
     }
 }
 
@@ -80,11 +80,11 @@ impl<'a> Sample<'a> {
     }
 
     /// Runs to the end of the election in progress, or of the next one. `None` if none begins.
-    fn decide(&mut self) -> Option<(Outcome, ReplicaSet)> {
-        if open_term(&self.sim).is_none() {
-            self.run_until(|it| it.elected.is_some() || open_term(&it.sim).is_some());
+    fn finish_election(&mut self) -> Option<(Outcome, ReplicaSet)> {
+        if contested_term(&self.sim).is_none() {
+            self.run_until(|sample| sample.elected.is_some() || contested_term(&sample.sim).is_some());
         }
-        let term = self.elected.map(|(_, term)| term).or_else(|| open_term(&self.sim))?;
+        let term = self.elected.map(|(_, term)| term).or_else(|| contested_term(&self.sim))?;
         let mut ballots = Ballots::new(&self.sim, term);
         if self.elected.is_some() {
             ballots.observe(&self.sim);
@@ -92,16 +92,16 @@ impl<'a> Sample<'a> {
         }
         self.run_until(|Sample { sim, elected, .. }| {
             ballots.observe(sim);
-            let is_behind = |id| sim.replica(id).is_some() && sim.status(id).is_some_and(|it| it.epoch < term);
-            let is_closed = || elected.is_some_and(|(_, won)| won > term) || !sim.ids().any(is_behind);
+            let is_behind = |id| sim.replica(id).is_some() && sim.status(id).is_some_and(|status| status.epoch < term);
+            let is_closed = || elected.is_some_and(|(_, won_term)| won_term > term) || !sim.ids().any(is_behind);
             ballots.winner.is_some() || candidates(sim, term).is_empty() && is_closed()
         });
         Some(ballots.outcome())
     }
 
-    fn next_leader(&mut self) -> Option<ReplicaId> {
+    fn await_leader(&mut self) -> Option<ReplicaId> {
         if self.elected.is_none() {
-            self.run_until(|it| it.elected.is_some());
+            self.run_until(|sample| sample.elected.is_some());
         }
         self.elected.map(|(id, _)| id)
     }
@@ -114,8 +114,8 @@ pub fn shares(session: &Session, runs: u32) -> Shares {
     let (mut shares, mut events) = (Shares::default(), 0);
     while shares.runs < runs && events < EVENTS_MAX {
         let mut sample = Sample::new(session, shares.runs);
-        if let Some((outcome, nodes)) = sample.decide() {
-            let index = shares.outcomes.iter().position(|it| it.outcome == outcome).unwrap_or_else(|| {
+        if let Some((outcome, nodes)) = sample.finish_election() {
+            let index = shares.outcomes.iter().position(|share| share.outcome == outcome).unwrap_or_else(|| {
                 let next = vec![0; session.sim().replicas().into()];
                 shares.outcomes.push(Share { outcome, count: 0, seed: shares.runs, nodes, has_same_nodes: true, next });
                 shares.outcomes.len() - 1
@@ -124,7 +124,7 @@ pub fn shares(session: &Session, runs: u32) -> Shares {
             share.count += 1;
             share.has_same_nodes &= share.nodes == nodes;
             if matches!(outcome, Outcome::NoWinner(_))
-                && let Some(leader) = sample.next_leader()
+                && let Some(leader) = sample.await_leader()
             {
                 share.next[leader.index()] += 1;
             }
@@ -140,9 +140,9 @@ pub fn shares(session: &Session, runs: u32) -> Shares {
 /// The continuation with a seed, up to its outcome.
 pub(super) fn example(session: &Session, seed: u32) -> Option<Session> {
     let mut sample = Sample::new(session, seed);
-    sample.decide()?;
-    let mut run = session.ending_at(session.position());
-    run.perform_without_undo(Action::Reseed { seed }).ok()?;
-    while run.position() < sample.sim.steps() && run.step() {}
-    Some(run)
+    sample.finish_election()?;
+    let mut session = session.ending_at(session.position());
+    session.perform_without_undo(Action::Reseed { seed }).ok()?;
+    while session.position() < sample.sim.steps() && session.step() {}
+    Some(session)
 }

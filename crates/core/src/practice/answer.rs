@@ -39,7 +39,7 @@ pub type Answer = Vec<(Field, Vec<u64>)>;
 impl Problem {
     /// Pairs each [question of the problem](Self::decisions) with its fields in `given`. It ends at the first question
     /// that has not been answered.
-    pub fn split<'a>(&'a self, mut given: &'a [Vec<u64>]) -> impl Iterator<Item = (&'a Self, &'a [Vec<u64>])> {
+    pub fn split_answer<'a>(&'a self, mut given: &'a [Vec<u64>]) -> impl Iterator<Item = (&'a Self, &'a [Vec<u64>])> {
         self.decisions().iter().map_while(move |decision| Some((decision, given.split_off(..decision.answer().len())?)))
     }
 

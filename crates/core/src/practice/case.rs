@@ -69,7 +69,7 @@ impl Kind {
     /// In the order of the page.
     pub const OFFERED: [Self; 6] = [Self::Node, Self::Vote, Self::Append, Self::Election, Self::Commit, Self::Bug];
     /// The kinds that ask a single question.
-    pub const ALL: [Self; 5] = [Self::Vote, Self::Append, Self::Election, Self::Commit, Self::Bug];
+    pub const SINGLE_QUESTION: [Self; 5] = [Self::Vote, Self::Append, Self::Election, Self::Commit, Self::Bug];
 
     /// The name in URLs and in storage.
     #[must_use]
@@ -133,13 +133,13 @@ impl Kind {
     /// The case of a seed, which is known without generating the problem.
     #[must_use]
     pub fn case(self, seed: u64) -> Case {
-        self.start(seed).0
+        self.draw_case(seed).0
     }
 
     /// Draws the case of a seed. Also returns the stream, from which the rest of the problem is drawn.
-    pub(super) fn start(self, seed: u64) -> (Case, RandomStream) {
-        let mut draws = RandomStream::new(seed, self as u8);
-        (self.cases()[draws.index(self.cases().len())], draws)
+    pub(super) fn draw_case(self, seed: u64) -> (Case, RandomStream) {
+        let mut random = RandomStream::new(seed, self as u8);
+        (self.cases()[random.index(self.cases().len())], random)
     }
 }
 

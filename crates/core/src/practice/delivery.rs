@@ -6,7 +6,7 @@
 
 use super::case::Case;
 use super::random::NoJitter;
-use super::run::{Run, correct_settings};
+use super::run::{PracticeRun, correct_settings};
 use crate::raft::classic::{AppendOutcome, ClassicMessage, ClassicReplica, ClassicSettings};
 use crate::raft::{Context, Effects, Either, ProtocolSettings, Replica, ReplicaId, RoleKind};
 use crate::sim::{EventName, NetworkMessage};
@@ -40,7 +40,7 @@ impl NodeState {
 
     /// The term and the index of the last entry.
     #[must_use]
-    pub fn last(&self) -> (u32, u64) {
+    pub fn last_entry(&self) -> (u32, u64) {
         (self.last_term(), self.last_index())
     }
 
@@ -60,8 +60,11 @@ impl NodeState {
     /// The highest index that the leader knows a majority to store.
     #[must_use]
     pub fn majority_index(&self) -> u64 {
-        let all = || self.match_index.iter().copied();
-        all().filter(|&index| 2 * all().filter(|&other| other >= index).count() > all().count()).max().unwrap_or(0)
+        let match_indexes = || self.match_index.iter().copied();
+        match_indexes()
+            .filter(|&index| 2 * match_indexes().filter(|&other| other >= index).count() > match_indexes().count())
+            .max()
+            .unwrap_or(0)
     }
 }
 
@@ -129,11 +132,12 @@ pub struct Delivery {
 impl Delivery {
     /// The run's next event, if it is a delivery of a wanted case to a node with at least two entries and a term of at
     /// least 2. The run does not advance: copies of the receiver compute the outcomes.
-    pub(super) fn next(run: &Run, is_wanted: impl Fn(Case) -> bool) -> Option<Self> {
+    pub(super) fn peek(run: &PracticeRun, is_wanted: impl Fn(Case) -> bool) -> Option<Self> {
         let sim = &run.sim;
         let EventName::Delivery { from, to, number, .. } = sim.next_event()?.name else { return None };
-        let replica =
-            run.replica(to).filter(|it| it.last_index() >= 2 && it.term() >= 2 && !sim.is_blocked(to, from))?;
+        let replica = run
+            .replica(to)
+            .filter(|replica| replica.last_index() >= 2 && replica.term() >= 2 && !sim.is_blocked(to, from))?;
         let (_, flight) = sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, to, number))?;
         let NetworkMessage::Peer(Either::Classic(sent)) = &flight.message else { return None };
         let (message, before) = (Message::of(sent)?, NodeState::of(to, replica));
@@ -173,7 +177,7 @@ fn classify(node: &NodeState, from: ReplicaId, message: &Message) -> Option<Case
 }
 
 fn vote_case(node: &NodeState, from: ReplicaId, term: u32, theirs: (u32, u64)) -> Option<Case> {
-    let (ours, has_rival) = (node.last(), node.voted_for.is_some_and(|id| id != from));
+    let (ours, has_rival) = (node.last_entry(), node.voted_for.is_some_and(|id| id != from));
     let (their_term, their_index) = theirs;
     match term.cmp(&node.term) {
         _ if their_index == 0 => None,
@@ -191,25 +195,26 @@ fn vote_case(node: &NodeState, from: ReplicaId, term: u32, theirs: (u32, u64)) -
 fn append_case(
     node: &NodeState,
     term: u32,
-    (prev_term, prev): (u32, u64),
+    (prev_term, prev_index): (u32, u64),
     entries: &[u32],
     commit: u64,
 ) -> Option<Case> {
-    let end = prev + entries.len() as u64;
+    let last_new_index = prev_index + entries.len() as u64;
     // Read literally, Figure 2 would lower commitIndex here.
-    let lowers_commit = commit > node.commit_index && end < node.commit_index;
-    if node.role != RoleKind::Follower || prev == 0 || lowers_commit {
+    let lowers_commit = commit > node.commit_index && last_new_index < node.commit_index;
+    if node.role != RoleKind::Follower || prev_index == 0 || lowers_commit {
         return None;
     }
-    let conflicts = (prev + 1..).zip(entries).any(|(index, &new)| node.term_at(index).is_some_and(|own| own != new));
-    match node.term_at(prev) {
+    let conflicts =
+        (prev_index + 1..).zip(entries).any(|(index, &new)| node.term_at(index).is_some_and(|own| own != new));
+    match node.term_at(prev_index) {
         own if term < node.term => (own == Some(prev_term)).then_some(Case::StaleLeader),
         None => Some(Case::MissingEntry),
         Some(own) if own != prev_term => Some(Case::TermMismatch),
         _ if conflicts => Some(Case::Conflict),
-        _ if end < node.last_index() => Some(Case::KnownEntries),
-        _ if commit > end && end > node.commit_index => Some(Case::CommitLimited),
-        _ => (end > node.last_index()).then_some(Case::NewEntries),
+        _ if last_new_index < node.last_index() => Some(Case::KnownEntries),
+        _ if commit > last_new_index && last_new_index > node.commit_index => Some(Case::CommitLimited),
+        _ => (last_new_index > node.last_index()).then_some(Case::NewEntries),
     }
 }
 
@@ -221,9 +226,9 @@ fn commit_case(node: &NodeState, from: ReplicaId, index: u64) -> Option<Case> {
     updated.match_index[from.index()] = index;
     let is_current = |index| node.term_at(index) == Some(node.term);
     match updated.majority_index() {
-        stored if stored <= node.commit_index => is_current(index).then_some(Case::NoMajority),
-        stored if !is_current(stored) => Some(Case::OldTermEntry),
-        stored if stored < index => Some(Case::MajorityBehind),
+        majority_index if majority_index <= node.commit_index => is_current(index).then_some(Case::NoMajority),
+        majority_index if !is_current(majority_index) => Some(Case::OldTermEntry),
+        majority_index if majority_index < index => Some(Case::MajorityBehind),
         _ if !is_current(node.commit_index + 1) => Some(Case::IndirectCommit),
         _ => Some(Case::MajorityReached),
     }

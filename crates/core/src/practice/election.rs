@@ -6,7 +6,7 @@
 use super::case::Case;
 use super::delivery::NodeState;
 use super::random::RandomStream;
-use super::run::Run;
+use super::run::PracticeRun;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario;
 use crate::sim::Command;
@@ -19,7 +19,7 @@ pub struct Candidacy {
     pub votes: ReplicaSet,
     pub wins: bool,
     /// The run up to the end of the election.
-    pub record: scenario::Run,
+    pub run: scenario::Run,
     /// The position just before the timeout that starts the election.
     pub position: u64,
 }
@@ -33,14 +33,14 @@ pub struct Election {
     pub example: usize,
 }
 
-fn drop_messages(run: &mut Run) {
+fn drop_messages(run: &mut PracticeRun) {
     for (from, to, number, is_copy) in run.flights() {
         run.apply(Command::Drop { from, to, number, is_copy });
     }
 }
 
 /// Holds an election in `term`, which no node has reached.
-fn candidacy(mut run: Run, id: ReplicaId, term: u32) -> Option<Candidacy> {
+fn hold_election(mut run: PracticeRun, id: ReplicaId, term: u32) -> Option<Candidacy> {
     for _ in run.replica(id)?.term() + 1..term {
         run.time_out(id);
         drop_messages(&mut run);
@@ -55,17 +55,18 @@ fn candidacy(mut run: Run, id: ReplicaId, term: u32) -> Option<Candidacy> {
             }
         }
     }
-    let votes = run.sim.ids().filter(|&voter| run.replica(voter).is_some_and(|it| it.voted() == Some(id))).collect();
-    Some(Candidacy { id, votes, wins: run.is_leader(id), record: run.record(), position })
+    let votes =
+        run.sim.ids().filter(|&voter| run.replica(voter).is_some_and(|replica| replica.voted() == Some(id))).collect();
+    Some(Candidacy { id, votes, wins: run.is_leader(id), run: run.to_run(), position })
 }
 
 /// The index of a running node whose log illustrates the case.
-fn example(running: &[&NodeState], case: Case) -> Option<usize> {
+fn find_example(running: &[&NodeState], case: Case) -> Option<usize> {
     const MAJORITY: usize = 3;
-    let support = |node: &NodeState| running.iter().filter(|voter| voter.last() <= node.last()).count();
-    let winners = || running.iter().filter(|node| support(node) >= MAJORITY).map(|node| node.last());
+    let vote_count = |node: &NodeState| running.iter().filter(|voter| voter.last_entry() <= node.last_entry()).count();
+    let winners = || running.iter().filter(|node| vote_count(node) >= MAJORITY).map(|node| node.last_entry());
     running.iter().position(|node| {
-        let ((term, index), votes) = (node.last(), support(node));
+        let ((term, index), votes) = (node.last_entry(), vote_count(node));
         match case {
             Case::LongerLogLoses => votes < MAJORITY && winners().any(|(_, winner_index)| winner_index < index),
             Case::ShorterLogLoses => votes < MAJORITY && winners().any(|(winner_term, _)| winner_term == term),
@@ -78,19 +79,19 @@ fn example(running: &[&NodeState], case: Case) -> Option<usize> {
 impl Election {
     /// Makes a problem from the run's current logs, with some nodes crashed and the leaders restarted as followers.
     /// `None` if the logs do not illustrate the case.
-    pub(super) fn from(run: &Run, case: Case, draws: &mut RandomStream) -> Option<Self> {
+    pub(super) fn generate(run: &PracticeRun, case: Case, random: &mut RandomStream) -> Option<Self> {
         let ids = || run.sim.ids();
-        let state = |id| Some(NodeState::of(id, run.replica(id).filter(|it| it.last_index() > 0)?));
+        let state = |id| Some(NodeState::of(id, run.replica(id).filter(|replica| replica.last_index() > 0)?));
         let nodes: Vec<_> = ids().map(state).collect::<Option<_>>()?;
-        let crashes = if case == Case::TooFewRunning { 2 } else { draws.below(2) };
-        let crashed: ReplicaSet = (0..crashes).filter_map(|_| draws.pick(ids())).collect();
+        let crashes = if case == Case::TooFewRunning { 2 } else { random.below(2) };
+        let crashed: ReplicaSet = (0..crashes).filter_map(|_| random.pick(ids())).collect();
         let running: Vec<_> = nodes.iter().filter(|node| !crashed.contains(node.id)).collect();
         let has_one_last_term = nodes.iter().all(|node| node.last_term() == nodes[0].last_term());
         // A timer that is due right now would start a second election.
         if has_one_last_term || run.sim.next_due_us() == run.sim.now_us() {
             return None;
         }
-        let example = example(&running, case)?;
+        let example = find_example(&running, case)?;
         let mut start = run.clone();
         start.apply(Command::Heal);
         for replica in ids().filter(|&id| crashed.contains(id) || run.is_leader(id)) {
@@ -101,12 +102,13 @@ impl Election {
         }
         drop_messages(&mut start);
         let term = nodes.iter().map(|node| node.term).max()? + 1;
-        let candidacies = running.iter().map(|node| candidacy(start.clone(), node.id, term)).collect::<Option<_>>()?;
+        let candidacies =
+            running.iter().map(|node| hold_election(start.clone(), node.id, term)).collect::<Option<_>>()?;
         Some(Self { nodes, crashed, candidacies, example })
     }
 
     #[must_use]
     pub fn winners(&self) -> ReplicaSet {
-        self.candidacies.iter().filter(|it| it.wins).map(|it| it.id).collect()
+        self.candidacies.iter().filter(|candidacy| candidacy.wins).map(|candidacy| candidacy.id).collect()
     }
 }

@@ -28,7 +28,7 @@ impl Kind {
     /// The rules for which an answer to this kind can count.
     pub fn marked_rules(self) -> Vec<&'static ProtocolRule> {
         if self == Self::Node {
-            return Self::ALL.into_iter().flat_map(Self::marked_rules).collect();
+            return Self::SINGLE_QUESTION.into_iter().flat_map(Self::marked_rules).collect();
         }
         let mut rules = self.rules();
         rules.extend((self == Self::Append).then(term_rule));
@@ -48,10 +48,10 @@ impl Problem {
                 decision
                     .marks(given)
                     .into_iter()
-                    .find(|it| !it.is_correct)
+                    .find(|mark| !mark.is_correct)
                     .unwrap_or_else(|| Mark { rule: decision.case.rule(), is_correct: true })
             };
-            return self.split(given).map(mark).collect();
+            return self.split_answer(given).map(mark).collect();
         }
         let (mut marks, mut is_reply_wrong) = (Vec::<Mark>::new(), false);
         for ((field, correct), given) in self.answer().into_iter().zip(given) {
@@ -81,7 +81,7 @@ impl Problem {
 
     /// Whether the student has to adopt a higher term.
     pub fn adopts_term(&self) -> bool {
-        matches!(&self.question, Question::Delivery(it) if it.correct.state.term > it.before.term)
+        matches!(&self.question, Question::Delivery(delivery) if delivery.correct.state.term > delivery.before.term)
     }
 }
 
@@ -105,9 +105,9 @@ fn commit_mistake(Delivery { before, correct, .. }: &Delivery, given: &[u64]) ->
 }
 
 fn election_mistake(election: &Election, given: &[u64]) -> Option<Case> {
-    let last = |id: ReplicaId| election.nodes[id.index()].last();
+    let last = |id: ReplicaId| election.nodes[id.index()].last_entry();
     let logs = |is_selected| {
-        let ids = election.candidacies.iter().map(|it| it.id);
+        let ids = election.candidacies.iter().map(|candidacy| candidacy.id);
         ids.filter(move |id| given.contains(&(u64::from(id.0) + 1)) == is_selected).map(last)
     };
     let (selected, omitted) = (|| logs(true), || logs(false));
@@ -117,7 +117,8 @@ fn election_mistake(election: &Election, given: &[u64]) -> Option<Case> {
         Some(Case::LongerLogLoses)
     } else {
         // Only the most up-to-date log is selected, as if a candidate needed every vote.
-        (selected().all(|log| log == worst) && given.len() < election.candidacies.iter().filter(|it| it.wins).count())
-            .then_some(Case::WinsDespiteRejection)
+        (selected().all(|log| log == worst)
+            && given.len() < election.candidacies.iter().filter(|candidacy| candidacy.wins).count())
+        .then_some(Case::WinsDespiteRejection)
     }
 }

@@ -11,7 +11,7 @@ use super::case::{Case, Kind};
 use super::delivery::{Delivery, Message, NodeState};
 use super::random::RandomStream;
 use super::response::Response;
-use super::run::Run;
+use super::run::PracticeRun;
 use crate::raft::{ReplicaId, RoleKind};
 use crate::sim::{Command, EventName, Groups};
 use std::ops::RangeInclusive;
@@ -34,24 +34,24 @@ pub(super) enum Decision {
 impl Decision {
     pub const fn case(&self) -> Case {
         match self {
-            Self::Delivery(it) => it.case,
-            Self::Response(it) => it.case,
+            Self::Delivery(delivery) => delivery.case,
+            Self::Response(response) => response.case,
         }
     }
 
     fn is_positive_reply(&self) -> bool {
-        matches!(self, Self::Delivery(it) if it.correct.reply == Some(true))
+        matches!(self, Self::Delivery(delivery) if delivery.correct.reply == Some(true))
     }
 
     /// The kind whose problems practise the same rule.
     pub const fn kind(&self) -> Kind {
         match self {
-            Self::Delivery(it) => match it.message {
+            Self::Delivery(delivery) => match delivery.message {
                 Message::RequestVote { .. } => Kind::Vote,
                 Message::AppendEntries { .. } => Kind::Append,
                 Message::Acknowledgement { .. } => Kind::Commit,
             },
-            Self::Response(it) => match it.case {
+            Self::Response(response) => match response.case {
                 Case::StepsDown => Kind::Vote,
                 Case::Backtracks => Kind::Append,
                 _ => Kind::Election,
@@ -63,31 +63,31 @@ impl Decision {
 /// A problem under construction.
 #[derive(Clone)]
 struct Play {
-    run: Run,
-    node: ReplicaId,
+    run: PracticeRun,
+    student: ReplicaId,
     decisions: Vec<Decision>,
 }
 
-fn deliver_all(run: &mut Run) {
+fn deliver_all(run: &mut PracticeRun) {
     while run.sim.flights().next().is_some() && !run.is_over() {
         run.sim.step();
     }
 }
 
-fn elect(run: &mut Run, id: ReplicaId) {
+fn elect(run: &mut PracticeRun, id: ReplicaId) {
     run.time_out(id);
     deliver_all(run);
 }
 
 /// Partitions these nodes from the others.
-fn separate(run: &mut Run, nodes: &[ReplicaId]) {
+fn partition_off(run: &mut PracticeRun, nodes: &[ReplicaId]) {
     let mut groups = Groups::default();
     nodes.iter().for_each(|&id| groups.put(id, 1));
     run.apply(Command::Partition { groups });
 }
 
 /// The state that only a decision may change.
-fn decided_state(run: &Run, id: ReplicaId) -> Option<impl PartialEq + use<>> {
+fn decided_state(run: &PracticeRun, id: ReplicaId) -> Option<impl PartialEq + use<>> {
     let NodeState { role, term, voted_for, log, commit_index, .. } = NodeState::of(id, run.replica(id)?);
     Some((role, term, voted_for, log, run.sim.votes(id)?.granted, (role == RoleKind::Leader).then_some(commit_index)))
 }
@@ -98,34 +98,39 @@ impl Play {
     }
 
     fn others(&self) -> impl Iterator<Item = ReplicaId> {
-        self.run.sim.ids().filter(|&id| id != self.node)
+        self.run.sim.ids().filter(|&id| id != self.student)
     }
 
-    fn has(&self, case: Case) -> bool {
-        self.decisions.iter().any(|it| it.case() == case)
+    fn has_asked(&self, case: Case) -> bool {
+        self.decisions.iter().any(|decision| decision.case() == case)
     }
 
-    fn count(&self, kind: Kind) -> usize {
-        self.decisions.iter().filter(|it| it.kind() == kind).count()
+    fn decision_count(&self, kind: Kind) -> usize {
+        self.decisions.iter().filter(|decision| decision.kind() == kind).count()
     }
 
     /// The number of positive replies of a kind, minus the number of rejections.
     fn positive_reply_surplus(&self, kind: Kind) -> i32 {
-        self.decisions.iter().filter(|it| it.kind() == kind).map(|it| if it.is_positive_reply() { 1 } else { -1 }).sum()
+        self.decisions
+            .iter()
+            .filter(|decision| decision.kind() == kind)
+            .map(|decision| if decision.is_positive_reply() { 1 } else { -1 })
+            .sum()
     }
 
     /// Runs the next event. A message to the student becomes a decision if it `is_wanted`, and its [`Case`] has not
     /// been asked yet. Otherwise it is dropped, unless it is routine.
     fn step(&mut self, is_wanted: impl Fn(&Self, &Decision) -> bool) -> Option<()> {
         let (from, to, number, is_copy) = match self.run.sim.next_event()?.name {
-            EventName::Delivery { from, to, number, is_copy } if to == self.node => (from, to, number, is_copy),
+            EventName::Delivery { from, to, number, is_copy } if to == self.student => (from, to, number, is_copy),
             _ => return self.run.sim.step().then_some(()),
         };
         let mut later = self.run.clone();
         later.sim.step();
-        let delivery = Delivery::next(&self.run, |_| true).map(|it| Decision::Delivery(it.into()));
-        let decision = delivery.or_else(|| Response::next(&self.run, &later).map(|it| Decision::Response(it.into())));
-        let decision = decision.filter(|it| !self.has(it.case()) && is_wanted(self, it));
+        let delivery = Delivery::peek(&self.run, |_| true).map(|delivery| Decision::Delivery(delivery.into()));
+        let decision =
+            delivery.or_else(|| Response::peek(&self.run, &later).map(|response| Decision::Response(response.into())));
+        let decision = decision.filter(|it| !self.has_asked(it.case()) && is_wanted(self, it));
         if decision.is_some() || decided_state(&self.run, to) == decided_state(&later, to) {
             self.decisions.extend(decision);
             self.run = later;
@@ -137,7 +142,7 @@ impl Play {
 
     /// Duplicates the message of the next event, if that is a delivery to the student. Returns whether it is.
     fn duplicate_next(&mut self, after_us: u32) -> bool {
-        let name = self.run.sim.next_event().map(|event| event.name).filter(|name| name.place() == self.node);
+        let name = self.run.sim.next_event().map(|event| event.name).filter(|name| name.place() == self.student);
         let Some(EventName::Delivery { from, to, number, .. }) = name else { return false };
         self.run.apply(Command::Duplicate { from, to, number, after_us });
         true
@@ -152,10 +157,10 @@ impl Play {
     /// Tries a phase on copies until it succeeds.
     fn try_phase(
         &self,
-        draws: &mut RandomStream,
+        random: &mut RandomStream,
         phase: impl Fn(Self, &mut RandomStream) -> Option<Self>,
     ) -> Option<Self> {
-        (0..TRIES).find_map(|_| phase(self.clone(), draws))
+        (0..TRIES).find_map(|_| phase(self.clone(), random))
     }
 
     /// Elects a leader while the student and `old_leader` are isolated. With a case, the student does get the
@@ -165,93 +170,96 @@ impl Play {
             elect(&mut self.run, leader);
             return Some(());
         };
-        separate(&mut self.run, &[old_leader]);
+        partition_off(&mut self.run, &[old_leader]);
         self.run.time_out(leader);
-        while self.run.flights().iter().any(|&(from, to, ..)| (from, to) == (leader, self.node)) && !self.run.is_leader(leader) {
-            self.step(|_, it| it.case() == case)?;
+        while self.run.flights().iter().any(|&(from, to, ..)| (from, to) == (leader, self.student))
+            && !self.run.is_leader(leader)
+        {
+            self.step(|_, decision| decision.case() == case)?;
         }
-        separate(&mut self.run, &[old_leader, self.node]);
+        partition_off(&mut self.run, &[old_leader, self.student]);
         deliver_all(&mut self.run);
         Some(())
     }
 
     /// Plays the opening, in which the student's node misses some elections and then rejoins the cluster. With
     /// `has_conflict`, the node stores entries that the next leader lacks.
-    fn prepare(&mut self, draws: &mut RandomStream, has_conflict: bool) -> Option<()> {
-        let first = draws.pick(self.others())?;
-        let second = draws.pick(self.others().filter(|&id| id != first))?;
+    fn prepare(&mut self, random: &mut RandomStream, has_conflict: bool) -> Option<()> {
+        let first_leader = random.pick(self.others())?;
+        let second_leader = random.pick(self.others().filter(|&id| id != first_leader))?;
 
         // These two comparisons need the extra entries, so they hardly occur once the node has caught up.
-        let [asks_shorter, asks_newer] = [2, 2].map(|odds| has_conflict && draws.below(odds) == 0);
+        let [asks_shorter, asks_newer] = [2, 2].map(|odds| has_conflict && random.below(odds) == 0);
         let run = &mut self.run;
-        for leader in [first, second] {
+        for leader in [first_leader, second_leader] {
             elect(run, leader);
-            if has_conflict && leader == second {
+            if has_conflict && leader == second_leader {
                 if asks_shorter {
                     run.write(leader, 1);
                     deliver_all(run);
                 }
-                separate(run, &[second, self.node]);
+                partition_off(run, &[second_leader, self.student]);
             }
-            run.write(leader, draws.pick([1, 1, 2])?);
+            run.write(leader, random.pick([1, 1, 2])?);
             deliver_all(run);
         }
         // The node misses one or two elections. After two, the leader's first request fails the consistency check.
-        let missed = draws.pick([1, 2, 2, 2])?;
-        separate(run, &[second, self.node]);
-        let mut isolated = vec![second];
-        for round in 1..=missed {
+        let missed_elections = random.pick([1, 2, 2, 2])?;
+        partition_off(run, &[second_leader, self.student]);
+        let mut isolated = vec![second_leader];
+        for round in 1..=missed_elections {
             let run = &mut self.run;
             deliver_all(run);
-            let leader =
-                draws.pick(run.sim.ids().filter(|&id| ![second, self.node].contains(&id) && !run.is_leader(id)))?;
+            let leader = random
+                .pick(run.sim.ids().filter(|&id| ![second_leader, self.student].contains(&id) && !run.is_leader(id)))?;
             let case = if round == 1 {
                 asks_shorter.then_some(Case::ShorterLog)
             } else {
                 asks_newer.then_some(Case::NewerLastTerm)
             };
-            self.elect_without_student(leader, second, case)?;
+            self.elect_without_student(leader, second_leader, case)?;
             let run = &mut self.run;
-            if round == missed {
+            if round == missed_elections {
                 // The old leader stays behind, so that the student will have a follower to repair. If another node does
                 // too, the last entry is not committed before the student stores it.
-                let other = draws.pick(run.sim.ids().filter(|id| ![second, leader, self.node].contains(id)))?;
-                isolated.extend((draws.below(4) > 0).then_some(other));
+                let other =
+                    random.pick(run.sim.ids().filter(|id| ![second_leader, leader, self.student].contains(id)))?;
+                isolated.extend((random.below(4) > 0).then_some(other));
                 run.apply(Command::Heal);
                 isolated.iter().for_each(|&to| run.apply(Command::SetCut { from: leader, to, is_cut: true }));
             }
-            run.write(leader, draws.pick([1, 1, 1, 1, 2])?);
+            run.write(leader, random.pick([1, 1, 1, 1, 2])?);
         }
         Some(())
     }
 
     /// One event of the student as a follower, with late and duplicated messages, and without its own timeout.
-    fn follow(&mut self, draws: &mut RandomStream) -> Option<()> {
-        if self.run.sim.campaign(self.node) == Some(self.run.sim.next_event()?.name) {
-            self.run.apply(Command::SetTimeout { replica: self.node, after_us: 1_000_000 });
+    fn step_as_follower(&mut self, random: &mut RandomStream) -> Option<()> {
+        if self.run.sim.campaign(self.student) == Some(self.run.sim.next_event()?.name) {
+            self.run.apply(Command::SetTimeout { replica: self.student, after_us: 1_000_000 });
         }
-        match self.run.draw_command(draws) {
-            Some(command @ Command::Delay { to, .. }) if to == self.node => self.run.apply(command),
-            Some(command @ Command::Append { .. }) if draws.below(8) == 0 => self.run.apply(command),
+        match self.run.draw_command(random) {
+            Some(command @ Command::Delay { to, .. }) if to == self.student => self.run.apply(command),
+            Some(command @ Command::Append { .. }) if random.below(8) == 0 => self.run.apply(command),
             _ => {}
         }
-        if draws.below(6) == 0 {
-            self.duplicate_next(draws.pick([100_000, 600_000])?);
+        if random.below(6) == 0 {
+            self.duplicate_next(random.pick([100_000, 600_000])?);
         }
         // Accepting must not be a good guess, so a second positive reply needs a rejection before it.
-        self.step(|play, it| {
-            matches!(it.case(), Case::RepeatedRequest | Case::KnownEntries)
-                || !it.is_positive_reply()
-                || play.positive_reply_surplus(it.kind()) < 1
+        self.step(|play, decision| {
+            matches!(decision.case(), Case::RepeatedRequest | Case::KnownEntries)
+                || !decision.is_positive_reply()
+                || play.positive_reply_surplus(decision.kind()) < 1
         })
     }
 
     /// Ends when the node has accepted entries of the current leader.
-    fn catch_up(mut self, draws: &mut RandomStream) -> Option<Self> {
+    fn catch_up(mut self, random: &mut RandomStream) -> Option<Self> {
         for _ in 0..EVENTS_MAX {
-            self.follow(draws)?;
+            self.step_as_follower(random)?;
             let (_, leader_term) = self.run.sim.leader()?;
-            if self.state(self.node)?.last_term() == leader_term {
+            if self.state(self.student)?.last_term() == leader_term {
                 return Some(self);
             }
         }
@@ -260,17 +268,20 @@ impl Play {
 
     /// Lets other nodes ask for votes. Ends when the student has made enough decisions, could win an election, and
     /// would then have a follower to repair.
-    fn vote(mut self, draws: &mut RandomStream) -> Option<Self> {
-        let (lead_max, earlier_votes) = (draws.pick([0, 0, 1])?, self.count(Kind::Vote));
+    fn vote(mut self, random: &mut RandomStream) -> Option<Self> {
+        let (surplus_max, earlier_votes) = (random.pick([0, 0, 1])?, self.decision_count(Kind::Vote));
         for event in 0..EVENTS_MAX / 2 {
-            let own = self.state(self.node).filter(|it| it.role == RoleKind::Follower && it.term + 2 <= NUMBER_MAX)?;
+            let own = self
+                .state(self.student)
+                .filter(|state| state.role == RoleKind::Follower && state.term + 2 <= NUMBER_MAX)?;
             if FOLLOWER_DECISIONS.contains(&self.decisions.len())
-                && self.count(Kind::Vote) > earlier_votes
-                && self.positive_reply_surplus(Kind::Vote) <= lead_max
+                && self.decision_count(Kind::Vote) > earlier_votes
+                && self.positive_reply_surplus(Kind::Vote) <= surplus_max
             {
-                let logs: Vec<_> = self.others().filter_map(|id| self.state(id)).map(|it| it.last()).collect();
-                if logs.iter().filter(|&&last| last <= own.last()).count() >= 2
-                    && logs.iter().any(|&last| last < own.last())
+                let logs: Vec<_> =
+                    self.others().filter_map(|id| self.state(id)).map(|state| state.last_entry()).collect();
+                if logs.iter().filter(|&&last| last <= own.last_entry()).count() >= 2
+                    && logs.iter().any(|&last| last < own.last_entry())
                 {
                     return Some(self);
                 }
@@ -279,58 +290,58 @@ impl Play {
                 break;
             }
             if event % 20 == 0 {
-                let candidates: Vec<_> = self.others().filter(|_| draws.below(3) > 0).collect();
+                let candidates: Vec<_> = self.others().filter(|_| random.below(3) > 0).collect();
                 candidates.into_iter().for_each(|id| self.run.time_out(id));
             }
-            self.follow(draws)?;
+            self.step_as_follower(random)?;
         }
         None
     }
 
     /// Starts the student's election, and ends when they have won it.
-    fn campaign(mut self, draws: &mut RandomStream) -> Option<Self> {
+    fn campaign(mut self, random: &mut RandomStream) -> Option<Self> {
         self.run.apply(Command::Heal);
         // Entries that are still in flight would spoil the election.
         self.drop_all();
-        self.run.time_out(self.node);
+        self.run.time_out(self.student);
 
-        let (term, mut repeats_vote) = (self.state(self.node)?.term, draws.below(3) == 0);
+        let (term, mut repeats_vote) = (self.state(self.student)?.term, random.below(3) == 0);
         for _ in 0..EVENTS_MAX {
-            if self.state(self.node).filter(|it| it.term == term)?.role == RoleKind::Leader {
+            if self.state(self.student).filter(|state| state.term == term)?.role == RoleKind::Leader {
                 return Some(self);
             }
             repeats_vote = repeats_vote && !self.duplicate_next(1_000);
-            self.step(|_, it| it.kind() == Kind::Election)?;
+            self.step(|_, decision| decision.kind() == Kind::Election)?;
         }
         None
     }
 
     /// Ends when the node has lowered a nextIndex and committed an entry.
-    fn lead(mut self, draws: &mut RandomStream) -> Option<Self> {
-        let (committed, write_at) = (self.state(self.node)?.commit_index, draws.below(24));
-        let asks_early = draws.below(3) > 0;
+    fn lead(mut self, random: &mut RandomStream) -> Option<Self> {
+        let (committed, write_at) = (self.state(self.student)?.commit_index, random.below(24));
+        let asks_before_commit = random.below(3) > 0;
         for event in 0..EVENTS_MAX {
             if event == write_at {
-                self.run.write(self.node, draws.pick([1, 1, 2])?);
+                self.run.write(self.student, random.pick([1, 1, 2])?);
             }
-            if self.state(self.node)?.commit_index > committed && self.has(Case::Backtracks) {
+            if self.state(self.student)?.commit_index > committed && self.has_asked(Case::Backtracks) {
                 return Some(self);
             }
-            self.step(|play, it| match it.case() {
-                Case::NoMajority | Case::OldTermEntry => asks_early && play.count(Kind::Commit) == 0,
-                case => case == Case::Backtracks || it.kind() == Kind::Commit,
+            self.step(|play, decision| match decision.case() {
+                Case::NoMajority | Case::OldTermEntry => asks_before_commit && play.decision_count(Kind::Commit) == 0,
+                case => case == Case::Backtracks || decision.kind() == Kind::Commit,
             })?;
         }
         None
     }
 
     /// Another node starts an election, of which the leader learns from a response.
-    fn step_down(mut self, draws: &mut RandomStream) -> Option<Self> {
-        self.run.time_out(draws.pick(self.others())?);
+    fn step_down(mut self, random: &mut RandomStream) -> Option<Self> {
+        self.run.time_out(random.pick(self.others())?);
         for _ in 0..EVENTS_MAX {
-            self.step(|_, it| it.case() == Case::StepsDown)?;
-            if self.has(Case::StepsDown) {
-                let own = self.state(self.node)?;
+            self.step(|_, decision| decision.case() == Case::StepsDown)?;
+            if self.has_asked(Case::StepsDown) {
+                let own = self.state(self.student)?;
                 let is_short = own.term <= NUMBER_MAX && own.last_index() <= NUMBER_MAX.into();
                 return (is_short && DECISIONS.contains(&self.decisions.len())).then_some(self);
             }
@@ -341,12 +352,12 @@ impl Play {
 
 /// Continues a new run to its end. Returns the student's node and its decisions, or `None` if this run does not work
 /// out.
-pub(super) fn play(run: &mut Run, draws: &mut RandomStream, case: Case) -> Option<(ReplicaId, Vec<Decision>)> {
-    let mut play = Play { run: run.clone(), node: draws.pick(run.sim.ids())?, decisions: Vec::new() };
-    play.prepare(draws, case == Case::Conflict)?;
-    let leader =
-        play.try_phase(draws, Play::catch_up)?.try_phase(draws, |it, draws| it.vote(draws)?.campaign(draws))?;
-    let end = leader.try_phase(draws, |it, draws| it.lead(draws)?.step_down(draws))?;
+pub(super) fn play(run: &mut PracticeRun, random: &mut RandomStream, case: Case) -> Option<(ReplicaId, Vec<Decision>)> {
+    let mut play = Play { run: run.clone(), student: random.pick(run.sim.ids())?, decisions: Vec::new() };
+    play.prepare(random, case == Case::Conflict)?;
+    let elected =
+        play.try_phase(random, Play::catch_up)?.try_phase(random, |it, random| it.vote(random)?.campaign(random))?;
+    let end = elected.try_phase(random, |it, random| it.lead(random)?.step_down(random))?;
     *run = end.run;
-    Some((end.node, end.decisions))
+    Some((end.student, end.decisions))
 }

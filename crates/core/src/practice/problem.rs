@@ -7,7 +7,7 @@ use super::election::Election;
 use super::play::{Decision, play};
 use super::random::RandomStream;
 use super::response::Response;
-use super::run::Run;
+use super::run::PracticeRun;
 use crate::raft::ReplicaId;
 use crate::raft::classic::Rule;
 use crate::scenario;
@@ -16,7 +16,7 @@ use std::ops::Range;
 /// Far more runs than the rarest case needs.
 const RUNS_MAX: u32 = 5_000;
 /// The number of events in a `bug` problem.
-const EVENTS: usize = 5;
+const BUG_EVENTS: usize = 5;
 /// Logs change slowly, so only some positions are considered for an election.
 const ELECTION_INTERVAL: u64 = 8;
 
@@ -27,18 +27,12 @@ pub enum Question {
     /// Which nodes can win an election?
     Election(Election),
     /// Which of these events violates a rule? Exactly one does.
-    Bug {
-        events: Vec<Delivery>,
-        violation: usize,
-    },
+    Bug { events: Vec<Delivery>, violation: usize },
     /// What does a candidate or a leader do with this response? It is only asked as part of [`Question::Run`].
     Response(Box<Response>),
     /// The student acts as this node throughout a run. Each decision is a problem of its own, whose kind is the one
     /// that practises the same rule.
-    Run {
-        node: ReplicaId,
-        decisions: Vec<Problem>,
-    },
+    Run { node: ReplicaId, decisions: Vec<Problem> },
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -48,53 +42,53 @@ pub struct Problem {
     pub case: Case,
     pub question: Question,
     /// The run from which the question is taken.
-    pub record: scenario::Run,
+    pub run: scenario::Run,
 }
 
 impl Problem {
     /// `None` if the search gives up, which no tested seed causes.
     #[must_use]
     pub fn generate(kind: Kind, seed: u64) -> Option<Self> {
-        let (case, mut draws) = kind.start(seed);
+        let (case, mut random) = kind.draw_case(seed);
         let is_disabled = |rule: &Rule| kind == Kind::Bug && case.rule().switch == Some(rule.name());
-        let off = Rule::ALL.into_iter().filter(is_disabled).collect();
+        let disabled_rules = Rule::ALL.into_iter().filter(is_disabled).collect();
         // Drawn before the search, so that every place is equally likely.
-        let violation = draws.index(EVENTS);
+        let violation = random.index(BUG_EVENTS);
         (0..RUNS_MAX).find_map(|_| {
-            let mut run = Run::new(draws.below(u32::MAX).into(), off);
+            let mut run = PracticeRun::new(random.below(u32::MAX).into(), disabled_rules);
             let question = match kind {
                 Kind::Node => {
-                    let (node, decisions) = play(&mut run, &mut draws, case)?;
+                    let (node, decisions) = play(&mut run, &mut random, case)?;
                     Question::Run {
                         node,
                         decisions: (0..)
                             .zip(decisions)
-                            .map(|(index, it)| Self::of_decision(it, &run, seed, index))
+                            .map(|(index, decision)| Self::of_decision(decision, &run, seed, index))
                             .collect(),
                     }
                 }
                 Kind::Vote | Kind::Append | Kind::Commit => Question::Delivery(
-                    search(&mut run, &mut draws, |run, _| Delivery::next(run, |it| it == case))?.into(),
+                    search(&mut run, &mut random, |run, _| Delivery::peek(run, |it| it == case))?.into(),
                 ),
-                Kind::Election => Question::Election(search(&mut run, &mut draws, |run, draws| {
-                    run.sim.steps().is_multiple_of(ELECTION_INTERVAL).then(|| Election::from(run, case, draws))?
+                Kind::Election => Question::Election(search(&mut run, &mut random, |run, random| {
+                    run.sim.steps().is_multiple_of(ELECTION_INTERVAL).then(|| Election::generate(run, case, random))?
                 })?),
-                Kind::Bug => Question::Bug { events: bug_events(&mut run, &mut draws, case, violation)?, violation },
+                Kind::Bug => Question::Bug { events: bug_events(&mut run, &mut random, case, violation)?, violation },
             };
-            Some(Self { kind, seed, case, question, record: run.record() })
+            Some(Self { kind, seed, case, question, run: run.to_run() })
         })
     }
 
     /// Wraps the decision with this index in a [`Kind::Node`] problem as a problem of its own.
-    fn of_decision(decision: Decision, run: &Run, seed: u64, index: u64) -> Self {
+    fn of_decision(decision: Decision, run: &PracticeRun, seed: u64, index: u64) -> Self {
         let (kind, case) = (decision.kind(), decision.case());
         let (position, question) = match decision {
-            Decision::Delivery(it) => (it.position, Question::Delivery(it)),
-            Decision::Response(it) => (it.position, Question::Response(it)),
+            Decision::Delivery(delivery) => (delivery.position, Question::Delivery(delivery)),
+            Decision::Response(response) => (response.position, Question::Response(response)),
         };
         // The stored progress recognises a repeated answer by its seed, so each decision gets a distinct one.
         let seed = !seed.wrapping_mul(16).wrapping_add(index);
-        Self { kind, seed, case, question, record: scenario::Run { position, ..run.record() } }
+        Self { kind, seed, case, question, run: scenario::Run { position, ..run.to_run() } }
     }
 
     /// The individual questions: the decisions of a [`Question::Run`], or else just this problem.
@@ -117,15 +111,17 @@ impl Problem {
     /// each candidate or listed event.
     #[must_use]
     pub fn demonstrations(&self) -> Vec<(&scenario::Run, Range<u64>)> {
-        let event = |it: &Delivery| (&self.record, it.position..it.position + 1);
+        let event = |delivery: &Delivery| (&self.run, delivery.position..delivery.position + 1);
         match &self.question {
             Question::Delivery(delivery) => vec![event(delivery)],
-            Question::Response(it) => vec![(&self.record, it.position..it.position + 1)],
-            Question::Run { decisions, .. } => vec![(&self.record, decisions[0].record.position..self.record.position)],
+            Question::Response(response) => vec![(&self.run, response.position..response.position + 1)],
+            Question::Run { decisions, .. } => vec![(&self.run, decisions[0].run.position..self.run.position)],
             Question::Bug { events, .. } => events.iter().map(event).collect(),
-            Question::Election(election) => {
-                election.candidacies.iter().map(|it| (&it.record, it.position..it.record.position)).collect()
-            }
+            Question::Election(election) => election
+                .candidacies
+                .iter()
+                .map(|candidacy| (&candidacy.run, candidacy.position..candidacy.run.position))
+                .collect(),
         }
     }
 
@@ -142,13 +138,13 @@ impl Problem {
 
 /// Plays a run until `inspect`, which is called before each event, finds something.
 fn search<T>(
-    run: &mut Run,
-    draws: &mut RandomStream,
-    mut inspect: impl FnMut(&Run, &mut RandomStream) -> Option<T>,
+    run: &mut PracticeRun,
+    random: &mut RandomStream,
+    mut inspect: impl FnMut(&PracticeRun, &mut RandomStream) -> Option<T>,
 ) -> Option<T> {
     while !run.is_over() {
-        run.disturb(draws);
-        if let Some(found) = inspect(run, draws) {
+        run.disturb(random);
+        if let Some(found) = inspect(run, random) {
             return Some(found);
         }
         run.sim.step();
@@ -157,21 +153,25 @@ fn search<T>(
 }
 
 /// Events of a run in their order: a violation at the index `violation`, and correct events of different cases.
-fn bug_events(run: &mut Run, draws: &mut RandomStream, case: Case, violation: usize) -> Option<Vec<Delivery>> {
+fn bug_events(run: &mut PracticeRun, random: &mut RandomStream, case: Case, violation: usize) -> Option<Vec<Delivery>> {
     let (mut events, mut is_found) = (Vec::<Delivery>::new(), false);
-    search(run, draws, |run, draws| {
-        let event = Delivery::next(run, |next| {
-            if next == case { !is_found && events.len() >= violation } else { events.iter().all(|it| it.case != next) }
+    search(run, random, |run, random| {
+        let event = Delivery::peek(run, |next| {
+            if next == case {
+                !is_found && events.len() >= violation
+            } else {
+                events.iter().all(|delivery| delivery.case != next)
+            }
         });
-        let event = event.filter(|it| it.is_violation() == (it.case == case))?;
+        let event = event.filter(|delivery| delivery.is_violation() == (delivery.case == case))?;
         if event.is_violation() {
             is_found = true;
             while events.len() > violation {
-                events.remove(draws.index(events.len()));
+                events.remove(random.index(events.len()));
             }
         }
         events.push(event);
-        (is_found && events.len() == EVENTS).then_some(())
+        (is_found && events.len() == BUG_EVENTS).then_some(())
     })?;
     Some(events)
 }

@@ -3,7 +3,7 @@
 
 use super::case::Case;
 use super::delivery::NodeState;
-use super::run::Run;
+use super::run::PracticeRun;
 use crate::raft::classic::{AppendOutcome, ClassicMessage};
 use crate::raft::{Either, Replica, ReplicaId, RoleKind};
 use crate::sim::{EventName, NetworkMessage};
@@ -33,13 +33,14 @@ pub struct Response {
 
 impl Response {
     /// The run's next event, if it delivers a response that makes such a question. `later` is the run after that event.
-    pub(super) fn next(run: &Run, later: &Run) -> Option<Self> {
+    pub(super) fn peek(run: &PracticeRun, later: &PracticeRun) -> Option<Self> {
         let EventName::Delivery { from, to, number, .. } = run.sim.next_event()?.name else { return None };
         let (_, flight) = run.sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, to, number))?;
         let NetworkMessage::Peer(Either::Classic(message)) = &flight.message else { return None };
         let (before, after) = (NodeState::of(to, run.replica(to)?), NodeState::of(to, later.replica(to)?));
         let votes = run.replica(to)?.votes().granted;
-        let next_index_in = |run: &Run| Some(run.replica(to)?.peers()?.into_iter().find(|peer| peer.id == from)?.next? + 1);
+        let next_index_in =
+            |run: &PracticeRun| Some(run.replica(to)?.peers()?.into_iter().find(|peer| peer.id == from)?.next? + 1);
         let case = match (message, before.role) {
             (ClassicMessage::Vote { .. }, RoleKind::Candidate)
             | (ClassicMessage::Appended { .. }, RoleKind::Leader)

@@ -23,24 +23,24 @@ pub(super) fn correct_settings() -> &'static ClassicSettings {
 
 /// A simulation that records its commands, so that the student can replay it.
 #[derive(Clone)]
-pub(super) struct Run {
+pub(super) struct PracticeRun {
     pub sim: Sim,
     commands: Vec<Placed>,
     /// The value of the next client command.
     value: u64,
 }
 
-impl Run {
-    pub fn new(seed: u64, off: RuleOptions) -> Self {
+impl PracticeRun {
+    pub fn new(seed: u64, disabled_rules: RuleOptions) -> Self {
         let scenario::Run { replicas, links, client, .. } = *CLUSTER;
-        let protocol = ProtocolSettings::Classic(ClassicSettings { off, ..correct_settings().clone() });
+        let protocol = ProtocolSettings::Classic(ClassicSettings { off: disabled_rules, ..correct_settings().clone() });
         let settings = SimSettings { replicas, seed, links, client, protocol, disks: Vec::new() };
         let sim = Sim::with_extensions(settings, Extensions::default());
         Self { sim, commands: Vec::new(), value: 1 }
     }
 
     /// The run so far, positioned at its end.
-    pub fn record(&self) -> scenario::Run {
+    pub fn to_run(&self) -> scenario::Run {
         scenario::Run {
             seed: self.sim.settings().seed,
             protocol: self.sim.settings().protocol.clone(),
@@ -55,14 +55,15 @@ impl Run {
     }
 
     pub fn is_leader(&self, id: ReplicaId) -> bool {
-        self.replica(id).is_some_and(|it| it.role().kind() == RoleKind::Leader)
+        self.replica(id).is_some_and(|replica| replica.role().kind() == RoleKind::Leader)
     }
 
     /// The messages in flight, in a fixed order.
     pub fn flights(&self) -> Vec<FlightName> {
-        let mut all: Vec<_> = self.sim.flights().map(|(key, _)| (key.from, key.to, key.number, key.is_copy)).collect();
-        all.sort();
-        all
+        let mut flights: Vec<_> =
+            self.sim.flights().map(|(key, _)| (key.from, key.to, key.number, key.is_copy)).collect();
+        flights.sort();
+        flights
     }
 
     /// Applies a command, unless the state does not allow it.
@@ -88,23 +89,24 @@ impl Run {
     /// Whether the run has too many steps or terms, or a node is down. That happens only if a disabled rule made it
     /// fail.
     pub fn is_over(&self) -> bool {
-        self.sim.steps() >= STEPS_MAX || self.sim.ids().any(|id| self.replica(id).is_none_or(|it| it.term() > TERM_MAX))
+        self.sim.steps() >= STEPS_MAX
+            || self.sim.ids().any(|id| self.replica(id).is_none_or(|replica| replica.term() > TERM_MAX))
     }
 
     /// Sometimes injects a fault or a client command.
-    pub fn disturb(&mut self, draws: &mut RandomStream) {
-        if let Some(command) = self.draw_command(draws) {
+    pub fn disturb(&mut self, random: &mut RandomStream) {
+        if let Some(command) = self.draw_command(random) {
             self.apply(command);
         }
     }
 
     /// A random write, timeout or network fault, or most often `None`. The ranges are percentages.
-    pub fn draw_command(&mut self, draws: &mut RandomStream) -> Option<Command> {
+    pub fn draw_command(&mut self, random: &mut RandomStream) -> Option<Command> {
         let ids = self.sim.ids();
-        Some(match draws.below(100) {
+        Some(match random.below(100) {
             0..7 => {
-                let replica = draws.pick(ids.filter(|&id| self.is_leader(id)))?;
-                let (count, value, leader) = (draws.pick([1, 1, 2])?, self.value, self.replica(replica)?);
+                let replica = random.pick(ids.filter(|&id| self.is_leader(id)))?;
+                let (count, value, leader) = (random.pick([1, 1, 2])?, self.value, self.replica(replica)?);
                 // Early leaders leave room for the entries of later terms.
                 if leader.last_index() + u64::from(count) > ENTRIES_MAX.min(u64::from(leader.term()) + 3) {
                     return None;
@@ -112,18 +114,18 @@ impl Run {
                 self.value += u64::from(count);
                 Command::Append { replica, key: 0, value, count }
             }
-            7..9 => Command::RunNow { event: self.sim.campaign(draws.pick(ids)?)? },
+            7..9 => Command::RunNow { event: self.sim.campaign(random.pick(ids)?)? },
             9..12 => {
                 let mut groups = Groups::default();
                 let (leader, _) = self.sim.leader()?;
                 groups.put(leader, 1);
-                groups.put(draws.pick(ids)?, 1);
+                groups.put(random.pick(ids)?, 1);
                 Command::Partition { groups }
             }
             12..15 => Command::Heal,
             fault @ 15..31 => {
-                let (from, to, number, is_copy) = draws.pick(self.flights())?;
-                let by_us = (1 + draws.below(8)) * 100_000;
+                let (from, to, number, is_copy) = random.pick(self.flights())?;
+                let by_us = (1 + random.below(8)) * 100_000;
                 match fault {
                     15..23 => Command::Drop { from, to, number, is_copy },
                     23..29 => Command::Delay { from, to, number, is_copy, by_us },
@@ -144,8 +146,8 @@ impl Run {
                             )
                     })
                 };
-                let (from, to, number, _) = draws.pick(self.flights().into_iter().filter(has_entries))?;
-                Command::Duplicate { from, to, number, after_us: (1 + draws.below(4)) * 100_000 }
+                let (from, to, number, _) = random.pick(self.flights().into_iter().filter(has_entries))?;
+                Command::Duplicate { from, to, number, after_us: (1 + random.below(4)) * 100_000 }
             }
             _ => return None,
         })

@@ -5,7 +5,7 @@
 //! so they are taken out of the document's JSON, and their binary payloads are stored beside it in a [`Bundle`].
 
 use super::json::read_json;
-use super::link::{FRAGMENT_MAX, LinkError, fragment_of, payload_error, seal, unseal};
+use super::link::{FRAGMENT_MAX, LinkError, fragment_of, payload_error, unwrap_payload, wrap_payload};
 use super::v1::{Bundle, DocumentKind, PayloadError};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -18,21 +18,22 @@ pub(crate) trait Document: Clone + Serialize + DeserializeOwned {
 
     /// The document's URL fragment. It fails if a link is damaged, or the result is too long.
     fn encode(&self) -> Result<String, LinkError> {
-        let mut rest = self.clone();
-        let payload = |link: &mut String| unseal(fragment_of(&std::mem::take(link)))?.ok_or(LinkError::Damaged);
-        let runs = rest.links().map(payload).collect::<Result<_, _>>()?;
-        let json = serde_json::to_string(&rest).expect("plain data serializes");
-        let fragment = seal(&Bundle { json, runs }.pack(Self::KIND).map_err(payload_error)?);
-        if fragment.len() > FRAGMENT_MAX { Err(payload_error(PayloadError::TooMuch)) } else { Ok(fragment) }
+        let mut without_links = self.clone();
+        let take_payload =
+            |link: &mut String| unwrap_payload(fragment_of(&std::mem::take(link)))?.ok_or(LinkError::Damaged);
+        let runs = without_links.links().map(take_payload).collect::<Result<_, _>>()?;
+        let json = serde_json::to_string(&without_links).expect("plain data serializes");
+        let fragment = wrap_payload(&Bundle { json, runs }.pack(Self::KIND).map_err(payload_error)?);
+        if fragment.len() > FRAGMENT_MAX { Err(payload_error(PayloadError::TooLarge)) } else { Ok(fragment) }
     }
 
     /// `None` if the fragment holds something else. The content is not validated.
     fn decode(fragment: &str) -> Result<Option<Self>, LinkError> {
-        let payload = unseal(fragment)?.unwrap_or_default();
+        let payload = unwrap_payload(fragment)?.unwrap_or_default();
         let Some(bundle) = Bundle::unpack(Self::KIND, &payload).map_err(payload_error)? else { return Ok(None) };
         let mut document: Self = read_json("link", &bundle.json)?;
         for (link, run) in document.links().zip(&bundle.runs) {
-            *link = seal(run);
+            *link = wrap_payload(run);
         }
         Ok(Some(document))
     }

@@ -30,11 +30,11 @@ impl Run {
 
     /// Like [`from_json`](Self::from_json). Errors that belong to no field have the path `root_path`.
     #[doc(hidden)]
-    pub fn read(what: &str, text: &str) -> Result<Self, InputError> {
+    pub fn read(root_path: &str, text: &str) -> Result<Self, InputError> {
         // A rejected file may be from the preview release, whose extra fields can be removed.
-        let run = from_current(
-            read_json(what, text)
-                .or_else(|error| read_json(what, &v1::upgrade_file(text, &error.path).ok_or(error)?))?,
+        let run = run_from_wire(
+            read_json(root_path, text)
+                .or_else(|error| read_json(root_path, &v1::upgrade_file(text, &error.path).ok_or(error)?))?,
         )?;
         Ok(if omits_behaviour(text) { run.with_unspecified_behaviour() } else { run })
     }
@@ -45,7 +45,7 @@ impl Run {
     /// Never: every run has a JSON form.
     #[must_use]
     pub fn to_json(&self) -> String {
-        serde_json::to_string_pretty(&to_current(self)).expect("every run has a JSON form")
+        serde_json::to_string_pretty(&run_to_wire(self)).expect("every run has a JSON form")
     }
 }
 
@@ -62,32 +62,32 @@ fn omits_behaviour(text: &str) -> bool {
 ///
 /// # Errors
 /// As with [`from_json`](super::from_json).
-pub fn read_json<T: DeserializeOwned>(what: &str, text: &str) -> Result<T, InputError> {
+pub fn read_json<T: DeserializeOwned>(root_path: &str, text: &str) -> Result<T, InputError> {
     if text.len() > TEXT_MAX {
-        return Err(InputError::new(Code::TooMuch, what, format!("the text is longer than {TEXT_MAX} bytes")));
+        return Err(InputError::new(Code::TooMuch, root_path, format!("the text is longer than {TEXT_MAX} bytes")));
     }
     let mut reader = serde_json::Deserializer::from_str(text);
     let mut track = Track::new();
     let value = T::deserialize(serde_path_to_error::Deserializer::new(&mut reader, &mut track));
     value.and_then(|value| reader.end().map(|()| value)).map_err(|error| {
-        let mut says = error.to_string();
+        let mut message = error.to_string();
         if error.classify() != Category::Data {
-            return InputError::new(Code::Shape, what, format!("invalid JSON: {says}"));
+            return InputError::new(Code::Shape, root_path, format!("invalid JSON: {message}"));
         }
         // The path already locates the error.
-        says.truncate(says.rfind(" at line ").unwrap_or(says.len()));
+        message.truncate(message.rfind(" at line ").unwrap_or(message.len()));
         // Serde's list of all expected names does not help a user who mistyped one.
-        says.truncate(says.find(", expected one of").unwrap_or(says.len()));
+        message.truncate(message.find(", expected one of").unwrap_or(message.len()));
         let mut path = track.path().to_string();
         if path == "." {
             path.clear();
         }
-        if let Some(key) = unknown_key(text, &says, &error) {
+        if let Some(key) = unknown_key(text, &message, &error) {
             path = if path.is_empty() { key.to_owned() } else { format!("{path}.{key}") };
         }
-        let path = if path.is_empty() { what } else { &path };
+        let path = if path.is_empty() { root_path } else { &path };
         // The path and the message quote untrusted input.
-        InputError::new(Code::Shape, plain(path, PATH_CHARS_MAX), plain(&says, MESSAGE_CHARS_MAX))
+        InputError::new(Code::Shape, plain(path, PATH_CHARS_MAX), plain(&message, MESSAGE_CHARS_MAX))
     })
 }
 
@@ -101,14 +101,14 @@ fn unknown_key<'a>(text: &str, message: &'a str, error: &serde_json::Error) -> O
 
 /// Converts a deserialised scenario to a run, and validates it.
 #[doc(hidden)]
-pub fn from_current(wire: v1::CurrentScenario) -> Result<Run, InputError> {
-    let run = v1::into_run(wire)?;
+pub fn run_from_wire(wire: v1::CurrentScenario) -> Result<Run, InputError> {
+    let run = v1::run_in(wire)?;
     run.validate()?;
     Ok(run)
 }
 
 #[doc(hidden)]
-pub fn to_current(run: &Run) -> v1::CurrentScenario {
+pub fn run_to_wire(run: &Run) -> v1::CurrentScenario {
     v1::run_out(run)
 }
 

@@ -58,7 +58,7 @@ fn checksum(text: &str) -> String {
 }
 
 /// Wraps a payload in the envelope.
-pub(super) fn seal(bytes: &[u8]) -> String {
+pub(super) fn wrap_payload(bytes: &[u8]) -> String {
     let text = format!("{VERSION}.{}", URL_SAFE_NO_PAD.encode(bytes));
     let sum = checksum(&text);
     text + &sum
@@ -75,7 +75,7 @@ impl Run {
     /// The URL fragment, without `#`.
     #[must_use]
     pub fn to_link(&self) -> String {
-        seal(&v1::pack(v1::run_out(self)))
+        wrap_payload(&v1::pack(v1::run_out(self)))
     }
 
     /// The run in a URL fragment; `None` if the fragment is empty. A walkthrough gives its first run.
@@ -83,16 +83,16 @@ impl Run {
     /// # Errors
     /// [`LinkError`] if the link is damaged, of an unknown version, or invalid.
     pub fn from_link(fragment: &str) -> Result<Option<Self>, LinkError> {
-        let Some(bytes) = unseal(fragment)? else { return Ok(None) };
+        let Some(bytes) = unwrap_payload(fragment)? else { return Ok(None) };
         if bytes.first() == Some(&(v1::DocumentKind::StateTable as u8)) {
-            let says = "this is a state table, not a run; it opens in the page's state editor";
-            return Err(InputError::new(Code::Shape, "link", says).into());
+            let message = "this is a state table, not a run; it opens in the page's state editor";
+            return Err(InputError::new(Code::Shape, "link", message).into());
         }
         let Some(bytes) = v1::first_run(bytes).map_err(payload_error)? else {
-            let says = "this walkthrough only refers to lessons, so it contains no run";
-            return Err(InputError::new(Code::Shape, "link", says).into());
+            let message = "this walkthrough only refers to lessons, so it contains no run";
+            return Err(InputError::new(Code::Shape, "link", message).into());
         };
-        let run = v1::into_run(v1::unpack(&bytes).map_err(payload_error)?)?;
+        let run = v1::run_in(v1::unpack(&bytes).map_err(payload_error)?)?;
         run.validate()?;
         Ok(Some(run))
     }
@@ -101,26 +101,26 @@ impl Run {
 pub(super) fn payload_error(error: v1::PayloadError) -> LinkError {
     match error {
         v1::PayloadError::Unknown => LinkError::Unknown(VERSION.to_owned()),
-        v1::PayloadError::Senseless => {
+        v1::PayloadError::Malformed => {
             InputError::new(Code::Shape, "record", "this version of Raftwerk cannot decode the data").into()
         }
-        v1::PayloadError::TooMuch => {
-            let says = format!("the run exceeds the limit of {} bytes", v1::UNPACKED_MAX);
-            InputError::new(Code::TooMuch, "record", says).into()
+        v1::PayloadError::TooLarge => {
+            let message = format!("the run exceeds the limit of {} bytes", v1::UNPACKED_MAX);
+            InputError::new(Code::TooMuch, "record", message).into()
         }
     }
 }
 
 /// Verifies the envelope and returns its payload; `None` for an empty fragment.
-pub(super) fn unseal(fragment: &str) -> Result<Option<Vec<u8>>, LinkError> {
+pub(super) fn unwrap_payload(fragment: &str) -> Result<Option<Vec<u8>>, LinkError> {
     let text = fragment.strip_prefix('#').unwrap_or(fragment);
     if text.is_empty() {
         return Ok(None);
     }
     let text = &unescape(trim_tail(text));
     if text.len() > FRAGMENT_MAX {
-        let says = format!("the link exceeds the limit of {FRAGMENT_MAX} characters");
-        return Err(InputError::new(Code::TooMuch, "link", says).into());
+        let message = format!("the link exceeds the limit of {FRAGMENT_MAX} characters");
+        return Err(InputError::new(Code::TooMuch, "link", message).into());
     }
     if !text.is_ascii() {
         return Err(LinkError::Damaged);
@@ -130,8 +130,8 @@ pub(super) fn unseal(fragment: &str) -> Result<Option<Vec<u8>>, LinkError> {
     if !is_version || body.len() < CHECKSUM_LEN {
         return Err(LinkError::Damaged);
     }
-    let (before, said) = text.split_at(text.len() - CHECKSUM_LEN);
-    if checksum(before) != said {
+    let (checked_text, stated_checksum) = text.split_at(text.len() - CHECKSUM_LEN);
+    if checksum(checked_text) != stated_checksum {
         return Err(LinkError::Damaged);
     }
     if version != VERSION {
@@ -160,12 +160,12 @@ fn trim_tail(text: &str) -> &str {
     let mut text = text;
     loop {
         let shorter = text.trim_end_matches(is_added);
-        let escaped = shorter.rfind('%').filter(|&place| place + 3 == shorter.len());
+        let escaped = shorter.rfind('%').filter(|&offset| offset + 3 == shorter.len());
         let digits =
-            escaped.map(|place| &shorter[place + 1..]).filter(|all| all.bytes().all(|b| b.is_ascii_hexdigit()));
+            escaped.map(|offset| &shorter[offset + 1..]).filter(|all| all.bytes().all(|b| b.is_ascii_hexdigit()));
         let letter = digits.and_then(|digits| u8::from_str_radix(digits, 16).ok());
         match (escaped, letter) {
-            (Some(place), Some(letter)) if is_added(char::from(letter)) => text = &shorter[..place],
+            (Some(offset), Some(letter)) if is_added(char::from(letter)) => text = &shorter[..offset],
             _ => return shorter,
         }
     }
@@ -189,11 +189,11 @@ mod tests {
             assert!(Run::from_link(&link[..link.len() - cut]).is_err(), "cut {cut}");
             assert_eq!(Run::from_link(&link[cut..]).err(), Some(LinkError::Damaged), "cut {cut} in front");
         }
-        for place in 0..link.len() {
+        for offset in 0..link.len() {
             for with in ["A", "b", "_", "9", ".", "%"] {
                 let mut changed = link.clone();
-                changed.replace_range(place..=place, with);
-                assert!(changed == link || Run::from_link(&changed).is_err(), "{with} at {place}");
+                changed.replace_range(offset..=offset, with);
+                assert!(changed == link || Run::from_link(&changed).is_err(), "{with} at {offset}");
             }
         }
     }

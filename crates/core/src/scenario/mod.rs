@@ -19,7 +19,7 @@ mod validate;
 
 pub use json::read_json;
 #[doc(hidden)]
-pub use json::{action_from_wire, action_to_wire, from_current, to_current};
+pub use json::{action_from_wire, action_to_wire, run_from_wire, run_to_wire};
 pub use plain::{plain, plain_names};
 #[expect(deprecated, reason = "released paths")]
 pub use released::{

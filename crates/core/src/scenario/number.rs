@@ -8,12 +8,12 @@ use super::validate::{Code, InputError};
 /// Formats `value / unit` as a decimal, where `unit` is a power of ten. For example, 1500 with a unit of 1000 is `1.5`.
 #[must_use]
 pub fn format_decimal(value: u32, unit: u32) -> String {
-    let (whole, rest) = (value / unit, value % unit);
-    if rest == 0 {
+    let (whole, fraction) = (value / unit, value % unit);
+    if fraction == 0 {
         return whole.to_string();
     }
     let digits = unit.ilog10() as usize;
-    format!("{whole}.{rest:0digits$}").trim_end_matches('0').to_owned()
+    format!("{whole}.{fraction:0digits$}").trim_end_matches('0').to_owned()
 }
 
 /// Converts the digits and decimal points of East Asian and Arabic keyboards to ASCII.
@@ -36,19 +36,20 @@ pub fn ascii_number(text: &str) -> String {
 /// # Errors
 /// [`InputError`] for the field at `path`.
 pub fn parse_decimal(path: &str, text: &str, unit: u32) -> Result<u32, InputError> {
-    let bad = || InputError::new(Code::Shape, path, format!("“{}” is not a valid number for this field", text.trim()));
+    let invalid =
+        || InputError::new(Code::Shape, path, format!("“{}” is not a valid number for this field", text.trim()));
     let text = ascii_number(text.trim());
-    let (whole, rest) = text.split_once('.').unwrap_or((&text, "0"));
+    let (whole, fraction) = text.split_once('.').unwrap_or((&text, "0"));
     let digits = unit.ilog10() as usize;
     let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
-    if !is_digits(whole) || !is_digits(rest) || rest.len() > digits.max(1) {
-        return Err(bad());
+    if !is_digits(whole) || !is_digits(fraction) || fraction.len() > digits.max(1) {
+        return Err(invalid());
     }
-    let rest: u32 = format!("{rest:0<digits$}").parse().map_err(|_| bad())?;
-    if unit == 1 && rest != 0 {
-        return Err(bad());
+    let fraction: u32 = format!("{fraction:0<digits$}").parse().map_err(|_| invalid())?;
+    if unit == 1 && fraction != 0 {
+        return Err(invalid());
     }
-    whole.parse::<u32>().ok().and_then(|whole| whole.checked_mul(unit)?.checked_add(rest)).ok_or_else(bad)
+    whole.parse::<u32>().ok().and_then(|whole| whole.checked_mul(unit)?.checked_add(fraction)).ok_or_else(invalid)
 }
 
 #[cfg(test)]

@@ -26,8 +26,8 @@ const fn is_combining(letter: char) -> bool {
 /// Right-to-left text is enclosed in Unicode isolates, so that it cannot reorder the surrounding text.
 #[must_use]
 pub fn plain(text: &str, max_chars: usize) -> String {
-    let seen = text.chars().map(|letter| if letter.is_whitespace() { ' ' } else { letter });
-    let mut letters: Vec<char> = seen.filter(|&letter| !is_invisible(letter)).take(max_chars + 1).collect();
+    let single_line = text.chars().map(|letter| if letter.is_whitespace() { ' ' } else { letter });
+    let mut letters: Vec<char> = single_line.filter(|&letter| !is_invisible(letter)).take(max_chars + 1).collect();
     if letters.len() > max_chars {
         letters.truncate(max_chars);
         // Avoid truncating inside a combining or emoji sequence.
@@ -45,16 +45,16 @@ pub fn plain(text: &str, max_chars: usize) -> String {
 /// The display names of the nodes. An unnamed node has an empty string.
 #[must_use]
 pub fn plain_names(names: &[String]) -> Vec<String> {
-    let mut shown: Vec<String> = Vec::new();
+    let mut display_names: Vec<String> = Vec::new();
     for (index, name) in names.iter().enumerate() {
         let mut name = plain(name, NAME_CHARS_MAX);
         // Distinguish names that are equal after truncation.
-        if !name.is_empty() && shown.contains(&name) {
+        if !name.is_empty() && display_names.contains(&name) {
             name = format!("{name} ({})", index + 1);
         }
-        shown.push(name);
+        display_names.push(name);
     }
-    shown
+    display_names
 }
 
 #[cfg(test)]

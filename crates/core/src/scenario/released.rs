@@ -6,7 +6,7 @@
 
 #![expect(deprecated, reason = "these are the released calls")]
 
-use super::json::{action_from_wire, action_to_wire, from_current, read_json, to_current};
+use super::json::{action_from_wire, action_to_wire, read_json, run_from_wire, run_to_wire};
 use super::link::LinkError;
 use super::run::{Chapter, Run, Start};
 use super::v1;
@@ -249,8 +249,8 @@ pub fn from_json(text: &str) -> Result<Record, InputError> {
 /// # Errors
 /// As with [`from_json`].
 #[deprecated(since = "1.6.0", note = "use `Run::read`")]
-pub fn read_scenario(what: &str, text: &str) -> Result<Record, InputError> {
-    Run::read(what, text)?.try_into()
+pub fn read_scenario(root_path: &str, text: &str) -> Result<Record, InputError> {
+    Run::read(root_path, text)?.try_into()
 }
 
 /// See [`Run::to_json`].
@@ -266,7 +266,7 @@ pub fn to_json(record: &Record) -> String {
 /// [`InputError`] if it is invalid.
 #[deprecated(since = "1.6.0", note = "use `Run::from_json`")]
 pub fn into_record(wire: v1::Scenario) -> Result<Record, InputError> {
-    from_current(wire.into())?.try_into()
+    run_from_wire(wire.into())?.try_into()
 }
 
 /// Converts a record to the types of version 1.1, which lack later options such as `pipelining`. [`to_json`] keeps all
@@ -274,7 +274,7 @@ pub fn into_record(wire: v1::Scenario) -> Result<Record, InputError> {
 #[must_use]
 #[deprecated(since = "1.6.0", note = "use `Run::to_json`")]
 pub fn to_wire(record: &Record) -> v1::Scenario {
-    to_current(&record.to_run()).into()
+    run_to_wire(&record.to_run()).into()
 }
 
 /// Reads a command. Whether its nodes exist is checked when it is applied.

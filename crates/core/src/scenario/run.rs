@@ -234,12 +234,12 @@ impl Run {
     /// is scheduled for its original time, and the others are dropped.
     #[must_use]
     pub fn under(&self, family: Family) -> Self {
-        let done = self.commands.iter().map(|placed| Plan { at_us: placed.at_us, command: placed.command });
-        let all = done.chain(self.plans.iter().copied()).filter(|plan| plan.command.suits_any_run());
-        let mut plans: Vec<_> = all.collect();
+        let performed = self.commands.iter().map(|placed| Plan { at_us: placed.at_us, command: placed.command });
+        let transferable = performed.chain(self.plans.iter().copied()).filter(|plan| plan.command.suits_any_run());
+        let mut plans: Vec<_> = transferable.collect();
         plans.sort_by_key(|plan| plan.at_us);
-        let is_other = self.protocol.family() != family;
-        let start = |start: &Start| Start { leader: start.leader.filter(|_| !is_other), ..start.clone() };
+        let changes_protocol = self.protocol.family() != family;
+        let start = |start: &Start| Start { leader: start.leader.filter(|_| !changes_protocol), ..start.clone() };
         Self {
             protocol: self.protocol.under(family),
             starts: self.starts.iter().map(start).collect(),

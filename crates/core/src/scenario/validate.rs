@@ -95,8 +95,8 @@ fn check_range(path: &str, value: u64, low: u64, high: u64) -> Result<(), InputE
     }
 }
 
-fn check_links(path: &str, c: &LinkConditions) -> Result<(), InputError> {
-    if c.latency_max_us < LATENCY_MAX_US_MIN {
+fn check_links(path: &str, conditions: &LinkConditions) -> Result<(), InputError> {
+    if conditions.latency_max_us < LATENCY_MAX_US_MIN {
         return Err(InputError::new(
             Code::Contradiction,
             format!("{path}.latency_max_us"),
@@ -105,32 +105,43 @@ fn check_links(path: &str, c: &LinkConditions) -> Result<(), InputError> {
             ),
         ));
     }
-    check_range(&format!("{path}.latency_max_us"), c.latency_max_us.into(), 0, LATENCY_US_MAX.into())?;
-    if c.latency_min_us > c.latency_max_us {
+    check_range(&format!("{path}.latency_max_us"), conditions.latency_max_us.into(), 0, LATENCY_US_MAX.into())?;
+    if conditions.latency_min_us > conditions.latency_max_us {
         return Err(InputError::new(
             Code::Contradiction,
             format!("{path}.latency_min_us"),
-            format!("the minimum latency ({} µs) is above the maximum ({} µs)", c.latency_min_us, c.latency_max_us),
+            format!(
+                "the minimum latency ({} µs) is above the maximum ({} µs)",
+                conditions.latency_min_us, conditions.latency_max_us
+            ),
         ));
     }
-    for (name, value) in [("loss_ppm", c.loss_ppm), ("duplicate_ppm", c.duplicate_ppm), ("reorder_ppm", c.reorder_ppm)]
-    {
+    for (name, value) in [
+        ("loss_ppm", conditions.loss_ppm),
+        ("duplicate_ppm", conditions.duplicate_ppm),
+        ("reorder_ppm", conditions.reorder_ppm),
+    ] {
         check_range(&format!("{path}.{name}"), value.into(), 0, PPM.into())?;
     }
     Ok(())
 }
 
-fn check_kraft(path: &str, k: &KRaftSettings) -> Result<(), InputError> {
+fn check_kraft(path: &str, settings: &KRaftSettings) -> Result<(), InputError> {
     for (name, value) in [
-        ("election_timeout_ms", k.election_timeout_ms),
-        ("fetch_timeout_ms", k.fetch_timeout_ms),
-        ("request_timeout_ms", k.request_timeout_ms),
-        ("retry_backoff_ms", k.retry_backoff_ms),
-        ("fetch_max_wait_ms", k.fetch_max_wait_ms),
+        ("election_timeout_ms", settings.election_timeout_ms),
+        ("fetch_timeout_ms", settings.fetch_timeout_ms),
+        ("request_timeout_ms", settings.request_timeout_ms),
+        ("retry_backoff_ms", settings.retry_backoff_ms),
+        ("fetch_max_wait_ms", settings.fetch_max_wait_ms),
     ] {
         check_range(&format!("{path}.{name}"), value.into(), 1, TIMEOUT_MS_MAX.into())?;
     }
-    check_range(&format!("{path}.election_backoff_max_ms"), k.election_backoff_max_ms.into(), 0, TIMEOUT_MS_MAX.into())
+    check_range(
+        &format!("{path}.election_backoff_max_ms"),
+        settings.election_backoff_max_ms.into(),
+        0,
+        TIMEOUT_MS_MAX.into(),
+    )
 }
 
 /// The range of clock rates: from a tenth to ten times the global rate.
@@ -147,14 +158,14 @@ const WRITE_INTERVAL_US_MIN: u32 = 1_000;
 /// # Errors
 /// [`InputError`] with the path of the first invalid field.
 pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(), InputError> {
-    let exists = |field: &str, id: ReplicaId| {
+    let check_node = |field: &str, id: ReplicaId| {
         if id.0 < replicas {
             Ok(())
         } else {
             Err(InputError::new(Code::NoSuch, format!("{path}.{field}"), format!("there is no node {id}")))
         }
     };
-    let client_exists = |field: &str, client: u8| {
+    let check_client = |field: &str, client: u8| {
         if client < CLIENTS_MAX {
             Ok(())
         } else {
@@ -166,13 +177,13 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
         }
     };
     // A link connects two replicas, or a client and a replica.
-    let end = |field: &str, id: ReplicaId| match client_number(id) {
-        Some(client) => client_exists(field, client),
-        None => exists(field, id),
+    let check_endpoint = |field: &str, id: ReplicaId| match client_number(id) {
+        Some(client) => check_client(field, client),
+        None => check_node(field, id),
     };
-    let link = |from: ReplicaId, to: ReplicaId| {
-        end("from", from)?;
-        end("to", to)?;
+    let check_link = |from: ReplicaId, to: ReplicaId| {
+        check_endpoint("from", from)?;
+        check_endpoint("to", to)?;
         if client_number(from).is_some() && client_number(to).is_some() {
             return Err(InputError::new(
                 Code::Contradiction,
@@ -183,15 +194,16 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
         Ok(())
     };
     let event = |event: &EventName| match event {
-        EventName::Task { replica, .. } => exists("replica", *replica),
+        EventName::Task { replica, .. } => check_node("replica", *replica),
         EventName::Timer { replica, timer, .. } => {
-            exists("replica", *replica)?;
-            timer.peer.map_or(Ok(()), |peer| exists("peer", peer))
+            check_node("replica", *replica)?;
+            timer.peer.map_or(Ok(()), |peer| check_node("peer", peer))
         }
-        EventName::Delivery { from, to, .. } => link(*from, *to),
-        EventName::Client { client, .. } => client_exists("client", *client),
+        EventName::Delivery { from, to, .. } => check_link(*from, *to),
+        EventName::Client { client, .. } => check_client("client", *client),
     };
-    let later = |field: &str, us: u32| check_range(&format!("{path}.{field}"), us.into(), 0, LATENCY_US_MAX.into());
+    let check_delay =
+        |field: &str, us: u32| check_range(&format!("{path}.{field}"), us.into(), 0, LATENCY_US_MAX.into());
     match command {
         Command::Crash { replica, .. }
         | Command::Restart { replica, .. }
@@ -200,26 +212,26 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
         | Command::Upgrade { replica }
         | Command::Pause { replica }
         | Command::Resume { replica }
-        | Command::Cancel { replica, .. } => exists("replica", *replica),
+        | Command::Cancel { replica, .. } => check_node("replica", *replica),
         Command::ChangeMembers { replica, who, .. } => {
-            exists("replica", *replica)?;
-            who.iter().try_for_each(|id| exists("who", id))
+            check_node("replica", *replica)?;
+            who.iter().try_for_each(|id| check_node("who", id))
         }
         Command::Transfer { replica, to } => {
-            exists("replica", *replica)?;
-            to.map_or(Ok(()), |to| exists("to", to))
+            check_node("replica", *replica)?;
+            to.map_or(Ok(()), |to| check_node("to", to))
         }
-        Command::Ask { replica, .. } => exists("replica", *replica),
+        Command::Ask { replica, .. } => check_node("replica", *replica),
         Command::Append { replica, count, .. } => {
-            exists("replica", *replica)?;
+            check_node("replica", *replica)?;
             check_range(&format!("{path}.count"), (*count).into(), 1, BATCH_ENTRIES as u64)
         }
         Command::Shutdown { replica, timeout_ms } => {
-            exists("replica", *replica)?;
+            check_node("replica", *replica)?;
             check_range(&format!("{path}.timeout_ms"), (*timeout_ms).into(), 0, TIMEOUT_MS_MAX.into())
         }
         Command::SetClock { replica, rate_ppm } => {
-            exists("replica", *replica)?;
+            check_node("replica", *replica)?;
             check_range(&format!("{path}.rate_ppm"), (*rate_ppm).into(), RATE_PPM_MIN.into(), RATE_PPM_MAX.into())
         }
         Command::RunNow { event: name } => event(name),
@@ -232,43 +244,45 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
                     "only timers can be postponed",
                 ));
             }
-            later("by_us", *by_us)
+            check_delay("by_us", *by_us)
         }
-        Command::SpaceTimers { apart_us } => later("apart_us", *apart_us),
+        Command::SpaceTimers { apart_us } => check_delay("apart_us", *apart_us),
         Command::Drop { from, to, .. } | Command::SetHeld { from, to, .. } | Command::SetCut { from, to, .. } => {
-            link(*from, *to)
+            check_link(*from, *to)
         }
         Command::Delay { from, to, by_us, .. } => {
-            link(*from, *to)?;
-            later("by_us", *by_us)
+            check_link(*from, *to)?;
+            check_delay("by_us", *by_us)
         }
         Command::Swap { one: (from, to, ..), other: (other_from, other_to, ..) } => {
-            link(*from, *to)?;
-            link(*other_from, *other_to)
+            check_link(*from, *to)?;
+            check_link(*other_from, *other_to)
         }
         Command::Duplicate { from, to, after_us, .. } => {
-            link(*from, *to)?;
-            later("after_us", *after_us)
+            check_link(*from, *to)?;
+            check_delay("after_us", *after_us)
         }
         Command::Partition { groups } => {
-            groups.apart().try_for_each(|(id, _)| end("groups", id))?;
+            groups.apart().try_for_each(|(id, _)| check_endpoint("groups", id))?;
             check_range(&format!("{path}.groups"), groups.last().into(), 0, GROUPS_MAX)
         }
         Command::Heal | Command::NumberEntries => Ok(()),
-        Command::SetTimeout { replica, after_us } => exists("replica", *replica).and(later("after_us", *after_us)),
-        Command::Edit { replica, edit: StateEdit::Progress { follower, .. } } => {
-            exists("replica", *replica).and(exists("follower", *follower))
+        Command::SetTimeout { replica, after_us } => {
+            check_node("replica", *replica).and(check_delay("after_us", *after_us))
         }
-        Command::Edit { replica, .. } => exists("replica", *replica),
+        Command::Edit { replica, edit: StateEdit::Progress { follower, .. } } => {
+            check_node("replica", *replica).and(check_node("follower", *follower))
+        }
+        Command::Edit { replica, .. } => check_node("replica", *replica),
         Command::AddClient { options } => {
             let path = format!("{path}.options");
             check_range(&format!("{path}.timeout_ms"), options.timeout_ms.into(), 1, TIMEOUT_MS_MAX.into())?;
             check_range(&format!("{path}.backoff_ms"), options.backoff_ms.into(), 1, TIMEOUT_MS_MAX.into())?;
             check_range(&format!("{path}.attempts"), options.attempts.into(), 1, 100)
         }
-        Command::ClientRequest { client, .. } | Command::ClientRead { client, .. } => client_exists("client", *client),
+        Command::ClientRequest { client, .. } | Command::ClientRead { client, .. } => check_client("client", *client),
         Command::SetRate { client, every_us } => {
-            client_exists("client", *client)?;
+            check_client("client", *client)?;
             if *every_us == 0 {
                 return Ok(());
             }
@@ -279,27 +293,27 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
                 LATENCY_US_MAX.into(),
             )
         }
-        Command::SetLink { link: on, conditions } => {
-            if let Some((from, to)) = on {
-                link(*from, *to)?;
+        Command::SetLink { link: endpoints, conditions } => {
+            if let Some((from, to)) = endpoints {
+                check_link(*from, *to)?;
             }
             check_links(&format!("{path}.conditions"), conditions)
         }
     }
 }
 
-fn check_classic(path: &str, c: &ClassicSettings) -> Result<(), InputError> {
-    for (name, value) in [("election_min_ms", c.election_min_ms), ("heartbeat_ms", c.heartbeat_ms)] {
+fn check_classic(path: &str, settings: &ClassicSettings) -> Result<(), InputError> {
+    for (name, value) in [("election_min_ms", settings.election_min_ms), ("heartbeat_ms", settings.heartbeat_ms)] {
         check_range(&format!("{path}.{name}"), value.into(), 1, TIMEOUT_MS_MAX.into())?;
     }
-    let (min_ms, max_ms) = (c.election_min_ms, c.election_max_ms);
+    let (min_ms, max_ms) = (settings.election_min_ms, settings.election_max_ms);
     check_range(&format!("{path}.election_max_ms"), max_ms.into(), min_ms.into(), TIMEOUT_MS_MAX.into())?;
-    check_range(&format!("{path}.batch"), c.batch.into(), 1, BATCH_ENTRIES as u64)?;
-    check_range(&format!("{path}.snapshot_chunks"), c.snapshot_chunks.into(), 1, 16)?;
-    check_range(&format!("{path}.catch_up_rounds"), c.catch_up_rounds.into(), 1, 100)?;
-    check_range(&format!("{path}.lease_drift_percent"), c.lease_drift_percent.into(), 0, 100)?;
-    check_range(&format!("{path}.sessions_max"), c.sessions_max.into(), 1, 100)?;
-    if c.reads == Reads::Lease && !c.rules.check_quorum {
+    check_range(&format!("{path}.batch"), settings.batch.into(), 1, BATCH_ENTRIES as u64)?;
+    check_range(&format!("{path}.snapshot_chunks"), settings.snapshot_chunks.into(), 1, 16)?;
+    check_range(&format!("{path}.catch_up_rounds"), settings.catch_up_rounds.into(), 1, 100)?;
+    check_range(&format!("{path}.lease_drift_percent"), settings.lease_drift_percent.into(), 0, 100)?;
+    check_range(&format!("{path}.sessions_max"), settings.sessions_max.into(), 1, 100)?;
+    if settings.reads == Reads::Lease && !settings.rules.check_quorum {
         return Err(InputError::new(
             Code::Contradiction,
             format!("{path}.reads"),
@@ -311,8 +325,8 @@ fn check_classic(path: &str, c: &ClassicSettings) -> Result<(), InputError> {
 
 /// Checks that the variants and the quorum sizes are compatible with each other and with the other settings.
 fn check_variants(raft: &ClassicSettings, replicas: u8) -> Result<(), InputError> {
-    let conflict = |field: &str, says: String| {
-        Err(InputError::new(Code::Contradiction, format!("protocol.classic.{field}"), says))
+    let conflict = |field: &str, message: String| {
+        Err(InputError::new(Code::Contradiction, format!("protocol.classic.{field}"), message))
     };
     for variant in raft.off.variants() {
         let rule = variant.standard_rule();
@@ -323,11 +337,11 @@ fn check_variants(raft: &ClassicSettings, replicas: u8) -> Result<(), InputError
             return conflict("variants", format!("{} and {other} change the same rule", variant.name()));
         }
         if raft.reads == Reads::Lease && !variant.supports_leases() {
-            let says = format!(
+            let message = format!(
                 "lease reads are not supported with {}, because a follower can time out during the lease",
                 variant.name()
             );
-            return conflict("variants", says);
+            return conflict("variants", message);
         }
     }
     let Some(quorum) = raft.off.quorum() else { return Ok(()) };
@@ -345,11 +359,11 @@ fn check_variants(raft: &ClassicSettings, replicas: u8) -> Result<(), InputError
     Ok(())
 }
 
-fn check_protocol(record: &Run) -> Result<(), InputError> {
-    match &record.protocol {
+fn check_protocol(run: &Run) -> Result<(), InputError> {
+    match &run.protocol {
         ProtocolSettings::KRaft(kraft) => {
             check_kraft("protocol.kraft", kraft)?;
-            if kraft.voters(record.replicas).all().is_empty() {
+            if kraft.voters(run.replicas).all().is_empty() {
                 return Err(InputError::new(
                     Code::Contradiction,
                     "protocol.kraft.observers",
@@ -357,7 +371,7 @@ fn check_protocol(record: &Run) -> Result<(), InputError> {
                 ));
             }
             for (field, nodes) in [("observers", kraft.observers), ("moved", kraft.moved)] {
-                if let Some(id) = nodes.without(ReplicaSet::first(record.replicas)).iter().next() {
+                if let Some(id) = nodes.without(ReplicaSet::first(run.replicas)).iter().next() {
                     let path = format!("protocol.kraft.{field}");
                     return Err(InputError::new(Code::NoSuch, path, format!("there is no node {id}")));
                 }
@@ -365,17 +379,17 @@ fn check_protocol(record: &Run) -> Result<(), InputError> {
         }
         ProtocolSettings::Classic(classic) => {
             check_classic("protocol.classic", classic)?;
-            check_variants(classic, record.replicas)?;
-            let everybody = ReplicaSet::first(record.replicas);
-            if let Some(id) = classic.newcomers.without(everybody).iter().next() {
-                let says = format!("there is no node {id}");
-                return Err(InputError::new(Code::NoSuch, "protocol.classic.newcomers", says));
+            check_variants(classic, run.replicas)?;
+            let all_nodes = ReplicaSet::first(run.replicas);
+            if let Some(id) = classic.newcomers.without(all_nodes).iter().next() {
+                let message = format!("there is no node {id}");
+                return Err(InputError::new(Code::NoSuch, "protocol.classic.newcomers", message));
             }
-            if everybody.without(classic.newcomers).is_empty() {
-                let says = "the initial configuration needs at least one node";
-                return Err(InputError::new(Code::Contradiction, "protocol.classic.newcomers", says));
+            if all_nodes.without(classic.newcomers).is_empty() {
+                let message = "the initial configuration needs at least one node";
+                return Err(InputError::new(Code::Contradiction, "protocol.classic.newcomers", message));
             }
-            if let Some(index) = record.starts.iter().position(|start| start.leader.is_some()) {
+            if let Some(index) = run.starts.iter().position(|start| start.leader.is_some()) {
                 return Err(InputError::new(
                     Code::Contradiction,
                     format!("starts[{index}].leader"),
@@ -388,15 +402,15 @@ fn check_protocol(record: &Run) -> Result<(), InputError> {
 }
 
 /// Checks the node names. They may contain any characters, because they are sanitised for display.
-fn check_names(record: &Run) -> Result<(), InputError> {
-    if record.names.is_empty() {
+fn check_names(run: &Run) -> Result<(), InputError> {
+    if run.names.is_empty() {
         return Ok(());
     }
-    if record.names.len() != usize::from(record.replicas) {
-        let says = format!("there are {} items for {} nodes", record.names.len(), record.replicas);
-        return Err(InputError::new(Code::Contradiction, "names", says));
+    if run.names.len() != usize::from(run.replicas) {
+        let message = format!("there are {} items for {} nodes", run.names.len(), run.replicas);
+        return Err(InputError::new(Code::Contradiction, "names", message));
     }
-    for (index, name) in record.names.iter().enumerate() {
+    for (index, name) in run.names.iter().enumerate() {
         let path = || format!("names[{index}]");
         check_text(&path(), name)?;
         if name.trim() != name {
@@ -409,7 +423,7 @@ fn check_names(record: &Run) -> Result<(), InputError> {
                 "a numeric name could be confused with another node",
             ));
         }
-        if !name.is_empty() && record.names[..index].contains(name) {
+        if !name.is_empty() && run.names[..index].contains(name) {
             return Err(InputError::new(Code::Contradiction, path(), "two nodes have this name"));
         }
     }
@@ -423,15 +437,15 @@ fn check_text(path: &str, text: &str) -> Result<(), InputError> {
     Ok(())
 }
 
-fn check_chapters(record: &Run) -> Result<(), InputError> {
-    if record.chapters.len() > CHAPTERS_MAX {
+fn check_chapters(run: &Run) -> Result<(), InputError> {
+    if run.chapters.len() > CHAPTERS_MAX {
         return Err(InputError::new(Code::TooMuch, "chapters", format!("there are more than {CHAPTERS_MAX} chapters")));
     }
-    let mut before = 0;
-    for (index, chapter) in record.chapters.iter().enumerate() {
+    let mut previous_position = 0;
+    for (index, chapter) in run.chapters.iter().enumerate() {
         let path = format!("chapters[{index}]");
-        check_range(&format!("{path}.position"), chapter.position, before, POSITION_MAX)?;
-        before = chapter.position;
+        check_range(&format!("{path}.position"), chapter.position, previous_position, POSITION_MAX)?;
+        previous_position = chapter.position;
         check_text(&format!("{path}.text"), &chapter.text)?;
         if chapter.choices.len() == 1 {
             return Err(InputError::new(
@@ -440,8 +454,8 @@ fn check_chapters(record: &Run) -> Result<(), InputError> {
                 "a question needs at least two choices",
             ));
         }
-        for (place, choice) in chapter.choices.iter().enumerate() {
-            check_text(&format!("{path}.choices[{place}]"), choice)?;
+        for (choice_index, choice) in chapter.choices.iter().enumerate() {
+            check_text(&format!("{path}.choices[{choice_index}]"), choice)?;
         }
         if chapter.right.is_some_and(|right| usize::from(right) >= chapter.choices.len()) {
             return Err(InputError::new(Code::NoSuch, format!("{path}.right"), "there is no such choice"));
@@ -451,70 +465,71 @@ fn check_chapters(record: &Run) -> Result<(), InputError> {
 }
 
 /// Checks each initial state on its own, and then the states against each other.
-fn check_starts(record: &Run) -> Result<(), InputError> {
-    let voters = record.protocol.voters(record.replicas);
-    if record.starts.is_empty() {
+fn check_starts(run: &Run) -> Result<(), InputError> {
+    let voters = run.protocol.voters(run.replicas);
+    if run.starts.is_empty() {
         return Ok(());
     }
-    if record.starts.len() != usize::from(record.replicas) {
-        let says = format!("there are {} items for {} nodes", record.starts.len(), record.replicas);
-        return Err(InputError::new(Code::Contradiction, "starts", says));
+    if run.starts.len() != usize::from(run.replicas) {
+        let message = format!("there are {} items for {} nodes", run.starts.len(), run.replicas);
+        return Err(InputError::new(Code::Contradiction, "starts", message));
     }
-    for (id, start) in (0..record.replicas).map(ReplicaId).zip(&record.starts) {
-        check_start(&format!("starts[{}]", id.0), id, start, record.replicas, voters)?;
+    for (id, start) in (0..run.replicas).map(ReplicaId).zip(&run.starts) {
+        check_start(&format!("starts[{}]", id.0), id, start, run.replicas, voters)?;
     }
     // Election Safety: an epoch has at most one leader.
     let mut leaders: Vec<(u32, ReplicaId)> = Vec::new();
-    for (index, start) in record.starts.iter().enumerate() {
+    for (index, start) in run.starts.iter().enumerate() {
         let Some(leader) = start.leader else { continue };
         match leaders.iter().find(|&&(epoch, _)| epoch == start.epoch) {
             Some(&(_, other)) if other != leader => {
-                let says = format!("node {other} leads epoch {} according to another node", start.epoch);
-                return Err(InputError::new(Code::Contradiction, format!("starts[{index}].leader"), says));
+                let message = format!("node {other} leads epoch {} according to another node", start.epoch);
+                return Err(InputError::new(Code::Contradiction, format!("starts[{index}].leader"), message));
             }
             Some(_) => {}
             None => leaders.push((start.epoch, leader)),
         }
     }
     // Log Matching: logs with the same epoch at an offset are identical up to that offset.
-    for (index, start) in record.starts.iter().enumerate() {
-        for (other, theirs) in record.starts[..index].iter().enumerate() {
+    for (index, start) in run.starts.iter().enumerate() {
+        for (other, theirs) in run.starts[..index].iter().enumerate() {
             let last = start.log.iter().zip(&theirs.log).rposition(|(one, other)| one == other);
             let shared = last.map_or(0, |last| last + 1);
             if start.log[..shared] != theirs.log[..shared] {
-                let says = format!(
+                let message = format!(
                     "this log matches the log of node {} at position {shared} but differs earlier, which violates Log Matching",
                     other + 1
                 );
-                return Err(InputError::new(Code::Contradiction, format!("starts[{index}].log"), says));
+                return Err(InputError::new(Code::Contradiction, format!("starts[{index}].log"), message));
             }
         }
     }
     // All nodes agree on the committed records, and a majority stores them.
-    let furthest = record.starts.iter().max_by_key(|start| start.high_watermark);
+    let furthest = run.starts.iter().max_by_key(|start| start.high_watermark);
     let Some((committed, source)) = furthest.and_then(|start| Some((start.high_watermark?, start))) else {
         return Ok(());
     };
     let prefix =
         |start: &Start, end: u64| usize::try_from(end).ok().and_then(|end| start.log.get(..end).map(<[u32]>::to_vec));
-    for (index, start) in record.starts.iter().enumerate() {
+    for (index, start) in run.starts.iter().enumerate() {
         let known = start.high_watermark.unwrap_or(0);
         if prefix(start, known) != prefix(source, known) {
-            let says = format!("this log conflicts with a log that is committed up to {committed}");
-            return Err(InputError::new(Code::Contradiction, format!("starts[{index}].high_watermark"), says));
+            let message = format!("this log conflicts with a log that is committed up to {committed}");
+            return Err(InputError::new(Code::Contradiction, format!("starts[{index}].high_watermark"), message));
         }
     }
-    let holds = |id: &ReplicaId| prefix(&record.starts[id.index()], committed) == prefix(source, committed);
-    if !record.protocol.committers(voters).is_majority(voters.all().iter().filter(holds).collect()) {
-        let index = record.starts.iter().position(|start| start == source).unwrap_or(0);
-        let says = format!("no majority of the voters holds the records below {committed}");
-        return Err(InputError::new(Code::Contradiction, format!("starts[{index}].high_watermark"), says));
+    let holds = |id: &ReplicaId| prefix(&run.starts[id.index()], committed) == prefix(source, committed);
+    if !run.protocol.committers(voters).is_majority(voters.all().iter().filter(holds).collect()) {
+        let index = run.starts.iter().position(|start| start == source).unwrap_or(0);
+        let message = format!("no majority of the voters holds the records below {committed}");
+        return Err(InputError::new(Code::Contradiction, format!("starts[{index}].high_watermark"), message));
     }
     Ok(())
 }
 
 fn check_start(path: &str, id: ReplicaId, start: &Start, replicas: u8, voters: Voters) -> Result<(), InputError> {
-    let error = |field: &str, says: String| Err(InputError::new(Code::Contradiction, format!("{path}.{field}"), says));
+    let error =
+        |field: &str, message: String| Err(InputError::new(Code::Contradiction, format!("{path}.{field}"), message));
     if start.log.len() as u64 > START_RECORDS_MAX {
         return error("log", format!("there are more than {START_RECORDS_MAX} records"));
     }
@@ -569,8 +584,8 @@ fn check_durations(path: &str, durations: Durations) -> Result<(), InputError> {
 pub fn validate_action(path: &str, action: &Action, replicas: u8) -> Result<(), InputError> {
     let replica = action.place();
     if action.as_command().is_none() && replica.0 >= replicas {
-        let says = format!("there is no node {replica}");
-        return Err(InputError::new(Code::NoSuch, format!("{path}.replica"), says));
+        let message = format!("there is no node {replica}");
+        return Err(InputError::new(Code::NoSuch, format!("{path}.replica"), message));
     }
     match action {
         Action::Command(command) => validate_command(path, command, replicas),
@@ -596,27 +611,27 @@ impl Run {
     }
 }
 
-fn check_run(record: &Run) -> Result<(), InputError> {
-    check_text("title", &record.title)?;
-    check_range("replicas", record.replicas.into(), 1, REPLICAS_MAX.into())?;
-    check_links("links", &record.links)?;
-    let age_ms = record.client.poll_state_max_age_ms;
+fn check_run(run: &Run) -> Result<(), InputError> {
+    check_text("title", &run.title)?;
+    check_range("replicas", run.replicas.into(), 1, REPLICAS_MAX.into())?;
+    check_links("links", &run.links)?;
+    let age_ms = run.client.poll_state_max_age_ms;
     check_range("raft_client.poll_state_max_age_ms", age_ms.into(), 0, TIMEOUT_MS_MAX.into())?;
-    check_duration("disk.sync_interval_us", record.extensions.disk.sync_interval_us)?;
-    check_durations("disk", record.extensions.disk.durations)?;
-    check_range("reserve_nodes", record.extensions.reserve_nodes.into(), 0, (REPLICAS_MAX - 1).into())?;
-    let capacity = record.extensions.capacity(record.replicas);
-    check_names(record)?;
-    check_protocol(record)?;
-    check_starts(record)?;
-    check_range("view.position", record.position, 0, POSITION_MAX)?;
-    check_range("view.playhead_us", record.playhead_us, 0, AT_US_MAX)?;
-    check_range("view.tasks", record.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
-    if record.commands.len() > COMMANDS_MAX {
+    check_duration("disk.sync_interval_us", run.extensions.disk.sync_interval_us)?;
+    check_durations("disk", run.extensions.disk.durations)?;
+    check_range("reserve_nodes", run.extensions.reserve_nodes.into(), 0, (REPLICAS_MAX - 1).into())?;
+    let capacity = run.extensions.capacity(run.replicas);
+    check_names(run)?;
+    check_protocol(run)?;
+    check_starts(run)?;
+    check_range("view.position", run.position, 0, POSITION_MAX)?;
+    check_range("view.playhead_us", run.playhead_us, 0, AT_US_MAX)?;
+    check_range("view.tasks", run.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
+    if run.commands.len() > COMMANDS_MAX {
         return Err(InputError::new(Code::TooMuch, "commands", format!("there are more than {COMMANDS_MAX} items")));
     }
     let (mut earliest_step, mut earliest_us) = (0, 0);
-    for (index, placed) in record.commands.iter().enumerate() {
+    for (index, placed) in run.commands.iter().enumerate() {
         let path = format!("commands[{index}]");
         if placed.step < earliest_step || placed.at_us < earliest_us {
             return Err(InputError::new(Code::Contradiction, path, "commands must be in chronological order"));
@@ -627,11 +642,11 @@ fn check_run(record: &Run) -> Result<(), InputError> {
         (earliest_step, earliest_us) = (placed.step + 1, placed.at_us);
         validate_action(&format!("{path}.command"), &placed.command, capacity)?;
     }
-    if record.plans.len() > COMMANDS_MAX {
+    if run.plans.len() > COMMANDS_MAX {
         return Err(InputError::new(Code::TooMuch, "plans", format!("there are more than {COMMANDS_MAX} items")));
     }
-    check_chapters(record)?;
-    for (index, plan) in record.plans.iter().enumerate() {
+    check_chapters(run)?;
+    for (index, plan) in run.plans.iter().enumerate() {
         let path = format!("plans[{index}]");
         check_range(&format!("{path}.at_us"), plan.at_us, 0, AT_US_MAX)?;
         validate_action(&format!("{path}.command"), &plan.command, capacity)?;

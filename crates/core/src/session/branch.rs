@@ -12,7 +12,7 @@ pub const BRANCHES_MAX: usize = 50;
 /// How many edits can be undone.
 pub(super) const UNDO_MAX: usize = 50;
 /// The maximum length of a branch name, in bytes.
-pub(super) const NAME_MAX: usize = 80;
+pub(super) const NAME_BYTES_MAX: usize = 80;
 
 /// The reason why an edit was rejected. The session is unchanged.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -53,7 +53,7 @@ pub(super) struct BranchHeader {
 /// A stored branch, with the time that was displayed when the user left it.
 #[derive(Clone, Debug)]
 pub(super) struct Branch {
-    pub(super) head: BranchHeader,
+    pub(super) header: BranchHeader,
     pub(super) history: History,
     pub(super) playhead_us: u64,
 }
@@ -77,7 +77,7 @@ pub enum Edit {
 impl Edit {
     /// Describes an action as an edit. `variant` is [`Edit::Act`] if the action was performed, and [`Edit::Plan`] if it
     /// was scheduled or cancelled.
-    pub(super) fn of(action: Action, variant: fn(Command) -> Self) -> Self {
+    pub(super) fn from_action(action: Action, variant: fn(Command) -> Self) -> Self {
         action.as_command().map_or(Self::Search, variant)
     }
 }
@@ -94,8 +94,8 @@ impl Fork<Action> {
 pub(super) struct UndoState {
     pub(super) edit: Edit,
     /// The branch that was current.
-    pub(super) line: Rc<Branch>,
-    pub(super) others: Vec<Rc<Branch>>,
+    pub(super) branch: Rc<Branch>,
+    pub(super) other_branches: Vec<Rc<Branch>>,
 }
 
 /// A summary of a branch, for display.

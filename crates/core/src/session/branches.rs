@@ -10,7 +10,7 @@
 
 use super::Session;
 use super::branch::{
-    ActError, BRANCHES_MAX, Branch, BranchHeader, BranchView, Edit, Fork, NAME_MAX, UNDO_MAX, UndoState,
+    ActError, BRANCHES_MAX, Branch, BranchHeader, BranchView, Edit, Fork, NAME_BYTES_MAX, UNDO_MAX, UndoState,
 };
 use crate::scenario::{AT_US_MAX, COMMANDS_MAX, Code, InputError, POSITION_MAX, validate_action};
 use crate::sim::{Action, Command, History, Placed, Plan};
@@ -32,31 +32,34 @@ impl Session {
 
     /// Discards all other branches, and the undo and redo history.
     pub fn forget_others(&mut self) {
-        self.others.clear();
+        self.other_branches.clear();
         self.undo.clear();
         self.redo.clear();
     }
 
     fn current_branch_state(&self) -> Branch {
-        Branch { head: self.head.clone(), history: self.history.clone(), playhead_us: self.playhead_us }
+        Branch { header: self.header.clone(), history: self.history.clone(), playhead_us: self.playhead_us }
     }
 
     /// Pushes the state before an edit onto the undo stack, and clears the redo stack.
-    fn push_undo(&mut self, edit: Edit, line: Rc<Branch>) {
+    fn push_undo(&mut self, edit: Edit, branch: Rc<Branch>) {
         self.redo.clear();
         if self.undo.len() == UNDO_MAX {
             self.undo.remove(0);
         }
-        self.undo.push(UndoState { edit, line, others: self.others.clone() });
+        self.undo.push(UndoState { edit, branch, other_branches: self.other_branches.clone() });
     }
 
     /// Stores the current branch as it was before `action`, and continues under a new id.
-    fn fork(&mut self, line: Rc<Branch>, step: u64, at_us: u64, command: Action) {
-        let from = self.head.id;
-        self.others.insert(self.others.partition_point(|branch| branch.head.id < from), line);
-        self.head =
-            BranchHeader { id: self.branched, name: String::new(), fork: Some(Fork { from, step, at_us, command }) };
-        self.branched += 1;
+    fn start_branch(&mut self, branch: Rc<Branch>, step: u64, at_us: u64, action: Action) {
+        let from = self.header.id;
+        self.other_branches.insert(self.other_branches.partition_point(|branch| branch.header.id < from), branch);
+        self.header = BranchHeader {
+            id: self.next_branch_id,
+            name: String::new(),
+            fork: Some(Fork { from, step, at_us, command: action }),
+        };
+        self.next_branch_id += 1;
     }
 
     /// [Performs](Self::perform) a command.
@@ -72,19 +75,19 @@ impl Session {
     ///
     /// # Errors
     /// [`ActError`] if the action is impossible. The session is then unchanged.
-    pub fn perform(&mut self, command: Action) -> Result<(), ActError> {
-        validate_action("command", &command, self.sim().capacity())?;
-        let forks = self.has_future();
-        if forks && self.others.len() + 1 >= BRANCHES_MAX {
+    pub fn perform(&mut self, action: Action) -> Result<(), ActError> {
+        validate_action("command", &action, self.sim().capacity())?;
+        let starts_branch = self.has_future();
+        if starts_branch && self.other_branches.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
         }
         let (step, at_us) = (self.position(), self.playhead_us);
-        let line = Rc::new(self.current_branch_state());
+        let branch = Rc::new(self.current_branch_state());
         let before = Arc::new(self.sim().clone());
-        self.perform_without_undo(command)?;
-        self.push_undo(Edit::of(command, Edit::Act), Rc::clone(&line));
-        if forks {
-            self.fork(line, step, at_us, command);
+        self.perform_without_undo(action)?;
+        self.push_undo(Edit::from_action(action, Edit::Act), Rc::clone(&branch));
+        if starts_branch {
+            self.start_branch(branch, step, at_us, action);
         }
         self.before = Some(before);
         Ok(())
@@ -130,15 +133,16 @@ impl Session {
     /// Adds the continuation of a [detached](Self::detached) copy as a new branch, and stays at this moment in it.
     #[doc(hidden)]
     pub fn graft(&mut self, continuation: Self, name: String) -> Result<(), ActError> {
-        if self.others.len() + 1 >= BRANCHES_MAX {
+        if self.other_branches.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
         }
-        let (step, at_us, line) = (self.position(), self.playhead_us, Rc::new(self.current_branch_state()));
-        let first = continuation.actions().iter().find(|placed| placed.step >= step).map(|placed| placed.command);
-        self.push_undo(Edit::Search, Rc::clone(&line));
+        let (step, at_us, branch) = (self.position(), self.playhead_us, Rc::new(self.current_branch_state()));
+        let first_action =
+            continuation.actions().iter().find(|placed| placed.step >= step).map(|placed| placed.command);
+        self.push_undo(Edit::Search, Rc::clone(&branch));
         // `Heal` is only a placeholder: without a first action, the fork is cleared again.
-        self.fork(line, step, at_us, first.unwrap_or(Command::Heal.into()));
-        (self.head.name, self.head.fork) = (name, first.and(self.head.fork));
+        self.start_branch(branch, step, at_us, first_action.unwrap_or(Command::Heal.into()));
+        (self.header.name, self.header.fork) = (name, first_action.and(self.header.fork));
         self.history = continuation.history;
         self.recent.truncate_after(step);
         self.seek(step);
@@ -168,15 +172,15 @@ impl Session {
 
     /// Adds an undo entry that returns to this moment.
     pub fn mark_place(&mut self) {
-        let line = Rc::new(self.current_branch_state());
-        self.push_undo(Edit::Search, line);
+        let branch = Rc::new(self.current_branch_state());
+        self.push_undo(Edit::Search, branch);
     }
 
     /// Returns to the [marked place](Self::mark_place), if that is the last edit, and forgets the steps since then.
     #[doc(hidden)]
     pub fn return_to_marked_place(&mut self) {
-        if let Some(kept) = self.undo.pop_if(|kept| matches!(kept.edit, Edit::Search)) {
-            self.restore(kept);
+        if let Some(undo_state) = self.undo.pop_if(|undo_state| matches!(undo_state.edit, Edit::Search)) {
+            self.restore(undo_state);
         }
     }
 
@@ -184,18 +188,18 @@ impl Session {
     ///
     /// # Errors
     /// [`ActError`] if one of them is impossible. The session is then unchanged.
-    pub fn perform_all(&mut self, commands: &[Action]) -> Result<(), ActError> {
-        let Some((&first, rest)) = commands.split_first() else { return Ok(()) };
+    pub fn perform_all(&mut self, actions: &[Action]) -> Result<(), ActError> {
+        let Some((&first, rest)) = actions.split_first() else { return Ok(()) };
         self.transaction(|session| {
             session.perform(first)?;
-            for &command in rest {
-                validate_action("command", &command, session.sim().capacity())?;
+            for &action in rest {
+                validate_action("command", &action, session.sim().capacity())?;
                 let before = Arc::new(session.sim().clone());
-                session.perform_without_undo(command)?;
+                session.perform_without_undo(action)?;
                 session.before = Some(before);
             }
-            if let (Some(kept), Some(&last)) = (session.undo.last_mut(), rest.last()) {
-                kept.edit = Edit::of(last, Edit::Act);
+            if let (Some(undo_state), Some(&last)) = (session.undo.last_mut(), rest.last()) {
+                undo_state.edit = Edit::from_action(last, Edit::Act);
             }
             Ok(())
         })
@@ -215,20 +219,20 @@ impl Session {
         }
         // Reject the current instant too, because on replay the action would run before events that have already
         // happened.
-        let is_over = plan.at_us < self.playhead_us || (self.position() > 0 && plan.at_us <= self.sim().now_us());
-        if is_over || self.is_open() {
+        let is_past = plan.at_us < self.playhead_us || (self.position() > 0 && plan.at_us <= self.sim().now_us());
+        if is_past || self.is_open() {
             return Err(InputError::new(Code::Contradiction, "at", "that time is in the past").into());
         }
-        let forks = self.history.end() > self.position();
-        if forks && self.others.len() + 1 >= BRANCHES_MAX {
+        let starts_branch = self.history.end() > self.position();
+        if starts_branch && self.other_branches.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
         }
-        let line = Rc::new(self.current_branch_state());
+        let branch = Rc::new(self.current_branch_state());
         self.history.schedule(plan);
-        self.push_undo(Edit::of(plan.command, Edit::Plan), Rc::clone(&line));
-        if forks {
+        self.push_undo(Edit::from_action(plan.command, Edit::Plan), Rc::clone(&branch));
+        if starts_branch {
             let (step, at_us) = (self.position(), self.playhead_us);
-            self.fork(line, step, at_us, plan.command);
+            self.start_branch(branch, step, at_us, plan.command);
         }
         self.recent.truncate_after(self.begun());
         Ok(())
@@ -236,39 +240,39 @@ impl Session {
 
     /// Cancels a scheduled action.
     pub fn unschedule(&mut self, plan: Plan<Action>) {
-        let line = Rc::new(self.current_branch_state());
-        self.push_undo(Edit::of(plan.command, Edit::Plan), line);
+        let branch = Rc::new(self.current_branch_state());
+        self.push_undo(Edit::from_action(plan.command, Edit::Plan), branch);
         self.history.unschedule(plan);
     }
 
     /// The edit that can be undone next.
     #[must_use]
     pub fn to_undo(&self) -> Option<&Edit> {
-        self.undo.last().map(|kept| &kept.edit)
+        self.undo.last().map(|undo_state| &undo_state.edit)
     }
 
     /// The edit that can be redone next.
     #[must_use]
     pub fn to_redo(&self) -> Option<&Edit> {
-        self.redo.last().map(|kept| &kept.edit)
+        self.redo.last().map(|undo_state| &undo_state.edit)
     }
 
     /// Restores a saved state, and returns the state that it replaces.
-    fn restore(&mut self, kept: UndoState) -> UndoState {
-        let UndoState { edit, line, others } = kept;
-        let here = UndoState {
+    fn restore(&mut self, undo_state: UndoState) -> UndoState {
+        let UndoState { edit, branch, other_branches } = undo_state;
+        let replaced = UndoState {
             edit,
-            line: Rc::new(self.current_branch_state()),
-            others: std::mem::replace(&mut self.others, others),
+            branch: Rc::new(self.current_branch_state()),
+            other_branches: std::mem::replace(&mut self.other_branches, other_branches),
         };
-        self.load_branch(&line);
-        here
+        self.load_branch(&branch);
+        replaced
     }
 
-    fn load_branch(&mut self, line: &Branch) {
-        self.head = line.head.clone();
-        self.history = line.history.clone();
-        self.playhead_us = line.playhead_us;
+    fn load_branch(&mut self, branch: &Branch) {
+        self.header = branch.header.clone();
+        self.history = branch.history.clone();
+        self.playhead_us = branch.playhead_us;
         let at_us = self.playhead_us;
         self.look_back();
         self.set_playhead(at_us);
@@ -276,17 +280,17 @@ impl Session {
 
     /// Undoes the last edit; false if there is none.
     pub fn undo(&mut self) -> bool {
-        let Some(kept) = self.undo.pop() else { return false };
-        let here = self.restore(kept);
-        self.redo.push(here);
+        let Some(undo_state) = self.undo.pop() else { return false };
+        let replaced = self.restore(undo_state);
+        self.redo.push(replaced);
         true
     }
 
     /// Redoes the edit that was undone last; false if there is none.
     pub fn redo(&mut self) -> bool {
-        let Some(kept) = self.redo.pop() else { return false };
-        let here = self.restore(kept);
-        self.undo.push(here);
+        let Some(undo_state) = self.redo.pop() else { return false };
+        let replaced = self.restore(undo_state);
+        self.undo.push(replaced);
         true
     }
 
@@ -294,87 +298,96 @@ impl Session {
     #[must_use]
     #[expect(deprecated, reason = "`fork` is a released field")]
     pub fn branches(&self) -> Vec<BranchView> {
-        let view = |head: &BranchHeader, history: &History, is_current| BranchView {
-            id: head.id,
-            name: head.name.clone(),
-            fork: head.fork.and_then(Fork::as_command),
+        let view = |header: &BranchHeader, history: &History, is_current| BranchView {
+            id: header.id,
+            name: header.name.clone(),
+            fork: header.fork.and_then(Fork::as_command),
             length: history.end(),
             commands: history.actions().len() + history.scheduled().len(),
             is_current,
         };
-        let mut all: Vec<BranchView> =
-            self.others.iter().map(|branch| view(&branch.head, &branch.history, false)).collect();
-        let here = view(&self.head, &self.history, true);
-        let place = all.iter().position(|branch| branch.id > here.id).unwrap_or(all.len());
-        all.insert(place, here);
-        all
+        let mut views: Vec<BranchView> =
+            self.other_branches.iter().map(|branch| view(&branch.header, &branch.history, false)).collect();
+        let current = view(&self.header, &self.history, true);
+        let index = views.iter().position(|branch| branch.id > current.id).unwrap_or(views.len());
+        views.insert(index, current);
+        views
     }
 
     /// The position and the action at which the branch `id` began. Returns `None` for the first branch, and if there is
     /// no such branch.
     #[must_use]
     pub fn fork_of(&self, id: u32) -> Option<Fork<Action>> {
-        self.others.iter().map(|branch| &branch.head).chain([&self.head]).find(|head| head.id == id)?.fork
+        self.other_branches
+            .iter()
+            .map(|branch| &branch.header)
+            .chain([&self.header])
+            .find(|header| header.id == id)?
+            .fork
     }
 
     /// The id of each other branch, and the time at which its recorded history ends.
     #[doc(hidden)]
     pub fn branch_ends_us(&self) -> impl Iterator<Item = (u32, u64)> {
-        self.others.iter().map(|branch| (branch.head.id, branch.history.end_us().max(branch.playhead_us)))
+        self.other_branches.iter().map(|branch| (branch.header.id, branch.history.end_us().max(branch.playhead_us)))
     }
 
     /// The id of the current branch.
     #[must_use]
     pub const fn branch(&self) -> u32 {
-        self.head.id
+        self.header.id
     }
 
     /// Switches to another branch, at the moment where it was left. Returns false if no other branch has this id.
     pub fn switch(&mut self, id: u32) -> bool {
-        let Some(place) = self.others.iter().position(|branch| branch.head.id == id) else {
+        let Some(index) = self.other_branches.iter().position(|branch| branch.header.id == id) else {
             return false;
         };
-        let line = self.others.remove(place);
-        let left = Rc::new(self.current_branch_state());
-        let after = self.others.iter().position(|branch| branch.head.id > left.head.id).unwrap_or(self.others.len());
-        self.others.insert(after, left);
-        self.load_branch(&line);
+        let branch = self.other_branches.remove(index);
+        let previous = Rc::new(self.current_branch_state());
+        let previous_index = self
+            .other_branches
+            .iter()
+            .position(|branch| branch.header.id > previous.header.id)
+            .unwrap_or(self.other_branches.len());
+        self.other_branches.insert(previous_index, previous);
+        self.load_branch(&branch);
         true
     }
 
     /// Another branch as a session of its own, so that the two can be compared.
     #[must_use]
     pub fn beside(&self, id: u32) -> Option<Self> {
-        let line = self.others.iter().find(|branch| branch.head.id == id)?;
-        let mut other = Self { others: Vec::new(), undo: Vec::new(), redo: Vec::new(), ..self.clone() };
-        other.load_branch(line);
+        let branch = self.other_branches.iter().find(|branch| branch.header.id == id)?;
+        let mut other = Self { other_branches: Vec::new(), undo: Vec::new(), redo: Vec::new(), ..self.clone() };
+        other.load_branch(branch);
         Some(other)
     }
 
     /// Renames a branch. A name that is too long is truncated.
     pub fn name(&mut self, id: u32, name: &str) {
         let mut name = name.trim().to_owned();
-        while name.len() > NAME_MAX {
+        while name.len() > NAME_BYTES_MAX {
             name.pop();
         }
-        let line = Rc::new(self.current_branch_state());
-        if id == self.head.id {
-            self.push_undo(Edit::Name(id), line);
-            self.head.name = name;
-        } else if let Some(place) = self.others.iter().position(|branch| branch.head.id == id) {
-            self.push_undo(Edit::Name(id), line);
-            let mut branch = Branch::clone(&self.others[place]);
-            branch.head.name = name;
-            self.others[place] = Rc::new(branch);
+        let branch = Rc::new(self.current_branch_state());
+        if id == self.header.id {
+            self.push_undo(Edit::Name(id), branch);
+            self.header.name = name;
+        } else if let Some(index) = self.other_branches.iter().position(|branch| branch.header.id == id) {
+            self.push_undo(Edit::Name(id), branch);
+            let mut branch = Branch::clone(&self.other_branches[index]);
+            branch.header.name = name;
+            self.other_branches[index] = Rc::new(branch);
         }
     }
 
     /// Removes a branch, unless it is the current one.
     pub fn remove(&mut self, id: u32) {
-        if self.others.iter().any(|branch| branch.head.id == id) {
-            let line = Rc::new(self.current_branch_state());
-            self.push_undo(Edit::Remove(id), line);
-            self.others.retain(|branch| branch.head.id != id);
+        if self.other_branches.iter().any(|branch| branch.header.id == id) {
+            let branch = Rc::new(self.current_branch_state());
+            self.push_undo(Edit::Remove(id), branch);
+            self.other_branches.retain(|branch| branch.header.id != id);
         }
     }
 
@@ -383,8 +396,8 @@ impl Session {
     #[must_use]
     pub fn first_difference(&self, other: &Self) -> Option<u64> {
         let (ours, theirs) = (self.history.actions(), other.history.actions());
-        let same = ours.iter().zip(theirs).take_while(|(one, other)| one == other).count();
-        let step = |commands: &[Placed<Action>]| commands.get(same).map(|placed| placed.step);
+        let common_count = ours.iter().zip(theirs).take_while(|(one, other)| one == other).count();
+        let step = |actions: &[Placed<Action>]| actions.get(common_count).map(|placed| placed.step);
         match (step(ours), step(theirs)) {
             (Some(one), Some(other)) => Some(one.min(other)),
             (Some(one), None) if other.history.end() > one => Some(one),

@@ -135,7 +135,7 @@ enum RoleWord {
 
 impl Condition {
     /// The node in the condition, if it has one.
-    fn node(&mut self) -> Option<&mut u8> {
+    fn node_mut(&mut self) -> Option<&mut u8> {
         match self {
             Self::Role { node, .. }
             | Self::CanWin { node }
@@ -151,7 +151,7 @@ impl Condition {
     /// Restricts the condition to one node, if it applies to any node.
     #[must_use]
     pub fn of(mut self, id: ReplicaId) -> Self {
-        if let Some(node) = self.node().filter(|node| **node == ANY_NODE) {
+        if let Some(node) = self.node_mut().filter(|node| **node == ANY_NODE) {
             *node = id.0 + 1;
         }
         self
@@ -171,7 +171,7 @@ impl Condition {
     /// Whether the condition's node, if it names one, exists in a cluster of `replicas` nodes.
     #[must_use]
     pub fn suits(mut self, replicas: u8) -> bool {
-        self.node().is_none_or(|node| *node <= replicas)
+        self.node_mut().is_none_or(|node| *node <= replicas)
     }
 }
 
@@ -180,30 +180,30 @@ impl Session {
     #[must_use]
     pub fn holds(&self, condition: Condition, since: u64) -> bool {
         let sim = self.sim();
-        let any = |node: u8, is_so: &dyn Fn(ReplicaId) -> bool| {
-            sim.ids().any(|id| (node == ANY_NODE || id.0 + 1 == node) && is_so(id))
+        let node_satisfies = |node: u8, predicate: &dyn Fn(ReplicaId) -> bool| {
+            sim.ids().any(|id| (node == ANY_NODE || id.0 + 1 == node) && predicate(id))
         };
         let role = |id: ReplicaId| sim.replica(id).map(|replica| replica.status().role);
         let log = |id: ReplicaId| sim.log(id).or_else(|| sim.disk_log(id));
-        let news = || {
+        let new_marks = || {
             let marks = self.marks();
             let from = marks.partition_point(|mark| mark.step <= since);
             marks[from..].iter().take_while(|mark| mark.step <= self.position())
         };
         match condition {
-            Condition::Role { node, role: wanted } => any(node, &|id| role(id) == Some(wanted)),
+            Condition::Role { node, role: wanted } => node_satisfies(node, &|id| role(id) == Some(wanted)),
             Condition::Leaders(count) => {
                 sim.ids().filter(|&id| role(id) == Some(RoleKind::Leader)).count() == count as usize
             }
-            Condition::CanWin { node } => any(node, &|id| {
+            Condition::CanWin { node } => node_satisfies(node, &|id| {
                 matches!(
                     ask(sim, self.playhead_us(), [], Question::WhyNotElected { replica: id }),
                     QuestionAnswer::Nothing | QuestionAnswer::Leads
                 )
             }),
-            Condition::NoMajority => {
-                !any(ANY_NODE, &|id| !sim.is_paused(id) && has_quorum(sim, id, |voters| reach(sim, id, voters)))
-            }
+            Condition::NoMajority => !node_satisfies(ANY_NODE, &|id| {
+                !sim.is_paused(id) && has_quorum(sim, id, |voters| reach(sim, id, voters))
+            }),
             Condition::Spare(count) => {
                 let running: ReplicaSet =
                     sim.ids().filter(|&id| sim.is_voter(id) && sim.replica(id).is_some()).collect();
@@ -213,22 +213,24 @@ impl Session {
                 voters.both().map_or(spare(voters.all()), |[old, new]| spare(old).min(spare(new))) == count
             }
             Condition::Idle => self.is_idle(),
-            Condition::Committed { node, offset } => any(node, &|id| {
-                let committed = sim.replica(id).and_then(|it| it.status().committed);
+            Condition::Committed { node, offset } => node_satisfies(node, &|id| {
+                let committed = sim.replica(id).and_then(|replica| replica.status().committed);
                 committed.is_some_and(|committed| committed > offset)
             }),
             Condition::Copies { offset, count } => {
-                let has = |id: &ReplicaId| {
+                let has_entry = |id: &ReplicaId| {
                     log(*id).is_some_and(|log| offset < log.start().end_offset || log.get(offset).is_some())
                 };
-                sim.ids().filter(has).count() == count as usize
+                sim.ids().filter(has_entry).count() == count as usize
             }
-            Condition::Entries { node, count } => any(node, &|id| log(id).is_some_and(|log| log.end_offset() == count)),
-            Condition::EntryTerm { node, offset, term } => {
-                any(node, &|id| log(id).and_then(|log| log.get(offset)).is_some_and(|entry| entry.epoch == term))
+            Condition::Entries { node, count } => {
+                node_satisfies(node, &|id| log(id).is_some_and(|log| log.end_offset() == count))
             }
-            Condition::Vanished => (0..).zip(sim.clients()).any(|(client, it)| {
-                it.requests().any(|request| {
+            Condition::EntryTerm { node, offset, term } => node_satisfies(node, &|id| {
+                log(id).and_then(|log| log.get(offset)).is_some_and(|entry| entry.epoch == term)
+            }),
+            Condition::Vanished => (0..).zip(sim.clients()).any(|(client, state)| {
+                state.requests().any(|request| {
                     let is_gone = |&taken: &_| {
                         matches!(
                             fate(sim, client, request.number, taken),
@@ -238,21 +240,25 @@ impl Session {
                     request.taken.iter().any(is_gone)
                 })
             }),
-            Condition::Value { node, x } => {
-                any(node, &|id| sim.replica(id).and_then(|it| it.listener().map().first().copied()) == Some((0, x)))
+            Condition::Value { node, x } => node_satisfies(node, &|id| {
+                sim.replica(id).and_then(|replica| replica.listener().map().first().copied()) == Some((0, x))
+            }),
+            Condition::Term { node, from } => {
+                node_satisfies(node, &|id| sim.status(id).is_some_and(|status| status.epoch >= from))
             }
-            Condition::Term { node, from } => any(node, &|id| sim.status(id).is_some_and(|it| it.epoch >= from)),
-            Condition::Gap { from_ms } => self.gap_ms().is_some_and(|gap_ms| gap_ms >= from_ms),
+            Condition::Gap { from_ms } => self.leaderless_ms().is_some_and(|gap_ms| gap_ms >= from_ms),
             Condition::Broken => !sim.violations().is_empty(),
             Condition::Elected(count) => {
-                news().filter(|mark| Jump::Election.matches_mark(mark)).count() == count as usize
+                new_marks().filter(|mark| Jump::Election.matches_mark(mark)).count() == count as usize
             }
             Condition::Restarted => sim.ids().all(|id| {
-                sim.replica(id).is_some() && news().any(|mark| mark.replica == id && mark.what == MarkKind::Stopped)
+                sim.replica(id).is_some()
+                    && new_marks().any(|mark| mark.replica == id && mark.what == MarkKind::Stopped)
             }),
             Condition::NothingLeft => self.next_due_us() == crate::executor::NEVER,
             Condition::Next(jump) => {
-                news().any(|mark| jump.matches_mark(mark)) || self.position() > since && jump.matches_last_step(self)
+                new_marks().any(|mark| jump.matches_mark(mark))
+                    || self.position() > since && jump.matches_last_step(self)
             }
         }
     }
@@ -264,43 +270,50 @@ impl Session {
         const STEPS_MAX: u32 = 5_000;
         let sim = self.sim();
         let has_commands =
-            !self.scheduled().is_empty() || self.actions().last().is_some_and(|it| it.step >= self.position());
-        let has_requests = sim.clients().iter().any(|it| it.every_us() > 0 || it.requests().any(|it| !it.is_settled()));
+            !self.scheduled().is_empty() || self.actions().last().is_some_and(|placed| placed.step >= self.position());
+        let has_requests = sim
+            .clients()
+            .iter()
+            .any(|state| state.every_us() > 0 || state.requests().any(|request| !request.is_settled()));
         if has_commands || has_requests || sim.leader().is_none() {
             return self.next_due_us() == crate::executor::NEVER;
         }
-        let end_us =
-            sim.flights().filter(|(_, it)| it.held.is_none() && it.door_us.is_none()).map(|(key, _)| key.at_us).max();
+        let end_us = sim
+            .flights()
+            .filter(|(_, flight)| flight.held.is_none() && flight.door_us.is_none())
+            .map(|(key, _)| key.at_us)
+            .max();
         let end_us =
             end_us.unwrap_or(0).max(sim.now_us()).saturating_add(2 * sim.settings().protocol.longest_timeout_us());
         let is_progress = |event: &TraceEvent| match event.what {
             TraceEventKind::Note(note) => note.summary().theme != NoteCategory::Other,
             _ => false,
         };
-        let mut future = sim.clone();
+        let mut lookahead = sim.clone();
         for _ in 0..STEPS_MAX {
-            if future.next_due_us() > end_us || !future.step() {
+            if lookahead.next_due_us() > end_us || !lookahead.step() {
                 break;
             }
-            if future.last_step().iter().any(is_progress) {
+            if lookahead.last_step().iter().any(is_progress) {
                 return false;
             }
         }
-        sim.ids().all(|id| sim.status(id) == future.status(id))
+        sim.ids().all(|id| sim.status(id) == lookahead.status(id))
     }
 
     /// How long the cluster had no leader before the last election, in milliseconds.
-    fn gap_ms(&self) -> Option<u64> {
-        let here = self.position();
+    fn leaderless_ms(&self) -> Option<u64> {
+        let position = self.position();
         let marks = self.marks();
-        let leads = |mark: &&Mark| Jump::Election.matches_mark(mark);
-        let last = marks.iter().rev().skip_while(|mark| mark.step > here).find(leads)?;
-        let before = marks.iter().take_while(|mark| mark.step < last.step).filter(leads).last()?;
-        let ends = |mark: &&Mark| {
+        let is_election = |mark: &&Mark| Jump::Election.matches_mark(mark);
+        let last_election = marks.iter().rev().skip_while(|mark| mark.step > position).find(is_election)?;
+        let previous_election =
+            marks.iter().take_while(|mark| mark.step < last_election.step).filter(is_election).last()?;
+        let ends_leadership = |mark: &&Mark| {
             let is_end = matches!(mark.what, MarkKind::Stopped | MarkKind::Became { .. });
-            is_end && mark.replica == before.replica && mark.step > before.step
+            is_end && mark.replica == previous_election.replica && mark.step > previous_election.step
         };
         // An old leader may still lead when the next one is elected.
-        Some(last.at_us.saturating_sub(marks.iter().find(ends)?.at_us) / 1_000)
+        Some(last_election.at_us.saturating_sub(marks.iter().find(ends_leadership)?.at_us) / 1_000)
     }
 }

@@ -26,10 +26,10 @@ pub enum Demonstration {
 
 /// A copy of the run that is steered in favour of `node`.
 struct Campaign {
-    run: Session,
+    session: Session,
     node: ReplicaId,
     /// Whether messages are dropped while it waits, so that no log changes before the election.
-    is_undisturbed: bool,
+    drops_while_waiting: bool,
 }
 
 /// Whether a message is a vote request from `node` or a response to it, and its receiver is not paused.
@@ -48,31 +48,31 @@ fn role(sim: &Sim, node: ReplicaId) -> Option<RoleKind> {
 
 impl Campaign {
     fn leads(&self) -> bool {
-        role(self.run.sim(), self.node) == Some(RoleKind::Leader)
+        role(self.session.sim(), self.node) == Some(RoleKind::Leader)
     }
 
     /// Runs until a condition holds, and postpones the election timeouts of all other nodes.
     fn run_until(&mut self, is_reached: impl Fn(&Sim) -> bool) {
-        let after_us = u32::try_from(self.run.base().protocol.longest_timeout_us()).unwrap_or(u32::MAX);
+        let after_us = u32::try_from(self.session.base().protocol.longest_timeout_us()).unwrap_or(u32::MAX);
         let intercept = |sim: &Sim, next: NextEvent| match next.name {
             event if next.replica != self.node && sim.campaign(next.replica) == Some(event) => {
                 Some(Command::PushBack { event, by_us: after_us })
             }
-            EventName::Delivery { from, to, number, is_copy } if self.is_undisturbed => {
+            EventName::Delivery { from, to, number, is_copy } if self.drops_while_waiting => {
                 Some(Command::Drop { from, to, number, is_copy })
             }
             _ => None,
         };
-        self.run.drive_until(BUDGET, |run| is_reached(run.sim()), intercept);
+        self.session.drive_until(BUDGET, |session| is_reached(session.sim()), intercept);
     }
 
     /// Waits until the voters that the node needs have timed out on a leader that is gone.
     fn await_timeouts(&mut self) {
         let node = self.node;
-        let waiting = |sim: &Sim| prospect(sim, sim.now_us(), node).after;
-        for voter in waiting(self.run.sim()).iter() {
-            if rejects_until_timer_fires(self.run.sim(), voter, node) && self.run.time_out(voter) {
-                self.run.drop_where(|(from, ..)| from == voter);
+        let waiting = |sim: &Sim| prospect(sim, sim.now_us(), node).votes_after_timeout;
+        for voter in waiting(self.session.sim()).iter() {
+            if rejects_until_timer_fires(self.session.sim(), voter, node) && self.session.time_out(voter) {
+                self.session.drop_where(|(from, ..)| from == voter);
             }
         }
         self.run_until(|sim| waiting(sim).is_empty());
@@ -81,10 +81,10 @@ impl Campaign {
     /// Makes the node's links deliver every message, unless they are down altogether.
     fn stop_random_loss(&mut self) {
         let node = self.node;
-        for (from, to) in self.run.sim().ids().filter(|&id| id != node).flat_map(|id| [(node, id), (id, node)]) {
-            let link = self.run.sim().link(from, to);
+        for (from, to) in self.session.sim().ids().filter(|&id| id != node).flat_map(|id| [(node, id), (id, node)]) {
+            let link = self.session.sim().link(from, to);
             if (1..PPM).contains(&link.loss_ppm) {
-                self.run.apply(Command::SetLink {
+                self.session.apply(Command::SetLink {
                     link: Some((from, to)),
                     conditions: LinkConditions { loss_ppm: 0, ..link },
                 });
@@ -98,19 +98,19 @@ impl Campaign {
         let leads = |sim: &Sim| role(sim, node) == Some(RoleKind::Leader);
         for election in 0..=elections {
             if election > 0 {
-                self.run.time_out(node);
-            } else if !matches!(role(self.run.sim(), node), Some(RoleKind::Candidate | RoleKind::Prospective)) {
+                self.session.time_out(node);
+            } else if !matches!(role(self.session.sim(), node), Some(RoleKind::Candidate | RoleKind::Prospective)) {
                 continue;
             }
             if is_instant {
                 // Messages are delivered in waves, so that a request that is retried indefinitely does not delay the
                 // others.
                 for _ in 0..WAVES_MAX {
-                    self.run.finish_work(BUDGET, |sim, _| !leads(sim));
-                    self.run.deliver_where(|sim, message| !leads(sim) && is_vote_message(sim, node, message));
+                    self.session.finish_work(BUDGET, |sim, _| !leads(sim));
+                    self.session.deliver_where(|sim, message| !leads(sim) && is_vote_message(sim, node, message));
                 }
             } else {
-                let limit_us = self.run.playhead_us() + self.run.base().protocol.longest_timeout_us();
+                let limit_us = self.session.playhead_us() + self.session.base().protocol.longest_timeout_us();
                 self.run_until(|sim| {
                     leads(sim)
                         || sim.now_us() > limit_us
@@ -127,48 +127,50 @@ impl Campaign {
     /// Makes all nodes reachable, and removes the other leaders and their messages. With `is_thorough`, it also
     /// restarts the followers, so that they forget their leader, and makes the links fast and reliable.
     fn remove_obstacles(&mut self, is_thorough: bool) {
-        for replica in self.run.sim().ids() {
+        for replica in self.session.sim().ids() {
             let is_rival = replica != self.node
-                && matches!(role(self.run.sim(), replica), Some(RoleKind::Leader | RoleKind::Candidate));
-            if is_rival || is_thorough || self.run.sim().is_paused(replica) {
-                self.run.apply(Command::Crash { replica, keep_unflushed: true });
+                && matches!(role(self.session.sim(), replica), Some(RoleKind::Leader | RoleKind::Candidate));
+            if is_rival || is_thorough || self.session.sim().is_paused(replica) {
+                self.session.apply(Command::Crash { replica, keep_unflushed: true });
             }
-            self.run.apply(Command::Restart { replica, is_wiped: false });
+            self.session.apply(Command::Restart { replica, is_wiped: false });
         }
         if is_thorough || !self.leads() {
-            self.run.drop_where(|_| true);
+            self.session.drop_where(|_| true);
         }
-        self.run.apply(Command::Heal);
+        self.session.apply(Command::Heal);
         if is_thorough {
             let conditions =
                 LinkConditions { latency_min_us: 5_000, latency_max_us: 5_000, ..LinkConditions::default() };
-            self.run.apply(Command::SetLink { link: None, conditions });
+            self.session.apply(Command::SetLink { link: None, conditions });
         }
     }
 
     /// Appends an entry that conflicts with everything the leader lacks, and replicates it to all voters.
-    fn replicate(&mut self, is_enough: &impl Fn(&Sim) -> bool) -> bool {
-        let (replica, sim) = (self.node, self.run.sim());
-        let newest = sim.ids().filter_map(|id| sim.log(id)).filter_map(|log| log.get(log.end_offset().checked_sub(1)?));
-        let values =
-            newest.filter_map(|entry| if let Payload::Set { value, .. } = entry.payload { Some(value) } else { None });
+    fn replicate(&mut self, is_goal_reached: &impl Fn(&Sim) -> bool) -> bool {
+        let (replica, sim) = (self.node, self.session.sim());
+        let last_entries =
+            sim.ids().filter_map(|id| sim.log(id)).filter_map(|log| log.get(log.end_offset().checked_sub(1)?));
+        let values = last_entries
+            .filter_map(|entry| if let Payload::Set { value, .. } = entry.payload { Some(value) } else { None });
         let (value, end) =
             (values.max().unwrap_or(0).wrapping_add(1), sim.log(replica).map_or(0, crate::raft::Log::end_offset));
-        self.run.apply(Command::Append { replica, key: 0, value, count: 1 });
+        self.session.apply(Command::Append { replica, key: 0, value, count: 1 });
         let is_replicated = |sim: &Sim| {
             let entry = sim.log(replica).and_then(|log| log.get(end));
-            is_enough(sim) || entry.is_some_and(|entry| sim.voters().all().without(holders(sim, end, entry)).is_empty())
+            is_goal_reached(sim)
+                || entry.is_some_and(|entry| sim.voters().all().without(holders(sim, end, entry)).is_empty())
         };
         self.run_until(|sim| is_replicated(sim) || role(sim, replica) != Some(RoleKind::Leader));
-        is_replicated(self.run.sim())
+        is_replicated(self.session.sim())
     }
 }
 
 impl Session {
     /// A continuation in which `node` leads and every voter has its log, or `is_goal_reached` holds before that.
     #[doc(hidden)]
-    pub fn takeover(&self, node: ReplicaId, is_enough: impl Fn(&Sim) -> bool) -> Option<Self> {
-        self.as_leader(node, |campaign| campaign.replicate(&is_enough))
+    pub fn takeover(&self, node: ReplicaId, is_goal_reached: impl Fn(&Sim) -> bool) -> Option<Self> {
+        self.as_leader(node, |campaign| campaign.replicate(&is_goal_reached))
     }
 
     /// A continuation in which `node` leads and commits all entries of its log.
@@ -176,29 +178,29 @@ impl Session {
     #[must_use]
     pub fn commit_log_of(&self, node: ReplicaId) -> Option<Self> {
         let end = stored_log(self.sim(), node)?.end_offset();
-        let is_committed = |sim: &Sim| sim.status(node).and_then(|it| it.committed) >= Some(end);
+        let is_committed = |sim: &Sim| sim.status(node).and_then(|status| status.committed) >= Some(end);
         self.ending_at(self.position()).as_leader(node, |campaign| {
             if campaign.replicate(&is_committed) {
                 campaign.run_until(|sim| is_committed(sim) || role(sim, node) != Some(RoleKind::Leader));
             }
-            is_committed(campaign.run.sim())
+            is_committed(campaign.session.sim())
         })
     }
 
     /// A continuation in which `node` leads, and then `achieve` succeeds. It first tries with the fewest interventions.
     fn as_leader(&self, node: ReplicaId, achieve: impl Fn(&mut Campaign) -> bool) -> Option<Self> {
         [false, true].into_iter().find_map(|is_thorough| {
-            let mut campaign = Campaign { run: self.detached(), node, is_undisturbed: false };
+            let mut campaign = Campaign { session: self.detached(), node, drops_while_waiting: false };
             campaign.remove_obstacles(is_thorough);
             if !campaign.leads() {
-                let because = prospect(campaign.run.sim(), campaign.run.playhead_us(), node).because;
-                if matches!(because, QuestionAnswer::LogBehind { .. } | QuestionAnswer::IsObserver) {
+                let answer = prospect(campaign.session.sim(), campaign.session.playhead_us(), node).because;
+                if matches!(answer, QuestionAnswer::LogBehind { .. } | QuestionAnswer::IsObserver) {
                     return None;
                 }
                 let is_instant = false;
                 campaign.elect(ELECTIONS_MAX, is_instant);
             }
-            (campaign.leads() && achieve(&mut campaign)).then_some(campaign.run)
+            (campaign.leads() && achieve(&mut campaign)).then_some(campaign.session)
         })
     }
 
@@ -214,28 +216,31 @@ impl Session {
     pub fn demonstrate(&self, demonstration: Demonstration) -> Option<Self> {
         match demonstration {
             Demonstration::Election(node) => {
-                let wins = prospect(self.sim(), self.playhead_us(), node).because == QuestionAnswer::Nothing;
+                let should_win = prospect(self.sim(), self.playhead_us(), node).because == QuestionAnswer::Nothing;
                 // Each attempt interferes more with the run than the one before.
-                [(false, false), (true, false), (true, true)].into_iter().find_map(|(is_instant, is_undisturbed)| {
-                    let mut campaign = Campaign { run: self.detached(), node, is_undisturbed };
-                    if is_undisturbed {
-                        campaign.stop_random_loss();
-                    }
-                    if wins {
-                        campaign.await_timeouts();
-                    }
-                    campaign.elect(if wins { ELECTIONS_MAX } else { 1 }, is_instant);
-                    // A node that is shutting down resigns in the event that elects it.
-                    let mut marks = campaign.run.marks().iter().filter(|mark| mark.step > self.position());
-                    let has_won = marks.any(|mark| {
-                        mark.replica == node && matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
-                    });
-                    (has_won == wins && campaign.run.position() > self.position()).then_some(campaign.run)
-                })
+                [(false, false), (true, false), (true, true)].into_iter().find_map(
+                    |(is_instant, drops_while_waiting)| {
+                        let mut campaign = Campaign { session: self.detached(), node, drops_while_waiting };
+                        if drops_while_waiting {
+                            campaign.stop_random_loss();
+                        }
+                        if should_win {
+                            campaign.await_timeouts();
+                        }
+                        campaign.elect(if should_win { ELECTIONS_MAX } else { 1 }, is_instant);
+                        // A node that is shutting down resigns in the event that elects it.
+                        let mut marks = campaign.session.marks().iter().filter(|mark| mark.step > self.position());
+                        let has_won = marks.any(|mark| {
+                            mark.replica == node && matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
+                        });
+                        (has_won == should_win && campaign.session.position() > self.position())
+                            .then_some(campaign.session)
+                    },
+                )
             }
             Demonstration::Overwrite { by, offset, entry } => {
                 let is_overwritten = |sim: &Sim| Self::is_overwritten(sim, offset, entry);
-                self.takeover(by, is_overwritten).filter(|run| is_overwritten(run.sim()))
+                self.takeover(by, is_overwritten).filter(|session| is_overwritten(session.sim()))
             }
         }
     }

@@ -18,9 +18,10 @@ pub(crate) struct DryRun {
 /// The node that the last event has elected, and its term.
 pub(crate) fn elected(sim: &Sim) -> Option<(ReplicaId, u32)> {
     sim.last_step().iter().find_map(|event| match event.what {
-        TraceEventKind::Note(note) => {
-            note.role_change().filter(|it| it.to == RoleKind::Leader).map(|it| (event.replica, it.epoch))
-        }
+        TraceEventKind::Note(note) => note
+            .role_change()
+            .filter(|change| change.to == RoleKind::Leader)
+            .map(|change| (event.replica, change.epoch)),
         _ => None,
     })
 }
@@ -41,15 +42,15 @@ impl DryRun {
 
     /// The session from which this started, continued by the same moves.
     pub fn replay(&self, session: &Session) -> Option<Session> {
-        let mut run = session.ending_at(session.position());
+        let mut session = session.ending_at(session.position());
         let is_replayed = self.moves.iter().all(|placed| match placed {
             Some(placed) => {
-                run.set_playhead(placed.at_us);
-                run.apply(placed.command)
+                session.set_playhead(placed.at_us);
+                session.apply(placed.command)
             }
-            None => run.step(),
+            None => session.step(),
         });
-        is_replayed.then_some(run)
+        is_replayed.then_some(session)
     }
 
     fn advance(&mut self, placed: Option<Placed>) -> bool {

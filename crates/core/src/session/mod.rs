@@ -78,7 +78,7 @@ pub struct Session {
     base: Run,
     /// The value that [`settings`](Self::settings) returns.
     #[expect(deprecated, reason = "a released call returns a reference to it")]
-    released: crate::scenario::Record,
+    legacy_record: crate::scenario::Record,
     /// The names of the nodes, sanitised for display.
     names: Vec<String>,
     history: History,
@@ -90,13 +90,13 @@ pub struct Session {
     /// The cluster before the last step, for showing what the step changed. `None` while the run plays.
     before: Option<Arc<Sim>>,
     /// The id, the name and the origin of the current branch.
-    head: branch::BranchHeader,
+    header: branch::BranchHeader,
     /// The other branches.
-    others: Vec<Rc<Branch>>,
+    other_branches: Vec<Rc<Branch>>,
     undo: Vec<UndoState>,
     redo: Vec<UndoState>,
     /// The number of branches created so far, which is also the id of the next one.
-    branched: u32,
+    next_branch_id: u32,
     difference: Option<Difference>,
 }
 
@@ -112,18 +112,18 @@ fn initial_disk(protocol: &ProtocolSettings, start: &Start) -> AnyDisk {
 }
 
 #[expect(deprecated, reason = "a released call returns it")]
-fn released_view(run: &Run) -> crate::scenario::Record {
+fn to_legacy_record(run: &Run) -> crate::scenario::Record {
     crate::scenario::Record::without_extensions(run.clone())
 }
 
-fn sim_settings(record: &Run) -> SimSettings {
+fn sim_settings(run: &Run) -> SimSettings {
     SimSettings {
-        replicas: record.replicas,
-        seed: record.seed,
-        links: record.links,
-        client: record.client,
-        protocol: record.protocol.clone(),
-        disks: record.starts.iter().map(|start| initial_disk(&record.protocol, start)).collect(),
+        replicas: run.replicas,
+        seed: run.seed,
+        links: run.links,
+        client: run.client,
+        protocol: run.protocol.clone(),
+        disks: run.starts.iter().map(|start| initial_disk(&run.protocol, start)).collect(),
     }
 }
 
@@ -171,19 +171,19 @@ impl Session {
     /// The default session, which the page opens when there is no link.
     #[must_use]
     pub fn newcomer() -> Self {
-        let record = Run::newcomer();
-        let history = initial_history(&record);
-        Self::from_history(record, history)
+        let run = Run::newcomer();
+        let history = initial_history(&run);
+        Self::from_history(run, history)
     }
 
     /// Creates a session at the current position of a history.
-    fn from_history(record: Run, history: History) -> Self {
+    fn from_history(run: Run, history: History) -> Self {
         let now_us = history.now().now_us();
-        let playhead_us = record.playhead_us.clamp(now_us, history.next_due_us().max(now_us));
+        let playhead_us = run.playhead_us.clamp(now_us, history.next_due_us().max(now_us));
         let mut session = Self {
-            names: plain_names(&record.names),
-            released: released_view(&record),
-            base: Run { commands: Vec::new(), plans: Vec::new(), ..record },
+            names: plain_names(&run.names),
+            legacy_record: to_legacy_record(&run),
+            base: Run { commands: Vec::new(), plans: Vec::new(), ..run },
             history,
             playhead_us,
             lost: Vec::new(),
@@ -191,11 +191,11 @@ impl Session {
             last_extended: Vec::new(),
             recent: RecentTraces::default(),
             before: None,
-            head: branch::BranchHeader::default(),
-            others: Vec::new(),
+            header: branch::BranchHeader::default(),
+            other_branches: Vec::new(),
             undo: Vec::new(),
             redo: Vec::new(),
-            branched: 1,
+            next_branch_id: 1,
             difference: None,
         };
         session.look_back();
@@ -314,8 +314,8 @@ impl Session {
 
     /// The messages in the retained traces that were sent up to the current position, in order.
     pub fn sent(&self) -> impl Iterator<Item = &TraceEvent> {
-        let here = self.begun();
-        let past = self.recent().take_while(move |&(step, _)| step <= here);
+        let position = self.begun();
+        let past = self.recent().take_while(move |&(step, _)| step <= position);
         past.flat_map(|(_, trace)| trace).filter(|event| matches!(event.what, TraceEventKind::Sent { .. }))
     }
 
@@ -353,7 +353,7 @@ impl Session {
 
     #[expect(deprecated, reason = "the released `settings` returns the title too")]
     pub fn set_title(&mut self, title: String) {
-        self.released.title.clone_from(&title);
+        self.legacy_record.title.clone_from(&title);
         self.base.title = title;
     }
 
@@ -398,10 +398,10 @@ impl Session {
     #[must_use]
     pub fn is_anything_flying(&self) -> bool {
         let now_us = self.playhead_us;
-        let flies = |held: Option<(u64, u64)>, door_us: Option<u64>| {
-            held.is_none() && door_us.is_none_or(|at_us| at_us > now_us)
+        let is_in_flight = |held: Option<(u64, u64)>, queued_us: Option<u64>| {
+            held.is_none() && queued_us.is_none_or(|at_us| at_us > now_us)
         };
-        self.sim().flights().any(|(_, flight)| flies(flight.held, flight.door_us)) || !self.lost.is_empty()
+        self.sim().flights().any(|(_, flight)| is_in_flight(flight.held, flight.door_us)) || !self.lost.is_empty()
     }
 
     /// The leader with the highest epoch, and that epoch.
@@ -460,8 +460,8 @@ impl Session {
         has_stepped
     }
 
-    fn advance_with(&mut self, go: impl FnOnce(&mut History) -> Result<bool, CommandError>) -> bool {
-        if self.is_full() || !go(&mut self.history).unwrap_or(false) {
+    fn advance_with(&mut self, advance: impl FnOnce(&mut History) -> Result<bool, CommandError>) -> bool {
+        if self.is_full() || !advance(&mut self.history).unwrap_or(false) {
             return false;
         }
         self.playhead_us = self.sim().now_us();
@@ -504,17 +504,18 @@ impl Session {
     /// Updates the traces, the lost messages and the previous state for this position. It replays the surrounding steps
     /// only if their traces are not retained.
     fn refresh_traces(&mut self) {
-        let here = self.position();
-        if self.is_open() || !self.recent.covers(here.saturating_sub(LOST_MESSAGE_WINDOW_STEPS), here) {
+        let position = self.position();
+        if self.is_open() || !self.recent.covers(position.saturating_sub(LOST_MESSAGE_WINDOW_STEPS), position) {
             self.look_back();
             return;
         }
         let now_us = self.sim().now_us();
-        let before = self.history.before().filter(|before| before.steps() + 1 == here);
-        self.before = before.cloned().or_else(|| self.after_step(here.checked_sub(1)?)).map(Arc::new);
+        let before = self.history.before().filter(|before| before.steps() + 1 == position);
+        self.before = before.cloned().or_else(|| self.after_step(position.checked_sub(1)?)).map(Arc::new);
         self.lost.clear();
-        let near = self.recent.iter().filter(|&(step, _)| step + LOST_MESSAGE_WINDOW_STEPS > here && step <= here);
-        for (_, trace) in near {
+        let nearby_traces =
+            self.recent.iter().filter(|&(step, _)| step + LOST_MESSAGE_WINDOW_STEPS > position && step <= position);
+        for (_, trace) in nearby_traces {
             collect_lost(&mut self.lost, trace.events);
         }
         self.copy_last_trace();
@@ -524,19 +525,19 @@ impl Session {
     /// Replays the steps around the current position, to rebuild the retained traces, the lost messages and the
     /// previous state.
     pub fn look_back(&mut self) {
-        let here = self.position();
+        let position = self.position();
         let now_us = self.sim().now_us();
         let mut lost = Vec::new();
         let mut recent = RecentTraces::default();
         let mut before = None;
         let is_open = self.is_open();
-        let last = if is_open { here } else { self.length().min(here + REPLAY_STEPS_AFTER) };
-        self.history.visit(here.saturating_sub(REPLAY_STEPS_BEFORE), last, |sim, trace| {
+        let last = if is_open { position } else { self.length().min(position + REPLAY_STEPS_AFTER) };
+        self.history.visit(position.saturating_sub(REPLAY_STEPS_BEFORE), last, |sim, trace| {
             let step = sim.steps();
-            if step + LOST_MESSAGE_WINDOW_STEPS > here && step <= here {
+            if step + LOST_MESSAGE_WINDOW_STEPS > position && step <= position {
                 collect_lost(&mut lost, trace);
             }
-            if step + u64::from(!is_open) == here {
+            if step + u64::from(!is_open) == position {
                 before = Some(Arc::new(sim.clone()));
             }
             if step > 0 {

@@ -8,7 +8,7 @@ impl Session {
     /// A copy of this session at the moment of `other`, if the known part of the current branch passes through it.
     #[doc(hidden)]
     pub fn at_moment_of(&self, other: &Self) -> Option<Self> {
-        let settings = |it: &Self| Run { title: String::new(), ..it.base.at_start(it.base.seed) };
+        let settings = |session: &Self| Run { title: String::new(), ..session.base.at_start(session.base.seed) };
         if other.position() > self.length() || settings(self) != settings(other) {
             return None;
         }
@@ -22,9 +22,9 @@ impl Session {
     #[doc(hidden)]
     pub fn find_moment(&self, other: &Self) -> Option<Self> {
         self.at_moment_of(other).or_else(|| {
-            self.others.iter().find_map(|branch| {
+            self.other_branches.iter().find_map(|branch| {
                 let mut copy = self.clone();
-                copy.switch(branch.head.id);
+                copy.switch(branch.header.id);
                 copy.at_moment_of(other)
             })
         })

@@ -27,10 +27,10 @@ pub enum Difference {
 /// A run that is being replayed.
 #[derive(Clone, Debug)]
 pub struct Opening {
-    record: Run,
+    run: Run,
     history: History,
     /// The position after the last command.
-    last: u64,
+    last_position: u64,
     phase: Phase,
     /// The same run under each other revision of the rules, if its file omits `behaviour`.
     fallbacks: Vec<Run>,
@@ -55,28 +55,28 @@ impl Opening {
     ///
     /// # Errors
     /// [`InputError`] if the run is invalid.
-    pub fn of(record: Run) -> Result<Self, InputError> {
-        record.validate()?;
-        let (record, fallbacks) = record.into_candidates();
-        let history = initial_history(&record);
-        let last = record.commands.last().map_or(0, |placed| placed.step + 1);
-        Ok(Self { record, history, last, phase: Phase::Replaying, fallbacks })
+    pub fn of(run: Run) -> Result<Self, InputError> {
+        run.validate()?;
+        let (run, fallbacks) = run.into_candidates();
+        let history = initial_history(&run);
+        let last_position = run.commands.last().map_or(0, |placed| placed.step + 1);
+        Ok(Self { run, history, last_position, phase: Phase::Replaying, fallbacks })
     }
 
     /// Also replays the history that had been played beyond the run's moment, up to the position `length`.
     #[doc(hidden)]
     pub fn through(self, length: u64) -> Self {
-        Self { last: self.last.max(length), ..self }
+        Self { last_position: self.last_position.max(length), ..self }
     }
 
     /// How many steps have been replayed, and how many there are to replay in all.
     #[must_use]
     pub fn progress(&self) -> (u64, u64) {
-        let total = self.last.max(self.record.position);
+        let total = self.last_position.max(self.run.position);
         match &self.phase {
             Phase::Replaying | Phase::Migrated(_) => (self.history.now().steps(), total),
             Phase::Migrating(migration, _) => (migration.steps().min(total), total),
-            Phase::Retrying(older, _) => older.progress(),
+            Phase::Retrying(fallback, _) => fallback.progress(),
             Phase::Done(_) => (total, total),
         }
     }
@@ -85,10 +85,10 @@ impl Opening {
     ///
     /// # Errors
     /// [`InputError`] if a command cannot be applied at its position, or the run ends before the moment.
-    pub fn go_on(&mut self, most: u64) -> Result<bool, InputError> {
+    pub fn go_on(&mut self, steps_max: u64) -> Result<bool, InputError> {
         match &mut self.phase {
             Phase::Replaying => {
-                let outcome = match self.replay(most) {
+                let outcome = match self.replay(steps_max) {
                     Ok(false) => return Ok(false),
                     Ok(true) => self.difference().map(Ok),
                     Err(error) => Some(Err(error)),
@@ -98,20 +98,20 @@ impl Opening {
                     None => Phase::Done(None),
                 };
             }
-            Phase::Retrying(older, outcome) => match older.go_on(most) {
+            Phase::Retrying(fallback, outcome) => match fallback.go_on(steps_max) {
                 Ok(false) => return Ok(false),
-                Ok(true) if older.improves_on(outcome) => *self = Self::clone(older),
+                Ok(true) if fallback.improves_on(outcome) => *self = Self::clone(fallback),
                 Ok(true) | Err(_) => self.phase = Phase::Done(Some(outcome.clone()?)),
             },
             Phase::Migrating(migration, outcome) => {
-                if (0..most).all(|_| migration.step()) {
+                if (0..steps_max).all(|_| migration.step()) {
                     return Ok(false);
                 }
                 let (migration, outcome) = (Migration::clone(migration), outcome.clone());
                 self.choose_migration(migration, outcome)?;
             }
             &mut Phase::Migrated(difference) => {
-                if !self.replay(most)? {
+                if !self.replay(steps_max)? {
                     return Ok(false);
                 }
                 self.phase = Phase::Done(difference);
@@ -119,17 +119,17 @@ impl Opening {
             Phase::Done(_) => return Ok(true),
         }
         // Each phase has its own budget, so a short run still opens in one call.
-        self.go_on(most)
+        self.go_on(steps_max)
     }
 
     /// The phase that follows a first replay with a difference or an error.
     fn after_mismatch(&mut self, outcome: Result<Difference, InputError>) -> Result<Phase, InputError> {
         let mut fallbacks = std::mem::take(&mut self.fallbacks).into_iter();
-        if let Some(older) = fallbacks.next() {
-            let older = Self { fallbacks: fallbacks.collect(), ..Self::of(older)?.through(self.last) };
-            return Ok(Phase::Retrying(Box::new(older), outcome));
+        if let Some(fallback) = fallbacks.next() {
+            let fallback = Self { fallbacks: fallbacks.collect(), ..Self::of(fallback)?.through(self.last_position) };
+            return Ok(Phase::Retrying(Box::new(fallback), outcome));
         }
-        Ok(match Migration::new(&self.record, sim_settings(&self.record)) {
+        Ok(match Migration::new(&self.run, sim_settings(&self.run)) {
             Some(migration) => Phase::Migrating(Box::new(migration), outcome),
             None => Phase::Done(Some(outcome?)),
         })
@@ -153,23 +153,24 @@ impl Opening {
         migration: Migration,
         outcome: Result<Difference, InputError>,
     ) -> Result<(), InputError> {
-        let count = self.record.commands.len();
-        let reached = self.record.commands.partition_point(|placed| placed.step < self.history.end());
+        let count = self.run.commands.len();
+        let reached = self.run.commands.partition_point(|placed| placed.step < self.history.end());
         let mismatch = self.first_mismatch();
-        let (as_current, as_preview) = (mismatch.unwrap_or(reached), migration.diverges_at.unwrap_or(count));
+        let (matching_as_current, matching_as_preview) =
+            (mismatch.unwrap_or(reached), migration.diverges_at.unwrap_or(count));
         // A run that diverges before its first distinguishing digest is migrated only if it would not open otherwise.
         let mut lacks_event =
             || matches!(self.history.step(), Err(CommandError::WrongTime { .. } | CommandError::NoSuchEvent));
-        let is_undecided = as_preview == as_current
+        let is_undecided = matching_as_preview == matching_as_current
             && outcome.is_err()
-            && self.record.digest.is_some()
+            && self.run.digest.is_some()
             && (mismatch.is_some() || lacks_event());
-        if migration.is_moment_verified || as_preview > as_current || is_undecided {
+        if migration.is_moment_verified || matching_as_preview > matching_as_current || is_undecided {
             // The check byte of a command covers everything before it.
-            let is_verified = migration.is_moment_verified || self.record.position < self.last;
-            let moment = self.record.digest.filter(|_| !is_verified).map(|_| Difference::Moment);
+            let is_verified = migration.is_moment_verified || self.run.position < self.last_position;
+            let moment = self.run.digest.filter(|_| !is_verified).map(|_| Difference::Moment);
             let difference = migration.diverges_at.map(Difference::Command).or(moment);
-            *self = Self { phase: Phase::Migrated(difference), ..Self::of(migration.into_record())? };
+            *self = Self { phase: Phase::Migrated(difference), ..Self::of(migration.into_run())? };
         } else {
             self.phase = Phase::Done(Some(outcome?));
         }
@@ -177,13 +178,13 @@ impl Opening {
     }
 
     /// Replays at most `steps_max` steps. After the last one it goes to the run's moment and returns true.
-    fn replay(&mut self, most: u64) -> Result<bool, InputError> {
-        let (here, furthest) = self.progress();
-        let next = furthest.min(here.saturating_add(most));
+    fn replay(&mut self, steps_max: u64) -> Result<bool, InputError> {
+        let (position, furthest) = self.progress();
+        let next = furthest.min(position.saturating_add(steps_max));
         self.seek(next, 0)?;
         let now = self.history.now().steps();
         if now < next {
-            if now < self.last {
+            if now < self.last_position {
                 return Err(self.command_error(CommandError::NoSuchEvent));
             }
             return Err(InputError::new(Code::CannotBeDone, "view.position", "the run ends before that position"));
@@ -191,8 +192,8 @@ impl Opening {
         if now < furthest {
             return Ok(false);
         }
-        self.seek(self.record.position, self.record.tasks)?;
-        if self.history.now().tasks_into() < self.record.tasks {
+        self.seek(self.run.position, self.run.tasks)?;
+        if self.history.now().tasks_into() < self.run.tasks {
             return Err(InputError::new(Code::CannotBeDone, "view.tasks", "the step at that position has fewer tasks"));
         }
         Ok(true)
@@ -204,7 +205,7 @@ impl Opening {
     /// As with [`go_on`](Self::go_on).
     pub fn finish(mut self) -> Result<Session, InputError> {
         while !self.go_on(u64::MAX)? {}
-        let mut session = Session::from_history(self.record, self.history);
+        let mut session = Session::from_history(self.run, self.history);
         if let Phase::Done(difference) = self.phase {
             session.difference = difference;
         }
@@ -213,25 +214,26 @@ impl Opening {
 
     /// The first command whose check byte differs from that of the replay.
     fn first_mismatch(&self) -> Option<usize> {
-        let both = self.record.commands.iter().zip(self.history.actions());
-        let differs = |said: Option<u8>, is: Option<u8>| said.is_some() && said != is;
-        both.into_iter().position(|(said, is)| differs(said.check, is.check))
+        let pairs = self.run.commands.iter().zip(self.history.actions());
+        let differs = |recorded: Option<u8>, replayed: Option<u8>| recorded.is_some() && recorded != replayed;
+        pairs.into_iter().position(|(recorded, replayed)| differs(recorded.check, replayed.check))
     }
 
     fn difference(&self) -> Option<Difference> {
-        let said = self.record.digest;
-        let moment = said.filter(|&said| said != self.history.now().short_digest()).map(|_| Difference::Moment);
+        let recorded = self.run.digest;
+        let moment =
+            recorded.filter(|&recorded| recorded != self.history.now().short_digest()).map(|_| Difference::Moment);
         self.first_mismatch().map(Difference::Command).or(moment)
     }
 
     fn seek(&mut self, step: u64, tasks: u32) -> Result<(), InputError> {
-        self.history.seek(step, tasks).map_err(|why| self.command_error(why))
+        self.history.seek(step, tasks).map_err(|error| self.command_error(error))
     }
 
     /// The error for the next command, which cannot be applied.
-    fn command_error(&self, why: CommandError) -> InputError {
+    fn command_error(&self, error: CommandError) -> InputError {
         let next = self.history.next_action();
         let index = next.and_then(|next| self.history.actions().iter().position(|&known| known == next)).unwrap_or(0);
-        InputError::new(Code::CannotBeDone, format!("commands[{index}]"), why.to_string())
+        InputError::new(Code::CannotBeDone, format!("commands[{index}]"), error.to_string())
     }
 }

@@ -20,7 +20,7 @@ pub(super) struct Migration {
     current: Sim,
     /// The commands of `source`.
     recorded: Vec<Placed>,
-    commands: Vec<Placed>,
+    migrated: Vec<Placed>,
     skipped: Vec<Plan>,
     /// The position after each command so far: as recorded, and in the replay.
     positions: Vec<(u64, u64)>,
@@ -41,7 +41,7 @@ impl Migration {
             current: Sim::with_extensions(settings, Extensions::default()),
             recorded: source.commands.iter().map(Placed::as_command).collect::<Option<_>>()?,
             source: source.clone(),
-            commands: Vec::new(),
+            migrated: Vec::new(),
             skipped: Vec::new(),
             positions: Vec::new(),
             diverges_at: None,
@@ -54,7 +54,7 @@ impl Migration {
     }
 
     /// The position in the replay that corresponds to a recorded one.
-    fn position(&self, recorded: u64) -> u64 {
+    fn replayed_position(&self, recorded: u64) -> u64 {
         let (before, after) = self.positions.split_at(self.positions.partition_point(|&(old, _)| old <= recorded));
         let (old, new) = before.last().copied().unwrap_or_default();
         (new + (recorded - old)).min(after.first().map_or(POSITION_MAX, |&(_, next)| next))
@@ -70,9 +70,12 @@ impl Migration {
             self.is_moment_verified = self.source.digest == Some(moment.short_digest());
         }
         let Some(&placed) = self.recorded.get(self.positions.len()) else {
-            return self.steps() < self.position(self.source.position) && self.preview.step() && self.current.step();
+            return self.steps() < self.replayed_position(self.source.position)
+                && self.preview.step()
+                && self.current.step();
         };
-        let is_event_first = (self.current.next_due_us(), self.steps()) < (placed.at_us, self.position(placed.step));
+        let is_event_first =
+            (self.current.next_due_us(), self.steps()) < (placed.at_us, self.replayed_position(placed.step));
         if is_event_first && self.steps() < placed.step + DRIFT_MAX {
             return self.preview.step() && self.current.step();
         }
@@ -88,10 +91,10 @@ impl Migration {
             }
         }
         let old = Placed { step: self.steps(), tasks: self.current.tasks_into(), ..recorded };
-        let new = Placed { command: self.rename(old.command).unwrap_or(old.command), check: None, ..old };
+        let new = Placed { command: self.renumber(old.command).unwrap_or(old.command), check: None, ..old };
         let is_applied = self.preview.apply(old).is_ok() && self.current.apply(new).is_ok();
         if is_applied {
-            self.commands.push(new);
+            self.migrated.push(new);
         } else {
             self.skipped.push(Plan { at_us: new.at_us, command: new.command });
         }
@@ -102,20 +105,24 @@ impl Migration {
     }
 
     /// The command with the current number of the timer or task that it names.
-    fn rename(&self, mut command: Command) -> Option<Command> {
+    fn renumber(&self, mut command: Command) -> Option<Command> {
         match &mut command {
             Command::RunNow { event: EventName::Timer { replica, timer, number } }
             | Command::PushBack { event: EventName::Timer { replica, timer, number }, .. } => {
-                let armed = |sim: &Sim| Some(sim.timers(*replica)?.0.get(*timer).number);
-                *number = number.checked_add(armed(&self.current)?.checked_sub(armed(&self.preview)?)?)?;
+                let timer_number = |sim: &Sim| Some(sim.timers(*replica)?.0.get(*timer).number);
+                *number =
+                    number.checked_add(timer_number(&self.current)?.checked_sub(timer_number(&self.preview)?)?)?;
             }
             Command::RunNow { event: EventName::Task { replica, number } } | Command::Cancel { replica, number } => {
-                let submitted = |sim: &Sim| u32::try_from(sim.raft_client(*replica)?.executor().counters().0).ok();
+                let submitted_tasks =
+                    |sim: &Sim| u32::try_from(sim.raft_client(*replica)?.executor().counters().0).ok();
                 let queue = |sim: &Sim| Some(sim.raft_client(*replica)?.queue());
                 *number = match queue(&self.preview)?.iter().position(|&(_, queued, _)| queued == u64::from(*number)) {
-                    Some(place) => u32::try_from(queue(&self.current)?.get(place).map(|&(_, queued, _)| queued)?).ok()?,
+                    Some(index) => {
+                        u32::try_from(queue(&self.current)?.get(index).map(|&(_, queued, _)| queued)?).ok()?
+                    }
                     // The task does not exist, and its old number must not name another one.
-                    None => submitted(&self.current)?.saturating_add(*number),
+                    None => submitted_tasks(&self.current)?.saturating_add(*number),
                 };
             }
             _ => {}
@@ -124,18 +131,18 @@ impl Migration {
     }
 
     /// The run with current names and positions, and without digests.
-    pub(super) fn into_record(self) -> Run {
-        let mut record = Run {
-            position: self.position(self.source.position).min(self.steps()),
+    pub(super) fn into_run(self) -> Run {
+        let mut run = Run {
+            position: self.replayed_position(self.source.position).min(self.steps()),
             tasks: if self.is_moment_verified { self.source.tasks } else { 0 },
             digest: None,
             ..self.source.clone()
         };
-        for chapter in &mut record.chapters {
-            chapter.position = self.position(chapter.position);
+        for chapter in &mut run.chapters {
+            chapter.position = self.replayed_position(chapter.position);
         }
-        record.commands = self.commands.into_iter().map(Into::into).collect();
-        record.plans.extend(self.skipped.into_iter().map(Plan::<Action>::from));
-        record
+        run.commands = self.migrated.into_iter().map(Into::into).collect();
+        run.plans.extend(self.skipped.into_iter().map(Plan::<Action>::from));
+        run
     }
 }

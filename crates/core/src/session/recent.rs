@@ -10,7 +10,7 @@ const TRACE_EVENTS_MAX: usize = 8_000;
 /// The traces of the steps around the current position, concatenated in one list.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RecentTraces {
-    lines: Vec<TraceEvent>,
+    events: Vec<TraceEvent>,
     /// The position after each step, and the index of its first event in `events`.
     steps: Vec<(u64, usize)>,
     /// The extended events of the steps that have any, which are few.
@@ -32,25 +32,25 @@ impl RecentTraces {
             if step == last {
                 // The step was incomplete. A trace that has grown replaces the stored one. A shorter trace was started
                 // by a command within the step, and is appended.
-                if trace.len() >= self.lines.len() - start {
-                    self.lines.truncate(start);
+                if trace.len() >= self.events.len() - start {
+                    self.events.truncate(start);
                 }
-                self.lines.extend_from_slice(trace);
+                self.events.extend_from_slice(trace);
                 return;
             }
         }
-        if self.lines.len() >= 2 * TRACE_EVENTS_MAX {
-            let kept = self.steps.partition_point(|&(_, start)| start < self.lines.len() - TRACE_EVENTS_MAX);
-            let from = self.steps.get(kept).map_or(self.lines.len(), |&(_, start)| start);
-            self.steps.drain(..kept);
+        if self.events.len() >= 2 * TRACE_EVENTS_MAX {
+            let first_kept = self.steps.partition_point(|&(_, start)| start < self.events.len() - TRACE_EVENTS_MAX);
+            let from = self.steps.get(first_kept).map_or(self.events.len(), |&(_, start)| start);
+            self.steps.drain(..first_kept);
             self.extended = self.extended.split_off(&self.steps.first().map_or(step, |&(first, _)| first));
-            self.lines.drain(..from);
+            self.events.drain(..from);
             for (_, start) in &mut self.steps {
                 *start -= from;
             }
         }
-        self.steps.push((step, self.lines.len()));
-        self.lines.extend_from_slice(trace);
+        self.steps.push((step, self.events.len()));
+        self.events.extend_from_slice(trace);
     }
 
     /// Whether the traces of all steps after `from` and up to `to` are retained.
@@ -64,7 +64,7 @@ impl RecentTraces {
     pub(super) fn truncate_after(&mut self, step: u64) {
         let kept = self.steps.partition_point(|&(last, _)| last <= step);
         if let Some(&(_, start)) = self.steps.get(kept) {
-            self.lines.truncate(start);
+            self.events.truncate(start);
         }
         self.steps.truncate(kept);
         self.extended.retain(|&last, _| last <= step);
@@ -72,8 +72,8 @@ impl RecentTraces {
 
     fn nth(&self, index: usize) -> (u64, StepTrace<'_>) {
         let (step, start) = self.steps[index];
-        let end = self.steps.get(index + 1).map_or(self.lines.len(), |&(_, next)| next);
-        (step, StepTrace::new(&self.lines[start..end], self.extended.get(&step).map_or(&[], Vec::as_slice)))
+        let end = self.steps.get(index + 1).map_or(self.events.len(), |&(_, next)| next);
+        (step, StepTrace::new(&self.events[start..end], self.extended.get(&step).map_or(&[], Vec::as_slice)))
     }
 
     pub(super) fn get(&self, step: u64) -> Option<StepTrace<'_>> {

@@ -25,7 +25,7 @@ impl Session {
     #[must_use]
     #[deprecated(since = "1.6.0", note = "use `base`")]
     pub const fn settings(&self) -> &Record {
-        &self.released
+        &self.legacy_record
     }
 
     /// The [run](Self::run) without its extensions. If it uses any, the record keeps the digests of the true run, so

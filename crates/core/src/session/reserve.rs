@@ -21,8 +21,8 @@ impl Session {
         }
         let replica = ReplicaId(self.sim().replicas());
         self.act(Command::Restart { replica, is_wiped: false })?;
-        if let Some(kept) = self.undo.last_mut() {
-            kept.edit = Edit::Search;
+        if let Some(undo_state) = self.undo.last_mut() {
+            undo_state.edit = Edit::Search;
         }
         Ok(replica)
     }

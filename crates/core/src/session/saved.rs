@@ -31,31 +31,31 @@ impl Session {
     /// All branches, the current one first.
     #[doc(hidden)]
     pub fn save_branches(&self) -> Vec<SavedBranch> {
-        let save = |head: &BranchHeader, history: &History, playhead_us| SavedBranch {
-            id: head.id,
-            name: head.name.clone(),
-            fork: head.fork,
+        let save = |header: &BranchHeader, history: &History, playhead_us| SavedBranch {
+            id: header.id,
+            name: header.name.clone(),
+            fork: header.fork,
             length: history.end(),
             run: self.run_of(history, playhead_us),
         };
-        let others = self.others.iter().map(|branch| save(&branch.head, &branch.history, branch.playhead_us));
-        iter::once(save(&self.head, &self.history, self.playhead_us)).chain(others).collect()
+        let others = self.other_branches.iter().map(|branch| save(&branch.header, &branch.history, branch.playhead_us));
+        iter::once(save(&self.header, &self.history, self.playhead_us)).chain(others).collect()
     }
 
     /// Gives a session that was replayed from `saved.run` the id, name and origin of that branch.
     #[doc(hidden)]
     pub fn into_branch(mut self, saved: &SavedBranch) -> Self {
-        self.head = BranchHeader { id: saved.id, name: saved.name.clone(), fork: saved.fork };
-        self.branched = saved.id + 1;
+        self.header = BranchHeader { id: saved.id, name: saved.name.clone(), fork: saved.fork };
+        self.next_branch_id = saved.id + 1;
         self
     }
 
     /// Adds the current branch of `other`, which has the same settings and an unused id.
     #[doc(hidden)]
     pub fn add_branch(&mut self, other: Self) {
-        let Self { head, history, playhead_us, branched, .. } = other;
-        self.branched = self.branched.max(branched);
-        let place = self.others.partition_point(|branch| branch.head.id < head.id);
-        self.others.insert(place, Rc::new(Branch { head, history, playhead_us }));
+        let Self { header, history, playhead_us, next_branch_id, .. } = other;
+        self.next_branch_id = self.next_branch_id.max(next_branch_id);
+        let index = self.other_branches.partition_point(|branch| branch.header.id < header.id);
+        self.other_branches.insert(index, Rc::new(Branch { header, history, playhead_us }));
     }
 }

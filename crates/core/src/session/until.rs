@@ -70,16 +70,19 @@ impl Session {
         if !self.scheduled().is_empty() || self.has_future() {
             return true;
         }
-        let is_writing =
-            || sim.clients().iter().any(|client| client.every_us() > 0 || client.requests().any(|it| !it.is_settled()));
-        let is_open = || {
-            let known = sim.ids().filter_map(|id| sim.status(id)?.committed).max().unwrap_or(0);
-            sim.ids().filter_map(|id| sim.log(id)).any(|log| log.end_offset() > known)
+        let is_writing = || {
+            sim.clients()
+                .iter()
+                .any(|client| client.every_us() > 0 || client.requests().any(|request| !request.is_settled()))
+        };
+        let has_uncommitted = || {
+            let commit_end = sim.ids().filter_map(|id| sim.status(id)?.committed).max().unwrap_or(0);
+            sim.ids().filter_map(|id| sim.log(id)).any(|log| log.end_offset() > commit_end)
         };
         match condition {
             Condition::Next(Jump::Fault) => false,
             Condition::Next(Jump::Commit) | Condition::Committed { .. } => {
-                is_writing() || is_open() || sim.leader().is_none()
+                is_writing() || has_uncommitted() || sim.leader().is_none()
             }
             _ => true,
         }
@@ -87,14 +90,14 @@ impl Session {
 
     /// Runs at most `steps_max` steps, and stops when the condition holds. Events count only if they happen after the
     /// step `since`. The search also ends when a safety property is violated.
-    pub fn search(&mut self, condition: Condition, since: u64, most: u32) -> Search {
-        let broken = self.sim().violations().len();
-        for _ in 0..most {
+    pub fn search(&mut self, condition: Condition, since: u64, steps_max: u32) -> Search {
+        let violations_before = self.sim().violations().len();
+        for _ in 0..steps_max {
             let has_stepped = self.step();
             if self.holds(condition, since) {
                 return Search::Found;
             }
-            if !has_stepped || self.sim().violations().len() > broken {
+            if !has_stepped || self.sim().violations().len() > violations_before {
                 return Search::Ended;
             }
         }
@@ -105,9 +108,9 @@ impl Session {
     /// and are never found.
     #[must_use]
     pub fn last_before(&self, jump: Jump) -> Option<u64> {
-        let here = self.position();
+        let position = self.position();
         let marks = self.marks();
-        let before = &marks[..marks.partition_point(|mark| mark.step < here)];
+        let before = &marks[..marks.partition_point(|mark| mark.step < position)];
         before.iter().rev().find(|mark| jump.matches_mark(mark)).map(|mark| mark.step)
     }
 }

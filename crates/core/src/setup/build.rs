@@ -33,10 +33,10 @@ pub fn evaluate(table: &Table) -> Outcome {
     if findings.is_empty() {
         findings.extend(run.as_ref().err().cloned());
     }
-    Outcome { findings, run: run.ok(), defaults: state.nodes.iter().map(|node| defaults(&state, node)).collect() }
+    Outcome { findings, run: run.ok(), defaults: state.nodes.iter().map(|node| default_row(&state, node)).collect() }
 }
 
-fn defaults(state: &State, node: &Node) -> Row {
+fn default_row(state: &State, node: &Node) -> Row {
     let mut row = Row::default();
     row.set(Column::Term, node.term.to_string());
     row.set(Column::Vote, node.vote.map_or_else(|| NO_VOTE.to_owned(), |id| id.to_string()));
@@ -52,18 +52,19 @@ fn defaults(state: &State, node: &Node) -> Row {
 /// The leader's nextIndex and matchIndex for a node. Lowering nextIndex lowers matchIndex with it.
 fn progress(state: &State, node: &Node) -> Option<(u32, u32)> {
     let leader = state.leader().filter(|leader| leader.id != node.id && node.role != Role::Spare)?;
-    let next = node.next.or(node.matched.map(|index| index + 1)).or(u32::try_from(leader.log.len() + 1).ok())?;
-    Some((next, node.matched.unwrap_or(0).min(next - 1)))
+    let next =
+        node.next_index.or(node.match_index.map(|index| index + 1)).or(u32::try_from(leader.log.len() + 1).ok())?;
+    Some((next, node.match_index.unwrap_or(0).min(next - 1)))
 }
 
 /// A run with the table's settings, names and disks, but no commands yet.
-fn initial_record(table: &Table, state: &State) -> Run {
-    let mut record = table.settings();
-    let is_paper = record.protocol.family() == Family::PAPER;
+fn initial_run(table: &Table, state: &State) -> Run {
+    let mut run = table.settings();
+    let is_raft = run.protocol.family() == Family::PAPER;
     let start = |node: &Node| {
         let (epoch, voted) = match state.leader() {
             // KRaft elects its leader, so the nodes start in the epoch before, if the logs allow that.
-            Some(leader) if !is_paper && node.term == leader.term => {
+            Some(leader) if !is_raft && node.term == leader.term => {
                 ((node.term - 1).max(last_term(&leader.log)).max(last_term(&node.log)), None)
             }
             _ => (node.term, node.vote),
@@ -73,25 +74,29 @@ fn initial_record(table: &Table, state: &State) -> Run {
             epoch,
             voted,
             leader: None,
-            high_watermark: (node.commit > 0).then_some(node.commit as u64),
+            high_watermark: (node.commit_index > 0).then_some(node.commit_index as u64),
         }
     };
-    record.replicas = u8::try_from(state.nodes.len()).unwrap_or(u8::MAX);
-    record.starts = state.nodes.iter().map(start).collect();
-    record.names = table.rows.iter().map(|row| row.get(Column::Name).trim().to_owned()).collect();
-    if record.names.iter().all(String::is_empty) {
-        record.names.clear();
+    run.replicas = u8::try_from(state.nodes.len()).unwrap_or(u8::MAX);
+    run.starts = state.nodes.iter().map(start).collect();
+    run.names = table.rows.iter().map(|row| row.get(Column::Name).trim().to_owned()).collect();
+    if run.names.iter().all(String::is_empty) {
+        run.names.clear();
     }
-    record.protocol.set_non_voters(state.nodes_where(|node| node.role == Role::Spare));
-    record.at_start(record.seed)
+    run.protocol.set_non_voters(state.nodes_where(|node| node.role == Role::Spare));
+    run.at_start(run.seed)
 }
 
 /// The commands that set up the table's link delays, blocked links, partition and crashes.
-pub(super) fn faults(state: &State, base: LinkConditions) -> Vec<Command> {
+pub(super) fn fault_commands(state: &State, default_conditions: LinkConditions) -> Vec<Command> {
     let links = state.links.iter().map(|&(from, to, ref latency)| match latency {
-        Some(us) => Command::SetLink {
+        Some(range_us) => Command::SetLink {
             link: Some((from, to)),
-            conditions: LinkConditions { latency_min_us: *us.start(), latency_max_us: *us.end(), ..base },
+            conditions: LinkConditions {
+                latency_min_us: *range_us.start(),
+                latency_max_us: *range_us.end(),
+                ..default_conditions
+            },
         },
         None => Command::SetCut { from, to, is_cut: true },
     });
@@ -108,7 +113,7 @@ pub(super) fn faults(state: &State, base: LinkConditions) -> Vec<Command> {
 }
 
 /// The commands that make Raft's leaders and candidates, and set nextIndex and matchIndex.
-fn roles(state: &State) -> Vec<Command> {
+fn role_commands(state: &State) -> Vec<Command> {
     // The safety checks would compare a stale leader with any later commit that they had already seen.
     let mut nodes: Vec<&Node> = state.nodes.iter().collect();
     nodes.sort_by_key(|node| std::cmp::Reverse((node.role == Role::Leader, node.term)));
@@ -117,10 +122,11 @@ fn roles(state: &State) -> Vec<Command> {
         Role::Candidate => Some((node.id, StateEdit::Candidate)),
         _ => None,
     });
-    let followers = state.nodes.iter().filter(|node| node.next.or(node.matched).is_some()).filter_map(|node| {
-        let (next_index, match_index) = progress(state, node)?;
-        Some((state.leader()?.id, StateEdit::Progress { follower: node.id, next_index, match_index }))
-    });
+    let followers =
+        state.nodes.iter().filter(|node| node.next_index.or(node.match_index).is_some()).filter_map(|node| {
+            let (next_index, match_index) = progress(state, node)?;
+            Some((state.leader()?.id, StateEdit::Progress { follower: node.id, next_index, match_index }))
+        });
     roles.chain(followers).map(|(replica, edit)| Command::Edit { replica, edit }).collect()
 }
 
@@ -131,31 +137,32 @@ fn apply(session: &mut Session, commands: impl IntoIterator<Item = Command>) -> 
 }
 
 fn build(table: &Table, state: &State) -> Result<Run, Finding> {
-    let record = initial_record(table, state);
-    let (links, is_paper) = (record.links, record.protocol.family() == Family::PAPER);
-    let mut session = Session::from_run(record).map_err(|error| {
-        let named = (0..table.rows.len()).find(|row| error.path == format!("names[{row}]"));
-        Problem::Invalid(error).at(named.map_or(Cell::All, |row| Cell::Text(row, Column::Name)))
+    let run = initial_run(table, state);
+    let (links, is_raft) = (run.links, run.protocol.family() == Family::PAPER);
+    let mut session = Session::from_run(run).map_err(|error| {
+        let row_with_bad_name = (0..table.rows.len()).find(|row| error.path == format!("names[{row}]"));
+        Problem::Invalid(error).at(row_with_bad_name.map_or(Cell::All, |row| Cell::Text(row, Column::Name)))
     })?;
     // If logs conflict, their entries get distinct values, so that the user can tell them apart.
     let conflicts =
         |one: &Node| state.nodes.iter().any(|other| one.common_prefix(other) < one.log.len().min(other.log.len()));
     apply(&mut session, state.nodes.iter().any(conflicts).then_some(Command::NumberEntries))?;
-    apply(&mut session, faults(state, links))?;
+    apply(&mut session, fault_commands(state, links))?;
     // If another node knows a later epoch, the first attempt only learns that epoch.
-    if let Some(leader) = state.leader().filter(|_| !is_paper)
+    if let Some(leader) = state.leader().filter(|_| !is_raft)
         && !session.elect(leader.id)
         && !session.elect(leader.id)
     {
         return Err(Problem::NotElected.at(Cell::Role(leader.id.index())));
     }
-    let waiting =
+    let nodes_with_timer =
         state.nodes.iter().filter(|node| node.role != Role::Leader && session.sim().campaign(node.id).is_some());
-    let timeouts: Vec<_> =
-        waiting.filter_map(|node| Some(Command::SetTimeout { replica: node.id, after_us: node.timeout_us? })).collect();
+    let timeouts: Vec<_> = nodes_with_timer
+        .filter_map(|node| Some(Command::SetTimeout { replica: node.id, after_us: node.timeout_us? }))
+        .collect();
     apply(&mut session, timeouts)?;
-    if is_paper {
-        apply(&mut session, roles(state))?;
+    if is_raft {
+        apply(&mut session, role_commands(state))?;
     }
     Ok(session.run())
 }

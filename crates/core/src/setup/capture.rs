@@ -33,16 +33,19 @@ impl Table {
     /// one: KRaft has to elect its leader, and commit indexes and replication progress must fit the initial voters and
     /// the logs.
     fn omit_what_cannot_start(&mut self) {
-        let has =
-            |table: &Self, test: fn(&Problem) -> bool| evaluate(table).findings.iter().any(|it| test(&it.problem));
+        let has_problem = |table: &Self, test: fn(&Problem) -> bool| {
+            evaluate(table).findings.iter().any(|finding| test(&finding.problem))
+        };
         let is_refused =
-            |table: &Self| table.voters_changed && has(table, |problem| matches!(problem, Problem::Invalid(_)));
+            |table: &Self| table.voters_changed && has_problem(table, |problem| matches!(problem, Problem::Invalid(_)));
         for columns in [&[Column::Commit][..], &[Column::Next, Column::Match]] {
             if is_refused(self) {
                 self.rows.iter_mut().for_each(|row| columns.iter().for_each(|&column| row.set(column, "")));
             }
         }
-        if self.settings().protocol.family() != Family::PAPER && has(self, |problem| *problem == Problem::NotElected) {
+        if self.settings().protocol.family() != Family::PAPER
+            && has_problem(self, |problem| *problem == Problem::NotElected)
+        {
             self.rows.iter_mut().filter(|row| row.role == Role::Leader).for_each(|row| row.role = Role::Follower);
         }
     }
@@ -51,7 +54,7 @@ impl Table {
     #[must_use]
     pub fn at_start(session: &Session) -> Self {
         let mut start = session.clone();
-        start.seek(setup(session).count() as u64);
+        start.seek(setup_commands(session).count() as u64);
         Self::at_moment(&start)
     }
 }
@@ -68,7 +71,7 @@ fn has_changed_membership(sim: &Sim) -> bool {
 }
 
 /// The first commands of a run, as far as a table can have produced them. Faults precede timers and roles.
-fn setup(session: &Session) -> impl Iterator<Item = Command> {
+fn setup_commands(session: &Session) -> impl Iterator<Item = Command> {
     (0..).zip(session.actions()).scan(false, |has_edited, (step, placed): (u64, &Placed<Action>)| {
         let command = placed.command.as_command()?;
         match command {
@@ -98,16 +101,17 @@ fn role(sim: &Sim, id: ReplicaId) -> Role {
 /// The time left on a node's election timer. At the very start it is `None` unless a command has set it, so that the
 /// new run draws its own timeout.
 fn timeout_us(session: &Session, id: ReplicaId) -> Option<u32> {
-    let is_typed =
-        || setup(session).any(|command| matches!(command, Command::SetTimeout { replica, .. } if replica == id));
-    let replica = session.sim().replica(id).filter(|_| session.playhead_us() > 0 || is_typed())?;
+    let was_set = || {
+        setup_commands(session).any(|command| matches!(command, Command::SetTimeout { replica, .. } if replica == id))
+    };
+    let replica = session.sim().replica(id).filter(|_| session.playhead_us() > 0 || was_set())?;
     let deadline_us = session.sim().clock(id).global_us(replica.timers().deadline_us(replica.campaigns_on()?));
     u32::try_from(deadline_us.saturating_sub(session.playhead_us())).ok()
 }
 
 /// Describes one node. The delay of a link is only listed if it differs from `default_conditions` or from the opposite
 /// direction.
-fn row(session: &Session, id: ReplicaId, links: LinkConditions) -> Row {
+fn row(session: &Session, id: ReplicaId, default_conditions: LinkConditions) -> Row {
     let (sim, mut row) = (session.sim(), Row::default());
     row.choose_role(Some(role(sim, id)));
     row.set(Column::Name, session.base().names.get(id.index()).cloned().unwrap_or_default());
@@ -115,7 +119,7 @@ fn row(session: &Session, id: ReplicaId, links: LinkConditions) -> Row {
     let terms = (0..).map_while(|offset| Some(entry_on(sim, id, offset)?.epoch.to_string())).take(ENTRIES_MAX + 1);
     row.set(Column::Log, terms.collect::<Vec<_>>().join(" "));
     let mut set = |column, value: Option<u64>| row.set(column, value.map(|it| it.to_string()).unwrap_or_default());
-    let has_terms = sim.ids().any(|id| sim.status(id).is_some_and(|it| it.epoch > 0));
+    let has_terms = sim.ids().any(|id| sim.status(id).is_some_and(|status| status.epoch > 0));
     if let Some(status) = sim.status(id).filter(|_| has_terms) {
         set(Column::Term, Some(status.epoch.into()));
         set(Column::Vote, status.voted.filter(|&vote| sim.voters().contains(vote)).map(|vote| u64::from(vote.0) + 1));
@@ -128,7 +132,8 @@ fn row(session: &Session, id: ReplicaId, links: LinkConditions) -> Row {
     }
     set(Column::Side, (sim.groups().last() > 0).then(|| u64::from(sim.groups().of(id)) + 1));
     row.set(Column::Timeout, timeout_us(session, id).map(|us| format_decimal(us, 1_000)).unwrap_or_default());
-    let latency = |it: LinkConditions| match [it.latency_min_us, it.latency_max_us].map(|us| format_decimal(us, 1_000))
+    let latency = |conditions: LinkConditions| match [conditions.latency_min_us, conditions.latency_max_us]
+        .map(|us| format_decimal(us, 1_000))
     {
         [min, max] if min == max => min,
         both => both.join("-"),
@@ -136,7 +141,7 @@ fn row(session: &Session, id: ReplicaId, links: LinkConditions) -> Row {
     let delay = |from, to| if sim.is_cut(from, to) { BLOCKED.to_owned() } else { latency(sim.link(from, to)) };
     for to in sim.ids().filter(|&to| to != id) {
         let text = delay(id, to);
-        if text != delay(to, id) || id < to && text != latency(links) {
+        if text != delay(to, id) || id < to && text != latency(default_conditions) {
             row.delays.insert(to.index(), text);
         }
     }

@@ -4,19 +4,26 @@
 //! state is unreachable, but the absence of findings does not prove the opposite.
 
 use super::finding::{Cell, Finding, Problem};
-use super::parse::{Node, State, last, last_term};
+use super::parse::{Node, State, last_term, log_recency};
 use super::table::{Column, Role};
 use crate::raft::ReplicaSet;
 
 type Check = fn(&State, &Node) -> Option<Finding>;
 
 pub(super) fn check(state: &State) -> Vec<Finding> {
-    first_findings(state, &[&[logs, term], &[role, vote, commit, progress], &[elections]])
+    first_findings(
+        state,
+        &[
+            &[check_log_matching, check_term],
+            &[check_role, check_vote, check_commit, check_match_index],
+            &[check_elections],
+        ],
+    )
 }
 
 /// Only the checks that rely neither on majorities nor on intact disks.
 pub(super) fn check_logs_and_roles(state: &State) -> Vec<Finding> {
-    first_findings(state, &[&[logs, term], &[role]])
+    first_findings(state, &[&[check_log_matching, check_term], &[check_role]])
 }
 
 /// The findings of the first group of checks that has any, because later groups assume that the earlier ones pass.
@@ -28,7 +35,7 @@ fn first_findings(state: &State, groups: &[&[Check]]) -> Vec<Finding> {
 }
 
 /// Log Matching: two logs that contain a term are identical up to its first entry.
-fn logs(state: &State, node: &Node) -> Option<Finding> {
+fn check_log_matching(state: &State, node: &Node) -> Option<Finding> {
     let compare = |other: &Node| {
         let common = node.common_prefix(other);
         if let Some(offset) = (common..node.log.len()).find(|&offset| other.log.get(offset) == node.log.get(offset)) {
@@ -40,25 +47,25 @@ fn logs(state: &State, node: &Node) -> Option<Finding> {
             });
         }
         let &term = node.log[common..].iter().find(|term| other.log[common..].binary_search(term).is_ok())?;
-        let [index, other_index] = [node, other].map(|it| it.before(term).len() + 1);
+        let [index, other_index] = [node, other].map(|it| it.entries_before(term).len() + 1);
         Some(Problem::TermStartsTwice { other: other.id, index, other_index, term })
     };
     Some(state.nodes[..node.id.index()].iter().find_map(compare)?.at(node.cell(Column::Log)))
 }
 
-fn term(_: &State, node: &Node) -> Option<Finding> {
+fn check_term(_: &State, node: &Node) -> Option<Finding> {
     let term = last_term(&node.log);
     (node.term < term).then(|| Problem::TermBelowLog { term }.at(node.cell(Column::Term)))
 }
 
 /// A term has one leader, which has all entries of that term. A candidate has none of its own term.
-fn role(state: &State, node: &Node) -> Option<Finding> {
+fn check_role(state: &State, node: &Node) -> Option<Finding> {
     let term = node.term;
-    let against = |other: &Node| {
+    let conflict_with = |other: &Node| {
         if other.id < node.id && (other.role, other.term) == (Role::Leader, term) {
             return Some(Problem::TwoLeaders { other: other.id, term });
         }
-        let (last_term, index) = last(other.before(term + 1));
+        let (last_term, index) = log_recency(other.entries_before(term + 1));
         (last_term == term && index > node.common_prefix(other)).then_some(Problem::LeaderLacksOwnEntry {
             other: other.id,
             index,
@@ -66,7 +73,7 @@ fn role(state: &State, node: &Node) -> Option<Finding> {
         })
     };
     let problem = match node.role {
-        Role::Leader => state.nodes.iter().find_map(against)?,
+        Role::Leader => state.nodes.iter().find_map(conflict_with)?,
         Role::Candidate if last_term(&node.log) == term => Problem::CandidateKnowsLeader { term },
         _ => return None,
     };
@@ -74,7 +81,7 @@ fn role(state: &State, node: &Node) -> Option<Finding> {
 }
 
 /// Leaders and candidates have voted for themselves, and any other vote is for a candidate of that term.
-fn vote(state: &State, node: &Node) -> Option<Finding> {
+fn check_vote(state: &State, node: &Node) -> Option<Finding> {
     if matches!(node.role, Role::Leader | Role::Candidate) && node.vote != Some(node.id) {
         return Some(Problem::NoOwnVote.at(node.cell(Column::Vote)));
     }
@@ -85,14 +92,14 @@ fn vote(state: &State, node: &Node) -> Option<Finding> {
 }
 
 /// Committed entries agree on all nodes, are on a majority, and are on every node that can be the leader.
-fn commit(state: &State, node: &Node) -> Option<Finding> {
-    let index = node.commit;
+fn check_commit(state: &State, node: &Node) -> Option<Finding> {
+    let index = node.commit_index;
     let lacks = |other: &Node| node.common_prefix(other) < index;
-    let conflicts = |other: &&Node| node.common_prefix(other) < index.min(other.commit).min(other.log.len());
+    let conflicts = |other: &&Node| node.common_prefix(other) < index.min(other.commit_index).min(other.log.len());
     let can_lead = |other: &Node| match other.role {
         Role::Leader if other.term >= node.term => true,
         Role::Spare => false,
-        _ => state.is_majority(|voter| last(&voter.log) <= last(&other.log)),
+        _ => state.is_majority(|voter| log_recency(&voter.log) <= log_recency(&other.log)),
     };
     let problem = if index > node.log.len() {
         Problem::CommitBeyondLog
@@ -107,11 +114,12 @@ fn commit(state: &State, node: &Node) -> Option<Finding> {
 }
 
 /// matchIndex covers only entries that the follower can have acknowledged.
-fn progress(state: &State, node: &Node) -> Option<Finding> {
+fn check_match_index(state: &State, node: &Node) -> Option<Finding> {
     let leader = state.leader().filter(|leader| leader.id != node.id)?;
     // A later leader may have truncated the follower's log since it acknowledged.
     let limit = if node.term > leader.term { leader.log.len() } else { node.common_prefix(leader) };
-    (node.matched? as usize > limit).then(|| Problem::MatchTooHigh { index: limit + 1 }.at(node.cell(Column::Match)))
+    (node.match_index? as usize > limit)
+        .then(|| Problem::MatchTooHigh { index: limit + 1 }.at(node.cell(Column::Match)))
 }
 
 /// Nodes in later terms, each of which accounts for a voter that must have rejected the leader of `term`.
@@ -120,20 +128,24 @@ fn progress(state: &State, node: &Node) -> Option<Finding> {
 /// Such a node may have received a more up-to-date log after voting. But that log came from a node which already had it
 /// when `term` began, and one node cannot have had two diverging logs. So each of them accounts for one rejection.
 fn objectors(state: &State, witness: &Node, term: u32) -> ReplicaSet {
-    let is_ahead =
-        |it: &Node| it.role != Role::Spare && it.term > term && last(it.before(term)) > last(witness.before(term));
-    let covers = |other: &Node, it: &Node| {
-        let (own, theirs) = (it.before(term), other.before(term));
-        theirs.starts_with(own) && (theirs.len() > own.len() || other.id < it.id)
+    let is_ahead = |node: &Node| {
+        node.role != Role::Spare
+            && node.term > term
+            && log_recency(node.entries_before(term)) > log_recency(witness.entries_before(term))
     };
-    state.nodes_where(|it| is_ahead(it) && !state.nodes.iter().any(|other| is_ahead(other) && covers(other, it)))
+    let covers = |other: &Node, node: &Node| {
+        let (own, theirs) = (node.entries_before(term), other.entries_before(term));
+        theirs.starts_with(own) && (theirs.len() > own.len() || other.id < node.id)
+    };
+    state.nodes_where(|node| is_ahead(node) && !state.nodes.iter().any(|other| is_ahead(other) && covers(other, node)))
 }
 
 /// Every term that has a leader or an entry was won by a majority.
-fn elections(state: &State, node: &Node) -> Option<Finding> {
+fn check_elections(state: &State, node: &Node) -> Option<Finding> {
     let election = |term: u32, winner: Option<&Node>| {
-        let is_free = |voter: &Node| winner.is_none_or(|it| voter.vote.map_or(!voter.has_vote, |vote| vote == it.id));
-        let took_part = |voter: &Node| voter.term > term || voter.term == term && is_free(voter);
+        let has_vote_available =
+            |voter: &Node| winner.is_none_or(|it| voter.vote.map_or(!voter.has_vote, |vote| vote == it.id));
+        let took_part = |voter: &Node| voter.term > term || voter.term == term && has_vote_available(voter);
         if !state.is_majority(took_part) {
             return Some(Problem::NoMajority { term });
         }

@@ -7,7 +7,7 @@ const EMPTY_WORDS: [&str; 10] = ["_", "-", "–", "—", ".", "·", "∅", "empt
 pub(super) const GAP: &str = "_";
 
 /// The words for the entries of one log. A missing entry becomes [`GAP`], and is dropped if it is at the end.
-pub(super) fn entries(text: &str) -> Vec<String> {
+pub(super) fn entry_words(text: &str) -> Vec<String> {
     let text = text.replace(DECORATION, " ");
     let cells = text.split(SEPARATORS).map(|cell| if cell.trim().is_empty() { GAP } else { cell });
     let entry = |word: &str| match word.strip_prefix(['t', 'T']) {
@@ -15,9 +15,9 @@ pub(super) fn entries(text: &str) -> Vec<String> {
         Some(term) if is_number(term) => term.to_owned(),
         _ => word.to_owned(),
     };
-    let mut all: Vec<String> = cells.flat_map(str::split_whitespace).map(entry).collect();
-    while all.pop_if(|last| last == GAP).is_some() {}
-    all
+    let mut words: Vec<String> = cells.flat_map(str::split_whitespace).map(entry).collect();
+    while words.pop_if(|last| last == GAP).is_some() {}
+    words
 }
 
 fn is_number(text: &str) -> bool {

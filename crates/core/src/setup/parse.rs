@@ -3,7 +3,7 @@
 //! Users often type only the logs. Empty terms and votes therefore get values that are consistent with the rest.
 
 use super::finding::{Cell, Finding, Problem};
-use super::log_cell::{GAP, entries};
+use super::log_cell::{GAP, entry_words};
 use super::table::{Column, Role, Table};
 use crate::raft::{ReplicaId, ReplicaSet, Voters};
 use crate::scenario::number::parse_decimal;
@@ -29,17 +29,17 @@ pub(super) struct Node {
     pub has_term: bool,
     pub vote: Option<ReplicaId>,
     pub has_vote: bool,
-    pub commit: usize,
+    pub commit_index: usize,
     pub has_commit: bool,
-    pub next: Option<u32>,
-    pub matched: Option<u32>,
+    pub next_index: Option<u32>,
+    pub match_index: Option<u32>,
     pub timeout_us: Option<u32>,
     /// The node's side of a network partition, from 1.
     pub side: u32,
 }
 
 /// The last term and the length, which order logs by how up-to-date they are.
-pub(super) fn last(log: &[u32]) -> (u32, usize) {
+pub(super) fn log_recency(log: &[u32]) -> (u32, usize) {
     (last_term(log), log.len())
 }
 
@@ -49,7 +49,7 @@ pub(super) fn last_term(log: &[u32]) -> u32 {
 
 impl Node {
     /// The entries from earlier terms.
-    pub fn before(&self, term: u32) -> &[u32] {
+    pub fn entries_before(&self, term: u32) -> &[u32] {
         &self.log[..self.log.partition_point(|&it| it < term)]
     }
 
@@ -61,7 +61,7 @@ impl Node {
     /// term are the leader's log at its election. A node in a later term always qualifies, because it may have received
     /// its log afterwards.
     pub fn could_elect(&self, witness: &Self, term: u32) -> bool {
-        self.term > term || last(self.before(term)) <= last(witness.before(term))
+        self.term > term || log_recency(self.entries_before(term)) <= log_recency(witness.entries_before(term))
     }
 
     pub const fn cell(&self, column: Column) -> Cell {
@@ -92,20 +92,20 @@ impl State {
 
     /// Sets the empty terms to the highest term in the table, or to the next one if the logs require another election.
     fn fill_terms(&mut self) {
-        let newest = self.nodes.iter().max_by_key(|node| last(&node.log)).expect("a table has rows");
+        let newest = self.nodes.iter().max_by_key(|node| log_recency(&node.log)).expect("a table has rows");
         let log_term = last_term(&newest.log);
         let is_new_leader =
             |node: &Node| node.role == Role::Leader && !node.has_term && (log_term == 0 || node.log != newest.log);
         let needs_election =
             self.nodes.iter().any(is_new_leader) || !self.is_majority(|node| node.could_elect(newest, log_term));
-        let typed = self
+        let highest_typed_term = self
             .nodes
             .iter()
             .map(|node| node.term.saturating_sub(u32::from(node.role == Role::Candidate)))
             .max()
             .unwrap_or(0);
         let leader_term = self.leader().filter(|node| node.has_term).map(|node| node.term);
-        let term = typed.max(log_term + u32::from(needs_election && leader_term != Some(log_term)));
+        let term = highest_typed_term.max(log_term + u32::from(needs_election && leader_term != Some(log_term)));
         for node in self.nodes.iter_mut().filter(|node| !node.has_term) {
             node.term = term + u32::from(node.role == Role::Candidate);
         }
@@ -118,33 +118,38 @@ impl State {
 
     /// Fills in the votes that elected each leader, so that no other node can win the same term.
     fn fill_votes(&mut self) {
-        for node in self.nodes.iter_mut().filter(|it| !it.has_vote && matches!(it.role, Role::Leader | Role::Candidate))
+        for node in
+            self.nodes.iter_mut().filter(|node| !node.has_vote && matches!(node.role, Role::Leader | Role::Candidate))
         {
             node.vote = Some(node.id);
         }
         // A term with entries had a leader, even if no row has that role. Its votes matter if a rival can still run.
         let is_contested =
-            |term| self.nodes.iter().any(|it| it.term < term || it.term == term && it.role == Role::Candidate);
-        let has_led = |it: &Node| {
-            it.term > 0
-                && last_term(&it.log) == it.term
-                && it.vote.is_none_or(|vote| vote == it.id)
-                && is_contested(it.term)
+            |term| self.nodes.iter().any(|node| node.term < term || node.term == term && node.role == Role::Candidate);
+        let has_led = |node: &Node| {
+            node.term > 0
+                && last_term(&node.log) == node.term
+                && node.vote.is_none_or(|vote| vote == node.id)
+                && is_contested(node.term)
         };
         let mut winners: Vec<Node> = self
             .nodes
             .iter()
-            .filter(|it| {
-                it.role == Role::Leader || it.role != Role::Spare && has_led(it) && it.has_vote == it.vote.is_some()
+            .filter(|node| {
+                node.role == Role::Leader
+                    || node.role != Role::Spare && has_led(node) && node.has_vote == node.vote.is_some()
             })
             .cloned()
             .collect();
-        winners
-            .sort_by_key(|it| std::cmp::Reverse((it.term, it.role == Role::Leader, it.log.len(), it.vote.is_some())));
-        winners.dedup_by_key(|it| it.term);
+        winners.sort_by_key(|node| {
+            std::cmp::Reverse((node.term, node.role == Role::Leader, node.log.len(), node.vote.is_some()))
+        });
+        winners.dedup_by_key(|node| node.term);
         for winner in winners {
-            for node in
-                self.nodes.iter_mut().filter(|it| !it.has_vote && it.role != Role::Spare && it.term == winner.term)
+            for node in self
+                .nodes
+                .iter_mut()
+                .filter(|node| !node.has_vote && node.role != Role::Spare && node.term == winner.term)
             {
                 node.vote = node.vote.or(node.could_elect(&winner, winner.term).then_some(winner.id));
             }
@@ -152,7 +157,7 @@ impl State {
     }
 }
 
-fn number(text: &str, min: u32, max: u32) -> Result<u32, Problem> {
+fn parse_number(text: &str, min: u32, max: u32) -> Result<u32, Problem> {
     parse_decimal("", text, 1).ok().filter(|it| (min..=max).contains(it)).ok_or_else(|| Problem::NotANumber {
         text: text.to_owned(),
         min,
@@ -160,17 +165,17 @@ fn number(text: &str, min: u32, max: u32) -> Result<u32, Problem> {
     })
 }
 
-fn time_us(text: &str) -> Option<u32> {
+fn parse_time_us(text: &str) -> Option<u32> {
     parse_decimal("", text.trim_end_matches("ms"), 1_000).ok().filter(|&us| us <= TIME_US_MAX)
 }
 
-pub(super) fn log(text: &str) -> Result<Vec<u32>, Problem> {
-    let (words, mut log) = (entries(text), Vec::new());
+pub(super) fn parse_log(text: &str) -> Result<Vec<u32>, Problem> {
+    let (words, mut log) = (entry_words(text), Vec::new());
     if words.len() > ENTRIES_MAX {
         return Err(Problem::TooManyEntries(ENTRIES_MAX));
     }
     // Text that is not a term is reported first, because it may be the cause of an apparent violation.
-    let terms = words.iter().map(|word| (word != GAP).then(|| number(word, 1, TERM_MAX)).transpose());
+    let terms = words.iter().map(|word| (word != GAP).then(|| parse_number(word, 1, TERM_MAX)).transpose());
     for (index, term) in (1..).zip(terms.collect::<Result<Vec<_>, _>>()?) {
         let (term, previous) = (term.ok_or(Problem::Gap { index })?, last_term(&log));
         if term < previous {
@@ -182,23 +187,23 @@ pub(super) fn log(text: &str) -> Result<Vec<u32>, Problem> {
 }
 
 /// A node by its name or number, or an explicit "no vote".
-fn vote(table: &Table, text: &str) -> Result<Option<ReplicaId>, Problem> {
+fn parse_vote(table: &Table, text: &str) -> Result<Option<ReplicaId>, Problem> {
     let named = (0..).zip(&table.rows).find(|(_, row)| row.get(Column::Name).trim().eq_ignore_ascii_case(text));
-    let typed = parse_decimal("", text.trim_start_matches(['s', 'S']), 1).ok();
-    match named.or_else(|| (0..).zip(&table.rows).find(|(id, _)| Some(u32::from(*id) + 1) == typed)) {
+    let node_number = parse_decimal("", text.trim_start_matches(['s', 'S']), 1).ok();
+    match named.or_else(|| (0..).zip(&table.rows).find(|(id, _)| Some(u32::from(*id) + 1) == node_number)) {
         Some((id, _)) => Ok(Some(ReplicaId(id))),
-        None if text == "null" || entries(text).is_empty() => Ok(None),
+        None if text == "null" || entry_words(text).is_empty() => Ok(None),
         None => Err(Problem::UnknownNode(text.to_owned())),
     }
 }
 
 /// Parses a latency in milliseconds, such as `10` or `10-20`, into microseconds. `None` for a blocked link.
-fn delay(text: &str) -> Result<Option<RangeInclusive<u32>>, Problem> {
+fn parse_delay(text: &str) -> Result<Option<RangeInclusive<u32>>, Problem> {
     if text.eq_ignore_ascii_case(BLOCKED) {
         return Ok(None);
     }
     let (min, max) = text.split_once(['-', '–']).unwrap_or((text, text));
-    match (time_us(min), time_us(max)) {
+    match (parse_time_us(min), parse_time_us(max)) {
         (Some(min), Some(max)) if min <= max && max >= 100 => Ok(Some(min..=max)),
         _ => Err(Problem::NotADelay(text.to_owned())),
     }
@@ -216,29 +221,30 @@ impl Parser<'_> {
         parse(text).map_err(|problem| self.findings.push(problem.at(Cell::Text(id.index(), column)))).ok()
     }
 
-    fn node(&mut self, id: ReplicaId) -> Node {
+    fn parse_row(&mut self, id: ReplicaId) -> Node {
         let table = self.table;
         let role = table.rows[id.index()].role;
         let lowest_term = u32::from(matches!(role, Role::Leader | Role::Candidate));
-        let term = self.cell(id, Column::Term, |text| number(text, lowest_term, TERM_MAX));
-        let vote = self.cell(id, Column::Vote, |text| vote(table, text));
-        let commit = self.cell(id, Column::Commit, |text| number(text, 0, INDEX_MAX));
+        let term = self.cell(id, Column::Term, |text| parse_number(text, lowest_term, TERM_MAX));
+        let vote = self.cell(id, Column::Vote, |text| parse_vote(table, text));
+        let commit_index = self.cell(id, Column::Commit, |text| parse_number(text, 0, INDEX_MAX));
         Node {
             id,
             role,
             has_role: table.rows[id.index()].chosen_role().is_some(),
-            log: self.cell(id, Column::Log, log).unwrap_or_default(),
+            log: self.cell(id, Column::Log, parse_log).unwrap_or_default(),
             term: term.unwrap_or(0),
             has_term: term.is_some(),
             vote: vote.flatten(),
             has_vote: vote.is_some(),
-            commit: commit.unwrap_or(0) as usize,
-            has_commit: commit.is_some(),
-            next: self.cell(id, Column::Next, |text| number(text, 1, INDEX_MAX)),
-            matched: self.cell(id, Column::Match, |text| number(text, 0, INDEX_MAX)),
-            timeout_us: self
-                .cell(id, Column::Timeout, |text| time_us(text).ok_or_else(|| Problem::NotATime(text.to_owned()))),
-            side: self.cell(id, Column::Side, |text| number(text, 1, 25)).unwrap_or(1),
+            commit_index: commit_index.unwrap_or(0) as usize,
+            has_commit: commit_index.is_some(),
+            next_index: self.cell(id, Column::Next, |text| parse_number(text, 1, INDEX_MAX)),
+            match_index: self.cell(id, Column::Match, |text| parse_number(text, 0, INDEX_MAX)),
+            timeout_us: self.cell(id, Column::Timeout, |text| {
+                parse_time_us(text).ok_or_else(|| Problem::NotATime(text.to_owned()))
+            }),
+            side: self.cell(id, Column::Side, |text| parse_number(text, 1, 25)).unwrap_or(1),
         }
     }
 }
@@ -246,9 +252,9 @@ impl Parser<'_> {
 pub(super) fn parse(table: &Table) -> Result<State, Vec<Finding>> {
     let ids = || (0..).map(ReplicaId).take(table.rows.len());
     let mut parser = Parser { table, findings: Vec::new() };
-    let mut state = State { nodes: ids().map(|id| parser.node(id)).collect(), links: Vec::new() };
+    let mut state = State { nodes: ids().map(|id| parser.parse_row(id)).collect(), links: Vec::new() };
     for (from, to) in ids().flat_map(|from| ids().map(move |to| (from, to))).filter(|(from, to)| from != to) {
-        match table.delay(from.index(), to.index()).map(delay) {
+        match table.delay(from.index(), to.index()).map(parse_delay) {
             Some(Ok(latency)) => state.links.push((from, to, latency)),
             Some(Err(problem)) => parser.findings.push(problem.at(Cell::Delay(from.index(), to.index()))),
             None => {}

@@ -152,7 +152,7 @@ impl Table {
     #[must_use]
     pub fn delay(&self, from: usize, to: usize) -> Option<&str> {
         let cell =
-            |from: usize, to| self.rows[from].delays.get(&to).map(|text| text.trim()).filter(|it| !it.is_empty());
+            |from: usize, to| self.rows[from].delays.get(&to).map(|text| text.trim()).filter(|text| !text.is_empty());
         cell(from, to).or_else(|| cell(to, from))
     }
 

@@ -9,33 +9,33 @@ use raftwerk::raft::kraft::KRaftSettings;
 use raftwerk::scenario::Run;
 
 /// A Raft cluster in which no election timeout expires during a challenge.
-pub fn manual(nodes: u8, change: impl FnOnce(&mut ClassicSettings)) -> Run {
-    live(nodes, |raft| {
+pub fn raft_with_manual_elections(nodes: u8, change: impl FnOnce(&mut ClassicSettings)) -> Run {
+    raft_with_timeouts(nodes, |raft| {
         (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (60_000, 120_000, 2_000);
         change(raft);
     })
 }
 
 /// A Raft cluster with election timeouts of 1.5 to 3 s.
-pub fn live(nodes: u8, change: impl FnOnce(&mut ClassicSettings)) -> Run {
+pub fn raft_with_timeouts(nodes: u8, change: impl FnOnce(&mut ClassicSettings)) -> Run {
     Script::new(nodes, 1, Timeouts::Natural).configure(change).session.base().clone()
 }
 
 /// Three KRaft controllers and some brokers. Node 1 usually leads after 3 s.
-pub fn kafka(brokers: u8, change: impl FnOnce(&mut KRaftSettings)) -> Run {
+pub fn kraft_with_brokers(brokers: u8, change: impl FnOnce(&mut KRaftSettings)) -> Run {
     let mut settings = KRaftSettings::default();
     change(&mut settings);
     Script::kraft(1, brokers, settings).session.base().clone()
 }
 
-pub fn without(mut cluster: Run, rule: &str) -> Run {
+pub fn without_rule(mut cluster: Run, rule: &str) -> Run {
     cluster.protocol.switch(rule, false);
     cluster
 }
 
 /// A cluster with a range of election timeouts and a range of latencies.
-pub fn with_timing(nodes: u8, (min_ms, max_ms): (u32, u32), latency_ms: (u32, u32)) -> Run {
-    let mut run = live(nodes, |raft| {
+pub fn raft_with_timing(nodes: u8, (min_ms, max_ms): (u32, u32), latency_ms: (u32, u32)) -> Run {
+    let mut run = raft_with_timeouts(nodes, |raft| {
         (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (min_ms, max_ms, min_ms / 3);
     });
     run.links = latency(latency_ms.0, latency_ms.1);
@@ -43,32 +43,32 @@ pub fn with_timing(nodes: u8, (min_ms, max_ms): (u32, u32), latency_ms: (u32, u3
 }
 
 /// A cluster in which the `joining` nodes are running, but are not members yet.
-pub fn growing(nodes: u8, joining: &[u8]) -> Run {
-    manual(nodes, |raft| (raft.rules.no_op, raft.newcomers) = (true, ids(joining).collect()))
+pub fn raft_with_newcomers(nodes: u8, joining: &[u8]) -> Run {
+    raft_with_manual_elections(nodes, |raft| (raft.rules.no_op, raft.newcomers) = (true, ids(joining).collect()))
 }
 
 /// One node for each log, which lists the terms of its entries. All are in `term`, and have committed the first entry.
-pub fn with_logs(logs: &[&[u32]], term: u32) -> Run {
-    let mut run = manual(u8::try_from(logs.len()).expect("a few nodes"), |_| ());
+pub fn raft_with_logs(logs: &[&[u32]], term: u32) -> Run {
+    let mut run = raft_with_manual_elections(u8::try_from(logs.len()).expect("a few nodes"), |_| ());
     run.starts = logs.iter().map(|log| initial_state(log, term, 1)).collect();
     run
 }
 
 /// Three controllers whose timers do not expire during a challenge.
-pub fn with_long_timeouts() -> Run {
-    kafka(0, |kraft| (kraft.fetch_timeout_ms, kraft.election_timeout_ms) = (24_000, 30_000))
+pub fn kraft_with_manual_elections() -> Run {
+    kraft_with_brokers(0, |kraft| (kraft.fetch_timeout_ms, kraft.election_timeout_ms) = (24_000, 30_000))
 }
 
 /// Three Raft nodes with election timeouts of 1.5 to 3 s, whose leaders append a no-op entry.
-pub fn production(change: impl FnOnce(&mut ClassicSettings)) -> Run {
-    live(3, |raft| {
+pub fn production_raft(change: impl FnOnce(&mut ClassicSettings)) -> Run {
+    raft_with_timeouts(3, |raft| {
         (raft.heartbeat_ms, raft.rules.no_op) = (750, true);
         change(raft);
     })
 }
 
-pub fn production_with_timeouts(election_ms: u32, heartbeat_ms: u32) -> Run {
-    production(|raft| {
+pub fn with_election_and_heartbeat_ms(election_ms: u32, heartbeat_ms: u32) -> Run {
+    production_raft(|raft| {
         (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (election_ms, 2 * election_ms, heartbeat_ms);
     })
 }

@@ -1,8 +1,8 @@
 //! The names that the challenge of a lesson uses.
 
-pub use super::cases::{CASES, joined};
+pub use super::cases::{CASES, concat_steps};
 pub use super::clusters::*;
-pub use super::design::{Design, among, leader, not, on};
+pub use super::spec::{ChallengeSpec, choice_of_settings, defaults_for, leader, not};
 pub use crate::conditions::*;
 pub use crate::nodes::{ANY_NODE, CLIENT};
 pub use crate::script::initial_state;

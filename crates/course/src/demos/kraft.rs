@@ -9,9 +9,9 @@ use raftwerk::raft::{ProtocolSettings, ReplicaSet};
 use raftwerk::sim::Property;
 
 /// The rule, the number of nodes, how many of them are observers, the events, and the violated property.
-pub type Script = (&'static str, u8, u8, &'static str, Property);
+pub type Demo = (&'static str, u8, u8, &'static str, Property);
 
-pub const SCRIPTS: [Script; 6] = [
+pub const DEMOS: [Demo; 6] = [
     ("one_vote", 3, 0, "T1 T2 1>3 2>3 *", Property::ElectionSafety),
     ("vote_on_disk", 3, 0, "T1 1>3 K3 U3 T2 2>3 *", Property::ElectionSafety),
     ("compare_logs", 3, 0, "T1 * P1 *12 K1 T3 *23", Property::LeaderCompleteness),
@@ -22,7 +22,7 @@ pub const SCRIPTS: [Script; 6] = [
 ];
 
 /// The settings of a demo, with its rule on or off.
-pub fn settings((rule, servers, observers, ..): &Script, is_on: bool) -> ProtocolSettings {
+pub fn settings((rule, servers, observers, ..): &Demo, is_on: bool) -> ProtocolSettings {
     let mut settings = ProtocolSettings::KRaft(KRaftSettings {
         // No election starts by itself.
         election_timeout_ms: 1_800_000,
@@ -43,5 +43,5 @@ pub fn settings((rule, servers, observers, ..): &Script, is_on: bool) -> Protoco
 
 /// For each demo: its rule, the settings without that rule, the number of nodes, and the events.
 pub(super) fn demos() -> Vec<(&'static str, ProtocolSettings, u8, &'static str)> {
-    SCRIPTS.iter().map(|demo @ &(rule, nodes, _, events, _)| (rule, settings(demo, false), nodes, events)).collect()
+    DEMOS.iter().map(|demo @ &(rule, nodes, _, events, _)| (rule, settings(demo, false), nodes, events)).collect()
 }

@@ -4,7 +4,7 @@
 pub mod kraft;
 pub mod raft;
 
-use crate::plain::plain;
+use crate::plain::uncompressed_link;
 use crate::play::Play;
 use raftwerk::page::settings::protected_property;
 use raftwerk::raft::{Impact, ProtocolSettings, Variant};
@@ -17,40 +17,40 @@ use std::collections::BTreeMap;
 pub fn generate() -> [(String, String); 3] {
     let variants = Variant::ALL.iter().copied().filter(|variant| variant.impact() == Impact::Unsafe);
     [
-        file("raft", raft::demos()),
-        file("kraft", kraft::demos()),
-        json("variants", &variants.map(counterexample).collect()),
+        demo_file("raft", raft::demos()),
+        demo_file("kraft", kraft::demos()),
+        json_file("variants", &variants.map(counterexample).collect()),
     ]
 }
 
 /// Plays a protocol's demos, and checks that exactly those of the safety rules end in a violation. Each demo is a rule,
 /// the settings without that rule, the number of nodes, and the events.
-fn file(name: &str, all: Vec<(&str, ProtocolSettings, u8, &str)>) -> (String, String) {
-    let (_, settings, ..) = &all[0];
-    assert_eq!(all.len(), ProtocolSettings::rules(settings.family()).len(), "one for each rule");
-    let run = |(rule, protocol, servers, events): (&str, ProtocolSettings, u8, &str)| {
+fn demo_file(name: &str, demos: Vec<(&str, ProtocolSettings, u8, &str)>) -> (String, String) {
+    let (_, settings, ..) = &demos[0];
+    assert_eq!(demos.len(), ProtocolSettings::rules(settings.family()).len(), "one for each rule");
+    let play_demo = |(rule, protocol, servers, events): (&str, ProtocolSettings, u8, &str)| {
         assert!(!language().switch(rule).is_empty(), "{rule} has no name");
-        let shown = Play::shown(servers, protocol, events);
+        let link = Play::demo_link(servers, protocol, events);
         let mut session =
-            Session::from_run(Run::from_link(&shown).expect("a good link").expect("a link")).expect("it opens");
-        while session.actions().iter().any(|placed| placed.step >= session.position()) {
+            Session::from_run(Run::from_link(&link).expect("a good link").expect("a link")).expect("it opens");
+        while session.actions().iter().any(|action| action.step >= session.position()) {
             assert!(session.step(), "the script goes on");
         }
-        assert_eq!(session.sim().violations().is_empty(), protected_property(rule).is_none(), "{rule}\n#{shown}");
-        (rule.to_owned(), plain(&shown))
+        assert_eq!(session.sim().violations().is_empty(), protected_property(rule).is_none(), "{rule}\n#{link}");
+        (rule.to_owned(), uncompressed_link(&link))
     };
-    let runs: BTreeMap<String, String> = all.into_iter().map(run).collect();
-    json(name, &runs)
+    let links: BTreeMap<String, String> = demos.into_iter().map(play_demo).collect();
+    json_file(name, &links)
 }
 
 /// The name of a variant, and the link to a run in which it violates a safety property.
 fn counterexample(variant: Variant) -> (String, String) {
-    let (_, given, events) = raft::BREAKING_VARIANTS.iter().find(|(other, ..)| *other == variant).expect("a script");
-    let mut protocol = ProtocolSettings::Classic(raft::settings(given, None));
+    let (_, cluster, events) = raft::VARIANT_DEMOS.iter().find(|(other, ..)| *other == variant).expect("a script");
+    let mut protocol = ProtocolSettings::Classic(raft::settings(cluster, None));
     protocol.apply_change(variant.name());
-    (variant.name().to_owned(), plain(&Play::shown(given.servers, protocol, events)))
+    (variant.name().to_owned(), uncompressed_link(&Play::demo_link(cluster.servers, protocol, events)))
 }
 
-fn json(name: &str, runs: &BTreeMap<String, String>) -> (String, String) {
-    (format!("lessons/rules/{name}.json"), serde_json::to_string_pretty(runs).expect("plain data") + "\n")
+fn json_file(name: &str, links: &BTreeMap<String, String>) -> (String, String) {
+    (format!("lessons/rules/{name}.json"), serde_json::to_string_pretty(links).expect("plain data") + "\n")
 }

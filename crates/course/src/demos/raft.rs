@@ -4,65 +4,65 @@
 //! node 3, crashes and restarts node 3, writes at node 1, and delivers everything. `tests/engine/classic/switches.rs`
 //! plays each sequence with and without its rule.
 
-use crate::play::usual;
+use crate::play::default_settings;
 use raftwerk::raft::classic::{Backtracking, ClassicSettings, Reads, Rule, WhenRefused};
 use raftwerk::raft::{ProtocolSettings, ReplicaSet, Variant};
 use raftwerk::sim::Property;
 
 /// The cluster on which a sequence is played.
-pub struct Given {
+pub struct Cluster {
     pub servers: u8,
     /// How many of them belong to the cluster at first.
     members: u8,
     change: fn(&mut ClassicSettings),
 }
 
-pub const THREE: Given = Given { servers: 3, members: 3, change: |_| () };
+pub const THREE_NODES: Cluster = Cluster { servers: 3, members: 3, change: |_| () };
 
-pub const fn members(members: u8, servers: u8) -> Given {
-    Given { servers, members, change: |_| () }
+pub const fn members(members: u8, servers: u8) -> Cluster {
+    Cluster { servers, members, change: |_| () }
 }
 
-pub const LEASES: Given =
-    Given { change: |raft| (raft.reads, raft.rules.check_quorum) = (Reads::Lease, true), ..THREE };
+pub const LEASES: Cluster =
+    Cluster { change: |raft| (raft.reads, raft.rules.check_quorum) = (Reads::Lease, true), ..THREE_NODES };
 
-pub fn settings(given: &Given, off: Option<Rule>) -> ClassicSettings {
-    let mut raft = usual();
-    raft.newcomers = ReplicaSet::first(given.servers).without(ReplicaSet::first(given.members));
-    (given.change)(&mut raft);
-    if let Some(rule) = off {
+pub fn settings(cluster: &Cluster, disabled_rule: Option<Rule>) -> ClassicSettings {
+    let mut raft = default_settings();
+    raft.newcomers = ReplicaSet::first(cluster.servers).without(ReplicaSet::first(cluster.members));
+    (cluster.change)(&mut raft);
+    if let Some(rule) = disabled_rule {
         raft.off.set(rule, true);
     }
     raft
 }
 
 /// The sequences that violate a safety property without their rule.
-pub const BREAKING: &[(Rule, Given, &str, Property)] = &[
-    (Rule::OneVote, THREE, "T1 T2 1>3 2>3 *", Property::ElectionSafety),
-    (Rule::VoteOnDisk, THREE, "T1 1>3 K3 U3 T2 2>3 *", Property::ElectionSafety),
-    (Rule::EntriesOnDisk, THREE, "T1 * P1 1>2 2>1 x K2 U2 K1 T3 *23", Property::LeaderCompleteness),
-    (Rule::CompareLogs, THREE, "T1 * P1 *12 K1 T3 *23", Property::LeaderCompleteness),
+pub const SAFETY_DEMOS: &[(Rule, Cluster, &str, Property)] = &[
+    (Rule::OneVote, THREE_NODES, "T1 T2 1>3 2>3 *", Property::ElectionSafety),
+    (Rule::VoteOnDisk, THREE_NODES, "T1 1>3 K3 U3 T2 2>3 *", Property::ElectionSafety),
+    (Rule::EntriesOnDisk, THREE_NODES, "T1 * P1 1>2 2>1 x K2 U2 K1 T3 *23", Property::LeaderCompleteness),
+    (Rule::CompareLogs, THREE_NODES, "T1 * P1 *12 K1 T3 *23", Property::LeaderCompleteness),
     (
         Rule::CountOwnTerm,
-        Given { change: |raft| raft.rules.no_op = false, ..THREE },
+        Cluster { change: |raft| raft.rules.no_op = false, ..THREE_NODES },
         "T1 * P1 x K1 T3 *23 P3 x K3 U1 T1 *12 T1 *12 K1 U3 T3 *23 T3 *23",
         Property::LeaderCompleteness,
     ),
-    (Rule::CheckPrev, THREE, "T1 * P1 1>2x P1 1>2", Property::LogMatching),
-    (Rule::CutAtConflict, THREE, "T1 * H1 1>2=a x P1 1>2 2>1 ~a x K1 T3 *23", Property::LeaderCompleteness),
+    (Rule::CheckPrev, THREE_NODES, "T1 * P1 1>2x P1 1>2", Property::LogMatching),
+    (Rule::CutAtConflict, THREE_NODES, "T1 * H1 1>2=a x P1 1>2 2>1 ~a x K1 T3 *23", Property::LeaderCompleteness),
     (
         Rule::RefuseOldTerm,
-        THREE,
+        THREE_NODES,
         "T1 * P1 1>3=a x K1 T2 2>3 3>2 2>3 3>2 ~a K2 U1 T1 *13 T1 *13",
         Property::LeaderCompleteness,
     ),
     (
         Rule::KeepKnown,
-        THREE,
+        THREE_NODES,
         "T1 *12 P1 *12 H1 *12 snap1 H1 1>3 3>1 1>3=a ~a 3>1 P1 1>3 3>1 ~a x K1 T3 *23",
         Property::LeaderCompleteness,
     ),
-    (Rule::SessionsInSnapshot, THREE, "T1 * reg@1 * H1 * snap3 K3 U3 2#1@1 * H1 *", Property::StateMachineSafety),
+    (Rule::SessionsInSnapshot, THREE_NODES, "T1 * reg@1 * H1 * snap3 K3 U3 2#1@1 * H1 *", Property::StateMachineSafety),
     (
         Rule::ConfigFromLog,
         members(3, 5),
@@ -90,8 +90,8 @@ pub const BREAKING: &[(Rule, Given, &str, Property)] = &[
         "T1 * rm1@1 P1 1>3 1>4 1>2 1>2 2>1x 2>1 x K1 T3 *34",
         Property::LeaderCompleteness,
     ),
-    (Rule::RoundForReads, THREE, "T1 * P1 * cut1 T2 *23 P2 *23 R1", Property::LinearizableReads),
-    (Rule::OwnEntryForReads, THREE, "T1 * P1 1>2 2>1 x K1 T2 2>3 3>2 x R2 2>3 3>2", Property::LinearizableReads),
+    (Rule::RoundForReads, THREE_NODES, "T1 * P1 * cut1 T2 *23 P2 *23 R1", Property::LinearizableReads),
+    (Rule::OwnEntryForReads, THREE_NODES, "T1 * P1 1>2 2>1 x K1 T2 2>3 3>2 x R2 2>3 3>2", Property::LinearizableReads),
     (Rule::LeaseNeedsVotes, LEASES, "T1 * P1 * H1 * cut13 T3 *23 P3 *23 R1", Property::LinearizableReads),
     (Rule::LeaseAndRestart, LEASES, "T1 * P1 * H1 * cut13 K2 U2 T3 *23 P3 *23 R1", Property::LinearizableReads),
     (
@@ -101,31 +101,36 @@ pub const BREAKING: &[(Rule, Given, &str, Property)] = &[
         Property::LinearizableReads,
     ),
     (Rule::LeaseAndTransfer, LEASES, "T1 * P1 * H1 * to2@1 1>2 cut1 *23 P2 *23 R1", Property::LinearizableReads),
-    (Rule::RunOnce, THREE, "T1 * reg@1 * 2#1@1 2#1@1 *", Property::ExactlyOnce),
+    (Rule::RunOnce, THREE_NODES, "T1 * reg@1 * 2#1@1 2#1@1 *", Property::ExactlyOnce),
 ];
 
 /// The sequences that stay safe without their rule, but make less progress.
-pub const HINDERING: [(Rule, Given, &str); 3] = [
-    (Rule::PreVoteLease, Given { change: |raft| raft.rules.pre_vote = true, ..THREE }, "T1 * H1 * cut13 T3 *23 H1 *12"),
-    (Rule::CatchUp, Given { servers: 4, ..THREE }, "T1 * K3 add4@1 *12 P1 *12"),
-    (Rule::TransferWhenCaughtUp, THREE, "T1 * P1 *12 to3@1 *"),
+pub const LIVENESS_DEMOS: [(Rule, Cluster, &str); 3] = [
+    (
+        Rule::PreVoteLease,
+        Cluster { change: |raft| raft.rules.pre_vote = true, ..THREE_NODES },
+        "T1 * H1 * cut13 T3 *23 H1 *12",
+    ),
+    (Rule::CatchUp, Cluster { servers: 4, ..THREE_NODES }, "T1 * K3 add4@1 *12 P1 *12"),
+    (Rule::TransferWhenCaughtUp, THREE_NODES, "T1 * P1 *12 to3@1 *"),
 ];
 
 /// For each demo: its rule, the settings without that rule, the number of nodes, and the events.
 pub(super) fn demos() -> Vec<(&'static str, ProtocolSettings, u8, &'static str)> {
-    let demo = |rule: Rule, given: &Given, events| {
-        (rule.name(), ProtocolSettings::Classic(settings(given, Some(rule))), given.servers, events)
+    let demo = |rule: Rule, cluster: &Cluster, events| {
+        (rule.name(), ProtocolSettings::Classic(settings(cluster, Some(rule))), cluster.servers, events)
     };
-    let breaking = BREAKING.iter().map(|(rule, given, events, _)| demo(*rule, given, *events));
-    breaking.chain(HINDERING.iter().map(|(rule, given, events)| demo(*rule, given, *events))).collect()
+    let safety_demos = SAFETY_DEMOS.iter().map(|(rule, cluster, events, _)| demo(*rule, cluster, *events));
+    safety_demos.chain(LIVENESS_DEMOS.iter().map(|(rule, cluster, events)| demo(*rule, cluster, *events))).collect()
 }
 
 /// The Raft of Figure 2, on three nodes.
-const PLAIN: Given = Given { change: |raft| (raft.rules.no_op, raft.refused) = (false, WhenRefused::Waits), ..THREE };
+const PLAIN: Cluster =
+    Cluster { change: |raft| (raft.rules.no_op, raft.refused) = (false, WhenRefused::Waits), ..THREE_NODES };
 
 /// A sequence for each unsafe [`Variant`], a typical bug in an implementation. It uses only the features and the faults
 /// that the bug needs.
-pub const BREAKING_VARIANTS: [(Variant, Given, &str); 12] = [
+pub const VARIANT_DEMOS: [(Variant, Cluster, &str); 12] = [
     (Variant::VolatileTerm, PLAIN, "T1 1>3 3>1 x K3 U3 T2 2>3 3>2"),
     (Variant::VolatileVote, PLAIN, "T1 1>3 3>1 x K3 U3 T2 2>3 3>2"),
     (Variant::VolatileLog, PLAIN, "T1 * P1 1>2 2>1 x K2 U2 T3 3>2 2>3"),
@@ -135,12 +140,12 @@ pub const BREAKING_VARIANTS: [(Variant, Given, &str); 12] = [
     // A request must end before the follower's conflicting entry, which takes a hint and a small batch.
     (
         Variant::CommitToLogEnd,
-        Given {
+        Cluster {
             change: |raft| {
                 (PLAIN.change)(raft);
                 (raft.backtracking, raft.batch) = (Backtracking::TermHint, 1);
             },
-            ..THREE
+            ..THREE_NODES
         },
         "T1 * P1 * P1 x T2 *23 P2 *23 H2 *23 T3 *23 H3 3>1 1>3 3>1",
     ),
@@ -156,7 +161,7 @@ pub const BREAKING_VARIANTS: [(Variant, Given, &str); 12] = [
     // Figure 8 with node 2 as S1. S5 is node 4, whose addition node 2 never learns of.
     (
         Variant::CommitIfOnAll,
-        Given { change: |raft| raft.rules.no_op = false, ..members(3, 4) },
+        Cluster { change: |raft| raft.rules.no_op = false, ..members(3, 4) },
         "T1 * P1 * add4@1 *14 K1 U1 T2 *23 P2 x K2 T4 x T4 4>1 4>3 1>4 3>4 x P4 x K4 \
          U2 T2 x T2 *123 K2 U4 T4 x T4 *134",
     ),

@@ -7,13 +7,13 @@
 //! `play` is tried with many seeds, which all share one text. So it [claims](crate::script::claim) whatever the text
 //! says, and a seed with which a claim fails is skipped. Nodes and log indexes count from 1, and offsets from 0.
 
-use crate::plan::Plan;
+use crate::plan::LessonPlan;
 
 /// Declares the modules and lists their plans. rustfmt does not follow it, so `cargo xtask` names these files.
 macro_rules! register {
     ($($folder:ident,)*) => {
         $(mod $folder;)*
-        pub const ALL: &[(&str, Plan)] = &[$((stringify!($folder), $folder::PLAN),)*];
+        pub const ALL: &[(&str, LessonPlan)] = &[$((stringify!($folder), $folder::PLAN),)*];
     };
 }
 

@@ -9,7 +9,7 @@ use raftwerk::lesson::walkthrough::Walkthrough;
 use raftwerk::scenario::Run;
 
 /// The section of the list (`Lesson::path`) that has the scenarios.
-const PATH: usize = 6;
+const SCENARIO_SECTION: usize = 6;
 
 pub const ALL: [&str; 8] = [
     "figure-7",
@@ -22,20 +22,20 @@ pub const ALL: [&str; 8] = [
     "bad-network",
 ];
 
-/// A scenario's entry in the list: a [`Lesson`] without chapters, whose `still` is the link that it opens.
+/// A scenario's entry in the list: a [`Lesson`] without chapters, whose `link` is the link that it opens.
 pub fn card(name: &str) -> Lesson {
     let walkthrough =
         |steps: Result<_, String>| Walkthrough::new(String::new(), steps.expect(name)).link().expect(name);
-    let still = match name {
-        "figure-7" => walkthrough(figures::seven()),
-        "figure-8" => walkthrough(figures::eight()),
+    let link = match name {
+        "figure-7" => walkthrough(figures::figure_7()),
+        "figure-8" => walkthrough(figures::figure_8()),
         _ => Run::from_json(&files::read(format!("scenarios/{name}.json"))).expect("a valid scenario").to_link(),
     };
     Lesson {
         name: name.to_owned(),
-        path: PATH,
+        path: SCENARIO_SECTION,
         minutes: 0,
-        still,
+        still: link,
         next: String::new(),
         chapters: Vec::new(),
         variants: Vec::new(),
@@ -43,7 +43,7 @@ pub fn card(name: &str) -> Lesson {
 }
 
 /// What each step of a walkthrough needs on screen, such as the logs or the entry at index 2.
-pub fn references(name: &str) -> &'static [&'static str] {
+pub fn on_screen(name: &str) -> &'static [&'static str] {
     match name {
         "figure-7" => &["log", "log", "log nextIndex", "log nextIndex", "log"],
         "figure-8" => &["entry-2", "entry-2", "entry-2", "entry-2", "entry-2 entry-3"],

@@ -14,10 +14,10 @@ impl Script {
     }
 
     /// Performs steps in order. An impossible one rejects the seed.
-    pub fn take(&mut self, steps: &[Step]) -> Claim {
+    pub fn perform_steps(&mut self, steps: &[Step]) -> Claim {
         for &step in steps {
-            if let Step::Wait(ms) = step {
-                self.wait(ms);
+            if let Step::WaitMs(ms) = step {
+                self.wait_ms(ms);
             }
             let actions = step.actions(self.session.sim());
             self.session.perform_all(&actions).map_err(|error| format!("{step:?}: {error}"))?;
@@ -26,7 +26,7 @@ impl Script {
     }
 
     fn perform(&mut self, step: Step) {
-        self.take(&[step]).expect("a possible action");
+        self.perform_steps(&[step]).expect("a possible action");
     }
 
     /// Runs a Raft node's election timer now, which makes it a candidate.
@@ -35,7 +35,8 @@ impl Script {
         let (timers, _) = self.session.sim().timers(replica).expect("the node is running");
         let number = timers.get(timer).number;
         self.act(Command::RunNow { event: EventName::Timer { replica, timer, number } });
-        self.until("an election", |run| run.role(node) == Some(RoleKind::Candidate)).expect("it starts at once");
+        self.run_until("an election", |script| script.role(node) == Some(RoleKind::Candidate))
+            .expect("it starts at once");
     }
 
     /// Appends a value for x at a leader.
@@ -47,15 +48,15 @@ impl Script {
     pub fn write_batch(&mut self, leader: u8, first_value: u64, count: u8) {
         let length = self.log(leader).len();
         self.act(Command::Append { replica: id(leader), key: 0, value: first_value, count });
-        self.until("the write", |run| run.log(leader).len() > length).expect("the node accepts it at once");
+        self.run_until("the write", |script| script.log(leader).len() > length).expect("the node accepts it at once");
     }
 
     pub fn client_write(&mut self, client: u8, value: u64) {
         self.act(Command::ClientRequest { client: client - 1, key: 0, value });
     }
 
-    pub fn change_members(&mut self, leader: u8, how: MemberChange, nodes: &[u8]) {
-        self.act(Command::ChangeMembers { replica: id(leader), how, who: ids(nodes).collect() });
+    pub fn change_members(&mut self, leader: u8, change: MemberChange, nodes: &[u8]) {
+        self.act(Command::ChangeMembers { replica: id(leader), how: change, who: ids(nodes).collect() });
     }
 
     /// Makes the first task in a node's executor queue fail, and claims that the fault handler stops the node.
@@ -67,7 +68,7 @@ impl Script {
     }
 
     /// Gives the initial entries distinct values.
-    pub fn number_entries(&mut self) {
+    pub fn assign_entry_values(&mut self) {
         self.act(Command::NumberEntries);
     }
 
@@ -76,7 +77,7 @@ impl Script {
     }
 
     fn only_message(&self, from: u8, to: u8) -> Result<FlightName, String> {
-        let &[name] = self.flights(from, to).as_slice() else {
+        let &[name] = self.in_flight(from, to).as_slice() else {
             return Err(format!("one message is in flight from {from} to {to}"));
         };
         Ok(name)
@@ -102,7 +103,7 @@ impl Script {
 
     pub fn drop_messages(&mut self, sender: u8, receivers: &[u8]) {
         for &receiver in receivers {
-            for (from, to, number, is_copy) in self.flights(sender, receiver) {
+            for (from, to, number, is_copy) in self.in_flight(sender, receiver) {
                 self.act(Command::Drop { from, to, number, is_copy });
             }
         }
@@ -173,7 +174,7 @@ impl Script {
     }
 
     /// The first client writes at this interval.
-    pub fn write_every(&mut self, ms: u32) {
-        self.perform(Step::WriteEvery(ms));
+    pub fn write_every_ms(&mut self, ms: u32) {
+        self.perform(Step::WriteEveryMs(ms));
     }
 }

@@ -7,7 +7,7 @@ mod actions;
 mod state;
 mod time;
 
-use crate::plain::plain;
+use crate::plain::uncompressed_link;
 use crate::steps::Step;
 use raftwerk::raft::classic::ClassicSettings;
 use raftwerk::raft::kraft::KRaftSettings;
@@ -49,24 +49,24 @@ impl Script {
         let (election_min_ms, election_max_ms, heartbeat_ms) =
             if timeouts == Timeouts::Forced { (20_000, 40_000, 5_000) } else { (1_500, 3_000, 1_000) };
         let settings = ClassicSettings { election_min_ms, election_max_ms, heartbeat_ms, ..ClassicSettings::default() };
-        Self::of(Run::new(ProtocolSettings::Classic(settings), nodes, seed))
+        Self::from_run(Run::new(ProtocolSettings::Classic(settings), nodes, seed))
     }
 
     /// Starts from a run, with the rules that new runs on the page have.
-    pub fn of(run: Run) -> Self {
+    pub fn from_run(run: Run) -> Self {
         Self { session: Session::from_run(run.into_new_run()).expect("a valid run") }
     }
 
     /// A cluster with this seed, after the steps of `setup`.
-    pub fn prepared(mut cluster: Run, seed: u64, setup: &[Step]) -> Result<Self, String> {
+    pub fn after_setup(mut cluster: Run, seed: u64, setup: &[Step]) -> Result<Self, String> {
         cluster.seed = seed;
-        let mut run = Self::of(cluster);
-        run.take(setup)?;
-        Ok(run)
+        let mut script = Self::from_run(cluster);
+        script.perform_steps(setup)?;
+        Ok(script)
     }
 
     /// Three KRaft controllers and some brokers with the default settings, after 3 s.
-    pub fn controllers(seed: u64, brokers: u8) -> Self {
+    pub fn kraft_with_brokers(seed: u64, brokers: u8) -> Self {
         Self::kraft(seed, brokers, KRaftSettings::default())
     }
 
@@ -78,7 +78,7 @@ impl Script {
         let mut run = Run::new(ProtocolSettings::KRaft(settings), nodes, seed);
         run.starts = (0..nodes).map(start).collect();
         let mut script = Self { session: Session::from_run(run).expect("a valid run") };
-        script.wait(3_000);
+        script.wait_ms(3_000);
         script
     }
 
@@ -86,7 +86,7 @@ impl Script {
     pub fn rebuild(self, change: impl FnOnce(&mut Run)) -> Self {
         let mut run = self.session.base().clone();
         change(&mut run);
-        Self::of(run)
+        Self::from_run(run)
     }
 
     /// Changes the settings of a Raft cluster.
@@ -107,7 +107,7 @@ impl Script {
     }
 
     /// Disables a rule of the protocol, such as `one_vote`.
-    pub fn without(self, rule: &str) -> Self {
+    pub fn without_rule(self, rule: &str) -> Self {
         self.rebuild(|run| {
             run.protocol.switch(rule, false);
         })
@@ -115,6 +115,6 @@ impl Script {
 
     /// The run as the fragment of a link, from its start.
     pub fn link(&self) -> String {
-        plain(&self.session.run().rewound().to_link())
+        uncompressed_link(&self.session.run().rewound().to_link())
     }
 }

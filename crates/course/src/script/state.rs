@@ -9,7 +9,7 @@ use raftwerk::sim::{FlightName, NetworkMessage, Outcome, Property, TraceEventKin
 
 impl Script {
     /// The messages in flight from one node to another, without those that are held.
-    pub fn flights(&self, from: u8, to: u8) -> Vec<FlightName> {
+    pub fn in_flight(&self, from: u8, to: u8) -> Vec<FlightName> {
         let all = self
             .session
             .sim()
@@ -44,7 +44,7 @@ impl Script {
         let sim = self.session.sim();
         let log = sim.log(id(node)).or_else(|| sim.disk_log(id(node)));
         log.map_or_else(Vec::new, |log| {
-            (0..log.end_offset()).filter_map(|at| log.get(at)).map(|entry| entry.epoch).collect()
+            (0..log.end_offset()).filter_map(|offset| log.get(offset)).map(|entry| entry.epoch).collect()
         })
     }
 
@@ -61,7 +61,7 @@ impl Script {
     }
 
     /// The value of x in a node's state machine.
-    pub fn value(&self, node: u8) -> Option<u64> {
+    pub fn value_of_x(&self, node: u8) -> Option<u64> {
         let map = self.session.sim().replica(id(node))?.listener().map();
         map.first().map(|&(_, value)| value)
     }
@@ -75,7 +75,7 @@ impl Script {
     }
 
     /// A leader's nextIndex and matchIndex for a follower.
-    pub fn indexes(&self, leader: u8, follower: u8) -> Option<(u64, u64)> {
+    pub fn next_and_match_index(&self, leader: u8, follower: u8) -> Option<(u64, u64)> {
         let Role::Leader { progress, .. } = self.raft(leader)?.role() else { return None };
         progress.get(id(follower)).map(|progress| (progress.next, progress.matched))
     }

@@ -6,10 +6,10 @@ use super::{Claim, Script, claim};
 use raftwerk::raft::{RoleKind, Timer, TimerKind};
 
 /// The simulated time after which [`Script::run_until`] gives up.
-const LIMIT_US: u64 = 120_000_000;
+const WAIT_LIMIT_US: u64 = 120_000_000;
 
 impl Script {
-    pub fn wait(&mut self, ms: u64) {
+    pub fn wait_ms(&mut self, ms: u64) {
         let until_us = self.session.playhead_us() + ms * 1_000;
         while self.session.next_due_us() <= until_us {
             assert!(self.session.step());
@@ -18,20 +18,20 @@ impl Script {
     }
 
     /// Lets up to 20 ms pass without an event, so that the next action has a time of its own.
-    pub fn linger(&mut self) {
+    pub fn idle_briefly(&mut self) {
         let now_us = self.session.playhead_us();
         self.session.set_playhead((now_us + 20_000).min(self.session.next_due_us().saturating_sub(1)).max(now_us));
     }
 
     /// Returns the current position, at which a chapter can be placed, and [idles briefly](Self::idle_briefly).
     pub fn bookmark_position(&mut self) -> u64 {
-        self.linger();
+        self.idle_briefly();
         self.session.position()
     }
 
     /// Runs event by event until a condition holds. `awaited` describes it for the error message.
-    pub fn until(&mut self, awaited: &str, holds: impl Fn(&Self) -> bool) -> Claim {
-        let end_us = self.session.playhead_us() + LIMIT_US;
+    pub fn run_until(&mut self, awaited: &str, holds: impl Fn(&Self) -> bool) -> Claim {
+        let end_us = self.session.playhead_us() + WAIT_LIMIT_US;
         while !holds(self) {
             if self.session.playhead_us() > end_us || !self.session.step() {
                 return Err(format!("the run reaches {awaited}"));
@@ -42,17 +42,17 @@ impl Script {
 
     /// Runs until the next election starts by itself, and claims that it is this node's.
     pub fn await_timeout(&mut self, node: u8) -> Claim {
-        let highest_term = |run: &Self| run.nodes().map(|node| run.term(node)).max();
+        let highest_term = |script: &Self| script.nodes().map(|node| script.term(node)).max();
         let before = highest_term(self);
-        self.until("an election timeout", |run| highest_term(run) > before)?;
+        self.run_until("an election timeout", |script| highest_term(script) > before)?;
         let is_first = self.role(node) == Some(RoleKind::Candidate) && Some(self.term(node)) > before;
         claim(is_first, &format!("node {node} times out first"))
     }
 
     /// Runs until the messages that are now in flight on a link have arrived.
     pub fn await_delivery(&mut self, from: u8, to: u8) -> Claim {
-        let last = self.flights(from, to).pop().ok_or(format!("a message is in flight from {from} to {to}"))?;
-        self.until("the delivery", |run| !run.flights(from, to).contains(&last))
+        let last = self.in_flight(from, to).pop().ok_or(format!("a message is in flight from {from} to {to}"))?;
+        self.run_until("the delivery", |script| !script.in_flight(from, to).contains(&last))
     }
 
     /// Runs until no message is in flight, except those that are held.
@@ -65,26 +65,26 @@ impl Script {
     /// Runs until no message from the leader is in flight.
     pub fn await_leader_messages(&mut self) {
         let leader = self.leaders()[0];
-        let have_arrived = |run: &Self| run.nodes().all(|node| run.flights(leader, node).is_empty());
-        self.until("the heartbeat's arrival", have_arrived).expect("no link is blocked");
+        let have_arrived = |script: &Self| script.nodes().all(|node| script.in_flight(leader, node).is_empty());
+        self.run_until("the heartbeat's arrival", have_arrived).expect("no link is blocked");
     }
 
     /// Runs until the newest leader has sent its next heartbeat.
     pub fn await_heartbeat(&mut self) {
         let (leader, _) = self.session.leader().expect("there is a leader");
-        let timer_number = |run: &Self| {
-            run.session.sim().timers(leader).map(|(timers, _)| timers.get(Timer::new(TimerKind::Heartbeat)).number)
+        let timer_number = |script: &Self| {
+            script.session.sim().timers(leader).map(|(timers, _)| timers.get(Timer::new(TimerKind::Heartbeat)).number)
         };
         let before = timer_number(self);
-        self.until("a heartbeat", |run| timer_number(run) != before).expect("the leader is running");
+        self.run_until("a heartbeat", |script| timer_number(script) != before).expect("the leader is running");
     }
 
     /// Runs until one follower has received the next heartbeat, so that both directions are in flight.
     pub fn await_heartbeat_response(&mut self) {
         self.await_heartbeat();
         let leader = self.leaders()[0];
-        let is_answered = |run: &Self| run.nodes().any(|node| !run.flights(node, leader).is_empty());
-        self.until("a response", is_answered).expect("no link is blocked");
+        let is_answered = |script: &Self| script.nodes().any(|node| !script.in_flight(node, leader).is_empty());
+        self.run_until("a response", is_answered).expect("no link is blocked");
     }
 
     /// Runs past the next heartbeat and all messages that it causes.

@@ -4,12 +4,14 @@
 //! repairs, and retests the right one. Each [clip](ProtocolDesign::clip) is an animation, given as its setup, its
 //! steps, and a cue for each sentence.
 
-use super::cues::Event::{Crashed, Fails, Leads, Partitioned, Receives, Restarted, Saved, Sends, Stored, TimesOut};
-use super::cues::{at, still};
-use super::design::{FIRST_BID, Failing, PAUSE, Protocol, aftermath, chapter, repair, watch};
-use crate::challenges::design::{Design, not};
+use super::cues::Event::{Crashed, HasFlaw, Leads, Partitioned, Receives, Restarted, Saved, Sends, Stored, TimesOut};
+use super::cues::{at, same_moment};
+use super::design::{
+    EndingWith, FIRST_BID, ProtocolDesign, SHORT_WAIT, chapter, clip_after_attack, repair_chapter, watch_chapter,
+};
+use crate::challenges::spec::{ChallengeSpec, not};
 use crate::steps::Step::{
-    self, Crash, ForceTimeout, Heal, Partition, Restart, RestartWiped, RestoreBackup, SetClockRate, TakeBackup, Wait,
+    self, Crash, ForceTimeout, Heal, Partition, Restart, RestartWiped, RestoreBackup, SetClockRate, TakeBackup, WaitMs,
     Write,
 };
 use raftwerk::lesson::challenge::{Check, Tool};
@@ -19,76 +21,91 @@ use raftwerk::lesson::story::{Activity, Chapter, Vocabulary};
 use raftwerk::session::Condition;
 
 const TOOLS: &[Tool] = &[Tool::Write, Tool::Crash, Tool::Partition];
-const SEPARATE: Step = Partition(&[&[2], &[1]]);
+const SPLIT_SERVERS: Step = Partition(&[&[2], &[1]]);
 pub const ISOLATE_FIRST: Step = Partition(&[&[2, 3], &[1]]);
 /// Node 1 is elected, and nobody has bid yet.
-const NO_BID: &[Step] = &[ForceTimeout(1), Wait(300)];
+const NO_BID: &[Step] = &[ForceTimeout(1), WaitMs(300)];
 /// Long enough for a timeout of two seconds.
 const TAKEOVER_MS: u64 = 2_100;
 
 /// The primary answers without waiting for a copy.
-fn copied_later(servers: u8) -> Protocol {
-    Protocol::naive(servers, Vocabulary::Backups).quorums(1, 1)
+fn copied_later(servers: u8) -> ProtocolDesign {
+    ProtocolDesign::naive(servers, Vocabulary::Backups).with_quorums(1, 1)
 }
 
-fn confirmed_by_all(servers: u8) -> Protocol {
-    Protocol::naive(servers, Vocabulary::Confirmations).quorums(1, servers)
+fn confirmed_by_all(servers: u8) -> ProtocolDesign {
+    ProtocolDesign::naive(servers, Vocabulary::Confirmations).with_quorums(1, servers)
 }
 
 /// The backup takes over after two seconds without a heartbeat.
-fn with_takeover() -> Protocol {
-    copied_later(2).timeout(2_000).told_with(Vocabulary::Heartbeats)
+fn with_takeover() -> ProtocolDesign {
+    copied_later(2).with_timeout_ms(2_000).with_vocabulary(Vocabulary::Heartbeats)
 }
 
 /// An attack that ends when one of two servers has crashed, and every saved bid is on the other.
-fn surviving_a_crash(design: &Protocol, tools: &'static [Tool]) -> Design {
+fn surviving_a_crash(design: &ProtocolDesign, tools: &'static [Tool]) -> ChallengeSpec {
     let goal = vec![Check::Running(1), not(Check::Flaw(Unavailable))];
-    Design { tools, goal, failures: vec![Check::Running(0)], solution: &[Crash(1)], ..design.target() }
+    ChallengeSpec {
+        allowed_tools: tools,
+        goal,
+        failures: vec![Check::Running(0)],
+        solution: &[Crash(1)],
+        ..design.challenge_defaults()
+    }
 }
 
 /// Part 1: a crash makes a saved bid unavailable. A spare server or an old archive loses bids, but a live copy has
 /// them.
 pub fn one_server() -> Vec<Chapter> {
-    let design = Protocol::naive(1, Vocabulary::Server);
+    let design = ProtocolDesign::naive(1, Vocabulary::Server);
     let auction = design.clip(
         NO_BID,
-        &[PAUSE, Write(1, 1)],
-        &[still().marking(&[1]), at(Saved(1)).about(Bob).with_callout().deciding(), still(), still()],
+        &[SHORT_WAIT, Write(1, 1)],
+        &[
+            same_moment().marking(&[1]),
+            at(Saved(1)).marking_bidder(Bob).with_callout().key_moment(),
+            same_moment(),
+            same_moment(),
+        ],
     );
-    let attack = design.attack(
+    let attack = design.attack_chapter(
         "one-server",
         Unavailable,
-        Design { tools: &[Tool::Write, Tool::Crash], solution: &[Crash(1)], ..design.target() },
-        &[still()],
-        &[at(Fails(Unavailable))],
+        ChallengeSpec {
+            allowed_tools: &[Tool::Write, Tool::Crash],
+            solution: &[Crash(1)],
+            ..design.challenge_defaults()
+        },
+        &[same_moment()],
+        &[at(HasFlaw(Unavailable))],
     );
     let spare = design.clip(
         FIRST_BID,
-        &[Crash(1), PAUSE, RestartWiped(1), ForceTimeout(1)],
-        &[still(), at(Crashed(1)), at(Leads(1)).about(Bob)],
+        &[Crash(1), SHORT_WAIT, RestartWiped(1), ForceTimeout(1)],
+        &[same_moment(), at(Crashed(1)), at(Leads(1)).marking_bidder(Bob)],
     );
     let archive = design.clip(
         &[FIRST_BID, &[TakeBackup(1)]].concat(),
-        &[PAUSE, Write(1, 2), PAUSE, Crash(1), PAUSE, RestoreBackup(1), ForceTimeout(1)],
-        &[still(), at(Saved(2)).about(Alice), at(Crashed(1)), at(Leads(1)).about(Alice)],
+        &[SHORT_WAIT, Write(1, 2), SHORT_WAIT, Crash(1), SHORT_WAIT, RestoreBackup(1), ForceTimeout(1)],
+        &[same_moment(), at(Saved(2)).marking_bidder(Alice), at(Crashed(1)), at(Leads(1)).marking_bidder(Alice)],
     );
     let copy = copied_later(2).clip(
         FIRST_BID,
-        &[PAUSE, Write(1, 2), PAUSE, Crash(1)],
+        &[SHORT_WAIT, Write(1, 2), SHORT_WAIT, Crash(1)],
         &[
-            still().marking(&[1]),
-            at(Stored(1, 2)).about(Alice),
-            at(Stored(2, 2)).with_callout().deciding(),
+            same_moment().marking(&[1]),
+            at(Stored(1, 2)).marking_bidder(Alice),
+            at(Stored(2, 2)).with_callout().key_moment(),
             at(Crashed(1)).marking(&[2]),
         ],
     );
-    let repair = repair(
+    let repair = repair_chapter(
         "copy",
-        aftermath(&attack, &[still().about(Bob)]),
-        [spare.failing(Erased), archive.failing(Erased), copy],
+        clip_after_attack(&attack, &[same_moment().marking_bidder(Bob)]),
+        [spare.ending_with(Erased), archive.ending_with(Erased), copy],
         surviving_a_crash(&copied_later(2), &[Tool::Write, Tool::Crash]),
     );
-    vec![watch("auction", auction), attack, repair]
+    vec![watch_chapter("auction", auction), attack, repair]
 }
 
 /// Part 2: the primary answers before its copy arrives, so a bid can be lost. It must wait for a confirmation.
@@ -96,159 +113,175 @@ pub fn backup() -> Vec<Chapter> {
     let design = copied_later(2);
     let failures = design.clip(
         FIRST_BID,
-        &[SEPARATE, PAUSE, Write(1, 2)],
-        &[still(), still().marking(&[1, 2]), still(), at(Partitioned).defining(), at(Stored(1, 2))],
+        &[SPLIT_SERVERS, SHORT_WAIT, Write(1, 2)],
+        &[
+            same_moment(),
+            same_moment().marking(&[1, 2]),
+            same_moment(),
+            at(Partitioned).defining_term(),
+            at(Stored(1, 2)),
+        ],
     );
-    let attack = design.attack(
+    let attack = design.attack_chapter(
         "late-copy",
         Unavailable,
-        Design {
-            tools: TOOLS,
+        ChallengeSpec {
+            allowed_tools: TOOLS,
             goal: vec![not(Check::Down(2))],
             failures: vec![Check::Down(2), Check::Down(1)],
-            solution: &[SEPARATE, Write(1, 2), Crash(1)],
-            ..design.target()
+            solution: &[SPLIT_SERVERS, Write(1, 2), Crash(1)],
+            ..design.challenge_defaults()
         },
-        &[still()],
-        &[at(Partitioned), at(Saved(2)).about(Alice).with_callout(), at(Fails(Unavailable))],
+        &[same_moment()],
+        &[at(Partitioned), at(Saved(2)).marking_bidder(Alice).with_callout(), at(HasFlaw(Unavailable))],
     );
-    let steps = |partition| [partition, PAUSE, Write(1, 2), PAUSE, Crash(1)];
-    let repeated = design.change(|raft| raft.heartbeat_ms = 20).clip(
+    let steps = |partition| [partition, SHORT_WAIT, Write(1, 2), SHORT_WAIT, Crash(1)];
+    let frequent_resends = design.configure(|raft| raft.heartbeat_ms = 20).clip(
         FIRST_BID,
-        &steps(SEPARATE),
-        &[at(Saved(2)).about(Alice), at(Sends(1)), at(Fails(Unavailable)).about(Alice)],
+        &steps(SPLIT_SERVERS),
+        &[at(Saved(2)).marking_bidder(Alice), at(Sends(1)), at(HasFlaw(Unavailable)).marking_bidder(Alice)],
     );
     let confirmed = confirmed_by_all(2).clip(
         NO_BID,
-        &[&[PAUSE, Write(1, 1), PAUSE][..], &steps(SEPARATE)].concat(),
+        &[&[SHORT_WAIT, Write(1, 1), SHORT_WAIT][..], &steps(SPLIT_SERVERS)].concat(),
         &[
             at(Stored(2, 1)).marking(&[2]),
             at(Saved(1)).with_callout(),
             at(Partitioned),
-            at(Stored(1, 2)).about(Alice).with_callout().deciding(),
-            at(Crashed(1)).about(Alice),
+            at(Stored(1, 2)).marking_bidder(Alice).with_callout().key_moment(),
+            at(Crashed(1)).marking_bidder(Alice),
         ],
     );
     let two_backups = copied_later(3).clip(
         FIRST_BID,
         &steps(ISOLATE_FIRST),
-        &[still().marking(&[2, 3]), at(Saved(2)).about(Alice), at(Fails(Unavailable)).about(Alice)],
+        &[
+            same_moment().marking(&[2, 3]),
+            at(Saved(2)).marking_bidder(Alice),
+            at(HasFlaw(Unavailable)).marking_bidder(Alice),
+        ],
     );
-    let repair = repair(
+    let repair = repair_chapter(
         "confirm",
-        aftermath(&attack, &[still().about(Alice)]),
-        [repeated.failing(Unavailable), confirmed, two_backups.failing(Unavailable)],
+        clip_after_attack(&attack, &[same_moment().marking_bidder(Alice)]),
+        [frequent_resends.ending_with(Unavailable), confirmed, two_backups.ending_with(Unavailable)],
         surviving_a_crash(&confirmed_by_all(2), TOOLS),
     );
-    vec![watch("failures", failures), attack, repair]
+    vec![watch_chapter("failures", failures), attack, repair]
 }
 
 /// Part 3: waiting for both servers stops all bidding when one crashes. Either must be able to continue alone.
 pub fn waiting_for_both() -> Vec<Chapter> {
     let design = confirmed_by_all(2);
-    let attack = design.attack(
+    let attack = design.attack_chapter(
         "wait-for-both",
         Stuck,
-        Design {
-            tools: TOOLS,
+        ChallengeSpec {
+            allowed_tools: TOOLS,
             goal: vec![not(Check::Flaw(Unavailable))],
             failures: vec![Check::Flaw(Unavailable)],
             solution: &[Crash(2), Write(1, 2)],
-            ..design.target()
+            ..design.challenge_defaults()
         },
-        &[still(), still()],
-        &[at(Crashed(2)), at(Fails(Stuck)).with_callout()],
+        &[same_moment(), same_moment()],
+        &[at(Crashed(2)), at(HasFlaw(Stuck)).with_callout()],
     );
-    let each_crashes = [Crash(2), PAUSE, Write(1, 2), PAUSE, Restart(2), Wait(1_500), Crash(1)];
-    let either = with_takeover().clip(
+    let each_crashes = [Crash(2), SHORT_WAIT, Write(1, 2), SHORT_WAIT, Restart(2), WaitMs(1_500), Crash(1)];
+    let either_continues = with_takeover().clip(
         FIRST_BID,
-        &[&[Wait(1_000)][..], &each_crashes, &[Wait(TAKEOVER_MS), Write(2, 3)]].concat(),
+        &[&[WaitMs(1_000)][..], &each_crashes, &[WaitMs(TAKEOVER_MS), Write(2, 3)]].concat(),
         &[
-            at(Sends(1)).defining(),
+            at(Sends(1)).defining_term(),
             at(Receives(2)).marking(&[2]),
-            at(Saved(2)).about(Alice).with_callout(),
+            at(Saved(2)).marking_bidder(Alice).with_callout(),
             at(Crashed(1)),
-            at(Leads(2)).with_callout().deciding(),
-            at(Saved(3)).about(Bob),
+            at(Leads(2)).with_callout().key_moment(),
+            at(Saved(3)).marking_bidder(Bob),
         ],
     );
     let only_primary = copied_later(2).clip(
         FIRST_BID,
         &each_crashes,
-        &[at(Saved(2)).about(Alice).with_callout(), at(Restarted(2)), at(Fails(Stuck)).marking(&[2])],
+        &[at(Saved(2)).marking_bidder(Alice).with_callout(), at(Restarted(2)), at(HasFlaw(Stuck)).marking(&[2])],
     );
     let all_three = confirmed_by_all(3).clip(
         FIRST_BID,
-        &[Crash(2), PAUSE, Write(1, 2)],
-        &[still(), at(Stored(3, 2)), at(Receives(1)).about(Alice).with_callout()],
+        &[Crash(2), SHORT_WAIT, Write(1, 2)],
+        &[same_moment(), at(Stored(3, 2)), at(Receives(1)).marking_bidder(Alice).with_callout()],
     );
-    let retest = Design {
-        tools: &[Tool::Write, Tool::Crash],
-        turn_ms: TAKEOVER_MS,
+    let retest = ChallengeSpec {
+        allowed_tools: &[Tool::Write, Tool::Crash],
+        play_after_action_ms: TAKEOVER_MS,
         goal: vec![Check::Running(1), Check::Progress],
         failures: vec![Check::Running(0)],
         solution: &[Crash(1), Write(2, 2)],
-        ..with_takeover().target()
+        ..with_takeover().challenge_defaults()
     };
-    let opening = aftermath(&attack, &[still().about(Alice).with_callout(), still()]);
-    let repair = repair("takeover", opening, [either, only_primary.failing(Stuck), all_three.failing(Stuck)], retest);
+    let opening = clip_after_attack(&attack, &[same_moment().marking_bidder(Alice).with_callout(), same_moment()]);
+    let repair = repair_chapter(
+        "takeover",
+        opening,
+        [either_continues, only_primary.ending_with(Stuck), all_three.ending_with(Stuck)],
+        retest,
+    );
     vec![attack, Chapter { suspends_rule: true, ..repair }]
 }
 
 /// Part 4: a partition looks like a crash, so both servers continue alone and disagree. Only a majority may continue.
 pub fn going_on_alone() -> Vec<Chapter> {
     let design = with_takeover();
-    let attack = design.attack(
+    let attack = design.attack_chapter(
         "alone",
         Disagreement,
-        Design {
-            tools: TOOLS,
-            turn_ms: TAKEOVER_MS,
+        ChallengeSpec {
+            allowed_tools: TOOLS,
+            play_after_action_ms: TAKEOVER_MS,
             failures: vec![Check::Down(1), Check::Down(2)],
-            solution: &[SEPARATE, Write(1, 2), Write(2, 3)],
-            ..design.target()
+            solution: &[SPLIT_SERVERS, Write(1, 2), Write(2, 3)],
+            ..design.challenge_defaults()
         },
-        &[still()],
-        &[at(Partitioned), at(Leads(2)).with_callout(), at(Saved(2)).about(Alice), at(Fails(Disagreement))],
+        &[same_moment()],
+        &[at(Partitioned), at(Leads(2)).with_callout(), at(Saved(2)).marking_bidder(Alice), at(HasFlaw(Disagreement))],
     );
-    let [crashed, separated] = [Crash(1), SEPARATE]
-        .map(|fault| design.clip(&[FIRST_BID, &[fault, Wait(1_800)]].concat(), &[], &[still(), still()]));
-    let both_bid = |steps: &[Step]| [steps, &[Write(1, 2), PAUSE, Write(2, 3)]].concat();
-    let patient = design.timeout(4_000).clip(
+    let [crashed, separated] = [Crash(1), SPLIT_SERVERS]
+        .map(|fault| design.clip(&[FIRST_BID, &[fault, WaitMs(1_800)]].concat(), &[], &[same_moment(), same_moment()]));
+    let both_bid = |steps: &[Step]| [steps, &[Write(1, 2), SHORT_WAIT, Write(2, 3)]].concat();
+    let longer_timeout = design.with_timeout_ms(4_000).clip(
         FIRST_BID,
-        &both_bid(&[SEPARATE, Wait(4_100)]),
-        &[at(Partitioned).marking(&[2]), at(Leads(2)).with_callout(), at(Fails(Disagreement))],
+        &both_bid(&[SPLIT_SERVERS, WaitMs(4_100)]),
+        &[at(Partitioned).marking(&[2]), at(Leads(2)).with_callout(), at(HasFlaw(Disagreement))],
     );
-    let passive = copied_later(2).told_with(Vocabulary::Heartbeats).clip(
+    let no_takeover = copied_later(2).with_vocabulary(Vocabulary::Heartbeats).clip(
         FIRST_BID,
-        &[SEPARATE, Wait(1_000), Heal, PAUSE, Crash(1)],
-        &[at(Partitioned), at(Fails(Stuck))],
+        &[SPLIT_SERVERS, WaitMs(1_000), Heal, SHORT_WAIT, Crash(1)],
+        &[at(Partitioned), at(HasFlaw(Stuck))],
     );
     // Node 3 has the slower timer. Parts 5 and 6 show what happens otherwise.
     let setup: &[Step] = [&[SetClockRate(3, 70)], FIRST_BID].concat().leak();
-    let voting = Protocol::naive(3, Vocabulary::Votes).timeout(2_000);
+    let voting = ProtocolDesign::naive(3, Vocabulary::Votes).with_timeout_ms(2_000);
     let majority = voting.clip(
         setup,
-        &both_bid(&[ISOLATE_FIRST, Wait(TAKEOVER_MS + 100)]),
+        &both_bid(&[ISOLATE_FIRST, WaitMs(TAKEOVER_MS + 100)]),
         &[
-            at(Partitioned).marking(&[2, 3]).defining(),
-            still(),
-            at(TimesOut(2)).marking(&[2]).defining(),
+            at(Partitioned).marking(&[2, 3]).defining_term(),
+            same_moment(),
+            at(TimesOut(2)).marking(&[2]).defining_term(),
             at(Leads(2)).with_callout(),
-            at(Stored(1, 2)).about(Alice).with_callout().deciding(),
-            at(Saved(3)).about(Bob).with_callout(),
+            at(Stored(1, 2)).marking_bidder(Alice).with_callout().key_moment(),
+            at(Saved(3)).marking_bidder(Bob).with_callout(),
         ],
     );
-    let retest = Design {
+    let retest = ChallengeSpec {
         setup,
-        tools: &[Tool::Write, Tool::Partition],
-        turn_ms: TAKEOVER_MS + 100,
+        allowed_tools: &[Tool::Write, Tool::Partition],
+        play_after_action_ms: TAKEOVER_MS + 100,
         goal: vec![Check::Isolated(1), Check::Is(Condition::Leaders(2)), Check::BidWaits],
         failures: vec![Check::Isolated(2), Check::Isolated(3)],
         solution: &[ISOLATE_FIRST, Write(1, 2)],
-        ..voting.target()
+        ..voting.challenge_defaults()
     };
-    let trials = [patient.failing(Disagreement), passive.failing(Stuck), majority];
-    let repair = repair("majority", aftermath(&attack, &[still(), still()]), trials, retest);
+    let trials = [longer_timeout.ending_with(Disagreement), no_takeover.ending_with(Stuck), majority];
+    let repair =
+        repair_chapter("majority", clip_after_attack(&attack, &[same_moment(), same_moment()]), trials, retest);
     vec![attack, chapter("silence", crashed, Activity::Compare(separated)), repair]
 }

@@ -19,7 +19,7 @@ const STEPS_MAX: usize = 500;
 #[derive(Clone, Copy, Debug)]
 pub enum Event {
     /// The moment of the previous beat.
-    Still,
+    SameMoment,
     Crashed(u8),
     Restarted(u8),
     Partitioned,
@@ -36,7 +36,7 @@ pub enum Event {
     /// A node's next decision with this outcome, which the named rule must have made.
     Decides(u8, Outcome, RuleName),
     /// The cluster shows this flaw, such as two leaders in one term.
-    Fails(Flaw),
+    HasFlaw(Flaw),
 }
 
 #[derive(Clone, Debug)]
@@ -44,19 +44,15 @@ pub struct Cue {
     event: Event,
     beat: Beat,
     /// Whether the story's article shows this moment as its figure.
-    is_deciding: bool,
+    is_figure: bool,
 }
 
 pub fn at(event: Event) -> Cue {
-    Cue {
-        event,
-        beat: Beat { is_decision: matches!(event, Event::Decides(..)), ..Beat::default() },
-        is_deciding: false,
-    }
+    Cue { event, beat: Beat { is_decision: matches!(event, Event::Decides(..)), ..Beat::default() }, is_figure: false }
 }
 
-pub fn still() -> Cue {
-    at(Event::Still)
+pub fn same_moment() -> Cue {
+    at(Event::SameMoment)
 }
 
 impl Cue {
@@ -66,13 +62,13 @@ impl Cue {
     }
 
     /// Marks nodes, and frames their entries at an index.
-    pub fn framing(mut self, nodes: &[u8], index: u64) -> Self {
+    pub fn marking_entry(mut self, nodes: &[u8], index: u64) -> Self {
         self.beat.offset = Some(index - 1);
         self.marking(nodes)
     }
 
     /// Marks one of the two clients, who bid in an auction.
-    pub const fn about(mut self, bidder: Bidder) -> Self {
+    pub const fn marking_bidder(mut self, bidder: Bidder) -> Self {
         self.beat.client = Some(bidder as u8);
         self
     }
@@ -84,19 +80,19 @@ impl Cue {
     }
 
     /// The decisive moment: playback pauses for the reader, and the article shows it as its figure.
-    pub const fn deciding(mut self) -> Self {
-        (self.beat.stops, self.is_deciding) = (true, true);
+    pub const fn key_moment(mut self) -> Self {
+        (self.beat.stops, self.is_figure) = (true, true);
         self
     }
 
     /// The article shows this moment as its figure, but playback does not pause.
-    pub const fn illustrated(mut self) -> Self {
-        self.is_deciding = true;
+    pub const fn use_as_figure(mut self) -> Self {
+        self.is_figure = true;
         self
     }
 
     /// The sentence introduces a term, so the run waits for the reader.
-    pub const fn defining(mut self) -> Self {
+    pub const fn defining_term(mut self) -> Self {
         self.beat.stops = true;
         self
     }
@@ -105,20 +101,22 @@ impl Cue {
 impl Event {
     fn has_happened(self, session: &Session, decision: Option<Decision>) -> bool {
         let sim = session.sim();
-        let has = |node, is_it: &dyn Fn(TraceEventKind) -> bool| {
-            sim.last_step().iter().any(|event| event.replica == id(node) && is_it(event.what))
+        let has_event = |node, predicate: &dyn Fn(TraceEventKind) -> bool| {
+            sim.last_step().iter().any(|event| event.replica == id(node) && predicate(event.what))
         };
         let becomes = |node, role| {
-            has(
+            has_event(
                 node,
-                &|what| matches!(what, TraceEventKind::Note(note) if note.role_change().is_some_and(|it| it.to == role)),
+                &|kind| matches!(kind, TraceEventKind::Note(note) if note.role_change().is_some_and(|change| change.to == role)),
             )
         };
-        let is_command = |is_it: &dyn Fn(Command) -> bool| {
-            sim.last_step().iter().any(|it| matches!(it.what, TraceEventKind::Command(it) if is_it(it)))
+        let is_command = |predicate: &dyn Fn(Command) -> bool| {
+            sim.last_step()
+                .iter()
+                .any(|event| matches!(event.what, TraceEventKind::Command(command) if predicate(command)))
         };
         match self {
-            Self::Still => true,
+            Self::SameMoment => true,
             Self::Crashed(node) => sim.replica(id(node)).is_none(),
             Self::Restarted(node) => {
                 is_command(&|command| matches!(command, Command::Restart { replica, .. } if replica == id(node)))
@@ -127,12 +125,12 @@ impl Event {
             Self::Healed => is_command(&|command| command == Command::Heal),
             Self::Stored(node, value) => values(sim, id(node)).any(|it| it == value),
             Self::Saved(value) => is_saved(sim, value),
-            Self::Sends(node) => has(
+            Self::Sends(node) => has_event(
                 node,
-                &|what| matches!(what, TraceEventKind::Sent { summary, .. } if summary.traffic() != Traffic::Votes),
+                &|kind| matches!(kind, TraceEventKind::Sent { summary, .. } if summary.traffic() != Traffic::Votes),
             ),
             Self::Receives(node) => {
-                has(node, &|what| matches!(what, TraceEventKind::Delivered { is_wasted: false, .. }))
+                has_event(node, &|kind| matches!(kind, TraceEventKind::Delivered { is_wasted: false, .. }))
             }
             Self::TimesOut(node) => becomes(node, RoleKind::Candidate),
             Self::Leads(node) => becomes(node, RoleKind::Leader),
@@ -140,13 +138,13 @@ impl Event {
                 .filter(|decision| (decision.node, decision.outcome) == (id(node), outcome))
                 .inspect(|decision| assert_eq!(decision.check.name, rule, "the deciding rule of {self:?}"))
                 .is_some(),
-            Self::Fails(flaw) => flaw.holds(session),
+            Self::HasFlaw(flaw) => flaw.holds(session),
         }
     }
 
     /// Steps the session to this event. One that describes a state may hold already.
-    fn advance(self, session: &mut Session) {
-        let is_state = matches!(self, Self::Still | Self::Fails(_) | Self::Saved(_));
+    fn run_to(self, session: &mut Session) {
+        let is_state = matches!(self, Self::SameMoment | Self::HasFlaw(_) | Self::Saved(_));
         if is_state && self.has_happened(session, None) {
             return;
         }
@@ -159,14 +157,14 @@ impl Event {
 }
 
 /// The index of the cue that the article's figure shows: the chosen one, or else the last.
-pub fn deciding(cues: &[Cue]) -> usize {
-    cues.iter().position(|cue| cue.is_deciding).unwrap_or(cues.len() - 1)
+pub fn figure_index(cues: &[Cue]) -> usize {
+    cues.iter().position(|cue| cue.is_figure).unwrap_or(cues.len() - 1)
 }
 
 /// Plays a run to each cue in turn, and returns their beats.
-pub fn beats(session: &mut Session, cues: &[Cue]) -> Vec<Beat> {
+pub fn resolve_cues(session: &mut Session, cues: &[Cue]) -> Vec<Beat> {
     let beat = |Cue { event, beat, .. }: &Cue| {
-        event.advance(session);
+        event.run_to(session);
         Beat { position: session.position(), ..beat.clone() }
     };
     cues.iter().map(beat).collect()

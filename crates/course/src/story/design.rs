@@ -4,10 +4,10 @@
 //! Each protocol is a [`ProtocolDesign`]. From it come [`Clip`]s, which are narrated parts of a run with a [`Cue`] for
 //! each sentence, and the chapters that use them.
 
-use super::cues::{Cue, beats, deciding};
-use crate::challenges::clusters::live;
-use crate::challenges::design::{Design, on};
-use crate::plain::plain;
+use super::cues::{Cue, figure_index, resolve_cues};
+use crate::challenges::clusters::raft_with_timeouts;
+use crate::challenges::spec::{ChallengeSpec, defaults_for};
+use crate::plain::uncompressed_link;
 use crate::script::Script;
 use crate::steps::{Step, latency};
 use raftwerk::lesson::challenge::{Challenge, Check};
@@ -21,64 +21,64 @@ const LATENCY_MS: u32 = 50;
 /// A timeout that never expires during a chapter.
 const NEVER_MS: u32 = 3_600_000;
 /// Separates two actions, and is long enough for a request and its response.
-pub const PAUSE: Step = Step::Wait(170);
+pub const SHORT_WAIT: Step = Step::WaitMs(170);
 /// Node 1 is elected, and all nodes know that the first bid is saved.
-pub const FIRST_BID: &[Step] = &[Step::ForceTimeout(1), Step::Wait(300), Step::Write(1, 1), Step::Wait(1_000)];
+pub const FIRST_BID: &[Step] = &[Step::ForceTimeout(1), Step::WaitMs(300), Step::Write(1, 1), Step::WaitMs(1_000)];
 
 /// One stage of the protocol: Raft with some rules disabled or changed.
 #[derive(Clone)]
-pub struct Protocol {
+pub struct ProtocolDesign {
     run: Run,
     /// The terms that the story has introduced so far, and that the picture may use.
     vocabulary: Vocabulary,
 }
 
-impl Protocol {
+impl ProtocolDesign {
     /// A design with none of the rules that the story invents, so that no hidden rule decides a result.
     pub fn naive(nodes: u8, vocabulary: Vocabulary) -> Self {
         let rules = [Rule::OneVote, Rule::CompareLogs, Rule::CheckPrev, Rule::CountOwnTerm];
-        let mut run = live(nodes, |raft| rules.into_iter().for_each(|rule| raft.off.set(rule, true)));
+        let mut run = raft_with_timeouts(nodes, |raft| rules.into_iter().for_each(|rule| raft.off.set(rule, true)));
         run.links = latency(LATENCY_MS, LATENCY_MS);
-        Self { run, vocabulary }.timeout(NEVER_MS)
+        Self { run, vocabulary }.with_timeout_ms(NEVER_MS)
     }
 
-    pub fn change(&self, change: impl FnOnce(&mut ClassicSettings)) -> Self {
+    pub fn configure(&self, change: impl FnOnce(&mut ClassicSettings)) -> Self {
         let mut changed = self.clone();
         let ProtocolSettings::Classic(raft) = &mut changed.run.protocol else { unreachable!("all designs are Raft") };
         change(raft);
         changed
     }
 
-    pub fn told_with(&self, vocabulary: Vocabulary) -> Self {
+    pub fn with_vocabulary(&self, vocabulary: Vocabulary) -> Self {
         Self { vocabulary, ..self.clone() }
     }
 
-    pub fn with(&self, rule: Rule) -> Self {
-        self.change(|raft| raft.off.set(rule, false))
+    pub fn with_rule(&self, rule: Rule) -> Self {
+        self.configure(|raft| raft.off.set(rule, false))
     }
 
-    pub fn variant(&self, variant: Variant) -> Self {
-        self.change(|raft| raft.off.set_variant(variant, true))
+    pub fn with_variant(&self, variant: Variant) -> Self {
+        self.configure(|raft| raft.off.set_variant(variant, true))
     }
 
     /// Sets how many nodes it takes to elect a leader, and to commit an entry.
-    pub fn quorums(&self, election: u8, commit: u8) -> Self {
-        self.change(|raft| raft.off.set_quorum(Some(Quorum::new(election, commit))))
+    pub fn with_quorums(&self, election: u8, commit: u8) -> Self {
+        self.configure(|raft| raft.off.set_quorum(Some(Quorum::new(election, commit))))
     }
 
-    pub fn timeout(&self, ms: u32) -> Self {
-        self.change(|raft| (raft.election_min_ms, raft.election_max_ms) = (ms, ms))
+    pub fn with_timeout_ms(&self, ms: u32) -> Self {
+        self.configure(|raft| (raft.election_min_ms, raft.election_max_ms) = (ms, ms))
     }
 
     /// Makes the election timeouts random, with a seed at which node 2 is clearly the first to time out after
     /// [`FIRST_BID`], as the text says.
-    pub fn random_timeouts(&self) -> Self {
-        let mut design = self.change(|raft| (raft.election_min_ms, raft.election_max_ms) = (1_500, 3_000));
+    pub fn with_random_timeouts(&self) -> Self {
+        let mut design = self.configure(|raft| (raft.election_min_ms, raft.election_max_ms) = (1_500, 3_000));
         loop {
-            let mut run = design.start(FIRST_BID);
-            run.crash(1);
-            run.wait(1_700);
-            if run.leaders() == [2] {
+            let mut script = design.script_after(FIRST_BID);
+            script.crash(1);
+            script.wait_ms(1_700);
+            if script.leaders() == [2] {
                 return design;
             }
             design.run.seed += 1;
@@ -88,61 +88,75 @@ impl Protocol {
     pub fn script(&self, seed: u64) -> Script {
         let mut run = self.run.clone();
         run.seed = seed;
-        Script::of(run)
+        Script::from_run(run)
     }
 
-    fn start(&self, setup: &[Step]) -> Script {
-        let mut run = Script::of(self.run.clone());
-        run.take(setup).expect("a possible setup");
-        run
+    fn script_after(&self, setup: &[Step]) -> Script {
+        let mut script = Script::from_run(self.run.clone());
+        script.perform_steps(setup).expect("a possible setup");
+        script
     }
 
     /// The clip that starts at the current position of a run.
-    pub fn told(&self, session: &Session, cues: &[Cue]) -> Clip {
-        let (run, start) = (plain(&session.run().rewound().to_link()), session.position());
+    pub fn clip_from(&self, session: &Session, cues: &[Cue]) -> Clip {
+        let (run, start) = (uncompressed_link(&session.run().rewound().to_link()), session.position());
         let vocabulary = self.vocabulary;
         let clip = Clip { run, start, end: start, vocabulary, flaw: None, beats: Vec::new(), deciding: 0 };
-        let beats = beats(&mut clip.at(start).expect("a valid run"), cues);
-        Clip { end: beats[beats.len() - 1].position, beats, deciding: deciding(cues), ..clip }
+        let beats = resolve_cues(&mut clip.at(start).expect("a valid run"), cues);
+        Clip { end: beats[beats.len() - 1].position, beats, deciding: figure_index(cues), ..clip }
     }
 
     /// A clip that starts after `setup`, shows `steps`, and plays on to its last cue. It counts as a success unless a
     /// flaw is [declared](EndingWith::ending_with).
     pub fn clip(&self, setup: &[Step], steps: &[Step], cues: &[Cue]) -> Clip {
-        let mut run = self.start(setup);
-        let start = run.bookmark_position();
-        run.take(steps).expect("possible steps");
-        run.session.seek(start);
-        self.told(&run.session, cues)
+        let mut script = self.script_after(setup);
+        let start = script.bookmark_position();
+        script.perform_steps(steps).expect("possible steps");
+        script.session.seek(start);
+        self.clip_from(&script.session, cues)
     }
 
     /// The defaults of a challenge on this design.
-    pub fn target(&self) -> Design {
-        let defaults = on(self.run.clone());
-        Design { setup: FIRST_BID, is_unsafe: true, settles: true, turn_ms: 170, limit_ms: 120_000, ..defaults }
+    pub fn challenge_defaults(&self) -> ChallengeSpec {
+        let defaults = defaults_for(self.run.clone());
+        ChallengeSpec {
+            setup: FIRST_BID,
+            allows_violation: true,
+            awaits_messages: true,
+            play_after_action_ms: 170,
+            time_limit_ms: 120_000,
+            ..defaults
+        }
     }
 
     /// A chapter in which the student must cause `flaw`. `opening` narrates the task, and `solution_cues` its solution.
-    pub fn attack(&self, id: &str, flaw: Flaw, mut design: Design, opening: &[Cue], cues: &[Cue]) -> Chapter {
-        design.goal.push(Check::Flaw(flaw));
-        let challenge = challenge(id, design);
+    pub fn attack_chapter(
+        &self,
+        id: &str,
+        flaw: Flaw,
+        mut spec: ChallengeSpec,
+        opening: &[Cue],
+        solution_cues: &[Cue],
+    ) -> Chapter {
+        spec.goal.push(Check::Flaw(flaw));
+        let challenge = build_challenge(id, spec);
         let seed = challenge.seeds[0];
         let (start, (mut solved, _)) = challenge.start(0, seed).zip(challenge.solve(seed)).expect("it was solved");
         let end = solved.position();
         solved.seek(start.position());
-        let solution = self.told(&solved, cues).failing(flaw);
+        let solution = self.clip_from(&solved, solution_cues).ending_with(flaw);
         assert_eq!(solution.end, end, "{id}: the last beat is where the attack succeeds");
-        chapter(id, self.told(&solved, opening), Activity::Attack { challenge, solution })
+        chapter(id, self.clip_from(&solved, opening), Activity::Attack { challenge, solution })
     }
 }
 
-pub trait Failing {
+pub trait EndingWith {
     /// States the flaw with which a clip ends.
-    fn failing(self, flaw: Flaw) -> Self;
+    fn ending_with(self, flaw: Flaw) -> Self;
 }
 
-impl Failing for Clip {
-    fn failing(self, flaw: Flaw) -> Self {
+impl EndingWith for Clip {
+    fn ending_with(self, flaw: Flaw) -> Self {
         assert!(
             self.at(self.end).is_some_and(|session| flaw.holds(&session)),
             "{:?} ends without {flaw:?}",
@@ -153,28 +167,28 @@ impl Failing for Clip {
 }
 
 /// Builds a challenge with a single seed, because the narration of its solution is tied to positions in one run.
-pub fn challenge(id: &str, design: Design) -> Box<Challenge> {
-    let first_seed = design.clusters[0].seed;
-    Box::new(design.build_with_seeds(first_seed, 1).unwrap_or_else(|error| panic!("{id}: {error}")))
+pub fn build_challenge(id: &str, spec: ChallengeSpec) -> Box<Challenge> {
+    let first_seed = spec.clusters[0].seed;
+    Box::new(spec.build_with_seeds(first_seed, 1).unwrap_or_else(|error| panic!("{id}: {error}")))
 }
 
 pub fn chapter(id: &str, clip: Clip, activity: Activity) -> Chapter {
     Chapter { id: id.to_owned(), part: 0, clip, activity, suspends_rule: false }
 }
 
-pub fn watch(id: &str, clip: Clip) -> Chapter {
+pub fn watch_chapter(id: &str, clip: Clip) -> Chapter {
     chapter(id, clip, Activity::Watch)
 }
 
 /// A clip that starts where the solution of an attack ends.
-pub fn aftermath(attack: &Chapter, cues: &[Cue]) -> Clip {
+pub fn clip_after_attack(attack: &Chapter, cues: &[Cue]) -> Clip {
     let Activity::Attack { solution, .. } = &attack.activity else { unreachable!("{} is an attack", attack.id) };
-    let beats = beats(&mut solution.at(solution.end).expect("a valid run"), cues);
+    let beats = resolve_cues(&mut solution.at(solution.end).expect("a valid run"), cues);
     Clip { start: solution.end, deciding: beats.len() - 1, beats, ..solution.clone() }
 }
 
 /// A chapter in which the student chooses among three repairs. Each has a clip in `trials`, and the one without a flaw
 /// is right. In `retest`, the student then attacks the repaired design.
-pub fn repair(id: &str, opening: Clip, trials: [Clip; 3], retest: Design) -> Chapter {
-    chapter(id, opening, Activity::Repair { trials: trials.into(), retest: challenge(id, retest) })
+pub fn repair_chapter(id: &str, opening: Clip, trials: [Clip; 3], retest: ChallengeSpec) -> Chapter {
+    chapter(id, opening, Activity::Repair { trials: trials.into(), retest: build_challenge(id, retest) })
 }

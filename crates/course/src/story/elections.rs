@@ -5,12 +5,14 @@
 //! steps, and a cue for each sentence.
 
 use super::copies::ISOLATE_FIRST;
-use super::cues::Event::{Crashed, Decides, Fails, Healed, Leads, Restarted, Saved, Stored, TimesOut};
-use super::cues::{at, still};
-use super::design::{FIRST_BID, Failing, PAUSE, Protocol, aftermath, repair, watch};
-use crate::challenges::design::Design;
+use super::cues::Event::{Crashed, Decides, HasFlaw, Healed, Leads, Restarted, Saved, Stored, TimesOut};
+use super::cues::{at, same_moment};
+use super::design::{
+    EndingWith, FIRST_BID, ProtocolDesign, SHORT_WAIT, clip_after_attack, repair_chapter, watch_chapter,
+};
+use crate::challenges::spec::ChallengeSpec;
 use crate::nodes::ANY_NODE;
-use crate::steps::Step::{self, Crash, ForceTimeout, Heal, Partition, Restart, Wait, Write};
+use crate::steps::Step::{self, Crash, ForceTimeout, Heal, Partition, Restart, WaitMs, Write};
 use raftwerk::decision::Outcome::{GrantVote, RejectVote, StepDown};
 use raftwerk::lesson::challenge::{Check, Tool};
 use raftwerk::lesson::story::Bidder::{Alice, Bob};
@@ -20,133 +22,151 @@ use raftwerk::raft::checks::RuleName;
 use raftwerk::raft::classic::{Rule, Variant};
 use raftwerk::session::Condition;
 
-pub const TWO_CANDIDATES: &[Step] = &[ForceTimeout(1), Wait(10), ForceTimeout(2), Wait(250)];
+pub const TWO_CANDIDATES: &[Step] = &[ForceTimeout(1), WaitMs(10), ForceTimeout(2), WaitMs(250)];
 const SECOND_TERM: Check = Check::Is(Condition::Term { node: ANY_NODE, from: 2 });
 
-pub fn with_terms(nodes: u8) -> Protocol {
-    Protocol::naive(nodes, Vocabulary::Terms).with(Rule::OneVote)
+pub fn with_terms(nodes: u8) -> ProtocolDesign {
+    ProtocolDesign::naive(nodes, Vocabulary::Terms).with_rule(Rule::OneVote)
 }
 
 /// A challenge in which the student starts elections by hand, with hardly any time between them. It is lost once a
 /// leader has lasted a second, or a second term begins.
-fn racing(design: &Protocol) -> Design {
-    Design {
+fn competing_elections(design: &ProtocolDesign) -> ChallengeSpec {
+    ChallengeSpec {
         setup: &[],
-        tools: &[Tool::Timeout],
-        turn_ms: 10,
+        allowed_tools: &[Tool::Timeout],
+        play_after_action_ms: 10,
         failures: vec![Check::Steady(1), SECOND_TERM],
         solution: &[ForceTimeout(1), ForceTimeout(2)],
-        ..design.target()
+        ..design.challenge_defaults()
     }
 }
 
 /// Part 5: nodes that vote for every candidate elect two leaders. The repair is one stored vote per term.
 pub fn free_voting() -> Vec<Chapter> {
-    let design = Protocol::naive(3, Vocabulary::Roles);
+    let design = ProtocolDesign::naive(3, Vocabulary::Roles);
     let election = design.clip(
         &[],
         &[ForceTimeout(1)],
-        &[still().defining(), still().defining(), at(TimesOut(1)).marking(&[1]), at(Leads(1)).with_callout()],
+        &[
+            same_moment().defining_term(),
+            same_moment().defining_term(),
+            at(TimesOut(1)).marking(&[1]),
+            at(Leads(1)).with_callout(),
+        ],
     );
-    let attack = design.attack(
+    let attack = design.attack_chapter(
         "free-voting",
         TwoLeaders,
-        racing(&design),
-        &[still()],
+        competing_elections(&design),
+        &[same_moment()],
         &[
             at(TimesOut(2)).marking(&[1, 2]),
             at(Decides(3, GrantVote, RuleName::UpToDate)),
             at(Decides(3, GrantVote, RuleName::OneVote)),
-            at(Fails(TwoLeaders)),
+            at(HasFlaw(TwoLeaders)),
         ],
     );
-    let both_bid = [Write(2, 1), PAUSE, Write(1, 2)];
+    let both_bid = [Write(2, 1), SHORT_WAIT, Write(1, 2)];
     // Alice's bid is shown before its answer. Node 3 would confirm it without storing it, as it has an entry there.
-    let cues = [at(Saved(1)).about(Bob), at(Stored(1, 2)).about(Alice), still().marking(&[3])];
+    let cues = [at(Saved(1)).marking_bidder(Bob), at(Stored(1, 2)).marking_bidder(Alice), same_moment().marking(&[3])];
     let split_brain = design.clip(TWO_CANDIDATES, &both_bid, &cues);
-    let unanimous = design.quorums(3, 2).clip(
+    let unanimous = design.with_quorums(3, 2).clip(
         &[],
         TWO_CANDIDATES,
-        &[at(TimesOut(2)).marking(&[1, 2]), at(Fails(TwoLeaders)).with_callout()],
+        &[at(TimesOut(2)).marking(&[1, 2]), at(HasFlaw(TwoLeaders)).with_callout()],
     );
-    let winner_crashes = [TWO_CANDIDATES, &[Write(1, 1), Wait(250), Crash(1), PAUSE, ForceTimeout(2), PAUSE]].concat();
-    let numbered = with_terms(3).clip(
+    let winner_crashes =
+        [TWO_CANDIDATES, &[Write(1, 1), WaitMs(250), Crash(1), SHORT_WAIT, ForceTimeout(2), SHORT_WAIT]].concat();
+    let one_vote_per_term = with_terms(3).clip(
         &[],
         &winner_crashes,
         &[
-            still().defining(),
+            same_moment().defining_term(),
             at(TimesOut(2)).marking(&[1, 2]),
-            at(Decides(3, RejectVote, RuleName::OneVote)).deciding(),
-            at(Saved(1)).about(Bob),
+            at(Decides(3, RejectVote, RuleName::OneVote)).key_moment(),
+            at(Saved(1)).marking_bidder(Bob),
             at(Leads(2)).with_callout(),
         ],
     );
-    let loyal = design.with(Rule::OneVote).variant(Variant::KeepVoteAcrossTerms).clip(
+    let one_vote_forever = design.with_rule(Rule::OneVote).with_variant(Variant::KeepVoteAcrossTerms).clip(
         &[],
-        &[TWO_CANDIDATES, &[Crash(1), PAUSE, ForceTimeout(2), PAUSE, ForceTimeout(2)]].concat(),
-        &[at(Leads(1)), at(Crashed(1)), at(Decides(3, RejectVote, RuleName::OneVote)), at(Fails(NoWinner))],
+        &[TWO_CANDIDATES, &[Crash(1), SHORT_WAIT, ForceTimeout(2), SHORT_WAIT, ForceTimeout(2)]].concat(),
+        &[at(Leads(1)), at(Crashed(1)), at(Decides(3, RejectVote, RuleName::OneVote)), at(HasFlaw(NoWinner))],
     );
-    let retest = Design { goal: vec![Check::Refusal("one-vote".into())], settles: false, ..racing(&with_terms(3)) };
-    let trials = [unanimous.failing(TwoLeaders), numbered, loyal.failing(NoWinner)];
-    let repair = repair("one-vote", split_brain.failing(TwoLeaders), trials, retest);
-    let forgotten = with_terms(3).variant(Variant::VolatileVote).clip(
+    let retest = ChallengeSpec {
+        goal: vec![Check::Refusal("one-vote".into())],
+        awaits_messages: false,
+        ..competing_elections(&with_terms(3))
+    };
+    let trials = [unanimous.ending_with(TwoLeaders), one_vote_per_term, one_vote_forever.ending_with(NoWinner)];
+    let repair = repair_chapter("one-vote", split_brain.ending_with(TwoLeaders), trials, retest);
+    let forgotten = with_terms(3).with_variant(Variant::VolatileVote).clip(
         &[Partition(&[&[1, 3], &[2]])],
-        &[ForceTimeout(1), Wait(250), Crash(3), PAUSE, ISOLATE_FIRST, Restart(3), PAUSE, ForceTimeout(2)],
+        &[ForceTimeout(1), WaitMs(250), Crash(3), SHORT_WAIT, ISOLATE_FIRST, Restart(3), SHORT_WAIT, ForceTimeout(2)],
         &[
-            still(),
+            same_moment(),
             at(Decides(3, GrantVote, RuleName::UpToDate)),
             at(Restarted(3)).marking(&[3]),
             at(Decides(3, GrantVote, RuleName::UpToDate)),
-            at(Fails(TwoLeaders)),
+            at(HasFlaw(TwoLeaders)),
         ],
     );
     let deposed = with_terms(3).clip(
-        &[ForceTimeout(1), Wait(400), ISOLATE_FIRST, ForceTimeout(2), Wait(300)],
+        &[ForceTimeout(1), WaitMs(400), ISOLATE_FIRST, ForceTimeout(2), WaitMs(300)],
         &[Heal],
-        &[still().marking(&[1]), at(Healed), at(Decides(1, StepDown, RuleName::HigherTerm))],
+        &[same_moment().marking(&[1]), at(Healed), at(Decides(1, StepDown, RuleName::HigherTerm))],
     );
-    let forgotten = watch("stored-vote", forgotten.failing(TwoLeaders));
-    vec![watch("election", election), attack, repair, forgotten, watch("old-leader", deposed)]
+    let forgotten = watch_chapter("stored-vote", forgotten.ending_with(TwoLeaders));
+    vec![watch_chapter("election", election), attack, repair, forgotten, watch_chapter("old-leader", deposed)]
 }
 
-fn crashing_the_leader(design: &Protocol) -> Design {
+fn crashing_the_leader(design: &ProtocolDesign) -> ChallengeSpec {
     let followers = [Check::Down(2), Check::Down(3)];
-    Design { tools: &[Tool::Crash], failures: followers.into(), solution: &[Crash(1)], ..design.target() }
+    ChallengeSpec {
+        allowed_tools: &[Tool::Crash],
+        failures: followers.into(),
+        solution: &[Crash(1)],
+        ..design.challenge_defaults()
+    }
 }
 
 /// Part 6: equal timeouts split every vote. Longer timeouts or more nodes do not help, but random timeouts do.
 pub fn equal_timeouts() -> Vec<Chapter> {
-    let design = with_terms(3).timeout(2_000);
-    let attack = design.attack(
+    let design = with_terms(3).with_timeout_ms(2_000);
+    let attack = design.attack_chapter(
         "equal-timeouts",
         NoWinner,
-        Design { goal: vec![Check::Running(2)], ..crashing_the_leader(&design) },
-        &[still().marking(&[2, 3]), still()],
+        ChallengeSpec { goal: vec![Check::Running(2)], ..crashing_the_leader(&design) },
+        &[same_moment().marking(&[2, 3]), same_moment()],
         &[
             at(Crashed(1)),
             at(TimesOut(3)).marking(&[2, 3]),
             at(Decides(3, RejectVote, RuleName::OneVote)),
-            at(Fails(NoWinner)).with_callout(),
+            at(HasFlaw(NoWinner)).with_callout(),
         ],
     );
-    let random = design.random_timeouts();
+    let random = design.with_random_timeouts();
     let staggered = random.clip(
         FIRST_BID,
-        &[Crash(1), Wait(1_900), Write(2, 2)],
+        &[Crash(1), WaitMs(1_900), Write(2, 2)],
         &[
-            still(),
+            same_moment(),
             at(Crashed(1)).marking(&[2, 3]),
-            at(TimesOut(2)).with_callout().deciding(),
+            at(TimesOut(2)).with_callout().key_moment(),
             at(Decides(3, GrantVote, RuleName::UpToDate)),
-            at(Saved(2)).about(Alice),
+            at(Saved(2)).marking_bidder(Alice),
         ],
     );
-    let unlucky = |design: Protocol| {
-        design.clip(FIRST_BID, &[Crash(1)], &[at(Crashed(1)), at(Fails(NoWinner)).with_callout()]).failing(NoWinner)
+    let split_votes = |design: ProtocolDesign| {
+        design
+            .clip(FIRST_BID, &[Crash(1)], &[at(Crashed(1)), at(HasFlaw(NoWinner)).with_callout()])
+            .ending_with(NoWinner)
     };
     let goal = vec![Check::Down(1), Check::Is(Condition::Leaders(1))];
-    let retest = Design { goal, ..crashing_the_leader(&random) };
-    let trials = [staggered, unlucky(design.timeout(4_000)), unlucky(with_terms(5).timeout(2_000))];
-    let repair = repair("random", aftermath(&attack, &[still()]), trials, retest);
+    let retest = ChallengeSpec { goal, ..crashing_the_leader(&random) };
+    let trials =
+        [staggered, split_votes(design.with_timeout_ms(4_000)), split_votes(with_terms(5).with_timeout_ms(2_000))];
+    let repair = repair_chapter("random", clip_after_attack(&attack, &[same_moment()]), trials, retest);
     vec![attack, repair]
 }

@@ -16,7 +16,8 @@ use raftwerk::lesson::story::Chapter;
 
 /// The path and content of a JSON file with one chapter per line, each with the index of its part.
 fn file(name: &str, parts: impl IntoIterator<Item = Vec<Chapter>>) -> (String, String) {
-    let in_part = |(part, chapters): (usize, Vec<Chapter>)| chapters.into_iter().map(move |it| Chapter { part, ..it });
+    let in_part =
+        |(part, chapters): (usize, Vec<Chapter>)| chapters.into_iter().map(move |chapter| Chapter { part, ..chapter });
     let chapters = parts.into_iter().enumerate().flat_map(in_part);
     let lines: Vec<_> = chapters.map(|chapter| serde_json::to_string(&chapter).expect("plain data")).collect();
     (format!("lessons/{name}.json"), format!("[\n{}\n]\n", lines.join(",\n")))

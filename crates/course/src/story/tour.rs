@@ -4,11 +4,11 @@
 //! chapters, with a [`Cue`] for each sentence. The writes are the auction bids of two clients, Alice and Bob.
 
 use super::cues::Event::{Crashed, Decides, Leads, Partitioned, Restarted, Saved, Sends, Stored, TimesOut};
-use super::cues::{Cue, at, still};
-use super::design::{PAUSE, Protocol, watch};
+use super::cues::{Cue, at, same_moment};
+use super::design::{ProtocolDesign, SHORT_WAIT, watch_chapter};
 use super::logs::with_logs;
 use crate::script::{Script, claim};
-use crate::steps::Step::{Crash, Heal, Partition, Restart, Wait, Write};
+use crate::steps::Step::{Crash, Heal, Partition, Restart, WaitMs, Write};
 use raftwerk::decision::Outcome::{Commit, GrantVote, StepDown, Truncate};
 use raftwerk::lesson::story::Bidder::{Alice, Bob};
 use raftwerk::lesson::story::{Chapter, Vocabulary};
@@ -18,48 +18,58 @@ use raftwerk::raft::classic::Rule;
 /// Long enough for all nodes to learn of a commit.
 const HEARTBEAT_ROUND_MS: u64 = 1_200;
 
-fn elect(run: &mut Script, node: u8) -> Result<(), String> {
-    run.await_timeout(node)?;
-    run.await_win(node)?;
-    run.take(&[Wait(200)])
+fn elect(script: &mut Script, node: u8) -> Result<(), String> {
+    script.await_timeout(node)?;
+    script.await_win(node)?;
+    script.perform_steps(&[WaitMs(200)])
 }
 
 /// Fails unless nodes 1, 3 and 2 win the three elections, which puts each bidder beside a leader during the partition.
-fn play(raft: &Protocol, seed: u64) -> Result<Script, String> {
-    let mut run = raft.script(seed);
-    elect(&mut run, 1)?;
-    run.take(&[Wait(HEARTBEAT_ROUND_MS), Write(1, 1), Wait(HEARTBEAT_ROUND_MS), Crash(1)])?;
-    elect(&mut run, 3)?;
-    run.take(&[Restart(1), Wait(HEARTBEAT_ROUND_MS), Partition(&[&[3], &[1, 2]]), PAUSE, Write(3, 2)])?;
-    elect(&mut run, 2)?;
-    run.take(&[Write(2, 3), Wait(300), Heal, Wait(3 * HEARTBEAT_ROUND_MS)])?;
-    claim(run.leaders() == [2] && run.term(2) == 3, "there were three elections")?;
-    Ok(run)
+fn play(raft: &ProtocolDesign, seed: u64) -> Result<Script, String> {
+    let mut script = raft.script(seed);
+    elect(&mut script, 1)?;
+    script.perform_steps(&[WaitMs(HEARTBEAT_ROUND_MS), Write(1, 1), WaitMs(HEARTBEAT_ROUND_MS), Crash(1)])?;
+    elect(&mut script, 3)?;
+    script.perform_steps(&[
+        Restart(1),
+        WaitMs(HEARTBEAT_ROUND_MS),
+        Partition(&[&[3], &[1, 2]]),
+        SHORT_WAIT,
+        Write(3, 2),
+    ])?;
+    elect(&mut script, 2)?;
+    script.perform_steps(&[Write(2, 3), WaitMs(300), Heal, WaitMs(3 * HEARTBEAT_ROUND_MS)])?;
+    claim(script.leaders() == [2] && script.term(2) == 3, "there were three elections")?;
+    Ok(script)
 }
 
 /// The chapters, grouped into the parts of the tour.
 pub fn parts() -> Vec<Vec<Chapter>> {
-    let raft = with_logs(&[Rule::CompareLogs, Rule::CheckPrev, Rule::CountOwnTerm]).random_timeouts();
+    let raft = with_logs(&[Rule::CompareLogs, Rule::CheckPrev, Rule::CountOwnTerm]).with_random_timeouts();
     let Script { mut session } = (1..).find_map(|seed| play(&raft, seed).ok()).expect("some seed fits");
     session.seek(0);
     let mut chapter = |id, vocabulary, cues: &[Cue]| {
-        let clip = raft.told_with(vocabulary).told(&session, cues);
+        let clip = raft.with_vocabulary(vocabulary).clip_from(&session, cues);
         session.seek(clip.end);
-        watch(id, clip)
+        watch_chapter(id, clip)
     };
     let grant = |node| at(Decides(node, GrantVote, RuleName::UpToDate));
     let all = &[1, 2, 3];
     vec![
-        vec![chapter("problem", Vocabulary::Server, &[still().about(Alice), still().marking(all), still()])],
+        vec![chapter(
+            "problem",
+            Vocabulary::Server,
+            &[same_moment().marking_bidder(Alice), same_moment().marking(all), same_moment()],
+        )],
         vec![
-            chapter("roles", Vocabulary::Roles, &[still(), still().marking(all)]),
+            chapter("roles", Vocabulary::Roles, &[same_moment(), same_moment().marking(all)]),
             chapter(
                 "election",
                 Vocabulary::Terms,
                 &[
                     at(TimesOut(1)).marking(&[1]),
                     grant(2),
-                    at(Leads(1)).with_callout().illustrated(),
+                    at(Leads(1)).with_callout().use_as_figure(),
                     at(Sends(1)).marking(&[2, 3]),
                 ],
             ),
@@ -68,9 +78,9 @@ pub fn parts() -> Vec<Vec<Chapter>> {
             "write",
             Vocabulary::Logs,
             &[
-                at(Stored(1, 1)).framing(&[1], 1).about(Bob),
-                at(Stored(2, 1)).framing(&[1, 2], 1),
-                at(Decides(1, Commit, RuleName::OwnTerm)).about(Bob),
+                at(Stored(1, 1)).marking_entry(&[1], 1).marking_bidder(Bob),
+                at(Stored(2, 1)).marking_entry(&[1, 2], 1),
+                at(Decides(1, Commit, RuleName::OwnTerm)).marking_bidder(Bob),
             ],
         )],
         vec![chapter(
@@ -79,8 +89,8 @@ pub fn parts() -> Vec<Vec<Chapter>> {
             &[
                 at(Crashed(1)).marking(&[1]),
                 at(TimesOut(3)).marking(&[3]),
-                grant(2).illustrated(),
-                at(Restarted(1)).framing(&[3], 1),
+                grant(2).use_as_figure(),
+                at(Restarted(1)).marking_entry(&[3], 1),
             ],
         )],
         vec![chapter(
@@ -88,10 +98,10 @@ pub fn parts() -> Vec<Vec<Chapter>> {
             Vocabulary::Logs,
             &[
                 at(Partitioned),
-                at(Stored(3, 2)).about(Alice),
-                still().with_callout(),
+                at(Stored(3, 2)).marking_bidder(Alice),
+                same_moment().with_callout(),
                 at(Leads(2)).marking(&[2]),
-                at(Saved(3)).about(Bob).with_callout(),
+                at(Saved(3)).marking_bidder(Bob).with_callout(),
             ],
         )],
         vec![chapter(
@@ -99,9 +109,9 @@ pub fn parts() -> Vec<Vec<Chapter>> {
             Vocabulary::Logs,
             &[
                 at(Decides(3, StepDown, RuleName::HigherTerm)),
-                still().framing(&[2, 3], 2),
-                at(Decides(3, Truncate, RuleName::Conflict)).about(Alice).illustrated(),
-                at(Sends(2)).framing(all, 2),
+                same_moment().marking_entry(&[2, 3], 2),
+                at(Decides(3, Truncate, RuleName::Conflict)).marking_bidder(Alice).use_as_figure(),
+                at(Sends(2)).marking_entry(all, 2),
             ],
         )],
     ]

@@ -88,8 +88,8 @@ impl<S> Context<'_, S> {
 
     /// Responds to the client request whose id is `ticket`.
     #[inline]
-    pub fn answer(&mut self, ticket: u32, answer: ClientResponse) {
-        self.effects.answers.push((ticket, answer));
+    pub fn answer(&mut self, ticket: u32, response: ClientResponse) {
+        self.effects.answers.push((ticket, response));
     }
 
     /// Records that the replica has changed its persistent state. The simulated disk write completes before any message

@@ -192,8 +192,8 @@ impl<X: EventExecutor<Task>> RaftClientDriver<X> {
             faults.handle_fault(Failure { replica: self.client.id(), fault, task: kind });
             return Err(TaskError::Fault(fault));
         }
-        if let Some(ended) = self.client.ended() {
-            self.state = DriverState::Ended(ended);
+        if let Some(outcome) = self.client.ended() {
+            self.state = DriverState::Ended(outcome);
             self.client.executor_mut().shutdown();
         }
         Ok(())

@@ -166,7 +166,7 @@ impl AnyNote {
     #[must_use]
     pub const fn answer(&self) -> Option<super::ClientResponse> {
         match *self {
-            Self::Classic(classic::note::Note::Answered { answer }) => Some(answer),
+            Self::Classic(classic::note::Note::Answered { answer: response }) => Some(response),
             _ => None,
         }
     }

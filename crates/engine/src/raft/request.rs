@@ -164,19 +164,19 @@ impl UserRequest {
                 out.u64(value);
                 out.u8(count);
             }
-            Self::ChangeMembers { how, who } => {
+            Self::ChangeMembers { how: change, who } => {
                 out.u8(3);
-                out.u8(how as u8);
+                out.u8(change as u8);
                 out.u32(who.0);
             }
             Self::Transfer { to } => {
                 out.u8(6);
                 out.u8(to.map_or(u8::MAX, |id| id.0));
             }
-            Self::Ask { ticket, ask } => {
+            Self::Ask { ticket, ask: request } => {
                 out.u8(7);
                 out.u32(ticket);
-                ask.encode(out);
+                request.encode(out);
             }
             Self::TakeSnapshot => out.u8(4),
             Self::Upgrade { epoch } => {

@@ -112,15 +112,15 @@ impl From<Placed> for Placed<Action> {
 impl Placed<Action> {
     /// An action that the user performs directly, at `at_us`, after `step` completed steps.
     #[must_use]
-    pub const fn manual(step: u64, at_us: u64, command: Action) -> Self {
-        Self { step, tasks: 0, at_us, command, is_planned: false, check: None }
+    pub const fn manual(step: u64, at_us: u64, action: Action) -> Self {
+        Self { step, tasks: 0, at_us, command: action, is_planned: false, check: None }
     }
 
     /// See [`Action::as_command`].
     #[must_use]
     pub fn as_command(&self) -> Option<Placed> {
-        let Self { step, tasks, at_us, command, is_planned, check } = *self;
-        Some(Placed { step, tasks, at_us, command: command.as_command()?, is_planned, check })
+        let Self { step, tasks, at_us, command: action, is_planned, check } = *self;
+        Some(Placed { step, tasks, at_us, command: action.as_command()?, is_planned, check })
     }
 }
 

@@ -75,7 +75,7 @@ pub struct ExtendedEvent {
     pub at_us: u64,
     pub replica: ReplicaId,
     /// The kind of entry, with its details.
-    pub what: Extended,
+    pub kind: Extended,
 }
 
 /// Everything that happened in a step.
@@ -104,7 +104,7 @@ impl<'a> StepTrace<'a> {
     /// records instead. Returns `None` for a command, and for a step that an event caused.
     #[must_use]
     pub fn action(self) -> Option<Action> {
-        self.extended.iter().find_map(|event| match event.what {
+        self.extended.iter().find_map(|event| match event.kind {
             Extended::Action(action) => Some(action),
             Extended::Note(_) => None,
         })
@@ -112,7 +112,7 @@ impl<'a> StepTrace<'a> {
 
     /// The extended notes, each with its node.
     pub fn notes(self) -> impl Iterator<Item = (ReplicaId, ExtendedNote)> {
-        self.extended.iter().filter_map(|event| match event.what {
+        self.extended.iter().filter_map(|event| match event.kind {
             Extended::Note(note) => Some((event.replica, note)),
             Extended::Action(_) => None,
         })

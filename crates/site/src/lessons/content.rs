@@ -84,7 +84,7 @@ pub(super) struct Chapter {
 /// those of [`Chapter`], but split into sentences.
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(super) struct Episode {
+pub(super) struct StoryChapterText {
     pub title: String,
     pub choice: String,
     pub says: Vec<String>,
@@ -105,7 +105,7 @@ pub(super) struct StoryChapter {
 pub(super) struct StoryText {
     pub title: String,
     pub parts: Vec<String>,
-    pub chapters: BTreeMap<String, Episode>,
+    pub chapters: BTreeMap<String, StoryChapterText>,
     /// The boxes of Figure 2.
     #[serde(default)]
     pub figure: Vec<RuleBox>,

@@ -2,7 +2,7 @@
 //! answer, followed by links to the interactive challenge and the next lesson.
 
 use super::content::{Chapter, Content, Lesson, LessonText, OutlineLine, Successor};
-use super::markup::{Place, element, folded, link, prose, question};
+use super::markup::{ChapterRef, collapsed, element, link, prose, question};
 use crate::pages::escape;
 
 /// Splits a text before its concluding “Rule:”, and renders both parts as paragraphs. The second may be empty.
@@ -12,33 +12,41 @@ fn text_and_rule(content: &Content, text: &str) -> [String; 2] {
 }
 
 /// A question that asks why, with the reason against each wrong choice.
-fn follow_up(content: &Content, why: &Chapter) -> String {
-    let mut answer = text_and_rule(content, &why.then).concat();
-    for (choice, reason) in why.choices.iter().zip(&why.wrong).filter(|_| why.order.is_empty()) {
+fn follow_up(content: &Content, follow_up_text: &Chapter) -> String {
+    let mut answer = text_and_rule(content, &follow_up_text.then).concat();
+    for (choice, reason) in
+        follow_up_text.choices.iter().zip(&follow_up_text.wrong).filter(|_| follow_up_text.order.is_empty())
+    {
         let mark = if reason.is_empty() { "✓" } else { "✗" };
         answer += &format!("<p class=\"verdict\"><b>{mark} {}</b> {}</p>\n", escape(choice), escape(reason));
     }
-    [element("p", &why.says), question(why), folded(content.label("reading-answer"), &answer)].concat()
+    [element("p", &follow_up_text.says), question(follow_up_text), collapsed(content.label("reading-answer"), &answer)]
+        .concat()
 }
 
 /// An exercise can be solved only in the application, so the article shows its explanation without collapsing it.
-fn exercise(content: &Content, words: &Chapter) -> String {
-    [element("p", &words.says), question(words), text_and_rule(content, &words.then).concat()].concat()
+fn exercise(content: &Content, chapter_text: &Chapter) -> String {
+    [element("p", &chapter_text.says), question(chapter_text), text_and_rule(content, &chapter_text.then).concat()]
+        .concat()
 }
 
-fn chapter(place: Place<'_>, chapter: &Chapter) -> String {
-    let content = place.content;
-    let (says, asks) = (text_and_rule(content, &chapter.says).concat(), question(chapter));
-    let mut html = place.illustrated(&says, "", &asks).unwrap_or_else(|| [says, place.figure(""), asks].concat());
+fn chapter(chapter_ref: ChapterRef<'_>, chapter: &Chapter) -> String {
+    let content = chapter_ref.content;
+    let (opening, question_html) = (text_and_rule(content, &chapter.says).concat(), question(chapter));
+    let mut html = chapter_ref
+        .with_figure(&opening, "", &question_html)
+        .unwrap_or_else(|| [opening, chapter_ref.figure(""), question_html].concat());
     if !chapter.then.is_empty() {
         // The rule concludes the lesson, so it is not folded.
         let [answer, rule] = text_and_rule(content, &chapter.then);
         let answer = element("p", &chapter.shows) + &answer;
-        html += &(folded(content.label("reading-answer"), &place.scene(&answer, "-result", "")) + &rule);
+        html +=
+            &(collapsed(content.label("reading-answer"), &chapter_ref.with_optional_figure(&answer, "-result", ""))
+                + &rule);
     }
-    html.extend(chapter.why.as_ref().map(|why| follow_up(content, why)));
-    html.extend(chapter.exercise.as_ref().map(|words| exercise(content, words)));
-    place.section(&html)
+    html.extend(chapter.why.as_ref().map(|follow_up_text| follow_up(content, follow_up_text)));
+    html.extend(chapter.exercise.as_ref().map(|chapter_text| exercise(content, chapter_text)));
+    chapter_ref.section(&html)
 }
 
 /// The steps of a lesson's argument as a numbered list, with the cases of each nested below it.
@@ -56,27 +64,29 @@ fn outline(content: &Content, lines: &[OutlineLine]) -> String {
 }
 
 pub(super) fn article(content: &Content, lesson: &Lesson, text: &LessonText) -> String {
-    let place = |chapter| Place { content, lesson: &lesson.name, chapter };
+    let chapter_ref = |chapter| ChapterRef { content, lesson: &lesson.name, chapter };
     let mut html =
-        place(1).page_start(&text.title) + &element(r#"p class="note""#, content.label("reading-lesson-note"));
+        chapter_ref(1).page_start(&text.title) + &element(r#"p class="note""#, content.label("reading-lesson-note"));
     if let Some(Successor { name, title }) = &text.successor {
         let notice = escape(content.label("lessons-successor"));
         html += &format!("<p>{notice} {}</p>\n", link(&format!("{name}.html"), title));
     }
-    html.extend(text.chapters.iter().zip(1..).map(|(words, number)| chapter(place(number), words)));
+    html.extend(text.chapters.iter().zip(1..).map(|(chapter_text, number)| chapter(chapter_ref(number), chapter_text)));
     html += &outline(content, &text.outline);
     if let Some((name, url)) = &text.source {
         html += &format!("<p>{}</p>\n", link(url, name));
     }
     // A challenge varies with each attempt, so it has no text here.
-    let challenge = link(&place(text.chapters.len() + 1).url(), content.label("challenge-start"));
+    let challenge = link(&chapter_ref(text.chapters.len() + 1).url(), content.label("challenge-start"));
     let next = content.lessons.iter().find(|(other, _)| other.name == lesson.next);
     let next = next.map(|(next, _)| link(&format!("{}.html", next.name), content.label("lessons-next-lesson")));
     html += &format!("<p class=\"controls\">{challenge} {}</p>\n", next.unwrap_or_default());
     if !text.answers.is_empty() {
         html += &element("h2", content.label("reading-questions"));
         html.extend(
-            text.answers.iter().filter_map(|it| Some(folded(it.questions.first()?, &element("p", &it.answer)))),
+            text.answers
+                .iter()
+                .filter_map(|answer| Some(collapsed(answer.questions.first()?, &element("p", &answer.answer)))),
         );
     }
     html

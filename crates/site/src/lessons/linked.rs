@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::Path;
 
-/// `raftwerk::lesson::unit::single` reads the first three fields.
+/// `raftwerk::lesson::unit::from_lesson_file` reads the first three fields.
 #[derive(Serialize)]
 struct LessonFile {
     /// The name of the story or the tour, whose data has another format; `None` for an ordinary lesson.
@@ -31,11 +31,11 @@ struct Preview {
     /// Only the chapters of the story have a title.
     title: String,
     sentence: String,
-    still: Option<Still>,
+    still: Option<PreviewFigure>,
 }
 
 #[derive(Serialize)]
-struct Still {
+struct PreviewFigure {
     path: String,
     description: String,
 }
@@ -46,17 +46,17 @@ fn first_sentence(text: &str) -> String {
 }
 
 /// The figure of a chapter's opening, if there is one. Any other figure would give away the answer.
-fn still(content: &Content, lesson: &str, number: usize) -> Option<Still> {
+fn opening_figure(content: &Content, lesson: &str, number: usize) -> Option<PreviewFigure> {
     ["", "-result"].into_iter().find_map(|suffix| {
         let name = format!("{lesson}-{number}{suffix}");
         let figure = content.figures.get(&name)?;
         let is_opening = figure.play.as_deref().map_or(suffix.is_empty(), |play| play == "opening");
         let path = format!("read/{}/figures/{name}.svg", content.language);
-        is_opening.then(|| Still { path, description: figure.description.clone() })
+        is_opening.then(|| PreviewFigure { path, description: figure.description.clone() })
     })
 }
 
-fn article(content: &Content, lesson: &str) -> String {
+fn article_path(content: &Content, lesson: &str) -> String {
     format!("read/{}/{lesson}.html", content.language)
 }
 
@@ -64,34 +64,34 @@ fn story_file(root: &Path, content: &Content, story: &Story) -> Result<LessonFil
     let compact = |name: &str| read_json::<Value>(root, name).map(|value| value.to_string());
     let ([runs, text], mut chapters) = (&story.files, Vec::new());
     for (chapter, number) in story.chapters.iter().zip(1..) {
-        let episode = story.text.chapters.get(&chapter.id).context("a chapter of the story has no text")?;
+        let chapter_text = story.text.chapters.get(&chapter.id).context("a chapter of the story has no text")?;
         chapters.push(Preview {
-            title: episode.title.clone(),
-            sentence: episode.says.first().map(|sentence| sentence.replace('*', "")).unwrap_or_default(),
-            still: still(content, story.name, number),
+            title: chapter_text.title.clone(),
+            sentence: chapter_text.says.first().map(|sentence| sentence.replace('*', "")).unwrap_or_default(),
+            still: opening_figure(content, story.name, number),
         });
     }
     Ok(LessonFile {
         story: Some(story.name),
         runs: compact(runs)?,
         text: compact(text)?,
-        article: Some(article(content, story.name)),
+        article: Some(article_path(content, story.name)),
         chapters,
     })
 }
 
 fn lesson_file(content: &Content, name: &str, runs: &Value, text: &Value) -> LessonFile {
-    let readable = content.lessons.iter().find(|(lesson, _)| lesson.name == name).map(|(_, text)| text);
-    let chapters = readable.into_iter().flat_map(|text| &text.chapters).zip(1..).map(|(chapter, number)| Preview {
+    let article_text = content.lessons.iter().find(|(lesson, _)| lesson.name == name).map(|(_, text)| text);
+    let chapters = article_text.into_iter().flat_map(|text| &text.chapters).zip(1..).map(|(chapter, number)| Preview {
         title: String::new(),
         sentence: first_sentence(&chapter.says),
-        still: still(content, name, number),
+        still: opening_figure(content, name, number),
     });
     LessonFile {
         story: None,
         runs: json!([runs]).to_string(),
         text: json!({ name: text }).to_string(),
-        article: readable.map(|_| article(content, name)),
+        article: article_text.map(|_| article_path(content, name)),
         chapters: chapters.collect(),
     }
 }

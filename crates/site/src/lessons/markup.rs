@@ -22,7 +22,7 @@ pub(super) fn link(url: &str, text: &str) -> String {
     format!(r#"<a href="{}">{}</a>"#, escape(url), escape(text))
 }
 
-pub(super) fn folded(summary: &str, html: &str) -> String {
+pub(super) fn collapsed(summary: &str, html: &str) -> String {
     format!("<details>\n{}{html}</details>\n", element("summary", summary))
 }
 
@@ -39,13 +39,13 @@ fn figure(html: &str, url: &str, caption: &str) -> String {
 
 /// A chapter of a lesson, numbered from 1.
 #[derive(Clone, Copy)]
-pub(super) struct Place<'a> {
+pub(super) struct ChapterRef<'a> {
     pub content: &'a Content,
     pub lesson: &'a str,
     pub chapter: usize,
 }
 
-impl Place<'_> {
+impl ChapterRef<'_> {
     /// The chapter in the application.
     pub(super) fn url(self) -> String {
         format!("../../?lesson={}&chapter={}&lang={}", self.lesson, self.chapter, self.content.language)
@@ -57,7 +57,7 @@ impl Place<'_> {
 
     /// The HTML `before` and `after` a figure that links to the chapter; `None` if there is no such figure. `suffix`
     /// selects among the chapter's figures, such as `-result` for its answer; `tests/e2e/figures.mjs` defines them.
-    pub(super) fn illustrated(self, before: &str, suffix: &str, after: &str) -> Option<String> {
+    pub(super) fn with_figure(self, before: &str, suffix: &str, after: &str) -> Option<String> {
         let name = format!("{}-{}{suffix}", self.lesson, self.chapter);
         let Figure { width, height, description, play } = self.content.figures.get(&name)?;
         let image = format!(
@@ -73,8 +73,8 @@ impl Place<'_> {
     }
 
     /// Like [`Self::with_figure`], but only the text if there is no figure.
-    pub(super) fn scene(self, before: &str, suffix: &str, after: &str) -> String {
-        self.illustrated(before, suffix, after).unwrap_or_else(|| [before, after].concat())
+    pub(super) fn with_optional_figure(self, before: &str, suffix: &str, after: &str) -> String {
+        self.with_figure(before, suffix, after).unwrap_or_else(|| [before, after].concat())
     }
 
     /// A figure whose caption opens the chapter in the application.

@@ -2,10 +2,10 @@
 //! have the same text as in the application, with figures in place of the simulation.
 
 mod content;
-mod contents;
 mod lesson;
 mod linked;
 mod markup;
+mod navigation;
 mod story;
 
 use crate::files::Site;
@@ -40,29 +40,41 @@ impl Site {
 
     /// Adds the index and all articles of one language.
     fn add_language(&mut self, content: &Content, languages: &[Content]) -> Result<()> {
-        let mut add = |name: &str, path: Option<usize>, title: &str, about: &str, html: String| {
+        let mut add = |name: &str, section: Option<usize>, title: &str, summary: &str, html: String| {
             let page = Page {
                 language: &content.language,
                 title,
-                description: &description(about),
+                description: &description(summary),
                 content: &format!("<article>\n{html}</article>\n"),
                 navigation_label: content.label("reading-contents"),
-                navigation: &contents::navigation(content, languages, name, path),
+                navigation: &navigation::navigation(content, languages, name, section),
             };
             self.add_page(&format!("read/{}/{name}.html", content.language), &page);
         };
         add(
-            contents::INDEX,
+            navigation::INDEX,
             None,
             content.label("reading-title"),
             content.label("welcome-about"),
-            contents::index(content),
+            navigation::index(content),
         );
         let (story, tour) = (&content.story, &content.tour);
-        add(story.name, Some(COURSE_SECTION), &story.text.title, content.label("welcome-story-about"), story::article(content)?);
+        add(
+            story.name,
+            Some(COURSE_SECTION),
+            &story.text.title,
+            content.label("welcome-story-about"),
+            story::article(content)?,
+        );
         add(tour.name, Some(COURSE_SECTION), &tour.text.title, content.label("tour-about"), story::tour(content)?);
-        for (it, text) in &content.lessons {
-            add(&it.name, Some(it.path), &text.title, &text.chapters[0].says, lesson::article(content, it, text));
+        for (lesson, text) in &content.lessons {
+            add(
+                &lesson.name,
+                Some(lesson.path),
+                &text.title,
+                &text.chapters[0].says,
+                lesson::article(content, lesson, text),
+            );
         }
         Ok(())
     }

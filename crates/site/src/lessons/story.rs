@@ -3,28 +3,32 @@
 //! In the application, the student breaks a protocol and then chooses among repairs. The article omits those tasks: it
 //! tells what happens, and collapses only the wrong repairs.
 
-use super::content::{Content, Episode, Story, StoryChapter};
-use super::markup::{Place, element, folded, link, prose};
+use super::content::{Content, Story, StoryChapter, StoryChapterText};
+use super::markup::{ChapterRef, collapsed, element, link, prose};
 use crate::pages::escape;
 use anyhow::{Context, Result};
 use serde_json::Value;
 
 /// Joins sentences into a paragraph, without the asterisks that mark phrases.
-fn sentences(place: Place<'_>, beats: &[String]) -> String {
-    let separator = if place.content.language == "zh" { "" } else { " " };
-    beats.join(separator).replace('*', "")
+fn join_sentences(chapter_ref: ChapterRef<'_>, sentences: &[String]) -> String {
+    let separator = if chapter_ref.content.language == "zh" { "" } else { " " };
+    sentences.join(separator).replace('*', "")
 }
 
 /// The wrong repairs, and then the right one with its `rule`. `trials` has the recorded run of each, and that of the
 /// right one ends without a flaw.
-fn repairs(place: Place<'_>, words: &Episode, clips: &Value, rule: &str) -> String {
+fn repairs(chapter_ref: ChapterRef<'_>, chapter_text: &StoryChapterText, trials: &Value, rule: &str) -> String {
     let (mut wrong, mut right) = (String::new(), String::new());
-    for (index, trial) in words.trials.iter().enumerate() {
-        let (text, suffix) = (element("p", &sentences(place, &trial.shows)), format!("-{}", index + 1));
-        if clips[index]["flaw"].is_null() {
-            right = place.scene(&(element(r#"p class="repair""#, &trial.choice) + &text), &suffix, rule);
+    for (index, trial) in chapter_text.trials.iter().enumerate() {
+        let (text, suffix) = (element("p", &join_sentences(chapter_ref, &trial.shows)), format!("-{}", index + 1));
+        if trials[index]["flaw"].is_null() {
+            right = chapter_ref.with_optional_figure(
+                &(element(r#"p class="repair""#, &trial.choice) + &text),
+                &suffix,
+                rule,
+            );
         } else {
-            wrong += &folded(&format!("✗ {}", trial.choice), &place.scene(&text, &suffix, ""));
+            wrong += &collapsed(&format!("✗ {}", trial.choice), &chapter_ref.with_optional_figure(&text, &suffix, ""));
         }
     }
     wrong + &right
@@ -32,22 +36,24 @@ fn repairs(place: Place<'_>, words: &Episode, clips: &Value, rule: &str) -> Stri
 
 /// Renders a chapter according to its activity: choosing a `repair`, replaying the earlier faults against Raft
 /// (`rematch`), trying to tell two runs apart (`compare`), or any other.
-fn chapter(place: Place<'_>, words: &Episode, activity: &Value, rule: &str) -> String {
-    let opening = element("h3", &words.title) + &element("p", &sentences(place, &words.says));
-    let (question, answer) =
-        (element(r#"p class="question""#, &words.asks), element("p", &sentences(place, &words.shows)));
-    let attack = |trial: &Episode| {
-        format!("<li><b>{}</b><br>{}</li>\n", escape(&trial.choice), prose(&sentences(place, &trial.shows)))
+fn chapter(chapter_ref: ChapterRef<'_>, chapter_text: &StoryChapterText, activity: &Value, rule: &str) -> String {
+    let opening = element("h3", &chapter_text.title) + &element("p", &join_sentences(chapter_ref, &chapter_text.says));
+    let (question, answer) = (
+        element(r#"p class="question""#, &chapter_text.asks),
+        element("p", &join_sentences(chapter_ref, &chapter_text.shows)),
+    );
+    let trial_item = |trial: &StoryChapterText| {
+        format!("<li><b>{}</b><br>{}</li>\n", escape(&trial.choice), prose(&join_sentences(chapter_ref, &trial.shows)))
     };
-    let has = |kind| activity.get(kind).is_some();
-    place.section(&if has("repair") {
-        opening + &question + &repairs(place, words, &activity["repair"]["trials"], rule)
-    } else if has("rematch") {
-        format!("{opening}<ul>\n{}</ul>\n", words.trials.iter().map(attack).collect::<String>())
-    } else if has("compare") {
-        place.scene(&(opening + &question), "", &answer)
+    let is_activity = |kind| activity.get(kind).is_some();
+    chapter_ref.section(&if is_activity("repair") {
+        opening + &question + &repairs(chapter_ref, chapter_text, &activity["repair"]["trials"], rule)
+    } else if is_activity("rematch") {
+        format!("{opening}<ul>\n{}</ul>\n", chapter_text.trials.iter().map(trial_item).collect::<String>())
+    } else if is_activity("compare") {
+        chapter_ref.with_optional_figure(&(opening + &question), "", &answer)
     } else {
-        place.scene(&(opening + &answer), "-result", rule)
+        chapter_ref.with_optional_figure(&(opening + &answer), "-result", rule)
     })
 }
 
@@ -57,7 +63,7 @@ fn figure_2(content: &Content) -> Result<String> {
     for rule_box in &content.story.text.figure {
         html += &format!("<div>{}<ul>\n", element("h4", &rule_box.title));
         for rule in &rule_box.rules {
-            let index = content.story.chapters.iter().position(|it| it.id == rule.chapter);
+            let index = content.story.chapters.iter().position(|chapter| chapter.id == rule.chapter);
             let index = index.with_context(|| format!("the story has no chapter {}", rule.chapter))?;
             let failure = format!("{} {}", content.label("reading-prevents"), rule.prevents);
             html +=
@@ -70,21 +76,21 @@ fn figure_2(content: &Content) -> Result<String> {
 
 /// The title, the note with the Fluent id `note`, and all chapters. Parts and rules are numbered as they appear.
 fn chapters(content: &Content, Story { name, chapters, text, .. }: &Story, note: &str) -> Result<String> {
-    let place = |chapter| Place { content, lesson: name, chapter };
-    let mut html = place(1).page_start(&text.title) + &element(r#"p class="note""#, content.label(note));
-    let (mut parts, mut rules) = (0, 0);
+    let chapter_ref = |chapter| ChapterRef { content, lesson: name, chapter };
+    let mut html = chapter_ref(1).page_start(&text.title) + &element(r#"p class="note""#, content.label(note));
+    let (mut part_count, mut rule_count) = (0, 0);
     for (StoryChapter { id, part, activity }, number) in chapters.iter().zip(1..) {
-        let words = text.chapters.get(id).with_context(|| format!("chapter {id} of {name} has no text"))?;
-        if let Some(name) = text.parts.get(parts).filter(|_| *part == parts) {
-            parts += 1;
-            html += &element("h2", &format!("{parts}. {name}"));
+        let chapter_text = text.chapters.get(id).with_context(|| format!("chapter {id} of {name} has no text"))?;
+        if let Some(name) = text.parts.get(part_count).filter(|_| *part == part_count) {
+            part_count += 1;
+            html += &element("h2", &format!("{part_count}. {name}"));
         }
-        let rule = (!words.rule.is_empty()).then(|| {
-            rules += 1;
+        let rule = (!chapter_text.rule.is_empty()).then(|| {
+            rule_count += 1;
             let name = escape(content.label("reading-rule"));
-            format!("<p class=\"rule\"><small>{name} {rules}</small> {}</p>\n", escape(&words.rule))
+            format!("<p class=\"rule\"><small>{name} {rule_count}</small> {}</p>\n", escape(&chapter_text.rule))
         });
-        html += &chapter(place(number), words, activity, &rule.unwrap_or_default());
+        html += &chapter(chapter_ref(number), chapter_text, activity, &rule.unwrap_or_default());
     }
     Ok(html)
 }

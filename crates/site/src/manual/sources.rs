@@ -13,7 +13,7 @@ use std::path::Path;
 const SECTIONS: [&str; 3] = ["guides/", "reference/", "maintaining/"];
 
 /// The published path of a file in `docs/`.
-fn published(name: &str) -> &str {
+fn published_path(name: &str) -> &str {
     SECTIONS.iter().find_map(|section| name.strip_prefix(section)).unwrap_or(name)
 }
 
@@ -24,8 +24,9 @@ pub fn with_published_links(text: &str) -> String {
 
 /// The link from the published `page` to a path in the repository, with the query and the anchor of `link`.
 fn relink(page: &str, target: &str, link: &str) -> String {
-    let path = target.strip_prefix("docs/").map_or_else(|| format!("../{target}"), |name| published(name).to_owned());
-    let root = "../".repeat(published(page).matches('/').count());
+    let path =
+        target.strip_prefix("docs/").map_or_else(|| format!("../{target}"), |name| published_path(name).to_owned());
+    let root = "../".repeat(published_path(page).matches('/').count());
     format!("{root}{path}{}", &link[link.find(['?', '#']).unwrap_or(link.len())..])
 }
 
@@ -48,7 +49,7 @@ fn resolve(page: &str, link: &str) -> String {
 pub(super) fn read(root: &Path, is_shipped: impl Fn(&str) -> bool) -> Result<Site> {
     let (all, mut docs) = (Site::read(&root.join("docs"))?, Site::default());
     for (page, content) in all.files.iter().filter(|(name, _)| name.ends_with(".md")) {
-        let (source, mut text, mut copied) = (str::from_utf8(content)?, String::new(), 0);
+        let (source, mut text, mut copied_up_to) = (str::from_utf8(content)?, String::new(), 0);
         for (event, range) in parse(source).into_offset_iter() {
             let Event::Start(Tag::Link { dest_url: link, .. } | Tag::Image { dest_url: link, .. }) = event else {
                 continue;
@@ -60,14 +61,15 @@ pub(super) fn read(root: &Path, is_shipped: impl Fn(&str) -> bool) -> Result<Sit
             let is_page = target == "index.html" || target.starts_with("read/");
             let exists = is_page || is_shipped(&target) || root.join(&target).exists();
             ensure!(exists, "docs/{page} links to {target}, which does not exist");
-            let Some((label, _)) = source[range.clone()].rsplit_once("](").filter(|_| range.start >= copied) else {
+            let Some((label, _)) = source[range.clone()].rsplit_once("](").filter(|_| range.start >= copied_up_to)
+            else {
                 bail!("docs/{page}: the link to {target} must be an inline link, outside other links");
             };
             let file = target.strip_prefix("docs/").and_then(|name| all.files.get_key_value(name));
             if let Some((name, content)) = file.filter(|(name, _)| !name.ends_with(".md")) {
-                docs.files.insert(published(name).to_owned(), content.clone());
+                docs.files.insert(published_path(name).to_owned(), content.clone());
             }
-            text += &source[copied..range.start];
+            text += &source[copied_up_to..range.start];
             if file.is_some() || is_shipped(&target) {
                 text += &format!("{label}]({})", relink(page, &target, &link));
             } else {
@@ -76,9 +78,10 @@ pub(super) fn read(root: &Path, is_shipped: impl Fn(&str) -> bool) -> Result<Sit
                     text += &format!(" (`{target}` in the source code)");
                 }
             }
-            copied = range.end;
+            copied_up_to = range.end;
         }
-        let replaced = docs.files.insert(published(page).to_owned(), (text + &source[copied..]).into_bytes());
+        let replaced =
+            docs.files.insert(published_path(page).to_owned(), (text + &source[copied_up_to..]).into_bytes());
         ensure!(replaced.is_none(), "docs/{page} has the name of a page in another section");
     }
     Ok(docs)

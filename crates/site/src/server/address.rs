@@ -4,7 +4,7 @@
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 /// Name prefixes of the interfaces of containers, virtual machines and VPNs, which a class usually cannot reach.
-const VIRTUAL: [&str; 17] = [
+const VIRTUAL_PREFIXES: [&str; 17] = [
     "br-",
     "bridge",
     "cni",
@@ -27,7 +27,10 @@ const VIRTUAL: [&str; 17] = [
 /// The name and the address of each interface that is up.
 pub(super) fn interfaces() -> Vec<(String, IpAddr)> {
     let all = if_addrs::get_if_addrs().unwrap_or_default();
-    all.iter().filter(|it| it.is_oper_up()).map(|it| (it.name.clone(), it.ip())).collect()
+    all.iter()
+        .filter(|interface| interface.is_oper_up())
+        .map(|interface| (interface.name.clone(), interface.ip()))
+        .collect()
 }
 
 /// The addresses under which a socket that is bound to `bound` answers. For a wildcard, physical interfaces precede
@@ -45,7 +48,9 @@ pub(super) fn reachable(
         IpAddr::V4(ip) => accepts_ipv4 && !ip.is_loopback() && !ip.is_link_local(),
         IpAddr::V6(ip) => bound.is_ipv6() && !ip.is_loopback() && !ip.is_unicast_link_local(),
     });
-    interfaces.sort_by_key(|(name, ip)| (VIRTUAL.iter().any(|it| name.to_lowercase().starts_with(it)), ip.is_ipv6()));
+    interfaces.sort_by_key(|(name, ip)| {
+        (VIRTUAL_PREFIXES.iter().any(|text| name.to_lowercase().starts_with(text)), ip.is_ipv6())
+    });
     let loopback = if bound.is_ipv4() { Ipv4Addr::LOCALHOST.into() } else { Ipv6Addr::LOCALHOST.into() };
     interfaces.into_iter().map(|(_, ip)| ip).chain([loopback]).collect()
 }

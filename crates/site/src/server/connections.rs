@@ -25,7 +25,7 @@ const ACCEPT_RETRY: Duration = Duration::from_millis(10);
 const SILENCE: Duration = Duration::from_secs(3);
 const SILENCES_MAX: usize = 10;
 
-type Source = Arc<dyn Fn(&str) -> Result<Files> + Send + Sync>;
+type FileProvider = Arc<dyn Fn(&str) -> Result<Files> + Send + Sync>;
 
 struct Load {
     open: AtomicU64,
@@ -34,7 +34,7 @@ struct Load {
     is_full: AtomicBool,
 }
 
-pub(super) async fn accept(listener: std::net::TcpListener, files: Source) -> Result<()> {
+pub(super) async fn accept(listener: std::net::TcpListener, files: FileProvider) -> Result<()> {
     let descriptors = rlimit::increase_nofile_limit(DESCRIPTORS_WANTED).unwrap_or(DESCRIPTORS_MIN);
     let load = Arc::new(Load { open: 0.into(), keep_alive_max: descriptors / 2, is_full: false.into() });
     listener.set_nonblocking(true)?;
@@ -49,7 +49,7 @@ pub(super) async fn accept(listener: std::net::TcpListener, files: Source) -> Re
         let (load, files) = (Arc::clone(&load), Arc::clone(&files));
         load.open.fetch_add(1, Relaxed);
         tokio::spawn(async move {
-            if is_used(&stream, &load).await {
+            if await_first_request(&stream, &load).await {
                 serve(stream, &load, &files).await;
             }
             load.open.fetch_sub(1, Relaxed);
@@ -58,7 +58,7 @@ pub(super) async fn accept(listener: std::net::TcpListener, files: Source) -> Re
 }
 
 /// Waits for the first request. Browsers open connections in advance, and may never use them.
-async fn is_used(stream: &TcpStream, load: &Load) -> bool {
+async fn await_first_request(stream: &TcpStream, load: &Load) -> bool {
     for _ in 0..SILENCES_MAX {
         if timeout(SILENCE, stream.peek(&mut [0])).await.is_ok() {
             return true;
@@ -70,7 +70,7 @@ async fn is_used(stream: &TcpStream, load: &Load) -> bool {
     false
 }
 
-async fn serve(stream: TcpStream, load: &Load, files: &Source) {
+async fn serve(stream: TcpStream, load: &Load, files: &FileProvider) {
     // The headers and the body are separate writes, and the body must not wait for an acknowledgement.
     let _ = stream.set_nodelay(true);
     let service = service_fn(|request: hyper::Request<_>| async move {

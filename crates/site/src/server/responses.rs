@@ -26,10 +26,12 @@ type Body = UnsyncBoxBody<Bytes, io::Error>;
 pub(super) async fn respond(files: Result<Files>, request: Request<Incoming>) -> Response<Body> {
     let is_hashed = is_hashed(request.uri().path());
     let mut response = match files {
-        Ok(files) => match ServeDir::with_backend("", Memory(files)).precompressed_gzip().try_call(request).await {
-            Ok(response) => response.map(BodyExt::boxed_unsync),
-            Err(_) => failure(StatusCode::NOT_FOUND, "Not found\n".into()),
-        },
+        Ok(files) => {
+            match ServeDir::with_backend("", MemoryBackend(files)).precompressed_gzip().try_call(request).await {
+                Ok(response) => response.map(BodyExt::boxed_unsync),
+                Err(_) => failure(StatusCode::NOT_FOUND, "Not found\n".into()),
+            }
+        }
         Err(error) => failure(StatusCode::INTERNAL_SERVER_ERROR, format!("{error:#}\n")),
     };
     let is_found = response.status().is_success() || response.status() == StatusCode::NOT_MODIFIED;
@@ -71,7 +73,7 @@ impl From<Site> for Files {
 
 /// The file system that [`ServeDir`] sees.
 #[derive(Clone)]
-struct Memory(Files);
+struct MemoryBackend(Files);
 
 #[derive(Clone)]
 struct Entry {
@@ -80,7 +82,7 @@ struct Entry {
     is_directory: bool,
 }
 
-impl Backend for Memory {
+impl Backend for MemoryBackend {
     type File = Entry;
     type Metadata = Entry;
     type OpenFuture = Ready<io::Result<Entry>>;

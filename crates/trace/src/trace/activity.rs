@@ -3,7 +3,7 @@
 //!
 //! The report lists this, and the last row of the election table and the hints in `leaderless` follow from it.
 
-use super::calls::{Calls, Stage, stage};
+use super::calls::{CallStage, Calls, stage};
 use super::import::{Format, Trace};
 use super::line::{Event, EventKind, Kind, Message, Note, ReportedState};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
@@ -53,14 +53,14 @@ impl Campaign {
 
 /// A repeated occurrence: its first and last event, and the number of repetitions.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub struct Repeats {
+pub struct Repetitions {
     pub events: [usize; 2],
     pub count: u32,
 }
 
-impl Repeats {
+impl Repetitions {
     fn extended(earlier: Option<Self>, event: usize) -> Self {
-        let (first, count) = earlier.map_or((event, 0), |it| (it.events[0], it.count));
+        let (first, count) = earlier.map_or((event, 0), |repetitions| (repetitions.events[0], repetitions.count));
         Self { events: [first, event], count: count + 1 }
     }
 }
@@ -75,10 +75,10 @@ pub struct Activity {
     pub started: Option<usize>,
     pub stopped: Option<usize>,
     /// Since the node last had a leader: the lines that report no leader, and the election that it aborted.
-    pub leaderless: Option<Repeats>,
+    pub leaderless: Option<Repetitions>,
     pub aborted: Option<usize>,
     /// Since it last had a leader: its consecutive rejections of each candidate.
-    rejections: BTreeMap<ReplicaId, Repeats>,
+    rejections: BTreeMap<ReplicaId, Repetitions>,
     /// The last event at which a correct node resets its election timer.
     pub(super) timer_reset: Option<usize>,
     /// Whether it has led or won its term, so that it needs no election timer.
@@ -98,9 +98,9 @@ pub struct Activity {
 impl Activity {
     /// The candidate that it has rejected most often while it had no leader. Single rejections are part of any
     /// election.
-    pub(super) fn rejected_candidate(&self) -> Option<(ReplicaId, Repeats)> {
-        let (&candidate, &lines) = self.rejections.iter().max_by_key(|(_, lines)| lines.count)?;
-        (lines.count > 1 && self.leaderless.is_some()).then_some((candidate, lines))
+    pub(super) fn rejected_candidate(&self) -> Option<(ReplicaId, Repetitions)> {
+        let (&candidate, &repetitions) = self.rejections.iter().max_by_key(|(_, repetitions)| repetitions.count)?;
+        (repetitions.count > 1 && self.leaderless.is_some()).then_some((candidate, repetitions))
     }
 
     fn observe_term(&mut self, term: Option<u32>, event: usize) {
@@ -124,11 +124,11 @@ impl Activity {
     fn record_no_leader(&mut self, event: usize, term: Option<u32>) {
         if self.leaderless.is_none() {
             // It rejected those candidates because it had a leader.
-            self.rejections.retain(|_, lines| lines.events[0] == event);
+            self.rejections.retain(|_, repetitions| repetitions.events[0] == event);
         }
         match &mut self.leaderless {
-            Some(lines) if term.is_some() && term == self.leaderless_term => lines.events[1] = event,
-            lines => *lines = Some(Repeats::extended(*lines, event)),
+            Some(repetitions) if term.is_some() && term == self.leaderless_term => repetitions.events[1] = event,
+            repetitions => *repetitions = Some(Repetitions::extended(*repetitions, event)),
         }
         self.leaderless_term = term.or(self.leaderless_term);
     }
@@ -140,8 +140,8 @@ impl Activity {
 
     /// The campaign that a message belongs to, if that is the latest. Systems differ in the term of a pre-vote.
     fn campaign_of(&mut self, kind: Kind, term: Option<u32>) -> Option<&mut Campaign> {
-        self.campaign.as_mut().filter(|it| match it.term.zip(term) {
-            Some((own, term)) if it.is_pre_vote => kind == Kind::PreVote && term >= own,
+        self.campaign.as_mut().filter(|campaign| match campaign.term.zip(term) {
+            Some((own, term)) if campaign.is_pre_vote => kind == Kind::PreVote && term >= own,
             Some((own, term)) => kind == Kind::Vote && term == own,
             None => true,
         })
@@ -149,8 +149,8 @@ impl Activity {
 
     fn record_unreachable(&mut self, peer: ReplicaId, event: usize) {
         self.unreachable.insert(peer);
-        let contact = self.contact.map(|it| it.event);
-        if let Some(campaign) = self.campaign.as_mut().filter(|it| Some(it.event) >= contact) {
+        let contact = self.contact.map(|contact| contact.event);
+        if let Some(campaign) = self.campaign.as_mut().filter(|campaign| Some(campaign.event) >= contact) {
             campaign.record_reply(peer, Reply::Unreachable);
         }
         if self.leaderless.is_some() {
@@ -191,7 +191,7 @@ impl Activity {
             }
             Note::Reachable(peer) => self.unreachable.remove(peer),
             // An excerpt may lack the line in which the node became a candidate.
-            Note::Timeout { .. } if self.campaign.as_ref().is_none_or(|it| it.term.is_none()) => {
+            Note::Timeout { .. } if self.campaign.as_ref().is_none_or(|campaign| campaign.term.is_none()) => {
                 self.start_campaign(event, None, false);
             }
             Note::Gap => self.leaderless = None,
@@ -201,14 +201,15 @@ impl Activity {
 
     /// Tracks the campaigns of a hashicorp/raft node. It enters the candidate state for a pre-vote too, so other lines
     /// must tell the two apart.
-    fn read_hashicorp_campaign(&mut self, event: usize, what: &EventKind, now: &ReportedState) {
-        match (what, now.role) {
+    fn read_hashicorp_campaign(&mut self, event: usize, event_kind: &EventKind, state: &ReportedState) {
+        match (event_kind, state.role) {
             (EventKind::Note(Note::Timeout { .. }), _) => self.has_timed_out = true,
             (_, Some(RoleKind::Candidate)) => {
                 // An election uses up its term. The target of a transfer skips both the timeout and the pre-vote.
-                let repeats_term = now.term.is_some() && self.campaign.as_ref().is_some_and(|it| it.term == now.term);
+                let repeats_term =
+                    state.term.is_some() && self.campaign.as_ref().is_some_and(|campaign| campaign.term == state.term);
                 let has_timed_out = std::mem::take(&mut self.has_timed_out);
-                self.start_campaign(event, now.term, has_timed_out && (self.uses_pre_vote || repeats_term));
+                self.start_campaign(event, state.term, has_timed_out && (self.uses_pre_vote || repeats_term));
             }
             (EventKind::Note(note @ (Note::PreVoteTally(_) | Note::Tally(_))), role) => {
                 let has_failed = role == Some(RoleKind::Prospective);
@@ -224,30 +225,32 @@ impl Activity {
     }
 
     /// Updates the activity from the role, term and leader in one of the node's own events.
-    fn read_state(&mut self, format: Format, event: usize, Event { node, what, now, .. }: &Event) {
+    fn read_state(&mut self, format: Format, event: usize, Event { node, what: event_kind, now: state, .. }: &Event) {
         self.has_lines = true;
-        match *what {
+        match *event_kind {
             EventKind::Start | EventKind::Note(Note::NewServer) => {
                 (self.started, self.stopped, self.timer_reset) = (Some(event), None, Some(event));
                 (self.is_leading, self.term, self.unreachable) = (false, None, ReplicaSet::default());
             }
             EventKind::Stop => self.stopped = Some(event),
-            EventKind::Note(note) => self.read_note(*node, note, event, now.term),
+            EventKind::Note(note) => self.read_note(*node, note, event, state.term),
             _ => {}
         }
-        self.observe_term(now.term, event);
-        let term = now.term;
+        self.observe_term(state.term, event);
+        let term = state.term;
         if format == Format::Hashicorp {
-            self.read_hashicorp_campaign(event, what, now);
+            self.read_hashicorp_campaign(event, event_kind, state);
         }
-        match (now.role, now.leader) {
+        match (state.role, state.leader) {
             (Some(RoleKind::Candidate | RoleKind::Prospective), _) if format == Format::Hashicorp => {}
             (Some(role @ (RoleKind::Candidate | RoleKind::Prospective)), _) => {
                 let is_pre_vote = role == RoleKind::Prospective;
                 // A known system logs changes of role, while another program may repeat its role in every line.
-                let is_known =
-                    self.campaign.as_ref().is_some_and(|it| (it.term, it.is_pre_vote) == (term, is_pre_vote));
-                if !is_known || *what == EventKind::State && (format.is_known_system() || term.is_none()) {
+                let is_known = self
+                    .campaign
+                    .as_ref()
+                    .is_some_and(|campaign| (campaign.term, campaign.is_pre_vote) == (term, is_pre_vote));
+                if !is_known || *event_kind == EventKind::State && (format.is_known_system() || term.is_none()) {
                     self.start_campaign(event, term, is_pre_vote);
                 }
             }
@@ -268,21 +271,23 @@ impl Activity {
         }
     }
 
-    fn read_replication(&mut self, stage: Stage, message: &Message, event: usize) {
-        if stage <= Stage::HandlerStart && (message.term.is_none() || message.term >= self.term) {
+    fn read_replication(&mut self, stage: CallStage, message: &Message, event: usize) {
+        if stage <= CallStage::HandlerStart && (message.term.is_none() || message.term >= self.term) {
             self.record_leader_contact(Contact { event, leader: Some(message.from), term: message.term });
-            self.is_leading = stage == Stage::Request;
+            self.is_leading = stage == CallStage::Request;
         }
     }
 
     /// Adds a vote request to the node's campaign, or starts a new campaign with it. `is_cut` says that its link was
     /// disabled.
-    fn request_vote(&mut self, request: &Message, event: usize, is_cut: bool, logs_roles: bool) {
+    fn record_vote_request(&mut self, request: &Message, event: usize, is_cut: bool, logs_roles: bool) {
         let (term, is_pre_vote) = (request.term, request.kind == Kind::PreVote);
         // Rounds of pre-votes have the same term.
-        let is_next_round = |it: &mut Campaign| is_pre_vote && !logs_roles && it.replies.contains_key(&request.to);
+        let is_next_round =
+            |campaign: &mut Campaign| is_pre_vote && !logs_roles && campaign.replies.contains_key(&request.to);
         // A pre-vote request may leave after the election for its term has begun.
-        let is_earlier = |it: &Campaign| it.term < term || it.term == term && (it.is_pre_vote || logs_roles);
+        let is_earlier =
+            |campaign: &Campaign| campaign.term < term || campaign.term == term && (campaign.is_pre_vote || logs_roles);
         if self.campaign_of(request.kind, term).is_none_or(is_next_round)
             && self.campaign.as_ref().is_none_or(is_earlier)
         {
@@ -297,7 +302,7 @@ impl Activity {
     fn record_vote_response(&mut self, response: &Message, event: usize) {
         if response.ok == Some(false) {
             let earlier = self.rejections.get(&response.to).copied();
-            self.rejections.insert(response.to, Repeats::extended(earlier, event));
+            self.rejections.insert(response.to, Repetitions::extended(earlier, event));
             if earlier.is_some() && self.leaderless.is_some() {
                 self.record_no_leader(event, None);
             }
@@ -309,23 +314,33 @@ impl Activity {
 }
 
 /// Updates the candidate and the voter from one line of a vote or pre-vote RPC.
-fn read_vote(all: &mut [Activity], trace: &Trace, calls: &Calls, event: usize, (stage, message): (Stage, &Message)) {
+fn read_vote(
+    activities: &mut [Activity],
+    trace: &Trace,
+    calls: &Calls,
+    event: usize,
+    (stage, message): (CallStage, &Message),
+) {
     let Message { kind, from, to, ok, .. } = *message;
-    let is_system = trace.format.is_known_system();
+    let is_known_system = trace.format.is_known_system();
     let term = calls.request(&trace.events, event).map_or(message.term, |(_, request)| request.term);
     let mut reply = ok.map_or(Reply::None, |ok| if ok { Reply::Granted } else { Reply::Rejected });
     match stage {
-        Stage::Request => return all[from.index()].request_vote(message, event, calls.is_cut(event), is_system),
-        Stage::HandlerStart => return,
-        Stage::HandlerEnd => {
-            let voter = &mut all[from.index()];
+        CallStage::Request => {
+            return activities[from.index()].record_vote_request(message, event, calls.is_cut(event), is_known_system);
+        }
+        CallStage::HandlerStart => return,
+        CallStage::HandlerEnd => {
+            let voter = &mut activities[from.index()];
             voter.record_vote_response(message, event);
-            let is_new_term = term == voter.term && term > voter.contact.and_then(|it| it.term);
+            let is_new_term = term == voter.term && term > voter.contact.and_then(|contact| contact.term);
             if matches!(trace.format, Format::Etcd | Format::Kafka) && kind == Kind::Vote && is_new_term {
                 voter.record_no_leader(event, term);
             }
-            let candidate = &mut all[to.index()];
-            let is_next = |it: &Campaign| it.term < term || it.term == term && it.replies.contains_key(&from);
+            let candidate = &mut activities[to.index()];
+            let is_next = |campaign: &Campaign| {
+                campaign.term < term || campaign.term == term && campaign.replies.contains_key(&from)
+            };
             if !candidate.has_lines && candidate.campaign.as_ref().is_none_or(is_next) {
                 candidate.start_campaign(event, term, kind == Kind::PreVote);
             }
@@ -333,9 +348,9 @@ fn read_vote(all: &mut [Activity], trace: &Trace, calls: &Calls, event: usize, (
                 reply = Reply::Undelivered;
             }
         }
-        Stage::Response => all[to.index()].unreachable.remove(from),
+        CallStage::Response => activities[to.index()].unreachable.remove(from),
     }
-    let (others_needed, candidate) = (all.len() / 2, &mut all[to.index()]);
+    let (others_needed, candidate) = (activities.len() / 2, &mut activities[to.index()]);
     let Some(campaign) = candidate.campaign_of(kind, term) else { return };
     campaign.record_reply(from, reply);
     let has_won = kind == Kind::Vote && campaign.voters(Reply::Granted).len() as usize >= others_needed;
@@ -344,18 +359,18 @@ fn read_vote(all: &mut [Activity], trace: &Trace, calls: &Calls, event: usize, (
 
 /// Returns the activity of each node, indexed by node.
 pub(super) fn activities(trace: &Trace, calls: &Calls) -> Vec<Activity> {
-    let mut all = vec![Activity::default(); trace.names.len()];
+    let mut activities = vec![Activity::default(); trace.names.len()];
     for (position, event) in trace.events.iter().enumerate() {
-        let own = &mut all[event.node.index()];
-        own.read_state(trace.format, position, event);
-        let Some((stage, message)) = stage(event).filter(|(_, it)| it.from != it.to) else { continue };
+        let activity = &mut activities[event.node.index()];
+        activity.read_state(trace.format, position, event);
+        let Some((stage, message)) = stage(event).filter(|(_, message)| message.from != message.to) else { continue };
         if message.kind != Kind::PreVote {
-            own.observe_term(message.term, position);
+            activity.observe_term(message.term, position);
         }
         match message.kind {
-            Kind::Vote | Kind::PreVote => read_vote(&mut all, trace, calls, position, (stage, message)),
-            Kind::Append | Kind::Heartbeat | Kind::Snapshot => own.read_replication(stage, message, position),
+            Kind::Vote | Kind::PreVote => read_vote(&mut activities, trace, calls, position, (stage, message)),
+            Kind::Append | Kind::Heartbeat | Kind::Snapshot => activity.read_replication(stage, message, position),
         }
     }
-    all
+    activities
 }

@@ -3,13 +3,13 @@
 //! Many lines, such as "shutting down", do not name their node. Such a line is attributed to the node that names itself
 //! in the surrounding lines of the same [`Stream`], or else to its [source](super::sources), such as its pod or file.
 
-use super::draft::Draft;
 use super::error::ReadError;
 use super::import::Format;
 use super::line::{EventKind, Note};
+use super::parsed_line::ParsedLine;
 use super::servers::Servers;
 use super::sources::Sources;
-use super::split::{Part, Record};
+use super::split::{Record, SectionPart};
 use crate::raft::RoleKind;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,9 +31,9 @@ struct Stream {
 
 impl Stream {
     /// Records the line's role, and sets `is_mixed` if one server cannot have made that transition.
-    fn follow_role(&mut self, draft: &Draft) {
+    fn track_role(&mut self, parsed_line: &ParsedLine) {
         use RoleKind::{Leader, Prospective, Unattached};
-        let role = match (&draft.what, draft.role) {
+        let role = match (&parsed_line.event_kind, parsed_line.role) {
             (EventKind::Start | EventKind::Note(Note::NewServer), _) => Unattached,
             (EventKind::Note(Note::Timeout { .. }), _) => Prospective,
             (_, Some(role)) => role,
@@ -48,9 +48,9 @@ impl Stream {
     /// The author of a line that names none, unless the lines of several nodes are interleaved around it. Between the
     /// lines of two nodes, a startup message (`is_banner`) belongs to the next node, and any other to the previous one.
     fn author(&self, line: u32, is_banner: bool) -> Option<&String> {
-        let mut around = self.spans.iter().filter(|(_, (first, last))| (first..=last).contains(&&line));
-        if let Some((node, _)) = around.next() {
-            return around.next().is_none().then_some(node);
+        let mut enclosing = self.spans.iter().filter(|(_, (first, last))| (first..=last).contains(&&line));
+        if let Some((node, _)) = enclosing.next() {
+            return enclosing.next().is_none().then_some(node);
         }
         let previous = self.spans.iter().filter(|(_, (_, last))| *last < line).max_by_key(|(_, (_, last))| *last);
         let next = self.spans.iter().filter(|(_, (first, _))| *first > line).min_by_key(|(_, (first, _))| *first);
@@ -64,31 +64,35 @@ impl Stream {
 
 /// Attributes the lines of a section to nodes.
 pub(super) struct Authors<'a> {
-    parts: &'a [Part],
+    parts: &'a [SectionPart],
     /// The streams of each part, by prefix.
     streams: Vec<BTreeMap<&'a str, Stream>>,
     sources: Sources,
     /// The nodes that name themselves in each source, in any file.
-    by_source: BTreeMap<String, BTreeSet<String>>,
+    nodes_by_source: BTreeMap<String, BTreeSet<String>>,
     pub servers: Servers,
 }
 
 impl<'a> Authors<'a> {
-    pub(super) fn new(parts: &'a [Part]) -> Result<Self, ReadError> {
+    pub(super) fn new(parts: &'a [SectionPart]) -> Result<Self, ReadError> {
         let sources = Sources::new(parts);
         let servers = Servers::new(parts, &sources);
-        let (mut all, mut by_source) = (Vec::new(), BTreeMap::<_, BTreeSet<_>>::new());
-        let names_all_authors = parts.iter().all(|part| part.introductions.is_some());
+        let (mut streams_by_part, mut nodes_by_source) = (Vec::new(), BTreeMap::<_, BTreeSet<_>>::new());
+        let names_all_authors = parts.iter().all(|part| part.first_mentions.is_some());
         for part in parts {
             let mut streams = BTreeMap::<_, Stream>::new();
-            for Record { line, origin, draft, may_lack_start, .. } in part.records().take_while(|_| !names_all_authors)
+            for Record { line, origin, parsed_line, may_lack_start, .. } in
+                part.records().take_while(|_| !names_all_authors)
             {
                 let stream = streams.entry(origin).or_default();
-                stream.is_raft |= draft.role.is_some();
-                stream.follow_role(&draft);
-                if !draft.node.is_empty() && !may_lack_start {
-                    stream.spans.entry(servers.name(&draft.node, draft.time).to_owned()).or_insert((line, line)).1 =
-                        line;
+                stream.is_raft |= parsed_line.role.is_some();
+                stream.track_role(&parsed_line);
+                if !parsed_line.node.is_empty() && !may_lack_start {
+                    stream
+                        .spans
+                        .entry(servers.name(&parsed_line.node, parsed_line.time).to_owned())
+                        .or_insert((line, line))
+                        .1 = line;
                 }
                 if stream.spans.len() > STREAM_NODES_MAX && part.format != Format::Kafka {
                     return Err(ReadError::TooManyNodes);
@@ -96,11 +100,11 @@ impl<'a> Authors<'a> {
             }
             for (origin, stream) in streams.iter().filter(|(_, stream)| !stream.spans.is_empty()) {
                 let source = sources.name(origin, &part.file).to_owned();
-                by_source.entry(source).or_default().extend(stream.spans.keys().cloned());
+                nodes_by_source.entry(source).or_default().extend(stream.spans.keys().cloned());
             }
-            all.push(streams);
+            streams_by_part.push(streams);
         }
-        Ok(Self { parts, streams: all, sources, by_source, servers })
+        Ok(Self { parts, streams: streams_by_part, sources, nodes_by_source, servers })
     }
 
     fn streams(&self) -> impl Iterator<Item = &Stream> {
@@ -109,35 +113,38 @@ impl<'a> Authors<'a> {
 
     /// Whether lines that name no server were attributed to one server, although they must be from several.
     pub(super) fn has_mixed_stream(&self) -> bool {
-        self.parts[0].format == Format::Hashicorp && self.streams().any(|it| it.is_mixed && it.spans.is_empty())
+        self.parts[0].format == Format::Hashicorp
+            && self.streams().any(|stream| stream.is_mixed && stream.spans.is_empty())
     }
 
     /// The number of lines about Raft whose author is unknown, and the first of them.
     pub(super) fn unattributed(&self) -> Option<(usize, u32)> {
-        let files = (0..self.parts.len()).filter(|&file| self.parts[file].format.is_known_system());
-        let records = files.flat_map(|file| self.attempts(file)).filter(|record| record.draft.node.is_empty());
+        let part_indexes = (0..self.parts.len()).filter(|&part_index| self.parts[part_index].format.is_known_system());
+        let records = part_indexes
+            .flat_map(|part_index| self.attributed_records(part_index))
+            .filter(|record| record.parsed_line.node.is_empty());
         // Any program may log that it shuts down, and periodic errors repeat what other lines say.
-        let is_raft = |draft: &Draft| {
-            draft.is_event()
+        let is_raft = |parsed_line: &ParsedLine| {
+            parsed_line.is_event()
                 && !matches!(
-                    draft.what,
+                    parsed_line.event_kind,
                     EventKind::Stop
                         | EventKind::Note(
                             Note::ShuttingDown | Note::Pause { .. } | Note::ProbeFailed(_) | Note::NoLeader
                         )
                 )
         };
-        let lines = records.filter(|record| is_raft(&record.draft)).map(|record| (1, record.line));
+        let lines = records.filter(|record| is_raft(&record.parsed_line)).map(|record| (1, record.line));
         lines.reduce(|(total, first), (count, line)| (total + count, first.min(line)))
     }
 
     /// The only node of a source. A rotated file may have no line in which its node names itself.
     fn only_node(&self, source: &str) -> Option<&String> {
-        self.by_source.get(source).filter(|all| all.len() == 1 && source != "?")?.first()
+        self.nodes_by_source.get(source).filter(|nodes| nodes.len() == 1 && source != "?")?.first()
     }
 
     /// The node that wrote a line which is not a record, or else the name of its source.
-    pub(super) fn of_line(&self, file: &str, origin: &str, line: u32) -> &str {
+    pub(super) fn author_of_line(&self, file: &str, origin: &str, line: u32) -> &str {
         let source = self.sources.name(origin, file);
         let streams = self.parts.iter().zip(&self.streams).find(|(part, _)| part.file == file);
         let author = streams.and_then(|(_, streams)| streams.get(origin)?.author(line, false));
@@ -145,33 +152,37 @@ impl<'a> Authors<'a> {
     }
 
     /// The records of a part whose author is known, with `node` filled in.
-    pub(super) fn records(&self, file: usize) -> impl Iterator<Item = Record<'a>> {
-        self.attempts(file).filter(|record| !record.draft.node.is_empty())
+    pub(super) fn records(&self, part_index: usize) -> impl Iterator<Item = Record<'a>> {
+        self.attributed_records(part_index).filter(|record| !record.parsed_line.node.is_empty())
     }
 
     /// The records of a part, with `node` filled in if the author is known, and empty otherwise. Omits records with a
     /// truncated node name, or with an announced leader that cannot be identified.
-    fn attempts(&self, file: usize) -> impl Iterator<Item = Record<'a>> {
+    fn attributed_records(&self, part_index: usize) -> impl Iterator<Item = Record<'a>> {
         // If no node names itself anywhere, the input is taken to be a short excerpt.
-        let (part, is_excerpt) = (&self.parts[file], self.by_source.is_empty());
+        let (part, is_excerpt) = (&self.parts[part_index], self.nodes_by_source.is_empty());
         part.records().filter_map(move |mut record| {
-            let draft = &mut record.draft;
-            if draft.announced_leader().is_some_and(|name| self.servers.is_ambiguous(name)) {
+            let parsed_line = &mut record.parsed_line;
+            if parsed_line.announced_leader().is_some_and(|name| self.servers.is_ambiguous(name)) {
                 return None;
             }
-            if !draft.node.is_empty() {
+            if !parsed_line.node.is_empty() {
                 // etcd's IDs have about 16 digits; shorter names may really end in one another.
-                let completes = |id: &String| id.len() > draft.node.len().max(12) && id.ends_with(&draft.node);
-                let is_cut = record.may_lack_start && self.by_source.values().flatten().any(completes);
+                let completes =
+                    |id: &String| id.len() > parsed_line.node.len().max(12) && id.ends_with(&parsed_line.node);
+                let is_truncated = record.may_lack_start && self.nodes_by_source.values().flatten().any(completes);
                 if part.format == Format::Hashicorp {
-                    draft.node = self.servers.name(&draft.node, draft.time).to_owned();
+                    parsed_line.node = self.servers.name(&parsed_line.node, parsed_line.time).to_owned();
                 }
-                return (!is_cut).then_some(record);
+                return (!is_truncated).then_some(record);
             }
-            let stream = &self.streams[file][record.origin];
-            let is_banner = draft.alias.as_ref().is_some_and(|alias| alias.is_banner)
-                || matches!(draft.what, EventKind::Start | EventKind::Note(Note::NewServer | Note::Timeout { .. }));
-            let stands_alone = match draft.what {
+            let stream = &self.streams[part_index][record.origin];
+            let is_banner = parsed_line.alias.as_ref().is_some_and(|alias| alias.is_banner)
+                || matches!(
+                    parsed_line.event_kind,
+                    EventKind::Start | EventKind::Note(Note::NewServer | Note::Timeout { .. })
+                );
+            let implies_raft_node = match parsed_line.event_kind {
                 EventKind::Note(Note::LogLost { .. }) => true,
                 EventKind::Note(Note::Timeout { .. } | Note::QuorumLost | Note::Tally(_) | Note::Announced)
                 | EventKind::Note(Note::NoLeader | Note::ElectionAborted { .. } | Note::Follows | Note::SteppedDown)
@@ -179,16 +190,16 @@ impl<'a> Authors<'a> {
                 _ => false,
             };
             let source = self.sources.name(record.origin, &part.file);
-            draft.node = match stream.author(record.line, is_banner).or_else(|| self.only_node(source)) {
+            parsed_line.node = match stream.author(record.line, is_banner).or_else(|| self.only_node(source)) {
                 Some(node) => node.clone(),
-                None if stands_alone || stream.is_raft && stream.spans.is_empty() => {
+                None if implies_raft_node || stream.is_raft && stream.spans.is_empty() => {
                     // Peers know this node by an address that cannot be related to the file.
-                    draft.voters = None;
+                    parsed_line.voters = None;
                     if !is_excerpt || self.streams().nth(1).is_some() {
-                        if draft.announced_leader().is_some() {
+                        if parsed_line.announced_leader().is_some() {
                             return None;
                         }
-                        draft.forget_peers(source);
+                        parsed_line.forget_peers(source);
                     }
                     source.to_owned()
                 }

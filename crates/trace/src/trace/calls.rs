@@ -4,19 +4,19 @@
 //! receives the response.
 
 use super::line::{Event, EventKind, Message, ReportedState};
-use super::numbering::{Numbering, Request};
+use super::numbering::{NumberedRequest, Numbering};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// The call id and link state that a line states in addition to its message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Tag {
+pub(super) struct CallTag {
     id: u32,
     /// Whether the link was disabled when the request was sent.
     is_cut: bool,
 }
 
-impl Tag {
+impl CallTag {
     #[expect(clippy::cast_possible_truncation, reason = "32 bits tell the calls of one import apart")]
     pub(super) const fn new(id: u64, is_cut: bool) -> Self {
         Self { id: id as u32, is_cut }
@@ -25,7 +25,7 @@ impl Tag {
 
 /// The four lines of a call, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Stage {
+pub(super) enum CallStage {
     Request,
     HandlerStart,
     HandlerEnd,
@@ -33,19 +33,19 @@ pub(super) enum Stage {
 }
 
 /// The message of an event, and its stage.
-pub(super) const fn stage(event: &Event) -> Option<(Stage, &Message)> {
+pub(super) const fn stage(event: &Event) -> Option<(CallStage, &Message)> {
     match &event.what {
-        EventKind::Send(message) if message.is_answer => Some((Stage::HandlerEnd, message)),
-        EventKind::Send(message) => Some((Stage::Request, message)),
-        EventKind::Receive(message) if message.is_answer => Some((Stage::Response, message)),
-        EventKind::Receive(message) => Some((Stage::HandlerStart, message)),
+        EventKind::Send(message) if message.is_answer => Some((CallStage::HandlerEnd, message)),
+        EventKind::Send(message) => Some((CallStage::Request, message)),
+        EventKind::Receive(message) if message.is_answer => Some((CallStage::Response, message)),
+        EventKind::Receive(message) => Some((CallStage::HandlerStart, message)),
         _ => None,
     }
 }
 
 /// Connects one event to the other lines of its call.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
-struct Link {
+struct CallLink {
     /// One more than the position of the call's previous line, or 0. A million links must stay small.
     previous: u32,
     /// Whether the line has a call id.
@@ -58,7 +58,7 @@ struct Link {
 /// For each event of a trace, the previous line of its call. Empty if the trace has no usable ids.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Calls {
-    links: Vec<Link>,
+    links: Vec<CallLink>,
     has_only_messages: bool,
     numbering: Numbering,
     /// How long the recording continued after its last line.
@@ -71,13 +71,18 @@ pub struct Calls {
 const TEARDOWN_US: u64 = 250_000;
 
 /// The events that send a request with an id, in order.
-fn requests<'a>(events: &'a [Event], tags: &'a [(u32, Tag)]) -> impl Iterator<Item = Request> + 'a {
+fn requests<'a>(events: &'a [Event], tags: &'a [(u32, CallTag)]) -> impl Iterator<Item = NumberedRequest> + 'a {
     let (mut tags, mut ordinal, mut follows_stop) = (tags.iter().peekable(), 0, false);
     (0..).zip(events).filter_map(move |(position, event)| {
         ordinal += u32::from(event.what != EventKind::State);
         follows_stop |= event.what == EventKind::Stop;
         let (_, tag) = tags.next_if(|&&(tagged, _)| tagged == position)?;
-        (stage(event)?.0 == Stage::Request).then_some(Request { id: tag.id, ordinal, line: event.line, follows_stop })
+        (stage(event)?.0 == CallStage::Request).then_some(NumberedRequest {
+            id: tag.id,
+            event_count: ordinal,
+            line: event.line,
+            follows_stop,
+        })
     })
 }
 
@@ -93,13 +98,18 @@ impl Calls {
     /// unless nine in ten requests have one of their own, and nine in ten responses repeat one, or the
     /// [recorder](crate::trace#terms) has printed them. `lost_line` is the first line that is known to be damaged or
     /// missing.
-    pub(super) fn new(events: &[Event], mut tags: Vec<(u32, Tag)>, is_recorded: bool, lost_line: Option<u32>) -> Self {
-        let key = |&(position, tag): &(u32, Tag)| {
+    pub(super) fn new(
+        events: &[Event],
+        mut tags: Vec<(u32, CallTag)>,
+        is_recorded: bool,
+        lost_line: Option<u32>,
+    ) -> Self {
+        let key = |&(position, tag): &(u32, CallTag)| {
             let (stage, message) = stage(&events[position as usize]).expect("only messages have tags");
             let ends = if message.is_answer { (message.to, message.from) } else { (message.from, message.to) };
             ((tag.id, ends, message.kind), stage, position)
         };
-        let (call_of, stage_of) = (|line: &(u32, Tag)| key(line).0, |line: &(u32, Tag)| key(line).1);
+        let (call_of, stage_of) = (|line: &(u32, CallTag)| key(line).0, |line: &(u32, CallTag)| key(line).1);
         if tags.is_empty() && !is_recorded {
             return Self::default();
         }
@@ -108,10 +118,10 @@ impl Calls {
         let last_request = numbering.counts_lines.then(|| requests(events, &tags).last()).flatten();
         tags.sort_by_key(|(_, tag)| tag.id);
         tags.chunk_by_mut(|(_, one), (_, next)| one.id == next.id).for_each(|lines| lines.sort_by_key(key));
-        let mut links = vec![Link::default(); events.len()];
+        let mut links = vec![CallLink::default(); events.len()];
         let (mut requests, mut ambiguous, mut responses, mut linked) = (0, 0, 0, 0);
         for call in tags.chunk_by(|one, next| call_of(one) == call_of(next)) {
-            let (last @ (_, Tag { id, .. }), stages) = (&call[call.len() - 1], call.len());
+            let (last @ (_, CallTag { id, .. }), stages) = (&call[call.len() - 1], call.len());
             // The call has fewer lines than its last stage requires.
             if is_recorded
                 && numbering.first_call.is_some_and(|first| *id >= first)
@@ -123,24 +133,24 @@ impl Calls {
             if let Some(request) = last_request.filter(|request| *id > request.id) {
                 numbering.missing_from = numbering.missing_from.into_iter().chain([request.line + 1]).min();
             }
-            let mut earlier: &[(u32, Tag)] = &[];
+            let mut earlier: &[(u32, CallTag)] = &[];
             for lines in call.chunk_by(|one, next| stage_of(one) == stage_of(next)) {
                 let stage = stage_of(&lines[0]);
-                if earlier.is_empty() && stage <= Stage::HandlerStart {
+                if earlier.is_empty() && stage <= CallStage::HandlerStart {
                     requests += lines.len();
                     if lines.len() > 1 {
                         ambiguous += lines.len();
                         break;
                     }
                 }
-                if stage >= Stage::HandlerEnd {
+                if stage >= CallStage::HandlerEnd {
                     responses += lines.len();
-                    linked += if stage_of(&call[0]) <= Stage::HandlerStart { lines.len() } else { 0 };
+                    linked += if stage_of(&call[0]) <= CallStage::HandlerStart { lines.len() } else { 0 };
                 }
                 // The network may duplicate a message, so a later stage can have several lines.
                 for (copy, &(position, tag)) in lines.iter().enumerate() {
                     let previous = earlier.get(copy).or(earlier.last()).map(|&(position, _)| position as usize);
-                    links[position as usize] = Link {
+                    links[position as usize] = CallLink {
                         previous: encode_position(previous),
                         is_tagged: true,
                         is_cut: tag.is_cut,
@@ -166,11 +176,11 @@ impl Calls {
         if self.is_empty() {
             return;
         }
-        let mut links = vec![Link::default(); length];
+        let mut links = vec![CallLink::default(); length];
         for (position, target) in targets.iter().enumerate() {
             let Some(target) = target else { continue };
             let previous = self.previous(position).and_then(|it| targets[it]).filter(|previous| previous < target);
-            links[*target] = Link { previous: encode_position(previous), ..self.links[position] };
+            links[*target] = CallLink { previous: encode_position(previous), ..self.links[position] };
         }
         self.links = links;
     }

@@ -75,11 +75,12 @@ fn in_nearest_year(us: i64, reference_us: i64) -> Option<i64> {
 /// A line without a time takes that of the line before it. A time without a zone is taken to be in the zone of the
 /// other lines, or in UTC if they differ.
 pub(super) fn align(files: &[Vec<Option<Stamp>>]) -> Option<(Clock, Vec<u64>)> {
-    let all = || files.iter().flatten().flatten();
-    let scale = all().map(|stamp| stamp.scale).max()?;
-    let reference_us = all().find(|stamp| stamp.scale == scale)?.local_us;
-    let offset_min = all().filter_map(|stamp| stamp.offset_min).reduce(|one, other| if one == other { one } else { 0 });
-    let is_coarse = all().filter(|stamp| stamp.is_coarse).count() * 4 > all().count();
+    let stamps = || files.iter().flatten().flatten();
+    let scale = stamps().map(|stamp| stamp.scale).max()?;
+    let reference_us = stamps().find(|stamp| stamp.scale == scale)?.local_us;
+    let offset_min =
+        stamps().filter_map(|stamp| stamp.offset_min).reduce(|one, other| if one == other { one } else { 0 });
+    let is_coarse = stamps().filter(|stamp| stamp.is_coarse).count() * 4 > stamps().count();
     let convert = |stamp: Stamp, previous_us: i64| {
         let shift_min = offset_min.zip(stamp.offset_min).map_or(0, |(common, own)| common - own);
         let us = stamp.local_us + i64::from(shift_min) * MINUTE_US;

@@ -3,64 +3,64 @@
 //! Nodes that mention each other, or that log the same cluster ID, are in one cluster. Unrelated nodes count as another
 //! cluster only if they log an ID or a configuration, since an excerpt need not show that two members are related.
 
-use super::draft::{Draft, Identity};
-use super::partition::Partition;
+use super::disjoint_sets::DisjointSets;
+use super::parsed_line::{Identity, ParsedLine};
 use super::servers::Servers;
 use std::collections::BTreeMap;
 
 #[derive(Default)]
 pub(super) struct Clusters {
-    sets: Partition,
+    sets: DisjointSets,
     /// The set of each cluster, and its ID or else one of its members. Empty if there is only one cluster.
-    found: Vec<(usize, String)>,
+    clusters: Vec<(usize, String)>,
     /// Whether some nodes are in none of them. They come last.
-    has_rest: bool,
+    has_unassigned_nodes: bool,
 }
 
 impl Clusters {
-    pub(super) fn new(drafts: impl Iterator<Item = Draft>, servers: &Servers) -> Self {
-        let (mut sets, mut labels) = (Partition::default(), BTreeMap::<String, Option<String>>::new());
+    pub(super) fn new(parsed_lines: impl Iterator<Item = ParsedLine>, servers: &Servers) -> Self {
+        let (mut sets, mut labels) = (DisjointSets::default(), BTreeMap::<String, Option<String>>::new());
         let mut authors = Vec::new();
-        for draft in drafts {
-            if sets.set(&draft.node).is_none() {
-                sets.add(&draft.node);
-                authors.push(draft.node.clone());
+        for parsed_line in parsed_lines {
+            if sets.find(&parsed_line.node).is_none() {
+                sets.add(&parsed_line.node);
+                authors.push(parsed_line.node.clone());
             }
-            let peers = draft.peers().chain(&draft.leader).chain(draft.vote.iter().flatten());
-            peers.for_each(|peer| sets.join(&draft.node, servers.name(peer, draft.time)));
-            if let Some(Identity::Cluster(id)) = draft.identity {
-                sets.join(&draft.node, &format!("cluster {id}"));
-                labels.insert(draft.node, Some(id));
-            } else if draft.voters.is_some_and(|voters| !voters.is_empty()) {
-                labels.entry(draft.node).or_default();
+            let peers = parsed_line.peers().chain(&parsed_line.leader).chain(parsed_line.vote.iter().flatten());
+            peers.for_each(|peer| sets.join(&parsed_line.node, servers.name(peer, parsed_line.time)));
+            if let Some(Identity::Cluster(id)) = parsed_line.identity {
+                sets.join(&parsed_line.node, &format!("cluster {id}"));
+                labels.insert(parsed_line.node, Some(id));
+            } else if parsed_line.voters.is_some_and(|voters| !voters.is_empty()) {
+                labels.entry(parsed_line.node).or_default();
             }
         }
-        let mut found = BTreeMap::<usize, String>::new();
+        let mut clusters = BTreeMap::<usize, String>::new();
         for (node, id) in labels {
-            let label = found.entry(sets.add(&node)).or_insert(node);
+            let label = clusters.entry(sets.add(&node)).or_insert(node);
             *label = id.unwrap_or_else(|| std::mem::take(label));
         }
-        if found.len() < 2 {
+        if clusters.len() < 2 {
             return Self::default();
         }
-        let has_rest = authors.iter().any(|node| !found.contains_key(&sets.add(node)));
-        let mut found: Vec<_> = found.into_iter().collect();
-        found.sort_by(|(_, one), (_, other)| one.cmp(other));
-        Self { sets, found, has_rest }
+        let has_unassigned_nodes = authors.iter().any(|node| !clusters.contains_key(&sets.add(node)));
+        let mut clusters: Vec<_> = clusters.into_iter().collect();
+        clusters.sort_by(|(_, one), (_, other)| one.cmp(other));
+        Self { sets, clusters, has_unassigned_nodes }
     }
 
     pub(super) fn count(&self) -> usize {
-        self.found.len().max(1) + usize::from(self.has_rest)
+        self.clusters.len().max(1) + usize::from(self.has_unassigned_nodes)
     }
 
     /// The number of a node's cluster.
-    pub(super) fn of(&self, node: &str) -> usize {
-        let set = self.sets.set(node);
-        self.found.iter().position(|&(cluster_set, _)| Some(cluster_set) == set).unwrap_or(self.found.len())
+    pub(super) fn cluster_of(&self, node: &str) -> usize {
+        let set = self.sets.find(node);
+        self.clusters.iter().position(|&(cluster_set, _)| Some(cluster_set) == set).unwrap_or(self.clusters.len())
     }
 
     /// `None` if there is only one cluster.
     pub(super) fn title(&self, cluster: usize) -> Option<String> {
-        (self.count() > 1).then(|| format!("cluster {}", self.found.get(cluster).map_or("?", |(_, label)| label)))
+        (self.count() > 1).then(|| format!("cluster {}", self.clusters.get(cluster).map_or("?", |(_, label)| label)))
     }
 }

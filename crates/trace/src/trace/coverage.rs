@@ -2,9 +2,9 @@
 
 use super::calls::Calls;
 use super::import::Trace;
-use super::judge::StateChecker;
 use super::line::{Event, EventKind, Kind};
-use super::rpc::Checked;
+use super::rpc::CheckSummary;
+use super::state_checker::StateChecker;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use serde::{Deserialize, Serialize};
 
@@ -52,27 +52,34 @@ impl Check {
     /// Whether the events state the values that this check compares.
     fn is_possible(self, events: &[Event]) -> bool {
         let any = |filter: fn(&Event) -> bool| events.iter().any(filter);
-        let grants = || {
+        let has_grants = || {
             any(
-                |it| matches!(&it.what, EventKind::Send(it) if it.kind == Kind::Vote && it.ok == Some(true) && it.term.is_some()),
+                |event| matches!(&event.what, EventKind::Send(message) if message.kind == Kind::Vote && message.ok == Some(true) && message.term.is_some()),
             )
         };
-        let appends =
-            || any(|it| matches!(&it.what, EventKind::Receive(it) if it.kind == Kind::Append && it.index.is_some()));
+        let has_appends = || {
+            any(
+                |event| matches!(&event.what, EventKind::Receive(message) if message.kind == Kind::Append && message.index.is_some()),
+            )
+        };
         match self {
-            Self::OneLeader => any(|it| it.now.role == Some(RoleKind::Leader) && it.now.term.is_some()),
-            Self::OneVote => grants() || any(|it| it.now.vote.flatten().is_some() && it.now.term.is_some()),
+            Self::OneLeader => any(|event| event.now.role == Some(RoleKind::Leader) && event.now.term.is_some()),
+            Self::OneVote => {
+                has_grants() || any(|event| event.now.vote.flatten().is_some() && event.now.term.is_some())
+            }
             Self::UpToDate => {
-                grants()
-                    && any(|it| it.now.last_term.is_some() || it.now.log.is_some())
+                has_grants()
+                    && any(|event| event.now.last_term.is_some() || event.now.log.is_some())
                     && any(
-                        |it| matches!(&it.what, EventKind::Send(it) | EventKind::Receive(it) if it.kind == Kind::Vote && it.log_term.is_some()),
+                        |event| matches!(&event.what, EventKind::Send(message) | EventKind::Receive(message) if message.kind == Kind::Vote && message.log_term.is_some()),
                     )
             }
-            Self::Persistence => any(|it| it.what == EventKind::Start) && any(|it| it.now.term.is_some()),
-            Self::Replication => appends() && any(|it| it.now.last.is_some() || it.now.log.is_some()),
-            Self::Commit | Self::FollowerCommit => appends() && any(|it| it.now.commit.is_some()),
-            Self::Apply => any(|it| matches!(it.what, EventKind::Apply(_))) && any(|it| it.what == EventKind::Start),
+            Self::Persistence => any(|event| event.what == EventKind::Start) && any(|event| event.now.term.is_some()),
+            Self::Replication => has_appends() && any(|event| event.now.last.is_some() || event.now.log.is_some()),
+            Self::Commit | Self::FollowerCommit => has_appends() && any(|event| event.now.commit.is_some()),
+            Self::Apply => {
+                any(|event| matches!(event.what, EventKind::Apply(_))) && any(|event| event.what == EventKind::Start)
+            }
         }
     }
 }
@@ -92,57 +99,59 @@ pub struct Coverage {
 impl Coverage {
     #[must_use]
     pub fn of(trace: &Trace) -> Self {
-        let mut judge = StateChecker::new(trace.names.len());
-        trace.events.iter().for_each(|event| _ = judge.check_event(event));
-        Self::after(trace, &judge)
+        let mut checker = StateChecker::new(trace.names.len());
+        trace.events.iter().for_each(|event| _ = checker.check_event(event));
+        Self::from_checker(trace, &checker)
     }
 
     /// The coverage of the checks of printed state, once `checker` has seen every event.
-    pub(super) fn after(trace: &Trace, judge: &StateChecker) -> Self {
+    pub(super) fn from_checker(trace: &Trace, checker: &StateChecker) -> Self {
         let mut nodes_without_lines: ReplicaSet = (0..).map(ReplicaId).take(trace.names.len()).collect();
         trace.events.iter().for_each(|event| nodes_without_lines.remove(event.node));
         let impossible = Check::ALL.into_iter().filter(|check| !check.is_possible(&trace.events)).collect();
-        Self { impossible, counted_elections: judge.counted_elections, nodes_without_lines }
+        Self { impossible, counted_elections: checker.counted_elections, nodes_without_lines }
     }
 
     /// Adds the coverage of the message checks. In a complete trace, they can count majorities.
-    pub(super) fn add_messages(&mut self, events: &[Event], calls: &Calls, checked: &Checked) {
+    pub(super) fn add_messages(&mut self, events: &[Event], calls: &Calls, summary: &CheckSummary) {
         let requests = |kind: Kind| {
             events.iter().filter_map(move |event| match &event.what {
                 EventKind::Send(request) if request.kind == kind && !request.is_answer => Some(request),
                 _ => None,
             })
         };
-        let has_handlers =
-            !calls.is_empty() && events.iter().any(|it| matches!(&it.what, EventKind::Send(it) if it.is_answer));
+        let has_handlers = !calls.is_empty()
+            && events.iter().any(|event| matches!(&event.what, EventKind::Send(message) if message.is_answer));
         let states_results = |kind: Kind| {
-            let lacks_result = |it: &Event| matches!(&it.what, EventKind::Send(it) | EventKind::Receive(it) if it.kind == kind && it.is_answer && it.ok.is_none());
+            let lacks_result = |event: &Event| matches!(&event.what, EventKind::Send(message) | EventKind::Receive(message) if message.kind == kind && message.is_answer && message.ok.is_none());
             has_handlers && !events.iter().any(lacks_result)
         };
         let (has_votes, has_acknowledgements) = (states_results(Kind::Vote), states_results(Kind::Append));
-        let states_entries =
-            |kind| checked.is_intact && requests(kind).any(|it| it.term.and(it.index).and(it.log_term).is_some());
+        let states_entries = |kind| {
+            summary.is_intact
+                && requests(kind).any(|message| message.term.and(message.index).and(message.log_term).is_some())
+        };
         let has_logs = has_acknowledgements
             && states_entries(Kind::Append)
-            && requests(Kind::Append).all(|it| it.entries == it.terms.len().try_into().ok());
-        let counts_commits = checked.is_complete
+            && requests(Kind::Append).all(|message| message.entries == message.terms.len().try_into().ok());
+        let counts_commits = summary.is_complete
             && has_acknowledgements
-            && checked.bounds_acknowledgements
-            && requests(Kind::Append).all(|it| it.commit.and(it.entries).is_some());
+            && summary.bounds_acknowledgements
+            && requests(Kind::Append).all(|message| message.commit.and(message.entries).is_some());
         if counts_commits && self.impossible.contains(&Check::Commit) {
             self.impossible.push(Check::FollowerCommit);
         }
         self.impossible.retain(|check| match check {
-            Check::OneLeader => !requests(Kind::Append).any(|it| it.term.is_some()),
-            Check::OneVote => !(has_votes && requests(Kind::Vote).all(|it| it.term.is_some())),
+            Check::OneLeader => !requests(Kind::Append).any(|message| message.term.is_some()),
+            Check::OneVote => !(has_votes && requests(Kind::Vote).all(|message| message.term.is_some())),
             Check::UpToDate => !(has_logs && has_votes && states_entries(Kind::Vote)),
             Check::Persistence => {
-                !(has_handlers && checked.is_intact && events.iter().any(|it| it.what == EventKind::Start))
+                !(has_handlers && summary.is_intact && events.iter().any(|event| event.what == EventKind::Start))
             }
             Check::Replication => !has_logs,
             Check::Commit => !counts_commits,
             Check::Apply | Check::FollowerCommit => true,
         });
-        self.counted_elections = self.counted_elections.max(checked.counted_elections);
+        self.counted_elections = self.counted_elections.max(summary.counted_elections);
     }
 }

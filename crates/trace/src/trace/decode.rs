@@ -1,12 +1,12 @@
 //! Turns a byte stream into lines: gzip, UTF-16, byte order marks, line ends and terminal colours.
 
 use super::error::{FileProblem, Limit};
-use super::expression::Expression;
+use super::lazy_regex::LazyRegex;
 use flate2::read::MultiGzDecoder;
 use std::borrow::Cow;
 use std::io::{Cursor, Read};
 
-const CHUNK: u64 = 64 * 1024;
+const CHUNK_BYTES: u64 = 64 * 1024;
 
 /// Offset and signature of archive formats that are not extracted.
 const ARCHIVES: [(usize, &[u8], &str); 5] = [
@@ -17,12 +17,12 @@ const ARCHIVES: [(usize, &[u8], &str); 5] = [
     (257, b"ustar", "tar"),
 ];
 
-type CodeUnit = fn([u8; 2]) -> u16;
+type DecodeCodeUnit = fn([u8; 2]) -> u16;
 
 /// The lines of one file. Memory use is bounded by the longest line.
 pub(super) struct Lines<'a> {
     source: Box<dyn Read + 'a>,
-    utf16: Option<CodeUnit>,
+    utf16: Option<DecodeCodeUnit>,
     /// A high surrogate whose partner is in the next chunk.
     surrogate: Option<u16>,
     /// UTF-8 text, of which `start` bytes have been returned.
@@ -39,27 +39,27 @@ pub(super) struct Line<'a> {
     pub is_terminated: bool,
 }
 
-fn chunk(source: &mut dyn Read) -> Result<Vec<u8>, FileProblem> {
+fn read_chunk(source: &mut dyn Read) -> Result<Vec<u8>, FileProblem> {
     let mut bytes = Vec::new();
-    source.take(CHUNK).read_to_end(&mut bytes).map_err(|error| FileProblem::Unreadable(error.to_string()))?;
+    source.take(CHUNK_BYTES).read_to_end(&mut bytes).map_err(|error| FileProblem::Unreadable(error.to_string()))?;
     Ok(bytes)
 }
 
 impl<'a> Lines<'a> {
     /// Detects the compression and the encoding from the first chunk. Rejects archives and binary files.
     pub(super) fn new(source: &'a mut dyn Read) -> Result<Self, FileProblem> {
-        let mut head = chunk(source)?;
+        let mut head = read_chunk(source)?;
         let mut source: Box<dyn Read> = Box::new(source);
         if head.starts_with(b"\x1f\x8b") {
             source = Box::new(MultiGzDecoder::new(Cursor::new(head).chain(source)));
-            head = chunk(&mut source)?;
+            head = read_chunk(&mut source)?;
         }
         for (offset, signature, name) in ARCHIVES {
             if head.get(offset..).is_some_and(|rest| rest.starts_with(signature)) && is_binary_header(&head) {
                 return Err(FileProblem::Archive(name.into()));
             }
         }
-        let utf16: Option<CodeUnit> = match head[..] {
+        let utf16: Option<DecodeCodeUnit> = match head[..] {
             [0xff, 0xfe, ..] | [1..=255, 0, 1..=255, 0, ..] => Some(u16::from_le_bytes),
             [0xfe, 0xff, ..] | [0, 1..=255, 0, 1..=255, ..] => Some(u16::from_be_bytes),
             _ => None,
@@ -84,8 +84,8 @@ impl<'a> Lines<'a> {
 
     fn append(&mut self, bytes: &[u8]) {
         self.bytes += bytes.len();
-        let Some(code_unit) = self.utf16 else { return self.buffer.extend_from_slice(bytes) };
-        let pairs = bytes.as_chunks().0.iter().copied().map(code_unit);
+        let Some(decode) = self.utf16 else { return self.buffer.extend_from_slice(bytes) };
+        let pairs = bytes.as_chunks().0.iter().copied().map(decode);
         let mut units: Vec<u16> = self.surrogate.into_iter().chain(pairs).collect();
         self.surrogate = units.pop_if(|unit| (0xd800..0xdc00).contains(unit));
         self.buffer.extend_from_slice(String::from_utf16_lossy(&units).as_bytes());
@@ -106,7 +106,7 @@ impl<'a> Lines<'a> {
                 break true;
             }
             self.buffer.drain(..std::mem::take(&mut self.start));
-            match chunk(&mut self.source)? {
+            match read_chunk(&mut self.source)? {
                 more if !more.is_empty() => self.append(&more),
                 _ if length == 0 => return Ok(None),
                 _ => break false,
@@ -129,7 +129,7 @@ fn is_binary_header(head: &[u8]) -> bool {
 /// Removes terminal escape sequences, and leading byte order marks and NULs. Restores the spaces that a web
 /// page or a mail program has turned into no-break spaces.
 pub(super) fn clean(text: &str) -> Cow<'_, str> {
-    static ESCAPE: Expression = Expression::new(r"\x1b\[[0-9;?]*[A-Za-z]");
+    static ESCAPE: LazyRegex = LazyRegex::new(r"\x1b\[[0-9;?]*[A-Za-z]");
     let text = text.trim_start_matches(['\u{feff}', '\0']);
     // 0xc2 is the first byte of a no-break space.
     match memchr::memchr2(0x1b, 0xc2, text.as_bytes()) {

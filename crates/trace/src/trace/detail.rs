@@ -39,33 +39,17 @@ pub enum Detail {
     /// The request that the node sent or accepted. An append request without entries is a heartbeat.
     Request(Kind),
     /// The last log entries of a candidate and of the node that answered its vote request.
-    LastEntries {
-        candidate: Entry,
-        voter: Entry,
-    },
+    LastEntries { candidate: Entry, voter: Entry },
     /// The node accepted an append request whose `prevLogTerm` does not match its log.
-    Mismatch {
-        is_heartbeat: bool,
-        previous_term: Option<u32>,
-        instead: ActualContent,
-    },
+    Mismatch { is_heartbeat: bool, previous_term: Option<u32>, instead: ActualContent },
     /// The node rejected an append request although it had stored this previous entry.
     Rejected(Entry),
     /// The node's vote request states a last entry that is older than one that it had stored.
-    Advertised {
-        sent: Entry,
-        known: Entry,
-    },
+    Advertised { sent: Entry, known: Entry },
     /// Each follower's highest acknowledgement in the leader's term (`u64::MAX` if unknown), and the entry's term.
-    Acknowledged {
-        indexes: Vec<(ReplicaId, u64)>,
-        entry_term: Option<u32>,
-    },
+    Acknowledged { indexes: Vec<(ReplicaId, u64)>, entry_term: Option<u32> },
     /// The terms of the committed entry and of its replacement.
-    Replaced {
-        committed: u32,
-        sent: u32,
-    },
+    Replaced { committed: u32, sent: u32 },
 }
 
 impl Detail {

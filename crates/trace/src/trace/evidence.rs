@@ -1,8 +1,8 @@
 //! Finds the earlier lines that prove a violation, so that the report can quote them. For a second vote in one term,
 //! for example, that is the line with the first vote.
 
-use super::judge::{Fault, FaultKind};
 use super::line::{Event, EventKind, Kind, Message};
+use super::state_checker::{Fault, FaultKind};
 use crate::raft::{ReplicaId, RoleKind};
 use std::collections::BTreeSet;
 
@@ -28,46 +28,51 @@ fn vote(event: &Event) -> Option<ReplicaId> {
 pub fn evidence(events: &[Event], fault: &Fault) -> Vec<usize> {
     let (before, event) = (&events[..fault.event], &events[fault.event]);
     let previous = |filter: Filter<'_>| before.iter().rposition(|it| it.node == fault.node && filter(it));
-    let current = |filter: Filter<'_>| if filter(event) { None } else { previous(filter) };
+    let previous_unless_stated = |filter: Filter<'_>| if filter(event) { None } else { previous(filter) };
     let has_log = |it: &Event| it.now.last.is_some() || it.now.log.is_some();
     let has_term = |it: &Event| it.now.term.is_some();
-    let start = || current(&|it| it.what == EventKind::Start);
+    let start = || previous_unless_stated(&|it| it.what == EventKind::Start);
     let request = |kind| {
         let is_answered =
-            |message: &Message| !matches!(&event.what, EventKind::Send(answer) if answer.to != message.from);
+            |message: &Message| !matches!(&event.what, EventKind::Send(response) if response.to != message.from);
         previous(&|it| received(it, kind, false).is_some_and(is_answered))
     };
-    let first_as = |node, role, term| {
+    let first_in_role = |node, role, term| {
         before.iter().position(|it| it.node == node && it.now.role == Some(role) && it.now.term == term)
     };
     // The configuration, the start of the role, and each peer's last successful response since then.
-    let quorum = |role, kind| {
-        let since = first_as(fault.node, role, event.now.term);
+    let quorum_evidence = |role, kind| {
+        let since = first_in_role(fault.node, role, event.now.term);
         let mut peers = BTreeSet::new();
-        let responses = (since.unwrap_or(0)..fault.event).rev().filter(|&place| {
-            let response = received(&events[place], kind, true).filter(|it| it.to == fault.node && it.ok == Some(true));
-            response.is_some_and(|it| (it.term.is_none() || it.term == event.now.term) && peers.insert(it.from))
+        let responses = (since.unwrap_or(0)..fault.event).rev().filter(|&position| {
+            let response = received(&events[position], kind, true)
+                .filter(|message| message.to == fault.node && message.ok == Some(true));
+            response.is_some_and(|message| {
+                (message.term.is_none() || message.term == event.now.term) && peers.insert(message.from)
+            })
         });
-        responses.map(Some).chain([since, current(&|it| it.now.voters.is_some())]).collect()
+        responses.map(Some).chain([since, previous_unless_stated(&|it| it.now.voters.is_some())]).collect()
     };
-    let places: Vec<Option<usize>> = match fault.wrong {
+    let positions: Vec<Option<usize>> = match fault.wrong {
         FaultKind::VotedTwice { first, .. } => vec![previous(&|it| vote(it) == Some(first))],
-        FaultKind::VotedForOlderLog { .. } | FaultKind::KeptVote { .. } => vec![request(Kind::Vote), current(&has_log)],
-        FaultKind::LedWithoutMajority { .. } => quorum(RoleKind::Candidate, Kind::Vote),
-        FaultKind::SecondLeader { term, first } => vec![first_as(first, RoleKind::Leader, Some(term))],
+        FaultKind::VotedForOlderLog { .. } | FaultKind::KeptVote { .. } => {
+            vec![request(Kind::Vote), previous_unless_stated(&has_log)]
+        }
+        FaultKind::LedWithoutMajority { .. } => quorum_evidence(RoleKind::Candidate, Kind::Vote),
+        FaultKind::SecondLeader { term, first } => vec![first_in_role(first, RoleKind::Leader, Some(term))],
         FaultKind::TermFell { .. } => vec![previous(&has_term)],
         FaultKind::IgnoredTerm { told, .. } => {
             vec![previous(&|it| matches!(&it.what, EventKind::Receive(message) if message.term == Some(told)))]
         }
-        FaultKind::ObeyedOldLeader { .. } => vec![request(Kind::Append), current(&has_term)],
+        FaultKind::ObeyedOldLeader { .. } => vec![request(Kind::Append), previous_unless_stated(&has_term)],
         FaultKind::TookWithoutMatch { .. } | FaultKind::CutLog { .. } => {
             vec![request(Kind::Append), previous(&has_log)]
         }
         FaultKind::CommittedTooFar { .. } => vec![request(Kind::Append), previous(&|it| it.now.commit.is_some())],
         FaultKind::CommittedOldTerm { .. } => {
-            vec![first_as(fault.node, RoleKind::Leader, event.now.term), previous(&|it| it.now.commit.is_some())]
+            vec![first_in_role(fault.node, RoleKind::Leader, event.now.term), previous(&|it| it.now.commit.is_some())]
         }
-        FaultKind::CommittedWithoutMajority { .. } => quorum(RoleKind::Leader, Kind::Append),
+        FaultKind::CommittedWithoutMajority { .. } => quorum_evidence(RoleKind::Leader, Kind::Append),
         FaultKind::CommittedOther { index } => {
             let term = |it: &Event| it.now.log.as_ref()?.get(usize::try_from(index).ok()?.checked_sub(1)?).copied();
             vec![
@@ -79,12 +84,11 @@ pub fn evidence(events: &[Event], fault: &Fault) -> Vec<usize> {
         FaultKind::ForgotTerm { .. } => vec![previous(&has_term), start()],
         FaultKind::ForgotVote { .. } => vec![previous(&|it| vote(it).is_some()), start()],
         FaultKind::ForgotLog { .. } => {
-            let acknowledges =
-                |it: &Event| matches!(&it.what, EventKind::Send(it) if it.kind == Kind::Append && it.ok == Some(true));
+            let acknowledges = |it: &Event| matches!(&it.what, EventKind::Send(message) if message.kind == Kind::Append && message.ok == Some(true));
             vec![previous(&has_log), previous(&acknowledges), start()]
         }
         FaultKind::AppliedOutOfOrder { .. } => vec![previous(&|it| matches!(it.what, EventKind::Apply(_)))],
         FaultKind::AppliedTooEarly { .. } => Vec::new(),
     };
-    places.into_iter().flatten().chain([fault.event]).collect::<BTreeSet<_>>().into_iter().collect()
+    positions.into_iter().flatten().chain([fault.event]).collect::<BTreeSet<_>>().into_iter().collect()
 }

@@ -27,15 +27,15 @@ const fn distance(one: Moment, other: Moment) -> Moment {
 
 /// A line that shows who leads a term.
 #[derive(Clone, Copy)]
-struct Sighting {
+struct LeaderSighting {
     at: Moment,
     leader: ReplicaId,
     term: u32,
 }
 
-fn leader_sighting(event: &Event) -> Option<Sighting> {
+fn leader_sighting(event: &Event) -> Option<LeaderSighting> {
     let leader = if event.now.role == Some(RoleKind::Leader) { event.node } else { event.now.leader? };
-    Some(Sighting { at: moment(event), leader, term: event.now.term? })
+    Some(LeaderSighting { at: moment(event), leader, term: event.now.term? })
 }
 
 /// A restart after which a node has less data than before.
@@ -43,13 +43,13 @@ fn leader_sighting(event: &Event) -> Option<Sighting> {
 struct Reset {
     node: ReplicaId,
     /// The index of the restart in the node's sequence.
-    place: usize,
+    offset: usize,
     at: Moment,
     reason: Restart,
     /// The highest term in which the node knew a leader before.
     old_term: u32,
     /// The first leader that it knows afterwards.
-    next: Option<Sighting>,
+    next_leader: Option<LeaderSighting>,
     /// Whether a leader then expects entries that it no longer has.
     misses_entries: bool,
 }
@@ -64,7 +64,7 @@ pub(super) struct History {
 }
 
 /// Finds the resets in a cluster's events, and decides which of them start a history.
-struct Log<'a> {
+struct ResetFinder<'a> {
     events: &'a [Event],
     /// For each node, the indexes of its events, in order. An *offset* is an index into such a sequence.
     sequences: &'a [Vec<usize>],
@@ -72,78 +72,92 @@ struct Log<'a> {
     /// The ID of the data directory, for the events that state it.
     directories: &'a BTreeMap<usize, String>,
     /// The victories of hashicorp/raft servers, in order. Their followers do not log terms.
-    victories: Vec<Sighting>,
+    victories: Vec<LeaderSighting>,
 }
 
 fn is_start(event: &Event) -> bool {
     matches!(event.what, EventKind::Start | EventKind::Note(Note::NewServer))
 }
 
-impl Log<'_> {
+impl ResetFinder<'_> {
     /// Moves the offset of a start back over the lines that the process logs while it initializes.
-    fn with_preamble(&self, sequence: &[usize], mut place: usize) -> usize {
-        let start_us = self.events[sequence[place]].at_us;
-        while let Some(Event { what, now, at_us, .. }) = place.checked_sub(1).map(|it| &self.events[sequence[it]]) {
-            let is_configuration = *what == EventKind::State && now.voters.is_some() && now.term.is_none();
-            if !(*what == EventKind::Note(Note::Initializing)
+    fn with_preamble(&self, sequence: &[usize], mut offset: usize) -> usize {
+        let start_us = self.events[sequence[offset]].at_us;
+        while let Some(Event { what: event_kind, now: state, at_us, .. }) =
+            offset.checked_sub(1).map(|it| &self.events[sequence[it]])
+        {
+            let is_configuration = *event_kind == EventKind::State && state.voters.is_some() && state.term.is_none();
+            if !(*event_kind == EventKind::Note(Note::Initializing)
                 || is_configuration && start_us.abs_diff(*at_us) <= 1_000_000)
             {
                 break;
             }
-            place -= 1;
+            offset -= 1;
         }
-        place
+        offset
     }
 
     /// The resets of one node: restarts without data, with a lower or repeated term, or with a new data directory.
     fn resets(&self, sequence: &[usize]) -> Vec<Reset> {
         let (mut resets, mut restart, mut directory) = (Vec::<Reset>::new(), None, None);
         // The highest terms since the last reset: of any line, and with a known leader.
-        let (mut stated, mut led) = (0, 0);
+        let (mut highest_term, mut highest_leader_term) = (0, 0);
         // The last start and the last reset since the directory was stated.
         let (mut last_start, mut last_reset) = (None, None::<usize>);
-        let first_victory = self.victories.iter().find(|it| it.term == FIRST_TERM).map(|it| it.at);
-        for (place, &index) in sequence.iter().enumerate() {
-            let event = &self.events[index];
+        let first_victory =
+            self.victories.iter().find(|sighting| sighting.term == FIRST_TERM).map(|sighting| sighting.at);
+        for (offset, &position) in sequence.iter().enumerate() {
+            let event = &self.events[position];
             if is_start(event) || event.what == EventKind::Note(Note::Gap) {
-                restart = Some(place).filter(|&place| place > 0);
+                restart = Some(offset).filter(|&offset| offset > 0);
                 last_start = restart.filter(|_| is_start(event)).or(last_start);
             }
             let mut reason = match (event.now.term, restart) {
                 (_, Some(_)) if event.what == EventKind::Note(Note::NewServer) => Some(Restart::Empty),
                 (Some(term), Some(start)) => {
                     let is_candidate = event.now.role == Some(RoleKind::Candidate);
-                    let fell = term < led || term == led && led > 0 && is_candidate || term <= 1 && stated > 1;
+                    let has_term_decreased = term < highest_leader_term
+                        || term == highest_leader_term && highest_leader_term > 0 && is_candidate
+                        || term <= 1 && highest_term > 1;
                     let started = moment(&self.events[sequence[start]]);
                     let repeats_first = term == FIRST_TERM && first_victory.is_some_and(|at| at < started);
-                    (fell || repeats_first && resets.last().is_none_or(|it| it.next.is_some()))
-                        .then(|| self.reason(event))
+                    (has_term_decreased
+                        || repeats_first && resets.last().is_none_or(|reset| reset.next_leader.is_some()))
+                    .then(|| self.reason(event))
                 }
                 _ => None,
             };
-            if let Some(id) = self.directories.get(&index) {
+            if let Some(id) = self.directories.get(&position) {
                 let is_new = directory.replace(id).is_some_and(|old| old != id);
                 match last_reset {
                     Some(reset) if is_new => resets[reset].reason = Restart::Reformatted,
-                    None if is_new => (reason, restart) = (Some(Restart::Reformatted), last_start.or(Some(place))),
+                    None if is_new => (reason, restart) = (Some(Restart::Reformatted), last_start.or(Some(offset))),
                     _ => {}
                 }
             }
             if let Some((reason, start)) = reason.zip(restart) {
-                let (node, at, place) =
+                let (node, at, offset) =
                     (event.node, moment(&self.events[sequence[start]]), self.with_preamble(sequence, start));
-                resets.push(Reset { node, place, at, reason, old_term: led, next: None, misses_entries: false });
-                (stated, led, restart, last_reset) = (0, 0, None, Some(resets.len() - 1));
+                resets.push(Reset {
+                    node,
+                    offset,
+                    at,
+                    reason,
+                    old_term: highest_leader_term,
+                    next_leader: None,
+                    misses_entries: false,
+                });
+                (highest_term, highest_leader_term, restart, last_reset) = (0, 0, None, Some(resets.len() - 1));
             }
-            if self.directories.contains_key(&index) {
+            if self.directories.contains_key(&position) {
                 (last_start, last_reset) = (None, None);
             }
             if let Some(term) = event.now.term {
-                (stated, restart) = (stated.max(term), None);
+                (highest_term, restart) = (highest_term.max(term), None);
             }
-            led = led.max(leader_sighting(event).map_or(0, |it| it.term));
+            highest_leader_term = highest_leader_term.max(leader_sighting(event).map_or(0, |sighting| sighting.term));
             if let Some(reset) = resets.last_mut() {
-                reset.next = reset.next.or_else(|| leader_sighting(event));
+                reset.next_leader = reset.next_leader.or_else(|| leader_sighting(event));
                 reset.misses_entries |= matches!(event.what, EventKind::Note(Note::LogLost { .. }));
             }
         }
@@ -162,11 +176,11 @@ impl Log<'_> {
     /// Whether a reset starts a new history. `group` has it and the resets that would belong to that history.
     fn starts_new_history(&self, reset: &Reset, group: &[Reset], since: Moment) -> bool {
         let has_lines = |node: ReplicaId| !self.sequences[node.index()].is_empty();
-        let victories = &self.victories[self.victories.partition_point(|it| it.at < since)..];
-        let old_terms = victories.iter().take_while(|it| it.at < reset.at).map(|it| it.term);
+        let victories = &self.victories[self.victories.partition_point(|sighting| sighting.at < since)..];
+        let old_terms = victories.iter().take_while(|sighting| sighting.at < reset.at).map(|sighting| sighting.term);
         let old_term = old_terms.fold(reset.old_term, u32::max);
         // A term that has had its leader can be won again only with the votes of a majority that forgot it.
-        let repeats_term = reset.next.is_some_and(|next| {
+        let repeats_term = reset.next_leader.is_some_and(|next| {
             if next.leader == reset.node {
                 next.term <= old_term
             } else {
@@ -177,47 +191,50 @@ impl Log<'_> {
             return repeats_term;
         }
         let nodes: ReplicaSet = group.iter().map(|it| it.node).collect();
-        let first_leader = group.iter().filter_map(|it| it.next).min_by_key(|it| it.at);
-        let rejoins = first_leader.is_some_and(|it| has_lines(it.leader) && !nodes.contains(it.leader));
-        let together = group.iter().filter(|it| first_leader.is_none_or(|leader| it.at <= leader.at)).count();
+        let first_leader = group.iter().filter_map(|it| it.next_leader).min_by_key(|sighting| sighting.at);
+        let rejoins =
+            first_leader.is_some_and(|sighting| has_lines(sighting.leader) && !nodes.contains(sighting.leader));
+        let reset_count = group.iter().filter(|it| first_leader.is_none_or(|leader| it.at <= leader.at)).count();
         let authors = self.sequences.iter().filter(|sequence| !sequence.is_empty()).count();
-        let before = self.sequences[reset.node.index()][..reset.place].iter().rev().take(RESETS_MAX);
+        let before = self.sequences[reset.node.index()][..reset.offset].iter().rev().take(RESETS_MAX);
         let voters = before.filter_map(|&it| self.events[it].now.voters).find(|voters| !voters.is_empty());
         let voters = voters.map_or(self.sequences.len(), |voters| voters.len() as usize);
         let is_deliberate = matches!(reset.reason, Restart::Snapshot | Restart::Reformatted);
-        let is_majority = together > 1 && together * 2 > voters || is_deliberate && together == authors;
+        let is_majority = reset_count > 1 && reset_count * 2 > voters || is_deliberate && reset_count == authors;
         is_majority && !rejoins && !group.iter().any(|it| it.misses_entries)
     }
 
     /// The offset at which a node without a reset enters the history that `reset` starts: its first line if that is
     /// later than the reset, or its next start if it would not log a reset.
-    fn entry_position(&self, sequence: &[usize], from: usize, reset: &Reset) -> Option<usize> {
-        let events = || sequence.iter().map(|&index| &self.events[index]).enumerate().skip(from);
+    fn join_offset(&self, sequence: &[usize], from: usize, reset: &Reset) -> Option<usize> {
+        let events = || sequence.iter().map(|&position| &self.events[position]).enumerate().skip(from);
         let first = events().next()?.1;
-        let first_leader = || events().find_map(|(_, event)| leader_sighting(event)).map(|it| it.at);
+        let first_leader = || events().find_map(|(_, event)| leader_sighting(event)).map(|sighting| sighting.at);
         let is_newcomer =
             moment(first) >= reset.at || self.format != Format::Hashicorp && first_leader() > Some(reset.at);
         if from == 0 && is_newcomer {
             return Some(0);
         }
         let restarts = |(_, event): &(usize, &Event)| is_start(event) && moment(event) >= reset.at;
-        (self.format == Format::Hashicorp).then(|| events().find(restarts)).flatten().map(|(place, _)| place)
+        (self.format == Format::Hashicorp).then(|| events().find(restarts)).flatten().map(|(offset, _)| offset)
     }
 }
 
 /// The reset of each node that is nearest to `first`, unless the node rejoins the old history after it, or it is nearer
 /// to a later reset of the same node as `first`.
-fn group(first: &Reset, pending: &[Reset]) -> Vec<Reset> {
-    let again = pending.iter().find(|it| it.node == first.node && it.place > first.place);
+fn related_resets(first: &Reset, pending: &[Reset]) -> Vec<Reset> {
+    let next_own_reset = pending.iter().find(|reset| reset.node == first.node && reset.offset > first.offset);
     let mut nearest = BTreeMap::from([(first.node, *first)]);
     for reset in pending {
-        let has_rejoined = reset.next.is_some_and(|next| {
-            next.at < first.at && first.next.is_none_or(|new| (new.leader, new.term) != (next.leader, next.term))
+        let has_rejoined = reset.next_leader.is_some_and(|next| {
+            next.at < first.at && first.next_leader.is_none_or(|new| (new.leader, new.term) != (next.leader, next.term))
         });
-        let away = distance(reset.at, first.at);
-        if !has_rejoined && again.is_none_or(|again| away <= distance(reset.at, again.at)) {
+        let distance_to_first = distance(reset.at, first.at);
+        if !has_rejoined
+            && next_own_reset.is_none_or(|next_own_reset| distance_to_first <= distance(reset.at, next_own_reset.at))
+        {
             let best = nearest.entry(reset.node).or_insert(*reset);
-            *best = if away < distance(best.at, first.at) { *reset } else { *best };
+            *best = if distance_to_first < distance(best.at, first.at) { *reset } else { *best };
         }
     }
     nearest.into_values().collect()
@@ -234,34 +251,38 @@ pub(super) fn split(
     if !matches!(format, Format::Etcd | Format::Kafka | Format::Hashicorp) {
         return vec![History { restart: None, sequences, reformatted: ReplicaSet::default() }];
     }
-    let wins = sequences.iter().flatten().filter(|_| format == Format::Hashicorp).map(|&index| &events[index]);
+    let wins = sequences.iter().flatten().filter(|_| format == Format::Hashicorp).map(|&position| &events[position]);
     let mut victories: Vec<_> =
-        wins.filter(|it| it.now.role == Some(RoleKind::Leader)).filter_map(leader_sighting).collect();
-    victories.sort_by_key(|it| it.at);
-    let log = Log { events, sequences: &sequences, format, directories, victories };
-    let mut pending: Vec<_> = sequences.iter().flat_map(|sequence| log.resets(sequence)).collect();
+        wins.filter(|event| event.now.role == Some(RoleKind::Leader)).filter_map(leader_sighting).collect();
+    victories.sort_by_key(|sighting| sighting.at);
+    let finder = ResetFinder { events, sequences: &sequences, format, directories, victories };
+    let mut pending: Vec<_> = sequences.iter().flat_map(|sequence| finder.resets(sequence)).collect();
     pending.sort_by_key(|reset| reset.at);
     pending.truncate(RESETS_MAX);
 
     // The reason for each history, and where it starts in each node's sequence.
     let mut starts = vec![(None, vec![Some(0); sequences.len()])];
-    let (mut places, mut since) = (vec![0; sequences.len()], (0, 0));
+    let (mut offsets, mut since) = (vec![0; sequences.len()], (0, 0));
     for reset in pending.clone() {
-        if reset.place <= places[reset.node.index()] {
+        if reset.offset <= offsets[reset.node.index()] {
             continue;
         }
-        let group = group(&reset, &pending);
-        if !log.starts_new_history(&reset, &group, since) {
+        let group = related_resets(&reset, &pending);
+        if !finder.starts_new_history(&reset, &group, since) {
             continue;
         }
-        let entry = |(node, sequence): (usize, &Vec<usize>)| {
-            let own = group.iter().find(|it| it.node.index() == node).map(|it| it.place);
-            own.or_else(|| log.entry_position(sequence, places[node], &reset)).filter(|&place| place >= places[node])
+        let start_offset = |(node, sequence): (usize, &Vec<usize>)| {
+            let own = group.iter().find(|it| it.node.index() == node).map(|it| it.offset);
+            own.or_else(|| finder.join_offset(sequence, offsets[node], &reset))
+                .filter(|&offset| offset >= offsets[node])
         };
-        let entries: Vec<_> = sequences.iter().enumerate().map(entry).collect();
-        places.iter_mut().zip(&entries).for_each(|(place, entry)| *place = entry.unwrap_or(*place));
-        pending.retain(|it| entries[it.node.index()] != Some(it.place));
-        starts.push((group.iter().map(|it| it.reason).min(), entries));
+        let start_offsets: Vec<_> = sequences.iter().enumerate().map(start_offset).collect();
+        offsets
+            .iter_mut()
+            .zip(&start_offsets)
+            .for_each(|(offset, start_offset)| *offset = start_offset.unwrap_or(*offset));
+        pending.retain(|it| start_offsets[it.node.index()] != Some(it.offset));
+        starts.push((group.iter().map(|it| it.reason).min(), start_offsets));
         since = reset.at;
     }
 
@@ -269,24 +290,26 @@ pub(super) fn split(
         |restart| History { restart, sequences: vec![Vec::new(); sequences.len()], reformatted: ReplicaSet::default() };
     let mut histories: Vec<_> = starts.iter().map(|&(restart, _)| empty(restart)).collect();
     for (node, sequence) in sequences.iter().enumerate() {
-        let cuts: Vec<_> = starts.iter().enumerate().filter_map(|(history, (_, at))| Some((at[node]?, history))).collect();
-        let replaced = pending.iter().filter(|it| it.node.index() == node && it.reason == Restart::Reformatted);
-        let replaced: Vec<_> = replaced.map(|it| it.place).collect();
-        for (place, &index) in sequence.iter().enumerate() {
-            let (_, number) = cuts[cuts.partition_point(|&(start, _)| start <= place) - 1];
+        let boundaries: Vec<_> =
+            starts.iter().enumerate().filter_map(|(history, (_, at))| Some((at[node]?, history))).collect();
+        let replaced =
+            pending.iter().filter(|reset| reset.node.index() == node && reset.reason == Restart::Reformatted);
+        let replaced: Vec<_> = replaced.map(|reset| reset.offset).collect();
+        for (offset, &position) in sequence.iter().enumerate() {
+            let (_, number) = boundaries[boundaries.partition_point(|&(start, _)| start <= offset) - 1];
             let history = &mut histories[number];
-            if replaced.contains(&place) {
-                let Event { line, at_us, node, .. } = events[index];
-                let now = ReportedState { voters: Some(ReplicaSet::default()), ..ReportedState::default() };
+            if replaced.contains(&offset) {
+                let Event { line, at_us, node, .. } = events[position];
+                let state = ReportedState { voters: Some(ReplicaSet::default()), ..ReportedState::default() };
                 history.reformatted.insert(node);
                 history.sequences[node.index()].push(events.len());
-                events.push(Event { line, at_us, node, what: EventKind::Note(Note::NewServer), now });
+                events.push(Event { line, at_us, node, what: EventKind::Note(Note::NewServer), now: state });
             }
             if history.sequences[node].is_empty() {
                 // The voters are unknown until a line states them.
-                events[index].now.voters.get_or_insert(ReplicaSet::default());
+                events[position].now.voters.get_or_insert(ReplicaSet::default());
             }
-            history.sequences[node].push(index);
+            history.sequences[node].push(position);
         }
     }
     histories

@@ -7,9 +7,9 @@
 use super::calls::Calls;
 use super::clock::Clock;
 use super::line::Event;
-use super::printing::Misprint;
+use super::print_mistakes::PrintMistake;
 use super::problem::ProblemReport;
-use super::tester::{EmptyRun, Outcome};
+use super::test_outcome::{EmptyRun, TestOutcome};
 use crate::raft::ReplicaSet;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -107,7 +107,7 @@ pub struct Section {
     pub reformatted: ReplicaSet,
     /// Whether the test that printed these lines passed.
     #[doc(hidden)]
-    pub test: Outcome,
+    pub test: TestOutcome,
     /// The problems that the servers logged without a change of leader.
     #[doc(hidden)]
     pub troubles: Vec<ProblemReport>,
@@ -115,7 +115,7 @@ pub struct Section {
     pub calls: Calls,
     /// The mistakes in the checked program's print statements that the import has corrected.
     #[doc(hidden)]
-    pub misprints: Vec<Misprint>,
+    pub misprints: Vec<PrintMistake>,
 }
 
 /// A line in a file.
@@ -127,10 +127,10 @@ pub struct Location<'a> {
 }
 
 impl fmt::Display for Location<'_> {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.file {
-            "" => write!(to, "line {}", self.line),
-            file => write!(to, "{file}:{}", self.line),
+            "" => write!(formatter, "line {}", self.line),
+            file => write!(formatter, "{file}:{}", self.line),
         }
     }
 }
@@ -175,7 +175,12 @@ impl Import {
     #[must_use]
     pub fn nodes(&self) -> Vec<String> {
         let mut seen = BTreeSet::new();
-        self.sections.iter().flat_map(|it| &it.trace.names).filter(|name| seen.insert(*name)).cloned().collect()
+        self.sections
+            .iter()
+            .flat_map(|section| &section.trace.names)
+            .filter(|name| seen.insert(*name))
+            .cloned()
+            .collect()
     }
 
     /// The first rejected lines, with reasons.
@@ -210,17 +215,17 @@ impl Excerpts {
         }
     }
 
-    fn at(&self, place: usize) -> (u32, &str) {
-        let (line, end) = self.ends[place];
-        (line, &self.text[place.checked_sub(1).map_or(0, |before| self.ends[before].1)..end])
+    fn at(&self, index: usize) -> (u32, &str) {
+        let (line, end) = self.ends[index];
+        (line, &self.text[index.checked_sub(1).map_or(0, |before| self.ends[before].1)..end])
     }
 
     #[must_use]
     pub fn get(&self, line: u32) -> Option<&str> {
-        self.ends.binary_search_by_key(&line, |&(line, _)| line).ok().map(|place| self.at(place).1)
+        self.ends.binary_search_by_key(&line, |&(line, _)| line).ok().map(|index| self.at(index).1)
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (u32, &str)> {
-        (0..self.ends.len()).map(|place| self.at(place))
+        (0..self.ends.len()).map(|index| self.at(index))
     }
 }

@@ -6,7 +6,7 @@ use super::line::{Event, EventKind, Kind, Note, ReportedState};
 use crate::raft::{ReplicaSet, RoleKind};
 
 /// Completes the events of one node. `sequence` has their indexes, in order.
-pub(super) fn complete(events: &mut [Event], sequence: &[usize], format: Format) {
+pub(super) fn infer_missing_values(events: &mut [Event], sequence: &[usize], format: Format) {
     match format {
         Format::Lines | Format::Pattern => return infer_enclosed_terms(events, sequence),
         Format::Etcd | Format::RaftRs => infer_initializations(events, sequence),
@@ -22,31 +22,35 @@ pub(super) fn complete(events: &mut [Event], sequence: &[usize], format: Format)
 /// Drops the lines in which a Kafka controller announces a leader, from the node's first Raft line on. They repeat its
 /// changes of state, but lag. `files` has the indexes of the node's events in each file.
 pub(super) fn drop_announcements(events: &[Event], files: &mut [Vec<usize>]) {
-    let is_announcement = |place: usize| events[place].what == EventKind::Note(Note::Announced);
-    let is_raft = |&&place: &&usize| events[place].now.term.is_some() && !is_announcement(place);
-    let Some(first_us) = files.iter().flatten().filter(is_raft).map(|&place| events[place].at_us).min() else { return };
+    let is_announcement = |position: usize| events[position].what == EventKind::Note(Note::Announced);
+    let is_raft = |&&position: &&usize| events[position].now.term.is_some() && !is_announcement(position);
+    let Some(first_us) = files.iter().flatten().filter(is_raft).map(|&position| events[position].at_us).min() else {
+        return;
+    };
     for file in files {
-        let has_announcements = file.iter().any(|&place| is_announcement(place));
-        let has_raft = file.iter().any(|place| is_raft(&place));
+        let has_announcements = file.iter().any(|&position| is_announcement(position));
+        let has_raft = file.iter().any(|position| is_raft(&position));
         // The pauses in a file that has only announcements are dropped with them.
-        let is_redundant = |place: usize| is_announcement(place) || has_announcements && !has_raft;
-        file.retain(|&place| events[place].at_us < first_us || !is_redundant(place));
+        let is_redundant = |position: usize| is_announcement(position) || has_announcements && !has_raft;
+        file.retain(|&position| events[position].at_us < first_us || !is_redundant(position));
     }
 }
 
 /// Gives a vote or a victory between two lines of one term that term, since terms never decrease.
 fn infer_enclosed_terms(events: &mut [Event], sequence: &[usize]) {
     let mut previous = None;
-    for (end, &place) in sequence.iter().enumerate() {
-        let Some(term) = events[place].now.term else { continue };
+    for (end, &position) in sequence.iter().enumerate() {
+        let Some(term) = events[position].now.term else { continue };
         let Some((start, _)) = previous.replace((end, term)).filter(|&(_, before)| before == term) else { continue };
         for &between in &sequence[start + 1..end] {
-            let Event { what, now, .. } = &mut events[between];
-            match what {
+            let Event { what: event_kind, now: state, .. } = &mut events[between];
+            match event_kind {
                 EventKind::Send(vote) if vote.kind == Kind::Vote && vote.is_answer => {
                     vote.term = vote.term.or(Some(term));
                 }
-                EventKind::State if now.vote.is_some() || now.role == Some(RoleKind::Leader) => now.term = Some(term),
+                EventKind::State if state.vote.is_some() || state.role == Some(RoleKind::Leader) => {
+                    state.term = Some(term)
+                }
                 _ => {}
             }
         }
@@ -71,16 +75,16 @@ fn infer_initializations(events: &mut [Event], sequence: &[usize]) {
 
 /// Gives each victory the term of its campaign. hashicorp/raft logs no term when a node enters the leader state.
 fn infer_leader_terms(events: &mut [Event], sequence: &[usize]) {
-    let mut campaign = None;
-    for &place in sequence {
-        let Event { what, now, .. } = &mut events[place];
-        match (now.role, what) {
-            (Some(RoleKind::Leader), _) => now.term = campaign.take(),
+    let mut campaign_term = None;
+    for &position in sequence {
+        let Event { what: event_kind, now: state, .. } = &mut events[position];
+        match (state.role, event_kind) {
+            (Some(RoleKind::Leader), _) => state.term = campaign_term.take(),
             (Some(RoleKind::Follower), _)
             | (_, EventKind::Start | EventKind::Note(Note::Gap | Note::Timeout { .. })) => {
-                campaign = None;
+                campaign_term = None;
             }
-            _ => campaign = now.term.or(campaign),
+            _ => campaign_term = state.term.or(campaign_term),
         }
     }
 }

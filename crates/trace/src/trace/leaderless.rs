@@ -15,9 +15,9 @@ const IDLE_US: u64 = 3_200_000;
 /// end.
 pub(super) fn idle_nodes(trace: &Trace, calls: &Calls, activities: &[Activity]) -> Vec<Hint> {
     let events = &trace.events;
-    let hint = |(node, it): (ReplicaId, &Activity)| {
-        let is_running = it.stopped.is_none_or(|stop| calls.is_teardown(events, stop));
-        let since = it.timer_reset.filter(|_| is_running && !it.is_leading)?;
+    let hint = |(node, activity): (ReplicaId, &Activity)| {
+        let is_running = activity.stopped.is_none_or(|stop| calls.is_teardown(events, stop));
+        let since = activity.timer_reset.filter(|_| is_running && !activity.is_leading)?;
         let idle_us = calls.until_end_us(events, since);
         let stall = Stall::NoElection { idle_us };
         (idle_us >= IDLE_US).then_some(Hint { node, events: [since, events.len() - 1], stall })
@@ -36,8 +36,9 @@ pub(super) fn idle_nodes(trace: &Trace, calls: &Calls, activities: &[Activity]) 
 /// For each etcd or Kafka server without a leader, the candidate that it keeps rejecting. The rejections of
 /// hashicorp/raft are counted by [`problem_reports`](super::problem_reports).
 pub(super) fn rejected_candidates(format: Format, activities: &[Activity]) -> Vec<Hint> {
-    let hint = |(node, it): (ReplicaId, &Activity)| {
-        let (candidate, lines) = it.rejected_candidate().filter(|_| matches!(format, Format::Etcd | Format::Kafka))?;
+    let hint = |(node, activity): (ReplicaId, &Activity)| {
+        let (candidate, lines) =
+            activity.rejected_candidate().filter(|_| matches!(format, Format::Etcd | Format::Kafka))?;
         Some(Hint { node, events: lines.events, stall: Stall::RejectedCandidate { candidate, count: lines.count } })
     };
     (0..).map(ReplicaId).zip(activities).filter_map(hint).collect()

@@ -201,12 +201,12 @@ pub struct ReportedState {
 }
 
 /// Serializes a set with its length first, as postcard requires.
-pub(super) fn members<S: Serializer>(set: &ReplicaSet, to: S) -> Result<S::Ok, S::Error> {
-    set.iter().collect::<Vec<_>>().serialize(to)
+pub(super) fn members<S: Serializer>(set: &ReplicaSet, serializer: S) -> Result<S::Ok, S::Error> {
+    set.iter().collect::<Vec<_>>().serialize(serializer)
 }
 
-fn optional_members<S: Serializer>(set: &Option<ReplicaSet>, to: S) -> Result<S::Ok, S::Error> {
-    set.map(|set| set.iter().collect::<Vec<_>>()).serialize(to)
+fn optional_members<S: Serializer>(set: &Option<ReplicaSet>, serializer: S) -> Result<S::Ok, S::Error> {
+    set.map(|set| set.iter().collect::<Vec<_>>()).serialize(serializer)
 }
 
 /// A statement that explains an election or the state of a node.

@@ -4,25 +4,25 @@
 //! if a cluster started over and so has several [histories].
 
 use super::authors::Authors;
-use super::calls::{Calls, Tag};
+use super::calls::{CallTag, Calls};
 use super::clock::{Clock, align};
 use super::clusters::Clusters;
-use super::draft::{Draft, Identity};
 use super::error::{Limit, ReadError};
 use super::histories::{self, History};
 use super::import::{Format, Import, Section, Trace};
 use super::line::{Event, EventKind, Note};
 use super::nodes::Nodes;
-use super::split::Part;
-use super::tester::Outcome;
+use super::parsed_line::{Identity, ParsedLine};
+use super::problem_reports::ProblemReports;
+use super::split::SectionPart;
+use super::test_outcome::TestOutcome;
 use super::timestamp::Stamp;
-use super::troubles::ProblemReports;
-use super::{infer, order, printing, rotation};
+use super::{infer, order, print_mistakes, rotation};
 use crate::raft::{REPLICAS_MAX, RoleKind};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The spacing of events without a time, in microseconds.
-const STEP_US: u64 = 20_000;
+const UNTIMED_SPACING_US: u64 = 20_000;
 
 /// The events of one cluster, in the order of their files and lines.
 struct Cluster {
@@ -32,8 +32,8 @@ struct Cluster {
     /// The times of the events, by file.
     stamps: Vec<Vec<Option<Stamp>>>,
     /// The events that belong to a call with an id.
-    tags: Vec<(u32, Tag)>,
-    test: Outcome,
+    tags: Vec<(u32, CallTag)>,
+    test: TestOutcome,
     /// Whether the [recorder](crate::trace#terms) printed all files.
     is_recorded: bool,
     /// The first line that is damaged or missing. With several files it is 0, which means anywhere.
@@ -49,47 +49,64 @@ struct Cluster {
 ///
 /// A server's file without timestamps cannot be placed among files that have them, so it is checked separately. The
 /// exception is a term that is won in both kinds of file, which may be a violation.
-pub(super) fn merge(parts: Vec<Part>, import: &mut Import, troubles: &mut ProblemReports) -> Result<(), ReadError> {
-    let is_untimed = |part: &Part| {
-        let events = || part.records().filter(|it| it.draft.is_event());
-        part.format.is_known_system() && events().next().is_some() && events().all(|it| it.draft.time.is_none())
+pub(super) fn merge(
+    parts: Vec<SectionPart>,
+    import: &mut Import,
+    problem_reports: &mut ProblemReports,
+) -> Result<(), ReadError> {
+    let is_untimed = |part: &SectionPart| {
+        let events = || part.records().filter(|record| record.parsed_line.is_event());
+        part.format.is_known_system()
+            && events().next().is_some()
+            && events().all(|record| record.parsed_line.time.is_none())
     };
     let (mut untimed, mut timed): (Vec<_>, Vec<_>) = parts.into_iter().partition(is_untimed);
-    let has_times = || timed.iter().flat_map(Part::records).any(|it| it.draft.is_event() && it.draft.time.is_some());
+    let has_times = || {
+        timed
+            .iter()
+            .flat_map(SectionPart::records)
+            .any(|record| record.parsed_line.is_event() && record.parsed_line.time.is_some())
+    };
     if !untimed.is_empty() && (!has_times() || !won_terms(&untimed).is_disjoint(&won_terms(&timed))) {
         timed.append(&mut untimed);
     }
-    [timed, untimed].into_iter().filter(|it| !it.is_empty()).try_for_each(|it| merge_parts(it, import, troubles))
+    [timed, untimed].into_iter().filter(|it| !it.is_empty()).try_for_each(|it| merge_parts(it, import, problem_reports))
 }
 
-fn won_terms(parts: &[Part]) -> BTreeSet<u32> {
-    let wins = |draft: &Draft, format| {
-        draft.role == Some(RoleKind::Leader)
-            || format == Format::Hashicorp && matches!(draft.what, EventKind::Note(Note::Tally(_)))
+fn won_terms(parts: &[SectionPart]) -> BTreeSet<u32> {
+    let wins = |parsed_line: &ParsedLine, format| {
+        parsed_line.role == Some(RoleKind::Leader)
+            || format == Format::Hashicorp && matches!(parsed_line.event_kind, EventKind::Note(Note::Tally(_)))
     };
-    let victories = parts.iter().flat_map(|part| part.records().filter(move |it| wins(&it.draft, part.format)));
-    victories.filter_map(|it| it.draft.term).collect()
+    let victories =
+        parts.iter().flat_map(|part| part.records().filter(move |record| wins(&record.parsed_line, part.format)));
+    victories.filter_map(|record| record.parsed_line.term).collect()
 }
 
 /// Attributes the lines to nodes, separates the clusters, and adds their sections to the import.
-fn merge_parts(mut parts: Vec<Part>, import: &mut Import, troubles: &mut ProblemReports) -> Result<(), ReadError> {
+fn merge_parts(
+    mut parts: Vec<SectionPart>,
+    import: &mut Import,
+    problem_reports: &mut ProblemReports,
+) -> Result<(), ReadError> {
     // Ties are broken by position, which must not depend on the order in which the files were given.
     parts.sort_by(|one, other| one.file.cmp(&other.file));
     let (format, authors) = (parts[0].format, Authors::new(&parts)?);
-    let drafts = || (0..parts.len()).flat_map(|file| authors.records(file)).map(|record| record.draft);
+    let parsed_lines = || (0..parts.len()).flat_map(|file| authors.records(file)).map(|record| record.parsed_line);
     let may_be_several = matches!(format, Format::Etcd | Format::Hashicorp);
-    let clusters = if may_be_several { Clusters::new(drafts(), &authors.servers) } else { Clusters::default() };
+    let clusters = if may_be_several { Clusters::new(parsed_lines(), &authors.servers) } else { Clusters::default() };
     if clusters.count() > usize::from(REPLICAS_MAX) {
         return Err(ReadError::TooManyNodes);
     }
     let collect = |cluster| Cluster::collect(&parts, &authors, &clusters, cluster);
     let clusters: Vec<_> = (0..clusters.count()).map(collect).collect::<Result<_, _>>()?;
     if format == Format::Hashicorp {
-        troubles.name_servers(&parts[0].title, &authors, |id| clusters.iter().find_map(|it| it.nodes.name(id)));
+        problem_reports
+            .name_servers(&parts[0].title, &authors, |id| clusters.iter().find_map(|cluster| cluster.nodes.name(id)));
     }
 
-    let unused =
-        parts.iter().map(|it| it.statements).sum::<usize>() - clusters.iter().map(|it| it.used_lines).sum::<usize>();
+    let unused = parts.iter().map(|part| part.understood_count).sum::<usize>()
+        - clusters.iter().map(|cluster| cluster.used_lines).sum::<usize>();
     import.understood = import.understood.saturating_sub(unused);
     import.has_mixed_servers |= authors.has_mixed_stream();
     let unattributed = (unused > 0).then(|| authors.unattributed()).flatten().into_iter().chain(import.unattributed);
@@ -103,15 +120,23 @@ fn merge_parts(mut parts: Vec<Part>, import: &mut Import, troubles: &mut Problem
 
 impl Cluster {
     /// Numbers the nodes of the cluster with this index, and converts their lines to events.
-    fn collect(parts: &[Part], authors: &Authors<'_>, clusters: &Clusters, number: usize) -> Result<Self, ReadError> {
-        let records = |file| authors.records(file).filter(|record| clusters.of(&record.draft.node) == number);
+    fn collect(
+        parts: &[SectionPart],
+        authors: &Authors<'_>,
+        clusters: &Clusters,
+        number: usize,
+    ) -> Result<Self, ReadError> {
+        let records =
+            |file| authors.records(file).filter(|record| clusters.cluster_of(&record.parsed_line.node) == number);
         let (files, servers) = (parts.len(), &authors.servers);
-        let nodes = match parts.iter().map(|part| part.introductions.clone()).collect::<Option<Vec<_>>>() {
-            Some(introductions) => Nodes::new(Format::Lines, introductions.into_iter().flatten(), servers)?,
-            None => Nodes::new(parts[0].format, (0..files).flat_map(records).map(|record| record.draft), servers)?,
+        let nodes = match parts.iter().map(|part| part.first_mentions.clone()).collect::<Option<Vec<_>>>() {
+            Some(first_mentions) => Nodes::new(Format::Lines, first_mentions.into_iter().flatten(), servers)?,
+            None => {
+                Nodes::new(parts[0].format, (0..files).flat_map(records).map(|record| record.parsed_line), servers)?
+            }
         };
-        let capacity =
-            parts.iter().map(|part| part.statements).sum::<usize>() / clusters.count() + files * nodes.names.len();
+        let capacity = parts.iter().map(|part| part.understood_count).sum::<usize>() / clusters.count()
+            + files * nodes.names.len();
         let titles =
             Some(parts[0].title.clone()).filter(|title| !title.is_empty()).into_iter().chain(clusters.title(number));
         let outcomes = parts.iter().map(|part| &part.test);
@@ -135,15 +160,16 @@ impl Cluster {
         let Self { nodes, events, stamps, tags, directories, quorums, used_lines, .. } = &mut cluster;
         for file in 0..files {
             for record in records(file) {
-                let (stamp, tag, may_lack_end) = (record.draft.time, record.draft.call, record.may_lack_end);
-                let directory = match &record.draft.identity {
+                let (stamp, tag, may_lack_end) =
+                    (record.parsed_line.time, record.parsed_line.call, record.may_lack_end);
+                let directory = match &record.parsed_line.identity {
                     Some(Identity::Directory(id)) => Some((events.len(), id.clone())),
                     _ => None,
                 };
-                quorums.extend(record.draft.quorum.map(|votes| (record.line, votes)));
-                *used_lines += usize::from(record.draft.is_counted());
-                let Some(event) = nodes.event(record.line, record.draft, servers) else { continue };
-                if may_lack_end && has_cut_term(&event, &events[events.len() - stamps[file].len()..]) {
+                quorums.extend(record.parsed_line.quorum.map(|votes| (record.line, votes)));
+                *used_lines += usize::from(record.parsed_line.is_counted());
+                let Some(event) = nodes.event(record.line, record.parsed_line, servers) else { continue };
+                if may_lack_end && has_truncated_term(&event, &events[events.len() - stamps[file].len()..]) {
                     *used_lines -= 1;
                     continue;
                 }
@@ -169,8 +195,8 @@ impl Cluster {
         let lengths: Vec<usize> = stamps.into_iter().map(|file| file.len()).collect();
         let mut by_node_and_file = vec![vec![Vec::new(); files]; nodes.names.len()];
         let file_of_each = lengths.into_iter().enumerate().flat_map(|(file, length)| std::iter::repeat_n(file, length));
-        for (place, (event, file)) in events.iter().zip(file_of_each).enumerate() {
-            by_node_and_file[event.node.index()][file].push(place);
+        for (position, (event, file)) in events.iter().zip(file_of_each).enumerate() {
+            by_node_and_file[event.node.index()][file].push(position);
         }
         let mut sequences = Vec::new();
         for mut files in by_node_and_file {
@@ -178,33 +204,37 @@ impl Cluster {
                 infer::drop_announcements(&events, &mut files);
             }
             let sequence = rotation::join(&mut events, files, clock, format);
-            infer::complete(&mut events, &sequence, format);
+            infer::infer_missing_values(&mut events, &sequence, format);
             sequences.push(sequence);
         }
         let histories = histories::split(&mut events, sequences, format, &directories);
-        let is_whole = histories.len() == 1;
+        let is_single_history = histories.len() == 1;
         let section = |History { restart, mut sequences, reformatted }| {
-            let (mut events, clock) =
-                if is_whole { (std::mem::take(&mut events), clock) } else { extract(&events, &mut sequences, clock) };
+            let (mut events, clock) = if is_single_history {
+                (std::mem::take(&mut events), clock)
+            } else {
+                extract_history(&events, &mut sequences, clock)
+            };
             if clock.is_none() && files > 1 {
                 sequences.iter().for_each(|sequence| use_terms_as_time(&mut events, sequence));
             }
             // Only known systems have several histories, and they have no ids.
             let mut calls = Calls::new(
                 &events,
-                if is_whole { std::mem::take(&mut tags) } else { Vec::new() },
+                if is_single_history { std::mem::take(&mut tags) } else { Vec::new() },
                 is_recorded,
                 lost_line,
             );
             calls.silence_us = test.silence_us;
             let mut moved =
                 order::interleave(&mut events, &mut calls, &sequences, format, clock.is_some_and(Clock::is_coarse));
-            calls.quorums = events.iter().filter_map(|it| Some((it.line, *quorums.get(&it.line)?))).collect();
+            calls.quorums = events.iter().filter_map(|event| Some((event.line, *quorums.get(&event.line)?))).collect();
             if clock.is_none() {
-                events.iter_mut().zip(0..).for_each(|(event, place)| event.at_us = place * STEP_US);
+                events.iter_mut().zip(0..).for_each(|(event, position)| event.at_us = position * UNTIMED_SPACING_US);
                 moved = 0;
             }
-            let misprints = if format.is_known_system() { Vec::new() } else { printing::correct(&mut events) };
+            let print_mistakes =
+                if format.is_known_system() { Vec::new() } else { print_mistakes::correct_mistakes(&mut events) };
             let trace = Trace { format, names: nodes.names.clone(), events, unread: (0, Vec::new()), moved };
             Section {
                 title: title.clone(),
@@ -216,7 +246,7 @@ impl Cluster {
                 test: test.clone(),
                 troubles: Vec::new(),
                 calls,
-                misprints,
+                misprints: print_mistakes,
             }
         };
         histories.into_iter().map(section).collect()
@@ -224,17 +254,21 @@ impl Cluster {
 }
 
 /// Copies the events of some sequences, which then refer to the copies. Their times count from the first one's second.
-fn extract(events: &[Event], sequences: &mut [Vec<usize>], clock: Option<Clock>) -> (Vec<Event>, Option<Clock>) {
-    let mut places = sequences.concat();
-    places.sort_unstable();
-    sequences.iter_mut().flatten().for_each(|place| *place = places.partition_point(|other| other < place));
-    let start_us = places.iter().map(|&place| events[place].at_us).min().unwrap_or(0) / 1_000_000 * 1_000_000;
-    let copy = |&place: &usize| Event { at_us: events[place].at_us - start_us, ..events[place].clone() };
-    (places.iter().map(copy).collect(), clock.map(|clock| clock.starting_at(start_us)))
+fn extract_history(
+    events: &[Event],
+    sequences: &mut [Vec<usize>],
+    clock: Option<Clock>,
+) -> (Vec<Event>, Option<Clock>) {
+    let mut positions = sequences.concat();
+    positions.sort_unstable();
+    sequences.iter_mut().flatten().for_each(|position| *position = positions.partition_point(|other| other < position));
+    let start_us = positions.iter().map(|&position| events[position].at_us).min().unwrap_or(0) / 1_000_000 * 1_000_000;
+    let copy = |&position: &usize| Event { at_us: events[position].at_us - start_us, ..events[position].clone() };
+    (positions.iter().map(copy).collect(), clock.map(|clock| clock.starting_at(start_us)))
 }
 
 /// Whether the term in a file's unterminated last line has fewer digits than the node's previous or next term.
-fn has_cut_term(event: &Event, earlier: &[Event]) -> bool {
+fn has_truncated_term(event: &Event, earlier: &[Event]) -> bool {
     let previous = earlier.iter().rev().filter(|it| it.node == event.node).find_map(|it| it.now.term);
     let is_cut = |(term, previous): (u32, u32)| {
         term < previous && term.checked_ilog10() < previous.saturating_add(1).checked_ilog10()
@@ -245,8 +279,8 @@ fn has_cut_term(event: &Event, earlier: &[Event]) -> bool {
 /// Sets the time of each event to its node's term. Without times, terms are the only clock that separate files share.
 fn use_terms_as_time(events: &mut [Event], sequence: &[usize]) {
     let mut term = 0;
-    for &place in sequence {
-        term = events[place].now.term.unwrap_or(term);
-        events[place].at_us = term.into();
+    for &position in sequence {
+        term = events[position].now.term.unwrap_or(term);
+        events[position].at_us = term.into();
     }
 }

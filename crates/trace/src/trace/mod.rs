@@ -40,25 +40,25 @@ mod clusters;
 mod coverage;
 mod decode;
 mod detail;
-mod draft;
+mod disjoint_sets;
 mod elections;
 mod error;
 mod evidence;
-mod expression;
 mod histories;
 mod import;
 mod infer;
-mod judge;
+mod inferred_node;
+mod lazy_regex;
 mod leaderless;
 mod line;
 mod merge;
-mod mind;
 mod nodes;
 mod numbering;
 mod order;
-mod partition;
-mod printing;
+mod parsed_line;
+mod print_mistakes;
 mod problem;
+mod problem_reports;
 mod process;
 mod read;
 mod readers;
@@ -70,10 +70,10 @@ mod schema;
 mod servers;
 mod sources;
 mod split;
-mod tester;
+mod state_checker;
+mod test_outcome;
 mod timestamp;
 mod tracker;
-mod troubles;
 mod unwrap;
 mod verdict;
 mod violation;
@@ -85,11 +85,11 @@ pub use elections::{Cause, Election, Interval, elections};
 pub use error::{FileProblem, Limit, ReadError};
 pub use evidence::evidence;
 pub use import::{Excerpts, Format, Import, Location, Restart, Section, Trace, UnreadLine};
-pub use judge::{Fault, FaultKind, judge};
+pub use inferred_node::InferredNode;
 pub use line::{Event, EventKind, Kind, Message, Note, ReportedState, wire};
-pub use mind::InferredNode;
 pub use read::{Importer, read};
 pub use replay::{MessageInFlight, Replay, RoleTransition};
+pub use state_checker::{Fault, FaultKind, judge};
 
 #[doc(hidden)]
 pub use activity::{Activity, Campaign, Contact, Reply};
@@ -100,11 +100,11 @@ pub use detail::{ActualContent, Detail, Entry};
 #[doc(hidden)]
 pub use elections::listed_elections;
 #[doc(hidden)]
-pub use printing::Misprint;
+pub use print_mistakes::PrintMistake;
 #[doc(hidden)]
 pub use problem::{Problem, ProblemReport};
 #[doc(hidden)]
-pub use tester::Ending;
+pub use test_outcome::Ending;
 #[doc(hidden)]
 pub use verdict::{Verdict, main_section};
 #[doc(hidden)]

@@ -1,10 +1,10 @@
 //! Gives each node of an imported log a [`ReplicaId`] and a display name, and converts parsed lines to events that use
 //! these ids.
 
-use super::draft::Draft;
 use super::error::ReadError;
 use super::import::Format;
 use super::line::{Event, ReportedState};
+use super::parsed_line::ParsedLine;
 use super::servers::Servers;
 use crate::raft::{REPLICAS_MAX, ReplicaId, RoleKind};
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,30 +21,31 @@ impl Nodes {
     /// vote, are left out where they would exceed [`REPLICAS_MAX`].
     pub(super) fn new(
         format: Format,
-        drafts: impl Iterator<Item = Draft>,
+        parsed_lines: impl Iterator<Item = ParsedLine>,
         servers: &Servers,
     ) -> Result<Self, ReadError> {
         let (mut members, mut observers, mut aliases) =
             (BTreeSet::new(), BTreeSet::new(), servers.node_names().collect::<BTreeMap<_, _>>());
-        for draft in drafts {
-            if let Some(alias) = draft.alias {
-                aliases.insert(draft.node, alias.name);
+        for parsed_line in parsed_lines {
+            if let Some(alias) = parsed_line.alias {
+                aliases.insert(parsed_line.node, alias.name);
                 continue;
             }
             // In these two fields, 0 means "none" unless a node 0 appears elsewhere.
-            let chosen = draft.leader.iter().chain(draft.vote.iter().flatten());
-            let peers = chosen.filter(|name| *name != "0" || format == Format::Kafka).chain(draft.peers());
-            members.extend(peers.map(|peer| servers.name(peer, draft.time).to_owned()));
-            let may_observe = matches!(draft.role, None | Some(RoleKind::Follower | RoleKind::Unattached));
-            if format == Format::Kafka && may_observe { &mut observers } else { &mut members }.insert(draft.node);
+            let leader_and_vote = parsed_line.leader.iter().chain(parsed_line.vote.iter().flatten());
+            let peers =
+                leader_and_vote.filter(|name| *name != "0" || format == Format::Kafka).chain(parsed_line.peers());
+            members.extend(peers.map(|peer| servers.name(peer, parsed_line.time).to_owned()));
+            let may_observe = matches!(parsed_line.role, None | Some(RoleKind::Follower | RoleKind::Unattached));
+            if format == Format::Kafka && may_observe { &mut observers } else { &mut members }.insert(parsed_line.node);
             if members.len() > usize::from(REPLICAS_MAX) {
                 return Err(ReadError::TooManyNodes);
             }
         }
         observers.retain(|id| !members.contains(id));
-        let room = usize::from(REPLICAS_MAX) - members.len();
-        let omitted_observers = observers.len().saturating_sub(room);
-        members.extend(observers.into_iter().take(room));
+        let free_slots = usize::from(REPLICAS_MAX) - members.len();
+        let omitted_observers = observers.len().saturating_sub(free_slots);
+        members.extend(observers.into_iter().take(free_slots));
         let name = |id: &String| match aliases.get(id) {
             // A replacement often has its predecessor's name.
             Some(alias) if aliases.values().filter(|other| *other == alias).count() > 1 => format!("{alias} ({id})"),
@@ -66,21 +67,27 @@ impl Nodes {
     }
 
     /// The event of a parsed line; `None` if it is no event, or that of an omitted observer.
-    pub(super) fn event(&self, line: u32, draft: Draft, servers: &Servers) -> Option<Event> {
-        let id = |name: &str| self.ids.get(servers.name(name, draft.time)).copied();
-        let node = *self.ids.get(&draft.node).filter(|_| draft.is_event())?;
-        let now = ReportedState {
-            role: draft.role,
-            term: draft.term,
-            vote: draft.vote.map(|vote| vote.as_deref().and_then(id)),
-            leader: draft.leader.as_deref().and_then(id),
-            commit: draft.commit,
-            last: draft.last,
-            last_term: draft.last_term,
-            log: draft.log,
-            voters: draft.voters.map(|voters| voters.iter().filter_map(|name| id(name)).collect()),
+    pub(super) fn event(&self, line: u32, parsed_line: ParsedLine, servers: &Servers) -> Option<Event> {
+        let id = |name: &str| self.ids.get(servers.name(name, parsed_line.time)).copied();
+        let node = *self.ids.get(&parsed_line.node).filter(|_| parsed_line.is_event())?;
+        let state = ReportedState {
+            role: parsed_line.role,
+            term: parsed_line.term,
+            vote: parsed_line.vote.map(|vote| vote.as_deref().and_then(id)),
+            leader: parsed_line.leader.as_deref().and_then(id),
+            commit: parsed_line.commit,
+            last: parsed_line.last,
+            last_term: parsed_line.last_term,
+            log: parsed_line.log,
+            voters: parsed_line.voters.map(|voters| voters.iter().filter_map(|name| id(name)).collect()),
         };
         // A message's own end is empty if the line did not name its node.
-        Some(Event { line, at_us: 0, node, what: draft.what.numbered(|name| id(name).unwrap_or(node)), now })
+        Some(Event {
+            line,
+            at_us: 0,
+            node,
+            what: parsed_line.event_kind.numbered(|name| id(name).unwrap_or(node)),
+            now: state,
+        })
     }
 }

@@ -11,10 +11,10 @@ use serde::{Deserialize, Serialize};
 
 /// A line that sends a request.
 #[derive(Clone, Copy)]
-pub(super) struct Request {
+pub(super) struct NumberedRequest {
     pub id: u32,
     /// The number of messages, starts and stops up to and including this one.
-    pub ordinal: u32,
+    pub event_count: u32,
     pub line: u32,
     /// Whether a node has stopped before it. Without the recorder, a killed node may use up ids without printing them.
     pub follows_stop: bool,
@@ -39,31 +39,33 @@ impl Numbering {
 
     /// Compares the increase between successive ids with both kinds of counter. Unless the recorder has printed them
     /// (`is_recorded`), the ids are treated as a counter only if most of them follow one.
-    pub(super) fn new(mut requests: impl Iterator<Item = Request>, is_recorded: bool) -> Self {
+    pub(super) fn new(mut requests: impl Iterator<Item = NumberedRequest>, is_recorded: bool) -> Self {
         let Some(first) = requests.next() else {
             return Self { missing_from: is_recorded.then_some(0), ..Self::UNKNOWN };
         };
         let (mut previous, mut first_gap, mut skips_calls) = (first, None, false);
-        let (mut line_steps, mut call_steps, mut steps) = (0, 0, 0);
+        let (mut line_counter_matches, mut call_counter_matches, mut pair_count) = (0, 0, 0);
         for request in requests {
-            let Some(step) = request.id.checked_sub(previous.id).filter(|&step| step > 0) else { return Self::UNKNOWN };
-            let counts_lines = step == request.ordinal - previous.ordinal;
+            let Some(increase) = request.id.checked_sub(previous.id).filter(|&increase| increase > 0) else {
+                return Self::UNKNOWN;
+            };
+            let counts_lines = increase == request.event_count - previous.event_count;
             first_gap = first_gap.or((!counts_lines).then_some(previous.line + 1));
-            skips_calls |= step > 1 && (is_recorded || !request.follows_stop);
-            line_steps += u64::from(counts_lines);
-            call_steps += u64::from(step == 1);
-            (previous, steps) = (request, steps + 1);
+            skips_calls |= increase > 1 && (is_recorded || !request.follows_stop);
+            line_counter_matches += u64::from(counts_lines);
+            call_counter_matches += u64::from(increase == 1);
+            (previous, pair_count) = (request, pair_count + 1);
         }
-        let starts_with_line = first.id > 1 && first.id == first.ordinal;
-        let counts_calls = call_steps > line_steps || first.id <= 1;
+        let has_all_earlier_lines = first.id > 1 && first.id == first.event_count;
+        let counts_calls = call_counter_matches > line_counter_matches || first.id <= 1;
         match first_gap {
             // The ids are not a counter.
-            _ if !is_recorded && 2 * line_steps.max(call_steps) <= steps => Self::UNKNOWN,
+            _ if !is_recorded && 2 * line_counter_matches.max(call_counter_matches) <= pair_count => Self::UNKNOWN,
             _ if counts_calls && !skips_calls => {
                 Self { first_call: Some(first.id), lacks_start: first.id > 1, ..Self::UNKNOWN }
             }
-            None if !counts_calls => Self { counts_lines: true, lacks_start: !starts_with_line, ..Self::UNKNOWN },
-            Some(_) if !counts_calls && starts_with_line => {
+            None if !counts_calls => Self { counts_lines: true, lacks_start: !has_all_earlier_lines, ..Self::UNKNOWN },
+            Some(_) if !counts_calls && has_all_earlier_lines => {
                 Self { counts_lines: true, missing_from: first_gap, ..Self::UNKNOWN }
             }
             // Lines are missing, but the ids do not show where.

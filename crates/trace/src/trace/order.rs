@@ -22,48 +22,48 @@ pub fn message_key(message: &Message) -> MessageKey {
 
 /// A node's progress within a term.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Step {
+enum TermProgress {
     Entered,
     Won,
     Transferred,
 }
 
 /// A node, a term, and how far the node has got in that term.
-type Milestone = (ReplicaId, u32, Step);
+type Milestone = (ReplicaId, u32, TermProgress);
 
 /// The milestones that an event reaches. Only role changes count, because a truncated log may first mention a term long
 /// after the node entered it.
 fn milestones(event: &Event) -> impl Iterator<Item = Milestone> {
-    let steps: &[Step] = match (&event.what, event.now.role) {
-        (EventKind::State, Some(RoleKind::Leader)) => &[Step::Entered, Step::Won],
-        (EventKind::State, Some(RoleKind::Follower | RoleKind::Candidate)) => &[Step::Entered],
-        (EventKind::Note(Note::Transfer), _) => &[Step::Transferred],
+    let steps: &[TermProgress] = match (&event.what, event.now.role) {
+        (EventKind::State, Some(RoleKind::Leader)) => &[TermProgress::Entered, TermProgress::Won],
+        (EventKind::State, Some(RoleKind::Follower | RoleKind::Candidate)) => &[TermProgress::Entered],
+        (EventKind::Note(Note::Transfer), _) => &[TermProgress::Transferred],
         _ => &[],
     };
-    steps.iter().filter_map(|&step| Some((event.node, event.now.term?, step)))
+    steps.iter().filter_map(|&progress| Some((event.node, event.now.term?, progress)))
 }
 
 /// The milestone that another node must have reached before this event. For example, a vote for a candidate follows the
 /// candidate's entry into that term.
 fn required_milestone(event: &Event) -> Option<Milestone> {
     let milestone @ (node, ..) = match &event.what {
-        EventKind::Note(Note::HigherTerm { from, term }) => (*from, *term, Step::Entered),
-        EventKind::Note(Note::TimeoutNow(from)) => (*from, event.now.term?, Step::Transferred),
+        EventKind::Note(Note::HigherTerm { from, term }) => (*from, *term, TermProgress::Entered),
+        EventKind::Note(Note::TimeoutNow(from)) => (*from, event.now.term?, TermProgress::Transferred),
         EventKind::Send(vote) if vote.kind == Kind::Vote && vote.ok == Some(true) => {
-            (vote.to, vote.term?, Step::Entered)
+            (vote.to, vote.term?, TermProgress::Entered)
         }
-        _ => (event.now.leader?, event.now.term?, Step::Won),
+        _ => (event.now.leader?, event.now.term?, TermProgress::Won),
     };
     (node != event.node).then_some(milestone)
 }
 
 /// For each event, the event on another node that must precede it.
 fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: Format) -> Vec<Option<usize>> {
-    let untagged = || sequences.iter().flatten().filter(|&&place| !calls.has_id(place));
-    let all = || untagged().map(|&place| (place, &events[place]));
+    let untagged = || sequences.iter().flatten().filter(|&&position| !calls.has_id(position));
+    let untagged_events = || untagged().map(|&position| (position, &events[position]));
     let mut sends: BTreeMap<MessageKey, Vec<usize>> = BTreeMap::new();
     let mut reached: BTreeMap<Milestone, Option<usize>> = BTreeMap::new();
-    for (_, event) in all() {
+    for (_, event) in untagged_events() {
         match &event.what {
             // Pre-votes repeat without anything that identifies the round.
             EventKind::Receive(message) if format.is_known_system() && message.kind == Kind::PreVote => {}
@@ -78,30 +78,31 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
     let mut stays_in_term = vec![false; events.len()];
     for sequence in sequences {
         let mut term = None;
-        for &place in sequence {
-            let Event { what, now, .. } = &events[place];
-            stays_in_term[place] = now.role == Some(RoleKind::Follower) && term.is_none_or(|it| Some(it) >= now.term);
-            term = now.term.or(term).filter(|_| *what != EventKind::Note(Note::Gap));
+        for &position in sequence {
+            let Event { what: event_kind, now: state, .. } = &events[position];
+            stays_in_term[position] =
+                state.role == Some(RoleKind::Follower) && term.is_none_or(|it| Some(it) >= state.term);
+            term = state.term.or(term).filter(|_| *event_kind != EventKind::Note(Note::Gap));
         }
     }
     let mut victories = BTreeMap::new();
-    for (place, event) in all().rev() {
+    for (position, event) in untagged_events().rev() {
         if let EventKind::Send(message) = &event.what {
-            sends.entry(message_key(message)).and_modify(|sends| sends.push(place));
+            sends.entry(message_key(message)).and_modify(|sends| sends.push(position));
         }
-        for milestone @ (_, term, step) in milestones(event).filter(|_| !stays_in_term[place]) {
-            victories.extend((step == Step::Won).then_some((term, place)));
-            reached.entry(milestone).and_modify(|first| *first = Some(place));
+        for milestone @ (_, term, progress) in milestones(event).filter(|_| !stays_in_term[position]) {
+            victories.extend((progress == TermProgress::Won).then_some((term, position)));
+            reached.entry(milestone).and_modify(|first| *first = Some(position));
         }
     }
-    let mut causes: Vec<_> = (0..events.len()).map(|place| calls.previous(place)).collect();
-    for (place, event) in all() {
-        causes[place] = match &event.what {
+    let mut causes: Vec<_> = (0..events.len()).map(|position| calls.previous(position)).collect();
+    for (position, event) in untagged_events() {
+        causes[position] = match &event.what {
             EventKind::Receive(message) => sends.get_mut(&message_key(message)).and_then(Vec::pop),
-            _ => required_milestone(event).and_then(|milestone @ (_, term, step)| {
+            _ => required_milestone(event).and_then(|milestone @ (_, term, progress)| {
                 // Without the leader's own line, its election still follows one of an earlier term at the same time.
-                let earlier = victories.range(..term).next_back().map(|(_, &place)| place);
-                let is_tied = |&earlier: &usize| step == Step::Won && events[earlier].at_us == event.at_us;
+                let earlier = victories.range(..term).next_back().map(|(_, &position)| position);
+                let is_tied = |&earlier: &usize| progress == TermProgress::Won && events[earlier].at_us == event.at_us;
                 reached.get(&milestone)?.or(earlier.filter(is_tied))
             }),
         };
@@ -125,24 +126,24 @@ pub(super) fn interleave(
     let tolerance_us = if is_coarse { 1_000_000 } else { 0 };
     loop {
         // If every node waits for another, the lines contradict each other, and the earliest goes first.
-        let waits = |place: usize| causes[place].is_some_and(|cause| targets[cause].is_none());
+        let waits = |position: usize| causes[position].is_some_and(|cause| targets[cause].is_none());
         let pending = queues.iter_mut().filter(|queue| !queue.is_empty());
         let next = pending.min_by_key(|queue| (waits(queue[0]), events[queue[0]].at_us, queue[0]));
-        let Some(&place) = next.and_then(|queue| queue.split_off_first()) else { break };
-        let event = &mut events[place];
-        moved += usize::from(event.at_us + tolerance_us < now_us && causes[place].is_some());
+        let Some(&position) = next.and_then(|queue| queue.split_off_first()) else { break };
+        let event = &mut events[position];
+        moved += usize::from(event.at_us + tolerance_us < now_us && causes[position].is_some());
         now_us = now_us.max(event.at_us);
         event.at_us = now_us;
-        targets[place] = Some(length);
+        targets[position] = Some(length);
         length += 1;
     }
     drop(causes);
     calls.reorder(&targets, length);
     // Permuted in place, because the events are most of an import's memory.
-    for place in 0..events.len() {
-        while let Some(target) = targets[place].filter(|&target| target != place) {
-            events.swap(place, target);
-            targets.swap(place, target);
+    for position in 0..events.len() {
+        while let Some(target) = targets[position].filter(|&target| target != position) {
+            events.swap(position, target);
+            targets.swap(position, target);
         }
     }
     events.truncate(length);

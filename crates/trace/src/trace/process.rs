@@ -5,10 +5,10 @@
 //! process ran before it restarted. Most lines of a log are unrelated, so their timestamps are only compared, and are
 //! parsed when one is needed.
 
-use super::draft::Draft;
-use super::expression::Expression;
 use super::import::Format;
+use super::lazy_regex::LazyRegex;
 use super::line::{EventKind, Note};
+use super::parsed_line::ParsedLine;
 use super::readers::Reading;
 use super::timestamp::{self, Stamp};
 use crate::raft::RoleKind;
@@ -23,7 +23,7 @@ const PROCESSES_MAX: usize = 1_000;
 
 /// A parsed line, and where it was found. The other fields are those of a [`Record`](super::split::Record).
 #[derive(Debug)]
-pub(super) struct Entry {
+pub(super) struct LocatedReading {
     pub line: u32,
     pub origin: String,
     pub may_lack_start: bool,
@@ -33,25 +33,25 @@ pub(super) struct Entry {
 
 /// A line with a timestamp in the layout of a known system's logger.
 #[derive(Clone, Debug, Default)]
-struct Timed {
+struct TimedLine {
     line: u32,
     /// Grows with the time, but has jumps between months.
     ordinal_ms: u64,
     text: String,
     /// The offset before which the timestamp is found, unless it is a field.
-    statement: usize,
+    statement_start: usize,
 }
 
-impl Timed {
+impl TimedLine {
     fn stamp(&self) -> Option<Stamp> {
-        timestamp::of_line(&self.text, self.statement)
+        timestamp::of_line(&self.text, self.statement_start)
     }
 }
 
 /// Returns `ordinal_ms` and `statement_start` for a [`TimedLine`]. Only the layouts of known loggers count, because
 /// other programs share a journal or a terminal.
 fn logger_time(line: &str) -> Option<(u64, usize)> {
-    static TIME: Expression = Expression::new(
+    static TIME: LazyRegex = LazyRegex::new(
         r#"(?x) "(?:ts|@timestamp)":"\d{4}-\d\d-\d\dT[\d:.]{8,}[^"]*"      # zap, hclog
         | \d{4}[-/]\d\d[-/]\d\d[T\x20][\d:.,]{8,}\S*\x20
           (?: [DINWEC]\x20\| | \[[A-Z]{3,5}\] | (?:INFO|WARN|ERROR)\b )     # capnslog, hclog, log4j"#,
@@ -65,13 +65,13 @@ fn logger_time(line: &str) -> Option<(u64, usize)> {
     let seconds = [(5, 0), (3, 12), (3, 31), (3, 24), (3, 60), (3, 60)]
         .into_iter()
         .fold(0, |sum, (length, base)| sum * base + number(length));
-    let statement = if found.as_str().starts_with('"') { line.find('{').unwrap_or(0) } else { found.end() };
-    Some((seconds * 1000 + number(3), statement))
+    let statement_start = if found.as_str().starts_with('"') { line.find('{').unwrap_or(0) } else { found.end() };
+    Some((seconds * 1000 + number(3), statement_start))
 }
 
 /// Whether the line is among the first that a server prints.
 fn is_banner(line: &str) -> bool {
-    static BANNER: Expression = Expression::new(concat!(
+    static BANNER: LazyRegex = LazyRegex::new(concat!(
         "starting an etcd server|etcdmain: etcd Version|restarting (?:local )?member|Vault server configuration",
         "|Starting (?:Nomad|Consul) agent|Registered .?kafka:type=kafka.Log4jController"
     ));
@@ -90,14 +90,14 @@ fn program(line: &str) -> &str {
 struct Process {
     /// The system and group of its latest Raft statement.
     system: Option<(Format, String)>,
-    last: Option<Timed>,
+    last: Option<TimedLine>,
     /// The line before the likely downtime, among those since the latest statement, and the length of the pause.
-    pause: Option<(Timed, u64)>,
+    pause: Option<(TimedLine, u64)>,
     phase: Phase,
     /// A statement that waits for the next timestamp.
-    undated: Option<Entry>,
+    undated: Option<LocatedReading>,
     /// The peers to which requests have failed since its last other statement.
-    failing: Vec<String>,
+    failing_peers: Vec<String>,
     /// Whether its last statement is Consul's "No cluster leader".
     lacks_leader: bool,
     /// Whether its statements so far would have shown that it is the leader.
@@ -105,12 +105,12 @@ struct Process {
 }
 
 /// Whether the election table can tell from this statement on if its node is the leader.
-fn shows_leadership(draft: &Draft) -> bool {
-    match draft.what {
+fn shows_leadership(parsed_line: &ParsedLine) -> bool {
+    match parsed_line.event_kind {
         EventKind::Start | EventKind::Note(Note::NewServer | Note::Timeout { .. }) => true,
         EventKind::Note(Note::QuorumLost | Note::NewerTerm(_) | Note::Transfer | Note::Transferred) => true,
         // A hashicorp/raft leader becomes a follower before its application notices.
-        _ => draft.role.is_some_and(|role| role != RoleKind::Follower || draft.leader.is_some()),
+        _ => parsed_line.role.is_some_and(|role| role != RoleKind::Follower || parsed_line.leader.is_some()),
     }
 }
 
@@ -119,20 +119,20 @@ enum Phase {
     #[default]
     Running,
     /// After a banner without a timestamp.
-    Announced,
+    AfterBanner,
     /// From the first timestamp of a start until Raft runs. Pauses in this phase are not downtime.
     Starting,
 }
 
 impl Process {
     /// Records the timestamp of any line. If the line begins a restart, emits the pause before it as the downtime.
-    fn advance(&mut self, line: u32, text: &str, origin: &str, is_start: bool, out: &mut Vec<Entry>) {
+    fn advance(&mut self, line: u32, text: &str, origin: &str, is_start: bool, ready: &mut Vec<LocatedReading>) {
         if self.phase == Phase::Running && (is_start || is_banner(text)) {
-            self.phase = Phase::Announced;
+            self.phase = Phase::AfterBanner;
         }
-        let Some((ordinal_ms, statement)) = logger_time(text) else { return };
+        let Some((ordinal_ms, statement_start)) = logger_time(text) else { return };
         if self.undated.is_some() {
-            self.date(timestamp::of_line(text, statement), out);
+            self.release_undated(timestamp::of_line(text, statement_start), ready);
         }
         if let Some(last) = self.last.as_mut().filter(|_| self.phase != Phase::Starting) {
             let longest_ms = self.pause.as_ref().map_or(0, |&(_, ms)| ms).clamp(PAUSE_MIN_MS, PAUSE_LONG_MS);
@@ -148,24 +148,24 @@ impl Process {
             }
         }
         let last = self.last.get_or_insert_default();
-        (last.line, last.ordinal_ms, last.statement) = (line, ordinal_ms, statement);
+        (last.line, last.ordinal_ms, last.statement_start) = (line, ordinal_ms, statement_start);
         text.clone_into(&mut last.text);
-        if self.phase == Phase::Announced {
+        if self.phase == Phase::AfterBanner {
             self.phase = Phase::Starting;
-            out.extend(self.pause_entry(origin));
+            ready.extend(self.take_pause(origin));
         }
     }
 
     /// Converts the recorded pause to a [`Note::Pause`] on the last line before it.
-    fn pause_entry(&mut self, origin: &str) -> Option<Entry> {
+    fn take_pause(&mut self, origin: &str) -> Option<LocatedReading> {
         let ((before, ms), (format, group)) = (self.pause.take()?, self.system.clone()?);
         let time = before.stamp()?;
         // The ordinal overstates a pause across the end of a month.
         let until_start_ms = self.last.as_ref()?.stamp()?.local_us.abs_diff(time.local_us) / 1000;
-        let draft =
-            Draft { time: Some(time), ..Draft::default() }.with_note(Note::Pause { ms: ms.min(until_start_ms) });
-        let reading = Reading { format, group, draft };
-        Some(Entry {
+        let parsed_line = ParsedLine { time: Some(time), ..ParsedLine::default() }
+            .with_note(Note::Pause { ms: ms.min(until_start_ms) });
+        let reading = Reading { format, group, parsed_line };
+        Some(LocatedReading {
             line: before.line,
             origin: origin.to_owned(),
             may_lack_start: false,
@@ -176,62 +176,70 @@ impl Process {
 
     /// Returns a [`Note::Follows`] for Consul's first successful write after "No cluster leader". Consul does not log
     /// that it has found its leader again.
-    fn recovery(&mut self, line: u32, text: &str, origin: &str) -> Option<Entry> {
-        let statement = self.lacks_leader.then(|| text.find("Synced "))??;
+    fn detect_leader_recovery(&mut self, line: u32, text: &str, origin: &str) -> Option<LocatedReading> {
+        let statement_start = self.lacks_leader.then(|| text.find("Synced "))??;
         self.lacks_leader = false;
-        let draft = Draft { time: timestamp::of_line(text, statement), ..Draft::default() }.with_note(Note::Follows);
-        let reading = Reading { format: Format::Hashicorp, group: String::new(), draft };
-        Some(Entry { line, origin: origin.to_owned(), may_lack_start: false, may_lack_end: false, reading })
+        let parsed_line = ParsedLine { time: timestamp::of_line(text, statement_start), ..ParsedLine::default() }
+            .with_note(Note::Follows);
+        let reading = Reading { format: Format::Hashicorp, group: String::new(), parsed_line };
+        Some(LocatedReading { line, origin: origin.to_owned(), may_lack_start: false, may_lack_end: false, reading })
     }
 
     /// Releases the undated statement with the later time of its neighbours; the newest line may come first.
-    fn date(&mut self, next: Option<Stamp>, out: &mut Vec<Entry>) {
-        let Some(mut entry) = self.undated.take() else { return };
-        let neighbours = self.last.as_ref().and_then(Timed::stamp).into_iter().chain(next);
-        entry.reading.draft.time = neighbours.max_by_key(|stamp| (stamp.scale, stamp.local_us));
-        out.push(entry);
+    fn release_undated(&mut self, next: Option<Stamp>, ready: &mut Vec<LocatedReading>) {
+        let Some(mut located) = self.undated.take() else { return };
+        let neighbours = self.last.as_ref().and_then(TimedLine::stamp).into_iter().chain(next);
+        located.reading.parsed_line.time = neighbours.max_by_key(|stamp| (stamp.scale, stamp.local_us));
+        ready.push(located);
     }
 
     /// Emits a statement, unless it is redundant or must wait for a timestamp.
-    fn add(&mut self, mut entry: Entry, out: &mut Vec<Entry>) {
-        let Reading { format, group, draft } = &mut entry.reading;
-        if !draft.is_event() {
-            return out.push(entry);
+    fn add(&mut self, mut located: LocatedReading, ready: &mut Vec<LocatedReading>) {
+        let Reading { format, group, parsed_line } = &mut located.reading;
+        if !parsed_line.is_event() {
+            return ready.push(located);
         }
-        if draft.what == EventKind::Note(Note::SteppedDown) && self.shows_leadership {
-            draft.what = EventKind::State;
-            if draft.role.is_none() {
+        if parsed_line.event_kind == EventKind::Note(Note::SteppedDown) && self.shows_leadership {
+            parsed_line.event_kind = EventKind::State;
+            if parsed_line.role.is_none() {
                 return;
             }
         }
-        self.shows_leadership |= shows_leadership(draft);
+        self.shows_leadership |= shows_leadership(parsed_line);
         match &self.system {
             // An agent's last line does not say which product it is.
-            Some((Format::Hashicorp, product)) if group.is_empty() && draft.what == EventKind::Stop => {
+            Some((Format::Hashicorp, product)) if group.is_empty() && parsed_line.event_kind == EventKind::Stop => {
                 group.clone_from(product);
             }
-            _ if draft.role.is_some() => self.system = Some((*format, group.clone())),
+            _ if parsed_line.role.is_some() => self.system = Some((*format, group.clone())),
             _ => {}
         }
-        if draft.role.is_some() || draft.what == EventKind::Start {
+        if parsed_line.role.is_some() || parsed_line.event_kind == EventKind::Start {
             self.phase = Phase::Running;
         }
         self.pause = None;
-        self.lacks_leader = *format == Format::Hashicorp && draft.what == EventKind::Note(Note::NoLeader);
+        self.lacks_leader = *format == Format::Hashicorp && parsed_line.event_kind == EventKind::Note(Note::NoLeader);
         // Kafka repeats a failed connection many times per second, and etcd its health checks.
-        match &draft.what {
-            EventKind::Note(Note::RequestFailed(peer) | Note::ProbeFailed(peer)) if self.failing.contains(peer) => {
+        match &parsed_line.event_kind {
+            EventKind::Note(Note::RequestFailed(peer) | Note::ProbeFailed(peer))
+                if self.failing_peers.contains(peer) =>
+            {
                 return;
             }
-            EventKind::Note(Note::RequestFailed(peer) | Note::ProbeFailed(peer)) => self.failing.push(peer.clone()),
-            _ => self.failing.clear(),
+            EventKind::Note(Note::RequestFailed(peer) | Note::ProbeFailed(peer)) => {
+                self.failing_peers.push(peer.clone())
+            }
+            _ => self.failing_peers.clear(),
         }
-        self.date(draft.time, out);
+        self.release_undated(parsed_line.time, ready);
         // A panic is the end of its process, so the next timestamp is not its own.
-        if draft.time.is_none() && self.last.is_some() && !matches!(draft.what, EventKind::Note(Note::LogLost { .. })) {
-            self.undated = Some(entry);
+        if parsed_line.time.is_none()
+            && self.last.is_some()
+            && !matches!(parsed_line.event_kind, EventKind::Note(Note::LogLost { .. }))
+        {
+            self.undated = Some(located);
         } else {
-            out.push(entry);
+            ready.push(located);
         }
     }
 }
@@ -246,7 +254,7 @@ pub(super) struct Processes {
 
 impl Processes {
     /// False until the file has a statement of a known system.
-    pub(super) const fn is_following(&self) -> bool {
+    pub(super) const fn has_any(&self) -> bool {
         self.count > 0
     }
 
@@ -254,34 +262,34 @@ impl Processes {
         self.by_origin.get_mut(origin)?.get_mut(program(text))
     }
 
-    pub(super) fn add_unrelated(&mut self, line: u32, text: &str, origin: &str, out: &mut Vec<Entry>) {
+    pub(super) fn add_unrelated(&mut self, line: u32, text: &str, origin: &str, ready: &mut Vec<LocatedReading>) {
         if let Some(process) = self.get(origin, text) {
-            process.advance(line, text, origin, false, out);
-            out.extend(process.recovery(line, text, origin));
+            process.advance(line, text, origin, false, ready);
+            ready.extend(process.detect_leader_recovery(line, text, origin));
         }
     }
 
-    pub(super) fn add(&mut self, entry: Entry, text: &str, out: &mut Vec<Entry>) {
-        let is_known_system = entry.reading.format.is_known_system();
-        if is_known_system && self.count < PROCESSES_MAX && self.get(&entry.origin, text).is_none() {
+    pub(super) fn add(&mut self, located: LocatedReading, text: &str, ready: &mut Vec<LocatedReading>) {
+        let is_known_system = located.reading.format.is_known_system();
+        if is_known_system && self.count < PROCESSES_MAX && self.get(&located.origin, text).is_none() {
             self.by_origin
-                .entry(entry.origin.clone())
+                .entry(located.origin.clone())
                 .or_default()
                 .insert(program(text).to_owned(), Process::default());
             self.count += 1;
         }
-        let process = if is_known_system { self.get(&entry.origin, text) } else { None };
-        let Some(process) = process else { return out.push(entry) };
+        let process = if is_known_system { self.get(&located.origin, text) } else { None };
+        let Some(process) = process else { return ready.push(located) };
         let is_start = matches!(
-            entry.reading.draft.what,
+            located.reading.parsed_line.event_kind,
             EventKind::Start | EventKind::Note(Note::NewServer | Note::ForcedNewCluster)
         );
-        process.advance(entry.line, text, &entry.origin, is_start, out);
-        process.add(entry, out);
+        process.advance(located.line, text, &located.origin, is_start, ready);
+        process.add(located, ready);
     }
 
-    pub(super) fn finish(&mut self, out: &mut Vec<Entry>) {
+    pub(super) fn finish(&mut self, ready: &mut Vec<LocatedReading>) {
         let processes = std::mem::take(self).by_origin.into_values().flat_map(BTreeMap::into_values);
-        processes.for_each(|mut process| process.date(None, out));
+        processes.for_each(|mut process| process.release_undated(None, ready));
     }
 }

@@ -5,11 +5,11 @@ use super::decode::{Line, Lines};
 use super::error::{FileProblem, Limit, ReadError};
 use super::import::{Excerpts, Format, Import, Trace, UnreadLine};
 use super::merge::merge;
-use super::process::{Entry, Processes};
+use super::problem_reports::ProblemReports;
+use super::process::{LocatedReading, Processes};
 use super::readers::{Readers, Reading, recorded};
 use super::split::{Record, Splitter};
-use super::tester::{EmptyRun, Ending, shortened};
-use super::troubles::ProblemReports;
+use super::test_outcome::{EmptyRun, Ending, shortened};
 use super::unwrap::{Unwrapped, Unwrapper, origin};
 use super::verdict::{Verdict, main_section};
 use std::io::Read;
@@ -35,18 +35,18 @@ pub struct Importer {
     readers: Readers,
     processes: Processes,
     /// The entries that `processes` has released to the splitter.
-    ready: Vec<Entry>,
+    ready: Vec<LocatedReading>,
     splitter: Splitter,
-    troubles: ProblemReports,
-    before_run: Counts,
+    problem_reports: ProblemReports,
+    counts_before_run: Counts,
     /// The lines of the current run that may be the recorder's and precede its first call.
     preamble: Vec<(u32, String)>,
     has_patterns: bool,
     import: Import,
     line: u32,
     bytes: usize,
-    events: usize,
-    unrelated: usize,
+    event_count: usize,
+    unrelated_count: usize,
     /// If set, receives the text of the lines.
     pub excerpts: Option<Excerpts>,
 }
@@ -62,15 +62,15 @@ impl Importer {
             processes: Processes::default(),
             ready: Vec::new(),
             splitter: Splitter::new(patterns.trim().is_empty()),
-            troubles: ProblemReports::default(),
-            before_run: Counts::default(),
+            problem_reports: ProblemReports::default(),
+            counts_before_run: Counts::default(),
             preamble: Vec::new(),
             has_patterns: !patterns.trim().is_empty(),
             import: Import::default(),
             line: 0,
             bytes: 0,
-            events: 0,
-            unrelated: 0,
+            event_count: 0,
+            unrelated_count: 0,
             excerpts: None,
         })
     }
@@ -119,19 +119,20 @@ impl Importer {
 
     /// Adds the entries of a log search tool's export. Each counts as a line, so that it can be cited.
     fn add_batch(&mut self, start: u32, entries: Vec<String>) -> Result<(), FileProblem> {
-        for (entry, number) in entries.into_iter().zip(start..) {
-            self.line = self.line.max(number);
-            self.add_line(number, &Line { text: entry.into(), is_terminated: true }, false)?;
+        for (entry, line_number) in entries.into_iter().zip(start..) {
+            self.line = self.line.max(line_number);
+            self.add_line(line_number, &Line { text: entry.into(), is_terminated: true }, false)?;
         }
         Ok(())
     }
 
     /// Passes the readings in `ready` to the splitter, which assigns them to test runs and Raft groups.
     fn split_ready(&mut self) -> Result<(), FileProblem> {
-        self.events += self.ready.len();
-        Limit::Events.check(self.events)?;
-        for Entry { line, origin, may_lack_start, may_lack_end, reading } in self.ready.drain(..) {
-            let record = Record { line, origin: &origin, may_lack_start, may_lack_end, draft: reading.draft };
+        self.event_count += self.ready.len();
+        Limit::Events.check(self.event_count)?;
+        for LocatedReading { line, origin, may_lack_start, may_lack_end, reading } in self.ready.drain(..) {
+            let record =
+                Record { line, origin: &origin, may_lack_start, may_lack_end, parsed_line: reading.parsed_line };
             self.splitter.add(reading.format, reading.group, &record)?;
         }
         Ok(())
@@ -139,27 +140,28 @@ impl Importer {
 
     fn start_run(&mut self) {
         let Import { understood, rejected, ref unread, .. } = self.import;
-        self.before_run = Counts { understood, rejected, unread: unread.len() };
+        self.counts_before_run = Counts { understood, rejected, unread: unread.len() };
         self.preamble.clear();
     }
 
     /// Parses the events in a line. Once the recorder's first call appears in a test run, only its lines count, and the
     /// tested program's own output is ignored.
-    fn read(&mut self, number: u32, text: &str) -> Result<Vec<Reading>, String> {
+    fn read(&mut self, line_number: u32, text: &str) -> Result<Vec<Reading>, String> {
         let readings = self.readers.read(text);
         let first = readings.iter().flatten().next();
-        let is_call = first.is_some_and(|it| it.draft.call.is_some());
+        let is_call = first.is_some_and(|reading| reading.parsed_line.call.is_some());
         if !self.splitter.is_recording() {
-            let has_layout =
-                first.is_some_and(|it| it.format == Format::Lines) && !self.has_patterns && recorded::has_layout(text);
+            let has_layout = first.is_some_and(|reading| reading.format == Format::Lines)
+                && !self.has_patterns
+                && recorded::has_layout(text);
             let is_fragment = || first.is_none() && self.splitter.is_in_test() && recorded::is_fragment(text);
             if has_layout && is_call && recorded::has_message_layout(text) && self.preamble.len() < PREAMBLE_MAX {
                 self.start_recording();
             } else if (has_layout || is_fragment()) && self.preamble.len() < PREAMBLE_MAX {
-                self.preamble.push((number, text.to_owned()));
+                self.preamble.push((line_number, text.to_owned()));
             }
             if readings.is_err() {
-                self.splitter.record_lost_line(number);
+                self.splitter.record_lost_line(line_number);
             }
             return readings;
         }
@@ -168,7 +170,7 @@ impl Importer {
         }
         // A program's own messages have no ids, and may have any fields.
         if first.is_none() && recorded::is_fragment(text) {
-            self.splitter.record_lost_line(number);
+            self.splitter.record_lost_line(line_number);
             return readings;
         }
         Ok(Vec::new())
@@ -176,17 +178,22 @@ impl Importer {
 
     /// Reads the current run again, without the program's own lines.
     fn start_recording(&mut self) {
-        let Counts { understood, rejected, unread } = self.before_run;
+        let Counts { understood, rejected, unread } = self.counts_before_run;
         (self.import.understood, self.import.rejected) = (understood, rejected);
         self.import.unread[unread..].iter_mut().for_each(|line| line.why.clear());
         self.processes = Processes::default();
         self.splitter.start_recording();
         for (line, text) in std::mem::take(&mut self.preamble) {
-            let entry =
-                |reading| Entry { line, origin: String::new(), may_lack_start: false, may_lack_end: false, reading };
+            let locate = |reading| LocatedReading {
+                line,
+                origin: String::new(),
+                may_lack_start: false,
+                may_lack_end: false,
+                reading,
+            };
             match self.readers.read(&text) {
                 Ok(readings) if !readings.is_empty() => {
-                    self.ready.extend(readings.into_iter().map(entry));
+                    self.ready.extend(readings.into_iter().map(locate));
                     self.import.understood += 1;
                 }
                 _ => self.splitter.record_lost_line(line),
@@ -196,21 +203,21 @@ impl Importer {
 
     /// Handles a line without events. It is invalid for the reason `why`, or else unrelated to Raft; it may then be a
     /// test's header or a diagnostic from the recorder.
-    fn add_unread(&mut self, number: u32, text: &str, why: Option<String>) {
-        let count = if why.is_none() { &mut self.unrelated } else { &mut self.import.rejected };
+    fn add_unread(&mut self, line_number: u32, text: &str, why: Option<String>) {
+        let count = if why.is_none() { &mut self.unrelated_count } else { &mut self.import.rejected };
         *count += 1;
         if *count <= UNREAD_MAX {
-            self.import.unread.push(UnreadLine { line: number, why: why.unwrap_or_default() });
+            self.import.unread.push(UnreadLine { line: line_number, why: why.unwrap_or_default() });
         }
         if self.splitter.read_other(text) {
             self.start_run();
         }
         let Some(note) = text.trim_start().strip_prefix("raftwerk recorder: ") else { return };
         if let Some(reason) = note.strip_prefix("the rest of this run is not recorded: ") {
-            return self.splitter.halt(number, reason);
+            return self.splitter.halt(line_number, reason);
         }
         if note.starts_with("recording ends") {
-            self.splitter.halt(number, note);
+            self.splitter.halt(line_number, note);
         }
         let (notes, note) = (&mut self.import.recorder_notes, shortened(note));
         if notes.len() < NOTES_MAX && !notes.contains(&note) {
@@ -218,29 +225,30 @@ impl Importer {
         }
     }
 
-    fn add_line(&mut self, number: u32, line: &Line<'_>, is_first: bool) -> Result<(), FileProblem> {
+    fn add_line(&mut self, line_number: u32, line: &Line<'_>, is_first: bool) -> Result<(), FileProblem> {
         if line.text.trim_start().is_empty() {
             return Ok(());
         }
         self.import.lines += 1;
         let text = &*line.text;
-        let readings = self.read(number, text);
+        let readings = self.read(line_number, text);
         let is_trace_line = readings.iter().flatten().any(|reading| reading.format == Format::Lines);
         let file = self.import.files.last().map_or("", |(name, _)| name);
-        let is_trouble = !is_trace_line && !self.splitter.is_recording() && self.troubles.read(file, number, text);
+        let is_problem =
+            !is_trace_line && !self.splitter.is_recording() && self.problem_reports.read(file, line_number, text);
         if let Some(excerpts) = &mut self.excerpts {
-            excerpts.add(number, text, is_trouble || readings.as_ref().is_ok_and(|readings| !readings.is_empty()));
+            excerpts.add(line_number, text, is_problem || readings.as_ref().is_ok_and(|readings| !readings.is_empty()));
         }
         let readings = match readings {
             Ok(readings) if !readings.is_empty() => readings,
             unread => {
-                if is_trouble {
+                if is_problem {
                     self.import.understood += 1;
                 } else {
-                    self.add_unread(number, text, unread.err());
+                    self.add_unread(line_number, text, unread.err());
                 }
-                if self.processes.is_following() {
-                    self.processes.add_unrelated(number, text, origin(text), &mut self.ready);
+                if self.processes.has_any() {
+                    self.processes.add_unrelated(line_number, text, origin(text), &mut self.ready);
                 }
                 return self.split_ready();
             }
@@ -249,17 +257,17 @@ impl Importer {
             self.import.between_tests += 1;
             return Ok(());
         }
-        self.import.understood += usize::from(readings.iter().any(|reading| reading.draft.is_counted()));
+        self.import.understood += usize::from(readings.iter().any(|reading| reading.parsed_line.is_counted()));
         for reading in readings {
             let is_known_system = reading.format.is_known_system();
-            let entry = Entry {
-                line: number,
+            let located = LocatedReading {
+                line: line_number,
                 origin: if is_known_system { origin(text).to_owned() } else { String::new() },
-                may_lack_start: is_first && is_known_system && text.starts_with(&reading.draft.node),
-                may_lack_end: !line.is_terminated && text.ends_with(|letter: char| letter.is_ascii_digit()),
+                may_lack_start: is_first && is_known_system && text.starts_with(&reading.parsed_line.node),
+                may_lack_end: !line.is_terminated && text.ends_with(|character: char| character.is_ascii_digit()),
                 reading,
             };
-            self.processes.add(entry, text, &mut self.ready);
+            self.processes.add(located, text, &mut self.ready);
         }
         self.split_ready()
     }
@@ -280,14 +288,14 @@ impl Importer {
         import.empty_failures = std::mem::take(&mut self.splitter.empty_failures);
         import.understood = import.understood.saturating_sub(self.splitter.late_lines);
         import.between_tests += self.splitter.late_lines;
-        self.troubles.use_addresses();
+        self.problem_reports.use_addresses();
         for parts in self.splitter.finish() {
-            merge(parts, &mut import, &mut self.troubles)?;
+            merge(parts, &mut import, &mut self.problem_reports)?;
         }
-        for parts in self.troubles.missing_sections(&import)? {
-            merge(parts, &mut import, &mut self.troubles)?;
+        for parts in self.problem_reports.missing_sections(&import)? {
+            merge(parts, &mut import, &mut self.problem_reports)?;
         }
-        self.troubles.finish(&mut import);
+        self.problem_reports.finish(&mut import);
         if !import.sections.is_empty() {
             return Ok(import);
         }
@@ -319,8 +327,10 @@ fn no_calls_reason(import: &Import) -> String {
     let name = if title.is_empty() { "a test" } else { title };
     let advice = test.halt.as_ref().map_or(advice, |reason| format!("the recorder stopped: {reason}"));
     match &test.failure {
-        Some(it) if it.ending == Ending::Build => format!("the build failed ({}), so no call was recorded", it.message),
-        Some(it) => format!("{name} failed ({}), and no call was recorded; {advice}", it.message),
+        Some(failure) if failure.ending == Ending::Build => {
+            format!("the build failed ({}), so no call was recorded", failure.message)
+        }
+        Some(failure) => format!("{name} failed ({}), and no call was recorded; {advice}", failure.message),
         None => format!("{name} failed, and no call was recorded; {advice}"),
     }
 }

@@ -3,10 +3,10 @@
 use super::calls::Calls;
 use super::elections::{Election, listed_elections};
 use super::import::Trace;
-use super::judge::{FAULTS_MAX, Fault, judge};
+use super::inferred_node::InferredNode;
 use super::line::{Event, EventKind, Kind, Message, Note};
-use super::mind::InferredNode;
 use super::order::message_key;
+use super::state_checker::{FAULTS_MAX, Fault, judge};
 use super::tracker::Tracker;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -59,15 +59,15 @@ pub struct Replay {
     own_events: Vec<Vec<usize>>,
     log_end_events: Vec<Vec<usize>>,
     /// For each node, the position from which it is part of the cluster.
-    joins: Vec<usize>,
+    join_positions: Vec<usize>,
     shows_replication: bool,
     /// The events at which a leader's set of voters changes.
-    changes: Vec<usize>,
+    voter_changes: Vec<usize>,
     /// Whether each event is notable: a role, term, commit index or set of voters changes, a node votes or violates a
     /// rule, or the election table refers to the event.
-    moments: Vec<bool>,
+    notable: Vec<bool>,
     calls: Calls,
-    kept: Vec<Tracker>,
+    checkpoints: Vec<Tracker>,
     tracker: Tracker,
     position: usize,
 }
@@ -85,59 +85,71 @@ impl Replay {
     #[doc(hidden)]
     pub fn checked(trace: Trace, calls: Calls, faults: Vec<Fault>) -> Self {
         let mut tracker = Tracker::new(&trace, &calls);
-        let (mut turns, mut changes) = (Vec::new(), Vec::new());
-        let (mut moments, mut kept) = (Vec::new(), Vec::new());
+        let (mut transitions, mut voter_changes) = (Vec::new(), Vec::new());
+        let (mut notable, mut checkpoints) = (Vec::new(), Vec::new());
         let mut own_events = vec![Vec::new(); trace.names.len()];
         let mut log_end_events = own_events.clone();
-        for (place, event) in trace.events.iter().enumerate() {
-            own_events[event.node.index()].push(place);
-            log_end_events[event.node.index()].extend(event.now.last.map(|_| place));
-            if place % CHECKPOINT_INTERVAL == 0 {
-                kept.push(tracker.checkpoint());
+        for (index, event) in trace.events.iter().enumerate() {
+            own_events[event.node.index()].push(index);
+            log_end_events[event.node.index()].extend(event.now.last.map(|_| index));
+            if index % CHECKPOINT_INTERVAL == 0 {
+                checkpoints.push(tracker.checkpoint());
             }
-            let shown =
-                |mind: &InferredNode| (mind.role.filter(|_| !mind.is_down), mind.term.unwrap_or(0), mind.commit);
-            let voters = |mind: &InferredNode| mind.voters.filter(|_| mind.role == Some(RoleKind::Leader));
-            let mind = &tracker.minds()[event.node.index()];
-            let (before @ (old_role, old_term, _), voted) = (shown(mind), voters(mind));
-            tracker.advance(&trace.events, &calls, place);
-            let mind = &tracker.minds()[event.node.index()];
-            let after @ (role, term, _) = shown(mind);
-            let has_changed = voted.zip(voters(mind)).is_some_and(|(before, after)| before != after);
-            if has_changed {
-                changes.push(place);
+            let displayed_state = |inferred_node: &InferredNode| {
+                (
+                    inferred_node.role.filter(|_| !inferred_node.is_down),
+                    inferred_node.term.unwrap_or(0),
+                    inferred_node.commit,
+                )
+            };
+            let voters = |inferred_node: &InferredNode| {
+                inferred_node.voters.filter(|_| inferred_node.role == Some(RoleKind::Leader))
+            };
+            let inferred_node = &tracker.inferred_nodes()[event.node.index()];
+            let (before @ (old_role, old_term, _), voters_before) =
+                (displayed_state(inferred_node), voters(inferred_node));
+            tracker.advance(&trace.events, &calls, index);
+            let inferred_node = &tracker.inferred_nodes()[event.node.index()];
+            let after @ (role, term, _) = displayed_state(inferred_node);
+            let have_voters_changed =
+                voters_before.zip(voters(inferred_node)).is_some_and(|(before, after)| before != after);
+            if have_voters_changed {
+                voter_changes.push(index);
             }
             if (old_role, old_term) != (role, term) {
-                turns.push(RoleTransition { event: place, node: event.node, role, term });
+                transitions.push(RoleTransition { event: index, node: event.node, role, term });
             }
-            let votes = matches!(&event.what, EventKind::Send(message) if message.is_answer && message.ok.is_some() && (message.kind == Kind::Vote || message.index.is_none()));
-            moments.push(before != after || votes || has_changed);
+            let is_vote = matches!(&event.what, EventKind::Send(message) if message.is_answer && message.ok.is_some() && (message.kind == Kind::Vote || message.index.is_none()));
+            notable.push(before != after || is_vote || have_voters_changed);
         }
-        faults.iter().for_each(|fault| moments[fault.event] = true);
+        faults.iter().for_each(|fault| notable[fault.event] = true);
         let elections = listed_elections(&trace, &calls);
-        elections.iter().flat_map(|it| it.cause_event.into_iter().chain([it.event])).for_each(|it| moments[it] = true);
+        elections
+            .iter()
+            .flat_map(|election| election.cause_event.into_iter().chain([election.event]))
+            .for_each(|it| notable[it] = true);
         let shows_replication = !trace.format.is_known_system()
             || trace
                 .events
                 .iter()
-                .any(|it| matches!(&it.what, EventKind::Send(message) if message.kind == Kind::Append));
-        let (flying, tracker) =
+                .any(|event| matches!(&event.what, EventKind::Send(message) if message.kind == Kind::Append));
+        let (messages, tracker) =
             (match_messages(&trace.events, &calls, shows_replication), Tracker::new(&trace, &calls));
-        let joins = joins(&trace, &elections);
+        let join_positions = join_positions(&trace, &elections);
         Self {
             trace,
             faults,
-            flying,
-            turns,
+            flying: messages,
+            turns: transitions,
             elections,
             own_events,
             log_end_events,
-            joins,
+            join_positions,
             shows_replication,
-            changes,
-            moments,
+            voter_changes,
+            notable,
             calls,
-            kept,
+            checkpoints,
             tracker,
             position: 0,
         }
@@ -145,16 +157,20 @@ impl Replay {
 
     /// The latest election, and the next one if its cause has already occurred.
     fn elections_around(&self) -> (Option<&Election>, Option<&Election>) {
-        let held = self.elections.partition_point(|it| it.event < self.position && it.leader.is_some());
-        let next = self.elections.get(held).filter(|it| it.cause_event.is_some_and(|cause| cause < self.position));
-        (self.elections[..held].last(), next)
+        let past_count =
+            self.elections.partition_point(|election| election.event < self.position && election.leader.is_some());
+        let next = self
+            .elections
+            .get(past_count)
+            .filter(|election| election.cause_event.is_some_and(|cause| cause < self.position));
+        (self.elections[..past_count].last(), next)
     }
 
     /// The election whose winner is leading now.
     #[must_use]
     pub fn leadership(&self) -> Option<&Election> {
         let (latest, next) = self.elections_around();
-        latest.filter(|it| next.is_none() && it.unknown_from.is_none_or(|event| event >= self.position))
+        latest.filter(|election| next.is_none() && election.unknown_from.is_none_or(|event| event >= self.position))
     }
 
     /// The election that ends the current period without a leader.
@@ -170,23 +186,24 @@ impl Replay {
     /// Whether the node has logged nothing since others lost contact with it, so that its state is unknown.
     #[must_use]
     pub fn is_silent(&self, id: ReplicaId) -> bool {
-        let mind = &self.minds()[id.index()];
-        if mind.is_down || self.leadership().is_some_and(|it| it.leader == Some(id)) {
+        let inferred_node = &self.minds()[id.index()];
+        if inferred_node.is_down || self.leadership().is_some_and(|election| election.leader == Some(id)) {
             return false;
         }
         let (latest, next) = self.elections_around();
-        let deposed = next.or(latest).map(|it| it.cause_event.unwrap_or(it.event));
-        let shares_term = latest.is_some_and(|it| it.term == mind.term && it.leader != Some(id));
-        let is_deposed = mind.role == Some(RoleKind::Leader) && !shares_term;
-        mind.is_unreachable || is_deposed && self.latest(&self.own_events[id.index()]) < deposed
+        let deposed = next.or(latest).map(|election| election.cause_event.unwrap_or(election.event));
+        let shares_term =
+            latest.is_some_and(|election| election.term == inferred_node.term && election.leader != Some(id));
+        let is_deposed = inferred_node.role == Some(RoleKind::Leader) && !shares_term;
+        inferred_node.is_unreachable || is_deposed && self.latest(&self.own_events[id.index()]) < deposed
     }
 
     /// Whether the end of the node's log is known now. Most systems log it only during elections.
     #[must_use]
     pub fn knows_log(&self, id: ReplicaId) -> bool {
         let stated = self.latest(&self.log_end_events[id.index()]);
-        let just_won = self.leadership().filter(|it| it.event + 1 == self.position);
-        let since = self.outage().or(just_won).and_then(|it| it.cause_event);
+        let just_won = self.leadership().filter(|election| election.event + 1 == self.position);
+        let since = self.outage().or(just_won).and_then(|election| election.cause_event);
         let is_current = self.leadership() == just_won && stated >= since;
         self.minds()[id.index()].last.is_some() && (self.shows_replication || is_current)
     }
@@ -199,15 +216,17 @@ impl Replay {
 
     /// Whether a line shows that the message arrived. Otherwise its arrival is only the end of an animation.
     #[must_use]
-    pub fn shows_arrival(&self, flying: &MessageInFlight) -> bool {
-        let arrival = flying.arrives.map(|event| &self.trace.events[event]);
-        arrival.is_some_and(|it| it.node == flying.message.to && it.what.peer() == Some(&flying.message.from))
+    pub fn shows_arrival(&self, in_flight: &MessageInFlight) -> bool {
+        let arrival = in_flight.arrives.map(|event| &self.trace.events[event]);
+        arrival.is_some_and(|event| {
+            event.node == in_flight.message.to && event.what.peer() == Some(&in_flight.message.from)
+        })
     }
 
     /// False for a member that is added later.
     #[must_use]
     pub fn has_joined(&self, id: ReplicaId) -> bool {
-        self.joins[id.index()] <= self.position
+        self.join_positions[id.index()] <= self.position
     }
 
     /// The number of events that have been replayed.
@@ -219,7 +238,7 @@ impl Replay {
     /// The known state of each node.
     #[must_use]
     pub fn minds(&self) -> &[InferredNode] {
-        self.tracker.minds()
+        self.tracker.inferred_nodes()
     }
 
     #[doc(hidden)]
@@ -237,7 +256,7 @@ impl Replay {
     #[must_use]
     pub fn new_voters(&self) -> Option<ReplicaSet> {
         let last = self.position.checked_sub(1)?;
-        self.changes.binary_search(&last).ok()?;
+        self.voter_changes.binary_search(&last).ok()?;
         self.minds()[self.trace.events[last].node.index()].voters
     }
 
@@ -251,11 +270,11 @@ impl Replay {
     pub fn go_to(&mut self, position: usize) {
         let position = position.min(self.trace.events.len());
         if position < self.position || position - self.position > CHECKPOINT_INTERVAL {
-            let place = (position / CHECKPOINT_INTERVAL).min(self.kept.len().saturating_sub(1));
-            (self.tracker, self.position) = (self.kept[place].clone(), place * CHECKPOINT_INTERVAL);
+            let index = (position / CHECKPOINT_INTERVAL).min(self.checkpoints.len().saturating_sub(1));
+            (self.tracker, self.position) = (self.checkpoints[index].clone(), index * CHECKPOINT_INTERVAL);
         }
         (self.position..position).for_each(|event| self.tracker.advance(&self.trace.events, &self.calls, event));
-        self.tracker.show_logs();
+        self.tracker.refresh_logs();
         self.position = position;
     }
 
@@ -263,17 +282,17 @@ impl Replay {
     #[must_use]
     pub fn moment(&self, is_next: bool) -> usize {
         if is_next {
-            let next = self.moments[self.position..].iter().position(|is_one| *is_one);
-            return next.map_or(self.moments.len(), |place| self.position + place + 1);
+            let next = self.notable[self.position..].iter().position(|is_notable| *is_notable);
+            return next.map_or(self.notable.len(), |index| self.position + index + 1);
         }
-        let before = &self.moments[..self.position.saturating_sub(1)];
-        before.iter().rposition(|is_one| *is_one).map_or(0, |place| place + 1)
+        let before = &self.notable[..self.position.saturating_sub(1)];
+        before.iter().rposition(|is_notable| *is_notable).map_or(0, |index| index + 1)
     }
 
     /// Whether the last event was notable, such as a role change, a vote, a commit or a violation.
     #[must_use]
     pub fn is_moment(&self) -> bool {
-        self.position.checked_sub(1).is_some_and(|last| self.moments[last])
+        self.position.checked_sub(1).is_some_and(|last| self.notable[last])
     }
 
     /// The position after all events up to and including `at_us`.
@@ -286,35 +305,36 @@ impl Replay {
     pub fn in_flight(&self) -> impl Iterator<Item = &MessageInFlight> {
         let here = self.position;
         // Few messages are in flight for more events than this.
-        let from = self.flying.partition_point(|it| it.sent + CHECKPOINT_INTERVAL < here);
-        let until = self.flying.partition_point(|it| it.sent < here);
-        self.flying[from..until].iter().filter(move |it| it.ends() >= here)
+        let from = self.flying.partition_point(|message| message.sent + CHECKPOINT_INTERVAL < here);
+        let until = self.flying.partition_point(|message| message.sent < here);
+        self.flying[from..until].iter().filter(move |message| message.ends() >= here)
     }
 }
 
 /// The position from which each node is shown. It is 0, unless a configuration without the node was in force at an
 /// earlier election; the node then joins when it is first mentioned.
-fn joins(trace: &Trace, elections: &[Election]) -> Vec<usize> {
-    let (mut joins, mut seen) = (vec![0; trace.names.len()], ReplicaSet::default());
+fn join_positions(trace: &Trace, elections: &[Election]) -> Vec<usize> {
+    let (mut join_positions, mut seen) = (vec![0; trace.names.len()], ReplicaSet::default());
     let mut knows_voters = false;
-    for (place, event) in trace.events.iter().enumerate() {
+    for (index, event) in trace.events.iter().enumerate() {
         let voters = event.now.voters.unwrap_or_default();
         let named: ReplicaSet =
             event.what.peer().copied().into_iter().chain(event.now.leader).chain([event.node]).collect();
-        if knows_voters && elections.first().is_some_and(|first| first.event < place) {
-            named.union(voters).without(seen).iter().for_each(|id| joins[id.index()] = place + 1);
+        if knows_voters && elections.first().is_some_and(|first| first.event < index) {
+            named.union(voters).without(seen).iter().for_each(|id| join_positions[id.index()] = index + 1);
         }
         seen = seen.union(named).union(voters);
         knows_voters |= !voters.is_empty();
     }
-    joins
+    join_positions
 }
 
 /// Each message that was sent, with its arrival. A message is lost only if its receiver logs all such arrivals.
 fn match_messages(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> Vec<MessageInFlight> {
-    let (mut flying, mut waiting): (Vec<MessageInFlight>, BTreeMap<_, VecDeque<usize>>) = (Vec::new(), BTreeMap::new());
+    let (mut messages, mut waiting): (Vec<MessageInFlight>, BTreeMap<_, VecDeque<usize>>) =
+        (Vec::new(), BTreeMap::new());
     let (mut logged, mut requests) = (BTreeSet::new(), BTreeMap::new());
-    for (place, event) in events.iter().enumerate() {
+    for (index, event) in events.iter().enumerate() {
         // A reaction to a vote request shows that it arrived.
         let reacts = matches!(
             event.what,
@@ -322,41 +342,41 @@ fn match_messages(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> V
                 | EventKind::Note(Note::HigherTerm { .. } | Note::IgnoredVote(_))
         );
         if reacts && let Some(sent) = event.what.peer().and_then(|&peer| requests.remove(&(peer, event.node))) {
-            let request: &mut MessageInFlight = &mut flying[sent];
-            request.arrives = Some(place).filter(|_| event.at_us <= events[request.sent].at_us + REACTION_US);
+            let request: &mut MessageInFlight = &mut messages[sent];
+            request.arrives = Some(index).filter(|_| event.at_us <= events[request.sent].at_us + REACTION_US);
         }
         match &event.what {
             EventKind::Send(message) => {
-                if calls.has_id(place) {
+                if calls.has_id(index) {
                     // The arrival is matched by the call's id.
                 } else if logs_all_arrivals {
-                    waiting.entry(message_key(message)).or_default().push_back(flying.len());
+                    waiting.entry(message_key(message)).or_default().push_back(messages.len());
                 } else if message.is_answer {
-                    waiting.insert(message_key(message), [flying.len()].into());
+                    waiting.insert(message_key(message), [messages.len()].into());
                 } else {
-                    requests.insert((message.from, message.to), flying.len());
+                    requests.insert((message.from, message.to), messages.len());
                 }
-                flying.push(MessageInFlight { sent: place, arrives: None, message: message.clone() });
+                messages.push(MessageInFlight { sent: index, arrives: None, message: message.clone() });
             }
             EventKind::Receive(message) => {
                 logged.insert((message.to, message.kind, message.is_answer));
-                let by_id = |sent: usize| flying.binary_search_by_key(&sent, |it| it.sent).ok();
-                let sent = match calls.previous(place) {
-                    Some(sent) => by_id(sent).filter(|&it| flying[it].message.is_answer == message.is_answer),
+                let by_id = |sent: usize| messages.binary_search_by_key(&sent, |it| it.sent).ok();
+                let sent = match calls.previous(index) {
+                    Some(sent) => by_id(sent).filter(|&it| messages[it].message.is_answer == message.is_answer),
                     None => waiting.get_mut(&message_key(message)).and_then(VecDeque::pop_front),
                 };
                 if let Some(sent) = sent {
-                    flying[sent].arrives = Some(place);
+                    messages[sent].arrives = Some(index);
                 }
             }
             EventKind::State | EventKind::Start | EventKind::Stop | EventKind::Apply(_) | EventKind::Note(_) => {}
         }
     }
-    for MessageInFlight { sent, arrives, message } in &mut flying {
+    for MessageInFlight { sent, arrives, message } in &mut messages {
         let may_be_lost = calls.is_recording() || logged.contains(&(message.to, message.kind, message.is_answer));
         if !logs_all_arrivals || !may_be_lost {
             arrives.get_or_insert((*sent + 2).min(events.len() - 1));
         }
     }
-    flying
+    messages
 }

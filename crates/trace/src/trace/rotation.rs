@@ -15,7 +15,7 @@ const DUPLICATE_WINDOW: usize = 256;
 
 /// An event with the indexes of its file and its *block*: consecutive lines in which time does not run backwards.
 #[derive(Clone, Copy)]
-struct Entry {
+struct EventInBlock {
     event: usize,
     block: usize,
     file: usize,
@@ -32,9 +32,9 @@ pub(super) fn join(
     let tick_us = if clock.is_some_and(Clock::is_coarse) { SECOND_US } else { 1 };
     let time = |event: usize| events[event].at_us / tick_us * tick_us;
     // Files and blocks are ordered by their first and last time, and then by their first and last term.
-    let rank = |stretch: &[usize]| {
-        let terms = || stretch.iter().filter_map(|&event| events[event].now.term);
-        (time(stretch[0]), time(stretch[stretch.len() - 1]), terms().next(), terms().next_back())
+    let sort_key = |positions: &[usize]| {
+        let terms = || positions.iter().filter_map(|&event| events[event].now.term);
+        (time(positions[0]), time(positions[positions.len() - 1]), terms().next(), terms().next_back())
     };
     files.retain(|file| !file.is_empty());
     // `journalctl -r` and log search tools list the newest line first.
@@ -44,26 +44,27 @@ pub(super) fn join(
             file.reverse();
         }
     }
-    files.sort_by_cached_key(|file| rank(file));
+    files.sort_by_cached_key(|file| sort_key(file));
 
-    let (mut entries, mut ranks) = (Vec::new(), Vec::new());
-    for (file, places) in files.iter().enumerate() {
-        for block in places.chunk_by(|&one, &next| time(one) <= time(next)) {
-            entries.extend(block.iter().map(|&event| Entry { event, block: ranks.len(), file }));
-            ranks.push(rank(block));
+    let (mut entries, mut block_keys) = (Vec::new(), Vec::new());
+    for (file, positions) in files.iter().enumerate() {
+        for block in positions.chunk_by(|&one, &next| time(one) <= time(next)) {
+            entries.extend(block.iter().map(|&event| EventInBlock { event, block: block_keys.len(), file }));
+            block_keys.push(sort_key(block));
         }
     }
     // Sort by time if that makes terms decrease less often, or equally often in rotated or overlapping files.
     let mut is_reordered = false;
-    if let Some(clock) = clock.filter(|_| ranks.len() > 1) {
-        let jumps = || entries.windows(2).filter(|pair| time(pair[1].event) < time(pair[0].event));
-        let restarts_clock = clock.is_elapsed() && jumps().any(|pair| events[pair[1].event].what == EventKind::Start);
+    if let Some(clock) = clock.filter(|_| block_keys.len() > 1) {
+        let backward_jumps = || entries.windows(2).filter(|pair| time(pair[1].event) < time(pair[0].event));
+        let restarts_clock =
+            clock.is_elapsed() && backward_jumps().any(|pair| events[pair[1].event].what == EventKind::Start);
         let mut sorted = entries.clone();
-        sorted.sort_by_key(|entry| (time(entry.event), ranks[entry.block], entry.block));
+        sorted.sort_by_key(|entry| (time(entry.event), block_keys[entry.block], entry.block));
         let sorted = without_duplicates(events, &sorted, tick_us);
-        let is_rotation = jumps().any(|pair| time(pair[0].event) - time(pair[1].event) > SECOND_US)
-            && sorted.chunk_by(|one, next| one.block == next.block).count() <= ranks.len();
-        let is_overlap = sorted.len() < entries.len() && ranks.len() == files.len();
+        let is_rotation = backward_jumps().any(|pair| time(pair[0].event) - time(pair[1].event) > SECOND_US)
+            && sorted.chunk_by(|one, next| one.block == next.block).count() <= block_keys.len();
+        let is_overlap = sorted.len() < entries.len() && block_keys.len() == files.len();
         let (before, after) = (count_term_decreases(events, &entries), count_term_decreases(events, &sorted));
         if !restarts_clock && (after < before || after == before && (is_rotation || is_overlap)) {
             (entries, is_reordered) = (sorted, true);
@@ -71,11 +72,11 @@ pub(super) fn join(
     }
 
     let mut sequence = Vec::with_capacity(entries.len());
-    for (place, entry) in entries.iter().enumerate() {
-        let previous = entries[place.saturating_sub(1)];
+    for (index, entry) in entries.iter().enumerate() {
+        let previous = entries[index.saturating_sub(1)];
         let Event { line, at_us, node, .. } = events[entry.event];
         if previous.file != entry.file || is_reordered && previous.block != entry.block {
-            let is_instant = |block: usize| matches!(ranks[block], (first_us, last_us, ..) if first_us == last_us);
+            let is_instant = |block: usize| matches!(block_keys[block], (first_us, last_us, ..) if first_us == last_us);
             let is_continuous = format.is_known_system()
                 && at_us.abs_diff(events[previous.event].at_us) <= CONTINUOUS_US
                 && !(is_instant(previous.block) && is_instant(entry.block));
@@ -95,14 +96,14 @@ pub(super) fn join(
     sequence
 }
 
-fn count_term_decreases(events: &[Event], entries: &[Entry]) -> usize {
+fn count_term_decreases(events: &[Event], entries: &[EventInBlock]) -> usize {
     let terms = || entries.iter().filter_map(|entry| events[entry.event].now.term);
     terms().zip(terms().skip(1)).filter(|(one, next)| next < one).count()
 }
 
 /// Drops events that another block has at the same time.
-fn without_duplicates(events: &[Event], sorted: &[Entry], tick_us: u64) -> Vec<Entry> {
-    let mut kept: Vec<Entry> = Vec::with_capacity(sorted.len());
+fn without_duplicates(events: &[Event], sorted: &[EventInBlock], tick_us: u64) -> Vec<EventInBlock> {
+    let mut kept: Vec<EventInBlock> = Vec::with_capacity(sorted.len());
     for entry in sorted {
         let event = &events[entry.event];
         let recent = kept.iter().rev().take(DUPLICATE_WINDOW).map(|other| (other.block, &events[other.event]));

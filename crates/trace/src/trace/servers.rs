@@ -3,12 +3,12 @@
 //! Such a server calls itself by its address. A pod gets a new one with each restart, possibly one that another pod had
 //! before, and Vault uses its node ID instead while it initializes.
 
-use super::draft::Identity;
+use super::disjoint_sets::DisjointSets;
 use super::import::Format;
 use super::line::EventKind;
-use super::partition::Partition;
+use super::parsed_line::Identity;
 use super::sources::Sources;
-use super::split::Part;
+use super::split::SectionPart;
 use super::timestamp::{MINUTE_US, SECOND_US, Stamp};
 use crate::raft::RoleKind;
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const UUID_LENGTH: usize = 36;
 
 /// A line in which a server names itself.
-struct Claim {
+struct AddressClaim {
     at_us: i64,
     address: String,
     is_follower: bool,
@@ -24,7 +24,7 @@ struct Claim {
     voters: Option<Vec<String>>,
 }
 
-impl Claim {
+impl AddressClaim {
     /// Whether this is the server of the previous claim from the same source, at another address.
     fn is_move(&self, previous: &Self, has_prefix: bool) -> bool {
         let port = |claim: &Self| claim.address.rsplit_once(':').map(|(_, port)| port.to_owned());
@@ -46,7 +46,7 @@ pub(super) struct Servers {
     /// For each address, its servers and the times from which they had it.
     owners: BTreeMap<String, Vec<(i64, String)>>,
     /// The address of each of Consul's node names.
-    named: BTreeMap<String, String>,
+    addresses_by_name: BTreeMap<String, String>,
     /// Whether any line gives the address of a leader.
     has_leader_addresses: bool,
 }
@@ -58,33 +58,36 @@ fn time_us(time: Option<Stamp>) -> i64 {
 impl Servers {
     /// Collects the addresses that each [source](super::sources), such as a pod or a file, claims over time. A source
     /// is one server only if all its changes of address are plausible.
-    pub(super) fn new(parts: &[Part], sources: &Sources) -> Self {
-        let (mut claims, mut ids) = (BTreeMap::<_, Vec<Claim>>::new(), BTreeMap::<String, BTreeSet<String>>::new());
-        let (mut named, mut has_leader_addresses) = (BTreeMap::new(), false);
+    pub(super) fn new(parts: &[SectionPart], sources: &Sources) -> Self {
+        let (mut claims, mut ids) =
+            (BTreeMap::<_, Vec<AddressClaim>>::new(), BTreeMap::<String, BTreeSet<String>>::new());
+        let (mut addresses_by_name, mut has_leader_addresses) = (BTreeMap::new(), false);
         for part in parts.iter().filter(|part| part.format == Format::Hashicorp) {
             let mut voters = BTreeMap::new();
             for record in part.records() {
-                let (draft, origin) = (record.draft, record.origin);
-                has_leader_addresses |= draft.role == Some(RoleKind::Leader)
-                    || draft.leader.is_some() && draft.announced_leader().is_none();
-                match draft.identity {
+                let (parsed_line, origin) = (record.parsed_line, record.origin);
+                has_leader_addresses |= parsed_line.role == Some(RoleKind::Leader)
+                    || parsed_line.leader.is_some() && parsed_line.announced_leader().is_none();
+                match parsed_line.identity {
                     Some(Identity::Addresses(pairs)) => {
                         for (id, address) in pairs {
                             ids.entry(address).or_default().insert(id);
                         }
                     }
-                    Some(Identity::Name { name, address }) => drop(named.insert(name, address)),
+                    Some(Identity::Name { name, address }) => drop(addresses_by_name.insert(name, address)),
                     _ => {}
                 }
-                if draft.what == EventKind::Start {
-                    voters.extend(draft.voters.map(|all| (origin, all)));
-                } else if !draft.node.is_empty() {
-                    claims.entry((sources.name(origin, &part.file), !origin.is_empty())).or_default().push(Claim {
-                        at_us: time_us(draft.time),
-                        address: draft.node,
-                        is_follower: draft.role == Some(RoleKind::Follower),
-                        voters: voters.remove(origin),
-                    });
+                if parsed_line.event_kind == EventKind::Start {
+                    voters.extend(parsed_line.voters.map(|all| (origin, all)));
+                } else if !parsed_line.node.is_empty() {
+                    claims.entry((sources.name(origin, &part.file), !origin.is_empty())).or_default().push(
+                        AddressClaim {
+                            at_us: time_us(parsed_line.time),
+                            address: parsed_line.node,
+                            is_follower: parsed_line.role == Some(RoleKind::Follower),
+                            voters: voters.remove(origin),
+                        },
+                    );
                 }
             }
         }
@@ -92,26 +95,36 @@ impl Servers {
             claims.sort_by_key(|claim| claim.at_us);
             claims.dedup_by(|next, first| next.address == first.address);
         }
-        claims.retain(|&(_, has_prefix), claims| claims.windows(2).all(|two| two[1].is_move(&two[0], has_prefix)));
-        Self { named, has_leader_addresses, ..Self::from_claims(&claims, &ids) }
+        claims.retain(|&(_, has_prefix), claims| claims.windows(2).all(|pair| pair[1].is_move(&pair[0], has_prefix)));
+        Self { addresses_by_name, has_leader_addresses, ..Self::from_claims(&claims, &ids) }
     }
 
     /// Groups the addresses into servers, and names each server. `claims` has the successive addresses of each source
     /// that is one server, keyed by its name and whether that is a line prefix. `ids` has the IDs of each address.
-    fn from_claims(claims: &BTreeMap<(&str, bool), Vec<Claim>>, ids: &BTreeMap<String, BTreeSet<String>>) -> Self {
+    fn from_claims(
+        claims: &BTreeMap<(&str, bool), Vec<AddressClaim>>,
+        ids: &BTreeMap<String, BTreeSet<String>>,
+    ) -> Self {
         // For each address: when it was claimed, by which source, and whether that source has had other addresses.
         let mut claimants = BTreeMap::<&str, Vec<(i64, &str, bool)>>::new();
         for (&(source, _), claims) in claims {
-            let has_moved =
-                claims.iter().map(|it| &it.address).filter(|it| it.contains(':')).collect::<BTreeSet<_>>().len() > 1;
-            claims.iter().for_each(|it| claimants.entry(&it.address).or_default().push((it.at_us, source, has_moved)));
+            let has_moved = claims
+                .iter()
+                .map(|claim| &claim.address)
+                .filter(|text| text.contains(':'))
+                .collect::<BTreeSet<_>>()
+                .len()
+                > 1;
+            claims
+                .iter()
+                .for_each(|claim| claimants.entry(&claim.address).or_default().push((claim.at_us, source, has_moved)));
         }
         let is_reused = |address: &str| {
             let Some(all @ [(_, first, _), ..]) = claimants.get(address).map(Vec::as_slice) else { return false };
             all.iter().any(|(_, source, _)| source != first) && all.iter().any(|&(.., has_moved)| has_moved)
         };
         // Sources are marked with a space, which no address or ID contains.
-        let (mut sets, key) = (Partition::default(), |source: &str| format!(" {source}"));
+        let (mut sets, key) = (DisjointSets::default(), |source: &str| format!(" {source}"));
         for (address, all) in claimants.iter().filter(|(address, _)| !is_reused(address)) {
             all.iter().for_each(|&(_, source, _)| sets.join(address, &key(source)));
         }
@@ -122,7 +135,7 @@ impl Servers {
         }
         // IDs other than UUIDs are not unique across clusters, which shows if several sources have the same one.
         let is_shared = |addresses: &Vec<&str>| {
-            addresses.iter().filter_map(|it| Some(claimants.get(it)?[0].1)).collect::<BTreeSet<_>>().len() > 1
+            addresses.iter().filter_map(|text| Some(claimants.get(text)?[0].1)).collect::<BTreeSet<_>>().len() > 1
         };
         let has_unique_ids = !by_id.values().any(is_shared);
         for (id, addresses) in by_id.into_iter().filter(|(id, _)| has_unique_ids || id.len() == UUID_LENGTH) {
@@ -138,9 +151,12 @@ impl Servers {
         let mut names = BTreeMap::new();
         for (&(source, _), claims) in claims {
             let set = sets.add(&key(source));
-            if addresses.get(&set).is_none_or(|all| all.len() > 1) || claims.iter().any(|it| is_reused(&it.address)) {
+            if addresses.get(&set).is_none_or(|all| all.len() > 1)
+                || claims.iter().any(|claim| is_reused(&claim.address))
+            {
                 let is_alone = |address: &str| claims.len() == 1 && !is_reused(address);
-                let name = claims.last().map(|it| &*it.address).filter(|it| is_alone(it) && !it.contains(':'));
+                let name =
+                    claims.last().map(|claim| &*claim.address).filter(|text| is_alone(text) && !text.contains(':'));
                 names.entry(set).or_insert(name.unwrap_or(source));
             }
         }
@@ -149,7 +165,7 @@ impl Servers {
             names.entry(set).or_insert(id.map_or(all[0], String::as_str));
         }
 
-        let name = |key: &str| Some((*names.get(&sets.set(key)?)?).to_owned());
+        let name = |key: &str| Some((*names.get(&sets.find(key)?)?).to_owned());
         let owners = |address: &str| {
             if !is_reused(address) {
                 return Some(vec![(0, name(address)?)]);
@@ -165,18 +181,18 @@ impl Servers {
 
     /// Whether a node name may be that of a leader which other lines give by its address.
     pub(super) fn is_ambiguous(&self, name: &str) -> bool {
-        self.has_leader_addresses && !self.named.contains_key(name)
+        self.has_leader_addresses && !self.addresses_by_name.contains_key(name)
     }
 
     /// Consul's node name for each server that is otherwise known by its address.
     pub(super) fn node_names(&self) -> impl Iterator<Item = (String, String)> {
-        let by_address = self.named.iter().filter(|(_, address)| self.name(address, None) == *address);
+        let by_address = self.addresses_by_name.iter().filter(|(_, address)| self.name(address, None) == *address);
         by_address.map(|(name, address)| (address.clone(), name.clone()))
     }
 
     /// The server that had an address or a node name at a time. Any other name is returned as it is.
     pub(super) fn name<'a>(&'a self, address: &'a str, time: Option<Stamp>) -> &'a str {
-        let address = self.named.get(address).map_or(address, String::as_str);
+        let address = self.addresses_by_name.get(address).map_or(address, String::as_str);
         let Some(owners) = self.owners.get(address) else { return address };
         &owners[owners.partition_point(|&(since_us, _)| since_us <= time_us(time)).saturating_sub(1)].1
     }

@@ -3,7 +3,7 @@
 //!
 //! A node that never names itself in its lines is shown under the name of its source.
 
-use super::split::Part;
+use super::split::SectionPart;
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) struct Sources {
@@ -25,7 +25,7 @@ fn words(key: &str, is_prefix: bool) -> impl DoubleEndedIterator<Item = &str> {
 }
 
 impl Sources {
-    pub(super) fn new(parts: &[Part]) -> Self {
+    pub(super) fn new(parts: &[SectionPart]) -> Self {
         let mut keys = BTreeMap::new();
         for part in parts.iter().filter(|part| part.format.is_known_system()) {
             keys.extend(part.records().map(|record| (key(record.origin, &part.file), !record.origin.is_empty())));
@@ -34,10 +34,10 @@ impl Sources {
         let sets = keys.iter().map(|(key, &is_prefix)| words(key, is_prefix).collect::<BTreeSet<_>>());
         let shared = sets.reduce(|one, other| &one & &other).unwrap_or_default();
         let name = |(&key, &is_prefix): (&&str, &bool)| {
-            let own: Vec<_> = words(key, is_prefix).filter(|word| !shared.contains(word)).collect();
+            let distinct_words: Vec<_> = words(key, is_prefix).filter(|word| !shared.contains(word)).collect();
             // stern prints the pod before the container.
-            let main = words(key, is_prefix).nth_back(usize::from(is_prefix && key.contains(' '))).unwrap_or("?");
-            (key.to_owned(), if own.is_empty() { main.to_owned() } else { own.join("/") })
+            let fallback = words(key, is_prefix).nth_back(usize::from(is_prefix && key.contains(' '))).unwrap_or("?");
+            (key.to_owned(), if distinct_words.is_empty() { fallback.to_owned() } else { distinct_words.join("/") })
         };
         Self { names: keys.iter().map(name).collect() }
     }

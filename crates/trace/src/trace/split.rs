@@ -3,12 +3,12 @@
 //! The [`Splitter`] receives the lines of each file in order, and watches for headers such as `=== RUN`. It collects
 //! the lines of each future [section](crate::trace::Section) in one [`SectionPart`] per file.
 
-use super::draft::Draft;
 use super::error::{FileProblem, Limit};
-use super::expression::Expression;
 use super::import::Format;
+use super::lazy_regex::LazyRegex;
 use super::line::EventKind;
-use super::tester::{EmptyRun, Outcome, Tester};
+use super::parsed_line::ParsedLine;
+use super::test_outcome::{EmptyRun, OutcomeReader, TestOutcome};
 use crate::raft::REPLICAS_MAX;
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,19 +22,19 @@ pub(super) struct Record<'a> {
     /// Whether the file may have been truncated within the node's name, or within the line's last number.
     pub may_lack_start: bool,
     pub may_lack_end: bool,
-    pub draft: Draft,
+    pub parsed_line: ParsedLine,
 }
 
 /// The lines of one section that are in one file.
 #[derive(Debug)]
-pub(super) struct Part {
+pub(super) struct SectionPart {
     pub file: String,
     pub title: String,
     pub format: Format,
     /// The number of earlier runs with the same title in the file.
     repetition: usize,
     is_test_output: bool,
-    pub test: Outcome,
+    pub test: TestOutcome,
     /// Whether the [recorder](crate::trace#terms) has printed it, and the first line of its run that is damaged or
     /// marks a loss.
     pub is_recorded: bool,
@@ -43,32 +43,34 @@ pub(super) struct Part {
     /// The nodes that wrote its lines.
     nodes: BTreeSet<String>,
     /// If all records are JSON lines, which name their own node: those that name any node for the first time.
-    pub introductions: Option<Vec<Draft>>,
-    named: BTreeSet<String>,
+    pub first_mentions: Option<Vec<ParsedLine>>,
+    mentioned_nodes: BTreeSet<String>,
     /// Serialized, because most fields of a record are absent: this takes about a seventh of the memory.
     records: Vec<u8>,
-    length: usize,
+    record_count: usize,
     /// The number of records that represent an understood line.
-    pub statements: usize,
+    pub understood_count: usize,
 }
 
-impl Part {
+impl SectionPart {
     /// Adds a line to `first_mentions` if it names a new node. This saves two passes over the records, which take most
     /// of the time of a long recording.
-    fn note_names(&mut self, format: Format, draft: &Draft) {
-        self.introductions.take_if(|_| format != Format::Lines || self.named.len() > usize::from(REPLICAS_MAX));
-        let Some(introductions) = &mut self.introductions else { return };
+    fn record_first_mentions(&mut self, format: Format, parsed_line: &ParsedLine) {
+        self.first_mentions
+            .take_if(|_| format != Format::Lines || self.mentioned_nodes.len() > usize::from(REPLICAS_MAX));
+        let Some(first_mentions) = &mut self.first_mentions else { return };
         // In these two fields, 0 may mean "none".
-        let chosen = draft.leader.iter().chain(draft.vote.iter().flatten()).filter(|name| *name != "0");
-        let names = draft.peers().chain([&draft.node]).chain(chosen);
-        let new: Vec<String> = names.filter(|&name| !self.named.contains(name)).cloned().collect();
-        introductions.extend((!new.is_empty()).then(|| draft.clone()));
-        self.named.extend(new);
+        let leader_and_vote =
+            parsed_line.leader.iter().chain(parsed_line.vote.iter().flatten()).filter(|name| *name != "0");
+        let names = parsed_line.peers().chain([&parsed_line.node]).chain(leader_and_vote);
+        let new: Vec<String> = names.filter(|&name| !self.mentioned_nodes.contains(name)).cloned().collect();
+        first_mentions.extend((!new.is_empty()).then(|| parsed_line.clone()));
+        self.mentioned_nodes.extend(new);
     }
 
     pub(super) fn records(&self) -> impl Iterator<Item = Record<'_>> {
         let mut rest = self.records.as_slice();
-        (0..self.length).map(move |_| {
+        (0..self.record_count).map(move |_| {
             let record;
             (record, rest) = postcard::take_from_bytes(rest).expect("the splitter wrote these records");
             record
@@ -89,33 +91,33 @@ enum Phase {
 
 /// The state of the current test run.
 #[derive(Debug, Default)]
-struct Run {
-    tester: Tester,
+struct TestRun {
+    outcome_reader: OutcomeReader,
     /// Whether the test framework's own header began it.
-    is_announced: bool,
+    has_framework_header: bool,
     is_recorded: bool,
     lost_line: Option<u32>,
     /// Whether the recorder has printed the start of a node.
     has_start: bool,
     /// Whether the same test has already used another simulated network. Each network counts as a run.
-    follows_network: bool,
+    has_earlier_network: bool,
 }
 
 #[derive(Debug, Default)]
-struct File {
-    run: Run,
+struct CurrentFile {
+    run: TestRun,
     name: String,
     phase: Phase,
     title: String,
     repetitions: BTreeMap<String, usize>,
     /// The parts of the current run, by system and group.
-    open: BTreeMap<(Option<Format>, String), usize>,
+    open_parts: BTreeMap<(Option<Format>, String), usize>,
 }
 
 #[derive(Debug)]
 pub(super) struct Splitter {
-    parts: Vec<Part>,
-    file: File,
+    parts: Vec<SectionPart>,
+    file: CurrentFile,
     /// False if there are patterns, which may add to what a built-in reader understands.
     separates_systems: bool,
     pub has_too_many_nodes: bool,
@@ -134,7 +136,7 @@ impl Splitter {
     pub(super) fn new(separates_systems: bool) -> Self {
         Self {
             parts: Vec::new(),
-            file: File::default(),
+            file: CurrentFile::default(),
             separates_systems,
             has_too_many_nodes: false,
             empty_failures: Vec::new(),
@@ -144,7 +146,7 @@ impl Splitter {
     }
 
     pub(super) fn start_file(&mut self, name: &str) {
-        self.file = File { name: name.to_owned(), ..File::default() };
+        self.file = CurrentFile { name: name.to_owned(), ..CurrentFile::default() };
     }
 
     pub(super) fn end_file(&mut self) {
@@ -153,15 +155,18 @@ impl Splitter {
 
     /// Gives the parts of the current run its outcome.
     fn close(&mut self, is_test_output: bool) {
-        let Run { tester, is_recorded, lost_line, follows_network, .. } = std::mem::take(&mut self.file.run);
+        let TestRun { outcome_reader, is_recorded, lost_line, has_earlier_network, .. } =
+            std::mem::take(&mut self.file.run);
         // Only the clock of a test's single network starts with the test.
-        let duration_us = tester.duration_us.filter(|_| is_recorded && !follows_network && self.file.open.len() == 1);
-        let (test, open) = (tester.finish(), std::mem::take(&mut self.file.open));
+        let duration_us = outcome_reader
+            .duration_us
+            .filter(|_| is_recorded && !has_earlier_network && self.file.open_parts.len() == 1);
+        let (test, open_parts) = (outcome_reader.finish(), std::mem::take(&mut self.file.open_parts));
         self.has_tests |= test.has_passed.is_some() || self.file.phase != Phase::NoHeader;
-        if open.is_empty() && test.has_passed == Some(false) && self.empty_failures.len() < EMPTY_FAILURES_MAX {
+        if open_parts.is_empty() && test.has_passed == Some(false) && self.empty_failures.len() < EMPTY_FAILURES_MAX {
             self.empty_failures.push(EmptyRun { title: self.file.title.clone(), test: test.clone() });
         }
-        for part in open.into_values() {
+        for part in open_parts.into_values() {
             let part = &mut self.parts[part];
             (part.test, part.is_recorded, part.lost_line) = (test.clone(), is_recorded, lost_line);
             part.test.silence_us = duration_us.map_or(0, |us| us.saturating_sub(part.latest_us.unsigned_abs()));
@@ -170,7 +175,7 @@ impl Splitter {
     }
 
     fn end_run(&mut self) {
-        if !self.file.open.is_empty() {
+        if !self.file.open_parts.is_empty() {
             *self.file.repetitions.entry(self.file.title.clone()).or_default() += 1;
         }
         self.close(true);
@@ -179,20 +184,22 @@ impl Splitter {
     /// Reads a line that is not about Raft. Returns whether it is a header of `go test -v`, the MIT labs' tester or
     /// GoogleTest that starts a run, or a line that ends one.
     pub(super) fn read_other(&mut self, line: &str) -> bool {
-        static HEADER: Expression = Expression::new(
+        static HEADER: LazyRegex = LazyRegex::new(
             r"^(?:[\d:./TZ -]+ )?\s*(?:(?:=== RUN|\[ RUN +\])\s+(?<run>\S+)|(?<test>Test(?: \(\w+\))?: .*)|\.\.\. Passed)",
         );
-        let File { run, phase, .. } = &mut self.file;
-        run.tester.read(line, *phase != Phase::NoHeader || run.is_recorded);
-        let Some(found) = HEADER.is_match(line).then(|| HEADER.captures(line)).flatten() else { return false };
-        let (next, title) = match (found.name("run"), found.name("test"), *phase) {
+        let CurrentFile { run, phase, .. } = &mut self.file;
+        run.outcome_reader.read(line, *phase != Phase::NoHeader || run.is_recorded);
+        let Some(captures) = HEADER.is_match(line).then(|| HEADER.captures(line)).flatten() else { return false };
+        let (next, title) = match (captures.name("run"), captures.name("test"), *phase) {
             (Some(title), ..) => (Phase::Setup, Some(title)),
             (_, Some(_), Phase::Setup) => (Phase::Running, None),
             // The tested program may print a line that looks like the lab's header.
-            (_, Some(_), Phase::Running) if (run.is_announced || run.is_recorded) && !run.tester.has_result() => {
+            (_, Some(_), Phase::Running)
+                if (run.has_framework_header || run.is_recorded) && !run.outcome_reader.has_result() =>
+            {
                 return false;
             }
-            (_, Some(_), _) if run.is_announced && !line.trim_end().ends_with("...") => return false,
+            (_, Some(_), _) if run.has_framework_header && !line.trim_end().ends_with("...") => return false,
             (_, Some(title), _) => (Phase::Running, Some(title)),
             _ => (Phase::Passed, None),
         };
@@ -201,9 +208,9 @@ impl Splitter {
         let is_boundary = title.is_some() || next == Phase::NoHeader;
         if is_boundary {
             self.end_run();
-            self.file.run.is_announced = next == Phase::Setup;
+            self.file.run.has_framework_header = next == Phase::Setup;
             self.file.title =
-                title.map_or("", |it| it.as_str().trim_end_matches([' ', '.'])).chars().take(200).collect();
+                title.map_or("", |found| found.as_str().trim_end_matches([' ', '.'])).chars().take(200).collect();
         }
         self.file.phase = next;
         is_boundary
@@ -224,17 +231,17 @@ impl Splitter {
     }
 
     fn drop_open_parts(&mut self) {
-        for part in std::mem::take(&mut self.file.open).into_values() {
-            (self.parts[part].length, self.parts[part].records) = (0, Vec::new());
+        for part in std::mem::take(&mut self.file.open_parts).into_values() {
+            (self.parts[part].record_count, self.parts[part].records) = (0, Vec::new());
         }
     }
 
     /// Drops the lines before a test's first start if they have later times: the previous test's network printed them.
     fn drop_late_lines(&mut self, start_us: Option<i64>) {
-        let parts = || self.file.open.values().map(|&part| &self.parts[part]);
-        let lines: usize = parts().map(|part| part.statements).sum();
+        let parts = || self.file.open_parts.values().map(|&part| &self.parts[part]);
+        let lines: usize = parts().map(|part| part.understood_count).sum();
         let is_late = start_us.is_some_and(|us| parts().all(|part| part.latest_us > us));
-        if is_late && lines <= LATE_LINES_MAX && self.is_in_test() && !self.file.run.tester.has_result() {
+        if is_late && lines <= LATE_LINES_MAX && self.is_in_test() && !self.file.run.outcome_reader.has_result() {
             self.late_lines += lines;
             self.drop_open_parts();
         }
@@ -248,7 +255,7 @@ impl Splitter {
     /// Notes that the recorder leaves out the rest of the current run.
     pub(super) fn halt(&mut self, line: u32, reason: &str) {
         self.record_lost_line(line);
-        self.file.run.tester.halt(reason);
+        self.file.run.outcome_reader.halt(reason);
     }
 
     pub(super) fn is_between_tests(&self) -> bool {
@@ -258,48 +265,55 @@ impl Splitter {
     /// Appends a record to the part for its run, system and group, which is created if necessary.
     pub(super) fn add(&mut self, format: Format, group: String, record: &Record<'_>) -> Result<(), FileProblem> {
         let key = (self.separates_systems.then_some(format), group);
-        let at_us = record.draft.time.map(|time| time.local_us);
-        if self.is_recording() && record.draft.what == EventKind::Start && !self.file.run.has_start {
+        let at_us = record.parsed_line.time.map(|time| time.local_us);
+        if self.is_recording() && record.parsed_line.event_kind == EventKind::Start && !self.file.run.has_start {
             self.file.run.has_start = true;
             self.drop_late_lines(at_us);
         }
-        let mut known = self.file.open.get(&key).copied();
+        let mut open_part = self.file.open_parts.get(&key).copied();
         // The recorder's clock starts again with each network, whether or not a header says so.
-        let may_restart = record.draft.what == EventKind::Start || self.file.phase != Phase::NoHeader;
-        if self.is_recording() && may_restart && known.zip(at_us).is_some_and(|(it, us)| us < self.parts[it].latest_us)
+        let may_restart = record.parsed_line.event_kind == EventKind::Start || self.file.phase != Phase::NoHeader;
+        if self.is_recording()
+            && may_restart
+            && open_part.zip(at_us).is_some_and(|(it, us)| us < self.parts[it].latest_us)
         {
-            let is_announced = self.file.run.is_announced;
+            let has_framework_header = self.file.run.has_framework_header;
             self.end_run();
-            self.file.run =
-                Run { is_announced, is_recorded: true, has_start: true, follows_network: true, ..Run::default() };
-            known = None;
+            self.file.run = TestRun {
+                has_framework_header,
+                is_recorded: true,
+                has_start: true,
+                has_earlier_network: true,
+                ..TestRun::default()
+            };
+            open_part = None;
         }
         let file = &mut self.file;
-        let place = known.unwrap_or_else(|| {
-            *file.open.entry(key).or_insert_with_key(|(_, group)| {
+        let index = open_part.unwrap_or_else(|| {
+            *file.open_parts.entry(key).or_insert_with_key(|(_, group)| {
                 let separator = if file.title.is_empty() || group.is_empty() { "" } else { ", " };
-                self.parts.push(Part {
+                self.parts.push(SectionPart {
                     file: file.name.clone(),
                     title: format!("{}{separator}{group}", file.title),
                     format,
                     repetition: file.repetitions.get(&file.title).copied().unwrap_or(0),
                     is_test_output: file.phase != Phase::NoHeader,
-                    test: Outcome::default(),
+                    test: TestOutcome::default(),
                     is_recorded: false,
                     lost_line: None,
                     latest_us: i64::MIN,
                     nodes: BTreeSet::new(),
-                    introductions: Some(Vec::new()),
-                    named: BTreeSet::new(),
+                    first_mentions: Some(Vec::new()),
+                    mentioned_nodes: BTreeSet::new(),
                     records: Vec::new(),
-                    length: 0,
-                    statements: 0,
+                    record_count: 0,
+                    understood_count: 0,
                 });
                 self.parts.len() - 1
             })
         });
-        self.parts[place].latest_us = at_us.unwrap_or(self.parts[place].latest_us);
-        let (part, node) = (&mut self.parts[place], &record.draft.node);
+        self.parts[index].latest_us = at_us.unwrap_or(self.parts[index].latest_us);
+        let (part, node) = (&mut self.parts[index], &record.parsed_line.node);
         if !node.is_empty() && !part.nodes.contains(node) {
             part.nodes.insert(node.clone());
             // Kafka's brokers are observers, which can be left out, and a hashicorp/raft server may have many
@@ -307,26 +321,27 @@ impl Splitter {
             self.has_too_many_nodes |=
                 !matches!(format, Format::Kafka | Format::Hashicorp) && part.nodes.len() > usize::from(REPLICAS_MAX);
         }
-        part.note_names(format, &record.draft);
+        part.record_first_mentions(format, &record.parsed_line);
         part.records = postcard::to_extend(record, std::mem::take(&mut part.records)).expect("records are plain data");
-        part.length += 1;
-        part.statements += usize::from(record.draft.is_counted());
+        part.record_count += 1;
+        part.understood_count += usize::from(record.parsed_line.is_counted());
         Limit::Sections.check(self.parts.len())
     }
 
     /// The parts of each section.
-    pub(super) fn finish(self) -> Vec<Vec<Part>> {
-        let (mut sections, mut places) = (Vec::<Vec<Part>>::new(), BTreeMap::new());
-        for mut part in self.parts.into_iter().filter(|part| part.length > 0) {
+    pub(super) fn finish(self) -> Vec<Vec<SectionPart>> {
+        let (mut sections, mut indexes) = (Vec::<Vec<SectionPart>>::new(), BTreeMap::new());
+        for mut part in self.parts.into_iter().filter(|part| part.record_count > 0) {
             part.records.shrink_to_fit();
             let key = (part.title.clone(), part.repetition, self.separates_systems.then_some(part.format));
             // Two test outputs with lines of the same node are two executions, not one rotated log.
-            let conflicts =
-                |other: &Part| (part.is_test_output || other.is_test_output) && !part.nodes.is_disjoint(&other.nodes);
-            match places.get(&key).map(|&place: &usize| &mut sections[place]) {
+            let conflicts = |other: &SectionPart| {
+                (part.is_test_output || other.is_test_output) && !part.nodes.is_disjoint(&other.nodes)
+            };
+            match indexes.get(&key).map(|&index: &usize| &mut sections[index]) {
                 Some(section) if !section.iter().any(conflicts) => section.push(part),
                 _ => {
-                    places.insert(key, sections.len());
+                    indexes.insert(key, sections.len());
                     sections.push(vec![part]);
                 }
             }

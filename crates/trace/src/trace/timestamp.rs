@@ -1,6 +1,6 @@
 //! Finds and parses the timestamp in a log line: ISO 8601, syslog, glog, a bare time of day, or a number.
 
-use super::expression::Expression;
+use super::lazy_regex::LazyRegex;
 use jiff::civil::{Date, Time};
 use jiff::tz::Offset;
 use regex::Captures;
@@ -47,7 +47,7 @@ impl Stamp {
     }
 }
 
-static STAMP: Expression = Expression::new(
+static STAMP: LazyRegex = LazyRegex::new(
     r"(?x)
     (?: (\d{4})[-/](\d\d)[-/](\d\d)[T\s_]                                   # 1-3: ISO 8601, Go, log4j
       | \b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)\s+(\d\d?)\s     # 4-5: syslog
@@ -58,8 +58,8 @@ static STAMP: Expression = Expression::new(
 );
 
 /// Converts a match of [`STAMP`], whose comments give the numbers of the groups.
-fn stamp(found: &Captures<'_>) -> Option<Stamp> {
-    let text = |group| found.get(group).map(|part| part.as_str());
+fn stamp(captures: &Captures<'_>) -> Option<Stamp> {
+    let text = |group| captures.get(group).map(|part| part.as_str());
     let number = |group| text(group)?.parse::<i8>().ok();
     let year = text(1).and_then(|year| year.parse().ok()).or_else(|| Some(2000 + i16::from(number(6)?)));
     let named_month = || (1..).zip(MONTHS).find(|&(_, name)| text(4) == Some(name)).map(|(month, _)| month);
@@ -88,7 +88,7 @@ fn stamp(found: &Captures<'_>) -> Option<Stamp> {
 
 /// The most informative timestamp in a text. Of equal ones the last wins: it is the program's, not the collector's.
 pub(super) fn find(text: &str) -> Option<Stamp> {
-    let stamps = STAMP.captures_iter(text).take(3).filter_map(|found| stamp(&found));
+    let stamps = STAMP.captures_iter(text).take(3).filter_map(|captures| stamp(&captures));
     stamps.max_by_key(|stamp| (stamp.scale, stamp.offset_min.is_some(), !stamp.is_coarse))
 }
 
@@ -106,6 +106,6 @@ pub(super) fn parse(text: &str, unit_us: f64) -> Option<Stamp> {
 
 /// The time of a line whose statement begins at `start`: a timestamp before it, or a structured logger's time field.
 pub(super) fn of_line(line: &str, start: usize) -> Option<Stamp> {
-    static FIELD: Expression = Expression::new(r#""(?:ts|time|@?timestamp)":\s*(?:"([^"]+)"|([\d.e+]+))"#);
-    find(&line[..start]).or_else(|| parse(FIELD.group(line)?, 1e6))
+    static FIELD: LazyRegex = LazyRegex::new(r#""(?:ts|time|@?timestamp)":\s*(?:"([^"]+)"|([\d.e+]+))"#);
+    find(&line[..start]).or_else(|| parse(FIELD.first_group(line)?, 1e6))
 }

@@ -2,10 +2,10 @@
 
 use super::calls::Calls;
 use super::import::Trace;
-use super::judge::StateChecker;
+use super::inferred_node::InferredNode;
 use super::line::Event;
-use super::mind::InferredNode;
 use super::rpc::Observer;
+use super::state_checker::StateChecker;
 use crate::raft::ReplicaId;
 
 #[derive(Clone, Debug)]
@@ -30,15 +30,15 @@ impl Tracker {
     /// A copy without the history that only the checks need.
     pub(super) fn checkpoint(&self) -> Self {
         match self {
-            Self::Printed(judge) => Self::Printed(StateChecker::resume(judge.minds.clone())),
+            Self::Printed(checker) => Self::Printed(StateChecker::resume(checker.inferred_nodes.clone())),
             Self::Recorded(..) => self.clone(),
         }
     }
 
-    pub(super) fn minds(&self) -> &[InferredNode] {
+    pub(super) fn inferred_nodes(&self) -> &[InferredNode] {
         match self {
-            Self::Printed(judge) => &judge.minds,
-            Self::Recorded(_, minds) => minds,
+            Self::Printed(checker) => &checker.inferred_nodes,
+            Self::Recorded(_, inferred_nodes) => inferred_nodes,
         }
     }
 
@@ -46,18 +46,21 @@ impl Tracker {
     pub(super) fn advance(&mut self, events: &[Event], calls: &Calls, position: usize) {
         let event = &events[position];
         match self {
-            Self::Printed(judge) => _ = judge.check_event(event),
-            Self::Recorded(observer, minds) => {
+            Self::Printed(checker) => _ = checker.check_event(event),
+            Self::Recorded(observer, inferred_nodes) => {
                 observer.observe(events, calls, position);
-                observer.show(event.node, &mut minds[event.node.index()]);
+                observer.copy_state_to(event.node, &mut inferred_nodes[event.node.index()]);
             }
         }
     }
 
     /// Brings the logs up to date, which would take too long after every event.
-    pub(super) fn show_logs(&mut self) {
-        if let Self::Recorded(observer, minds) = self {
-            (0..).map(ReplicaId).zip(minds).for_each(|(id, mind)| observer.show_log(id, mind));
+    pub(super) fn refresh_logs(&mut self) {
+        if let Self::Recorded(observer, inferred_nodes) = self {
+            (0..)
+                .map(ReplicaId)
+                .zip(inferred_nodes)
+                .for_each(|(id, inferred_node)| observer.copy_log_to(id, inferred_node));
         }
     }
 }

@@ -8,11 +8,11 @@ use super::calls::{Calls, stage};
 use super::coverage::Coverage;
 use super::evidence::evidence;
 use super::import::{Format, Section, Trace};
-use super::judge::{FAULTS_MAX, Fault, FaultKind, StateChecker};
 use super::leaderless;
 use super::line::{Event, EventKind};
-use super::printing::Misprint;
+use super::print_mistakes::PrintMistake;
 use super::rpc;
+use super::state_checker::{FAULTS_MAX, Fault, FaultKind, StateChecker};
 use super::violation::{Hint, Stall, Violation};
 use crate::raft::RoleKind;
 use serde::{Deserialize, Serialize};
@@ -26,24 +26,24 @@ pub struct Verdict {
     pub total: usize,
     pub hints: Vec<Hint>,
     /// Mistakes in the print statements that may have caused a listed violation.
-    pub suspicions: BTreeSet<Misprint>,
+    pub suspicions: BTreeSet<PrintMistake>,
     pub coverage: Coverage,
     /// How the log ends for each node. Empty if the test passed, or if lines of the recording are missing.
     pub activities: Vec<Activity>,
 }
 
 /// A mistake in the program's print statements that could make a correct program show this violation.
-fn suspicion(events: &[Event], fault: &Fault) -> Option<Misprint> {
+fn possible_print_mistake(events: &[Event], fault: &Fault) -> Option<PrintMistake> {
     let event = &events[fault.event];
-    let mut own = events[..=fault.event].iter().filter(|it| it.node == fault.node).skip(1);
+    let mut own_events = events[..=fault.event].iter().filter(|it| it.node == fault.node).skip(1);
     match fault.wrong {
         // A killed instance receives no messages, so it cannot cause these.
         FaultKind::TookWithoutMatch { .. } | FaultKind::VotedForOlderLog { .. } | FaultKind::CommittedOther { .. } => {
             None
         }
-        _ if own.any(|it| it.what == EventKind::Start) => Some(Misprint::KilledInstance),
+        _ if own_events.any(|it| it.what == EventKind::Start) => Some(PrintMistake::KilledInstance),
         FaultKind::VotedTwice { second, .. } if second == fault.node && event.now.role == Some(RoleKind::Candidate) => {
-            Some(Misprint::MaybeRoleBeforeTerm)
+            Some(PrintMistake::MaybeRoleBeforeTerm)
         }
         _ => None,
     }
@@ -51,13 +51,13 @@ fn suspicion(events: &[Event], fault: &Fault) -> Option<Misprint> {
 
 /// Adds the hints that need a complete [recording](crate::trace#terms), without those that a more specific one
 /// explains.
-fn add_stalls(hints: &mut Vec<Hint>, trace: &Trace, calls: &Calls, activities: &[Activity]) {
+fn add_progress_hints(hints: &mut Vec<Hint>, trace: &Trace, calls: &Calls, activities: &[Activity]) {
     let (nodes, events) = (trace.names.len(), &trace.events);
     let strict = rpc::strict_voters(nodes, events, calls);
     // A voter that rejects even an equal log more likely keeps an old vote.
     let is_comparison = |hint: &Hint| matches!(hint.stall, Stall::StrictVoter { offered, own, .. } if offered != own);
     let is_explained = !hints.is_empty() || strict.iter().any(is_comparison);
-    hints.extend(rpc::stalls(nodes, events, calls, is_explained));
+    hints.extend(rpc::progress_hints(nodes, events, calls, is_explained));
     hints.extend(strict);
     for idle in leaderless::idle_nodes(trace, calls, activities) {
         let mut own = hints.iter().filter(|hint| hint.node == idle.node);
@@ -74,14 +74,16 @@ impl Verdict {
         let (mut violations, mut total, mut proven) = (Vec::new(), 0, BTreeSet::new());
 
         // The checks of printed state assume that a node prints each message at the moment at which it acts on it.
-        let mut judge = StateChecker::new(nodes);
-        let printed = events.iter().enumerate().filter(|(_, it)| !calls.is_recording() || stage(it).is_none());
+        let mut checker = StateChecker::new(nodes);
+        let printed = events.iter().enumerate().filter(|(_, event)| !calls.is_recording() || stage(event).is_none());
         for (position, event) in printed {
-            for wrong in judge.check_event(event).to_vec() {
-                let fault = Fault { line: event.line, event: position, node: event.node, wrong };
-                let term = stage(event).and_then(|(_, message)| message.term).or(judge.minds[event.node.index()].term);
+            for fault_kind in checker.check_event(event).to_vec() {
+                let fault = Fault { line: event.line, event: position, node: event.node, wrong: fault_kind };
+                let term = stage(event)
+                    .and_then(|(_, message)| message.term)
+                    .or(checker.inferred_nodes[event.node.index()].term);
                 let violation =
-                    Violation { fault, term, detail: judge.detail(wrong), evidence: Vec::new(), suspect: None };
+                    Violation { fault, term, detail: checker.detail(fault_kind), evidence: Vec::new(), suspect: None };
                 proven.insert((violation.code(), event.node, term));
                 total += 1;
                 if total <= FAULTS_MAX {
@@ -89,41 +91,42 @@ impl Verdict {
                 }
             }
         }
-        let is_own = trace.format == Format::Lines;
+        let is_json_lines = trace.format == Format::Lines;
         let suspects = violations.iter().filter(|_| !trace.format.is_known_system());
-        let suspicions = suspects.filter_map(|it| suspicion(events, &it.fault)).collect();
+        let suspicions = suspects.filter_map(|violation| possible_print_mistake(events, &violation.fault)).collect();
 
-        let mut coverage = Coverage::after(trace, &judge);
-        let (mut is_complete, mut departures) = (false, Vec::new());
+        let mut coverage = Coverage::from_checker(trace, &checker);
+        let (mut is_complete, mut message_hints) = (false, Vec::new());
         // Lines that state voters may come from separate clusters, whose leaders must not be compared.
-        if is_own && (!calls.is_empty() || events.iter().all(|event| event.now.voters.is_none())) {
-            let checked = rpc::check(nodes, events, calls, &mut |violation| {
+        if is_json_lines && (!calls.is_empty() || events.iter().all(|event| event.now.voters.is_none())) {
+            let summary = rpc::check(nodes, events, calls, &mut |violation| {
                 if !proven.contains(&(violation.code(), violation.fault.node, violation.term)) {
                     total += 1;
                     violations.extend((violations.len() < 2 * FAULTS_MAX).then_some(violation));
                 }
             });
-            coverage.add_messages(events, calls, &checked);
-            (is_complete, departures) = (checked.is_complete && calls.missing_from().is_none(), checked.hints);
+            coverage.add_messages(events, calls, &summary);
+            (is_complete, message_hints) = (summary.is_complete && calls.missing_from().is_none(), summary.hints);
         }
         violations.sort_by_key(|violation| violation.fault.event);
         violations.truncate(FAULTS_MAX);
-        let has_times = is_own && section.clock.is_some();
+        let has_times = is_json_lines && section.clock.is_some();
         let mut hints = if has_times { rpc::hints(nodes, events, calls) } else { Vec::new() };
         let needs_ending = section.test.has_passed != Some(true) && calls.missing_from().is_none();
         let activities = if needs_ending { activities(trace, calls) } else { Vec::new() };
         if has_times && is_complete && needs_ending {
-            add_stalls(&mut hints, trace, calls, &activities);
+            add_progress_hints(&mut hints, trace, calls, &activities);
         }
         hints.extend(leaderless::rejected_candidates(trace.format, &activities));
-        hints.extend(departures);
+        hints.extend(message_hints);
         Self { violations, total, hints, suspicions, coverage, activities }
     }
 }
 
 /// The section to show first: the first with a violation, with a failed test or with a hint, or else the longest.
 pub fn main_section(sections: &[Section], verdicts: &[Verdict]) -> usize {
-    let longest = || sections.iter().enumerate().rev().max_by_key(|(_, it)| it.trace.events.len()).map(|it| it.0);
+    let longest =
+        || sections.iter().enumerate().rev().max_by_key(|(_, section)| section.trace.events.len()).map(|it| it.0);
     (verdicts.iter().position(|verdict| verdict.total > 0))
         .or_else(|| sections.iter().position(|section| section.test.has_passed == Some(false)))
         .or_else(|| verdicts.iter().position(|verdict| !verdict.hints.is_empty()))

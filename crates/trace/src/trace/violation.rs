@@ -2,8 +2,8 @@
 //! suspicious pattern that a correct node could also show.
 
 use super::detail::{Detail, Entry};
-use super::judge::{Fault, FaultKind};
 use super::line::Kind;
+use super::state_checker::{Fault, FaultKind};
 use crate::raft::ReplicaId;
 use serde::{Deserialize, Serialize};
 

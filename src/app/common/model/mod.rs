@@ -6,7 +6,7 @@ pub mod fields;
 pub mod files;
 pub mod log_import;
 pub mod loopback;
-pub mod path;
+pub mod next_step;
 pub mod preferences;
 pub mod route;
 #[cfg(test)]

@@ -29,8 +29,8 @@ pub enum ChoicesMsg {
 /// A value that was selected in *Settings*.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Preference {
-    Dark(SystemOverride),
-    Still(SystemOverride),
+    DarkTheme(SystemOverride),
+    ReducedMotion(SystemOverride),
     Presentation(bool),
 }
 
@@ -76,59 +76,60 @@ impl SystemOverride {
 /// none, or if preferences in the current format exist.
 ///
 /// The old format is six numbers: theme, motion, hidden panels, two panel sizes (which are ignored) and hidden kinds.
-pub(crate) fn preview_release_preferences(outside: &dyn PageEnvironment) -> Option<(Choices, TrafficKinds)> {
+pub(crate) fn preview_release_preferences(environment: &dyn PageEnvironment) -> Option<(Choices, TrafficKinds)> {
     const LOGS_AND_TIME_PANELS: u8 = 0b110;
-    let text = outside.item("page.0").filter(|_| outside.read(Slot::Choices).is_none())?;
+    let text = environment.item("page.0").filter(|_| environment.read(Slot::Choices).is_none())?;
     let field = |index| text.split(' ').nth(index).and_then(|field| field.parse::<u8>().ok());
-    let wish = |index| match field(index) {
+    let override_at = |index| match field(index) {
         Some(1) => SystemOverride::No,
         Some(2) => SystemOverride::Yes,
         _ => SystemOverride::System,
     };
     let is_close = field(2).is_some_and(|hidden| hidden & LOGS_AND_TIME_PANELS != LOGS_AND_TIME_PANELS);
     let hidden = (0..TRAFFIC_CATEGORIES).filter(|kind| field(5).is_some_and(|bits| bits >> kind & 1 == 1));
-    let choices = Choices { is_dark: wish(0), is_still: wish(1), is_close, ..Choices::default() };
+    let choices = Choices { is_dark: override_at(0), is_still: override_at(1), is_close, ..Choices::default() };
     Some((choices, hidden.fold(TrafficKinds::default(), TrafficKinds::toggled)))
 }
 
 impl Choices {
     /// The stored preferences, or the defaults.
     #[must_use]
-    pub fn kept(outside: &dyn PageEnvironment) -> Self {
-        if let Some((choices, _)) = preview_release_preferences(outside) {
+    pub fn kept(environment: &dyn PageEnvironment) -> Self {
+        if let Some((choices, _)) = preview_release_preferences(environment) {
             return choices;
         }
-        let kept = outside.read(Slot::Choices).unwrap_or_default();
-        let mut words =
-            kept.split(' ').map(|word| SystemOverride::ALL.into_iter().find(|wish| wish.stored_code() == word));
-        let mut next = || words.next().flatten().unwrap_or_default();
+        let kept = environment.read(Slot::Choices).unwrap_or_default();
+        let mut values = kept
+            .split(' ')
+            .map(|word| SystemOverride::ALL.into_iter().find(|system_override| system_override.stored_code() == word));
+        let mut next = || values.next().flatten().unwrap_or_default();
         let (is_dark, is_still) = (next(), next());
         Self { is_dark, is_still, is_close: next() == SystemOverride::Yes, is_projector: false }
     }
 
     /// Applies a change and stores the result.
-    pub fn update(&mut self, msg: ChoicesMsg, outside: &mut dyn PageEnvironment) {
+    pub fn update(&mut self, msg: ChoicesMsg, environment: &mut dyn PageEnvironment) {
         match msg {
             ChoicesMsg::NextTheme => self.is_dark = self.is_dark.next(),
             ChoicesMsg::NextMotion => self.is_still = self.is_still.next(),
             ChoicesMsg::Close(is_close) => self.is_close = is_close,
             ChoicesMsg::Projector(is_projector) => self.is_projector = is_projector,
         }
-        self.store(outside);
+        self.store(environment);
     }
 
-    pub(crate) fn prefer(&mut self, preference: Preference, outside: &mut dyn PageEnvironment) {
+    pub(crate) fn set_preference(&mut self, preference: Preference, environment: &mut dyn PageEnvironment) {
         match preference {
-            Preference::Dark(wish) => self.is_dark = wish,
-            Preference::Still(wish) => self.is_still = wish,
+            Preference::DarkTheme(system_override) => self.is_dark = system_override,
+            Preference::ReducedMotion(system_override) => self.is_still = system_override,
             Preference::Presentation(is_on) => self.is_projector = is_on,
         }
-        self.store(outside);
+        self.store(environment);
     }
 
-    fn store(self, outside: &mut dyn PageEnvironment) {
+    fn store(self, environment: &mut dyn PageEnvironment) {
         let is_close = if self.is_close { SystemOverride::Yes } else { SystemOverride::No };
-        outside
+        environment
             .write(Slot::Choices, &[self.is_dark, self.is_still, is_close].map(SystemOverride::stored_code).join(" "));
     }
 }

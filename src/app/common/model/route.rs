@@ -147,7 +147,7 @@ impl Subject {
     }
 
     /// Removes its parameters from a query. A run in the fragment takes precedence over practice.
-    fn take(query: &mut Parameters, fragment: &str) -> Self {
+    fn take_from_query(query: &mut Parameters, fragment: &str) -> Self {
         let (goal, lesson) = (query.take("goal"), query.take("lesson"));
         let problem = query.get("practice").map(|_| Self::Practice(query.take_all(PRACTICE_PARAMETERS)));
         let assignment = query.take("assignment").map(|code| Self::Assignment {
@@ -156,7 +156,8 @@ impl Subject {
             collects: query.take("collect").is_some(),
         });
         let lesson = lesson.map(|name| {
-            let hides_answers = query.get("answers").is_some_and(|it| it == "off") && query.take("answers").is_some();
+            let hides_answers =
+                query.get("answers").is_some_and(|text| text == "off") && query.take("answers").is_some();
             Self::Lesson(LessonLink {
                 name,
                 chapter: query.take("chapter"),
@@ -173,7 +174,7 @@ impl Subject {
     }
 
     /// Adds its parameters to a query, in place of any that would be mistaken for them.
-    fn put(&self, query: &mut Parameters) {
+    fn add_to_query(&self, query: &mut Parameters) {
         match self {
             Self::Sandbox => {}
             Self::Election => query.set("election", Some("")),
@@ -186,7 +187,9 @@ impl Subject {
                     query.set("answers", Some("off"));
                 }
             }
-            Self::Practice(own) => PRACTICE_PARAMETERS.into_iter().for_each(|name| query.set(name, own.get(name))),
+            Self::Practice(parameters) => {
+                PRACTICE_PARAMETERS.into_iter().for_each(|name| query.set(name, parameters.get(name)))
+            }
             Self::Assignment { code, title, collects } => {
                 // The code follows the title, so that a truncated link fails the checksum.
                 query.set("title", Some(title).filter(|title| !title.is_empty()));
@@ -234,7 +237,7 @@ impl Route {
         let (screen, experiment) =
             (query.take("screen").and_then(|name| Screen::named(&name)), query.take("experiment"));
         let screen = if experiment.is_some() { Some(Screen::WhatIf) } else { screen };
-        let subject = Subject::take(&mut query, fragment);
+        let subject = Subject::take_from_query(&mut query, fragment);
         // Viewers and course platforms append fragments of their own.
         let is_foreign =
             !is_link(fragment) && (subject.is_practice() || matches!(subject, Subject::Lesson(_) | Subject::Election));
@@ -251,8 +254,11 @@ impl Route {
 
     pub fn query(&self) -> Parameters {
         let mut query = self.other.clone();
-        self.subject.put(&mut query);
-        query.set("screen", self.screen.filter(|_| self.experiment.is_none()).map(|it| Screen::ALL[it as usize].1));
+        self.subject.add_to_query(&mut query);
+        query.set(
+            "screen",
+            self.screen.filter(|_| self.experiment.is_none()).map(|screen| Screen::ALL[screen as usize].1),
+        );
         query.set("experiment", self.experiment.as_ref());
         query.0.extend(self.change.0.iter().chain(&self.view.0).cloned());
         query
@@ -281,7 +287,7 @@ impl Route {
     /// The route to another lesson. If answers are hidden for a class, they stay hidden.
     #[must_use]
     pub fn to_lesson(&self, name: &str) -> Self {
-        let hides_answers = matches!(&self.subject, Subject::Lesson(it) if it.hides_answers);
+        let hides_answers = matches!(&self.subject, Subject::Lesson(link) if link.hides_answers);
         self.to(Subject::Lesson(LessonLink { name: name.to_owned(), hides_answers, ..LessonLink::default() }))
     }
 }

@@ -11,8 +11,8 @@ type Items = Rc<RefCell<BTreeMap<String, String>>>;
 pub struct Storage {
     pub local: Items,
     pub session: Items,
-    pub task: Rc<RefCell<String>>,
-    pub answers: Vec<String>,
+    pub worker_task: Rc<RefCell<String>>,
+    pub host_answers: Vec<String>,
     pub is_full: bool,
 }
 
@@ -46,12 +46,12 @@ impl PageEnvironment for Storage {
         self.session.borrow_mut().insert(key.into(), value.into());
     }
 
-    fn hunt(&mut self, task: &str) {
-        self.task.replace(task.into());
+    fn hunt(&mut self, worker_task: &str) {
+        self.worker_task.replace(worker_task.into());
     }
 
     fn answer_host(&mut self, answer: &str) {
-        self.answers.push(answer.into());
+        self.host_answers.push(answer.into());
     }
 
     fn clear_address(&mut self) {}

@@ -28,21 +28,12 @@ pub struct Task {
 pub(crate) enum Job {
     /// Plays random runs until one violates safety or meets `condition`, and then shrinks it. `off` names a rule to
     /// disable, and `is_here` keeps the cluster of the current run.
-    Search {
-        condition: Option<Condition>,
-        off: Option<String>,
-        is_here: bool,
-        seed: u64,
-    },
+    Search { condition: Option<Condition>, off: Option<String>, is_here: bool, seed: u64 },
     /// Removes the actions that the current run does not need for its violation.
     Shrink,
     /// Searches a limited number of events for a counterexample to the rule change with this name. `quorum` has the
     /// sizes for an election and for a commit.
-    Predict {
-        name: String,
-        nodes: u8,
-        quorum: [u8; 2],
-    },
+    Predict { name: String, nodes: u8, quorum: [u8; 2] },
     /// Plays the trials of an experiment with these settings.
     Experiment(Design),
     /// Counts the outcomes of the election at the run's current position.

@@ -2,7 +2,7 @@
 //! that hosts the page.
 
 use super::browser;
-use crate::app::common::model::path::NextStep;
+use crate::app::common::model::next_step::NextStep;
 use crate::app::common::model::route::{Route, Subject, query_mark};
 use crate::app::common::view::wording::selected_language;
 use gloo_utils::window;

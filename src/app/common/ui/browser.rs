@@ -33,7 +33,7 @@ fn storage(area: fn(&Window) -> Result<Option<Storage>, JsValue>) -> Option<Stor
 
 impl PageEnvironment for Browser {
     fn answer_host(&mut self, answer: &str) {
-        Bridge::Answer.send(answer);
+        Bridge::HostResponse.send(answer);
     }
 
     fn read(&self, slot: Slot) -> Option<String> {
@@ -89,16 +89,16 @@ impl PageEnvironment for Browser {
     fn clear_address(&mut self) {}
 
     fn hunt(&mut self, task: &str) {
-        Bridge::Hunt.send(task);
+        Bridge::WorkerTask.send(task);
     }
 
     fn import_logs(&mut self, request: LogRequest<'_>) -> Option<Imported> {
-        Bridge::Logs.send(&serde_json::to_string(&request).ok()?);
+        Bridge::ImportLogs.send(&serde_json::to_string(&request).ok()?);
         None
     }
 
     fn hand_over(&mut self, fragment: &str) {
-        Bridge::Record.send(fragment);
+        Bridge::RunForCrashScreen.send(fragment);
     }
 }
 
@@ -132,8 +132,8 @@ pub fn shared_address() -> String {
 }
 
 /// The value of a URL parameter, if it is present.
-pub fn query(word: &str) -> Option<String> {
-    Route::parse(&window().location().href().ok()?).query().get(word)
+pub fn url_parameter(name: &str) -> Option<String> {
+    Route::parse(&window().location().href().ok()?).query().get(name)
 }
 
 /// The document's language, which `boot.js` sets at startup.
@@ -149,18 +149,18 @@ pub fn set_language(code: &str) {
     if let Some(storage) = storage(Window::local_storage) {
         let _ = storage.set_item("raftwerk.language", code);
     }
-    Bridge::Language.send(code);
+    Bridge::LanguageChanged.send(code);
 }
 
 /// Whether the URL has the `embed` parameter, which marks the page as embedded in another.
 pub fn is_embedded() -> bool {
-    static IS_EMBEDDED: LazyLock<bool> = LazyLock::new(|| query("embed").is_some());
+    static IS_EMBEDDED: LazyLock<bool> = LazyLock::new(|| url_parameter("embed").is_some());
     *IS_EMBEDDED
 }
 
 /// Real time, in milliseconds.
 pub fn now_ms() -> f64 {
-    window().performance().map_or(0.0, |it| it.now())
+    window().performance().map_or(0.0, |performance| performance.now())
 }
 
 /// Sends panic messages to `boot.js`. The hook borrows nothing and reads no state of the page.
@@ -169,7 +169,7 @@ pub fn report_panics() {
 }
 
 /// Whether a media query matches.
-pub fn matches(query: &str) -> bool {
+pub fn matches_media(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
@@ -223,7 +223,7 @@ pub fn has_focus() -> bool {
 }
 
 /// Whether any element matches a selector.
-pub fn has(selector: &str) -> bool {
+pub fn has_element(selector: &str) -> bool {
     document().query_selector(selector).is_ok_and(|element| element.is_some())
 }
 
@@ -245,7 +245,7 @@ pub fn dispatch_click(element: &web_sys::Element) {
 }
 
 /// Starts to download a file of the page at once. The result is its text, or `None` if the download fails.
-pub fn load(path: &str) -> impl Future<Output = Option<String>> + use<> {
+pub fn fetch_text(path: &str) -> impl Future<Output = Option<String>> + use<> {
     let download = JsFuture::from(super::languages::fetch_asset(path));
     async {
         let response = download.await.ok()?.dyn_into::<web_sys::Response>().ok().filter(web_sys::Response::ok)?;

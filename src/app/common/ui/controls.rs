@@ -4,18 +4,18 @@ use super::button::{Button, ButtonKind};
 use crate::label;
 use yew::prelude::*;
 
-pub fn send<T: Clone + 'static>(msg: T, on: &Callback<T>) -> Callback<MouseEvent> {
-    on.reform(move |_| msg.clone())
+pub fn click_handler<T: Clone + 'static>(msg: T, send: &Callback<T>) -> Callback<MouseEvent> {
+    send.reform(move |_| msg.clone())
 }
 
 /// A segmented control. Each option is its text, whether it is selected, and the value that selecting it emits.
 pub fn switch<T: Clone + 'static>(
     label: String,
     options: impl IntoIterator<Item = (String, bool, T)>,
-    on: &Callback<T>,
+    send: &Callback<T>,
 ) -> Html {
     let segments = options.into_iter().map(|(text, is_on, value)| {
-        let onclick = (!is_on).then(|| on.reform(move |_: MouseEvent| value.clone()));
+        let onclick = (!is_on).then(|| send.reform(move |_: MouseEvent| value.clone()));
         html! { <Button kind={ButtonKind::Segment} pressed={is_on} {onclick}>{ text }</Button> }
     });
     html! { <div class="switch" role="group" aria-label={label}>{ for segments }</div> }

@@ -54,7 +54,7 @@ pub fn Dropdown(DropdownProps { class, kind, caption, title, children }: &Dropdo
             let close_outside = |name| {
                 let (is_open, root) = (is_open.clone(), root.clone());
                 EventListener::new(&gloo_utils::document(), name, move |event| {
-                    let target = event.target().and_then(|it| it.dyn_into::<Node>().ok());
+                    let target = event.target().and_then(|target| target.dyn_into::<Node>().ok());
                     if !root.get().is_some_and(|root| root.contains(target.as_ref())) {
                         is_open.set(false);
                     }
@@ -69,7 +69,7 @@ pub fn Dropdown(DropdownProps { class, kind, caption, title, children }: &Dropdo
         Callback::from(move |()| {
             is_open.set(false);
             // An entry may have moved the focus into the panel that it opened.
-            if let Some(button) = button.cast::<Element>().filter(|_| browser::has(".dropdown :focus")) {
+            if let Some(button) = button.cast::<Element>().filter(|_| browser::has_element(".dropdown :focus")) {
                 browser::focus(&button);
             }
         })

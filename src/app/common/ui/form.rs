@@ -22,7 +22,7 @@ impl PanelForm {
     }
 
     /// A field that is reset whenever its initial value changes.
-    pub fn setting(&self, name: &str, initial: String) -> (String, Callback<String>) {
+    pub fn resetting_field(&self, name: &str, initial: String) -> (String, Callback<String>) {
         self.field(&format!("{name} {initial}"), initial)
     }
 }

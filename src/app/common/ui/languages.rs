@@ -1,6 +1,6 @@
 //! Downloads the wording of a language that the page does not embed.
 
-use crate::text::fluent::{FILES, is_available, supply};
+use crate::text::fluent::{FILES, is_available, store_downloaded};
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -30,6 +30,6 @@ pub async fn load_language(code: &str) -> Result<(), JsValue> {
         }
         files.push(JsFuture::from(response.text()?).await?.as_string().unwrap_or_default());
     }
-    supply(code, files);
+    store_downloaded(code, files);
     Ok(())
 }

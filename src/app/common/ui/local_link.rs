@@ -17,11 +17,11 @@ pub fn is_from_file(text: &str) -> bool {
 }
 
 /// Why others cannot simply open the link in a text.
-pub fn limitation(text: &str) -> Option<String> {
+pub fn sharing_limitation(text: &str) -> Option<String> {
     if is_from_file(text) { Some(label!("link-from-file")) } else { is_local(text).then(|| label!("link-local")) }
 }
 
 /// The note for a text with a local link. Of several notes in one row of buttons, only the last is displayed.
 pub fn local_note(text: &str) -> Html {
-    html! { if let Some(note) = limitation(text) { <small class="local-link">{ note }</small> } }
+    html! { if let Some(note) = sharing_limitation(text) { <small class="local-link">{ note }</small> } }
 }

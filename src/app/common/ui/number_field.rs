@@ -14,7 +14,7 @@ pub fn input_value(event: &InputEvent) -> String {
 
 /// Parses and validates a numeric field. The error is a message for the user.
 pub fn parse_field(label: &str, text: &str, scale: u32, unit: &str, max: Option<u32>) -> Result<u32, String> {
-    let number = read(label, text, scale).map_err(|wrong| language().wrong_input(&wrong))?;
+    let number = read(label, text, scale).map_err(|problem| language().wrong_input(&problem))?;
     match max.filter(|&max| number > max) {
         Some(max) => Err(label!("field-too-large", max = format_number(max, scale), unit = unit.to_owned())),
         None => Ok(number),
@@ -26,7 +26,7 @@ pub struct NumberProps {
     pub label: String,
     pub unit: &'static str,
     /// The initial value, in the stored unit.
-    pub first: u32,
+    pub initial: u32,
     /// The number of stored units in one displayed unit.
     pub scale: u32,
     #[prop_or_default]
@@ -37,8 +37,8 @@ pub struct NumberProps {
 /// The field keeps its text until it is submitted. Invalid input shows an error beside it, and is not applied.
 #[component]
 pub fn Number(props: &NumberProps) -> Html {
-    let NumberProps { label, unit, first, scale, max, on_set } = props;
-    let (text, on_text) = use_form().setting(label, format_number(*first, *scale));
+    let NumberProps { label, unit, initial, scale, max, on_set } = props;
+    let (text, on_text) = use_form().resetting_field(label, format_number(*initial, *scale));
     let error = use_state_eq(|| None::<String>);
     let submit = {
         let (text, error, on_set, label, scale) = (text.clone(), error.clone(), on_set.clone(), label.clone(), *scale);
@@ -50,7 +50,7 @@ pub fn Number(props: &NumberProps) -> Html {
                     error.set(None);
                     on_set.emit(number);
                 }
-                Err(wrong) => error.set(Some(wrong)),
+                Err(problem) => error.set(Some(problem)),
             }
         })
     };

@@ -13,7 +13,7 @@ pub struct Field {
     pub label: String,
     pub unit: &'static str,
     /// The initial value, in the stored unit.
-    pub first: u32,
+    pub initial: u32,
     /// The number of stored units in one displayed unit.
     pub scale: u32,
 }
@@ -33,34 +33,36 @@ pub struct NumbersProps {
 pub fn Numbers(props: &NumbersProps) -> Html {
     let NumbersProps { fields, buttons, max, on_set } = props;
     let form = use_form();
-    let (texts, setters): (Vec<_>, Vec<_>) =
-        fields.iter().map(|field| form.setting(&field.label, format_number(field.first, field.scale))).unzip();
+    let (texts, setters): (Vec<_>, Vec<_>) = fields
+        .iter()
+        .map(|field| form.resetting_field(&field.label, format_number(field.initial, field.scale)))
+        .unzip();
     let error = use_state_eq(|| None::<String>);
-    let button = |(place, says): (usize, &String)| {
+    let button = |(index, caption): (usize, &String)| {
         let (texts, error, fields, on_set) = (texts.clone(), error.clone(), fields.clone(), on_set.clone());
         let max = *max;
         let press = Callback::from(move |_: MouseEvent| {
             let numbers = fields.iter().zip(texts.iter()).map(|(field, text)| {
                 parse_field(&field.label, text, field.scale, field.unit, max)
-                    .map_err(|wrong| format!("{}: {wrong}", field.label))
+                    .map_err(|problem| format!("{}: {problem}", field.label))
             });
             match numbers.collect::<Result<Rc<[u32]>, _>>() {
                 Ok(numbers) => {
                     error.set(None);
-                    on_set.emit((place, numbers));
+                    on_set.emit((index, numbers));
                 }
-                Err(wrong) => error.set(Some(wrong)),
+                Err(problem) => error.set(Some(problem)),
             }
         });
-        html! { <Button onclick={press}>{ says.clone() }</Button> }
+        html! { <Button onclick={press}>{ caption.clone() }</Button> }
     };
-    let field = |(place, field): (usize, &Field)| {
-        let input = setters[place].reform(|event: InputEvent| input_value(&event));
+    let field = |(index, field): (usize, &Field)| {
+        let input = setters[index].reform(|event: InputEvent| input_value(&event));
         let (label, unit) = (field.label.clone(), field.unit);
         html! {
             <label class="number">
                 <span>{ label }</span>
-                <input type="text" inputmode="decimal" autocomplete="off" value={texts[place].clone()} oninput={input} />
+                <input type="text" inputmode="decimal" autocomplete="off" value={texts[index].clone()} oninput={input} />
                 <span class="unit">{ unit }</span>
             </label>
         }

@@ -22,7 +22,7 @@ pub fn Select(SelectProps { options, selected, on_change, label, error_id }: &Se
     // The `selected` attribute has no effect once the user has made a choice.
     let element = use_node_ref();
     use_effect_with((element.clone(), *selected, options.len()), |(element, selected, _)| {
-        element.cast::<HtmlSelectElement>().inspect(|it| it.set_value(&selected.to_string()));
+        element.cast::<HtmlSelectElement>().inspect(|select| select.set_value(&selected.to_string()));
     });
     let onchange = on_change
         .reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value().parse().unwrap_or(0));

@@ -15,7 +15,7 @@ pub enum SentenceMsg {
 }
 
 /// The length of the punctuation with which a text begins.
-fn punctuation(text: &str) -> usize {
+fn leading_punctuation_len(text: &str) -> usize {
     text.find(|letter: char| letter.is_alphanumeric() || letter.is_whitespace()).unwrap_or(text.len())
 }
 
@@ -29,31 +29,33 @@ fn breakable(text: &str) -> Html {
 
 /// Renders a sentence. Lines never break between a name and its number, or before punctuation. Hovering over a node's
 /// name highlights it in the cluster view, and selecting a glossary term opens its definition.
-pub fn render_sentence(sentence: &Sentence, names: &[String], on: &Callback<SentenceMsg>) -> Html {
-    let is_art = |part: &Part| matches!(part, Part::Thing(Referent::Art(_), _));
-    let part = |(place, part): (usize, &Part)| {
-        let says = part.shown(names).into_owned();
+pub fn render_sentence(sentence: &Sentence, names: &[String], send: &Callback<SentenceMsg>) -> Html {
+    let is_glossary_term = |part: &Part| matches!(part, Part::Thing(Referent::Art(_), _));
+    let part = |(index, part): (usize, &Part)| {
+        let text = part.shown(names).into_owned();
         match *part {
             // The leading punctuation was rendered with the preceding button.
-            Part::Words(_) if place > 0 && is_art(&sentence.parts[place - 1]) => breakable(&says[punctuation(&says)..]),
-            Part::Words(_) => breakable(&says),
-            Part::Thing(Referent::Art(art), _) => {
-                let explain = on.reform(move |_: MouseEvent| SentenceMsg::Define(art));
-                let next = sentence.parts.get(place + 1).filter(|next| matches!(next, Part::Words(_)));
+            Part::Words(_) if index > 0 && is_glossary_term(&sentence.parts[index - 1]) => {
+                breakable(&text[leading_punctuation_len(&text)..])
+            }
+            Part::Words(_) => breakable(&text),
+            Part::Thing(Referent::Art(term), _) => {
+                let explain = send.reform(move |_: MouseEvent| SentenceMsg::Define(term));
+                let next = sentence.parts.get(index + 1).filter(|next| matches!(next, Part::Words(_)));
                 let next = next.map(|next| next.shown(names)).unwrap_or_default();
                 html! {
                     <span class="reference">
-                        <Button kind={ButtonKind::Term} onclick={explain}>{ says }</Button>
-                        { next[..punctuation(&next)].to_owned() }
+                        <Button kind={ButtonKind::Term} onclick={explain}>{ text }</Button>
+                        { next[..leading_punctuation_len(&next)].to_owned() }
                     </span>
                 }
             }
             Part::Thing(Referent::Nodes(nodes), _) => {
-                let enter = on.reform(move |_: PointerEvent| SentenceMsg::Highlight(nodes));
-                let leave = on.reform(|_: PointerEvent| SentenceMsg::Highlight(ReplicaSet::default()));
-                html! { <span class="reference" onpointerenter={enter} onpointerleave={leave}>{ says }</span> }
+                let enter = send.reform(move |_: PointerEvent| SentenceMsg::Highlight(nodes));
+                let leave = send.reform(|_: PointerEvent| SentenceMsg::Highlight(ReplicaSet::default()));
+                html! { <span class="reference" onpointerenter={enter} onpointerleave={leave}>{ text }</span> }
             }
-            Part::Thing(_, _) => html! { <span class="reference">{ says }</span> },
+            Part::Thing(_, _) => html! { <span class="reference">{ text }</span> },
         }
     };
     html! { <>{ for sentence.parts.iter().enumerate().map(part) }</> }

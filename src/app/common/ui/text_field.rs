@@ -11,7 +11,7 @@ pub struct TextProps {
     #[prop_or_default]
     pub label: Option<String>,
     /// The maximum length, as in the `maxlength` attribute.
-    pub most: u32,
+    pub max_length: u32,
     pub text: String,
     /// Receives the new text on blur or `Enter`.
     pub on_change: Callback<String>,
@@ -20,7 +20,7 @@ pub struct TextProps {
 /// The field keeps uncommitted text when its parent renders again.
 #[component]
 pub fn Text(props: &TextProps) -> Html {
-    let TextProps { id, label, most, text, on_change } = props;
+    let TextProps { id, label, max_length, text, on_change } = props;
     let draft = use_state_eq(|| text.clone());
     use_effect_with(text.clone(), {
         let draft = draft.setter();
@@ -32,7 +32,7 @@ pub fn Text(props: &TextProps) -> Html {
     };
     let change = on_change.reform(|event: Event| event.target_unchecked_into::<web_sys::HtmlInputElement>().value());
     html! {
-        <input id={*id} type="text" maxlength={most.to_string()} autocomplete="off" aria-label={label.clone()} value={(*draft).clone()}
+        <input id={*id} type="text" maxlength={max_length.to_string()} autocomplete="off" aria-label={label.clone()} value={(*draft).clone()}
             oninput={input} onchange={change} />
     }
 }

@@ -13,16 +13,16 @@ pub(crate) const STEPS_BACK: u64 = 600;
 #[must_use]
 pub fn change_at(session: &Session, step: u64, trace: &[TraceEvent]) -> Option<Change> {
     let marks = session.marks();
-    let at = marks.partition_point(|mark| mark.step < step);
-    let mut here = marks[at..].iter().take_while(|mark| mark.step == step);
-    change(trace, here.any(|mark| matches!(mark.what, MarkKind::Committed { .. })))
+    let first_mark = marks.partition_point(|mark| mark.step < step);
+    let mut marks_of_step = marks[first_mark..].iter().take_while(|mark| mark.step == step);
+    change(trace, marks_of_step.any(|mark| matches!(mark.what, MarkKind::Committed { .. })))
 }
 
 /// The last change up to now: the position after its step, the change, and the trace of the step.
 #[must_use]
 pub fn last_notable_change(session: &Session) -> Option<(u64, Change, &[TraceEvent])> {
-    let here = session.begun();
-    let past = session.recent().rev().skip_while(|&(step, _)| step > here);
-    let mut near = past.take_while(|&(step, _)| step + STEPS_BACK > here);
-    near.find_map(|(step, trace)| Some((step, change_at(session, step, trace)?, trace)))
+    let position = session.begun();
+    let past = session.recent().rev().skip_while(|&(step, _)| step > position);
+    let mut recent = past.take_while(|&(step, _)| step + STEPS_BACK > position);
+    recent.find_map(|(step, trace)| Some((step, change_at(session, step, trace)?, trace)))
 }

@@ -14,8 +14,8 @@ fn without_rounding(value: Value) -> Value {
 }
 
 /// The serialised name of an enum's variant, and its fields. Content without field names gets the name `value`.
-pub fn reason(of: &impl Serialize) -> (String, Map<String, Value>) {
-    match serde_json::to_value(of).map(without_rounding) {
+pub fn code_and_args(reason: &impl Serialize) -> (String, Map<String, Value>) {
+    match serde_json::to_value(reason).map(without_rounding) {
         Ok(Value::String(code)) => (code, Map::new()),
         Ok(Value::Object(variant)) => match variant.into_iter().next() {
             Some((code, Value::Object(args))) => (code, args),

@@ -27,16 +27,16 @@ pub enum Chance {
 
 impl Chance {
     /// The verdict as a sentence about `count` consecutive entries.
-    pub fn describe(self, say: Phrases<'_>, count: u64) -> Sentence {
+    pub fn describe(self, phrases: Phrases<'_>, count: u64) -> Sentence {
         match self {
             Self::Possible { leader, needs_repairs } => {
                 let message = if needs_repairs { "answer-can-commit-repaired" } else { "answer-can-commit" };
-                tr!(for say, message, count = count, leader = say.language.who(leader))
+                tr!(for phrases, message, count = count, leader = phrases.language.who(leader))
             }
             Self::Never(ahead) => {
-                tr!(for say, "answer-never-commits", count = count, nodes = say.nodes(ahead)).by("Raft §5.4.1")
+                tr!(for phrases, "answer-never-commits", count = count, nodes = phrases.nodes(ahead)).by("Raft §5.4.1")
             }
-            Self::Undetermined => tr!(for say, "answer-commit-undetermined", count = count),
+            Self::Undetermined => tr!(for phrases, "answer-commit-undetermined", count = count),
         }
     }
 }
@@ -45,12 +45,12 @@ impl Chance {
 /// all entries.
 pub struct Chances<'a> {
     session: &'a Session,
-    runs: Vec<OnceCell<Option<Session>>>,
+    continuations: Vec<OnceCell<Option<Session>>>,
 }
 
 impl<'a> Chances<'a> {
     pub fn new(session: &'a Session) -> Self {
-        Self { session, runs: session.sim().ids().map(|_| OnceCell::new()).collect() }
+        Self { session, continuations: session.sim().ids().map(|_| OnceCell::new()).collect() }
     }
 
     /// `None` if the entry, or one that conflicts with it, is committed.
@@ -68,8 +68,8 @@ impl<'a> Chances<'a> {
             Reverse((leader == Some(id), sim.is_voter(id), stored_log(sim, id).map(Log::last), is_running(sim, id)))
         });
         let commits = |&id: &ReplicaId| {
-            let run = self.runs[id.index()].get_or_init(|| self.session.commit_log_of(id)).as_ref();
-            run.and_then(|run| entry_on(run.sim(), id, offset)).is_some_and(|it| is_same(it, entry))
+            let session = self.continuations[id.index()].get_or_init(|| self.session.commit_log_of(id)).as_ref();
+            session.and_then(|session| entry_on(session.sim(), id, offset)).is_some_and(|it| is_same(it, entry))
         };
         let needs_repairs = !sim.is_whole() || !sim.ids().all(|id| is_running(sim, id));
         let found = nodes.into_iter().take(ATTEMPTS_MAX).find(commits);

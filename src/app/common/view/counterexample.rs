@@ -15,17 +15,20 @@ const KRAFT: &[&str] = &[include_str!("../../../../lessons/rules/kraft.json")];
 
 /// The link to the stored run of a variant or a disabled rule; empty if there is none.
 #[must_use]
-pub fn example(family: Family, change: &str) -> &'static str {
+pub fn counterexample_link(family: Family, change: &str) -> &'static str {
     let files = if family == Family::PAPER { RAFT } else { KRAFT };
     let find = |links: &&'static str| serde_json::from_str::<BTreeMap<&str, &str>>(links).ok()?.remove(change);
     files.iter().find_map(find).unwrap_or_default()
 }
 
 /// The stored run of a variant or a disabled rule, advanced to its violation.
-pub fn stored(family: Family, change: &str) -> Option<FoundRun> {
-    let mut run = Session::from_run(Run::from_link(example(family, change)).ok()??).ok()?;
-    while run.sim().violations().is_empty() && run.actions().iter().any(|it| it.step >= run.position()) && run.step() {}
-    FoundRun::here(&run)
+pub fn stored_counterexample(family: Family, change: &str) -> Option<FoundRun> {
+    let mut session = Session::from_run(Run::from_link(counterexample_link(family, change)).ok()??).ok()?;
+    while session.sim().violations().is_empty()
+        && session.actions().iter().any(|card| card.step >= session.position())
+        && session.step()
+    {}
+    FoundRun::here(&session)
 }
 
 /// An action of a counterexample, and the outcome without it.

@@ -44,10 +44,10 @@ pub fn work_name(kind: WorkKind) -> String {
 }
 
 /// The text on a node that is working, or whose disk is stalled.
-pub fn work_badge(state: &NodeWork) -> Option<String> {
-    let stalled = state.stalled_until_us.map(|_| label!("disks-stalled"));
-    let Some(work) = state.busy.or(state.background_sync) else { return stalled };
+pub fn work_badge(node_work: &NodeWork) -> Option<String> {
+    let stalled = node_work.stalled_until_us.map(|_| label!("disks-stalled"));
+    let Some(work) = node_work.busy.or(node_work.background_sync) else { return stalled };
     let name = stalled.filter(|_| work.kind != WorkKind::Apply).unwrap_or_else(|| work_name(work.kind));
-    let queued = if state.busy.is_some() { state.ready.len() + state.inbox } else { 0 };
+    let queued = if node_work.busy.is_some() { node_work.ready.len() + node_work.inbox } else { 0 };
     Some(if queued == 0 { name } else { label!("disks-queued", work = name, count = queued) })
 }

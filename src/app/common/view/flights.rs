@@ -6,14 +6,14 @@ use crate::sim::{Command, EventName, Flight, FlightName, Sim, TraceEvent, TraceE
 /// How long after the original a duplicate arrives, in microseconds.
 pub const DUPLICATE_US: u32 = 20_000;
 
-pub fn find(sim: &Sim, name: FlightName) -> Option<&Flight> {
+pub fn find_flight(sim: &Sim, name: FlightName) -> Option<&Flight> {
     sim.flights().find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == name).map(|(_, flight)| flight)
 }
 
 /// The command that duplicates a message. A message has at most one duplicate, and none while it is held.
 #[must_use]
 pub fn duplicate(sim: &Sim, name @ (from, to, number, _): FlightName) -> Option<Command> {
-    let is_possible = find(sim, name)?.held.is_none() && find(sim, (from, to, number, true)).is_none();
+    let is_possible = find_flight(sim, name)?.held.is_none() && find_flight(sim, (from, to, number, true)).is_none();
     is_possible.then_some(Command::Duplicate { from, to, number, after_us: DUPLICATE_US })
 }
 
@@ -27,12 +27,12 @@ pub const fn message_of(event: EventName) -> Option<FlightName> {
 
 /// The message that a step delivered or dropped, or the timer that it fired.
 pub fn subject_of(trace: &[TraceEvent]) -> Option<EventName> {
-    trace.iter().find_map(|it| match it.what {
+    trace.iter().find_map(|event| match event.what {
         TraceEventKind::Command(Command::RunNow { event }) | TraceEventKind::Fired { event } => Some(event),
         TraceEventKind::Command(Command::Drop { from, to, number, is_copy }) => {
             Some((from, to, number, is_copy).into())
         }
-        TraceEventKind::Delivered { from, number, .. } => Some((from, it.replica, number, false).into()),
+        TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number, false).into()),
         _ => None,
     })
 }

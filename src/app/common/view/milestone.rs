@@ -47,13 +47,13 @@ fn campaigns(sim: &Sim) -> Vec<Campaign> {
 /// The election that a candidate lost in the last event. While a rival can still win, it counts only if the candidate
 /// has started another election.
 fn defeat(before: &[Campaign], sim: &Sim) -> Option<Campaign> {
-    let now = campaigns(sim);
-    let ended = before.iter().find(|campaign| !now.contains(campaign) && sim.replica(campaign.node).is_some())?;
-    let is_defeat = if now.iter().any(|campaign| campaign.node == ended.node) {
+    let ongoing = campaigns(sim);
+    let ended = before.iter().find(|campaign| !ongoing.contains(campaign) && sim.replica(campaign.node).is_some())?;
+    let is_defeat = if ongoing.iter().any(|campaign| campaign.node == ended.node) {
         // The election that follows a successful pre-vote is not a defeat.
         !ended.is_pre_vote
     } else {
-        now.is_empty()
+        ongoing.is_empty()
     };
     is_defeat.then_some(*ended)
 }
@@ -62,8 +62,8 @@ impl Milestone {
     /// The most significant milestone in the last event. `before` lists the elections that were in progress before it.
     fn reached(before: &[Campaign], session: &Session) -> Option<Self> {
         let (position, marks) = (session.position(), session.marks());
-        let here = marks[marks.partition_point(|mark| mark.step < position)..].iter();
-        let marked = here.take_while(|mark| mark.step == position).filter_map(|mark| match mark.what {
+        let later_marks = marks[marks.partition_point(|mark| mark.step < position)..].iter();
+        let ranked = later_marks.take_while(|mark| mark.step == position).filter_map(|mark| match mark.what {
             MarkKind::Broken => Some((0, Self::Violation)),
             MarkKind::Became { role: RoleKind::Leader, epoch } => {
                 Some((1, Self::Win { node: mark.replica, term: epoch }))
@@ -74,7 +74,7 @@ impl Milestone {
         let mut events = session.last_step().iter();
         let has_loss = events
             .any(|event| matches!(event.what, TraceEventKind::Note(note) if note.summary().theme == NoteCategory::TRUNCATION));
-        marked
+        ranked
             .min_by_key(|&(rank, _)| rank)
             .map(|(_, milestone)| milestone)
             .or(has_loss.then_some(Self::Loss))

@@ -2,9 +2,9 @@
 
 pub mod answers;
 pub mod changes;
-pub mod checks;
 pub mod codes;
 pub mod commit_chance;
+pub mod consistency_check;
 pub mod counterexample;
 pub mod disk_work;
 pub mod flights;

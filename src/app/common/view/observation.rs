@@ -8,8 +8,8 @@ use crate::sim::{Command, SendOutcome, TraceEvent, TraceEventKind};
 /// How many steps are replayed at a time in the search for a node's previous event.
 const SEARCH_STEPS: u64 = 512;
 
-fn observed_line(event: &TraceEvent, node: ReplicaId) -> Option<TraceEvent> {
-    let what = match event.what {
+fn observed_event(event: &TraceEvent, node: ReplicaId) -> Option<TraceEvent> {
+    let kind = match event.what {
         TraceEventKind::Command(
             Command::Crash { replica, .. } | Command::Restart { replica, .. } | Command::Append { replica, .. },
         ) if replica == node => event.what,
@@ -26,20 +26,20 @@ fn observed_line(event: &TraceEvent, node: ReplicaId) -> Option<TraceEvent> {
         }
         other => other,
     };
-    Some(TraceEvent { what, ..*event })
+    Some(TraceEvent { what: kind, ..*event })
 }
 
 /// The node's part of a trace. It does not say what became of a message that the node sent.
 pub fn observed(trace: &[TraceEvent], node: ReplicaId) -> Vec<TraceEvent> {
-    trace.iter().filter_map(|event| observed_line(event, node)).collect()
+    trace.iter().filter_map(|event| observed_event(event, node)).collect()
 }
 
 /// Whether a step is one of the node's events. A task or a timer that has no effect is not.
 pub fn is_event_of(trace: &[TraceEvent], node: ReplicaId) -> bool {
     trace
         .iter()
-        .filter_map(|event| observed_line(event, node))
-        .any(|it| !matches!(it.what, TraceEventKind::Task { .. } | TraceEventKind::Fired { .. }))
+        .filter_map(|event| observed_event(event, node))
+        .any(|event| !matches!(event.what, TraceEventKind::Task { .. } | TraceEventKind::Fired { .. }))
 }
 
 /// The position after the last event of the node that ended before the current position, or else 0.

@@ -63,10 +63,10 @@ impl Replay {
 
     /// The event with this number, or the part of it that has run.
     pub fn past(session: &Session, number: u64) -> Option<Self> {
-        let (step, is_open) = (number.checked_sub(1)?, number > session.position());
-        let kept = session.before().filter(|sim| (sim.steps(), sim.tasks_into()) == (step, 0));
-        let before = kept.cloned().or_else(|| session.after_step(step))?;
-        let event = if is_open {
+        let (step, is_unfinished) = (number.checked_sub(1)?, number > session.position());
+        let cached = session.before().filter(|sim| (sim.steps(), sim.tasks_into()) == (step, 0));
+        let before = cached.cloned().or_else(|| session.after_step(step))?;
+        let event = if is_unfinished {
             Event::Tasks(session.sim().tasks_into())
         } else {
             action_at(session, step).map_or(Event::Next, Event::Action)

@@ -32,12 +32,12 @@ impl Rpc {
 }
 
 /// Names the messages of a run.
-pub(crate) struct Namer {
+pub(crate) struct MessageNamer {
     term_prefix: char,
     /// The replies to PreVote and InstallSnapshot, which share their format with replies to other RPCs.
-    requests: BTreeMap<MessageId, &'static str>,
+    reply_names: BTreeMap<MessageId, &'static str>,
     /// The number of the first entry of a log.
-    first: u64,
+    first_number: u64,
     /// The key of each client's read or increment, by client and request number.
     keys: BTreeMap<(ReplicaId, u32), u16>,
     /// Whether nodes have no names, which would be too long for a label.
@@ -45,8 +45,8 @@ pub(crate) struct Namer {
 }
 
 /// The entries that a message carries.
-pub(crate) fn carried_entries(mail: &NetworkMessage, from: ReplicaId) -> Option<Records> {
-    let NetworkMessage::Peer(message) = mail else { return None };
+pub(crate) fn carried_entries(network_message: &NetworkMessage, from: ReplicaId) -> Option<Records> {
+    let NetworkMessage::Peer(message) = network_message else { return None };
     let mut found = None;
     message.fields(from, &mut |_, value| {
         if let Value::Records(records) = value {
@@ -57,8 +57,8 @@ pub(crate) fn carried_entries(mail: &NetworkMessage, from: ReplicaId) -> Option<
 }
 
 /// The offset of the entry that an AppendEntries or a Fetch asks its receiver to compare.
-pub(crate) fn checked_offset(mail: &NetworkMessage, from: ReplicaId) -> Option<u64> {
-    let NetworkMessage::Peer(message) = mail else { return None };
+pub(crate) fn checked_offset(network_message: &NetworkMessage, from: ReplicaId) -> Option<u64> {
+    let NetworkMessage::Peer(message) = network_message else { return None };
     let mut end = None;
     message.fields(from, &mut |name, value| match (name, value) {
         ("prevLogIndex", Value::Number(index)) => end = Some(index),
@@ -92,11 +92,11 @@ fn earlier_request(
     })
 }
 
-impl Namer {
+impl MessageNamer {
     /// Prepares to name the messages that were sent at or after a time. It scans the traces for the request of each
     /// reply.
     pub(crate) fn since(session: &Session, since_us: u64) -> Self {
-        let mut requests = BTreeMap::new();
+        let mut reply_names = BTreeMap::new();
         let traces = session.recent().rev();
         for (step, trace) in traces.take_while(|(_, trace)| trace.first().is_none_or(|event| event.at_us >= since_us)) {
             let mut request = None;
@@ -111,7 +111,7 @@ impl Namer {
                     {
                         let name = request.or_else(|| earlier_request(session, step, (to, event.replica), &summary));
                         let name = name.filter(|name| matches!(*name, "PreVote" | "InstallSnapshot"));
-                        requests.extend(name.map(|name| ((event.replica, to, number), name)));
+                        reply_names.extend(name.map(|name| ((event.replica, to, number), name)));
                     }
                     _ => {}
                 }
@@ -127,8 +127,8 @@ impl Namer {
         let term_prefix = wording::term_prefix(wording::words(session));
         Self {
             term_prefix,
-            requests,
-            first: wording::words(session).first,
+            reply_names,
+            first_number: wording::words(session).first,
             keys,
             has_numbered_nodes: session.names().is_empty(),
         }
@@ -136,11 +136,11 @@ impl Namer {
 
     /// Names a reply by its own content alone.
     pub(crate) fn without_history(session: &Session) -> Self {
-        let words = wording::words(session);
+        let terminology = wording::words(session);
         Self {
-            term_prefix: wording::term_prefix(words),
-            requests: BTreeMap::new(),
-            first: words.first,
+            term_prefix: wording::term_prefix(terminology),
+            reply_names: BTreeMap::new(),
+            first_number: terminology.first,
             keys: BTreeMap::new(),
             has_numbered_nodes: session.names().is_empty(),
         }
@@ -153,8 +153,8 @@ impl Namer {
     }
 
     /// Names a message of which only the summary is known.
-    pub(crate) fn summary(&self, id: MessageId, summary: &MessageSummary<AnyKind>) -> Rpc {
-        let name = self.requests.get(&id).copied().or(summary.kind.rpc());
+    pub(crate) fn name_summary(&self, id: MessageId, summary: &MessageSummary<AnyKind>) -> Rpc {
+        let name = self.reply_names.get(&id).copied().or(summary.kind.rpc());
         let name = name.map_or_else(|| label!("rpc-client"), str::to_owned);
         let title = if summary.kind.has_term() {
             format!("{name} {}{}", self.term_prefix, summary.epoch)
@@ -171,10 +171,10 @@ impl Namer {
     }
 
     /// Names a message by its content, which adds its entries, Kafka's error code, and a client's command or result.
-    pub(crate) fn name_message(&self, id: MessageId, mail: &NetworkMessage) -> Rpc {
-        let mut rpc = self.summary(id, &mail.summary());
-        match mail {
-            NetworkMessage::Peer(message) if mail.summary().verdict == Verdict::Refused => {
+    pub(crate) fn name_message(&self, id: MessageId, network_message: &NetworkMessage) -> Rpc {
+        let mut rpc = self.name_summary(id, &network_message.summary());
+        match network_message {
+            NetworkMessage::Peer(message) if network_message.summary().verdict == Verdict::Refused => {
                 message.fields(id.0, &mut |name, value| match (name, value) {
                     ("errorCode", Value::Word(code)) if code != "NONE" => rpc.outcome = Some(format!("✗ {code}")),
                     ("divergingEpoch", Value::EpochEnd(end)) => {
@@ -185,18 +185,22 @@ impl Namer {
                 });
             }
             NetworkMessage::Peer(_) => {
-                if let Some(records) = carried_entries(mail, id.0) {
-                    let first = records.base() + self.first;
-                    let last = first + records.entries().len() as u64 - 1;
-                    let range = if first == last { format!("[{first}]") } else { format!("[{first}–{last}]") };
+                if let Some(records) = carried_entries(network_message, id.0) {
+                    let first_number = records.base() + self.first_number;
+                    let last = first_number + records.entries().len() as u64 - 1;
+                    let range = if first_number == last {
+                        format!("[{first_number}]")
+                    } else {
+                        format!("[{first_number}–{last}]")
+                    };
                     match &mut rpc.outcome {
                         Some(outcome) => *outcome = format!("✓ {range}"),
                         None => rpc.title = format!("{} {range}", rpc.title),
                     }
                 }
             }
-            NetworkMessage::Ask(ask) => {
-                rpc.title = request_name(ask.want, ask.key, ask.value);
+            NetworkMessage::Ask(request) => {
+                rpc.title = request_name(request.want, request.key, request.value);
                 rpc.name.clone_from(&rpc.title);
             }
             NetworkMessage::Reply(reply) => match reply.says {
@@ -218,8 +222,8 @@ impl Namer {
 }
 
 /// The name of a client's request.
-pub(crate) fn request_name(want: ClientOperation, key: u16, value: u64) -> String {
-    match want {
+pub(crate) fn request_name(operation: ClientOperation, key: u16, value: u64) -> String {
+    match operation {
         ClientOperation::Set => language().write(key, value),
         ClientOperation::Add { .. } => label!("rpc-increment"),
         ClientOperation::Read => label!("rpc-read"),

@@ -15,11 +15,13 @@ pub(crate) fn value(session: &Session, value: Value) -> String {
         Value::Nodes(ids) => list(ids.iter().map(|id| wording::short_node_name(session, id)).collect()),
         Value::Yes(is_true) => is_true.to_string(),
         Value::Records(records) => {
-            let words = wording::words(session);
+            let terminology = wording::words(session);
             let entries = records.iter().flat_map(|records| records.entries());
             list(
                 entries
-                    .map(|it| format!("{} ({} {})", language().short_payload(it.payload), words.epoch, it.epoch))
+                    .map(|entry| {
+                        format!("{} ({} {})", language().short_payload(entry.payload), terminology.epoch, entry.epoch)
+                    })
                     .collect(),
             )
         }

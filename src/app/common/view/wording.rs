@@ -75,7 +75,7 @@ fn forgotten_leadership(session: &Session, explanation: &Explanation) -> Option<
 }
 
 /// Describes the request of a client that increments a counter. The command alone would read as an assignment.
-fn increment(session: &Session, action: &Action) -> Option<Sentence> {
+fn increment_sentence(session: &Session, action: &Action) -> Option<Sentence> {
     let Command::ClientRequest { client, .. } = action.as_command()? else { return None };
     let is_counter = session.sim().clients().get(usize::from(client))?.options().writes != Writes::Set;
     is_counter.then(|| tr!("command-client-increment", client = language().who(client_id(client))).capital())
@@ -90,16 +90,16 @@ fn queued_request(command: Command, trace: StepTrace<'_>) -> Option<Sentence> {
 
 /// Says what an action does in this run.
 pub(crate) fn action_sentence(session: &Session, action: &Action) -> Sentence {
-    increment(session, action).unwrap_or_else(|| phrases(session).action(action))
+    increment_sentence(session, action).unwrap_or_else(|| phrases(session).action(action))
 }
 
 /// Says what happened in a step: any action, its effects, and notes on disk work. `is_unfinished` means that only some
 /// of the step's tasks have run.
 #[doc(hidden)]
-pub fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sentence {
-    let explanation = explain_step(trace, is_open);
+pub fn describe(session: &Session, trace: StepTrace<'_>, is_unfinished: bool) -> Sentence {
+    let explanation = explain_step(trace, is_unfinished);
     if let Trigger::Command(command) = explanation.trigger
-        && let Some(sentence) = queued_request(command, trace).or_else(|| increment(session, &command.into()))
+        && let Some(sentence) = queued_request(command, trace).or_else(|| increment_sentence(session, &command.into()))
     {
         return sentence;
     }
@@ -108,12 +108,13 @@ pub fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sente
     }
     let has_effects = explanation.why.is_some() || explanation.fault.is_some();
     // A message that waits for work, or the end of work, would otherwise be said to have no effect.
-    let is_told_by_notes = trace.notes().next().is_some()
+    let is_described_by_notes = trace.notes().next().is_some()
         && matches!(explanation.trigger, Trigger::Delivery { .. } | Trigger::Task { .. })
         && explanation.calls.is_empty()
         && explanation.refused.is_none();
     let phrases = step_phrases(session, trace.events);
-    let effects = (trace.action().is_none() && !is_told_by_notes || has_effects).then(|| phrases.step(&explanation));
+    let effects =
+        (trace.action().is_none() && !is_described_by_notes || has_effects).then(|| phrases.step(&explanation));
     let notes = trace.notes().map(|(id, note)| phrases.extended_note(id, note));
     phrases.join(trace.action().map(|action| phrases.action(&action)).into_iter().chain(effects).chain(notes))
 }
@@ -122,22 +123,23 @@ pub fn describe(session: &Session, trace: StepTrace<'_>, is_open: bool) -> Sente
 #[doc(hidden)]
 #[must_use]
 pub fn step_phrases(session: &Session, trace: &[TraceEvent]) -> Phrases<'static> {
-    phrases(session).in_step(delayed_command(session, trace).unwrap_or(trace))
+    phrases(session).in_step(forced_timeout_trace(session, trace).unwrap_or(trace))
 }
 
 /// The trace of the command that forced a timeout, if the node changes its role in this step and ran no task in
 /// between.
-fn delayed_command<'a>(session: &'a Session, trace: &[TraceEvent]) -> Option<&'a [TraceEvent]> {
+fn forced_timeout_trace<'a>(session: &'a Session, trace: &[TraceEvent]) -> Option<&'a [TraceEvent]> {
     let change =
-        trace.iter().find(|it| matches!(it.what, TraceEventKind::Note(note) if note.role_change().is_some()))?;
-    let command = session.actions().iter().rfind(|it| {
-        it.at_us < change.at_us
-            && matches!(it.command.as_command(), Some(Command::RunNow { event: EventName::Timer { replica, timer, .. } })
+        trace.iter().find(|event| matches!(event.what, TraceEventKind::Note(note) if note.role_change().is_some()))?;
+    let command = session.actions().iter().rfind(|card| {
+        card.at_us < change.at_us
+            && matches!(card.command.as_command(), Some(Command::RunNow { event: EventName::Timer { replica, timer, .. } })
                 if replica == change.replica && matches!(timer.kind, TimerKind::Election | TimerKind::Fetch))
     })?;
     let mut later =
         (command.step + 1..=session.position()).map_while(|step| session.trace_at(step)).flat_map(|it| it.events);
-    let task = later.find(|it| it.replica == change.replica && matches!(it.what, TraceEventKind::Task { .. }))?;
+    let task =
+        later.find(|event| event.replica == change.replica && matches!(event.what, TraceEventKind::Task { .. }))?;
     Some(session.trace_at(command.step + 1)?.events).filter(|_| task.at_us == change.at_us)
 }
 
@@ -164,8 +166,8 @@ pub fn phrases(session: &Session) -> Phrases<'static> {
 
 /// One or two sentences about a step, made from its trace, as plain text.
 #[must_use]
-pub fn step(session: &Session, trace: &[TraceEvent], is_open: bool) -> String {
-    plain(session, &describe(session, StepTrace::new(trace, &[]), is_open))
+pub fn step(session: &Session, trace: &[TraceEvent], is_unfinished: bool) -> String {
+    plain(session, &describe(session, StepTrace::new(trace, &[]), is_unfinished))
 }
 
 /// Says what an action did, as plain text.
@@ -181,11 +183,11 @@ pub fn command(session: &Session, command: &Command) -> String {
 
 /// Explains why an action was rejected.
 #[must_use]
-pub fn action_error(why: &ActError) -> Sentence {
-    match why {
-        ActError::Command(why) => language().cannot(why),
+pub fn action_error(error: &ActError) -> Sentence {
+    match error {
+        ActError::Command(error) => language().cannot(error),
         ActError::TooManyBranches => language().too_many_branches(BRANCHES_MAX),
-        ActError::Input(wrong) => language().wrong_input(wrong).into(),
+        ActError::Input(input_error) => language().wrong_input(input_error).into(),
     }
 }
 
@@ -240,18 +242,18 @@ fn answerer(session: &Session) -> Answerer<'_> {
 }
 
 /// What a node does under a rule variant, or without a rule.
-pub(crate) fn change(name: &str) -> String {
+pub(crate) fn rule_change_name(name: &str) -> String {
     let prefix = if Variant::named(name).is_some() { "variant" } else { "disabled" };
     label!(&format!("{prefix}-{}", name.replace('_', "-")))
 }
 
-pub(crate) fn quorum(election: u8, commit: u8) -> String {
+pub(crate) fn quorum_change_name(election: u8, commit: u8) -> String {
     label!("change-quorum", election = election, commit = commit)
 }
 
 pub(crate) fn change_names(settings: &crate::raft::ProtocolSettings) -> impl Iterator<Item = String> {
-    let named = settings.changes().into_iter().filter(|&name| name != QUORUM).map(change);
-    named.chain(settings.quorum().map(|it| quorum(it.election, it.commit)))
+    let named = settings.changes().into_iter().filter(|&name| name != QUORUM).map(rule_change_name);
+    named.chain(settings.quorum().map(|quorum| quorum_change_name(quorum.election, quorum.commit)))
 }
 
 pub(crate) fn list(items: impl Iterator<Item = String>) -> String {
@@ -271,12 +273,12 @@ pub fn changed_rules_notice(session: &Session) -> (String, String) {
 }
 
 /// The letter before the number of a term or an epoch.
-pub(crate) const fn term_prefix(words: &Terminology) -> char {
-    if words.pulls { 'e' } else { 't' }
+pub(crate) const fn term_prefix(terminology: &Terminology) -> char {
+    if terminology.pulls { 'e' } else { 't' }
 }
 
 /// The [`term_prefix`] of the protocol that has this word for a term.
 pub(crate) fn term_letter(term_word: &str) -> char {
     let words = crate::raft::Family::ALL.map(|family| language().words(family));
-    words.into_iter().find(|words| words.epoch == term_word).map_or('t', term_prefix)
+    words.into_iter().find(|terminology| terminology.epoch == term_word).map_or('t', term_prefix)
 }

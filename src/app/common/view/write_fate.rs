@@ -37,11 +37,11 @@ pub struct WriteFates {
 }
 
 /// Whether the same write may still commit in another entry. The logs agree before the offset `divergence`.
-pub fn may_commit_elsewhere(sim: &Sim, first: u64, payload: Payload) -> bool {
+pub fn may_commit_elsewhere(sim: &Sim, divergence: u64, payload: Payload) -> bool {
     let has_copy = |log: &Log| {
         let is_copy =
-            |offset| log.get(offset).is_none_or(|it| it.payload == payload && !is_superseded(sim, offset, it));
-        log.end_offset() > first + ENTRIES_MAX || (first..log.end_offset()).any(is_copy)
+            |offset| log.get(offset).is_none_or(|entry| entry.payload == payload && !is_superseded(sim, offset, entry));
+        log.end_offset() > divergence + ENTRIES_MAX || (divergence..log.end_offset()).any(is_copy)
     };
     let is_in_flight = || sim.flights().any(|(key, _)| client_number(key.from).is_some());
     let mut requests = sim.clients().iter().flat_map(|client| client.requests());
@@ -111,7 +111,7 @@ impl FollowedWrite {
     }
 
     /// Its commit at the offset `from` or later.
-    fn commit(&self, sim: &Sim, from: u64) -> Option<WriteFate> {
+    fn find_commit(&self, sim: &Sim, from: u64) -> Option<WriteFate> {
         (from..committed_end(sim)).find_map(|offset| {
             let entry = committed_entry(sim, offset).filter(|entry| entry.payload == self.payload)?;
             Some(WriteFate { position: sim.steps(), offset, entry, is_lost: false })
@@ -119,7 +119,7 @@ impl FollowedWrite {
     }
 
     /// Its loss, once it cannot commit and is in no log. The logs agree before the offset `divergence`.
-    fn follow_loss(&mut self, sim: &Sim, divergence: u64) -> Option<WriteFate> {
+    fn detect_loss(&mut self, sim: &Sim, divergence: u64) -> Option<WriteFate> {
         let &first = self.entries.first()?;
         let are_superseded = self.entries.iter().all(|&(offset, entry)| is_superseded(sim, offset, entry));
         if !are_superseded || self.certain_loss.is_none() && may_commit_elsewhere(sim, divergence, self.payload) {
@@ -145,7 +145,7 @@ impl WriteFates {
             return found;
         }
         let action_times =
-            future.scheduled().iter().map(|plan| plan.at_us).chain(future.actions().last().map(|it| it.at_us));
+            future.scheduled().iter().map(|plan| plan.at_us).chain(future.actions().last().map(|card| card.at_us));
         let last_action_us = action_times.fold(future.playhead_us(), u64::max);
         let latest_us = last_action_us.saturating_add(TIMEOUTS_MAX * future.base().protocol.longest_timeout_us());
         let mut committed = committed_end(future.sim());
@@ -159,7 +159,7 @@ impl WriteFates {
             let uncommitted: Vec<_> = uncommitted_entries(sim).collect();
             writes.retain_mut(|write| {
                 write.note_entries(&uncommitted);
-                let fate = write.commit(sim, committed).or_else(|| write.follow_loss(sim, divergence));
+                let fate = write.find_commit(sim, committed).or_else(|| write.detect_loss(sim, divergence));
                 found.fates.extend(fate);
                 fate.is_none()
             });

@@ -1,7 +1,7 @@
 //! Counts the messages sent, each node's time as leader, and the time without a leader.
 
 use crate::app::common::view::wording;
-use crate::app::stage::timeline::view::reigns::{LeaderPeriod, leadership_timeline};
+use crate::app::stage::timeline::view::leader_timeline::{LeaderPeriod, leadership_timeline};
 use crate::raft::{ReplicaId, TRAFFIC_CATEGORIES};
 use crate::session::Session;
 
@@ -26,28 +26,33 @@ pub fn costs(session: &Session, from_us: u64) -> Costs {
     let from_us = from_us.min(now_us);
     let mut sent = *session.sim().sent();
     if from_us > 0 {
-        let mut then = session.clone();
-        then.seek_time(from_us);
-        for (count, before) in sent.iter_mut().zip(then.sim().sent()) {
+        let mut at_start = session.clone();
+        at_start.seek_time(from_us);
+        for (count, before) in sent.iter_mut().zip(at_start.sim().sent()) {
             *count -= before;
         }
     }
     let (mut led, mut nobody_us) = (Vec::<(ReplicaId, u64)>::new(), 0);
-    // Leadership periods are ordered by their start. All time before `known_us` has been accounted for.
-    let mut known_us = from_us;
+    // Leadership periods are ordered by their start. All time before `counted_until_us` has been accounted for.
+    let mut counted_until_us = from_us;
     for LeaderPeriod { node, span_us: (begins_us, ends_us), .. } in leadership_timeline(session).reigns {
         let (begins_us, ends_us) = (begins_us.max(from_us), ends_us.min(now_us));
         if begins_us >= ends_us {
             continue;
         }
-        nobody_us += begins_us.saturating_sub(known_us);
-        known_us = known_us.max(ends_us);
+        nobody_us += begins_us.saturating_sub(counted_until_us);
+        counted_until_us = counted_until_us.max(ends_us);
         match led.iter_mut().find(|(id, _)| *id == node) {
             Some((_, us)) => *us += ends_us - begins_us,
             None => led.push((node, ends_us - begins_us)),
         }
     }
-    nobody_us += now_us - known_us;
+    nobody_us += now_us - counted_until_us;
     let names = wording::words(session).traffic;
-    Costs { span_us: (from_us, now_us), sent: std::array::from_fn(|part| (names[part], sent[part])), led, nobody_us }
+    Costs {
+        span_us: (from_us, now_us),
+        sent: std::array::from_fn(|category| (names[category], sent[category])),
+        led,
+        nobody_us,
+    }
 }

@@ -8,10 +8,10 @@ use crate::app::common::ui::number_field::Number;
 use crate::app::common::ui::number_form::{Field, Numbers};
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::{self, language};
-use crate::app::panels::disks::model::{DiskAct, damageable};
-use crate::app::panels::network::ui::schedule::schedule;
+use crate::app::panels::disks::model::{DiskOperation, damageable_offsets};
+use crate::app::panels::network::ui::schedule::schedule_section;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::ui::{PanelContext, back};
+use crate::app::stage::run::ui::{PanelContext, close_panel_button};
 use crate::label;
 use crate::raft::ReplicaId;
 use crate::session::Session;
@@ -27,27 +27,28 @@ const HOUR_US: u32 = 3_600 * SECOND_US;
 #[derive(PartialEq, Properties)]
 struct DurationsProps {
     current: Durations,
-    on: Callback<DiskAct>,
+    send: Callback<DiskOperation>,
 }
 
 #[component]
-fn DurationsForm(DurationsProps { current, on }: &DurationsProps) -> Html {
+fn DurationsForm(DurationsProps { current, send }: &DurationsProps) -> Html {
     let (is_blocking, on_mode) =
         use_form().field(&format!("{:?}", current.sync_mode), current.sync_mode == SyncMode::Blocking);
-    let field = |id, first| Field { label: label!(id), unit: "ms", first, scale: 1_000 };
+    let field = |id, initial| Field { label: label!(id), unit: "ms", initial, scale: 1_000 };
     let fields: Rc<[Field]> = Rc::new([
         field("disks-sync-time", current.sync_us),
         field("disks-apply-time", current.apply_us),
         field("disks-snapshot-time", current.snapshot_us),
     ]);
-    let chosen = if is_blocking { SyncMode::Blocking } else { SyncMode::Background };
-    let on_set = on
-        .reform(move |(_, us): (usize, Rc<[u32]>)| DiskAct::SetDurations(Durations::new(us[0], us[1], us[2], chosen)));
+    let sync_mode = if is_blocking { SyncMode::Blocking } else { SyncMode::Background };
+    let on_set = send.reform(move |(_, us): (usize, Rc<[u32]>)| {
+        DiskOperation::SetDurations(Durations::new(us[0], us[1], us[2], sync_mode))
+    });
     let modes = [("disks-blocking", SyncMode::Blocking), ("disks-background", SyncMode::Background)];
-    let options = modes.map(|(id, it)| (label!(id), it == chosen, it));
+    let options = modes.map(|(id, mode)| (label!(id), mode == sync_mode, mode));
     html! {
         <>
-            { switch(label!("disks-sync-mode"), options, &on_mode.reform(|it| it == SyncMode::Blocking)) }
+            { switch(label!("disks-sync-mode"), options, &on_mode.reform(|mode| mode == SyncMode::Blocking)) }
             <Numbers {fields} max={HOUR_US} buttons={Rc::from([label!("disks-set-durations")])} {on_set} />
         </>
     }
@@ -57,80 +58,81 @@ fn DurationsForm(DurationsProps { current, on }: &DurationsProps) -> Html {
 struct DamageProps {
     /// The name and the offset of each entry, from the last one backwards.
     entries: Vec<(String, u32)>,
-    on: Callback<DiskAct>,
+    send: Callback<DiskOperation>,
 }
 
 #[component]
-fn DamageForm(DamageProps { entries, on }: &DamageProps) -> Html {
+fn DamageForm(DamageProps { entries, send }: &DamageProps) -> Html {
     // No entry has the initial offset, so the last entry is selected until the user chooses one.
-    let (chosen, on_choose) = use_form().field("damaged", u32::MAX);
-    let selected = entries.iter().position(|&(_, offset)| offset == chosen).unwrap_or(0);
+    let (chosen_offset, on_choose) = use_form().field("damaged", u32::MAX);
+    let selected = entries.iter().position(|&(_, offset)| offset == chosen_offset).unwrap_or(0);
     let Some(&(_, offset)) = entries.get(selected) else { return Html::default() };
     let (names, offsets): (Vec<String>, Vec<u32>) = entries.iter().cloned().unzip();
     let on_change = on_choose.reform(move |index: usize| offsets[index]);
     html! {
         <p class="buttons">
             <Select options={Rc::from(names)} {selected} {on_change} label={label!("disks-damaged-entry")} />
-            <Button onclick={on.reform(move |_| DiskAct::Damage(offset))}>{ label!("disks-damage") }</Button>
+            <Button onclick={send.reform(move |_| DiskOperation::Damage(offset))}>{ label!("disks-damage") }</Button>
         </p>
     }
 }
 
-fn choice_of_node(session: &Session, node: Option<ReplicaId>, send: &Callback<Effect>) -> Html {
+fn node_select(session: &Session, node: Option<ReplicaId>, on_effect: &Callback<Effect>) -> Html {
     let names = session.sim().ids().map(|id| capital(&wording::node(session, id)));
     let options: Rc<[String]> = [label!("disks-all-nodes")].into_iter().chain(names).collect();
-    let on_change = send
+    let on_change = on_effect
         .reform(|index: usize| Effect::ShowDisk(index.checked_sub(1).and_then(|it| it.try_into().ok()).map(ReplicaId)));
     html! { <p class="buttons"><Select {options} selected={node.map_or(0, |id| id.index() + 1)} {on_change} label={label!("disks-node")} /></p> }
 }
 
 pub fn panel(
-    &PanelContext { run, session, send, .. }: &PanelContext<'_>,
-    on_disk: &Callback<(Option<ReplicaId>, DiskAct)>,
+    &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>,
+    on_disk: &Callback<(Option<ReplicaId>, DiskOperation)>,
 ) -> Html {
     let (sim, now_us) = (session.sim(), session.playhead_us());
-    let node = run.look.disk.filter(|id| id.0 < sim.replicas());
+    let node = run.view_state.disk_node.filter(|id| id.0 < sim.replicas());
     let states: Vec<_> =
         sim.ids().filter(|&id| node.is_none_or(|it| it == id)).map(|id| sim.node_work(id, now_us)).collect();
     let disk = states[0].disk;
     let act = on_disk.reform(move |act| (node, act));
-    let words = wording::words(session);
-    let entry =
-        |offset| Some((format!("{} {}", capital(words.entry), words.number(offset)), u32::try_from(offset).ok()?));
+    let terminology = wording::words(session);
+    let entry = |offset| {
+        Some((format!("{} {}", capital(terminology.entry), terminology.number(offset)), u32::try_from(offset).ok()?))
+    };
     let entries: Vec<_> =
-        node.map(|id| damageable(sim, id, now_us)).unwrap_or_default().rev().filter_map(entry).collect();
+        node.map(|id| damageable_offsets(sim, id, now_us)).unwrap_or_default().rev().filter_map(entry).collect();
     html! {
         <section aria-label={label!("disks")}>
-            { back(send) }
+            { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ label!("disks") }</h1>
-            { choice_of_node(session, node, send) }
+            { node_select(session, node, on_effect) }
             <div>
                 // The key resets the fields when the node or its disk settings change.
                 <div key={format!("{node:?} {disk:?}")}>
-                    if states.iter().any(|it| it.disk != disk) {
+                    if states.iter().any(|work| work.disk != disk) {
                         <p class="note">{ label!("disks-differ") }</p>
                     }
                     <h2>{ label!("disks-durations") }</h2>
-                    <DurationsForm current={disk.durations} on={act.clone()} />
-                    <Number label={label!("disks-stall")} unit="s" first={5 * SECOND_US} scale={SECOND_US} max={HOUR_US} on_set={act.reform(DiskAct::Stall)} />
-                    if states.iter().any(|it| it.stalled_until_us.is_some()) {
-                        <p class="buttons"><Button onclick={act.reform(|_| DiskAct::Stall(0))}>{ label!("disks-end-stall") }</Button></p>
+                    <DurationsForm current={disk.durations} send={act.clone()} />
+                    <Number label={label!("disks-stall")} unit="s" initial={5 * SECOND_US} scale={SECOND_US} max={HOUR_US} on_set={act.reform(DiskOperation::Stall)} />
+                    if states.iter().any(|work| work.stalled_until_us.is_some()) {
+                        <p class="buttons"><Button onclick={act.reform(|_| DiskOperation::Stall(0))}>{ label!("disks-end-stall") }</Button></p>
                     }
                     <h2>{ label!("disks-data-loss") }</h2>
                     <p class="note">{ label!("disks-outside-assumptions") }</p>
-                    <Number label={label!("disks-sync-interval")} unit="s" first={disk.sync_interval_us} scale={SECOND_US} max={HOUR_US} on_set={act.reform(DiskAct::SetSyncInterval)} />
+                    <Number label={label!("disks-sync-interval")} unit="s" initial={disk.sync_interval_us} scale={SECOND_US} max={HOUR_US} on_set={act.reform(DiskOperation::SetSyncInterval)} />
                 </div>
             </div>
             <p class="buttons">
-                <Button onclick={act.reform(|_| DiskAct::FailPower)}>{ label!("disks-power-failure") }</Button>
-                <Button onclick={act.reform(|_| DiskAct::BackUp)}>{ label!("disks-back-up") }</Button>
-                <Button disabled={states.iter().any(|it| it.backup_us.is_none())} onclick={act.reform(|_| DiskAct::Restore)}>{ label!("disks-restore") }</Button>
+                <Button onclick={act.reform(|_| DiskOperation::FailPower)}>{ label!("disks-power-failure") }</Button>
+                <Button onclick={act.reform(|_| DiskOperation::BackUp)}>{ label!("disks-back-up") }</Button>
+                <Button disabled={states.iter().any(|work| work.backup_us.is_none())} onclick={act.reform(|_| DiskOperation::Restore)}>{ label!("disks-restore") }</Button>
             </p>
             if let Some(at_us) = states[0].backup_us.filter(|_| node.is_some()) {
                 <p class="note">{ label!("disks-backup-time", time = language().time(at_us)) }</p>
             }
-            <DamageForm {entries} on={act.clone()} />
-            { schedule(run, session, send) }
+            <DamageForm {entries} send={act.clone()} />
+            { schedule_section(run, session, on_effect) }
         </section>
     }
 }

@@ -2,43 +2,43 @@
 
 use crate::app::common::ui::browser::Browser;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
-use crate::app::common::ui::controls::send;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::panels::documents::model::draft::{Document, Draft};
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::label;
 use yew::prelude::*;
 
-pub(crate) fn history<D: Document>(draft: &Draft<D>, size: ButtonSize, on: &Callback<DocumentMsg>) -> Html {
+pub(crate) fn undo_redo_buttons<D: Document>(draft: &Draft<D>, size: ButtonSize, send: &Callback<DocumentMsg>) -> Html {
     let all = [(label!("page-undo"), Direction::Undo), (label!("panel-redo"), Direction::Redo)];
     html! {
-        for (text, it) in all {
-            <Button {size} onclick={draft.can(it).then(|| send(DocumentMsg::Travel(it), on))}>{ text }</Button>
+        for (text, direction) in all {
+            <Button {size} onclick={draft.can(direction).then(|| click_handler(DocumentMsg::Travel(direction), send))}>{ text }</Button>
         }
     }
 }
 
 /// The other drafts and the deleted ones, and the buttons that add and delete a draft. `extra` follows those buttons.
-pub(crate) fn drafts<D: Document>(
+pub(crate) fn draft_list<D: Document>(
     draft: &Draft<D>,
     name: impl Fn(&D) -> String,
     extra: Html,
-    on: &Callback<DocumentMsg>,
+    send: &Callback<DocumentMsg>,
 ) -> Html {
     let others = draft.others(&Browser).into_iter();
     let others = others.map(|(id, it)| (label!("draft-open", draft = name(&it)), DocumentMsg::Open(id)));
     let deleted = Draft::<D>::deleted(&Browser).into_iter();
-    let deleted = deleted.map(|(at, it)| (label!("draft-restore", draft = name(&it)), DocumentMsg::Restore(at)));
+    let deleted = deleted.map(|(index, it)| (label!("draft-restore", draft = name(&it)), DocumentMsg::Restore(index)));
     let has_content = !draft.content().is_blank();
     html! {
         <>
             <p class="buttons small">
-                <Button size={ButtonSize::Small} onclick={has_content.then(|| send(DocumentMsg::New, on))}>{ label!("draft-new") }</Button>
-                <Button size={ButtonSize::Small} onclick={has_content.then(|| send(DocumentMsg::Delete, on))}>{ label!("draft-delete") }</Button>
+                <Button size={ButtonSize::Small} onclick={has_content.then(|| click_handler(DocumentMsg::New, send))}>{ label!("draft-new") }</Button>
+                <Button size={ButtonSize::Small} onclick={has_content.then(|| click_handler(DocumentMsg::Delete, send))}>{ label!("draft-delete") }</Button>
                 { extra }
             </p>
             <ul class="queue drafts">
-                { for others.chain(deleted).map(|(text, msg)| html! { <li><Button kind={ButtonKind::Text} onclick={send(msg, on)}>{ text }</Button></li> }) }
+                { for others.chain(deleted).map(|(text, msg)| html! { <li><Button kind={ButtonKind::Text} onclick={click_handler(msg, send)}>{ text }</Button></li> }) }
             </ul>
         </>
     }

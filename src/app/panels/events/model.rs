@@ -28,7 +28,7 @@ pub enum Bulk {
 
 impl Bulk {
     /// The commands for the messages that are in flight now.
-    fn round(self, sim: &Sim) -> Vec<Command> {
+    fn commands_for_round(self, sim: &Sim) -> Vec<Command> {
         let scope = match self {
             Self::Deliver(scope) | Self::Drop(scope) => scope,
             Self::DeliverUntilIdle => Scope::All,
@@ -48,19 +48,19 @@ impl Bulk {
     #[must_use]
     pub fn commands(self, session: &Session) -> Vec<Command> {
         if self != Self::DeliverUntilIdle {
-            return self.round(session.sim());
+            return self.commands_for_round(session.sim());
         }
-        let (mut sim, mut commands, mut routine) = (session.sim().clone(), Vec::new(), 0);
-        while commands.len() < DELIVERIES_MAX && routine < ROUTINE_ROUNDS {
-            let before = *sim.sent();
-            for command in self.round(&sim) {
+        let (mut sim, mut commands, mut routine_rounds) = (session.sim().clone(), Vec::new(), 0);
+        while commands.len() < DELIVERIES_MAX && routine_rounds < ROUTINE_ROUNDS {
+            let sent_before = *sim.sent();
+            for command in self.commands_for_round(&sim) {
                 if sim.apply(Placed::by_hand(sim.steps(), session.playhead_us(), command)).is_ok() {
                     commands.push(command);
                 }
             }
-            let is_routine =
-                (0..before.len()).all(|kind| kind == Traffic::HEARTBEATS as usize || before[kind] == sim.sent()[kind]);
-            routine = if is_routine { routine + 1 } else { 0 };
+            let is_routine = (0..sent_before.len())
+                .all(|kind| kind == Traffic::HEARTBEATS as usize || sent_before[kind] == sim.sent()[kind]);
+            routine_rounds = if is_routine { routine_rounds + 1 } else { 0 };
         }
         commands
     }

@@ -2,7 +2,7 @@
 //! the other executor mode: with one poll task if the run has separate tasks, and vice versa.
 
 use crate::app::panels::executor::view::other_mode::{EVENTS_MAX, Mirror};
-use crate::app::panels::executor::view::queues::Mode;
+use crate::app::panels::executor::view::queues::ExecutorSnapshot;
 use crate::label;
 use crate::session::Session;
 use crate::sim::Sim;
@@ -12,7 +12,7 @@ pub struct ModeComparison {
     /// The mirror, and the generation of the run that it follows. Another generation needs a new mirror.
     mirror: Option<(Box<Mirror>, u64)>,
     /// The other mode, and whether it has diverged.
-    other: Option<(Mode, bool)>,
+    other: Option<(ExecutorSnapshot, bool)>,
 }
 
 impl ModeComparison {
@@ -25,16 +25,21 @@ impl ModeComparison {
 
     /// The executors in the run's mode and, if `is_comparing`, in the other. The warning says that the modes have
     /// diverged, or that the run is too long to mirror. `before` is the state before the last event.
-    pub fn executors(&self, session: &Session, before: Option<&Sim>, compares: bool) -> (Vec<Mode>, Option<String>) {
+    pub fn executors(
+        &self,
+        session: &Session,
+        before: Option<&Sim>,
+        is_comparing: bool,
+    ) -> (Vec<ExecutorSnapshot>, Option<String>) {
         let trace = if before.is_some() { session.last_step() } else { &[] };
-        let own = Mode::new(session, session.sim(), before, trace);
-        match (compares, &self.other) {
+        let own = ExecutorSnapshot::new(session, session.sim(), before, trace);
+        match (is_comparing, &self.other) {
             (false, _) => (vec![own], None),
             (true, Some((other, has_diverged))) => {
                 let sim = session.sim();
-                let takes_time = sim.ids().any(|id| sim.disk_settings(id).durations.apply_us > 0);
-                let message = if takes_time { "executor-diverged-by-work" } else { "executor-diverged" };
-                (vec![own, other.clone()], has_diverged.then(|| label!(message)))
+                let has_slow_apply = sim.ids().any(|id| sim.disk_settings(id).durations.apply_us > 0);
+                let warning_id = if has_slow_apply { "executor-diverged-by-work" } else { "executor-diverged" };
+                (vec![own, other.clone()], has_diverged.then(|| label!(warning_id)))
             }
             (true, None) => (vec![own], Some(label!("executor-too-long", count = EVENTS_MAX))),
         }

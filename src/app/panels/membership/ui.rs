@@ -7,10 +7,10 @@ use crate::app::common::view::wording;
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
 use crate::app::stage::run::model::membership::Membership;
-use crate::app::stage::run::model::tools::ToolbarMsg;
-use crate::app::stage::run::ui::{PanelContext, back};
+use crate::app::stage::run::model::toolbar::ToolbarMsg;
+use crate::app::stage::run::model::view_state::Overlay;
+use crate::app::stage::run::ui::{PanelContext, close_panel_button};
 use crate::label;
 use crate::raft::{Family, MemberChange, ReplicaId, ReplicaSet};
 use crate::session::{Condition, Session};
@@ -27,7 +27,7 @@ struct JointChangeProps {
 fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps) -> Html {
     let form = use_form();
     let field = |id: ReplicaId| form.field(&format!("voter {id}"), voters.contains(id));
-    let chosen: ReplicaSet = nodes.iter().map(|&(id, _)| id).filter(|&id| field(id).0).collect();
+    let new_voters: ReplicaSet = nodes.iter().map(|&(id, _)| id).filter(|&id| field(id).0).collect();
     let checkbox = |(id, name): &(ReplicaId, String)| {
         let (checked, set) = field(*id);
         let onchange = set.reform(move |_| !checked);
@@ -38,7 +38,7 @@ fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps)
             <h2>{ label!("members-joint") }</h2>
             <fieldset><legend>{ label!("members-new-voters") }</legend>{ for nodes.iter().map(checkbox) }</fieldset>
             <p class="buttons">
-                <Button disabled={chosen.is_empty() || chosen == *voters} onclick={on_change.reform(move |_| chosen)}>
+                <Button disabled={new_voters.is_empty() || new_voters == *voters} onclick={on_change.reform(move |_| new_voters)}>
                     { label!("members-start-joint") }
                 </Button>
             </p>
@@ -46,17 +46,19 @@ fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps)
     }
 }
 
-fn controls(session: &Session, members: &Membership, on: &Callback<Effect>) -> Html {
-    let is_paper = session.base().protocol.family() == Family::PAPER;
+fn controls(session: &Session, membership: &Membership, on_effect: &Callback<Effect>) -> Html {
+    let is_raft = session.base().protocol.family() == Family::PAPER;
     let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::node(session, id))).collect();
     // The panel closes, so that the narration reports whether the leader accepts the change.
-    let (current, send) = (members.clone(), on.clone());
-    let change = Callback::from(move |(how, who)| {
-        send.emit(Effect::Show(Overlay::None));
-        send.emit(Effect::perform([current.change(how, who)]));
+    let request_change = Callback::from({
+        let (current, on_effect) = (membership.clone(), on_effect.clone());
+        move |(change, changed_nodes)| {
+            on_effect.emit(Effect::Show(Overlay::None));
+            on_effect.emit(Effect::perform([current.change(change, changed_nodes)]));
+        }
     });
     let row = |&(id, ref name): &(ReplicaId, String)| {
-        let (is_voter, is_learner) = (members.voters.contains(id), members.learners.contains(id));
+        let (is_voter, is_learner) = (membership.voters.contains(id), membership.learners.contains(id));
         let status = match (is_voter, is_learner) {
             (true, _) => label!("members-voter"),
             (_, true) => label!("members-learner"),
@@ -64,53 +66,53 @@ fn controls(session: &Session, members: &Membership, on: &Callback<Effect>) -> H
         };
         let actions = [
             (!is_voter, MemberChange::Add, label!("members-make-voter")),
-            (is_paper && !is_learner, MemberChange::Learn, label!("members-make-learner")),
+            (is_raft && !is_learner, MemberChange::Learn, label!("members-make-learner")),
             (is_voter || is_learner, MemberChange::Remove, label!("members-remove")),
         ];
-        let button = |(_, how, text): (bool, MemberChange, String)| {
-            let onclick = change.reform(move |_| (how, ReplicaSet::only(id)));
+        let button = |(_, change, text): (bool, MemberChange, String)| {
+            let onclick = request_change.reform(move |_| (change, ReplicaSet::only(id)));
             html! { <Button size={ButtonSize::Small} label={format!("{text}: {name}")} {onclick}>{ text.clone() }</Button> }
         };
         html! { <li class="buttons small"><span>{ format!("{name} · {status}") }</span>{ for actions.into_iter().filter(|&(is_offered, ..)| is_offered).map(button) }</li> }
     };
-    let commit = |offset| {
-        let (on, leader) = (on.clone(), members.leader);
+    let write_and_commit = |offset| {
+        let (on_effect, leader) = (on_effect.clone(), membership.leader);
         move |_| {
-            on.emit(Effect::Act(ClusterAction::WriteHere(leader)));
-            on.emit(Effect::Time(TimeMsg::Until(Condition::Committed { node: leader.0 + 1, offset })));
+            on_effect.emit(Effect::Act(ClusterAction::WriteHere(leader)));
+            on_effect.emit(Effect::Playback(TimeMsg::Until(Condition::Committed { node: leader.0 + 1, offset })));
         }
     };
     html! {
         <>
-            if let Some(offset) = members.awaited_offset {
+            if let Some(offset) = membership.awaited_offset {
                 <p class="note">{ label!("members-needs-commit") }</p>
-                <p class="buttons"><Button onclick={commit(offset)}>{ label!("members-commit") }</Button></p>
+                <p class="buttons"><Button onclick={write_and_commit(offset)}>{ label!("members-commit") }</Button></p>
             }
-            if is_paper {
-                <JointChange nodes={nodes.clone()} voters={members.voters.all()} on_change={change.reform(|who| (MemberChange::Replace, who))} />
+            if is_raft {
+                <JointChange nodes={nodes.clone()} voters={membership.voters.all()} on_change={request_change.reform(|changed_nodes| (MemberChange::Replace, changed_nodes))} />
             }
             <h2>{ label!("members-single") }</h2>
             <ul class="queue">{ for nodes.iter().map(row) }</ul>
             <p class="do">
-                <Button onclick={on.reform(|_| Effect::Toolbar(ToolbarMsg::AddNode))}>{ label!("toolbar-add-node") }</Button>
+                <Button onclick={on_effect.reform(|_| Effect::Toolbar(ToolbarMsg::AddNode))}>{ label!("toolbar-add-node") }</Button>
             </p>
         </>
     }
 }
 
-pub fn panel(&PanelContext { session, send: on, .. }: &PanelContext<'_>) -> Html {
-    let elect = on.reform(|_| Effect::Time(TimeMsg::Until(Condition::Leaders(1))));
+pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Html {
+    let run_until_leader = on_effect.reform(|_| Effect::Playback(TimeMsg::Until(Condition::Leaders(1))));
     html! {
         <section class="membership" aria-label={label!("members")}>
-            { back(on) }
+            { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ label!("members") }</h1>
             if !session.base().protocol.changes_voters() {
                 <p class="note">{ label!("members-static") }</p>
-            } else if let Some(members) = Membership::of(session) {
-                { controls(session, &members, on) }
+            } else if let Some(membership) = Membership::of(session) {
+                { controls(session, &membership, on_effect) }
             } else {
                 <p class="note">{ label!("members-no-leader") }</p>
-                <p class="buttons"><Button onclick={elect}>{ label!("members-elect") }</Button></p>
+                <p class="buttons"><Button onclick={run_until_leader}>{ label!("members-elect") }</Button></p>
             }
         </section>
     }

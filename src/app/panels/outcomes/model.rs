@@ -28,12 +28,18 @@ impl ShowMe {
             Self::Forecast(Demonstration::Election(node)) => tr!("branch-election", node = language().who(node)),
             Self::Forecast(Demonstration::Overwrite { by, .. }) => tr!("branch-overwrite", node = language().who(by)),
         };
-        let run = match self {
+        let example_session = match self {
             Self::Outcome(_, example) => example.play(session),
             Self::Forecast(demonstration) => session.demonstrate(demonstration),
         };
-        let Some(run) = run else { return Effect::Notify(Notice::Failed(Failure::NoDemonstration)) };
-        Effect::PlayBranch { from: None, name: wording::plain(&run, &name.capital()), run: Box::new(run) }
+        let Some(example_session) = example_session else {
+            return Effect::Notify(Notice::Failed(Failure::NoDemonstration));
+        };
+        Effect::PlayBranch {
+            from: None,
+            name: wording::plain(&example_session, &name.capital()),
+            session: Box::new(example_session),
+        }
     }
 }
 
@@ -66,11 +72,11 @@ impl Sampling {
     }
 
     /// Asks the worker for the shares of a new moment. `session` is `None` while they are not wanted.
-    pub fn request(&mut self, session: Option<&Session>, outside: &mut dyn PageEnvironment) {
+    pub fn request(&mut self, session: Option<&Session>, environment: &mut dyn PageEnvironment) {
         match session.filter(|it| !self.is_blocked && it.position() <= POSITION_MAX).map(|it| (it, moment(it))) {
-            Some((session, now)) if Some(now) != self.moment => {
-                outside.hunt(&Task::new(&session.run(), Job::Shares).to_json());
-                (self.moment, self.shares) = (Some(now), None);
+            Some((session, current_moment)) if Some(current_moment) != self.moment => {
+                environment.hunt(&Task::new(&session.run(), Job::Shares).to_json());
+                (self.moment, self.shares) = (Some(current_moment), None);
             }
             None if self.is_waiting() => self.moment = None,
             _ => {}

@@ -2,30 +2,32 @@
 //! can become of each log entry. *Show me* plays an example of a row.
 
 use crate::app::common::ui::button::{Button, ButtonSize};
-use crate::app::common::ui::controls::send;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::panels::outcomes::model::ShowMe;
 use crate::app::panels::outcomes::view::Forecast;
-use crate::app::panels::outcomes::view::outcomes::{Card, Cards};
+use crate::app::panels::outcomes::view::cards::{Card, Cards};
 use crate::app::stage::run::model::context::RunContext;
 use crate::label;
 use yew::prelude::*;
 
-fn show(subject: &str, msg: Option<ShowMe>, on: &Callback<ShowMe>) -> Html {
+fn show_me_button(subject: &str, msg: Option<ShowMe>, send: &Callback<ShowMe>) -> Html {
     html! {
         if let Some(msg) = msg {
             <Button size={ButtonSize::Small} label={format!("{}: {subject}", label!("forecast-show"))}
-                onclick={send(msg, on)}>{ label!("forecast-show") }</Button>
+                onclick={click_handler(msg, send)}>{ label!("forecast-show") }</Button>
         }
     }
 }
 
 /// The *Outcomes* pane. `cards` is `None` while they would reveal the answer to a question.
-pub fn outcomes(cards: Option<&Cards>, on: &Callback<ShowMe>) -> Html {
+pub fn outcomes(cards: Option<&Cards>, send: &Callback<ShowMe>) -> Html {
     let Some(Cards { title, cards, note }) = cards else {
         return html! { <p class="hint">{ label!("forecast-hidden") }</p> };
     };
-    let card = |Card { title, reason, outcome, attempt, share, percent }: &Card| {
-        let msg = outcome.map(|it| ShowMe::Outcome(it.outcome, it.example)).or(attempt.map(ShowMe::Forecast));
+    let card = |Card { title, reason, outcome, lost_election: attempt, share, percent }: &Card| {
+        let msg = outcome
+            .map(|possibility| ShowMe::Outcome(possibility.outcome, possibility.example))
+            .or(attempt.map(ShowMe::Forecast));
         html! {
             <li class={outcome.is_some().then_some("possible")}>
                 <span><b>{ title.clone() }</b>{ " · " }{ reason.clone() }</span>
@@ -37,7 +39,7 @@ pub fn outcomes(cards: Option<&Cards>, on: &Callback<ShowMe>) -> Html {
                         }
                     </span>
                 }
-                { show(title, msg, on) }
+                { show_me_button(title, msg, send) }
             </li>
         }
     };
@@ -51,12 +53,12 @@ pub fn outcomes(cards: Option<&Cards>, on: &Callback<ShowMe>) -> Html {
 }
 
 /// The *Safe entries* pane. `rows` is `None` during playback, and while they would reveal an answer.
-pub fn entries(run: RunContext<'_>, rows: Option<&[Forecast]>, on: &Callback<ShowMe>) -> Html {
+pub fn entries(run: RunContext<'_>, rows: Option<&[Forecast]>, send: &Callback<ShowMe>) -> Html {
     let row = |Forecast { subject, reason, demonstration }: &Forecast| {
         html! {
             <li>
                 <span><b>{ subject.clone() }</b>{ " · " }{ reason.clone() }</span>
-                { show(subject, demonstration.map(ShowMe::Forecast), on) }
+                { show_me_button(subject, demonstration.map(ShowMe::Forecast), send) }
             </li>
         }
     };

@@ -2,7 +2,7 @@
 //! goes to its delivery or loss, or inspects the message if it is still in flight.
 
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
-use crate::app::common::ui::controls::{reveal, send};
+use crate::app::common::ui::controls::{click_handler, reveal};
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::sequence::view::activity::Activity;
@@ -10,15 +10,15 @@ use crate::app::panels::sequence::view::content::{End, Lifeline, Message, Phase,
 use crate::app::panels::sequence::view::geometry::{Diagram, MARKER_RADIUS, Marker, Text};
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::{px, role_class};
-use crate::app::stage::cluster::ui::term_colours::hue;
+use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::arrows::Route;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::cluster::view::shapes::{cross, translation};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::ViewMsg;
-use crate::app::stage::run::model::panes::ProtocolMsg;
+use crate::app::stage::run::model::protocol_view::ProtocolMsg;
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::label;
 use crate::raft::ReplicaId;
 use std::rc::Rc;
@@ -33,7 +33,7 @@ pub struct SequenceProps {
     pub spacing: Spacing,
     pub size: Point,
     pub rem: f64,
-    pub on: Callback<Effect>,
+    pub on_effect: Callback<Effect>,
 }
 
 fn text(text: &Text) -> Html {
@@ -41,15 +41,16 @@ fn text(text: &Text) -> Html {
 }
 
 /// The node of the current event.
-fn active(sequence: &Sequence) -> Option<ReplicaId> {
+fn active_node(sequence: &Sequence) -> Option<ReplicaId> {
     let delivered = sequence.messages.iter().find(|message| message.end == End::Delivered(sequence.here));
-    let noted = || Some(sequence.events.iter().find(|event| event.step == sequence.here)?.note.as_ref()?.0);
-    delivered.map(|message| message.id.1).or_else(noted)
+    let timer_or_command_node =
+        || Some(sequence.events.iter().find(|event| event.step == sequence.here)?.note.as_ref()?.0);
+    delivered.map(|message| message.id.1).or_else(timer_or_command_node)
 }
 
 /// The part of a lifeline from `start` to the x `end`, in the style of a role and the colour of a term.
-pub fn phase((role, term): Phase, start: Point, end: f64) -> Html {
-    html! { <path class={classes!("phase", role_class(role), hue(term))} d={format!("M{} {}H{}", px(start.0), px(start.1), px(end))} /> }
+pub fn lifeline_segment((role, term): Phase, start: Point, end: f64) -> Html {
+    html! { <path class={classes!("phase", role_class(role), term_class(term))} d={format!("M{} {}H{}", px(start.0), px(start.1), px(end))} /> }
 }
 
 /// The line of a message, which ends in a head or, if it was lost, in a cross.
@@ -69,28 +70,28 @@ pub fn arrow_shape(route: &Route, is_lost: bool, rem: f64) -> Html {
 fn lifeline(line: &Lifeline, diagram: &Diagram<'_>, is_active: bool) -> Html {
     let y = diagram.y(line.id);
     let ends = line.phases.iter().skip(1).map(|&(step, _)| diagram.x(step)).chain([diagram.size.0]);
-    let phases = line.phases.iter().zip(ends).map(|(&(step, it), end)| phase(it, (diagram.x(step), y), end));
+    let phases = line.phases.iter().zip(ends).map(|(&(step, it), end)| lifeline_segment(it, (diagram.x(step), y), end));
     html! { <>{ for phases }<text class={classes!("lifeline", is_active.then_some("active"))} y={px(y)}>{ line.name.clone() }</text></> }
 }
 
 fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
-    let (description, here, (from, to, number)) = (message.description.as_str(), props.sequence.here, message.id);
+    let (description, position, (from, to, number)) = (message.description.as_str(), props.sequence.here, message.id);
     let (step, name) = match message.end {
         End::Delivered(step) => (Some(step), label!("sequence-delivered", event = step, message = description)),
         End::Lost(step) => (Some(step), label!("sequence-lost", event = step, message = description)),
         End::InFlight => (None, label!("sequence-in-flight", message = description)),
     };
-    let select = Effect::Look(ViewMsg::Choose(Some(Selected::Message((from, to, number, false)))));
-    let msg = step.map_or(select, |step| Effect::Time(TimeMsg::GoToStep(step)));
+    let select = Effect::View(ViewMsg::Choose(Some(Selected::Message((from, to, number, false)))));
+    let msg = step.map_or(select, |step| Effect::Playback(TimeMsg::GoToStep(step)));
     let class = classes!(
         "call",
-        hue(message.term),
+        term_class(message.term),
         message.rpc.outcome.is_some().then_some("answer"),
-        step.is_none_or(|step| step > here).then_some("later"),
+        step.is_none_or(|step| step > position).then_some("later"),
     );
     html! {
         <g {class} role="button" tabindex={if step.is_some() { "0" } else { "-1" }} aria-label={name}
-            aria-current={(step == Some(here)).then_some("true")} onclick={send(msg, &props.on)}>
+            aria-current={(step == Some(position)).then_some("true")} onclick={click_handler(msg, &props.on_effect)}>
             <path class="message-target" d={route.path(1.0)} />
             { arrow_shape(route, matches!(message.end, End::Lost(_)), props.rem) }
         </g>
@@ -99,10 +100,10 @@ fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
 
 /// A numbered circle of the *Why?* panel. It is only for the pointer: keyboards and screen readers use the panel's
 /// sentence with the same number.
-fn marker(number: usize, marker: &Marker, diagram: &Diagram<'_>, on: &Callback<Effect>) -> Html {
+fn marker(number: usize, marker: &Marker, diagram: &Diagram<'_>, on_effect: &Callback<Effect>) -> Html {
     let (x, y) = diagram.markers[number - 1];
     html! {
-        <g class={classes!("marker", marker.is_cause.then_some("cause"))} onclick={send(Effect::Time(TimeMsg::GoToStep(marker.step)), on)}>
+        <g class={classes!("marker", marker.is_cause.then_some("cause"))} onclick={click_handler(Effect::Playback(TimeMsg::GoToStep(marker.step)), on_effect)}>
             if marker.node.is_none() {
                 <path d={format!("M{} {}V{}", px(x), px(y + 2.5 * diagram.font_size), px(diagram.size.1 - 1.5 * diagram.font_size))} />
             }
@@ -113,30 +114,31 @@ fn marker(number: usize, marker: &Marker, diagram: &Diagram<'_>, on: &Callback<E
 }
 
 /// A bar for each piece of work, which is hollow after the current event, and a dotted line for each waiting timer.
-fn activity(activity: &Activity, diagram: &mut Diagram<'_>, here: u64) -> (Html, Vec<Text>) {
-    let (now, size) = (diagram.x(here), diagram.font_size);
+fn activity_shapes(activity: &Activity, diagram: &mut Diagram<'_>, position: u64) -> (Html, Vec<Text>) {
+    let (now_x, font_size) = (diagram.x(position), diagram.font_size);
     let (mut shapes, mut texts) = (Vec::new(), Vec::new());
     // The work in progress is labelled first.
-    let (current, other): (Vec<_>, Vec<_>) = activity.spans.iter().partition(|span| span.covers(here));
+    let (current, other): (Vec<_>, Vec<_>) = activity.spans.iter().partition(|span| span.covers(position));
     for span in current.into_iter().chain(other) {
         let start = span.start.map_or(diagram.left, |step| diagram.x(step));
         let end = span.end.map_or(diagram.size.0 - 1.0, |step| diagram.x(step));
-        let (y, half) = (diagram.y(span.node), if span.is_blocking { 0.7 * size } else { 0.3 * size });
+        let (y, half) = (diagram.y(span.node), if span.is_blocking { 0.7 * font_size } else { 0.3 * font_size });
         let bar = |class: &'static str, from: f64, to: f64| {
             html! { if from < to { <rect {class} x={px(from)} y={px(y - half)} width={px(to - from)} height={px(2.0 * half)} rx="3" /> } }
         };
-        shapes.extend([bar("work", start, end.min(now)), bar("work remaining", start.max(now), end)]);
-        let places = [0.0, 1.4 * size, -1.4 * size].map(|aside| (start.midpoint(end), y + aside));
-        if span.covers(here) || end - start > 5.0 * size {
-            texts.extend(diagram.place(span.text.clone(), &places[usize::from(!span.is_blocking)..]));
+        shapes.extend([bar("work", start, end.min(now_x)), bar("work remaining", start.max(now_x), end)]);
+        let candidates = [0.0, 1.4 * font_size, -1.4 * font_size].map(|offset| (start.midpoint(end), y + offset));
+        if span.covers(position) || end - start > 5.0 * font_size {
+            texts.extend(diagram.place_text(span.text.clone(), &candidates[usize::from(!span.is_blocking)..]));
         }
     }
     for timer in &activity.timers {
-        let (x, y) = (diagram.x_at(timer.due_us), diagram.y(timer.node) - 1.1 * size);
-        let end = now.max(x + size);
+        let (x, y) = (diagram.x_at(timer.due_us), diagram.y(timer.node) - 1.1 * font_size);
+        let end = now_x.max(x + font_size);
         shapes.push(html! { <g class="waiting"><circle cx={px(x)} cy={px(y)} r="3.5" /><path d={format!("M{} {}H{}", px(x), px(y), px(end))} /></g> });
-        let places = [-0.8 * size, 2.5 * size].map(|aside| (x.midpoint(end), (y + aside).max(0.6 * size)));
-        texts.extend(diagram.place(timer.text.clone(), &places));
+        let candidates =
+            [-0.8 * font_size, 2.5 * font_size].map(|offset| (x.midpoint(end), (y + offset).max(0.6 * font_size)));
+        texts.extend(diagram.place_text(timer.text.clone(), &candidates));
     }
     (shapes.into_iter().collect(), texts)
 }
@@ -145,8 +147,8 @@ fn activity(activity: &Activity, diagram: &mut Diagram<'_>, here: u64) -> (Html,
 pub fn SequenceDiagram(props: &SequenceProps) -> Html {
     let sequence = &props.sequence;
     let mut diagram = Diagram::with_markers(sequence, &props.markers, props.spacing, props.size, props.rem);
-    let (work, work_texts) = activity(&props.activity, &mut diagram, sequence.here);
-    let (element, active) = (use_node_ref(), active(sequence));
+    let (work, work_texts) = activity_shapes(&props.activity, &mut diagram, sequence.here);
+    let (element, active) = (use_node_ref(), active_node(sequence));
     // Scrolling forces a layout, so it is done only for a diagram that is taller than its panel.
     use_effect_with((active.filter(|_| diagram.size.1 > props.size.1 + 0.5), props.size), {
         let element = element.clone();
@@ -168,25 +170,25 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
                 <g>{ for arrows().map(|(message, (route, _))| arrow(message, route, props)) }</g>
                 <g class="ticks" aria-hidden="true">{ for diagram.ticks.iter().map(text).chain(labels(true)) }</g>
                 <g aria-hidden="true">{ for diagram.notes.iter().chain(&work_texts).map(text).chain(labels(false)) }</g>
-                <g aria-hidden="true">{ for (1..).zip(&props.markers).map(|(number, it)| marker(number, it, &diagram, &props.on)) }</g>
+                <g aria-hidden="true">{ for (1..).zip(&props.markers).map(|(number, it)| marker(number, it, &diagram, &props.on_effect)) }</g>
             </svg>
         </div>
     }
 }
 
 /// `length` is the last position that the slider reaches.
-pub fn tools(run: RunContext<'_>, sequence: &Sequence, length: u64, on: &Callback<Effect>) -> Html {
-    let spacing = |text: String, it: Spacing| {
-        html! { <Button kind={ButtonKind::Segment} size={ButtonSize::Small} pressed={run.protocol.spacing == it} onclick={send(Effect::Protocol(ProtocolMsg::Spacing(it)), on)}>{ text }</Button> }
+pub fn diagram_controls(run: RunContext<'_>, sequence: &Sequence, length: u64, on_effect: &Callback<Effect>) -> Html {
+    let spacing = |text: String, spacing: Spacing| {
+        html! { <Button kind={ButtonKind::Segment} size={ButtonSize::Small} pressed={run.protocol_view.spacing == spacing} onclick={click_handler(Effect::Protocol(ProtocolMsg::Spacing(spacing)), on_effect)}>{ text }</Button> }
     };
-    let zoom = |is_more: bool| send(Effect::Protocol(ProtocolMsg::Zoom(is_more)), on);
-    let seek = on.reform(|event: InputEvent| {
+    let zoom = |is_more: bool| click_handler(Effect::Protocol(ProtocolMsg::Zoom(is_more)), on_effect);
+    let seek = on_effect.reform(|event: InputEvent| {
         let step = event.target_unchecked_into::<web_sys::HtmlInputElement>().value().parse().unwrap_or(0);
-        Effect::Time(TimeMsg::GoToStep(step))
+        Effect::Playback(TimeMsg::GoToStep(step))
     });
     let kind = |(kind, name): (usize, &str)| {
         (!name.is_empty())
-            .then(|| html! { <Button kind={ButtonKind::Row} size={ButtonSize::Small} pressed={!run.look.hidden.has(kind)} onclick={send(Effect::Look(ViewMsg::Kind(kind)), on)}>{ name.to_owned() }</Button> })
+            .then(|| html! { <Button kind={ButtonKind::Row} size={ButtonSize::Small} pressed={!run.view_state.hidden.has(kind)} onclick={click_handler(Effect::View(ViewMsg::Kind(kind)), on_effect)}>{ name.to_owned() }</Button> })
     };
     html! {
         <div class="diagram-tools">

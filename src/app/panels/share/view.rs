@@ -25,9 +25,9 @@ pub struct Line {
 #[must_use]
 pub fn lines(session: &Session, first: u64, last: u64) -> Vec<Line> {
     let mut all = Vec::new();
-    let (_, altered) = wording::changed_rules_notice(session);
-    if !altered.is_empty() {
-        all.push(Line { step: 0, at_us: 0, text: altered, reference: "" });
+    let (_, rules_notice) = wording::changed_rules_notice(session);
+    if !rules_notice.is_empty() {
+        all.push(Line { step: 0, at_us: 0, text: rules_notice, reference: "" });
     }
     session.visit_traces(first, last, &mut |step, trace| {
         let sentence = wording::describe(session, trace, false);
@@ -89,16 +89,20 @@ fn participant(id: ReplicaId) -> String {
 #[must_use]
 pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
     let mut body = String::new();
-    let mut callers: Vec<ReplicaId> = Vec::new();
-    let (one, other) = (ReplicaId(0), ReplicaId(session.sim().replicas() - 1));
-    let all = if one == other { participant(one) } else { format!("{},{}", participant(one), participant(other)) };
-    let mut arrow = |body: &mut String, from: ReplicaId, to: ReplicaId, sign: &str, label: &str| {
-        callers.extend([from, to].into_iter().filter(|&id| client_number(id).is_some()));
-        let _ = writeln!(body, "  {}{sign}{}: {}", participant(from), participant(to), mermaid_text(label));
+    let mut clients: Vec<ReplicaId> = Vec::new();
+    let (first_node, last_node) = (ReplicaId(0), ReplicaId(session.sim().replicas() - 1));
+    let all_nodes = if first_node == last_node {
+        participant(first_node)
+    } else {
+        format!("{},{}", participant(first_node), participant(last_node))
     };
-    let (_, altered) = wording::changed_rules_notice(session);
-    if !altered.is_empty() {
-        let _ = writeln!(body, "  Note over {all}: {}", mermaid_text(&altered));
+    let mut write_arrow = |body: &mut String, from: ReplicaId, to: ReplicaId, arrow_syntax: &str, label: &str| {
+        clients.extend([from, to].into_iter().filter(|&id| client_number(id).is_some()));
+        let _ = writeln!(body, "  {}{arrow_syntax}{}: {}", participant(from), participant(to), mermaid_text(label));
+    };
+    let (_, rules_notice) = wording::changed_rules_notice(session);
+    if !rules_notice.is_empty() {
+        let _ = writeln!(body, "  Note over {all_nodes}: {}", mermaid_text(&rules_notice));
     }
     session.visit_traces(first, last, &mut |_, trace| {
         if let Some(action) = trace.action() {
@@ -106,16 +110,22 @@ pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
             let _ = writeln!(body, "  Note over {}: {text}", participant(action.place()));
         }
         for event in trace.events {
-            let me = event.replica;
+            let node = event.replica;
             match event.what {
                 TraceEventKind::Delivered { from, summary, is_wasted, .. } => {
-                    arrow(&mut body, from, me, if is_wasted { "-x" } else { "->>" }, &language().message(&summary));
+                    write_arrow(
+                        &mut body,
+                        from,
+                        node,
+                        if is_wasted { "-x" } else { "->>" },
+                        &language().message(&summary),
+                    );
                 }
                 TraceEventKind::Sent { to, summary, fate: SendOutcome::Lost | SendOutcome::Cut, .. } => {
-                    arrow(&mut body, me, to, "-x", &language().message(&summary));
+                    write_arrow(&mut body, node, to, "-x", &language().message(&summary));
                 }
                 TraceEventKind::Command(command) => {
-                    let over = if is_cluster_wide(&command) { all.clone() } else { participant(command.place()) };
+                    let over = if is_cluster_wide(&command) { all_nodes.clone() } else { participant(command.place()) };
                     let _ =
                         writeln!(body, "  Note over {over}: {}", mermaid_text(&wording::command(session, &command)));
                 }
@@ -125,7 +135,7 @@ pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
                         let _ = writeln!(
                             body,
                             "  Note over {}: {}",
-                            participant(me),
+                            participant(node),
                             mermaid_text(&wording::plain(session, &role))
                         );
                     }
@@ -134,10 +144,10 @@ pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
             }
         }
     });
-    callers.sort();
-    callers.dedup();
+    clients.sort();
+    clients.dedup();
     let mut out = String::from("sequenceDiagram\n");
-    for id in session.sim().ids().chain(callers) {
+    for id in session.sim().ids().chain(clients) {
         let _ = writeln!(out, "  participant {} as {}", participant(id), mermaid_text(&wording::node(session, id)));
     }
     out + &body

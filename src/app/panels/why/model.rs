@@ -6,7 +6,7 @@
 use crate::app::panels::why::view::focus::inquire;
 use crate::app::panels::why::view::remarks::cause_names;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::cause::{Inquiry, Investigation, Topic};
 use crate::label;
 use crate::session::Session;
@@ -36,20 +36,20 @@ pub struct Explanation {
     pub inquiry: Rc<Inquiry>,
     /// Everything that can be asked about that moment.
     pub topics: Vec<Topic>,
-    pub answer: Investigation,
-    pub shows_all: bool,
+    pub investigation: Investigation,
+    pub shows_all_events: bool,
     /// The branch and its number of actions. The explanation ends when either changes.
-    origin: (u32, usize),
+    run_version: (u32, usize),
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Why {
-    pub open: Option<Explanation>,
+pub struct WhyState {
+    pub explanation: Option<Explanation>,
     /// The `why` parameter of an opened URL, kept until its run has been replayed.
-    pub requested: Option<String>,
+    pub requested_question: Option<String>,
 }
 
-fn origin(session: &Session) -> (u32, usize) {
+fn run_version(session: &Session) -> (u32, usize) {
     (session.branch(), session.actions().len())
 }
 
@@ -59,54 +59,68 @@ pub fn parse_question(text: &str) -> Option<(Topic, u64)> {
     Topic::named(name).zip(position.parse().ok())
 }
 
-impl Why {
+impl WhyState {
     /// The value of the URL parameter.
-    pub fn parameter(&self) -> Option<String> {
-        self.open.as_ref().map(|it| format!("{}-{}", it.answer.chain.topic.name(), it.inquiry.session().position()))
+    pub fn url_parameter(&self) -> Option<String> {
+        self.explanation.as_ref().map(|explanation| {
+            format!("{}-{}", explanation.investigation.chain.topic.name(), explanation.inquiry.session().position())
+        })
     }
 
     /// Whether it waits for [`WhyMsg::Continue`].
-    pub fn is_testing(&self) -> bool {
-        self.open.as_ref().is_some_and(|it| !it.answer.is_finished())
+    pub fn is_testing_causes(&self) -> bool {
+        self.explanation.as_ref().is_some_and(|explanation| !explanation.investigation.is_finished())
     }
 
     /// Opens the explanation of `topic`, or else of the first topic that has one. `None` if none has.
     fn explain(&mut self, topic: Option<Topic>, session: &Session) -> Option<()> {
         let inquiry = Rc::new(inquire(session));
         let topics = inquiry.topics();
-        let answer = topic.iter().chain(&topics).find_map(|&topic| inquiry.investigate(topic))?;
-        self.open = Some(Explanation { inquiry, topics, answer, shows_all: false, origin: origin(session) });
+        let investigation = topic.iter().chain(&topics).find_map(|&topic| inquiry.investigate(topic))?;
+        self.explanation = Some(Explanation {
+            inquiry,
+            topics,
+            investigation,
+            shows_all_events: false,
+            run_version: run_version(session),
+        });
         Some(())
     }
 
     /// Goes to the moment that a link asks about, and explains it. Returns false if there is no such question.
     pub fn open_requested(&mut self, session: &mut Session) -> bool {
-        let Some((topic, step)) = self.requested.take().as_deref().and_then(parse_question) else { return false };
-        let known = session.actions().last().map_or(0, |placed| placed.step).max(session.position());
-        if step != session.position() && step <= known + crate::cause::EVENTS_MAX {
+        let Some((topic, step)) = self.requested_question.take().as_deref().and_then(parse_question) else {
+            return false;
+        };
+        let last_known_step = session.actions().last().map_or(0, |placed| placed.step).max(session.position());
+        if step != session.position() && step <= last_known_step + crate::cause::EVENTS_MAX {
             session.seek(step);
         }
         self.explain(Some(topic), session).is_some()
     }
 
     /// Drops an explanation that no longer applies. *Share* keeps it, so that the link can carry it.
-    pub fn follow(&mut self, session: &Session, panel: Overlay) {
-        self.open.take_if(|it| !matches!(panel, Overlay::Why | Overlay::Share) || it.origin != origin(session));
+    pub fn close_if_outdated(&mut self, session: &Session, panel: Overlay) {
+        self.explanation.take_if(|explanation| {
+            !matches!(panel, Overlay::Why | Overlay::Share) || explanation.run_version != run_version(session)
+        });
     }
 
     pub fn update(&mut self, msg: WhyMsg, session: &Session) -> Option<Effect> {
-        match (msg, &mut self.open) {
+        match (msg, &mut self.explanation) {
             (WhyMsg::Open, _) => return self.explain(None, session).map(|()| Effect::Show(Overlay::Why)),
-            (WhyMsg::Ask(topic), Some(open)) => open.answer = open.inquiry.investigate(topic)?,
-            (WhyMsg::ShowAll(shows_all), Some(open)) => open.shows_all = shows_all,
-            (WhyMsg::Continue, Some(open)) => open.answer.advance(SLICE_EVENTS),
-            (WhyMsg::Replay(index), Some(Explanation { answer, .. })) => {
-                let blame = answer.chain.blame.as_ref()?;
+            (WhyMsg::Ask(topic), Some(explanation)) => {
+                explanation.investigation = explanation.inquiry.investigate(topic)?
+            }
+            (WhyMsg::ShowAll(shows_all_events), Some(explanation)) => explanation.shows_all_events = shows_all_events,
+            (WhyMsg::Continue, Some(explanation)) => explanation.investigation.advance(SLICE_EVENTS),
+            (WhyMsg::Replay(index), Some(Explanation { investigation, .. })) => {
+                let blame = investigation.chain.blame.as_ref()?;
                 let causes = *blame.remedies().get(index)?;
                 let name = label!("branch-without", causes = cause_names(session, blame, causes));
                 return Some(Effect::PlayBranch {
                     from: Some(blame.start),
-                    run: Box::new(answer.without(causes)?),
+                    session: Box::new(investigation.replay_without(causes)?),
                     name,
                 });
             }

@@ -2,7 +2,7 @@
 //! buttons that replay the run without a cause. A sequence diagram of those events replaces the cluster view.
 
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
-use crate::app::common::ui::controls::{send, switch};
+use crate::app::common::ui::controls::{click_handler, switch};
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::sequence::ui::SequenceDiagram;
@@ -11,12 +11,12 @@ use crate::app::panels::sequence::view::content::sequence;
 use crate::app::panels::why::model::{Explanation, WhyMsg};
 use crate::app::panels::why::view::diagram::diagram;
 use crate::app::panels::why::view::focus::inquire;
-use crate::app::panels::why::view::remarks::{cause_names, reason, remark};
-use crate::app::panels::why::view::text::{question, sentence, title};
+use crate::app::panels::why::view::remarks::{cause_names, general_reason, remark};
+use crate::app::panels::why::view::text::{link_sentence, question, title};
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::PanelContext;
 use crate::cause::{Chain, Inquiry, Link, Topic};
 use crate::label;
@@ -28,14 +28,14 @@ use yew::prelude::*;
 /// The numbered sentences and the general reason. With a position and a callback, each sentence leads to its event.
 fn sentences(inquiry: &Inquiry, chain: &Chain, navigation: Option<(u64, &Callback<Effect>)>) -> Html {
     let session = inquiry.session();
-    let item = |link: &Link| {
-        let text = wording::plain(session, &sentence(inquiry, link));
-        let remark = remark(session, chain, link).map(|it| wording::plain(session, &it));
+    let item = |chain_link: &Link| {
+        let text = wording::plain(session, &link_sentence(inquiry, chain_link));
+        let remark = remark(session, chain, chain_link).map(|sentence| wording::plain(session, &sentence));
         html! {
-            <li class={(link.is_cause || remark.is_some()).then_some("cause")}>
-                if let Some((here, on)) = navigation {
-                    <Button kind={ButtonKind::Row} size={ButtonSize::Small} current={(link.step == here).then_some("true")}
-                        onclick={send(Effect::Time(TimeMsg::GoToStep(link.step)), on)}>{ text }</Button>
+            <li class={(chain_link.is_cause || remark.is_some()).then_some("cause")}>
+                if let Some((position, on_effect)) = navigation {
+                    <Button kind={ButtonKind::Row} size={ButtonSize::Small} current={(chain_link.step == position).then_some("true")}
+                        onclick={click_handler(Effect::Playback(TimeMsg::GoToStep(chain_link.step)), on_effect)}>{ text }</Button>
                 } else {
                     <span>{ text }</span>
                 }
@@ -47,7 +47,7 @@ fn sentences(inquiry: &Inquiry, chain: &Chain, navigation: Option<(u64, &Callbac
         <>
             <ol class="chain">{ for chain.links.iter().map(item) }</ol>
             if chain.has_untested_faults { <p class="note">{ label!("why-untested") }</p> }
-            if let Some(reason) = reason(session, chain) { <p class="card reason">{ reason }</p> }
+            if let Some(reason) = general_reason(session, chain) { <p class="card reason">{ reason }</p> }
         </>
     }
 }
@@ -70,19 +70,21 @@ pub fn Causes(CausesProps { link }: &CausesProps) -> Html {
 }
 
 pub fn panel(
-    open: &Explanation,
-    &PanelContext { session, send: on, .. }: &PanelContext<'_>,
+    explanation: &Explanation,
+    &PanelContext { session, on_effect, .. }: &PanelContext<'_>,
     on_why: &Callback<WhyMsg>,
 ) -> Html {
-    let (inquiry, chain) = (&*open.inquiry, &open.answer.chain);
+    let (inquiry, chain) = (&*explanation.inquiry, &explanation.investigation.chain);
     let replay = |(index, causes): (usize, String)| {
-        html! { <Button kind={ButtonKind::primary_if(index == 0)} onclick={send(WhyMsg::Replay(index), on_why)}>{ label!("why-replay", causes = causes) }</Button> }
+        html! { <Button kind={ButtonKind::primary_if(index == 0)} onclick={click_handler(WhyMsg::Replay(index), on_why)}>{ label!("why-replay", causes = causes) }</Button> }
     };
-    let replays =
-        chain.blame.iter().flat_map(|it| it.remedies().into_iter().map(|some| cause_names(session, it, some)));
-    let is_testing = !open.answer.is_finished();
-    let other = |&topic: &Topic| {
-        html! { <li><Button kind={ButtonKind::Text} onclick={send(WhyMsg::Ask(topic), on_why)}>{ wording::plain(session, &question(inquiry, topic)) }</Button></li> }
+    let replays = chain
+        .blame
+        .iter()
+        .flat_map(|blame| blame.remedies().into_iter().map(|causes| cause_names(session, blame, causes)));
+    let is_testing = !explanation.investigation.is_finished();
+    let other_question = |&topic: &Topic| {
+        html! { <li><Button kind={ButtonKind::Text} onclick={click_handler(WhyMsg::Ask(topic), on_why)}>{ wording::plain(session, &question(inquiry, topic)) }</Button></li> }
     };
     html! {
         <>
@@ -90,37 +92,38 @@ pub fn panel(
                 { wording::plain(session, &title(inquiry, chain)) }
             </h1>
             <div aria-live="polite" aria-busy={is_testing.to_string()}>
-                { sentences(inquiry, chain, Some((session.position(), on))) }
+                { sentences(inquiry, chain, Some((session.position(), on_effect))) }
                 if is_testing { <p class="note">{ label!("why-testing") }</p> }
             </div>
             <p class="do">
                 { for replays.enumerate().map(replay) }
-                <Button onclick={on.reform(|_| Effect::Show(Overlay::None))}>{ label!("panel-close") }</Button>
+                <Button onclick={on_effect.reform(|_| Effect::Show(Overlay::None))}>{ label!("panel-close") }</Button>
             </p>
             <ul class="questions" aria-label={label!("why-others")}>
-                { for open.topics.iter().filter(|&&topic| topic != chain.topic).map(other) }
+                { for explanation.topics.iter().filter(|&&topic| topic != chain.topic).map(other_question) }
             </ul>
         </>
     }
 }
 
 /// The diagram, which takes the place of the cluster. `size` is its measured size.
-pub fn picture(
-    open: &Explanation,
-    &PanelContext { run, session, send: on, .. }: &PanelContext<'_>,
+pub fn diagram_view(
+    explanation: &Explanation,
+    &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>,
     size: Point,
     rem: f64,
     on_why: &Callback<WhyMsg>,
 ) -> Html {
-    let (causes, markers) = diagram(open.inquiry.session(), &open.answer.chain, session.position());
-    let count = label!("why-count", count = causes.events.len(), total = open.inquiry.session().position());
-    let (content, markers) = if open.shows_all {
-        (sequence(session, run.protocol.event_count(size.0 / rem), run.look.hidden), Vec::new())
+    let (causes, markers) =
+        diagram(explanation.inquiry.session(), &explanation.investigation.chain, session.position());
+    let count = label!("why-count", count = causes.events.len(), total = explanation.inquiry.session().position());
+    let (content, markers) = if explanation.shows_all_events {
+        (sequence(session, run.protocol_view.event_count(size.0 / rem), run.view_state.hidden), Vec::new())
     } else {
         (causes, markers)
     };
     let options = [("why-causes", false), ("why-all-events", true)]
-        .map(|(id, shows_all)| (label!(id), open.shows_all == shows_all, WhyMsg::ShowAll(shows_all)));
+        .map(|(id, shows_all)| (label!(id), explanation.shows_all_events == shows_all, WhyMsg::ShowAll(shows_all)));
     html! {
         <section class="causes" aria-label={label!("why-diagram")}>
             <div>
@@ -128,7 +131,7 @@ pub fn picture(
                 { switch(label!("why-diagram"), options, on_why) }
             </div>
             <div class="card">
-                <SequenceDiagram sequence={Rc::new(content)} activity={Rc::new(Activity::default())} {markers} spacing={Spacing::ByEvent} {size} {rem} on={on.clone()} />
+                <SequenceDiagram sequence={Rc::new(content)} activity={Rc::new(Activity::default())} {markers} spacing={Spacing::ByEvent} {size} {rem} on_effect={on_effect.clone()} />
             </div>
         </section>
     }

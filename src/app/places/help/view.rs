@@ -5,7 +5,7 @@ use crate::text::{GlossaryTerm, Language};
 use std::collections::BTreeMap;
 
 /// The terms that the narration links to their definitions. Their wording depends on the protocol.
-const LINKED: [GlossaryTerm; 13] = [
+const LINKED_TERMS: [GlossaryTerm; 13] = [
     GlossaryTerm::Node,
     GlossaryTerm::Leader,
     GlossaryTerm::Follower,
@@ -30,10 +30,11 @@ pub(crate) struct Term {
 
 /// The terms of both protocols, by number. Those that the protocols share occur twice.
 pub(crate) fn all_terms(language: &dyn Language) -> Vec<Term> {
-    let mut vocabularies = Family::ALL.map(|family| language.words(family));
+    let mut terminologies = Family::ALL.map(|family| language.words(family));
     // The paper's wording comes last, so it defines the terms that both protocols use.
-    vocabularies.sort_by_key(|words| !words.pulls);
-    let linked = vocabularies.into_iter().flat_map(|words| LINKED.map(|term| language.art(words, term)));
+    terminologies.sort_by_key(|terminology| !terminology.pulls);
+    let linked =
+        terminologies.into_iter().flat_map(|terminology| LINKED_TERMS.map(|term| language.art(terminology, term)));
     let further = language.further_terms().into_iter().map(|(name, meaning)| (name, meaning.to_owned()));
     linked.chain(further).enumerate().map(|(number, (name, meaning))| Term { number, name, meaning }).collect()
 }

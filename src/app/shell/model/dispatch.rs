@@ -15,29 +15,34 @@ use crate::app::panels::why::model::WhyMsg;
 use crate::app::stage::narration::model::offered_safeguard;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::{Effect, Redraw};
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::text::Notice;
 
 impl Page {
     /// Handles a message. `narration_words` is the number of words in the narration on screen, which paces playback.
-    pub(crate) fn handle(&mut self, msg: PageMsg, words: usize, outside: &mut dyn PageEnvironment) -> Redraw {
+    pub(crate) fn handle(
+        &mut self,
+        msg: PageMsg,
+        narration_words: usize,
+        environment: &mut dyn PageEnvironment,
+    ) -> Redraw {
         if self.traced.is_some() && !msg.applies_to_log() {
             return Redraw::Nothing;
         }
         let session = self.runs.session();
         match msg {
-            PageMsg::Tick(elapsed_ms) => return self.tick(elapsed_ms, words, outside),
-            PageMsg::Effect(effect) => self.apply(effect, outside),
-            PageMsg::Navigate(msg) => self.navigate(msg, outside),
+            PageMsg::Tick(elapsed_ms) => return self.tick(elapsed_ms, narration_words, environment),
+            PageMsg::Effect(effect) => self.apply(effect, environment),
+            PageMsg::Navigate(msg) => self.navigate(msg, environment),
             PageMsg::Field(name, text) => self.panels.fields.set(name, text),
-            PageMsg::Disk(node, act) => {
-                self.apply_all(session.map(|it| Effect::Perform(disk_actions(it.sim(), node, act))), outside);
+            PageMsg::Disk(node, action) => {
+                self.apply_all(session.map(|it| Effect::Perform(disk_actions(it.sim(), node, action))), environment);
             }
             PageMsg::Bulk(bulk) => match session.map(|session| bulk.commands(session)) {
-                Some(all) if !all.is_empty() => self.apply(Effect::perform(all), outside),
+                Some(commands) if !commands.is_empty() => self.apply(Effect::perform(commands), environment),
                 _ => return Redraw::Nothing,
             },
-            PageMsg::ShowMe(request) => self.apply_all(session.map(|it| request.play(it)), outside),
+            PageMsg::ShowMe(request) => self.apply_all(session.map(|it| request.play(it)), environment),
             PageMsg::Why(WhyMsg::Continue) => {
                 session.and_then(|session| self.panels.why.update(WhyMsg::Continue, session));
                 return if self.is_testing_causes() { Redraw::Nothing } else { Redraw::All };
@@ -45,84 +50,94 @@ impl Page {
             PageMsg::Why(msg) => {
                 self.time.stop();
                 let effect = session.and_then(|session| self.panels.why.update(msg, session));
-                self.apply_all(effect, outside);
+                self.apply_all(effect, environment);
             }
             PageMsg::NewCluster(msg) => {
                 let effect = self.panels.new_cluster.update(msg);
-                self.apply_all(effect, outside);
+                self.apply_all(effect, environment);
             }
             PageMsg::SwitchProtocol(family) => {
                 let start = self.context().run_at_start();
                 if start.protocol.family() != family {
-                    self.begin_run(with_protocol(&start, family), outside);
+                    self.begin_run(with_protocol(&start, family), environment);
                 }
             }
             PageMsg::ReplayWithSafeguard => {
                 let offered = offered_safeguard(self.context(), self.source().controls());
                 if let Some((session, safeguard)) = session.zip(offered) {
-                    self.begin_run(with_safeguard(&session.run(), safeguard), outside);
-                    self.apply(Effect::Time(TimeMsg::PlayPause), outside);
+                    self.begin_run(with_safeguard(&session.run(), safeguard), environment);
+                    self.apply(Effect::Playback(TimeMsg::PlayPause), environment);
                 }
             }
-            PageMsg::StateEditor(msg) => self.edit_table(msg, outside),
+            PageMsg::StateEditor(msg) => self.edit_table(msg, environment),
             PageMsg::Walkthrough(msg) => {
-                self.edit_walkthrough(|author, run, units, outside| author.update(msg, run, units, outside), outside);
+                self.edit_walkthrough(
+                    |author, context, units, environment| author.update(msg, context, units, environment),
+                    environment,
+                );
             }
             PageMsg::IncludedChapter(msg) => {
-                self.edit_walkthrough(|author, _, units, outside| author.update_chapter(msg, units, outside), outside);
+                self.edit_walkthrough(
+                    |author, _, units, environment| author.update_chapter(msg, units, environment),
+                    environment,
+                );
             }
-            PageMsg::Document(msg) => self.update_document(msg, outside),
-            PageMsg::HistoryKey(direction, is_in_editor) => self.undo_or_redo(direction, is_in_editor, outside),
-            PageMsg::BeginLesson(unit, start) => lessons::start(self, *unit, start, outside),
-            PageMsg::Goal(name) => lessons::start_goal(self, name, outside),
-            PageMsg::ShowSearchTarget(target) => self.show_search_target(target, outside),
-            PageMsg::WhatIf(msg) => jobs::update_what_if(self, msg, outside),
-            PageMsg::FindViolation(msg) => jobs::update_search(self, msg, outside),
-            PageMsg::CheckLogs(msg) => self.update_logs(msg, outside),
-            PageMsg::Choices(msg) => self.choices.update(msg, outside),
-            PageMsg::Prefer(preference) => self.choices.prefer(preference, outside),
-            PageMsg::Record(first, last) => {
+            PageMsg::Document(msg) => self.update_document(msg, environment),
+            PageMsg::UndoOrRedo(direction, is_in_editor) => self.undo_or_redo(direction, is_in_editor, environment),
+            PageMsg::BeginLesson(unit, start) => lessons::start(self, *unit, start, environment),
+            PageMsg::StartGoal(name) => lessons::start_goal(self, name, environment),
+            PageMsg::ShowSearchTarget(target) => self.show_search_target(target, environment),
+            PageMsg::WhatIf(msg) => jobs::update_what_if(self, msg, environment),
+            PageMsg::FindViolation(msg) => jobs::update_violation_search(self, msg, environment),
+            PageMsg::CheckLogs(msg) => self.update_logs(msg, environment),
+            PageMsg::Choices(msg) => self.choices.update(msg, environment),
+            PageMsg::Prefer(preference) => self.choices.set_preference(preference, environment),
+            PageMsg::StartRecording(first, last) => {
                 // Skip the rest of a lesson's narrated playback, which would go on beyond the recorded range.
-                self.apply_all(self.school.unfinished_passage().map(|_| Effect::SkipBeats), outside);
-                let effects = self.runs.session_mut().map(|session| self.share.start(first, last, session));
-                self.apply_all(effects.into_iter().flatten(), outside);
+                self.apply_all(self.school.unfinished_passage().map(|_| Effect::SkipBeats), environment);
+                let effects = self.runs.session_mut().map(|session| self.recording.start(first, last, session));
+                self.apply_all(effects.into_iter().flatten(), environment);
             }
             PageMsg::StopRecording => {
                 self.stop_recording();
                 return Redraw::Nothing;
             }
-            PageMsg::Recorded => self.apply_all(self.share.finish(self.notice.as_ref()), outside),
+            PageMsg::Recorded => self.apply_all(self.recording.finish(self.notice.as_ref()), environment),
             PageMsg::Exported => {
-                self.notice.take_if(|it| matches!(it, Notice::Failed(failure) if failure.is_of_export()));
+                self.notice
+                    .take_if(|notice| matches!(notice, Notice::Failed(failure) if failure.is_about_export_range()));
             }
-            PageMsg::Worker(report, now_ms) => {
-                if !jobs::receive(self, &report, now_ms, outside) {
+            PageMsg::WorkerReport(report, now_ms) => {
+                if !jobs::receive(self, &report, now_ms, environment) {
                     return Redraw::Nothing;
                 }
             }
-            PageMsg::Host(request) => {
-                embed::serve(self, &request, outside).iter().for_each(|answer| outside.answer_host(answer));
+            PageMsg::HostRequest(request) => {
+                embed::serve(self, &request, environment).iter().for_each(|answer| environment.answer_host(answer));
             }
             PageMsg::Hidden(is_hidden) => {
-                if std::mem::replace(&mut self.navigation.is_hidden, is_hidden) && !is_hidden && self.time.is_going() {
+                if std::mem::replace(&mut self.navigation.is_tab_hidden, is_hidden)
+                    && !is_hidden
+                    && self.time.is_going()
+                {
                     self.notice = Some(Notice::WasHidden);
                 }
-                self.save_run(outside);
-                self.retry_drafts(outside);
+                self.save_run(environment);
+                self.retry_drafts(environment);
             }
-            PageMsg::Leave => {
-                self.save_run(outside);
-                self.retry_drafts(outside);
+            PageMsg::Unload => {
+                self.save_run(environment);
+                self.retry_drafts(environment);
                 return Redraw::Nothing;
             }
         }
-        self.settle(outside);
+        self.synchronise(environment);
         Redraw::All
     }
 
     /// Advances the playback of the imported log, or else of the run, by one animation frame.
-    fn tick(&mut self, elapsed_ms: f64, words: usize, outside: &mut dyn PageEnvironment) -> Redraw {
-        let draws = match (self.is_moving(), &mut self.traced) {
+    fn tick(&mut self, elapsed_ms: f64, narration_words: usize, environment: &mut dyn PageEnvironment) -> Redraw {
+        let redraw = match (self.is_moving(), &mut self.traced) {
             (_, Some(log)) => {
                 if log.tick(elapsed_ms * self.time.pace().log_speed()) {
                     Redraw::All
@@ -133,60 +148,60 @@ impl Page {
             (false, None) => Redraw::Nothing,
             (true, None) => {
                 let scene = self.scene.take();
-                let draws = self.control().tick(elapsed_ms, scene.as_ref(), words, outside);
+                let redraw = self.control().tick(elapsed_ms, scene.as_ref(), narration_words, environment);
                 self.scene = scene;
-                draws
+                redraw
             }
         };
-        if draws == Redraw::All {
+        if redraw == Redraw::All {
             self.project();
             if !self.is_moving() {
-                self.settle(outside);
+                self.synchronise(environment);
             }
         }
-        draws
+        redraw
     }
 
     /// Updates the panels, the scene, the worker's job and the storage after a change.
-    pub(super) fn settle(&mut self, outside: &mut dyn PageEnvironment) {
+    pub(super) fn synchronise(&mut self, environment: &mut dyn PageEnvironment) {
         if !self.context().offers_actions() {
             self.toolbar.cancel();
         }
-        self.follow_election(outside);
-        lessons::follow_student(self, outside);
-        self.follow_panel(outside);
-        self.sync_editor(outside);
+        self.move_election_to_sandbox_if_needed(environment);
+        lessons::sync_assigned_student(self, environment);
+        self.sync_panel_forms(environment);
+        self.sync_state_editor(environment);
         self.project();
-        jobs::schedule(self, outside);
-        lessons::save(self, outside);
-        self.remember_document(outside);
-        self.remember_log(outside);
-        self.navigation.fragment = outside.fragment();
+        jobs::schedule(self, environment);
+        lessons::save(self, environment);
+        self.save_open_document(environment);
+        self.save_log_flag(environment);
+        self.navigation.fragment = environment.fragment();
     }
 
     /// Resets the forms of a panel that was closed. A panel that is only covered keeps them.
-    fn follow_panel(&mut self, outside: &mut dyn PageEnvironment) {
+    fn sync_panel_forms(&mut self, environment: &mut dyn PageEnvironment) {
         let panel = self.look.run_panel();
-        if std::mem::replace(&mut self.panels.owner, panel) != panel {
+        if std::mem::replace(&mut self.panels.panel, panel) != panel {
             self.panels.fields = Fields::default();
-            self.notice.take_if(|it| panel == Overlay::Share && matches!(it, Notice::OtherFuture(_)));
+            self.notice.take_if(|notice| panel == Overlay::Share && matches!(notice, Notice::OtherFuture(_)));
             // This notice would cover *Start*.
             self.notice.take_if(|notice| panel == Overlay::NewCluster && *notice == Notice::Replaced);
             if !matches!(panel, Overlay::NewCluster | Overlay::STATE_EDITOR | Overlay::Share) {
                 self.panels.new_cluster = NewCluster::default();
             }
             if panel == Overlay::NewCluster && self.panels.new_cluster.chosen.is_none() {
-                self.panels.new_cluster.propose(self.context().run_at_start(), outside.random_seed());
+                self.panels.new_cluster.propose(self.context().run_at_start(), environment.random_seed());
             }
         }
     }
 
     /// Saves the run on the page, whether it is the user's own or an attempt at a lesson's task.
-    pub(super) fn save_run(&mut self, outside: &mut dyn PageEnvironment) {
+    pub(super) fn save_run(&mut self, environment: &mut dyn PageEnvironment) {
         // The user has not seen the run below the first screen, and saving it would make them a returning user.
         if self.screen() != Some(Screen::Welcome) {
-            self.control().save_run(outside);
+            self.control().save_run(environment);
         }
-        lessons::save(self, outside);
+        lessons::save(self, environment);
     }
 }

@@ -9,15 +9,15 @@ use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::draft::{Draft, Target};
 use crate::app::panels::documents::model::history::Direction;
-use crate::app::panels::documents::model::state::{DocumentMsg, Kind, OpenDocument};
+use crate::app::panels::documents::model::state::{DocumentMsg, EditorKind, OpenDocument};
 use crate::app::panels::documents::model::storage::set_tab_item;
-use crate::app::panels::state_editor::model::sheet::Sheet;
+use crate::app::panels::state_editor::model::document::TableDocument;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::panels::walkthrough::model::editor::Author;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::Source;
 use crate::app::stage::saved_runs::model::input::{self, Document};
 use crate::lesson::unit::Unit;
@@ -27,11 +27,11 @@ use crate::session::Session;
 use crate::setup::Table;
 
 /// The key in the tab's storage for an [`OpenDocument`]. `www/early.js` also looks for it.
-const TAB_SCREEN: &str = "screen.1";
+const OPEN_DOCUMENT_KEY: &str = "screen.1";
 
 /// Whether this tab has ever shown a document. Then a reload is not a first visit, although no run may be saved.
-pub fn has_shown_document(outside: &dyn PageEnvironment) -> bool {
-    outside.tab_item(TAB_SCREEN).is_some()
+pub fn has_shown_document(environment: &dyn PageEnvironment) -> bool {
+    environment.tab_item(OPEN_DOCUMENT_KEY).is_some()
 }
 
 impl Page {
@@ -41,69 +41,77 @@ impl Page {
         &mut self,
         text: &str,
         source: Source,
-        outside: &mut dyn PageEnvironment,
+        environment: &mut dyn PageEnvironment,
     ) -> Result<bool, LinkError> {
         let Some(document) = input::document(text)? else { return Ok(false) };
-        let first = match &document {
+        let first_session = match &document {
             Document::Walkthrough(walkthrough) => {
                 walkthrough.first_moment().map_or_else(|| Ok(Session::newcomer()), Step::open)?
             }
             Document::Table(table) => Session::from_run(table.settings().at_start(0))?,
         };
         self.notice = None;
-        self.save_run(outside);
-        self.set_sandbox_aside();
-        self.clear_stage(outside);
-        self.runs.visit(first);
+        self.save_run(environment);
+        self.prepare_for_lesson();
+        self.clear_stage(environment);
+        self.runs.visit(first_session);
         if source != Source::Address {
-            outside.clear_address();
+            environment.clear_address();
         }
         match document {
             Document::Walkthrough(draft) if draft.check_text().is_err() => self.edit_walkthrough(
-                |author, run, _, outside| author.switch(Target::Content(draft), run, outside),
-                outside,
+                |author, context, _, environment| author.switch_draft(Target::Content(draft), context, environment),
+                environment,
             ),
             Document::Walkthrough(walkthrough) => self.control().play_walkthrough(walkthrough),
             Document::Table(table) => {
-                let rejection = self.state_editor.open_sheet(Sheet::new(table), outside);
-                self.apply_all(rejection, outside);
-                self.editor = self.state_editor.project();
+                let rejection = self.state_editor.open_document(TableDocument::new(table), environment);
+                self.apply_all(rejection, environment);
+                self.editor = self.state_editor.refresh_editor();
                 self.look.show(Overlay::STATE_EDITOR);
             }
         }
         Ok(true)
     }
 
-    fn open_editor(&self) -> Option<Kind> {
+    fn active_editor(&self) -> Option<EditorKind> {
         match self.look.overlay() {
-            Overlay::STATE_EDITOR => Some(Kind::Table),
-            Overlay::Walkthrough => Some(Kind::Walkthrough),
+            Overlay::STATE_EDITOR => Some(EditorKind::Table),
+            Overlay::Walkthrough => Some(EditorKind::Walkthrough),
             _ => None,
         }
     }
 
-    pub(super) fn update_document(&mut self, msg: DocumentMsg, outside: &mut dyn PageEnvironment) {
-        match self.open_editor() {
-            Some(Kind::Walkthrough) => {
+    pub(super) fn update_document(&mut self, msg: DocumentMsg, environment: &mut dyn PageEnvironment) {
+        match self.active_editor() {
+            Some(EditorKind::Walkthrough) => {
                 self.edit_walkthrough(
-                    |author, run, units, outside| author.edit_document(&msg, run, units, outside),
-                    outside,
+                    |author, context, units, environment| author.edit_document(&msg, context, units, environment),
+                    environment,
                 );
             }
-            Some(Kind::Table) => self.edit_table(StateEditorMsg::Document(msg), outside),
+            Some(EditorKind::Table) => self.edit_table(StateEditorMsg::Document(msg), environment),
             None => {}
         }
     }
 
     /// Handles the undo and redo keys. The run stays visible beside the walkthrough editor; unless the focus is in the
     /// editor, the keys apply to whichever was edited last.
-    pub(super) fn undo_or_redo(&mut self, direction: Direction, is_in_editor: bool, outside: &mut dyn PageEnvironment) {
-        if self.open_editor().is_some_and(|kind| kind == Kind::Table || is_in_editor || !self.documents.run_has_keys) {
-            return self.update_document(DocumentMsg::Travel(direction), outside);
+    pub(super) fn undo_or_redo(
+        &mut self,
+        direction: Direction,
+        is_in_editor: bool,
+        environment: &mut dyn PageEnvironment,
+    ) {
+        if self
+            .active_editor()
+            .is_some_and(|kind| kind == EditorKind::Table || is_in_editor || !self.documents.undo_targets_run)
+        {
+            return self.update_document(DocumentMsg::Travel(direction), environment);
         }
         self.apply(
             Effect::Branches(if direction == Direction::Undo { BranchMsg::Undo } else { BranchMsg::Redo }),
-            outside,
+            environment,
         );
     }
 
@@ -111,48 +119,48 @@ impl Page {
     pub(super) fn edit_walkthrough(
         &mut self,
         edit: impl FnOnce(&mut Author, RunContext<'_>, &[Unit], &mut dyn PageEnvironment) -> Vec<Effect>,
-        outside: &mut dyn PageEnvironment,
+        environment: &mut dyn PageEnvironment,
     ) {
         let mut author = std::mem::take(&mut self.author);
-        let effects = edit(&mut author, self.context(), &self.lessons.units, outside);
-        (self.author, self.notice, self.documents.run_has_keys) = (author, None, false);
-        self.apply_all(effects, outside);
-        self.leave_link(Kind::Walkthrough, outside);
+        let effects = edit(&mut author, self.context(), &self.lesson_tracker.units, environment);
+        (self.author, self.notice, self.documents.undo_targets_run) = (author, None, false);
+        self.apply_all(effects, environment);
+        self.clear_link_if_edited(EditorKind::Walkthrough, environment);
     }
 
-    pub(super) fn edit_table(&mut self, msg: StateEditorMsg, outside: &mut dyn PageEnvironment) {
+    pub(super) fn edit_table(&mut self, msg: StateEditorMsg, environment: &mut dyn PageEnvironment) {
         let (Some(session), Some(editor)) = (self.runs.session(), &self.editor) else { return };
-        let effects = self.state_editor.update(msg, editor, session, self.protocol.pane, outside);
+        let effects = self.state_editor.update(msg, editor, session, self.protocol_view.pane, environment);
         self.notice = None;
-        self.apply_all(effects, outside);
-        if self.open_editor().is_some() {
-            self.editor = self.state_editor.project();
-            self.leave_link(Kind::Table, outside);
+        self.apply_all(effects, environment);
+        if self.active_editor().is_some() {
+            self.editor = self.state_editor.refresh_editor();
+            self.clear_link_if_edited(EditorKind::Table, environment);
         } else if let Some(started) = self.runs.session().filter(|_| self.runs.warning().is_none()) {
             // The table stays among the drafts, and the editor follows the new run.
-            let rejection = self.state_editor.open_sheet(Sheet::at_moment(started), outside);
-            self.apply_all(rejection, outside);
+            let rejection = self.state_editor.open_document(TableDocument::at_moment(started), environment);
+            self.apply_all(rejection, environment);
         }
     }
 
     /// Prepares the state editor when it opens, and ends its work when it closes.
-    pub(super) fn sync_editor(&mut self, outside: &mut dyn PageEnvironment) {
-        if self.open_editor() != Some(Kind::Table) {
+    pub(super) fn sync_state_editor(&mut self, environment: &mut dyn PageEnvironment) {
+        if self.active_editor() != Some(EditorKind::Table) {
             self.editor = None;
-            self.state_editor.close(outside);
+            self.state_editor.close(environment);
         } else if self.editor.is_none() {
-            self.state_editor.open(self.runs.session(), outside);
-            self.editor = self.state_editor.project();
+            self.state_editor.open(self.runs.session(), environment);
+            self.editor = self.state_editor.refresh_editor();
         }
     }
 
     /// Tries again to store what the storage rejected.
-    pub(super) fn retry_drafts(&mut self, outside: &mut dyn PageEnvironment) {
+    pub(super) fn retry_drafts(&mut self, environment: &mut dyn PageEnvironment) {
         if self.author.is_unsaved {
-            self.author.save(outside);
+            self.author.save(environment);
         }
-        if let Some(draft) = self.state_editor.sheet.as_mut().filter(|draft| draft.is_unsaved()) {
-            draft.save(outside);
+        if let Some(draft) = self.state_editor.draft.as_mut().filter(|draft| draft.is_unsaved()) {
+            draft.save(environment);
         }
     }
 
@@ -160,7 +168,7 @@ impl Page {
     #[doc(hidden)]
     #[must_use]
     pub fn has_unsaved_draft(&self) -> bool {
-        self.author.is_unsaved || self.state_editor.sheet.as_ref().is_some_and(Draft::is_unsaved)
+        self.author.is_unsaved || self.state_editor.draft.as_ref().is_some_and(Draft::is_unsaved)
     }
 
     /// The walkthrough on screen: the one being played, or the draft if *Share* was opened from its editor.
@@ -168,8 +176,8 @@ impl Page {
     #[must_use]
     pub fn shared_walkthrough(&self) -> Option<&Walkthrough> {
         match self.documents.editor {
-            Some(Kind::Walkthrough) => self.offered_walkthrough(),
-            Some(Kind::Table) => None,
+            Some(EditorKind::Walkthrough) => self.offered_walkthrough(),
+            Some(EditorKind::Table) => None,
             None => self.walkthrough(),
         }
     }
@@ -183,51 +191,63 @@ impl Page {
     #[doc(hidden)]
     #[must_use]
     pub fn shared_table(&self) -> Option<&Table> {
-        Some(&self.state_editor.sheet.as_ref().filter(|_| self.documents.editor == Some(Kind::Table))?.content().table)
+        Some(
+            &self
+                .state_editor
+                .draft
+                .as_ref()
+                .filter(|_| self.documents.editor == Some(EditorKind::Table))?
+                .content()
+                .table,
+        )
     }
 
     /// Stores which document is on screen, if that has changed.
-    pub(crate) fn remember_document(&mut self, outside: &mut dyn PageEnvironment) {
+    pub(crate) fn save_open_document(&mut self, environment: &mut dyn PageEnvironment) {
         if self.look.run_panel() != Overlay::Share {
-            self.documents.editor = self.open_editor();
+            self.documents.editor = self.active_editor();
         }
-        if self.open_editor() != Some(Kind::Walkthrough) {
+        if self.active_editor() != Some(EditorKind::Walkthrough) {
             self.author.stored.end_typing();
         }
-        let mut screen = OpenDocument {
+        let mut open_document = OpenDocument {
             editor: self.documents.editor,
             playing: self.walkthrough().cloned(),
             step: self.author.is_active.then_some(self.author.selected),
             chapter: self.author.chapter,
             ..OpenDocument::default()
         };
-        if screen.editor.is_some() || screen.playing.is_some() {
-            screen.fragment = outside.fragment();
-            screen.lesson =
-                self.school.latest().filter(|_| outside.has_parameter("lesson")).map(|course| course.name().to_owned());
-            screen.shows_step = screen.editor == Some(Kind::Walkthrough)
+        if open_document.editor.is_some() || open_document.playing.is_some() {
+            open_document.fragment = environment.fragment();
+            open_document.lesson = self
+                .school
+                .latest()
+                .filter(|_| environment.has_parameter("lesson"))
+                .map(|course| course.name().to_owned());
+            open_document.shows_step = open_document.editor == Some(EditorKind::Walkthrough)
                 && self.runs.is_guest()
-                && screen.fragment.is_empty()
-                && screen.lesson.is_none();
+                && open_document.fragment.is_empty()
+                && open_document.lesson.is_none();
         }
-        if screen != self.documents.stored {
-            set_tab_item(TAB_SCREEN, &serde_json::to_string(&screen).unwrap_or_default(), outside);
-            self.documents.stored = screen;
+        if open_document != self.documents.stored {
+            set_tab_item(OPEN_DOCUMENT_KEY, &serde_json::to_string(&open_document).unwrap_or_default(), environment);
+            self.documents.stored = open_document;
         }
     }
 
     /// Reads which document this tab showed before a reload. [`Self::return_to_document`] shows it later.
-    pub(crate) fn recall_document(&mut self, outside: &dyn PageEnvironment) {
-        let Some(screen) =
-            outside.tab_item(TAB_SCREEN).and_then(|text| serde_json::from_str::<OpenDocument>(&text).ok())
+    pub(crate) fn load_open_document(&mut self, environment: &dyn PageEnvironment) {
+        let Some(open_document) =
+            environment.tab_item(OPEN_DOCUMENT_KEY).and_then(|text| serde_json::from_str::<OpenDocument>(&text).ok())
         else {
             return;
         };
-        self.author.is_active = screen.step.is_some();
-        self.author.select(screen.step.unwrap_or(0));
-        self.author.chapter = screen.chapter;
-        self.documents.awaited = Some(screen.clone()).filter(|screen| screen.fragment == outside.fragment());
-        self.documents.stored = screen;
+        self.author.is_active = open_document.step.is_some();
+        self.author.select(open_document.step.unwrap_or(0));
+        self.author.chapter = open_document.chapter;
+        self.documents.awaiting_lesson =
+            Some(open_document.clone()).filter(|open_document| open_document.fragment == environment.fragment());
+        self.documents.stored = open_document;
     }
 
     /// Adopts what other tabs have changed in the restored drafts. Returns the fragment to open, which is empty if it
@@ -237,12 +257,16 @@ impl Page {
         fragment: &'a str,
         environment: &mut dyn PageEnvironment,
     ) -> &'a str {
-        self.author.stored.keep_history(environment);
-        if let Some(sheet) = &mut self.state_editor.sheet {
-            sheet.keep_history(environment);
+        self.author.stored.save_history(environment);
+        if let Some(sheet) = &mut self.state_editor.draft {
+            sheet.save_history(environment);
         }
-        let was_open = self.documents.awaited.as_ref().is_some_and(|screen| screen.editor == Some(Kind::Table));
-        if was_open && self.has_edited(Kind::Table, fragment) {
+        let was_open = self
+            .documents
+            .awaiting_lesson
+            .as_ref()
+            .is_some_and(|open_document| open_document.editor == Some(EditorKind::Table));
+        if was_open && self.has_edited(EditorKind::Table, fragment) {
             environment.clear_address();
             return "";
         }
@@ -250,41 +274,46 @@ impl Page {
     }
 
     /// Shows the document from before a reload again, once the link or the lesson in the URL is open.
-    pub(crate) fn return_to_document(&mut self, outside: &mut dyn PageEnvironment) {
+    pub(crate) fn return_to_document(&mut self, environment: &mut dyn PageEnvironment) {
         let lesson = self.school.lesson().map(|course| course.name().to_owned());
-        if lesson.is_none() && outside.has_parameter("lesson") {
+        if lesson.is_none() && environment.has_parameter("lesson") {
             return;
         }
-        let Some(screen) = self.documents.awaited.take().filter(|screen| screen.lesson == lesson) else { return };
-        if let Some(walkthrough) = screen.playing.filter(|playing| Some(playing) != self.walkthrough()) {
+        let Some(open_document) =
+            self.documents.awaiting_lesson.take().filter(|open_document| open_document.lesson == lesson)
+        else {
+            return;
+        };
+        if let Some(walkthrough) = open_document.playing.filter(|playing| Some(playing) != self.walkthrough()) {
             self.control().play_walkthrough(walkthrough);
         }
-        if screen.shows_step {
-            self.apply_all(self.author.show_selected(), outside);
+        if open_document.shows_step {
+            self.apply_all(self.author.effect_showing_selection(), environment);
         }
-        match screen.editor {
-            Some(Kind::Walkthrough) => self.look.show(Overlay::Walkthrough),
-            Some(Kind::Table) => self.look.show(Overlay::STATE_EDITOR),
+        match open_document.editor {
+            Some(EditorKind::Walkthrough) => self.look.show(Overlay::Walkthrough),
+            Some(EditorKind::Table) => self.look.show(Overlay::STATE_EDITOR),
             None => {}
         }
     }
 
     /// Takes a document's link out of the URL once the tab has its own version, which a reload must not replace.
-    pub(crate) fn leave_link(&self, kind: Kind, outside: &mut dyn PageEnvironment) {
-        if self.has_edited(kind, &outside.fragment()) {
-            outside.clear_address();
+    pub(crate) fn clear_link_if_edited(&self, kind: EditorKind, environment: &mut dyn PageEnvironment) {
+        if self.has_edited(kind, &environment.fragment()) {
+            environment.clear_address();
         }
     }
 
     /// Whether a fragment holds a document of which this tab has its own version.
-    pub(super) fn has_edited(&self, kind: Kind, fragment: &str) -> bool {
+    pub(super) fn has_edited(&self, kind: EditorKind, fragment: &str) -> bool {
         match (kind, input::document(fragment)) {
-            (Kind::Walkthrough, Ok(Some(Document::Walkthrough(_)))) => {
+            (EditorKind::Walkthrough, Ok(Some(Document::Walkthrough(_)))) => {
                 self.author.stored.survives_reload() && self.walkthrough().is_none()
             }
-            (Kind::Table, Ok(Some(Document::Table(linked)))) => {
-                let is_changed = |it: &Draft<Sheet>| it.can(Direction::Undo) || it.content().table != linked;
-                self.state_editor.sheet.as_ref().is_some_and(|it| it.survives_reload() && is_changed(it))
+            (EditorKind::Table, Ok(Some(Document::Table(linked)))) => {
+                let is_changed =
+                    |draft: &Draft<TableDocument>| draft.can(Direction::Undo) || draft.content().table != linked;
+                self.state_editor.draft.as_ref().is_some_and(|draft| draft.survives_reload() && is_changed(draft))
             }
             _ => false,
         }

@@ -8,17 +8,17 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::preferences::ChoicesMsg;
 use crate::app::stage::cluster::model::actions::commands;
-use crate::app::stage::election::model::{Move, restart};
+use crate::app::stage::election::model::{ElectionInput, restart};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Overlay, ViewMsg};
+use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::text::{Failure, Notice};
 
 /// In the protocol view, every step is a single event.
-const fn step_size(msg: TimeMsg, is_protocol_view: bool) -> TimeMsg {
+const fn with_step_size(msg: TimeMsg, is_protocol_view: bool) -> TimeMsg {
     match msg {
         TimeMsg::Step { .. } if is_protocol_view => TimeMsg::Step { is_event: true },
         TimeMsg::Back { .. } if is_protocol_view => TimeMsg::Back { is_event: true },
@@ -27,99 +27,109 @@ const fn step_size(msg: TimeMsg, is_protocol_view: bool) -> TimeMsg {
 }
 
 impl Page {
-    pub(super) fn apply_all(&mut self, effects: impl IntoIterator<Item = Effect>, outside: &mut dyn PageEnvironment) {
-        effects.into_iter().for_each(|effect| self.apply(effect, outside));
+    pub(super) fn apply_all(
+        &mut self,
+        effects: impl IntoIterator<Item = Effect>,
+        environment: &mut dyn PageEnvironment,
+    ) {
+        effects.into_iter().for_each(|effect| self.apply(effect, environment));
     }
 
     /// Applies one effect. In an [election by hand](crate::app::stage::election), some effects are moves of that
     /// election instead.
-    pub(super) fn apply(&mut self, effect: Effect, outside: &mut dyn PageEnvironment) {
-        if let Some(chosen) = self.session().and(self.runs.election()).and_then(|session| Move::of(&effect, session)) {
-            return self.apply_move(chosen, outside);
+    pub(super) fn apply(&mut self, effect: Effect, environment: &mut dyn PageEnvironment) {
+        if let Some(election_move) =
+            self.session().and(self.runs.election()).and_then(|session| ElectionInput::of(&effect, session))
+        {
+            return self.apply_move(election_move, environment);
         }
-        self.documents.run_has_keys |= matches!(effect, Effect::Perform(_) | Effect::Toolbar(_));
+        self.documents.undo_targets_run |= matches!(effect, Effect::Perform(_) | Effect::Toolbar(_));
         match effect {
-            Effect::Time(msg) => match (step_size(msg, self.look.is_close), &mut self.traced) {
-                (msg, None) => self.control().update_playback(msg, outside),
+            Effect::Playback(msg) => match (with_step_size(msg, self.look.is_close), &mut self.traced) {
+                (msg, None) => self.control().update_playback(msg, environment),
                 (TimeMsg::Pace(pace), Some(_)) => self.time.set_pace(pace),
                 (msg, Some(log)) => log.move_time(msg),
             },
-            Effect::AdvanceClock => self.control().advance_clock(outside),
-            Effect::Runs(msg) => self.open(msg, outside),
-            Effect::Begin(run) => self.begin_run(*run, outside),
-            Effect::ShowStep(step) => self.control().show_step(&step, outside),
+            Effect::AdvanceClock => self.control().advance_clock(environment),
+            Effect::Runs(msg) => self.open(msg, environment),
+            Effect::Begin(run) => self.begin_run(*run, environment),
+            Effect::ShowWalkthroughStep(step) => self.control().show_step(&step, environment),
             Effect::PlayWalkthrough(walkthrough) => {
-                self.save_run(outside);
-                self.set_sandbox_aside();
+                self.save_run(environment);
+                self.prepare_for_lesson();
                 self.control().play_walkthrough(*walkthrough);
             }
-            Effect::GoToStep(number) => {
+            Effect::GoToWalkthroughStep(number) => {
                 (self.notice, self.look.explained) = (None, None);
                 self.look.close();
                 self.control().go_to_walkthrough_step(number);
             }
             Effect::GoToChapter(index) => self.control().go_to_chapter(index),
             Effect::StartFollowUp => self.control().start_follow_up(),
-            Effect::Bid(bidder, node) => self.control().place_bid(bidder, node, outside),
-            Effect::RestartElection => self.edit_election(restart, outside),
+            Effect::Bid(bidder, node) => self.control().place_bid(bidder, node, environment),
+            Effect::RestartElection => self.edit_election(restart, environment),
             Effect::SkipBeats => self.control().seek_to_chapter(),
             Effect::BackToQuestion => self.control().return_to_question(),
             Effect::ToggleProse => self.look.hides_prose ^= true,
             Effect::EndWalkthrough => self.control().end_walkthrough(),
-            Effect::PlayBranch { from, run, name } => self.control().play_branch(from, *run, name, outside),
-            Effect::Act(act) => self.apply_all(self.session().map(|it| Effect::perform(commands(it, act))), outside),
-            Effect::Toolbar(msg) => self.control().update_toolbar(msg, outside),
-            Effect::Perform(actions) => self.control().act(actions, outside),
+            Effect::PlayBranch { from, session, name } => self.control().play_branch(from, *session, name, environment),
+            Effect::Act(action) => {
+                self.apply_all(self.session().map(|session| Effect::perform(commands(session, action))), environment)
+            }
+            Effect::Toolbar(msg) => self.control().update_toolbar(msg, environment),
+            Effect::Perform(actions) => self.control().perform_actions(actions, environment),
             Effect::Schedule(at_us) => self.later_us = at_us,
-            Effect::Unschedule(plan) => self.control().unschedule(plan, outside),
+            Effect::Unschedule(plan) => self.control().unschedule(plan, environment),
             // With no edit left, *Undo* returns to the previous run.
             Effect::Branches(BranchMsg::Undo)
-                if self.session().is_some_and(|it| it.to_undo().is_none())
+                if self.session().is_some_and(|session| session.to_undo().is_none())
                     && self.school.course().is_none()
-                    && self.runs.has_back(outside) =>
+                    && self.runs.has_back(environment) =>
             {
-                self.open(RunsMsg::Back, outside);
+                self.open(RunsMsg::Back, environment);
             }
-            Effect::Branches(msg) => self.control().update_branches(msg, outside),
-            Effect::Rename(title) => self.control().rename(title, outside),
-            Effect::Lesson(LessonMsg::Begin(files, start)) => lessons::start(self, (*files).into(), start, outside),
-            Effect::Lesson(LessonMsg::Resume) => self.resume_lesson(outside),
+            Effect::Branches(msg) => self.control().update_branches(msg, environment),
+            Effect::Rename(title) => self.control().rename_run(title, environment),
+            Effect::Lesson(LessonMsg::Begin(files, start)) => lessons::start(self, (*files).into(), start, environment),
+            Effect::Lesson(LessonMsg::Resume) => self.resume_lesson(environment),
             Effect::Lesson(msg) => {
                 self.look.explained = None;
                 self.control().update_lesson(msg);
                 // An attempt at a goal has no lesson to return to, so it continues as the user's own run.
-                if self.runs.attempt().is_some() && self.school.latest().is_some_and(|it| it.goal().is_some()) {
-                    self.control().save_edit(outside);
+                if self.runs.task_attempt().is_some()
+                    && self.school.latest().is_some_and(|course| course.goal().is_some())
+                {
+                    self.control().save_edit(environment);
                 }
             }
             Effect::Challenge(msg) => self.control().update_challenge(msg),
-            Effect::Look(ViewMsg::Choose(Some(chosen))) if self.control().answer_by_selecting(chosen) => {}
-            Effect::Look(msg) => {
+            Effect::View(ViewMsg::Choose(Some(selected))) if self.control().answer_by_selecting(selected) => {}
+            Effect::View(msg) => {
                 // Saving the preferences also stops a message filter that the preview release stored from loading.
-                let is_choice = matches!(msg, ViewMsg::Closer | ViewMsg::Kind(_)) && self.traced.is_none();
+                let changes_preference = matches!(msg, ViewMsg::Closer | ViewMsg::Kind(_)) && self.traced.is_none();
                 self.look.update(msg);
-                if is_choice {
-                    self.choices.update(ChoicesMsg::Close(self.look.is_close), outside);
+                if changes_preference {
+                    self.choices.update(ChoicesMsg::Close(self.look.is_close), environment);
                 }
             }
             Effect::Show(overlay) => self.look.show(overlay),
             Effect::Toggle(overlay) => self.look.toggle(overlay),
             Effect::ShowDisk(node) => {
                 self.look.show(Overlay::Disks);
-                (self.look.disk, self.panels.fields) = (node, Fields::default());
+                (self.look.disk_node, self.panels.fields) = (node, Fields::default());
             }
             Effect::ShowPane(pane) => self.control().show_pane(pane),
-            Effect::Protocol(msg) => self.protocol.update(msg),
-            Effect::Maximise(is_maximised) => self.protocol.maximise(is_maximised),
+            Effect::Protocol(msg) => self.protocol_view.update(msg),
+            Effect::Maximise(is_maximised) => self.protocol_view.maximise(is_maximised),
             Effect::Inspect(event) => self.look.select_event(event),
             Effect::InspectAt(position, event) => {
-                self.control().update_playback(TimeMsg::GoToStep(position), outside);
+                self.control().update_playback(TimeMsg::GoToStep(position), environment);
                 self.look.select_event(event);
             }
-            Effect::SeeAs(viewpoint) => self.control().see_as(viewpoint),
+            Effect::SetViewpoint(viewpoint) => self.control().set_viewpoint(viewpoint),
             Effect::Notify(notice) => {
                 if matches!(notice, Notice::Failed(Failure::WorkerBlocked(_))) {
-                    jobs::abandon(self);
+                    jobs::abandon_all(self);
                 }
                 self.notice = Some(notice);
             }

@@ -6,9 +6,9 @@ use super::page::Page;
 use super::places::SetAside;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::model::actions::commands;
-use crate::app::stage::election::model::{Move, is_by_hand, undo};
+use crate::app::stage::election::model::{ElectionInput, is_by_hand, undo};
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::session::{BRANCHES_MAX, Session};
 use crate::text::Notice;
 
@@ -21,28 +21,28 @@ impl Page {
         }
         self.pause_lesson(environment);
         self.navigation.fragment = environment.fragment();
-        self.keep_sandbox();
+        self.set_sandbox_aside();
         self.clear_stage(environment);
         self.runs.visit_election(session);
         (self.look.is_close, self.notice) = (false, None);
         self.save_run(environment);
     }
 
-    pub(super) fn apply_move(&mut self, chosen: Move, environment: &mut dyn PageEnvironment) {
+    pub(super) fn apply_move(&mut self, election_move: ElectionInput, environment: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.session_mut() else { return };
-        match chosen {
-            Move::Act(action) => {
+        match election_move {
+            ElectionInput::Act(action) => {
                 // This screen has no list of branches, so it neither announces a new one nor stops at their limit.
                 if session.branches().len() == BRANCHES_MAX {
                     session.forget_others();
                 }
                 let commands = commands(session, action);
-                self.control().act(commands, environment);
+                self.control().perform_actions(commands, environment);
                 self.notice.take_if(|notice| matches!(notice, Notice::OtherFuture(_)));
             }
-            Move::GoTo(position) => self.control().update_playback(TimeMsg::GoToStep(position), environment),
-            Move::Undo => self.edit_election(undo, environment),
-            Move::Nothing => {}
+            ElectionInput::GoTo(position) => self.control().update_playback(TimeMsg::GoToStep(position), environment),
+            ElectionInput::Undo => self.edit_election(undo, environment),
+            ElectionInput::Nothing => {}
         }
     }
 
@@ -54,7 +54,7 @@ impl Page {
 
     /// Continues the election in the sandbox if it needs controls that its own screen lacks: for example, because an
     /// embedding page has started playback, or a search has opened a panel.
-    pub(super) fn follow_election(&mut self, environment: &mut dyn PageEnvironment) {
+    pub(super) fn move_election_to_sandbox_if_needed(&mut self, environment: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.election().filter(|_| self.session().is_some()) else { return };
         let has_bare_layout = matches!(self.look.run_panel(), Overlay::None | Overlay::Share) && !self.look.is_close;
         if !has_bare_layout || self.time.is_going() || !is_by_hand(&session.run()) {

@@ -16,47 +16,47 @@ const NO_RUN: &str = "no run is open";
 const STEPS_MAX: u64 = 200_000;
 
 /// Why a request was rejected.
-enum Refusal {
+enum Rejection {
     /// The request is invalid.
-    Wrong(InputError),
+    Invalid(InputError),
     /// The request failed for another reason, given as an error code and a message.
-    Cannot(&'static str, String),
+    Failed(&'static str, String),
 }
 
-impl From<InputError> for Refusal {
+impl From<InputError> for Rejection {
     fn from(error: InputError) -> Self {
-        Self::Wrong(error)
+        Self::Invalid(error)
     }
 }
 
-impl Refusal {
-    fn answer(&self) -> Value {
+impl Rejection {
+    fn response(&self) -> Value {
         match self {
-            Self::Wrong(error) => {
+            Self::Invalid(error) => {
                 json!({ "error": { "code": error.code.name(), "path": error.path, "message": error.to_string() } })
             }
-            Self::Cannot(code, message) => json!({ "error": { "code": code, "path": "", "message": message } }),
+            Self::Failed(code, message) => json!({ "error": { "code": code, "path": "", "message": message } }),
         }
     }
 }
 
 /// Handles a host's request and returns the response. The response repeats the request's number, so that the caller can
 /// match them.
-pub fn serve(page: &mut Page, request: &str, outside: &mut dyn PageEnvironment) -> Option<String> {
+pub fn serve(page: &mut Page, request: &str, environment: &mut dyn PageEnvironment) -> Option<String> {
     let (number, request) = serde_json::from_str::<(u64, String)>(request).ok()?;
     let request: Value = serde_json::from_str(&request).unwrap_or_default();
     // A request is a string, or an object with one field.
-    let (word, what) = match &request {
-        Value::String(word) => (word.as_str(), &Value::Null),
+    let (name, argument) = match &request {
+        Value::String(name) => (name.as_str(), &Value::Null),
         Value::Object(fields) if fields.len() == 1 => {
-            fields.iter().next().map_or(("", &Value::Null), |(word, what)| (word.as_str(), what))
+            fields.iter().next().map_or(("", &Value::Null), |(name, argument)| (name.as_str(), argument))
         }
         _ => ("", &Value::Null),
     };
-    let answer =
-        handle_host_request(page, word, what, outside).map_or_else(|refusal| refusal.answer(), |()| state(page));
+    let response = handle_host_request(page, name, argument, environment)
+        .map_or_else(|rejection| rejection.response(), |()| state(page));
     page.project();
-    Some(json!([number, answer]).to_string())
+    Some(json!([number, response]).to_string())
 }
 
 /// Whether the host should see the run as playing. That includes playing towards a fixed stop: a lesson's next
@@ -69,7 +69,7 @@ fn is_playing(page: &Page) -> bool {
 /// The current state of the run, as the host receives it.
 fn state(page: &Page) -> Value {
     let Some(session) = page.session() else {
-        return Refusal::Cannot(Code::CannotBeDone.name(), NO_RUN.into()).answer();
+        return Rejection::Failed(Code::CannotBeDone.name(), NO_RUN.into()).response();
     };
     json!({
         "position": session.position().to_string(),
@@ -83,92 +83,93 @@ fn state(page: &Page) -> Value {
 
 fn handle_host_request(
     page: &mut Page,
-    word: &str,
-    what: &Value,
-    outside: &mut dyn PageEnvironment,
-) -> Result<(), Refusal> {
-    let document = match (word, what) {
+    name: &str,
+    argument: &Value,
+    environment: &mut dyn PageEnvironment,
+) -> Result<(), Rejection> {
+    let has_opened_document = match (name, argument) {
         ("open", Value::String(text)) => {
-            page.open_document(text, crate::app::stage::saved_runs::model::current::Source::Given, outside)
+            page.open_document(text, crate::app::stage::saved_runs::model::current::Source::Given, environment)
         }
         _ => Ok(false),
     };
-    if document.map_err(|error| Refusal::Cannot(error.code(), error.to_string()))? {
+    if has_opened_document.map_err(|error| Rejection::Failed(error.code(), error.to_string()))? {
         return Ok(());
     }
-    match (word, what) {
+    match (name, argument) {
         ("open", Value::String(text)) => match crate::app::stage::saved_runs::model::input::decode_link(text) {
-            Ok(Some(record)) => open_for_host(page, record, outside),
-            Ok(None) => Err(Refusal::Cannot("empty", "the input contains no run".into())),
+            Ok(Some(run)) => open_for_host(page, run, environment),
+            Ok(None) => Err(Rejection::Failed("empty", "the input contains no run".into())),
             Err(LinkError::Invalid(error)) => Err(error.into()),
-            Err(error) => Err(Refusal::Cannot(error.code(), error.to_string())),
+            Err(error) => Err(Rejection::Failed(error.code(), error.to_string())),
         },
         ("scenario", scenario) => {
-            let record = Run::read("scenario", &scenario.to_string())?;
-            open_for_host(page, record, outside)
+            let run = Run::read("scenario", &scenario.to_string())?;
+            open_for_host(page, run, environment)
         }
         ("state", Value::Null) => Ok(()),
         ("play" | "pause", Value::Null) => {
-            if is_playing(page) != (word == "play") {
-                page.handle(Effect::Time(TimeMsg::PlayPause).into(), 0, outside);
+            if is_playing(page) != (name == "play") {
+                page.handle(Effect::Playback(TimeMsg::PlayPause).into(), 0, environment);
             }
             // A host decides for itself when to stop.
-            if word == "play" && page.context().ending_ahead().is_some() {
+            if name == "play" && page.context().ending_ahead().is_some() {
                 page.time.play();
             }
             Ok(())
         }
-        _ => step_or_apply(page, word, what),
+        _ => step_or_apply(page, name, argument),
     }
 }
 
 /// Handles the requests that pause the run and then move or change it.
-fn step_or_apply(page: &mut Page, word: &str, what: &Value) -> Result<(), Refusal> {
-    let cannot = |error: ActError| match error {
-        ActError::Input(error) => Refusal::Wrong(error),
-        other => Refusal::Cannot(Code::CannotBeDone.name(), other.to_string()),
+fn step_or_apply(page: &mut Page, name: &str, argument: &Value) -> Result<(), Rejection> {
+    let to_rejection = |error: ActError| match error {
+        ActError::Input(error) => Rejection::Invalid(error),
+        other => Rejection::Failed(Code::CannotBeDone.name(), other.to_string()),
     };
     page.time.stop();
     let session = page.runs.session_mut();
-    let session = session.ok_or_else(|| Refusal::Cannot(Code::CannotBeDone.name(), NO_RUN.into()))?;
-    match (word, what) {
+    let session = session.ok_or_else(|| Rejection::Failed(Code::CannotBeDone.name(), NO_RUN.into()))?;
+    match (name, argument) {
         ("step", Value::Null) => {
             session.step_and_look();
         }
         ("step_back", Value::Null) => session.step_back(),
         ("seek", Value::String(step)) => {
-            let bad = || InputError::new(Code::Shape, "seek", "expected a position as a string, such as \"12\"");
-            let step: u64 = step.parse().map_err(|_| bad())?;
+            let invalid_position =
+                || InputError::new(Code::Shape, "seek", "expected a position as a string, such as \"12\"");
+            let step: u64 = step.parse().map_err(|_| invalid_position())?;
             session.seek(step.min(session.length()));
         }
         ("apply", command) => {
-            let command = action_from_wire(&read_json("command", &command.to_string())?)?;
+            let action = action_from_wire(&read_json("command", &command.to_string())?)?;
             // The embed interface has no branches, so only the current one is kept.
             session.forget_others();
-            session.perform(command).map_err(cannot)?;
+            session.perform(action).map_err(to_rejection)?;
         }
         _ => return Err(InputError::new(Code::Shape, "do", "unknown request type").into()),
     }
-    page.school.follow_position(session);
+    page.school.sync_beat_with_position(session);
     Ok(())
 }
 
 /// Opens a run synchronously. A run with a long replay is rejected: the host must put it in the frame's URL, where the
 /// page asks the user first.
-fn open_for_host(page: &mut Page, record: Run, outside: &mut dyn PageEnvironment) -> Result<(), Refusal> {
-    let mut opening = Opening::of(record)?;
+fn open_for_host(page: &mut Page, run: Run, environment: &mut dyn PageEnvironment) -> Result<(), Rejection> {
+    let mut opening = Opening::of(run)?;
     let (_, steps) = opening.progress();
     if steps > STEPS_MAX {
-        let says = format!(
+        let message = format!(
             "there are {steps} events to replay; open runs with more than {STEPS_MAX} events through the frame’s URL"
         );
-        return Err(InputError::new(Code::TooMuch, "view.position", says).into());
+        return Err(InputError::new(Code::TooMuch, "view.position", message).into());
     }
     while !opening.go_on(STEPS_MAX)? {}
     let session = opening.finish()?;
     page.time.stop();
     page.look.close();
     page.school.go_away();
-    page.runs.begin(session, outside);
+    page.runs.begin(session, environment);
     Ok(())
 }

@@ -4,7 +4,7 @@
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::{BEAT, NODE, Parameters, Route, Subject, UNTIL, WHY};
-use crate::app::panels::protocol_view::model::url::{read_view, selection_parameter, view_parameters};
+use crate::app::panels::protocol_view::model::url::{restore_view, selection_parameter, view_parameters};
 use crate::app::panels::share::model::targets::{Shareable, Sharing};
 use crate::lesson::walkthrough::Walkthrough;
 use crate::lesson::{Course, Lesson, LessonWording};
@@ -12,17 +12,17 @@ use crate::lesson::{Course, Lesson, LessonWording};
 impl Page {
     /// Opens the run in the URL fragment, or else the last saved run, or else a new one.
     #[must_use]
-    pub fn new(fragment: &str, outside: &mut dyn PageEnvironment) -> Self {
-        let mut page = Self::empty(outside);
-        page.start(fragment, None, outside);
+    pub fn new(fragment: &str, environment: &mut dyn PageEnvironment) -> Self {
+        let mut page = Self::empty(environment);
+        page.start(fragment, None, environment);
         page
     }
 
     /// Opens a lesson, as on a first visit.
     #[must_use]
-    pub fn with_lesson(files: (Lesson, LessonWording), outside: &mut dyn PageEnvironment) -> Self {
-        let mut page = Self::empty(outside);
-        page.start("", Some(files.into()), outside);
+    pub fn with_lesson(files: (Lesson, LessonWording), environment: &mut dyn PageEnvironment) -> Self {
+        let mut page = Self::empty(environment);
+        page.start("", Some(files.into()), environment);
         page
     }
 
@@ -36,7 +36,7 @@ impl Page {
     /// Ends the recording of a video; call it when all motion has ended. Returns true, once, if the recorder has to be
     /// stopped.
     pub fn stop_recording(&mut self) -> bool {
-        std::mem::take(&mut self.share.is_active)
+        std::mem::take(&mut self.recording.is_active)
     }
 
     /// The parameters of the view that differ from their defaults, without the selection.
@@ -55,40 +55,40 @@ impl Page {
     fn shared_view(&self) -> Parameters {
         let mut view: Parameters = self.view_parameters().into_iter().collect();
         view.set("select", selection_parameter(self.context()));
-        view.set(WHY, self.panels.why.parameter());
+        view.set(WHY, self.panels.why.url_parameter());
         view.set(NODE, self.context().viewer());
         view
     }
 
     /// The link that the *Share* panel offers.
     pub(crate) fn sharing(&self) -> Option<Sharing> {
-        let (run, session) = (self.context(), self.session()?);
+        let (context, session) = (self.context(), self.session()?);
         let goal = self.school.course().filter(|course| course.is_goal()).map(|course| {
             let fragment = Some(self.navigation.fragment.trim_start_matches('#')).filter(|link| !link.is_empty());
             Route {
                 fragment: fragment.unwrap_or(course.run()).to_owned(),
-                ..Subject::Goal(self.lessons.goal.clone()).into()
+                ..Subject::Goal(self.lesson_tracker.goal_name.clone()).into()
             }
         });
         let has_chosen_nodes =
             self.school.course().and_then(Course::majorities).is_some_and(|(group, chosen)| chosen.is_complete(group));
         let shareable = Shareable {
-            run,
+            run: context,
             session,
             view: self.shared_view(),
             goal,
-            has_attempt: self.runs.attempt().is_some() || has_chosen_nodes,
+            has_attempt: self.runs.task_attempt().is_some() || has_chosen_nodes,
             walkthrough: self.offered_walkthrough(),
             is_walkthrough_on_screen: self.shared_walkthrough().is_some(),
         };
         let sharing = shareable.sharing(&self.panels.fields);
-        Some(if self.runs.election().is_some() { sharing.of_election(session) } else { sharing })
+        Some(if self.runs.election().is_some() { sharing.for_manual_election(session) } else { sharing })
     }
 
     /// Applies the parameters of the URL. A shared run that names no view opens in the simple view.
     pub fn restore_view(&mut self, is_shared_run: bool, parameter: impl Fn(&str) -> Option<String>) {
-        read_view(&mut self.look, &mut self.protocol, is_shared_run, &parameter);
-        self.panels.why.requested = parameter(WHY);
+        restore_view(&mut self.look, &mut self.protocol_view, is_shared_run, &parameter);
+        self.panels.why.requested_question = parameter(WHY);
         self.control().go_to_walkthrough_step(parameter("step").and_then(|step| step.parse().ok()).unwrap_or(1));
         self.look.requested_viewer = parameter(NODE);
         (self.look.requested_beat, self.look.requested_ending) = (parameter(BEAT), parameter(UNTIL));

@@ -5,110 +5,118 @@
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::places::lessons::model::bookmark::{Resumption, resumes};
 use crate::app::places::lessons::model::groups;
 use crate::app::places::lessons::model::progress::LessonProgress;
 use crate::app::places::lessons::model::record::{hand_in, update_record};
-use crate::app::stage::run::model::course::finished_lessons;
+use crate::app::places::lessons::model::tracker::{Resumption, should_resume};
+use crate::app::stage::run::model::lesson_player::finished_lessons;
 use crate::lesson::unit::Unit;
 use crate::lesson::{Course, LessonStart, StudentResponse, story};
 use crate::raft::ReplicaSet;
 use crate::text::{Failure, Notice};
 
 /// Starts a lesson with its stored answers and attempt.
-pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, outside: &mut dyn PageEnvironment) {
-    page.set_sandbox_aside();
-    let stored = LessonProgress::load(&unit.lesson.name, start.variant, outside).unwrap_or_default();
-    let resumed = Some(&stored).filter(|it| resumes(it, &unit, start, outside));
-    start.chapter = resumed.map_or(start.chapter, |it| it.chapter);
+pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, environment: &mut dyn PageEnvironment) {
+    page.prepare_for_lesson();
+    let stored = LessonProgress::load(&unit.lesson.name, start.variant, environment).unwrap_or_default();
+    let resumed = Some(&stored).filter(|progress| should_resume(progress, &unit, start, environment));
+    start.chapter = resumed.map_or(start.chapter, |progress| progress.chapter);
     page.control().begin_unit(unit, start);
     if let (Some(course), None) = (page.school.course_mut(), &page.notice) {
         stored.restore_answers(course);
-        if finished_lessons(outside).iter().any(|name| name == story::NAME) {
+        if finished_lessons(environment).iter().any(|name| name == story::NAME) {
             course.skip_repeats();
         }
         // Some chapters ask the student to choose a majority of the nodes. A fresh start forgets those choices.
-        let continues = resumed.is_some() || start.chapter > 0 && !start.has_class;
-        let chosen = groups::load(course, outside).filter(|_| continues);
-        course.restore_groups(chosen.unwrap_or_default());
-        let group = chosen.and(course.majorities()).map(|(group, chosen)| chosen.nodes(group));
-        let has_moved = resumed.is_some_and(|it| it.is_at_follow_up) && course.enter_follow_up();
-        let Resumption { attempt, answer } = page.lessons.resume(course, resumed, outside);
-        let has_other_case = page.lessons.assign_challenge(course, outside);
+        let keeps_groups = resumed.is_some() || start.chapter > 0 && !start.has_class;
+        let majorities = groups::load(course, environment).filter(|_| keeps_groups);
+        course.restore_majorities(majorities.unwrap_or_default());
+        let chosen_nodes = majorities.and(course.majorities()).map(|(group, majorities)| majorities.nodes(group));
+        let has_entered_follow_up =
+            resumed.is_some_and(|progress| progress.is_at_follow_up) && course.enter_follow_up();
+        let Resumption { attempt, answer } = page.lesson_tracker.resume(course, resumed, environment);
+        let is_run_outdated = page.lesson_tracker.assign_challenge(course, environment);
         match (attempt, answer) {
             // The question was closed, so show its answer.
-            (_, Some(guess)) if guess != StudentResponse::Did || group.is_some() => {
+            (_, Some(response)) if response != StudentResponse::Did || chosen_nodes.is_some() => {
                 if let Some(attempt) = course.attempt_mut() {
                     attempt.return_to_shown();
                 }
-                course.guess(guess);
+                course.guess(response);
                 page.control().seek_to_chapter();
             }
             // The student was working on a task, or has solved it.
             (Some(attempt), _) => {
                 if answer.is_some() {
-                    course.solve();
+                    course.mark_solved();
                 }
                 page.control().continue_attempt(attempt);
             }
-            (None, _) if has_moved || has_other_case => page.control().seek_to_chapter(),
+            (None, _) if has_entered_follow_up || is_run_outdated => page.control().seek_to_chapter(),
             // The chapter's introduction plays again, unless the student has begun to choose nodes.
-            (None, _) if group.is_some() => page.control().show_chapter(group == Some(ReplicaSet::default())),
+            (None, _) if chosen_nodes.is_some() => {
+                page.control().show_chapter(chosen_nodes == Some(ReplicaSet::default()))
+            }
             (None, _) => {}
         }
-        page.lessons.start(stored, &page.school, &page.runs);
+        page.lesson_tracker.start_tracking(stored, &page.school, &page.runs);
     }
-    page.return_to_document(outside);
+    page.return_to_document(environment);
 }
 
 /// Sets the goal that a link names for the open run, and continues this tab's attempt at it.
-pub fn start_goal(page: &mut Page, name: String, outside: &dyn PageEnvironment) {
+pub fn start_goal(page: &mut Page, name: String, environment: &dyn PageEnvironment) {
     page.control().set_goal(&name);
     if page.school.course().is_some_and(Course::is_goal) {
-        page.lessons.goal = name;
-        load_attempt(page, outside);
+        page.lesson_tracker.goal_name = name;
+        load_attempt(page, environment);
     }
 }
 
 /// Continues the attempt at the goal of a walkthrough's step after a reload.
-pub fn resume_goal(page: &mut Page, outside: &mut dyn PageEnvironment) {
+pub fn resume_goal(page: &mut Page, environment: &mut dyn PageEnvironment) {
     if page.school.course().is_some_and(|course| course.goal().is_some()) {
-        load_attempt(page, outside);
-        page.settle(outside);
+        load_attempt(page, environment);
+        page.synchronise(environment);
     }
 }
 
-fn load_attempt(page: &mut Page, outside: &dyn PageEnvironment) {
-    if let Some(attempt) = page.school.course().and_then(|course| page.lessons.attempt_key(course).load(outside)) {
+fn load_attempt(page: &mut Page, environment: &dyn PageEnvironment) {
+    if let Some(attempt) =
+        page.school.course().and_then(|course| page.lesson_tracker.attempt_key(course).load(environment))
+    {
         page.control().continue_attempt(attempt);
     }
 }
 
 /// If the open challenge now counts for another student of an [assignment](crate::app::places::assignments), switches
 /// to that student's attempt.
-pub fn follow_student(page: &mut Page, outside: &dyn PageEnvironment) {
-    let course = page.school.course_mut().filter(|it| it.is_lesson() && page.lessons.follow_student(it, outside));
+pub fn sync_assigned_student(page: &mut Page, environment: &dyn PageEnvironment) {
+    let course = page
+        .school
+        .course_mut()
+        .filter(|course| course.is_lesson() && page.lesson_tracker.update_owner(course, environment));
     let Some(course) = course else { return };
-    page.lessons.assign_challenge(course, outside);
+    page.lesson_tracker.assign_challenge(course, environment);
     if course.graded_attempt().is_some() {
         page.control().reset_challenge();
-        load_attempt(page, outside);
+        load_attempt(page, environment);
     }
 }
 
 /// Stores the lesson's progress and attempt, and hands in a solved challenge. A notice reports any failure.
-pub fn save(page: &mut Page, outside: &mut dyn PageEnvironment) {
-    let Page { lessons, school, runs, notice, .. } = page;
-    if let Some((course, session)) = school.lesson().zip(runs.session()) {
-        update_record(course, outside);
-        lessons.save_help(course, outside);
-        if let Err(failure) = hand_in(course, session, lessons.student(), outside) {
+pub fn save(page: &mut Page, environment: &mut dyn PageEnvironment) {
+    let Page { lesson_tracker: lessons, school: lesson_player, runs, notice, .. } = page;
+    if let Some((course, session)) = lesson_player.lesson().zip(runs.session()) {
+        update_record(course, environment);
+        lessons.save_help(course, environment);
+        if let Err(failure) = hand_in(course, session, lessons.owner(), environment) {
             *notice = Some(Notice::Failed(failure));
         }
     }
-    let has_attempt = lessons.save_attempt(school, runs, outside);
-    let has_groups = school.lesson().is_none_or(|course| groups::save(course, outside));
-    if !(lessons.save_progress(school, runs, outside) && has_attempt && has_groups) {
+    let is_attempt_saved = lessons.save_attempt(lesson_player, runs, environment);
+    let are_groups_saved = lesson_player.lesson().is_none_or(|course| groups::save(course, environment));
+    if !(lessons.save_progress(lesson_player, runs, environment) && is_attempt_saved && are_groups_saved) {
         notice.get_or_insert(Notice::Failed(Failure::AnswersNotSaved));
     }
 }

@@ -2,7 +2,7 @@
 
 use super::places::NavigationMsg;
 use crate::app::common::model::preferences::{ChoicesMsg, Preference};
-use crate::app::panels::disks::model::DiskAct;
+use crate::app::panels::disks::model::DiskOperation;
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::events::model::Bulk;
@@ -17,7 +17,7 @@ use crate::app::places::lessons::model::search::Target;
 use crate::app::places::what_if::model::find_violation::HuntMsg;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::ViewMsg;
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::lesson::LessonStart;
 use crate::lesson::unit::Unit;
 use crate::raft::{Family, ReplicaId};
@@ -31,7 +31,7 @@ pub enum PageMsg {
     /// The name and the new text of a field in the open panel.
     Field(String, String),
     /// Changes the disk of a node, or of all nodes.
-    Disk(Option<ReplicaId>, DiskAct),
+    Disk(Option<ReplicaId>, DiskOperation),
     /// Acts on several pending events at once.
     Bulk(Bulk),
     /// Plays an example of a possible outcome.
@@ -49,11 +49,11 @@ pub enum PageMsg {
     /// A message for the editor that is open.
     Document(DocumentMsg),
     /// The undo or redo key. The flag says that the focus is in an editor.
-    HistoryKey(Direction, bool),
+    UndoOrRedo(Direction, bool),
     /// Starts or resumes a lesson.
     BeginLesson(Box<Unit>, LessonStart),
     /// Starts the goal that came with the link to the run.
-    Goal(String),
+    StartGoal(String),
     ShowSearchTarget(Target),
     WhatIf(WhatIfMsg),
     FindViolation(HuntMsg),
@@ -63,7 +63,7 @@ pub enum PageMsg {
     /// Sets a preference to the value that the user selected in *Settings*.
     Prefer(Preference),
     /// Starts recording a video from the first to the last of these events.
-    Record(u64, u64),
+    StartRecording(u64, u64),
     /// The events of that video have been played.
     StopRecording,
     /// The video is complete.
@@ -71,13 +71,13 @@ pub enum PageMsg {
     /// A file was exported, so a warning about an earlier export no longer applies.
     Exported,
     /// A report of the worker as JSON, empty if the worker crashed, and the real time in milliseconds.
-    Worker(String, f64),
+    WorkerReport(String, f64),
     /// A request from the page that embeds this one, as JSON.
-    Host(String),
+    HostRequest(String),
     /// The browser tab became hidden or visible.
     Hidden(bool),
     /// The page is about to be unloaded.
-    Leave,
+    Unload,
 }
 
 impl From<Effect> for PageMsg {
@@ -90,12 +90,12 @@ impl PageMsg {
     /// Whether it applies while an imported log hides the run. By default a message does not, so that a new one cannot
     /// change the hidden run by accident.
     pub const fn applies_to_log(&self) -> bool {
-        use Effect::{Begin, Look, Maximise, Notify, Protocol, Runs, Time};
+        use Effect::{Begin, Maximise, Notify, Playback, Protocol, Runs, View};
         match self {
-            Self::Effect(it) => {
+            Self::Effect(effect) => {
                 matches!(
-                    it,
-                    Time(_) | Protocol(_) | Maximise(_) | Look(ViewMsg::Closer) | Runs(_) | Begin(_) | Notify(_)
+                    effect,
+                    Playback(_) | Protocol(_) | Maximise(_) | View(ViewMsg::Closer) | Runs(_) | Begin(_) | Notify(_)
                 )
             }
             Self::Tick(_)
@@ -104,10 +104,10 @@ impl PageMsg {
             | Self::Choices(_)
             | Self::Prefer(_)
             | Self::StopRecording
-            | Self::Worker(..)
-            | Self::Host(_)
+            | Self::WorkerReport(..)
+            | Self::HostRequest(_)
             | Self::Hidden(_)
-            | Self::Leave => true,
+            | Self::Unload => true,
             _ => false,
         }
     }

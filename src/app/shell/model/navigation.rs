@@ -13,13 +13,13 @@ use crate::app::common::model::route::Screen;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::places::check_logs::model::state::ImportedLogs;
 use crate::app::places::lessons::model::search::Target;
-use crate::app::places::what_if::model::choice::Choice;
+use crate::app::places::what_if::model::rule_change::RuleChange;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::stage::playback::model::player::PlaybackState;
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::ending::Ending;
-use crate::app::stage::run::model::look::Overlay;
-use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::protocol_view::Pane;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::{self, RunsMsg};
 use crate::scenario::Run;
 use crate::session::Session;
@@ -35,7 +35,7 @@ impl Page {
     }
 
     /// The place that the header marks as current.
-    pub(crate) fn place(&self) -> Place {
+    pub(crate) fn current_place(&self) -> Place {
         match self.screen() {
             _ if self.navigation.is_in_practice => Place::Practice,
             Some(Screen::Lessons | Screen::Welcome | Screen::PathEnd) => Place::Lessons,
@@ -47,10 +47,10 @@ impl Page {
         }
     }
 
-    pub(super) fn navigate(&mut self, msg: NavigationMsg, outside: &mut dyn PageEnvironment) {
-        let from = self.place();
+    pub(super) fn navigate(&mut self, msg: NavigationMsg, environment: &mut dyn PageEnvironment) {
+        let from = self.current_place();
         if from == Place::Lessons {
-            self.navigation.shows_list = self.screen().is_some();
+            self.navigation.shows_lesson_list = self.screen().is_some();
         }
         self.notice = None;
         self.navigation.is_in_practice = msg == NavigationMsg::Go(Place::Practice);
@@ -58,43 +58,43 @@ impl Page {
         self.look.cover();
         let is_unfinished = self.school.open_course().is_some_and(|course| !course.is_over());
         match msg {
-            NavigationMsg::Show(Some(screen)) => self.show_screen(screen, outside),
+            NavigationMsg::Show(Some(screen)) => self.show_screen(screen, environment),
             NavigationMsg::Show(None) if self.look.run_panel() == Overlay::STATE_EDITOR => self.look.close(),
             NavigationMsg::Show(None) => self.look.uncover(),
             NavigationMsg::Go(Place::Lessons)
-                if from == Place::Lessons || !is_unfinished || self.navigation.shows_list =>
+                if from == Place::Lessons || !is_unfinished || self.navigation.shows_lesson_list =>
             {
-                self.show_screen(Screen::Lessons, outside);
+                self.show_screen(Screen::Lessons, environment);
             }
             NavigationMsg::Go(Place::Lessons) | NavigationMsg::ResumeLesson => {
-                self.resume_lesson(outside);
+                self.resume_lesson(environment);
                 self.look.uncover();
             }
             NavigationMsg::Go(Place::Sandbox) => {
                 if from == Place::Sandbox {
                     self.look.close();
                 }
-                self.pause_lesson(outside);
+                self.pause_lesson(environment);
                 if self.runs.election().is_some() {
-                    self.restore_sandbox(outside);
+                    self.restore_sandbox(environment);
                 }
-                self.leave_bad_link(outside);
+                self.leave_bad_link(environment);
                 self.look.uncover();
             }
-            NavigationMsg::Go(Place::Practice) => self.save_run(outside),
-            NavigationMsg::Go(Place::WhatIf) => self.show_screen(Screen::WhatIf, outside),
-            NavigationMsg::Go(Place::Help) => self.show_screen(Screen::Help, outside),
+            NavigationMsg::Go(Place::Practice) => self.save_run(environment),
+            NavigationMsg::Go(Place::WhatIf) => self.show_screen(Screen::WhatIf, environment),
+            NavigationMsg::Go(Place::Help) => self.show_screen(Screen::Help, environment),
             NavigationMsg::Go(Place::Logs) => {
                 let is_replay = self.navigation.log.as_ref().is_some_and(|(log, _)| !log.shows_report);
-                self.show_screen(if is_replay { Screen::LogReplay } else { Screen::LogReport }, outside);
+                self.show_screen(if is_replay { Screen::LogReplay } else { Screen::LogReport }, environment);
             }
         }
     }
 
     /// Shows a screen. Without an imported log, a log's report or replay falls back to the start of *Check logs*.
-    fn show_screen(&mut self, screen: Screen, outside: &mut dyn PageEnvironment) {
+    fn show_screen(&mut self, screen: Screen, environment: &mut dyn PageEnvironment) {
         if screen == Screen::WhatIf {
-            self.leave_bad_link(outside);
+            self.leave_bad_link(environment);
         }
         if !matches!(screen, Screen::LogReport | Screen::LogReplay) {
             return self.look.show(Overlay::Screen(screen));
@@ -104,20 +104,20 @@ impl Page {
         };
         log.show_report();
         log.shows_report = screen == Screen::LogReport || log.read.is_err();
-        self.show_log(log, outside);
+        self.show_log(log, environment);
         self.look.is_close = is_protocol_view;
     }
 
-    pub(super) fn show_log(&mut self, log: Box<ImportedLogs>, outside: &mut dyn PageEnvironment) {
-        self.pause_lesson(outside);
+    pub(super) fn show_log(&mut self, log: Box<ImportedLogs>, environment: &mut dyn PageEnvironment) {
+        self.pause_lesson(environment);
         self.look.cover();
         (self.traced, self.navigation.log) = (Some(log), None);
     }
 
     /// Shows a search result. The run stays as it is, even for a rule of the other protocol.
-    pub(super) fn show_search_target(&mut self, target: Target, outside: &mut dyn PageEnvironment) {
+    pub(super) fn show_search_target(&mut self, target: Target, environment: &mut dyn PageEnvironment) {
         if self.session().is_none() && !matches!(target, Target::Term(_)) {
-            self.begin_run(Run::newcomer().into_new_run(), outside);
+            self.begin_run(Run::newcomer().into_new_run(), environment);
         }
         match target {
             Target::Term(number) => {
@@ -125,33 +125,37 @@ impl Page {
                 self.look.found_term = Some(number);
             }
             Target::Rule(family, rule) => {
-                self.show_search_target(Target::Pane(Pane::AllRules), outside);
-                self.protocol.found_rule = Some((family, rule));
+                self.show_search_target(Target::Pane(Pane::AllRules), environment);
+                self.protocol_view.found_rule = Some((family, rule));
             }
             Target::Pane(pane) => {
                 self.control().show_pane(Some(pane));
-                self.protocol.is_maximised = false;
+                self.protocol_view.is_maximised = false;
                 self.look.close();
             }
             Target::Panel(overlay) => self.look.show(overlay),
             Target::WalkthroughEditor => {
                 self.look.close();
                 self.edit_walkthrough(
-                    |author, run, units, outside| author.update(AuthorMsg::Open, run, units, outside),
-                    outside,
+                    |author, context, units, environment| author.update(AuthorMsg::Open, context, units, environment),
+                    environment,
                 );
             }
-            Target::WhatIf(tab) => jobs::update_what_if(self, WhatIfMsg::Show(tab), outside),
+            Target::WhatIf(tab) => jobs::update_what_if(self, WhatIfMsg::Show(tab), environment),
             Target::Variant(name) => {
-                jobs::update_what_if(self, WhatIfMsg::Choose(Choice { name, ..Choice::default() }), outside);
+                jobs::update_what_if(
+                    self,
+                    WhatIfMsg::Choose(RuleChange { name, ..RuleChange::default() }),
+                    environment,
+                );
             }
         }
     }
 
     /// Returns to the previous run if the stage shows the error of an invalid link.
-    fn leave_bad_link(&mut self, outside: &mut dyn PageEnvironment) {
+    fn leave_bad_link(&mut self, environment: &mut dyn PageEnvironment) {
         if matches!(self.runs.run(), current::Run::Bad(_)) {
-            self.notice = self.runs.update(RunsMsg::Back, outside);
+            self.notice = self.runs.update(RunsMsg::Back, environment);
         }
     }
 
@@ -163,47 +167,47 @@ impl Page {
     }
 
     /// Takes the open panel, the comparison and the other state that belongs to the run on the stage.
-    fn set_aside(&mut self, run: Option<Session>) -> SetAside {
-        let panels = PanelState { owner: self.look.run_panel(), ..std::mem::take(&mut self.panels) };
+    fn take_stage_state(&mut self, session: Option<Session>) -> SetAside {
+        let panels = PanelState { panel: self.look.run_panel(), ..std::mem::take(&mut self.panels) };
         let fragment = self.navigation.fragment.clone();
         SetAside {
-            run,
+            session,
             fragment,
             panels,
-            beside: self.beside.take(),
-            later_us: self.later_us.take(),
+            compared_run: self.beside.take(),
+            scheduled_us: self.later_us.take(),
             viewpoint: self.look.viewpoint.take(),
-            ending: self.look.ending.take().and_then(Ending::parameter),
+            ending: self.look.question_ending.take().and_then(Ending::parameter),
         }
     }
 
     fn restore_set_aside(
         &mut self,
-        SetAside { fragment, panels, beside, later_us, viewpoint, ending, .. }: SetAside,
-        outside: &mut dyn PageEnvironment,
+        SetAside { fragment, panels, compared_run, scheduled_us: later_us, viewpoint, ending, .. }: SetAside,
+        environment: &mut dyn PageEnvironment,
     ) {
-        outside.set_fragment(&fragment);
-        self.look.show(panels.owner);
+        environment.set_fragment(&fragment);
+        self.look.show(panels.panel);
         self.look.requested_ending = ending;
         self.look.viewpoint = viewpoint.or(self.look.viewpoint);
-        (self.panels, self.beside, self.later_us) = (panels, beside.or(self.beside.take()), later_us);
+        (self.panels, self.beside, self.later_us) = (panels, compared_run.or(self.beside.take()), later_us);
     }
 
     /// Sets the sandbox aside and forgets a paused lesson's state, before a lesson or a walkthrough takes the stage.
-    pub(super) fn set_sandbox_aside(&mut self) {
-        (self.navigation.shows_list, *self.navigation.lesson) = (false, SetAside::default());
-        self.protocol.reset();
-        self.keep_sandbox();
+    pub(super) fn prepare_for_lesson(&mut self) {
+        (self.navigation.shows_lesson_list, *self.navigation.lesson) = (false, SetAside::default());
+        self.protocol_view.reset();
+        self.set_sandbox_aside();
     }
 
     /// Keeps what the sandbox shows for [`restore_sandbox`](Self::restore_sandbox), if it is on the stage.
-    pub(super) fn keep_sandbox(&mut self) {
+    pub(super) fn set_sandbox_aside(&mut self) {
         if self.school.course().is_some() || self.runs.election().is_some() {
             return;
         }
-        let shared = self.runs.session().filter(|_| self.runs.is_guest() && self.school.latest().is_none());
-        let mut sandbox = self.set_aside(shared.cloned());
-        match &sandbox.run {
+        let guest_session = self.runs.session().filter(|_| self.runs.is_guest() && self.school.latest().is_none());
+        let mut sandbox = self.take_stage_state(guest_session.cloned());
+        match &sandbox.session {
             Some(session) if sandbox.fragment.is_empty() => sandbox.fragment = session.run().to_link(),
             Some(_) => {}
             None => sandbox.fragment.clear(),
@@ -212,37 +216,37 @@ impl Page {
     }
 
     /// Pauses the current lesson, if there is one, and returns to the sandbox.
-    pub(super) fn pause_lesson(&mut self, outside: &mut dyn PageEnvironment) {
+    pub(super) fn pause_lesson(&mut self, environment: &mut dyn PageEnvironment) {
         if self.school.course().is_none() {
             return;
         }
-        self.save_run(outside);
-        *self.navigation.lesson = self.set_aside(self.runs.attempt().cloned());
-        self.restore_sandbox(outside);
+        self.save_run(environment);
+        *self.navigation.lesson = self.take_stage_state(self.runs.task_attempt().cloned());
+        self.restore_sandbox(environment);
     }
 
-    fn restore_sandbox(&mut self, outside: &mut dyn PageEnvironment) {
+    fn restore_sandbox(&mut self, environment: &mut dyn PageEnvironment) {
         self.control().reset_view();
         self.look.is_close = self.choices.is_close;
-        outside.clear_address();
+        environment.clear_address();
         let mut sandbox = std::mem::take(&mut *self.navigation.sandbox);
-        self.notice = self.runs.return_to_sandbox(sandbox.run.take(), outside);
-        self.restore_set_aside(sandbox, outside);
+        self.notice = self.runs.return_to_sandbox(sandbox.session.take(), environment);
+        self.restore_set_aside(sandbox, environment);
     }
 
-    pub(super) fn resume_lesson(&mut self, outside: &mut dyn PageEnvironment) {
+    pub(super) fn resume_lesson(&mut self, environment: &mut dyn PageEnvironment) {
         if self.school.course().is_some() || !self.school.has_left() {
             return;
         }
-        self.save_run(outside);
+        self.save_run(environment);
         let mut lesson = std::mem::take(&mut *self.navigation.lesson);
-        self.set_sandbox_aside();
+        self.prepare_for_lesson();
         self.time = PlaybackState::default();
         self.control().update_lesson(LessonMsg::Resume);
         self.look.is_close &= self.school.course().is_some_and(|course| !course.is_lesson());
-        if let Some(attempt) = lesson.run.take() {
+        if let Some(attempt) = lesson.session.take() {
             self.control().continue_attempt(attempt);
         }
-        self.restore_set_aside(lesson, outside);
+        self.restore_set_aside(lesson, environment);
     }
 }

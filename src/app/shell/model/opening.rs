@@ -5,7 +5,7 @@ use super::page::Page;
 use super::places::SetAside;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::log_import::{self, Imported, LogRequest};
-use crate::app::panels::state_editor::model::draft::EditorMsg;
+use crate::app::panels::state_editor::model::form::EditorMsg;
 use crate::app::panels::state_editor::model::paste::is_link_or_file;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::places::check_logs::model::state::{ImportedLogs, TraceMsg};
@@ -21,25 +21,25 @@ use crate::text::{Failure, Notice};
 
 /// A key in the tab's storage whose value is non-empty while a log is open. The log itself is not stored, so after a
 /// reload a notice says that it is gone.
-const TAB_LOG: &str = "log";
+const LOG_OPEN_KEY: &str = "log";
 
 impl Page {
     /// Handles a request to open something. Text is tried as a paste into the open state editor, as a document, as a
     /// log, and finally as a run.
-    pub(crate) fn open(&mut self, mut msg: RunsMsg, outside: &mut dyn PageEnvironment) {
+    pub(crate) fn open(&mut self, mut msg: RunsMsg, environment: &mut dyn PageEnvironment) {
         if let RunsMsg::Given(text) = &mut msg
             && self.editor.is_some()
             && self.session().is_some()
             && !is_link_or_file(text)
         {
-            return self.edit_table(StateEditorMsg::Edit(EditorMsg::Paste(std::mem::take(text))), outside);
+            return self.edit_table(StateEditorMsg::Edit(EditorMsg::Paste(std::mem::take(text))), environment);
         }
         if let RunsMsg::Address(text) | RunsMsg::Given(text) = &msg {
             let source = if matches!(msg, RunsMsg::Address(_)) { Source::Address } else { Source::Given };
-            match self.open_document(text, source, outside) {
+            match self.open_document(text, source, environment) {
                 Ok(true) => return,
                 Ok(false) => {}
-                Err(error) => return self.notice = self.runs.fail(source, error),
+                Err(error) => return self.notice = self.runs.report_open_error(source, error),
             }
         }
         // Text that is neither a run nor a link may be the log of a real cluster.
@@ -48,123 +48,123 @@ impl Page {
         {
             match log_import::embedded_scenario(text) {
                 Some(scenario) => *text = scenario.to_owned(),
-                None if log_import::may_be_log(text) => return self.import_text(text, outside),
+                None if log_import::may_be_log(text) => return self.import_text(text, environment),
                 None => {}
             }
         }
-        let attempt = self.runs.attempt().cloned();
+        let attempt = self.runs.task_attempt().cloned();
         let (generation, is_navigation) = (self.runs.generation(), matches!(msg, RunsMsg::Address(_)));
-        self.notice = self.runs.update(msg, outside);
+        self.notice = self.runs.update(msg, environment);
         // Rejected input leaves the lesson, the log and the open panel as they are.
         if is_navigation || self.runs.generation() != generation {
-            self.leave_previous_run(attempt, outside);
+            self.leave_previous_run(attempt, environment);
         }
     }
 
-    pub(crate) fn begin_run(&mut self, run: Run, outside: &mut dyn PageEnvironment) {
-        let (generation, attempt) = (self.runs.generation(), self.runs.attempt().cloned());
-        self.notice = Some(self.runs.start(run, outside));
+    pub(crate) fn begin_run(&mut self, run: Run, environment: &mut dyn PageEnvironment) {
+        let (generation, attempt) = (self.runs.generation(), self.runs.task_attempt().cloned());
+        self.notice = Some(self.runs.start(run, environment));
         if self.runs.generation() != generation {
-            self.leave_previous_run(attempt, outside);
+            self.leave_previous_run(attempt, environment);
         }
     }
 
     /// Cleans up after another run has opened in the sandbox. A lesson is paused, and keeps `attempt`, the run in which
     /// the student was working on its task.
-    fn leave_previous_run(&mut self, attempt: Option<Session>, outside: &mut dyn PageEnvironment) {
+    fn leave_previous_run(&mut self, attempt: Option<Session>, environment: &mut dyn PageEnvironment) {
         if self.school.course().is_some() {
             *self.navigation.lesson =
-                SetAside { run: attempt, fragment: self.navigation.fragment.clone(), ..SetAside::default() };
+                SetAside { session: attempt, fragment: self.navigation.fragment.clone(), ..SetAside::default() };
         }
         *self.navigation.sandbox = SetAside::default();
-        self.clear_stage(outside);
+        self.clear_stage(environment);
     }
 
-    pub(super) fn clear_stage(&mut self, outside: &mut dyn PageEnvironment) {
+    pub(super) fn clear_stage(&mut self, environment: &mut dyn PageEnvironment) {
         self.control().reset_view();
-        self.cancel_import(outside);
+        self.cancel_import(environment);
         self.set_log_aside();
     }
 
-    fn import_text(&mut self, text: &str, outside: &mut dyn PageEnvironment) {
-        if let Some(imported) = outside.import_logs(LogRequest::Read { text, patterns: "" }) {
-            self.open_logs(imported, Some(text.to_owned()), outside);
+    fn import_text(&mut self, text: &str, environment: &mut dyn PageEnvironment) {
+        if let Some(imported) = environment.import_logs(LogRequest::Read { text, patterns: "" }) {
+            self.open_logs(imported, Some(text.to_owned()), environment);
         }
     }
 
-    fn cancel_import(&mut self, outside: &mut dyn PageEnvironment) {
+    fn cancel_import(&mut self, environment: &mut dyn PageEnvironment) {
         if self.import_percent.take().is_some() {
-            outside.import_logs(LogRequest::Cancel);
+            environment.import_logs(LogRequest::Cancel);
         }
     }
 
     /// Shows imported logs. After a fatal error, it shows only a notice.
-    fn open_logs(&mut self, imported: Imported, text: Option<String>, outside: &mut dyn PageEnvironment) {
+    fn open_logs(&mut self, imported: Imported, text: Option<String>, environment: &mut dyn PageEnvironment) {
         self.notice = imported
             .import
             .as_ref()
             .err()
             .and_then(crate::app::places::check_logs::model::update::fatal_error_message)
-            .map(|why| Notice::Failed(Failure::Import(why)));
+            .map(|reason| Notice::Failed(Failure::Import(reason)));
         if self.notice.is_none() {
-            outside.import_logs(LogRequest::Retain);
-            self.show_log(Box::new(ImportedLogs::from_import(imported, text)), outside);
+            environment.import_logs(LogRequest::Retain);
+            self.show_log(Box::new(ImportedLogs::from_import(imported, text)), environment);
             self.time = PlaybackState::default();
-            self.protocol.reset();
+            self.protocol_view.reset();
         }
     }
 
-    pub(super) fn update_logs(&mut self, msg: TraceMsg, outside: &mut dyn PageEnvironment) {
+    pub(super) fn update_logs(&mut self, msg: TraceMsg, environment: &mut dyn PageEnvironment) {
         if matches!(msg, TraceMsg::Imported(_) | TraceMsg::Reread(_) | TraceMsg::Failed) {
             self.import_percent = None;
         }
         match (msg, &mut self.traced) {
             (TraceMsg::Progress(percent), _) => self.import_percent = Some(percent),
-            (TraceMsg::Cancel, _) => self.cancel_import(outside),
+            (TraceMsg::Cancel, _) => self.cancel_import(environment),
             (TraceMsg::Failed, _) => self.notice = Some(Notice::Failed(Failure::Import(label!("trace-error-worker")))),
-            (TraceMsg::Imported(imported), _) => self.open_logs(*imported, None, outside),
+            (TraceMsg::Imported(imported), _) => self.open_logs(*imported, None, environment),
             (_, None) => {}
             (TraceMsg::TakeOver, Some(log)) => match log.take_over() {
                 Ok(Some(session)) => {
-                    self.clear_stage(outside);
-                    self.runs.begin(session, outside);
+                    self.clear_stage(environment);
+                    self.runs.begin(session, environment);
                     self.notice = self.runs.warning().or(Some(Notice::Replaced));
                 }
                 Ok(None) => {}
                 Err(error) => self.notice = Some(Notice::CannotOpen(error.into())),
             },
             (TraceMsg::Close, Some(_)) => {
-                self.cancel_import(outside);
+                self.cancel_import(environment);
                 self.look.close();
                 (self.traced, self.look.is_close) = (None, self.choices.is_close);
             }
             (msg, Some(log)) => {
                 self.look.is_close |= matches!(msg, TraceMsg::Go(1..));
-                log.update(msg, outside);
+                log.update(msg, environment);
             }
         }
     }
 
-    pub(super) fn remember_log(&mut self, outside: &mut dyn PageEnvironment) {
+    pub(super) fn save_log_flag(&mut self, environment: &mut dyn PageEnvironment) {
         let is_open = self.traced.is_some();
-        if std::mem::replace(&mut self.navigation.has_noted_log, is_open) != is_open {
-            outside.set_tab_item(TAB_LOG, if is_open { "open" } else { "" });
+        if std::mem::replace(&mut self.navigation.is_log_flag_stored, is_open) != is_open {
+            environment.set_tab_item(LOG_OPEN_KEY, if is_open { "open" } else { "" });
         }
     }
 
     /// Opens the first run of the tab: a lesson, or else the run in the fragment, the last saved one or a new one.
-    pub(super) fn start(&mut self, fragment: &str, lesson: Option<Unit>, outside: &mut dyn PageEnvironment) {
-        migrate_tab(outside);
-        let fragment = self.adopt_newer_drafts(fragment, outside);
+    pub(super) fn start(&mut self, fragment: &str, lesson: Option<Unit>, environment: &mut dyn PageEnvironment) {
+        migrate_tab(environment);
+        let fragment = self.adopt_newer_drafts(fragment, environment);
         match lesson {
-            Some(unit) => super::lessons::start(self, unit, LessonStart::default(), outside),
-            None => self.open(RunsMsg::Address(fragment.to_owned()), outside),
+            Some(unit) => super::lessons::start(self, unit, LessonStart::default(), environment),
+            None => self.open(RunsMsg::Address(fragment.to_owned()), environment),
         }
-        self.return_to_document(outside);
-        if outside.tab_item(TAB_LOG).is_some_and(|state| !state.is_empty()) {
-            self.navigation.has_noted_log = true;
+        self.return_to_document(environment);
+        if environment.tab_item(LOG_OPEN_KEY).is_some_and(|state| !state.is_empty()) {
+            self.navigation.is_log_flag_stored = true;
             self.notice.get_or_insert(Notice::Failed(Failure::LogNotKept));
         }
-        self.settle(outside);
+        self.synchronise(environment);
     }
 }

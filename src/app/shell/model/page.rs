@@ -10,11 +10,11 @@ use crate::app::panels::documents::model::state::Documents;
 use crate::app::panels::executor::model::ModeComparison;
 use crate::app::panels::outcomes::model::Sampling;
 use crate::app::panels::share::model::video::Recording;
-use crate::app::panels::state_editor::model::draft::Editor;
+use crate::app::panels::state_editor::model::form::Editor;
 use crate::app::panels::state_editor::model::state::StateEditor;
 use crate::app::panels::walkthrough::model::editor::Author;
 use crate::app::places::check_logs::model::state::ImportedLogs;
-use crate::app::places::lessons::model::bookmark::Bookmark;
+use crate::app::places::lessons::model::tracker::LessonTracker;
 use crate::app::places::what_if::model::find_violation::ViolationSearch;
 use crate::app::places::what_if::model::state::WhatIf;
 use crate::app::stage::callout::view::content::Callout;
@@ -23,10 +23,10 @@ use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::control::RunControl;
-use crate::app::stage::run::model::course::LessonPlayer;
-use crate::app::stage::run::model::look::ViewState;
-use crate::app::stage::run::model::panes::ProtocolView;
-use crate::app::stage::run::model::tools::Toolbar;
+use crate::app::stage::run::model::lesson_player::LessonPlayer;
+use crate::app::stage::run::model::protocol_view::ProtocolView;
+use crate::app::stage::run::model::toolbar::Toolbar;
+use crate::app::stage::run::model::view_state::ViewState;
 use crate::app::stage::saved_runs::model::current::Runs;
 use crate::app::stage::viewpoint::model::NodeViews;
 use crate::session::Session;
@@ -43,7 +43,7 @@ pub struct Page {
     pub look: ViewState,
     /// The panes of the protocol view, which shows a run in full detail.
     #[doc(hidden)]
-    pub protocol: ProtocolView,
+    pub protocol_view: ProtocolView,
     /// What the state editor shows, while it is open.
     #[doc(hidden)]
     pub editor: Option<Editor>,
@@ -70,13 +70,13 @@ pub struct Page {
     pub later_us: Option<u64>,
     pub(crate) callout: Option<Callout>,
     pub(crate) documents: Documents,
-    pub(crate) executor: ModeComparison,
-    pub(crate) lessons: Bookmark,
+    pub(crate) mode_comparison: ModeComparison,
+    pub(crate) lesson_tracker: LessonTracker,
     pub(crate) navigation: Navigation,
-    pub(crate) node_table: TablePlan,
-    pub(crate) outcomes: Sampling,
+    pub(crate) table_plan: TablePlan,
+    pub(crate) outcome_sampling: Sampling,
     pub(crate) panels: PanelState,
-    pub(crate) share: Recording,
+    pub(crate) recording: Recording,
     pub(crate) state_editor: StateEditor,
     pub(crate) toolbar: Toolbar,
     /// What one node knows, while the user sees the run as that node.
@@ -86,15 +86,15 @@ pub struct Page {
 
 impl Page {
     /// A page with its stored state, but no run yet.
-    pub(super) fn empty(outside: &dyn PageEnvironment) -> Self {
+    pub(super) fn empty(environment: &dyn PageEnvironment) -> Self {
         let mut page = Self {
             runs: Runs::default(),
             time: PlaybackState::default(),
             look: ViewState::default(),
-            protocol: ProtocolView::default(),
+            protocol_view: ProtocolView::default(),
             editor: None,
-            author: Author::restore(outside),
-            choices: Choices::kept(outside),
+            author: Author::restore(environment),
+            choices: Choices::kept(environment),
             notice: None,
             scene: None,
             school: LessonPlayer::default(),
@@ -105,37 +105,37 @@ impl Page {
             later_us: None,
             callout: None,
             documents: Documents::default(),
-            executor: ModeComparison::default(),
-            lessons: Bookmark::default(),
+            mode_comparison: ModeComparison::default(),
+            lesson_tracker: LessonTracker::default(),
             navigation: Navigation::default(),
-            node_table: TablePlan::default(),
-            outcomes: Sampling::default(),
+            table_plan: TablePlan::default(),
+            outcome_sampling: Sampling::default(),
             panels: PanelState::default(),
-            share: Recording::default(),
-            state_editor: StateEditor::restore(outside),
+            recording: Recording::default(),
+            state_editor: StateEditor::restore(environment),
             toolbar: Toolbar::default(),
             viewpoint: NodeViews::default(),
-            what_if: WhatIf::restore(outside),
+            what_if: WhatIf::restore(environment),
         };
         page.look.is_close = page.choices.is_close;
-        (_, page.look.hidden) = preferences::preview_release_preferences(outside).unwrap_or_default();
-        page.recall_document(outside);
+        (_, page.look.hidden) = preferences::preview_release_preferences(environment).unwrap_or_default();
+        page.load_open_document(environment);
         page
     }
 
     /// Read access to the run and to the state that features share.
     pub(crate) fn context(&self) -> RunContext<'_> {
-        let Self { time, look, protocol, school, toolbar, .. } = self;
-        let (session, beside, later_us) = (self.session(), self.beside.as_ref(), self.later_us);
+        let Self { time: playback, look: view_state, protocol_view, school: lesson_player, toolbar, .. } = self;
+        let (session, compared_run, later_us) = (self.session(), self.beside.as_ref(), self.later_us);
         RunContext {
             session,
-            time,
-            look,
-            protocol,
-            school,
+            playback,
+            view_state,
+            protocol_view,
+            lesson_player,
             toolbar,
-            beside,
-            later_us,
+            compared_run,
+            schedule_at_us: later_us,
             callout: self.callout.as_ref(),
             is_moving: self.is_moving(),
             is_resumed_attempt: self.runs.is_resumed_attempt(),
@@ -144,8 +144,31 @@ impl Page {
 
     /// Write access to the run and to the state that features share.
     pub(super) fn control(&mut self) -> RunControl<'_> {
-        let Self { runs, time, look, protocol, school, lessons, toolbar, beside, later_us, notice, .. } = self;
-        RunControl { runs, time, look, protocol, school, units: &lessons.units, toolbar, beside, later_us, notice }
+        let Self {
+            runs,
+            time: playback,
+            look: view_state,
+            protocol_view,
+            school: lesson_player,
+            lesson_tracker,
+            toolbar,
+            beside: compared_run,
+            later_us,
+            notice,
+            ..
+        } = self;
+        RunControl {
+            runs,
+            playback,
+            view_state,
+            protocol_view,
+            lesson_player,
+            units: &lesson_tracker.units,
+            toolbar,
+            compared_run,
+            schedule_at_us: later_us,
+            notice,
+        }
     }
 
     /// The current run; `None` while an imported log is open.
@@ -157,16 +180,17 @@ impl Page {
     /// The text of the notice, and that of its button.
     pub(crate) fn notice_text(&self) -> Option<(String, Option<&'static str>)> {
         let notice = self.notice.as_ref()?;
-        let (general, button) = language().notice(notice);
-        let obstacle = self.time.skip_failure.clone().filter(|_| matches!(notice, Notice::NotYet(_) | Notice::Never));
-        Some((obstacle.unwrap_or(general), button))
+        let (general_text, button) = language().notice(notice);
+        let skip_failure =
+            self.time.skip_failure.clone().filter(|_| matches!(notice, Notice::NotYet(_) | Notice::Never));
+        Some((skip_failure.unwrap_or(general_text), button))
     }
 
     /// The current time of the run or the imported log.
     #[must_use]
     pub fn playhead_us(&self) -> Option<u64> {
         match &self.traced {
-            Some(traced) => traced.read.as_ref().ok().map(|replay| replay.now_us()),
+            Some(imported_logs) => imported_logs.read.as_ref().ok().map(|replay| replay.now_us()),
             None => self.session().map(Session::playhead_us),
         }
     }
@@ -174,12 +198,12 @@ impl Page {
     /// Whether playback is advancing. An open menu or panel, or a hidden tab, suspends it.
     #[must_use]
     pub fn is_moving(&self) -> bool {
-        let is_hidden = self.navigation.is_hidden || self.navigation.is_in_practice;
-        if let Some(traced) = &self.traced {
-            return traced.is_going() && !is_hidden;
+        let is_hidden = self.navigation.is_tab_hidden || self.navigation.is_in_practice;
+        if let Some(imported_logs) = &self.traced {
+            return imported_logs.is_going() && !is_hidden;
         }
-        let is_held = is_hidden || self.look.holds_time() || self.toolbar.tool().is_some();
+        let is_suspended = is_hidden || self.look.holds_time() || self.toolbar.tool().is_some();
         let is_catching_up = self.beside.as_ref().is_some_and(ComparedRun::is_behind);
-        self.runs.is_replaying() || is_catching_up || self.time.is_going() && !is_held
+        self.runs.is_replaying() || is_catching_up || self.time.is_going() && !is_suspended
     }
 }

@@ -4,10 +4,10 @@
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::route::Screen;
 use crate::app::panels::new_cluster::model::form::NewCluster;
-use crate::app::panels::why::model::Why;
+use crate::app::panels::why::model::WhyState;
 use crate::app::places::check_logs::model::state::ImportedLogs;
 use crate::app::stage::run::model::comparison::ComparedRun;
-use crate::app::stage::run::model::look::{Overlay, Viewpoint};
+use crate::app::stage::run::model::view_state::{Overlay, Viewpoint};
 use crate::session::Session;
 
 /// A main section of the page, which has a tab in the header.
@@ -34,10 +34,10 @@ pub enum NavigationMsg {
 #[derive(Clone, Debug, Default)]
 pub struct PanelState {
     /// The panel to which the fields belong.
-    pub owner: Overlay,
+    pub panel: Overlay,
     pub fields: Fields,
     pub new_cluster: NewCluster,
-    pub why: Why,
+    pub why: WhyState,
 }
 
 /// What the sandbox or a lesson showed when the other one took the stage.
@@ -45,12 +45,12 @@ pub struct PanelState {
 pub struct SetAside {
     /// The sandbox's run if it is an unsaved [guest](crate::app::stage::saved_runs::model::current::Runs::is_guest), or
     /// the student's attempt at a lesson's task. The user's own run is not here, because `Runs` keeps it.
-    pub run: Option<Session>,
+    pub session: Option<Session>,
     pub fragment: String,
     pub panels: PanelState,
-    pub beside: Option<ComparedRun>,
+    pub compared_run: Option<ComparedRun>,
     /// The virtual time for which the next action is scheduled.
-    pub later_us: Option<u64>,
+    pub scheduled_us: Option<u64>,
     pub viewpoint: Option<Viewpoint>,
     /// The URL parameter `until`, which says where playback stops to answer a shared run's question.
     pub ending: Option<String>,
@@ -66,10 +66,10 @@ pub struct Navigation {
     /// The URL's fragment as it was after the previous message.
     pub fragment: String,
     /// Whether *Lessons* last showed its list.
-    pub shows_list: bool,
+    pub shows_lesson_list: bool,
     /// Whether the tab's storage notes an open log.
-    pub has_noted_log: bool,
+    pub is_log_flag_stored: bool,
     pub is_in_practice: bool,
     /// Whether the browser tab is hidden.
-    pub is_hidden: bool,
+    pub is_tab_hidden: bool,
 }

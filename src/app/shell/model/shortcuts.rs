@@ -3,16 +3,16 @@
 use super::message::PageMsg;
 use super::page::Page;
 use super::places::{NavigationMsg, Place};
-use crate::app::common::model::path::NextStep;
+use crate::app::common::model::next_step::NextStep;
 use crate::app::common::model::preferences::ChoicesMsg;
 use crate::app::common::model::route::{Screen, Subject};
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::places::check_logs::model::state::TraceMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Overlay, ViewMsg};
-use crate::app::stage::run::model::tools::ToolbarMsg;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::toolbar::ToolbarMsg;
+use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::lesson::{Course, LessonStart, Stage, StudentResponse};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,13 +27,13 @@ pub enum Shortcut {
 /// A key press, by its general meaning. [`key_message`] decides what it does at the moment.
 #[derive(Clone, Copy, Debug)]
 pub enum Key {
-    Time(TimeMsg),
+    Playback(TimeMsg),
     Help,
     Enter,
     /// Hides or shows the prose in presentation mode.
-    Prose,
+    ToggleProse,
     /// Undo or redo, and whether the focus is in the editor of a document.
-    History(Direction, bool),
+    UndoOrRedo(Direction, bool),
     Shortcut(Shortcut),
 }
 
@@ -44,22 +44,22 @@ fn is_covered(page: &Page) -> bool {
 
 /// The message that a key sends at this moment, if any.
 pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
-    let (screen, has_tool) = (page.screen(), page.toolbar.tool().is_some() && !is_covered(page));
+    let (screen, is_picking_nodes) = (page.screen(), page.toolbar.tool().is_some() && !is_covered(page));
     let has_hint = !is_covered(page) && !page.look.has_selection() && page.context().toolbar_hint().is_some();
     Some(match key {
-        _ if page.place() == Place::Practice => return None,
+        _ if page.current_place() == Place::Practice => return None,
         Key::Help => Effect::Toggle(Overlay::Screen(Screen::Help)).into(),
         // Time stands still in an election by hand.
-        Key::Time(TimeMsg::PlayPause) if screen.is_none() && page.runs.election().is_some() => {
-            Effect::Time(TimeMsg::Step { is_event: true }).into()
+        Key::Playback(TimeMsg::PlayPause) if screen.is_none() && page.runs.election().is_some() => {
+            Effect::Playback(TimeMsg::Step { is_event: true }).into()
         }
-        Key::Time(msg) if !is_covered(page) => Effect::Time(msg).into(),
-        Key::History(direction, is_in_editor) if matches!(screen, None | Some(Screen::StateEditor)) => {
-            PageMsg::HistoryKey(direction, is_in_editor)
+        Key::Playback(msg) if !is_covered(page) => Effect::Playback(msg).into(),
+        Key::UndoOrRedo(direction, is_in_editor) if matches!(screen, None | Some(Screen::StateEditor)) => {
+            PageMsg::UndoOrRedo(direction, is_in_editor)
         }
-        Key::Prose if page.choices.is_projector && !is_covered(page) => Effect::ToggleProse.into(),
-        Key::Enter if has_tool => Effect::Toolbar(ToolbarMsg::Split).into(),
-        Key::Shortcut(Shortcut::Digit(index)) if has_tool => {
+        Key::ToggleProse if page.choices.is_projector && !is_covered(page) => Effect::ToggleProse.into(),
+        Key::Enter if is_picking_nodes => Effect::Toolbar(ToolbarMsg::Split).into(),
+        Key::Shortcut(Shortcut::Digit(index)) if is_picking_nodes => {
             Effect::Toolbar(ToolbarMsg::Pick(page.session()?.sim().ids().nth(index)?)).into()
         }
         Key::Shortcut(Shortcut::Escape) if has_hint => Effect::Toolbar(ToolbarMsg::Dismiss).into(),
@@ -68,7 +68,7 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
             PageMsg::Navigate(NavigationMsg::Show(None))
         }
         Key::Shortcut(key) => shortcut(page, key)?,
-        Key::Time(_) | Key::History(..) | Key::Enter | Key::Prose => return None,
+        Key::Playback(_) | Key::UndoOrRedo(..) | Key::Enter | Key::ToggleProse => return None,
     })
 }
 
@@ -77,14 +77,14 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
 pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
     Some(match key {
         Shortcut::Page(_) | Shortcut::Digit(_) if is_covered(page) => return None,
-        Shortcut::Page(is_next) if page.context().chapter().is_some() => {
-            Effect::Time(page.context().turn_chapter(is_next)?).into()
+        Shortcut::Page(is_next) if page.context().scenario_chapter().is_some() => {
+            Effect::Playback(page.context().adjacent_chapter_msg(is_next)?).into()
         }
         // Page Down does nothing at the end of a walkthrough.
         Shortcut::Page(true)
             if !page.time.is_going()
                 && page.school.unfinished_passage().is_none()
-                && page.school.course().is_some_and(|it| it.walkthrough().is_some() && it.is_at_end()) =>
+                && page.school.course().is_some_and(|course| course.walkthrough().is_some() && course.is_at_end()) =>
         {
             return None;
         }
@@ -94,19 +94,19 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
         // A lecturer who has acted on the run returns to the lecture with the clicker.
         Shortcut::Page(_)
             if page.choices.is_projector
-                && page.school.latest().is_some_and(|it| it.walkthrough().is_some() && !it.is_at_end()) =>
+                && page.school.latest().is_some_and(|course| course.walkthrough().is_some() && !course.is_at_end()) =>
         {
             Effect::Lesson(LessonMsg::Resume).into()
         }
-        Shortcut::Page(true) => Effect::Time(TimeMsg::Step { is_event: false }).into(),
-        Shortcut::Page(false) => Effect::Time(TimeMsg::Back { is_event: false }).into(),
+        Shortcut::Page(true) => Effect::Playback(TimeMsg::Step { is_event: false }).into(),
+        Shortcut::Page(false) => Effect::Playback(TimeMsg::Back { is_event: false }).into(),
         Shortcut::Digit(index) => Effect::Lesson(numbered_answer(page, index)?).into(),
         Shortcut::Escape if page.import_percent.is_some() => PageMsg::CheckLogs(TraceMsg::Cancel),
-        Shortcut::Escape if page.traced.as_ref().is_some_and(|it| !it.shows_report) => {
+        Shortcut::Escape if page.traced.as_ref().is_some_and(|logs| !logs.shows_report) => {
             PageMsg::CheckLogs(TraceMsg::Report)
         }
         Shortcut::Escape if page.traced.is_some() => PageMsg::CheckLogs(TraceMsg::Close),
-        Shortcut::Escape if page.look.has_selection() => Effect::Look(ViewMsg::Choose(None)).into(),
+        Shortcut::Escape if page.look.has_selection() => Effect::View(ViewMsg::Choose(None)).into(),
         Shortcut::Escape if page.look.overlay() == Overlay::None && page.choices.is_projector => {
             PageMsg::Choices(ChoicesMsg::Projector(false))
         }
@@ -121,14 +121,14 @@ pub fn leads_to_previous_lesson(page: &Page, key: Key) -> bool {
         |course: &Course| (course.chapter_index(), course.stage()) == (0, Stage::Told) && !course.is_at_follow_up();
     matches!(key, Key::Shortcut(Shortcut::Page(false)))
         && !is_covered(page)
-        && page.place() == Place::Lessons
+        && page.current_place() == Place::Lessons
         && page.school.lesson().is_some_and(is_at_start)
         && page.school.passage().is_none_or(|passage| passage.index == 0)
 }
 
 /// The adjacent lesson to which Page Down leads from the end of a lesson, or Page Up from its start.
 pub fn adjacent_lesson(page: &Page, key: Key) -> Option<Subject> {
-    let course = page.school.lesson().filter(|_| !is_covered(page) && page.place() == Place::Lessons)?;
+    let course = page.school.lesson().filter(|_| !is_covered(page) && page.current_place() == Place::Lessons)?;
     let passage = page.school.passage();
     let (name, chapter) = match key {
         Key::Shortcut(Shortcut::Page(true))
@@ -140,7 +140,7 @@ pub fn adjacent_lesson(page: &Page, key: Key) -> Option<Subject> {
             }
         }
         _ if leads_to_previous_lesson(page, key) => {
-            let previous = page.lessons.units.iter().find(|unit| unit.lesson.next == course.name())?;
+            let previous = page.lesson_tracker.units.iter().find(|unit| unit.lesson.next == course.name())?;
             (previous.lesson.name.clone(), previous.step_count().checked_sub(1)?)
         }
         _ => return None,

@@ -4,14 +4,14 @@
 //! A lesson's run is known to its end, so its table has its final width from the start of a chapter. In the sandbox,
 //! the table widens with the first write, and once more when the logs outgrow that.
 
-use crate::app::panels::protocol_view::model::panels::shows_votes;
-use crate::app::stage::node_table::view::run::{Request, expects_entries};
+use crate::app::panels::protocol_view::model::contents::shows_votes;
+use crate::app::stage::node_table::view::run::{TableOptions, expects_entries};
 use crate::app::stage::node_table::view::width::TableWidth;
 use crate::app::stage::run::model::context::RunContext;
 use crate::session::Session;
 
 /// The width that the sandbox takes for its first entries.
-const FIRST_ENTRIES: TableWidth = TableWidth::Rem(27);
+const FIRST_ENTRIES_WIDTH: TableWidth = TableWidth::Rem(27);
 /// At how many evenly spaced positions a chapter's run is measured. Logs can also get shorter.
 const SAMPLES: u64 = 8;
 
@@ -19,11 +19,11 @@ const SAMPLES: u64 = 8;
 pub struct TablePlan {
     pub width: TableWidth,
     /// The run's generation and the chapter for which the width was measured in advance.
-    chapter: Option<(u64, usize)>,
+    measured_for: Option<(u64, usize)>,
 }
 
 /// The largest width that the table needs at the sampled positions of a run.
-fn widest(session: &Session, request: Request<'_>) -> TableWidth {
+fn widest(session: &Session, request: TableOptions<'_>) -> TableWidth {
     let (mut replay, end) = (session.clone(), session.length());
     let width_at = |sample| {
         replay.seek(end * sample / SAMPLES);
@@ -34,19 +34,19 @@ fn widest(session: &Session, request: Request<'_>) -> TableWidth {
 
 impl TablePlan {
     /// The plan for the current moment. `generation` identifies the open run.
-    pub fn following(self, generation: u64, session: &Session, run: RunContext<'_>) -> Self {
-        let references = run.references().unwrap_or_default();
-        let request = Request {
-            has_votes: shows_votes(run),
-            omits_empty_logs: run.is_sandbox(),
+    pub fn updated(self, generation: u64, session: &Session, context: RunContext<'_>) -> Self {
+        let references = context.references().unwrap_or_default();
+        let request = TableOptions {
+            has_votes: shows_votes(context),
+            omits_empty_logs: context.is_sandbox(),
             variables: &references.variables,
-            ..Request::default()
+            ..TableOptions::default()
         };
-        let Some(course) = run.school.course() else {
+        let Some(course) = context.lesson_player.course() else {
             let width = TableWidth::of(session, request);
             return Self {
-                width: if expects_entries(session) { width.max(FIRST_ENTRIES) } else { width },
-                chapter: None,
+                width: if expects_entries(session) { width.max(FIRST_ENTRIES_WIDTH) } else { width },
+                measured_for: None,
             };
         };
         // What a student does in a task is not known in advance.
@@ -54,8 +54,8 @@ impl TablePlan {
             return Self::default();
         }
         let index = course.chapter_index();
-        let chapter = Some((generation, index));
-        let planned = if chapter == self.chapter { self.width } else { widest(session, request) };
-        Self { width: planned.max(TableWidth::of(session, request)), chapter }
+        let measured_for = Some((generation, index));
+        let planned = if measured_for == self.measured_for { self.width } else { widest(session, request) };
+        Self { width: planned.max(TableWidth::of(session, request)), measured_for }
     }
 }

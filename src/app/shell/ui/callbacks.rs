@@ -3,15 +3,15 @@
 
 use super::message::RootMsg;
 use crate::app::common::ui::sentence::SentenceMsg;
-use crate::app::panels::protocol_view::ui::panels::PanelRequests;
+use crate::app::panels::protocol_view::ui::panels::PanelCallbacks;
 use crate::app::panels::why::model::WhyMsg;
-use crate::app::places::what_if::model::choice::Choice;
 use crate::app::places::what_if::model::find_violation::HuntMsg;
+use crate::app::places::what_if::model::rule_change::RuleChange;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
-use crate::app::stage::cluster::ui::svg::Press;
+use crate::app::stage::cluster::ui::svg::ClusterInput;
 use crate::app::stage::narration::ui::notice::notice;
 use crate::app::stage::narration::ui::summary::NarrationRequest;
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -26,11 +26,11 @@ pub struct Callbacks {
     pub page: Callback<PageMsg>,
     pub effect: Callback<Effect>,
     pub time: Callback<TimeMsg>,
-    pub press: Callback<Press>,
+    pub press: Callback<ClusterInput>,
     pub sentence: Callback<SentenceMsg>,
     pub narration: Callback<NarrationRequest>,
     pub field: Callback<(String, String)>,
-    pub panels: PanelRequests,
+    pub panels: PanelCallbacks,
 }
 
 impl Callbacks {
@@ -38,9 +38,10 @@ impl Callbacks {
         let app = root.reform(RootMsg::App);
         let page = app.reform(AppMsg::Page);
         let effect = page.reform(PageMsg::Effect);
-        let choose = |variant: Variant| WhatIfMsg::Choose(Choice { name: variant.name(), ..Choice::default() });
+        let choose_variant =
+            |variant: Variant| WhatIfMsg::Choose(RuleChange { name: variant.name(), ..RuleChange::default() });
         Self {
-            time: effect.reform(Effect::Time),
+            time: effect.reform(Effect::Playback),
             press: root.reform(RootMsg::Press),
             sentence: root.reform(RootMsg::Sentence),
             narration: page.reform(|request| match request {
@@ -48,12 +49,12 @@ impl Callbacks {
                 NarrationRequest::ReplayWithSafeguard => PageMsg::ReplayWithSafeguard,
             }),
             field: page.reform(|(name, text)| PageMsg::Field(name, text)),
-            panels: PanelRequests {
+            panels: PanelCallbacks {
                 bulk: page.reform(PageMsg::Bulk),
                 show_me: page.reform(PageMsg::ShowMe),
                 shrink: page.reform(|()| PageMsg::FindViolation(HuntMsg::Small)),
-                variant: page.reform(PageMsg::WhatIf).reform(choose),
-                point: root.reform(|message| RootMsg::Press(Press::Point(message))),
+                variant: page.reform(PageMsg::WhatIf).reform(choose_variant),
+                hover_message: root.reform(|message| RootMsg::Press(ClusterInput::Hover(message))),
             },
             root,
             app,
@@ -63,11 +64,11 @@ impl Callbacks {
     }
 
     /// What a panel needs to read the run and to send effects; `None` without a run.
-    pub fn context<'a>(&'a self, page: &'a Page) -> Option<PanelContext<'a>> {
+    pub fn panel_context<'a>(&'a self, page: &'a Page) -> Option<PanelContext<'a>> {
         Some(PanelContext {
             run: page.context(),
             session: page.session()?,
-            send: &self.effect,
+            on_effect: &self.effect,
             on_sentence: &self.sentence,
         })
     }

@@ -41,17 +41,17 @@ pub enum HeaderMsg {
 }
 
 /// What the *Share* button opens: the run's panel, or a pop-up with the link to the current screen.
-pub enum Shared {
+pub enum ShareTarget {
     Run { is_open: bool },
     Link(String),
 }
 
 pub struct Header {
     /// The section of the page whose tab is marked as current.
-    pub place: Place,
+    pub current_place: Place,
     pub popup: Option<Popup>,
     pub choices: Choices,
-    pub shared: Shared,
+    pub share_target: ShareTarget,
 }
 
 /// The selector of the element to focus when one pop-up replaces another.
@@ -65,10 +65,10 @@ pub const fn focus_target(before: Option<Popup>, after: Option<Popup>) -> Option
     }
 }
 
-fn panel(title: String, content: Html, on: &Callback<HeaderMsg>) -> Html {
+fn popup_panel(title: String, content: Html, send: &Callback<HeaderMsg>) -> Html {
     html! {
         <section class="drawer" aria-label={title.clone()}>
-            { close_button(on.reform(|_| HeaderMsg::Open(None))) }
+            { close_button(send.reform(|_| HeaderMsg::Open(None))) }
             <h2 class="headline" tabindex="-1">{ title }</h2>
             { content }
         </section>
@@ -76,37 +76,37 @@ fn panel(title: String, content: Html, on: &Callback<HeaderMsg>) -> Html {
 }
 
 impl Header {
-    pub fn view(&self, on: &Callback<HeaderMsg>) -> Html {
-        let send = |msg: HeaderMsg| on.reform(move |_: MouseEvent| msg);
+    pub fn view(&self, send: &Callback<HeaderMsg>) -> Html {
+        let onclick = |msg: HeaderMsg| send.reform(move |_: MouseEvent| msg);
         let is_open = |popup| self.popup == Some(popup);
-        let toggle = |popup| send(HeaderMsg::Open((!is_open(popup)).then_some(popup)));
-        let tab = |&(place, name): &(Place, &str)| {
+        let toggle = |popup| onclick(HeaderMsg::Open((!is_open(popup)).then_some(popup)));
+        let tab = |&(current_place, name): &(Place, &str)| {
             html! {
-                <Button kind={ButtonKind::Tab} class={classes!((place == Place::Help).then_some("help"))} current={(place == self.place).then_some("page")}
-                    onclick={send(HeaderMsg::Go(place))}>{ label!(name) }</Button>
+                <Button kind={ButtonKind::Tab} class={classes!((current_place == Place::Help).then_some("help"))} current={(current_place == self.current_place).then_some("page")}
+                    onclick={onclick(HeaderMsg::Go(current_place))}>{ label!(name) }</Button>
             }
         };
-        let (is_sharing, share) = match self.shared {
-            Shared::Run { is_open } => (is_open, send(HeaderMsg::ShareRun)),
-            Shared::Link(_) => (is_open(Popup::Link), toggle(Popup::Link)),
+        let (is_sharing, share) = match self.share_target {
+            ShareTarget::Run { is_open } => (is_open, onclick(HeaderMsg::ShareRun)),
+            ShareTarget::Link(_) => (is_open(Popup::Link), toggle(Popup::Link)),
         };
         let onkeydown = self.popup.map(|_| {
-            let on = on.clone();
+            let send = send.clone();
             Callback::from(move |event: KeyboardEvent| {
                 // The QR code is a dialog, which closes itself.
-                if event.key() == "Escape" && !browser::has("dialog[open]") {
+                if event.key() == "Escape" && !browser::has_element("dialog[open]") {
                     event.prevent_default();
-                    on.emit(HeaderMsg::Open(None));
+                    send.emit(HeaderMsg::Open(None));
                 }
             })
         });
-        let (_, name_id) = PLACES[self.place as usize];
-        let current = label!(name_id);
+        let (_, name_id) = PLACES[self.current_place as usize];
+        let current_name = label!(name_id);
         html! {
             <header class="header" {onkeydown}>
                 <p class="name">{ PRODUCT }</p>
-                <Button kind={ButtonKind::Tab} class="places-toggle" label={label!("navigation-places-at", place = current.as_str())}
-                    expanded={is_open(Popup::Places)} onclick={toggle(Popup::Places)}>{ current.clone() }</Button>
+                <Button kind={ButtonKind::Tab} class="places-toggle" label={label!("navigation-places-at", place = current_name.as_str())}
+                    expanded={is_open(Popup::Places)} onclick={toggle(Popup::Places)}>{ current_name.clone() }</Button>
                 <nav class={classes!("tabs", "places", is_open(Popup::Places).then_some("open"))} aria-label={label!("navigation-places")}>
                     { for PLACES.iter().map(tab) }
                     <Button kind={ButtonKind::Tab} class="settings" expanded={is_open(Popup::Settings)}
@@ -114,13 +114,13 @@ impl Header {
                 </nav>
                 <Button class="share" expanded={is_sharing} onclick={share}>{ label!("page-share") }</Button>
                 if self.popup.is_some() {
-                    <div class="backdrop" onclick={send(HeaderMsg::Open(None))} />
+                    <div class="backdrop" onclick={onclick(HeaderMsg::Open(None))} />
                 }
                 if is_open(Popup::Settings) {
-                    { panel(label!("settings-title"), settings(self.choices, &on.reform(HeaderMsg::Prefer), &on.reform(HeaderMsg::Language)), on) }
+                    { popup_panel(label!("settings-title"), settings(self.choices, &send.reform(HeaderMsg::Prefer), &send.reform(HeaderMsg::Language)), send) }
                 }
-                if let (Shared::Link(link), true) = (&self.shared, is_sharing) {
-                    { panel(label!("share-this-page"), html! { <PageLink link={link.clone()} has_logs={self.place == Place::Logs} /> }, on) }
+                if let (ShareTarget::Link(link), true) = (&self.share_target, is_sharing) {
+                    { popup_panel(label!("share-this-page"), html! { <PageLink link={link.clone()} has_logs={self.current_place == Place::Logs} /> }, send) }
                 }
             </header>
         }

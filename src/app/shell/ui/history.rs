@@ -37,7 +37,7 @@ pub fn perform(change: HistoryChange) {
 }
 
 /// Stops the browser from following a link within the page, and returns its URL. Modified clicks are left alone.
-pub fn intercept(event: &web_sys::MouseEvent) -> Option<String> {
+pub fn intercept_link(event: &web_sys::MouseEvent) -> Option<String> {
     let link = event
         .target()?
         .dyn_into::<web_sys::Element>()

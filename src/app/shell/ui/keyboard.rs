@@ -13,11 +13,11 @@ fn is_handled_by_target(event: &KeyboardEvent) -> bool {
     let Some(element) = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok()) else {
         return false;
     };
-    let is = |selector: &str| element.closest(selector).ok().flatten().is_some();
+    let is_within = |selector: &str| element.closest(selector).ok().flatten().is_some();
     let key = event.key();
-    is("dialog")
-        || is("input, textarea, select") && key != "Escape"
-        || is("button, a, summary") && matches!(key.as_str(), " " | "Enter")
+    is_within("dialog")
+        || is_within("input, textarea, select") && key != "Escape"
+        || is_within("button, a, summary") && matches!(key.as_str(), " " | "Enter")
 }
 
 /// The SVG button that has the focus, such as a node in the cluster view.
@@ -26,7 +26,7 @@ fn focused_svg_button(event: &KeyboardEvent) -> Option<web_sys::Element> {
     element.closest("[role=button]").ok()?
 }
 
-fn history_key(event: &KeyboardEvent) -> Option<Direction> {
+fn undo_direction(event: &KeyboardEvent) -> Option<Direction> {
     match (event.key().to_ascii_lowercase().as_str(), event.shift_key()) {
         _ if !event.ctrl_key() && !event.meta_key() => None,
         ("z", false) => Some(Direction::Undo),
@@ -43,12 +43,12 @@ pub fn message(event: &KeyboardEvent) -> Option<RootMsg> {
     if event.default_prevented() || event.is_composing() || event.key_code() == IME_KEY_CODE || event.alt_key() {
         return None;
     }
-    if let (" " | "Enter", Some(thing)) = (event.key().as_str(), focused_svg_button(event)) {
-        return Some(RootMsg::Activate(thing));
+    if let (" " | "Enter", Some(button)) = (event.key().as_str(), focused_svg_button(event)) {
+        return Some(RootMsg::Activate(button));
     }
     // On a screen of text, the browser needs the keys for scrolling. *Practice* has no shortcuts.
-    let is_reading = browser::has(".screen, .header .drawer");
-    if is_reading && !matches!(event.key().as_str(), "Escape" | "?") || browser::has(".practice") {
+    let is_run_covered = browser::has_element(".screen, .header .drawer");
+    if is_run_covered && !matches!(event.key().as_str(), "Escape" | "?") || browser::has_element(".practice") {
         return None;
     }
 
@@ -58,27 +58,28 @@ pub fn message(event: &KeyboardEvent) -> Option<RootMsg> {
 fn key(event: &KeyboardEvent) -> Option<Key> {
     // The browser's own undo covers one field at a time, so the editors of documents replace it.
     let target = event.target_dyn_into::<web_sys::Element>();
-    let is_in_editor = target.is_some_and(|it| matches!(it.closest(".state-editor, .walkthrough-editor"), Ok(Some(_))));
-    if let Some(direction) = history_key(event).filter(|_| is_in_editor || !is_handled_by_target(event)) {
-        return Some(Key::History(direction, is_in_editor));
+    let is_in_editor =
+        target.is_some_and(|element| matches!(element.closest(".state-editor, .walkthrough-editor"), Ok(Some(_))));
+    if let Some(direction) = undo_direction(event).filter(|_| is_in_editor || !is_handled_by_target(event)) {
+        return Some(Key::UndoOrRedo(direction, is_in_editor));
     }
     if is_handled_by_target(event) || event.ctrl_key() || event.meta_key() {
         return None;
     }
     let (key, is_shifted) = (event.key(), event.shift_key());
-    let time = |msg: TimeMsg| Some(Key::Time(msg));
+    let playback_key = |msg: TimeMsg| Some(Key::Playback(msg));
     match key.as_str() {
         "?" => Some(Key::Help),
         "Enter" => Some(Key::Enter),
         "Escape" => Some(Key::Shortcut(Shortcut::Escape)),
-        _ if browser::has(".setting-up") => None,
-        " " => time(TimeMsg::PlayPause),
-        "ArrowRight" => time(TimeMsg::Step { is_event: is_shifted }),
+        _ if browser::has_element(".setting-up") => None,
+        " " => playback_key(TimeMsg::PlayPause),
+        "ArrowRight" => playback_key(TimeMsg::Step { is_event: is_shifted }),
         // The third button of a clicker sends one of these.
-        "b" | "B" | "." => Some(Key::Prose),
+        "b" | "B" | "." => Some(Key::ToggleProse),
         "PageDown" => Some(Key::Shortcut(Shortcut::Page(true))),
         "PageUp" => Some(Key::Shortcut(Shortcut::Page(false))),
-        "ArrowLeft" => time(TimeMsg::Back { is_event: is_shifted }),
+        "ArrowLeft" => playback_key(TimeMsg::Back { is_event: is_shifted }),
 
         _ => key.parse::<usize>().ok().and_then(|number| number.checked_sub(1)).map(Shortcut::Digit).map(Key::Shortcut),
     }

@@ -22,12 +22,12 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-fn send(msg: impl Into<AppMsg>) -> Option<RootMsg> {
+fn app_message(msg: impl Into<AppMsg>) -> Option<RootMsg> {
     Some(RootMsg::App(msg.into()))
 }
 
-fn imported(event: &Event, msg: fn(Box<Imported>) -> TraceMsg) -> Option<RootMsg> {
-    send(PageMsg::CheckLogs(Imported::from_bytes(&bytes(event)?).map(Box::new).map_or(TraceMsg::Failed, msg)))
+fn import_message(event: &Event, msg: fn(Box<Imported>) -> TraceMsg) -> Option<RootMsg> {
+    app_message(PageMsg::CheckLogs(Imported::from_bytes(&bytes(event)?).map(Box::new).map_or(TraceMsg::Failed, msg)))
 }
 
 /// Renders the effect of each input event before the next one.
@@ -42,55 +42,59 @@ fn render_after_input() -> [EventListener; 6] {
 }
 
 /// Registers the page's event listeners. Dropping them unregisters them.
-pub fn listen(tell: &Callback<RootMsg>) -> Vec<EventListener> {
-    let on = |target: &web_sys::EventTarget, name: &'static str, msg: fn(&Event) -> Option<RootMsg>| {
-        let tell = tell.clone();
+pub fn listen(send: &Callback<RootMsg>) -> Vec<EventListener> {
+    let listener = |target: &web_sys::EventTarget, name: &'static str, msg: fn(&Event) -> Option<RootMsg>| {
+        let send = send.clone();
         let options = EventListenerOptions::enable_prevent_default();
         EventListener::new_with_options(target, name, options, move |event| {
             if let Some(msg) = msg(event) {
-                tell.emit(msg);
+                send.emit(msg);
             }
         })
     };
-    let mut all = vec![
-        on(&document(), "keydown", |event| {
+    let mut listeners = vec![
+        listener(&document(), "keydown", |event| {
             let msg = keyboard::message(event.dyn_ref::<KeyboardEvent>()?)?;
             event.prevent_default();
             Some(msg)
         }),
-        on(&document(), "visibilitychange", |_| send(PageMsg::Hidden(document().hidden()))),
-        on(&document(), Bridge::Open.name(), |event| send(Effect::Runs(RunsMsg::Given(payload(event))))),
-        on(&document(), Bridge::Failed.name(), |event| {
-            send(Effect::Notify(Notice::Failed(serde_json::from_str(&payload(event)).ok()?)))
+        listener(&document(), "visibilitychange", |_| app_message(PageMsg::Hidden(document().hidden()))),
+        listener(&document(), Bridge::Open.name(), |event| app_message(Effect::Runs(RunsMsg::Given(payload(event))))),
+        listener(&document(), Bridge::Failed.name(), |event| {
+            app_message(Effect::Notify(Notice::Failed(serde_json::from_str(&payload(event)).ok()?)))
         }),
-        on(&document(), Bridge::Hunted.name(), |event| send(PageMsg::Worker(payload(event), browser::now_ms()))),
-        on(&document(), Bridge::LogsProgress.name(), |event| {
-            send(PageMsg::CheckLogs(TraceMsg::Progress(payload(event).parse().ok()?)))
+        listener(&document(), Bridge::WorkerReport.name(), |event| {
+            app_message(PageMsg::WorkerReport(payload(event), browser::now_ms()))
         }),
-        on(&document(), Bridge::LogsImported.name(), |event| imported(event, TraceMsg::Imported)),
-        on(&document(), Bridge::LogsReread.name(), |event| imported(event, TraceMsg::Reread)),
-        on(&document(), Bridge::Filmed.name(), |_| send(PageMsg::Recorded)),
-        on(&document(), Bridge::Host.name(), |event| send(PageMsg::Host(payload(event)))),
+        listener(&document(), Bridge::LogsProgress.name(), |event| {
+            app_message(PageMsg::CheckLogs(TraceMsg::Progress(payload(event).parse().ok()?)))
+        }),
+        listener(&document(), Bridge::LogsImported.name(), |event| import_message(event, TraceMsg::Imported)),
+        listener(&document(), Bridge::LogsReread.name(), |event| import_message(event, TraceMsg::Reread)),
+        listener(&document(), Bridge::VideoSaved.name(), |_| app_message(PageMsg::Recorded)),
+        listener(&document(), Bridge::HostRequest.name(), |event| app_message(PageMsg::HostRequest(payload(event)))),
         // Lets a test trigger the crash screen.
-        on(&document(), Bridge::TestPanic.name(), |_| Some(RootMsg::Panic)),
-        on(&document(), Bridge::Link.name(), |event| send(AppMsg::Received(payload(event)))),
-        on(&document(), Bridge::Results.name(), |event| {
-            send(AppMsg::Assignment(AssignmentMsg::Collect(CollectMsg::Received(payload(event)))))
+        listener(&document(), Bridge::TestPanic.name(), |_| Some(RootMsg::Panic)),
+        listener(&document(), Bridge::Link.name(), |event| app_message(AppMsg::LinkPasted(payload(event)))),
+        listener(&document(), Bridge::AssignmentResults.name(), |event| {
+            app_message(AppMsg::Assignment(AssignmentMsg::Collect(CollectMsg::Received(payload(event)))))
         }),
-        on(&document(), "click", |event| send(AppMsg::Follow(history::intercept(event.dyn_ref()?)?))),
-        on(&window(), "popstate", |_| Some(RootMsg::HistoryMoved)),
-        on(&window(), "hashchange", |_| Some(RootMsg::HistoryMoved)),
-        on(&window(), "storage", |_| send(AppMsg::Assignment(AssignmentMsg::StorageChanged))),
-        on(&window(), "blur", |_| send(AppMsg::Blurred)),
-        on(&window(), "pagehide", |_| send(PageMsg::Leave)),
-        on(&window(), "beforeprint", |_| Some(RootMsg::Printing(true))),
-        on(&window(), "afterprint", |_| Some(RootMsg::Printing(false))),
-        on(&window(), "resize", |_| Some(RootMsg::Resized)),
+        listener(&document(), "click", |event| {
+            app_message(AppMsg::FollowLink(history::intercept_link(event.dyn_ref()?)?))
+        }),
+        listener(&window(), "popstate", |_| Some(RootMsg::HistoryMoved)),
+        listener(&window(), "hashchange", |_| Some(RootMsg::HistoryMoved)),
+        listener(&window(), "storage", |_| app_message(AppMsg::Assignment(AssignmentMsg::StorageChanged))),
+        listener(&window(), "blur", |_| app_message(AppMsg::Blurred)),
+        listener(&window(), "pagehide", |_| app_message(PageMsg::Unload)),
+        listener(&window(), "beforeprint", |_| Some(RootMsg::Printing(true))),
+        listener(&window(), "afterprint", |_| Some(RootMsg::Printing(false))),
+        listener(&window(), "resize", |_| Some(RootMsg::Resized)),
     ];
     for query in ["(prefers-reduced-motion: reduce)", "(prefers-color-scheme: dark)"] {
         let list = window().match_media(query).ok().flatten();
-        all.extend(list.map(|list| on(&list, "change", |_| Some(RootMsg::Resized))));
+        listeners.extend(list.map(|list| listener(&list, "change", |_| Some(RootMsg::Resized))));
     }
-    all.extend(render_after_input());
-    all
+    listeners.extend(render_after_input());
+    listeners
 }

@@ -5,7 +5,7 @@ use crate::app::common::ui::sentence::SentenceMsg;
 use crate::app::panels::share::ui::downloads::Format;
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::shortcuts::Key;
-use crate::app::stage::cluster::ui::svg::Press;
+use crate::app::stage::cluster::ui::svg::ClusterInput;
 
 /// A browser event. It changes the model only by becoming an [`AppMsg`].
 #[derive(Clone, Debug)]
@@ -15,7 +15,7 @@ pub enum RootMsg {
     /// A key activates an SVG button, which browsers do not do themselves.
     Activate(web_sys::Element),
     /// A click in the cluster view.
-    Press(Press),
+    Press(ClusterInput),
     Sentence(SentenceMsg),
     Header(HeaderMsg),
     /// The button in the current notice was selected.

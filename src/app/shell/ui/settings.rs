@@ -79,8 +79,8 @@ pub fn settings(choices: Choices, on_prefer: &Callback<Preference>, on_language:
     let presentation = [("page-off", false), ("page-on", true)];
     html! {
         <>
-            { field("page-theme", &theme.map(|(text, it)| (text, it == choices.is_dark, Preference::Dark(it)))) }
-            { field("page-motion", &motion.map(|(text, it)| (text, it == choices.is_still, Preference::Still(it)))) }
+            { field("page-theme", &theme.map(|(text, system_override)| (text, system_override == choices.is_dark, Preference::DarkTheme(system_override)))) }
+            { field("page-motion", &motion.map(|(text, system_override)| (text, system_override == choices.is_still, Preference::ReducedMotion(system_override)))) }
             { field("navigation-presentation", &presentation.map(|(text, it)| (text, it == choices.is_projector, Preference::Presentation(it)))) }
             <Languages current={selected_language().code} on_select={on_language.clone()} />
         </>

@@ -14,7 +14,7 @@ use crate::app::panels::walkthrough::ui::editor::author_bar;
 use crate::app::panels::{
     branches, disks, inspector, membership, network, new_cluster, share, state_editor, walkthrough, why,
 };
-use crate::app::places::assignments::model::challenges::assigned;
+use crate::app::places::assignments::model::challenges::claim_for_lesson;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::stage::callout;
@@ -25,10 +25,10 @@ use crate::app::stage::election;
 use crate::app::stage::narration::ui::summary;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::PanelContext;
 use crate::app::stage::saved_runs::model::current::Run;
-use crate::app::stage::saved_runs::ui::opening::{bad_link, opening};
+use crate::app::stage::saved_runs::ui::opening::{bad_link, replay_progress};
 use crate::label;
 use crate::session::Session;
 use crate::text::Notice;
@@ -36,7 +36,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// A warning while rules are disabled, so that the run is not mistaken for the real protocol.
-fn disabled_rules(session: &Session) -> Html {
+fn disabled_rules_warning(session: &Session) -> Html {
     let (_, warning) = wording::changed_rules_notice(session);
     html! { if !warning.is_empty() { <p class="altered">{ warning }</p> } }
 }
@@ -49,20 +49,20 @@ pub fn has_drawer(page: &Page) -> bool {
 }
 
 /// The current chapter, or else the narration.
-fn text(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html> {
-    let context @ PanelContext { run, session, .. } = on.context(page)?;
+fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbacks) -> Option<Html> {
+    let context @ PanelContext { run, session, .. } = callbacks.panel_context(page)?;
     let definition = page.look.explained.map(|term| language().art(wording::words(session), term).1);
     let source = page.source();
     if source.controls().is_by_hand {
         return Some(election::ui::panel(&context));
     }
     if let Some(card) = source.card(narration) {
-        let assignment = card.lesson.as_ref().and_then(|lesson| assigned(lesson, &Browser));
-        let card = if page.choices.is_projector { card.presented(page.look.hides_prose) } else { card };
+        let assignment = card.lesson.as_ref().and_then(|lesson| claim_for_lesson(lesson, &Browser));
+        let card = if page.choices.is_projector { card.for_presentation(page.look.hides_prose) } else { card };
         return Some(show_card(&card, definition, assignment.map(|(_, url)| url), &context));
     }
     // Elsewhere, the header leads back to the lesson.
-    let has_lesson = (browser::is_embedded() || page.choices.is_projector)
+    let offers_return_to_lesson = (browser::is_embedded() || page.choices.is_projector)
         && page.school.has_left()
         && !matches!(page.notice, Some(Notice::LessonOver | Notice::LeftLesson));
     Some(summary::panel(
@@ -71,8 +71,8 @@ fn text(page: &Page, narration: &Rc<Narration>, on: &Callbacks) -> Option<Html> 
         title(run, session),
         narration,
         definition,
-        has_lesson,
-        &on.narration,
+        offers_return_to_lesson,
+        &callbacks.narration,
     ))
 }
 
@@ -81,54 +81,58 @@ fn is_for_class(page: &Page) -> bool {
     page.choices.is_projector || address::current().other.get("projector").is_some()
 }
 
-fn panel(page: &Page, on: &Callbacks) -> Option<Html> {
-    let (context, send) = (&on.context(page)?, &on.effect);
+fn open_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
+    let (context, on_effect) = (&callbacks.panel_context(page)?, &callbacks.effect);
     let content = match page.look.overlay() {
-        Overlay::NewCluster => {
-            new_cluster::ui::form::panel(&page.panels.new_cluster, send, &on.page.reform(PageMsg::NewCluster))
-        }
+        Overlay::NewCluster => new_cluster::ui::form::panel(
+            &page.panels.new_cluster,
+            on_effect,
+            &callbacks.page.reform(PageMsg::NewCluster),
+        ),
         Overlay::STATE_EDITOR => state_editor::ui::panel(
             &page.state_editor,
             page.editor.as_ref()?,
-            send,
-            &on.page.reform(PageMsg::StateEditor),
+            on_effect,
+            &callbacks.page.reform(PageMsg::StateEditor),
         ),
         Overlay::Network => network::ui::form::panel(context),
-        Overlay::Disks => disks::ui::panel(context, &on.page.reform(|(node, act)| PageMsg::Disk(node, act))),
+        Overlay::Disks => disks::ui::panel(context, &callbacks.page.reform(|(node, act)| PageMsg::Disk(node, act))),
         Overlay::Membership => membership::ui::panel(context),
         Overlay::Walkthrough => walkthrough::ui::editor::panel(
             &page.author,
-            &page.lessons.units,
-            send,
-            &on.page.reform(PageMsg::Walkthrough),
-            &on.page.reform(PageMsg::IncludedChapter),
-            &on.page.reform(PageMsg::Document),
+            &page.lesson_tracker.units,
+            on_effect,
+            &callbacks.page.reform(PageMsg::Walkthrough),
+            &callbacks.page.reform(PageMsg::IncludedChapter),
+            &callbacks.page.reform(PageMsg::Document),
         ),
-        Overlay::Agenda => walkthrough::ui::agenda::panel(page.school.course()?, send),
+        Overlay::Agenda => walkthrough::ui::agenda::panel(page.school.course()?, on_effect),
         Overlay::Branches => branches::ui::list::panel(context),
-        Overlay::Why => why::ui::panel(page.explanation()?, context, &on.page.reform(PageMsg::Why)),
+        Overlay::Why => why::ui::panel(page.explanation()?, context, &callbacks.page.reform(PageMsg::Why)),
         Overlay::Share => match page.shared_table() {
-            Some(table) => share::ui::form::table_panel(table, !page.state_editor.pasted.is_pending(), send),
+            Some(table) => {
+                share::ui::form::table_panel(table, !page.state_editor.paste_status.awaits_confirmation(), on_effect)
+            }
             None => share::ui::form::panel(
                 context,
                 page.sharing()?,
                 page.offered_walkthrough().map(|content| SharedWalkthrough {
                     content: content.clone(),
-                    step_count: step_count(content, &page.lessons.units),
-                    presents: is_for_class(page),
+                    step_count: step_count(content, &page.lesson_tracker.units),
+                    is_presentation: is_for_class(page),
                 }),
-                on.page.reform(|()| PageMsg::Walkthrough(AuthorMsg::Open)),
-                on.root.reform(|(format, from, to)| RootMsg::Export(format, from, to)),
+                callbacks.page.reform(|()| PageMsg::Walkthrough(AuthorMsg::Open)),
+                callbacks.root.reform(|(format, from, to)| RootMsg::Export(format, from, to)),
             ),
         },
         Overlay::None | Overlay::Details(_) | Overlay::Screen(_) => return None,
     };
-    Some(with_form(page, on, content))
+    Some(with_form(page, callbacks, content))
 }
 
 /// Lets the fields in `content` keep their text in the model.
-fn with_form(page: &Page, on: &Callbacks, content: Html) -> Html {
-    let form = PanelForm { fields: page.panels.fields.clone(), on_input: on.field.clone() };
+fn with_form(page: &Page, callbacks: &Callbacks, content: Html) -> Html {
+    let form = PanelForm { fields: page.panels.fields.clone(), on_input: callbacks.field.clone() };
     html! { <ContextProvider<PanelForm> context={form}>{ content }</ContextProvider<PanelForm>> }
 }
 
@@ -140,11 +144,11 @@ pub fn sidebar(
     inspection: Option<&Inspection>,
     has_bubble: bool,
     steps: Html,
-    on: &Callbacks,
+    callbacks: &Callbacks,
 ) -> Html {
     let (key, notice, on_runs) =
-        (format!("{:?}", page.look.overlay()), on.notice(page), on.effect.reform(Effect::Runs));
-    let (drawer, form, notice) = match panel(page, on) {
+        (format!("{:?}", page.look.overlay()), callbacks.notice(page), callbacks.effect.reform(Effect::Runs));
+    let (drawer, form, notice) = match open_panel(page, callbacks) {
         Some(panel) if has_drawer(page) => (
             html! { <section class="words drawer" key={key.clone()}>{ panel }{ notice }</section> },
             None,
@@ -155,34 +159,36 @@ pub fn sidebar(
     let key = if form.is_some() { key } else { String::new() };
     let steps = (form.is_none() && page.runs.progress().is_none()).then_some(steps);
     let content = match (page.runs.progress(), page.runs.run()) {
-        (Some(progress), _) => opening(progress, &on_runs),
+        (Some(progress), _) => replay_progress(progress, &on_runs),
         (None, Run::Opening) => html! {},
         (None, Run::Bad(error)) => bad_link(error, page.runs.has_back(&Browser), &on_runs),
         (None, Run::Shown(_)) if page.look.overlay() == Overlay::NewCluster => {
             html! { <p class="says">{ label!("page-new-cluster-preview") }</p> }
         }
-        (None, Run::Shown(_)) => form.or_else(|| text(page, narration, on)).unwrap_or_default(),
+        (None, Run::Shown(_)) => form.or_else(|| card_or_narration(page, narration, callbacks)).unwrap_or_default(),
     };
-    let is_authoring = page.author.is_active && page.walkthrough().is_none_or(|it| *it == page.author.draft);
+    let is_authoring =
+        page.author.is_active && page.walkthrough().is_none_or(|walkthrough| *walkthrough == page.author.draft);
     let quotation = page.callout.as_ref().map(Callout::quotation);
     // The inspector gives the same reason in its own text.
-    let block = page.callout.as_ref().filter(|_| !has_bubble && inspection.is_none_or(|card| !card.is_selected));
+    let inline_callout =
+        page.callout.as_ref().filter(|_| !has_bubble && inspection.is_none_or(|card| !card.is_selected));
     html! {
         <>
             <>{ drawer }</>
             <>
                 <section class="words narration" {key}>
-                    { block.map(callout::ui::block) }
+                    { inline_callout.map(callout::ui::callout_block) }
                     if let Some(session) = page.session().filter(|_| !page.look.is_setting_up() && page.school.course().is_none()) {
-                        { disabled_rules(session) }
+                        { disabled_rules_warning(session) }
                     }
                     if is_authoring && page.look.overlay() == Overlay::None {
-                        { author_bar(&page.author, &page.lessons.units, page.walkthrough().is_none(), &on.page.reform(PageMsg::Walkthrough)) }
+                        { author_bar(&page.author, &page.lesson_tracker.units, page.walkthrough().is_none(), &callbacks.page.reform(PageMsg::Walkthrough)) }
                     }
                     { content }
                     <p class="quotation spoken" aria-live="polite">{ quotation }</p>
-                    if let Some((card, context)) = inspection.zip(on.context(page)) {
-                        { with_form(page, on, inspector::ui::card::inspector(card, &context)) }
+                    if let Some((card, context)) = inspection.zip(callbacks.panel_context(page)) {
+                        { with_form(page, callbacks, inspector::ui::card::inspector(card, &context)) }
                     }
                     { notice }
                     { steps }

@@ -1,7 +1,7 @@
 //! The measured sizes from which the page lays out its drawings.
 
 use crate::app::common::ui::browser;
-use crate::app::panels::protocol_view::model::panels::Widths;
+use crate::app::panels::protocol_view::model::contents::Widths;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::node_table::view::columns::LogSpace;
 use gloo_utils::document;
@@ -14,16 +14,16 @@ const LARGE_ROW_REM: f64 = 2.6;
 pub struct Sizes {
     pub rem: f64,
     pub screen: Point,
-    pub timeline: f64,
-    pub table: f64,
+    pub timeline_width: f64,
+    pub table_width: f64,
     /// The height of a row of the table.
-    pub row: f64,
+    pub row_height: f64,
     pub diagram: Point,
 }
 
 fn size(selector: &str) -> Point {
-    let bounds = document().query_selector(selector).ok().flatten().map(|it| it.get_bounding_client_rect());
-    bounds.map_or((0.0, 0.0), |it| (it.width(), it.height()))
+    let bounds = document().query_selector(selector).ok().flatten().map(|element| element.get_bounding_client_rect());
+    bounds.map_or((0.0, 0.0), |rect| (rect.width(), rect.height()))
 }
 
 impl Sizes {
@@ -31,9 +31,9 @@ impl Sizes {
         Self {
             rem: browser::rem(),
             screen: size("#page"),
-            timeline: size(".time").0,
-            table: size(".page .node-table:not(.comparison-stage *)").0,
-            row: size(".page > .dock tbody th").1,
+            timeline_width: size(".time").0,
+            table_width: size(".page .node-table:not(.comparison-stage *)").0,
+            row_height: size(".page > .dock tbody th").1,
             diagram: size(".diagram"),
         }
     }
@@ -45,9 +45,12 @@ impl Sizes {
     /// The widths of the table and the diagram, in rem. A table that is not on screen gets the page's width, because it
     /// may still be exported as a picture.
     pub fn widths(self) -> Widths {
-        let table = if self.table > 0.0 { self.table } else { self.screen.0 };
+        let table_width = if self.table_width > 0.0 { self.table_width } else { self.screen.0 };
         Widths {
-            table: LogSpace { width_rem: table / self.rem, is_large: self.row >= LARGE_ROW_REM * self.rem },
+            table: LogSpace {
+                width_rem: table_width / self.rem,
+                is_large: self.row_height >= LARGE_ROW_REM * self.rem,
+            },
             diagram: self.diagram.0 / self.rem,
         }
     }

@@ -9,7 +9,7 @@ use crate::lesson::unit;
 pub fn begin(linked_lesson: Option<&str>) {
     browser::report_panics();
     crate::app::common::view::wording::switch_language(&browser::language());
-    root::begin(linked_lesson.and_then(unit::single));
+    root::create_app(linked_lesson.and_then(unit::from_lesson_file));
 }
 
 /// Renders the page in place of its static first picture.

@@ -15,8 +15,8 @@ pub fn UpdateOffer() -> Html {
     let (offer, dismiss) = (is_offered.setter(), is_offered.setter());
     use_memo((), move |()| {
         [
-            EventListener::new(&document(), Bridge::Newer.name(), move |_| offer.set(true)),
-            EventListener::new(&document(), Bridge::Language.name(), move |_| redraw.force_update()),
+            EventListener::new(&document(), Bridge::UpdateReady.name(), move |_| offer.set(true)),
+            EventListener::new(&document(), Bridge::LanguageChanged.name(), move |_| redraw.force_update()),
         ]
     });
     if !*is_offered {
@@ -26,7 +26,7 @@ pub fn UpdateOffer() -> Html {
     html! {
         <p>
             { text }
-            <Button onclick={|_| Bridge::Renew.send("")}>{ reload }</Button>
+            <Button onclick={|_| Bridge::LoadUpdate.send("")}>{ reload }</Button>
             <Button onclick={move |_| dismiss.set(false)}>{ label!("notice-later") }</Button>
         </p>
     }

@@ -2,7 +2,7 @@
 
 use crate::app::common::model::worker::Task;
 use crate::app::common::view::wording::switch_language;
-use crate::app::shell::model::worker::work::work;
+use crate::app::shell::model::worker::work::run_task;
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
 
@@ -14,7 +14,7 @@ pub fn hunt(task: &str, report: &Function) -> Result<(), JsValue> {
     let invalid = |error: &dyn std::fmt::Display| JsValue::from_str(&error.to_string());
     let task: Task = serde_json::from_str(task).map_err(|error| invalid(&error))?;
     switch_language(&task.language);
-    work(&task, &mut |it| {
+    run_task(&task, &mut |it| {
         let _ = report.call1(&JsValue::NULL, &serde_json::to_string(&it).unwrap_or_default().into());
     })
     .map_err(|error| invalid(&error))

@@ -18,16 +18,21 @@ use yew::prelude::*;
 const HALO: f64 = 1.08;
 
 /// The positions of the nodes that the speaker counted towards a majority.
-fn counted_spots<'a>(
+fn counted_positions<'a>(
     callout: &Callout,
     scene: &'a Scene,
-    floor: &'a SceneLayout,
+    layout: &'a SceneLayout,
 ) -> impl Iterator<Item = &'a NodePosition> {
     // A ballot already shows the votes that were counted.
     let has_ballot = |(node, ballot): (&Rc<Node>, &Option<_>)| node.id == callout.node && ballot.is_some();
-    let is_shown = scene.nodes.iter().zip(&floor.ballots).any(has_ballot);
+    let is_shown = scene.nodes.iter().zip(&layout.ballots).any(has_ballot);
     let counted = if is_shown { ReplicaSet::default() } else { callout.reason.counted };
-    scene.nodes.iter().zip(&floor.spots).filter(move |(node, _)| counted.contains(node.id)).map(|(_, spot)| spot)
+    scene
+        .nodes
+        .iter()
+        .zip(&layout.spots)
+        .filter(move |(node, _)| counted.contains(node.id))
+        .map(|(_, position)| position)
 }
 
 /// The triangle that points from the bubble to its node.
@@ -38,13 +43,13 @@ fn tail(&Bubble { tail: [root, tip], font_size, .. }: &Bubble) -> Html {
 }
 
 /// The ring of the speaker, the tail and the halos of the counted nodes, which lie below the arrows and the nodes.
-fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &SceneLayout) -> Html {
-    let halo = |spot: &NodePosition| html! { <circle class="counted-halo" transform={translation(spot.at)} r={px(HALO * spot.measures.outer)} /> };
-    let speaker = scene.nodes.iter().zip(&floor.spots).find(|(node, _)| node.id == callout.node);
+fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout: &SceneLayout) -> Html {
+    let halo = |position: &NodePosition| html! { <circle class="counted-halo" transform={translation(position.at)} r={px(HALO * position.measures.outer)} /> };
+    let speaker = scene.nodes.iter().zip(&layout.spots).find(|(node, _)| node.id == callout.node);
     let ring = speaker.map(
-        |(_, spot)| html! { <circle class="callout-node" transform={translation(spot.at)} r={px(HALO * spot.measures.outer)} /> },
+        |(_, position)| html! { <circle class="callout-node" transform={translation(position.at)} r={px(HALO * position.measures.outer)} /> },
     );
-    html! { <g>{ for counted_spots(callout, scene, floor).map(halo) }{ ring }{ bubble.map(tail) }</g> }
+    html! { <g>{ for counted_positions(callout, scene, layout).map(halo) }{ ring }{ bubble.map(tail) }</g> }
 }
 
 fn body(Bubble { rect, font_size, heading, reason, .. }: &Bubble) -> Html {
@@ -63,29 +68,34 @@ fn body(Bubble { rect, font_size, heading, reason, .. }: &Bubble) -> Html {
 }
 
 /// The bubble and the check marks of the counted nodes. A screen reader gets the callout from the text column.
-fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &SceneLayout) -> Html {
+fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout: &SceneLayout) -> Html {
     let mark = |&NodePosition { at: (x, y), radius, .. }: &NodePosition| {
         let transform =
             format!("{} scale({:.2})", translation((x + radius, y - 0.4 * radius)), (radius / 40.0).max(0.65));
         html! { <g class="counted" {transform}><circle r="10" /><path d="M-5 0l3.5 4L5 -4" /></g> }
     };
-    html! { <g aria-hidden="true">{ for counted_spots(callout, scene, floor).map(mark) }{ bubble.map(body) }</g> }
+    html! { <g aria-hidden="true">{ for counted_positions(callout, scene, layout).map(mark) }{ bubble.map(body) }</g> }
 }
 
 /// The callout as a block of text, for when the cluster view has no free place. A ring marks its node there.
-pub fn block(callout: &Callout) -> Html {
+pub fn callout_block(callout: &Callout) -> Html {
     html! {
         <p class="callout block" aria-hidden="true">
-            <b>{ label!("callout-speaker", node = callout.speaker.as_str(), result = callout.heading()) }</b>{ " " }{ callout.explanation() }
+            <b>{ label!("callout-speaker", node = callout.speaker_name.as_str(), result = callout.heading()) }</b>{ " " }{ callout.explanation() }
         </p>
     }
 }
 
 /// The layers that the callout adds below and above the cluster. `bubble` is `None` if the cluster view has no free
 /// place for the text.
-pub fn annotation(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, floor: &SceneLayout) -> Annotation {
+pub fn callout_annotation(
+    callout: &Callout,
+    bubble: Option<&Bubble>,
+    scene: &Scene,
+    layout: &SceneLayout,
+) -> Annotation {
     Annotation {
-        background: background(callout, bubble, scene, floor),
-        foreground: foreground(callout, bubble, scene, floor),
+        background: background(callout, bubble, scene, layout),
+        foreground: foreground(callout, bubble, scene, layout),
     }
 }

@@ -3,21 +3,21 @@
 
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
-use crate::app::common::ui::controls::{send, switch};
+use crate::app::common::ui::controls::{click_handler, switch};
 use crate::app::common::ui::sentence::render_sentence;
-use crate::app::stage::chapter::model::content::{self, BeatText, Card, Choice, Style, Verdict};
+use crate::app::stage::chapter::model::content::{self, BeatText, ButtonStyle, Card, Choice, Verdict};
 use crate::app::stage::chapter::model::outline::{Line, LineState};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
 use yew::prelude::*;
 
-fn choice(choice: &Choice, is_open: bool, on: &Callback<Effect>) -> Html {
+fn choice_button(choice: &Choice, is_open: bool, on_effect: &Callback<Effect>) -> Html {
     let class = classes!(choice.is_selected.then_some("yours"), choice.is_correct.then_some("so"));
     html! {
         <Button kind={ButtonKind::Choice} {class} disabled={!is_open} pressed={choice.is_selected}
-            onclick={send(choice.msg.clone(), on)}>
+            onclick={click_handler(choice.effect.clone(), on_effect)}>
             { choice.text.clone() }
             if choice.is_selected { <small class="selected-mark">{ label!("lessons-you") }</small> }
             if choice.is_correct { <small class="correct-mark" role="img" aria-label={label!("lessons-correct-answer")}>{ "✓" }</small> }
@@ -25,25 +25,25 @@ fn choice(choice: &Choice, is_open: bool, on: &Callback<Effect>) -> Html {
     }
 }
 
-fn show_action(content::Button { style, text, msg }: &content::Button, on: &Callback<Effect>) -> Html {
+fn show_action(content::Button { style, text, effect }: &content::Button, on_effect: &Callback<Effect>) -> Html {
     let (kind, size, class) = match style {
-        Style::Primary => (ButtonKind::Primary, ButtonSize::Medium, ""),
-        Style::Secondary => (ButtonKind::Secondary, ButtonSize::Small, ""),
-        Style::Back => (ButtonKind::Secondary, ButtonSize::Small, "back"),
-        Style::Playback => (ButtonKind::Secondary, ButtonSize::Small, "play-pause"),
+        ButtonStyle::Primary => (ButtonKind::Primary, ButtonSize::Medium, ""),
+        ButtonStyle::Secondary => (ButtonKind::Secondary, ButtonSize::Small, ""),
+        ButtonStyle::Back => (ButtonKind::Secondary, ButtonSize::Small, "back"),
+        ButtonStyle::Playback => (ButtonKind::Secondary, ButtonSize::Small, "play-pause"),
     };
-    html! { <Button {kind} {size} {class} onclick={send(msg.clone(), on)}>{ text.clone() }</Button> }
+    html! { <Button {kind} {size} {class} onclick={click_handler(effect.clone(), on_effect)}>{ text.clone() }</Button> }
 }
 
 /// A progress bar whose segments open the parts.
-fn parts(all: &[(String, Effect)], current: usize, on: &Callback<Effect>) -> Html {
+fn progress_bar(parts: &[(String, Effect)], current: usize, on_effect: &Callback<Effect>) -> Html {
     let part = |(index, (name, effect)): (usize, &(String, Effect))| {
         html! {
             <Button kind={ButtonKind::Cell} class={classes!((index <= current).then_some("reached"))} label={name.clone()} title={name.clone()}
-                current={(index == current).then_some("step")} onclick={send(effect.clone(), on)} />
+                current={(index == current).then_some("step")} onclick={click_handler(effect.clone(), on_effect)} />
         }
     };
-    html! { <nav class="parts" aria-label={label!("story-parts")}>{ for all.iter().enumerate().map(part) }</nav> }
+    html! { <nav class="parts" aria-label={label!("story-parts")}>{ for parts.iter().enumerate().map(part) }</nav> }
 }
 
 /// The sentences so far of a chapter that is told one [beat](crate::lesson::beat::Beat) at a time. A screen reader
@@ -69,11 +69,11 @@ pub fn show_card(
     let (title, is_open) = (&card.title, card.question.is_some());
     let name = card.progress.map_or_else(|| title.clone(), |(index, count)| format!("{title} {} / {count}", index + 1));
     // *Previous* has its own slot, so that it keeps the focus while the other buttons change.
-    let (previous, others): (Vec<_>, Vec<_>) = card.buttons.iter().partition(|it| it.style == Style::Back);
+    let (previous, others): (Vec<_>, Vec<_>) =
+        card.buttons.iter().partition(|button| button.style == ButtonStyle::Back);
     let sentence = |text| render_sentence(text, context.session.names(), context.on_sentence);
     // Yew matches elements without keys from the end, which would move the focus when a button is added.
-    let keyed_button =
-        |(index, it): (usize, &&content::Button)| html! { <key={index}>{ show_action(it, context.send) }</> };
+    let keyed_button = |(index, button): (usize, &&content::Button)| html! { <key={index}>{ show_action(button, context.on_effect) }</> };
     let feedback = card.verdict.map(|verdict| match verdict {
         Verdict::Correct => "card feedback correct",
         Verdict::Incorrect => "card feedback incorrect",
@@ -81,7 +81,7 @@ pub fn show_card(
     });
     let is_hidden = card.is_prose_hidden == Some(true);
     let class = classes!("lesson", card.is_walkthrough.then_some("walkthrough"), is_hidden.then_some("prose-hidden"));
-    let has_heading = card.asked.is_some() || card.question.is_some() || !card.headline.is_empty();
+    let has_heading = card.answered_question.is_some() || card.question.is_some() || !card.headline.is_empty();
     html! {
         <section {class} aria-label={name}>
             if let Some((index, count)) = card.progress {
@@ -91,14 +91,14 @@ pub fn show_card(
                 if card.parts.is_empty() {
                     <progress value={(index + 1).to_string()} max={count.to_string()} aria-hidden="true" />
                 } else {
-                    { parts(&card.parts, index, context.send) }
+                    { progress_bar(&card.parts, index, context.on_effect) }
                 }
             }
             <div class="explanation" tabindex="0" role="group" aria-label={title.clone()}>
                 if let Some(successor) = &card.successor {
                     <p class="note">{ label!("lessons-successor") }{ " " }<a href={address::of_lesson(&successor.name)}>{ successor.title.clone() }</a></p>
                 }
-                if let Some(skipped) = &card.skipped { <p class="note skipped">{ skipped.clone() }</p> }
+                if let Some(skipped) = &card.skipped_note { <p class="note skipped">{ skipped.clone() }</p> }
                 if let Some(premise) = &card.premise {
                     <p class="says premise">{ label!("challenge-premise", text = premise.clone()) }</p>
                 }
@@ -107,7 +107,7 @@ pub fn show_card(
                         <p class="says">{ note.clone() }</p>
                     }
                     <div class={feedback}>
-                        if let Some(question) = card.asked.clone() {
+                        if let Some(question) = card.answered_question.clone() {
                             if card.headline.is_empty() { <h1 class="headline answered">{ question }</h1> } else { <p class="asked">{ question }</p> }
                         }
                         if !card.headline.is_empty() { <h1 class="headline">{ card.headline.clone() }</h1> }
@@ -133,17 +133,17 @@ pub fn show_card(
                 }
             </div>
             if !card.settings.is_empty() {
-                { switch(label!("challenge-setting"), card.settings.clone(), context.send) }
+                { switch(label!("challenge-setting"), card.settings.clone(), context.on_effect) }
             }
             if let Some(limits) = &card.limits { <p class="limits">{ limits.clone() }</p> }
             if !card.choices.is_empty() {
-                <p class={classes!("choices", card.has_long_choices.then_some("long"))}>{ for card.choices.iter().map(|it| choice(it, is_open, context.send)) }</p>
+                <p class={classes!("choices", card.has_long_choices.then_some("long"))}>{ for card.choices.iter().map(|choice| choice_button(choice, is_open, context.on_effect)) }</p>
             }
             <p class="do">
                 if let Some(href) = assignment.clone().filter(|_| card.has_ended_challenge) {
                     <Button kind={ButtonKind::Primary} {href}>{ label!("assignment-return") }</Button>
                 } else if let Some(next) = &card.next_lesson {
-                    <Button kind={ButtonKind::Primary} href={address::of_step(next)}>{ next.invitation() }</Button>
+                    <Button kind={ButtonKind::Primary} href={address::of_step(next)}>{ next.link_text() }</Button>
                 }
                 if !others.is_empty() { <key={card.button_set}>{ for others.iter().enumerate().map(keyed_button) }</> }
                 if let Some(href) = assignment.filter(|_| !card.has_ended_challenge) {
@@ -152,12 +152,12 @@ pub fn show_card(
                 if let Some((name, url)) = card.source.clone() {
                     <Button size={ButtonSize::Small} href={url} target="_blank" attribute={("rel", "noopener noreferrer".to_owned())}>{ name }</Button>
                 }
-                if let Some(previous) = previous.first() { { show_action(previous, context.send) } }
+                if let Some(previous) = previous.first() { { show_action(previous, context.on_effect) } }
                 if card.is_walkthrough && card.progress.is_some_and(|(_, count)| count > 1) {
-                    <Button size={ButtonSize::Small} onclick={send(Effect::Show(Overlay::Agenda), context.send)}>{ label!("walkthrough-agenda") }</Button>
+                    <Button size={ButtonSize::Small} onclick={click_handler(Effect::Show(Overlay::Agenda), context.on_effect)}>{ label!("walkthrough-agenda") }</Button>
                 }
                 if card.is_prose_hidden.is_some() {
-                    <Button size={ButtonSize::Small} attribute={("aria-keyshortcuts", "B".to_owned())} title="B" onclick={send(Effect::ToggleProse, context.send)}>
+                    <Button size={ButtonSize::Small} attribute={("aria-keyshortcuts", "B".to_owned())} title="B" onclick={click_handler(Effect::ToggleProse, context.on_effect)}>
                         { if is_hidden { label!("walkthrough-show-text") } else { label!("walkthrough-hide-text") } }
                     </Button>
                 }

@@ -6,7 +6,7 @@ use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::ViewMsg;
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::app::stage::saved_runs::model::input::single_run;
 use crate::raft::{Traffic, Verdict};
 use crate::scenario::Run;
@@ -17,11 +17,11 @@ use crate::sim::{Action, Command, FlightName, Placed, Sim};
 pub fn is_by_hand(run: &Run) -> bool {
     let mut settings = run.at_start(run.seed).into_new_run();
     settings.title.clear();
-    let is_chosen = |(step, placed): (u64, &Placed<Action>)| {
+    let is_manual_event = |(step, placed): (u64, &Placed<Action>)| {
         (placed.step, placed.at_us) == (step, 0) && matches!(placed.command, Action::Command(Command::RunNow { .. }))
     };
     settings == Run::newcomer().into_new_run()
-        && (0..).zip(&run.commands).all(is_chosen)
+        && (0..).zip(&run.commands).all(is_manual_event)
         && run.position <= run.commands.len() as u64
         && (run.tasks, run.playhead_us) == (0, 0)
         && run.plans.is_empty()
@@ -54,27 +54,27 @@ pub fn next_message(sim: &Sim) -> Option<FlightName> {
 
 /// What an effect asks of an election by hand.
 #[derive(Clone, Copy, Debug)]
-pub enum Move {
+pub enum ElectionInput {
     Act(ClusterAction),
     GoTo(u64),
     Undo,
     Nothing,
 }
 
-impl Move {
+impl ElectionInput {
     /// Translates an effect. There is no inspector, so selecting something acts on it. `None` if the effect has its
     /// usual meaning.
     pub fn of(effect: &Effect, session: &Session) -> Option<Self> {
         let (position, has_future) = (session.position(), session.has_future());
         let deliver = |message| Self::Act(ClusterAction::Deliver(message));
         Some(match *effect {
-            Effect::Look(ViewMsg::Choose(Some(Selected::Node(node)))) => Self::Act(ClusterAction::TimeOut(node)),
-            Effect::Look(ViewMsg::Choose(Some(Selected::Message(message))))
+            Effect::View(ViewMsg::Choose(Some(Selected::Node(node)))) => Self::Act(ClusterAction::TimeOut(node)),
+            Effect::View(ViewMsg::Choose(Some(Selected::Message(message))))
             | Effect::Act(ClusterAction::Deliver(message)) => deliver(message),
             Effect::Branches(BranchMsg::Redo) if has_future && session.to_redo().is_none() => Self::GoTo(position + 1),
-            Effect::Time(TimeMsg::Step { .. }) if has_future => Self::GoTo(position + 1),
-            Effect::Time(TimeMsg::Step { .. }) => next_message(session.sim()).map_or(Self::Nothing, deliver),
-            Effect::Time(TimeMsg::Back { .. }) => Self::GoTo(position.saturating_sub(1)),
+            Effect::Playback(TimeMsg::Step { .. }) if has_future => Self::GoTo(position + 1),
+            Effect::Playback(TimeMsg::Step { .. }) => next_message(session.sim()).map_or(Self::Nothing, deliver),
+            Effect::Playback(TimeMsg::Back { .. }) => Self::GoTo(position.saturating_sub(1)),
             // The session would undo its newest step, but the user is looking at an earlier one.
             Effect::Branches(BranchMsg::Undo) if has_future => Self::GoTo(position.saturating_sub(1)),
             Effect::Branches(BranchMsg::Undo) => Self::Undo,

@@ -2,7 +2,7 @@
 //! timeout and delivery.
 
 use super::model::{can_undo, next_message};
-use super::view::{Caption, caption};
+use super::view::{ElectionText, election_text};
 use crate::app::common::model::route::{Route, Subject};
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
@@ -15,8 +15,8 @@ use crate::label;
 use crate::lesson::story::TOUR;
 use yew::prelude::*;
 
-pub fn panel(&PanelContext { session, send, .. }: &PanelContext<'_>) -> Html {
-    let Caption { headline, explanation, invitation } = caption(session);
+pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Html {
+    let ElectionText { headline, explanation, instruction: invitation } = election_text(session);
     let deliver = next_message(session.sim()).map(|message| Effect::Act(ClusterAction::Deliver(message)));
     let undo = can_undo(session).then_some(Effect::Branches(BranchMsg::Undo));
     let restart = (!session.actions().is_empty()).then_some(Effect::RestartElection);
@@ -36,9 +36,9 @@ pub fn panel(&PanelContext { session, send, .. }: &PanelContext<'_>) -> Html {
                 </p>
             </div>
             <p class="election-buttons">
-                <Button kind={ButtonKind::Primary} onclick={deliver.map(|it| controls::send(it, send))}>{ label!("election-deliver") }</Button>
-                <Button onclick={undo.map(|it| controls::send(it, send))}>{ label!("page-undo") }</Button>
-                <Button onclick={restart.map(|it| controls::send(it, send))}>{ label!("election-restart") }</Button>
+                <Button kind={ButtonKind::Primary} onclick={deliver.map(|effect| controls::click_handler(effect, on_effect))}>{ label!("election-deliver") }</Button>
+                <Button onclick={undo.map(|effect| controls::click_handler(effect, on_effect))}>{ label!("page-undo") }</Button>
+                <Button onclick={restart.map(|effect| controls::click_handler(effect, on_effect))}>{ label!("election-restart") }</Button>
                 <Button href={address::url(&sandbox)}>{ label!("election-sandbox") }</Button>
             </p>
         </>

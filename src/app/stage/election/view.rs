@@ -5,10 +5,10 @@
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::view::messages::Flight;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
-use crate::app::stage::story::view::scene::Retelling;
+use crate::app::stage::story::view::scene::SceneSimplifier;
 use crate::explain::{Change, change};
 use crate::lesson::story::Vocabulary;
-use crate::outcome::standing::{CandidateStatus, standing};
+use crate::outcome::candidate_status::{CandidateStatus, candidate_status};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Traffic};
 use crate::session::Session;
 use crate::sim::{Sim, TraceEventKind};
@@ -23,7 +23,7 @@ pub const fn vocabulary(session: &Session) -> Vocabulary {
 
 /// The scene without the client and the heartbeats, which the text does not explain.
 pub fn election_scene(session: &Session) -> Scene {
-    let mut scene = Retelling::new(session, vocabulary(session), None).scene(scene(session));
+    let mut scene = SceneSimplifier::new(session, vocabulary(session), None).simplify(scene(session));
     let selectable = |flight: &Rc<Flight>| {
         Rc::new(Flight { name: Some((flight.from, flight.to, flight.number, false)), ..Flight::clone(flight) })
     };
@@ -34,13 +34,13 @@ pub fn election_scene(session: &Session) -> Scene {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Caption {
+pub struct ElectionText {
     /// Who has won, or who can still win.
     pub headline: String,
     /// The rule behind the last step or the result.
     pub explanation: String,
     /// What the user can do next; `None` once a node has won.
-    pub invitation: Option<String>,
+    pub instruction: Option<String>,
 }
 
 fn term_of(sim: &Sim, node: ReplicaId) -> u32 {
@@ -69,7 +69,7 @@ fn last_rule(session: &Session) -> String {
 
 /// The text for the current moment. It describes only the latest term, because a leader of an earlier term steps down
 /// when it learns of that one.
-pub fn caption(session: &Session) -> Caption {
+pub fn election_text(session: &Session) -> ElectionText {
     let (sim, phrases) = (session.sim(), wording::phrases(session));
     let term = sim.ids().map(|node| term_of(sim, node)).max().unwrap_or(0);
     let is_candidate = |&node: &ReplicaId| {
@@ -77,10 +77,10 @@ pub fn caption(session: &Session) -> Caption {
     };
     let candidates: ReplicaSet = sim.ids().filter(is_candidate).collect();
     let contenders: ReplicaSet =
-        candidates.iter().filter(|&node| standing(session, node) == CandidateStatus::CanWin).collect();
+        candidates.iter().filter(|&node| candidate_status(session, node) == CandidateStatus::CanWin).collect();
     let losers = candidates.without(contenders);
-    let (headline, explanation, invitation): (Sentence, _, _) = match sim.leader() {
-        Some((leader, led)) if led == term => {
+    let (headline, explanation, instruction): (Sentence, _, _) = match sim.leader() {
+        Some((leader, leader_term)) if leader_term == term => {
             (tr!("election-leader", node = language().who(leader), term = term), label!("election-won"), None)
         }
         _ if term == 0 => (tr!("election-no-leader"), label!("election-start"), Some(label!("election-select-node"))),
@@ -93,12 +93,12 @@ pub fn caption(session: &Session) -> Caption {
                 (_, 0) => "election-contenders",
                 _ => "election-contenders-and-losers",
             };
-            let (nodes, need) = (phrases.each_node(contenders), sim.voters().majority());
-            let headline = tr!(message, nodes = nodes, losers = phrases.each_node(losers), need = need);
-            let invitation =
+            let (nodes, need) = (phrases.nodes_with_and(contenders), sim.voters().majority());
+            let headline = tr!(message, nodes = nodes, losers = phrases.nodes_with_and(losers), need = need);
+            let instruction =
                 if session.position() == 1 { label!("election-select-rival") } else { label!("election-select-arrow") };
-            (headline, last_rule(session), Some(invitation))
+            (headline, last_rule(session), Some(instruction))
         }
     };
-    Caption { headline: wording::plain(session, &headline.capital()), explanation, invitation }
+    ElectionText { headline: wording::plain(session, &headline.capital()), explanation, instruction }
 }

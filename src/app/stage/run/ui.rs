@@ -4,7 +4,7 @@ use crate::app::common::ui::controls::close_button;
 use crate::app::common::ui::sentence::SentenceMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::session::Session;
 use yew::prelude::*;
 
@@ -13,12 +13,12 @@ use yew::prelude::*;
 pub struct PanelContext<'a> {
     pub run: RunContext<'a>,
     pub session: &'a Session,
-    pub send: &'a Callback<Effect>,
+    pub on_effect: &'a Callback<Effect>,
     /// Receives the user's interactions with the names and terms in a sentence.
     pub on_sentence: &'a Callback<SentenceMsg>,
 }
 
 /// The button that closes a panel.
-pub fn back(send: &Callback<Effect>) -> Html {
-    close_button(send.reform(|_| Effect::Show(Overlay::None)))
+pub fn close_panel_button(on_effect: &Callback<Effect>) -> Html {
+    close_button(on_effect.reform(|_| Effect::Show(Overlay::None)))
 }

@@ -5,7 +5,7 @@
 use super::view::list::ListedStep;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::{reveal, send};
+use crate::app::common::ui::controls::{click_handler, reveal};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::label;
 use std::rc::Rc;
@@ -43,7 +43,7 @@ pub fn StepList(StepListProps { steps, current, on_time }: &StepListProps) -> Ht
         html! {
             <li key={position} class={(Some(position) > *current).then_some("future")}>
                 <Button kind={ButtonKind::Row} {tabindex} current={(Some(position) == *current).then_some("step")}
-                    onclick={send(TimeMsg::GoToStep(position), on_time)}>{ name.clone() }</Button>
+                    onclick={click_handler(TimeMsg::GoToStep(position), on_time)}>{ name.clone() }</Button>
             </li>
         }
     };

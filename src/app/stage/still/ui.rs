@@ -3,11 +3,11 @@
 //! It reuses the live cluster view, whose arrows and timers get their shapes from an animation loop. Here, a single
 //! frame of that animation is drawn after each render.
 
-use crate::app::stage::callout::ui::{annotation, block};
+use crate::app::stage::callout::ui::{callout_annotation, callout_block};
 use crate::app::stage::callout::view::content::Callout;
-use crate::app::stage::callout::view::placement::place;
+use crate::app::stage::callout::view::placement::place_bubble;
 use crate::app::stage::cluster::ui::animation::Motion;
-use crate::app::stage::cluster::ui::drawing::Stage;
+use crate::app::stage::cluster::ui::drawing::ClusterView;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::{Point, StageArea};
 use crate::app::stage::cluster::view::scene::scene;
@@ -17,7 +17,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Properties)]
-pub struct StillProps {
+pub struct StillPictureProps {
     /// The run, paused at the moment to show.
     pub session: Rc<Session>,
     /// The width and height for which the picture is laid out, in pixels. It is then scaled to fit its container.
@@ -28,35 +28,35 @@ pub struct StillProps {
     pub callout: Option<Callout>,
 }
 
-impl PartialEq for StillProps {
+impl PartialEq for StillPictureProps {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.session, &other.session) && self.size == other.size && self.callout == other.callout
     }
 }
 
 #[component]
-pub fn Still(StillProps { session, size, callout }: &StillProps) -> Html {
+pub fn StillPicture(StillPictureProps { session, size, callout }: &StillPictureProps) -> Html {
     let (width, height) = *size;
-    let ground = StageArea { width, height, rem: 16.0, has_nav: false, has_client: true };
+    let area = StageArea { width, height, rem: 16.0, has_nav: false, has_client: true };
     let (scene, at_us) = (Rc::new(scene(session)), session.playhead_us());
-    let floor = Rc::new(SceneLayout::new(&scene, &ground));
+    let layout = Rc::new(SceneLayout::new(&scene, &area));
     let motion = (*use_state(Motion::default)).clone();
     let (delivered_messages, badges) = (&[], &[]);
-    motion.prepare(&scene, &floor, at_us, delivered_messages);
-    let bubble = callout.as_ref().and_then(|callout| place(callout, &scene, &floor, badges, &motion.arrows()));
-    let annotation = callout.as_ref().map(|callout| annotation(callout, bubble.as_ref(), &scene, &floor));
+    motion.prepare(&scene, &layout, at_us, delivered_messages);
+    let bubble = callout.as_ref().and_then(|callout| place_bubble(callout, &scene, &layout, badges, &motion.arrows()));
+    let annotation = callout.as_ref().map(|callout| callout_annotation(callout, bubble.as_ref(), &scene, &layout));
     use_effect({
-        let (scene, floor, motion) = (scene.clone(), floor.clone(), motion.clone());
+        let (scene, layout, motion) = (scene.clone(), layout.clone(), motion.clone());
         move || {
             let (now_ms, is_still) = (0.0, true);
-            motion.draw(&scene, &floor, at_us, now_ms, is_still);
+            motion.draw(&scene, &layout, at_us, now_ms, is_still);
         }
     });
     html! {
         <span class="still" inert=true>
-            <Stage {scene} {floor} {motion} chosen={None} pointed={ReplicaSet::default()} size={Some(*size)}
+            <ClusterView {scene} {layout} {motion} selected={None} pointed={ReplicaSet::default()} size={Some(*size)}
                 annotation={annotation.unwrap_or_default()} on_press={Callback::noop()} />
-            { callout.as_ref().filter(|_| bubble.is_none()).map(block) }
+            { callout.as_ref().filter(|_| bubble.is_none()).map(callout_block) }
         </span>
     }
 }

@@ -16,18 +16,18 @@ pub fn chapter_url(chapter: usize) -> String {
 
 /// The CSS classes that adapt the page to the current chapter of the story.
 pub fn story_classes(run: RunContext<'_>) -> Classes {
-    let Some(place) = run.story() else { return Classes::new() };
+    let Some(story_place) = run.story() else { return Classes::new() };
     classes!(
         "story",
-        place.story.is_tour().then_some("tour"),
-        (place.clip.vocabulary < Vocabulary::Terms).then_some("before-terms"),
-        (place.chapter.activity == Activity::Summary).then_some("summary"),
+        story_place.story.is_tour().then_some("tour"),
+        (story_place.clip.vocabulary < Vocabulary::Terms).then_some("before-terms"),
+        (story_place.chapter.activity == Activity::Summary).then_some("summary"),
     )
 }
 
 /// The chapter's own rule, with the earlier ones folded.
-fn rules(run: RunContext<'_>, place: StoryPlace<'_>) -> Html {
-    let (new, earlier): (Vec<_>, Vec<_>) = invented_rules(run, place).into_iter().partition(|rule| rule.is_new);
+fn rules(run: RunContext<'_>, story_place: StoryPlace<'_>) -> Html {
+    let (new, earlier): (Vec<_>, Vec<_>) = invented_rules(run, story_place).into_iter().partition(|rule| rule.is_new);
     let item = |rule: &InventedRule<'_>| {
         html! {
             <li>if rule.is_suspended { <s>{ rule.text.to_owned() }</s>{ " " }{ label!("story-suspended") } } else { { rule.text.to_owned() } }</li>
@@ -41,7 +41,7 @@ fn rules(run: RunContext<'_>, place: StoryPlace<'_>) -> Html {
                 }
             </div>
             if !earlier.is_empty() {
-                <details key={place.index}>
+                <details key={story_place.index}>
                     <summary>{ label!("story-earlier-rules", count = earlier.len()) }</summary>
                     <ol class="card">{ for earlier.iter().map(item) }</ol>
                 </details>
@@ -66,8 +66,8 @@ fn summary(story: &Story) -> Html {
             <details>
                 <summary>{ label!("story-figure") }</summary>
                 <div>
-                    { for story.text.figure.iter().map(|it| html! {
-                        <div class="card"><h2>{ it.title.clone() }</h2><ul>{ for it.rules.iter().map(rule) }</ul></div>
+                    { for story.text.figure.iter().map(|figure_box| html! {
+                        <div class="card"><h2>{ figure_box.title.clone() }</h2><ul>{ for figure_box.rules.iter().map(rule) }</ul></div>
                     }) }
                 </div>
             </details>
@@ -77,11 +77,11 @@ fn summary(story: &Story) -> Html {
 
 /// The rules or the summary. The tour, and a chapter that compares two runs, show neither.
 pub fn story_regions(run: RunContext<'_>) -> Option<Html> {
-    let place = run.story()?;
-    match place.chapter.activity {
-        _ if place.story.is_tour() => None,
+    let story_place = run.story()?;
+    match story_place.chapter.activity {
+        _ if story_place.story.is_tour() => None,
         Activity::Compare(_) => None,
-        Activity::Summary => Some(summary(place.story)),
-        _ => Some(rules(run, place)),
+        Activity::Summary => Some(summary(story_place.story)),
+        _ => Some(rules(run, story_place)),
     }
 }

@@ -4,13 +4,13 @@
 use crate::app::stage::cluster::view::scene::node_label;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
+use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::label;
-use crate::lesson::challenge::Tool as ChallengeTool;
+use crate::lesson::challenge::Tool;
 use crate::outcome::contest::tie_crash;
 use crate::sim::Sim;
 
-const SANDBOX: [ChallengeTool; 5] = [ChallengeTool::Timeout, ChallengeTool::Write, ChallengeTool::Read, ChallengeTool::Crash, ChallengeTool::Partition];
+const SANDBOX_TOOLS: [Tool; 5] = [Tool::Timeout, Tool::Write, Tool::Read, Tool::Crash, Tool::Partition];
 
 #[derive(Clone, Debug)]
 pub struct ToolButton {
@@ -22,37 +22,37 @@ pub struct ToolButton {
 
 /// The actions that the toolbar offers.
 #[derive(Clone, Debug, Default)]
-pub struct Tools {
+pub struct ToolbarContent {
     pub buttons: Vec<ToolButton>,
     /// How to choose a target, or why an action was refused.
     pub hint: Option<String>,
 }
 
 fn partition_button() -> ToolButton {
-    let effect = Effect::Toolbar(ToolbarMsg::Use(Tool::Partition));
+    let effect = Effect::Toolbar(ToolbarMsg::Use(NodeTool::Partition));
     ToolButton { name: "partition", text: label!("toolbar-partition"), effect }
 }
 
 /// The button for a kind of action. While the network is partitioned, *Partition* becomes *Heal*.
-pub fn button(kind: ChallengeTool, sim: &Sim) -> ToolButton {
-    let on_node = ToolbarMsg::Use(Tool::OnNode(kind));
+pub fn button(kind: Tool, sim: &Sim) -> ToolButton {
+    let on_node = ToolbarMsg::Use(NodeTool::OnNode(kind));
     let (name, id, msg) = match kind {
-        ChallengeTool::Timeout => ("timeout", "action-force-timeout", on_node),
-        ChallengeTool::Write => ("write", "action-write", ToolbarMsg::Use(Tool::Write)),
-        ChallengeTool::Read => ("read", "action-read", ToolbarMsg::Read),
-        ChallengeTool::Crash => ("crash", "action-crash", ToolbarMsg::Use(Tool::Crash)),
-        ChallengeTool::Partition if sim.groups().last() > 0 => ("partition", "page-heal", ToolbarMsg::Heal),
-        ChallengeTool::Partition => return partition_button(),
-        ChallengeTool::Messages => ("messages", "toolbar-messages", ToolbarMsg::Messages),
-        ChallengeTool::Restart => ("restart", "action-restart", on_node),
-        ChallengeTool::Wipe => ("wipe", "toolbar-wipe", on_node),
-        ChallengeTool::Transfer => ("transfer", "action-transfer-leadership", on_node),
-        ChallengeTool::Voters => ("voters", "toolbar-voters", on_node),
-        ChallengeTool::Snapshot => ("snapshot", "details-take-a-snapshot", on_node),
-        ChallengeTool::Shutdown => ("shutdown", "details-shut-down", on_node),
-        ChallengeTool::Resume => ("resume", "action-resume", on_node),
-        ChallengeTool::Clock => ("clock", "details-clock-rate", on_node),
-        ChallengeTool::Durations | ChallengeTool::SyncInterval | ChallengeTool::Backup => {
+        Tool::Timeout => ("timeout", "action-force-timeout", on_node),
+        Tool::Write => ("write", "action-write", ToolbarMsg::Use(NodeTool::Write)),
+        Tool::Read => ("read", "action-read", ToolbarMsg::Read),
+        Tool::Crash => ("crash", "action-crash", ToolbarMsg::Use(NodeTool::Crash)),
+        Tool::Partition if sim.groups().last() > 0 => ("partition", "page-heal", ToolbarMsg::Heal),
+        Tool::Partition => return partition_button(),
+        Tool::Messages => ("messages", "toolbar-messages", ToolbarMsg::Messages),
+        Tool::Restart => ("restart", "action-restart", on_node),
+        Tool::Wipe => ("wipe", "toolbar-wipe", on_node),
+        Tool::Transfer => ("transfer", "action-transfer-leadership", on_node),
+        Tool::Voters => ("voters", "toolbar-voters", on_node),
+        Tool::Snapshot => ("snapshot", "details-take-a-snapshot", on_node),
+        Tool::Shutdown => ("shutdown", "details-shut-down", on_node),
+        Tool::Resume => ("resume", "action-resume", on_node),
+        Tool::Clock => ("clock", "details-clock-rate", on_node),
+        Tool::Durations | Tool::SyncInterval | Tool::Backup => {
             return ToolButton { name: "disks", text: label!("disks"), effect: Effect::ShowDisk(None) };
         }
     };
@@ -61,8 +61,8 @@ pub fn button(kind: ChallengeTool, sim: &Sim) -> ToolButton {
 
 /// The buttons for a kind of action during a lesson's task. A task may need a second partition, so it keeps that button
 /// beside *Heal*.
-fn task_buttons(kind: ChallengeTool, sim: &Sim) -> Vec<ToolButton> {
-    let is_healing = kind == ChallengeTool::Partition && sim.groups().last() > 0;
+fn task_buttons(kind: Tool, sim: &Sim) -> Vec<ToolButton> {
+    let is_healing = kind == Tool::Partition && sim.groups().last() > 0;
     if is_healing {
         vec![partition_button(), ToolButton { name: "heal", ..button(kind, sim) }]
     } else {
@@ -71,18 +71,18 @@ fn task_buttons(kind: ChallengeTool, sim: &Sim) -> Vec<ToolButton> {
 }
 
 pub fn buttons(run: RunContext<'_>, sim: &Sim) -> Vec<ToolButton> {
-    if run.school.has_task() {
-        let kinds = run.attempt().map_or(&SANDBOX[..], |attempt| &attempt.challenge.tools);
+    if run.lesson_player.has_task() {
+        let kinds = run.challenge_attempt().map_or(&SANDBOX_TOOLS[..], |attempt| &attempt.challenge.tools);
         return kinds.iter().flat_map(|&kind| task_buttons(kind, sim)).collect();
     }
     let add_node =
         ToolButton { name: "add-node", text: label!("toolbar-add-node"), effect: Effect::Toolbar(ToolbarMsg::AddNode) };
-    SANDBOX.into_iter().map(|kind| button(kind, sim)).chain([add_node]).collect()
+    SANDBOX_TOOLS.into_iter().map(|kind| button(kind, sim)).chain([add_node]).collect()
 }
 
 /// While *Force timeout* waits for its node: the ways to force several timeouts at once. A challenge has none.
-pub fn contests(run: RunContext<'_>) -> Vec<(ToolbarMsg, String)> {
-    let is_offered = run.toolbar.tool() == Some(Tool::OnNode(ChallengeTool::Timeout)) && run.attempt().is_none();
+pub fn election_presets(run: RunContext<'_>) -> Vec<(ToolbarMsg, String)> {
+    let is_offered = run.toolbar.tool() == Some(NodeTool::OnNode(Tool::Timeout)) && run.challenge_attempt().is_none();
     let Some(session) = run.session.filter(|_| is_offered) else { return Vec::new() };
     let tie = tie_crash(session.sim())
         .map_or_else(|| label!("toolbar-tie"), |id| label!("toolbar-tie-with-crash", node = node_label(session, id)));

@@ -10,7 +10,7 @@ use crate::session::Session;
 /// The events that a node has observed, and the cluster view that is built from them.
 #[derive(Clone, Debug)]
 pub struct NodeView {
-    pub seen: Observations,
+    pub observations: Observations,
     pub picture: Picture,
 }
 
@@ -18,20 +18,23 @@ pub struct NodeView {
 #[derive(Clone, Debug, Default)]
 pub struct NodeViews {
     pub main: Option<NodeView>,
-    pub beside: Option<NodeView>,
+    pub compared: Option<NodeView>,
 }
 
 impl NodeViews {
     /// Brings both views up to the current moment, and reuses the observations that are still valid.
     #[must_use]
-    pub fn following(self, run: RunContext<'_>) -> Self {
-        let follow = |view: Option<NodeView>, session: Option<&Session>| {
+    pub fn updated(self, run: RunContext<'_>) -> Self {
+        let update = |view: Option<NodeView>, session: Option<&Session>| {
             let (session, node) =
                 session.zip(run.viewer()).filter(|(session, node)| node.0 < session.sim().replicas())?;
-            let mut seen = view.map_or_else(|| Observations::new(session, node), |it| it.seen);
-            seen.follow(session, node);
-            Some(NodeView { picture: Picture::observed(session, &seen), seen })
+            let mut observations = view.map_or_else(|| Observations::new(session, node), |it| it.observations);
+            observations.catch_up(session, node);
+            Some(NodeView { picture: Picture::observed(session, &observations), observations })
         };
-        Self { main: follow(self.main, run.session), beside: follow(self.beside, run.beside.map(ComparedRun::session)) }
+        Self {
+            main: update(self.main, run.session),
+            compared: update(self.compared, run.compared_run.map(ComparedRun::session)),
+        }
     }
 }

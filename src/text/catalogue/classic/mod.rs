@@ -11,7 +11,7 @@ use crate::raft::{MessageSummary, Verdict};
 use crate::text::Terminology;
 
 /// The words that shared sentences use for this protocol. [`Terminology`] describes each field.
-pub fn words(locale: Locale) -> Terminology {
+pub fn terminology(locale: Locale) -> Terminology {
     Terminology {
         protocol: "Raft",
         epoch: locale.label("raft-term"),
@@ -52,7 +52,7 @@ pub fn words(locale: Locale) -> Terminology {
 }
 
 /// The name of a message in lists.
-pub fn message(locale: Locale, words: &Terminology, summary: &MessageSummary<MessageKind>) -> String {
+pub fn message_name(locale: Locale, terminology: &Terminology, summary: &MessageSummary<MessageKind>) -> String {
     let term = summary.epoch;
     match (summary.kind, summary.verdict) {
         (MessageKind::PreVote, _) => format!("PreVote t{term}"),
@@ -60,7 +60,7 @@ pub fn message(locale: Locale, words: &Terminology, summary: &MessageSummary<Mes
         (MessageKind::Vote, Verdict::Granted) => locale.label("message-granted").into(),
         (MessageKind::Vote, _) | (MessageKind::Appended, Verdict::Refused) => locale.label("message-rejected").into(),
         (MessageKind::AppendEntries, _) => {
-            text!(locale, "message-append-entries", term, entries = locale.entries(words, summary.entries))
+            text!(locale, "message-append-entries", term, entries = locale.entries(terminology, summary.entries))
         }
         (MessageKind::Heartbeat, _) => text!(locale, "message-heartbeat", term),
         (MessageKind::Appended, _) if summary.entries == 0 => locale.label("message-ack").into(),
@@ -77,7 +77,7 @@ pub fn message(locale: Locale, words: &Terminology, summary: &MessageSummary<Mes
 }
 
 /// The label of a message in flight. Heartbeats and their responses have none.
-pub fn label(locale: Locale, summary: &MessageSummary<MessageKind>) -> &'static str {
+pub fn flight_label(locale: Locale, summary: &MessageSummary<MessageKind>) -> &'static str {
     match (summary.kind, summary.verdict) {
         (MessageKind::PreVote, _) => "PreVote",
         (MessageKind::RequestVote, _) => "RequestVote",

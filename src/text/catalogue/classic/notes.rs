@@ -10,20 +10,27 @@ use crate::text::catalogue::shared;
 use crate::text::{Sentence, Terminology};
 
 /// Index 0 is the end of an empty log, and has no entry to select.
-fn log_index(locale: Locale, words: &Terminology, index: u64) -> Sentence {
-    index.checked_sub(1).map_or_else(|| locale.numbered(words.place, 0).into(), |offset| locale.index(words, offset))
+fn log_index(locale: Locale, terminology: &Terminology, index: u64) -> Sentence {
+    index
+        .checked_sub(1)
+        .map_or_else(|| locale.numbered(terminology.place, 0).into(), |offset| locale.index(terminology, offset))
 }
 
-fn log_end(locale: Locale, words: &Terminology, LogEnd { epoch: term, end: index }: LogEnd) -> Sentence {
+fn log_end(locale: Locale, terminology: &Terminology, LogEnd { epoch: term, end: index }: LogEnd) -> Sentence {
     if index == 0 {
         say!(locale, "raft-log-empty")
     } else {
-        say!(locale, "raft-log-end", term = locale.term(words, term), index = log_index(locale, words, index))
+        say!(
+            locale,
+            "raft-log-end",
+            term = locale.term(terminology, term),
+            index = log_index(locale, terminology, index)
+        )
     }
 }
 
 /// Describes a change of role. `leader` is the leader that the node knows, if any.
-fn became(
+fn role_change(
     locale: Locale,
     node: ReplicaId,
     (from, to): (Option<RoleKind>, RoleKind),
@@ -76,7 +83,7 @@ fn members(locale: Locale, Configuration { voters, old, learners }: Configuratio
     if learners.is_empty() { voters } else { locale.paragraph([voters, say!(locale, "raft-learners", learners)]) }
 }
 
-fn responded(locale: Locale, node: ReplicaId, response: ClientResponse) -> Sentence {
+fn client_response(locale: Locale, node: ReplicaId, response: ClientResponse) -> Sentence {
     match response {
         ClientResponse::Done { value: Some(value), .. } => {
             say!(locale, "raft-response-value", node, value).by("D §6.3 · §6.4")
@@ -103,34 +110,36 @@ fn change_ended(locale: Locale, node: ReplicaId, outcome: ChangeEnd) -> Sentence
 
 /// Describes a note of `node`. In a vote, `theirs` is the end of the candidate's log, and `ours` that of the voter's. A
 /// sentence without a source of its own cites the protocol's default.
-pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Note) -> Sentence {
-    let log = |end| log_end(locale, words, end);
+pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note: &Note) -> Sentence {
+    let log = |end| log_end(locale, terminology, end);
     let sentence = match *note {
         Note::Became { from, to, term, cause, leader } => {
-            became(locale, node, (from, to), locale.term(words, term), cause, leader)
+            role_change(locale, node, (from, to), locale.term(terminology, term), cause, leader)
         }
         Note::Granted { to, pre_vote, theirs, ours, .. } if theirs.is_behind(ours) => {
             shared::voted_for_older(locale, node, to, pre_vote, log(theirs), log(ours)).by("Raft §5.4.1")
         }
         Note::VotedAgain { to, before, term } => {
-            shared::voted_again(locale, node, to, before, locale.term(words, term)).by("Raft §5.2")
+            shared::voted_again(locale, node, to, before, locale.term(terminology, term)).by("Raft §5.2")
         }
         Note::Granted { to, term, pre_vote: true, theirs, .. } => {
-            say!(locale, "raft-pre-vote-granted", node, to, term = locale.term(words, term), theirs = log(theirs))
+            say!(locale, "raft-pre-vote-granted", node, to, term = locale.term(terminology, term), theirs = log(theirs))
                 .by("D §9.6")
         }
         Note::Granted { to, term, theirs, .. } => {
-            say!(locale, "event-vote-granted", node, to, term = locale.term(words, term), theirs = log(theirs))
+            say!(locale, "event-vote-granted", node, to, term = locale.term(terminology, term), theirs = log(theirs))
                 .by("Raft §5.2 · §5.4.1")
         }
-        Note::Refused { to, term, pre_vote, why, theirs, ours } => {
-            let reason = match why {
-                Refusal::OldTerm => say!(locale, "rejection-stale", term = locale.term(words, term)).by("Raft §5.1"),
+        Note::Refused { to, term, pre_vote, why: refusal, theirs, ours } => {
+            let reason = match refusal {
+                Refusal::OldTerm => {
+                    say!(locale, "rejection-stale", term = locale.term(terminology, term)).by("Raft §5.1")
+                }
                 Refusal::VotedFor(other) if other == node => {
-                    say!(locale, "rejection-own-vote", term = locale.term(words, term)).by("Raft §5.2")
+                    say!(locale, "rejection-own-vote", term = locale.term(terminology, term)).by("Raft §5.2")
                 }
                 Refusal::VotedFor(other) => {
-                    say!(locale, "rejection-voted", other, term = locale.term(words, term)).by("Raft §5.2")
+                    say!(locale, "rejection-voted", other, term = locale.term(terminology, term)).by("Raft §5.2")
                 }
                 Refusal::LogBehind => {
                     say!(locale, "rejection-log-behind", theirs = log(theirs), ours = log(ours)).by("Raft §5.4.1")
@@ -140,7 +149,7 @@ pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Not
             shared::vote_rejected(locale, node, to, pre_vote, reason)
         }
         Note::Ignored { from, term } => {
-            say!(locale, "raft-ignored", node, from, term = locale.term(words, term)).by("D §4.2.3 · Raft §6")
+            say!(locale, "raft-ignored", node, from, term = locale.term(terminology, term)).by("D §4.2.3 · Raft §6")
         }
         Note::Counted { from, granted, pre_vote, have, need } => {
             shared::vote_counted(locale, node, from, granted, pre_vote, (have, need)).by(if pre_vote {
@@ -150,50 +159,50 @@ pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Not
             })
         }
         Note::Lost { term } => {
-            say!(locale, "event-election-lost", node, term = locale.term(words, term)).by("Raft §5.2")
+            say!(locale, "event-election-lost", node, term = locale.term(terminology, term)).by("Raft §5.2")
         }
         Note::Late { from } => say!(locale, "event-late-response", node, from).by("Raft §5.1"),
         Note::Stale { from, term } => {
-            say!(locale, "raft-stale", node, from, term = locale.term(words, term)).by("Raft §5.1")
+            say!(locale, "raft-stale", node, from, term = locale.term(terminology, term)).by("Raft §5.1")
         }
         Note::Rival { from, term } => {
-            say!(locale, "raft-rival", node, from, term = locale.term(words, term)).by("Raft §5.2")
+            say!(locale, "raft-rival", node, from, term = locale.term(terminology, term)).by("Raft §5.2")
         }
         Note::Took { index, count: 1 } => {
-            say!(locale, "raft-command-appended", node, index = log_index(locale, words, index))
+            say!(locale, "raft-command-appended", node, index = log_index(locale, terminology, index))
         }
         Note::Took { index, count } => {
-            say!(locale, "raft-commands-appended", node, count, index = log_index(locale, words, index))
+            say!(locale, "raft-commands-appended", node, count, index = log_index(locale, terminology, index))
         }
         Note::NoOp { index } => {
-            say!(locale, "raft-no-op", index = log_index(locale, words, index)).by("Raft §8 · §5.4.2")
+            say!(locale, "raft-no-op", index = log_index(locale, terminology, index)).by("Raft §8 · §5.4.2")
         }
         Note::Appended { count, last } => {
-            say!(locale, "raft-appended", node, entries = locale.entries(words, count), last)
+            say!(locale, "raft-appended", node, entries = locale.entries(terminology, count), last)
         }
         Note::Overwrote { from, cut: deleted, count: appended } => say!(
             locale,
             "raft-overwrote",
             node,
-            from = log_index(locale, words, from),
-            deleted = locale.entries(words, deleted),
-            appended = locale.entries(words, appended)
+            from = log_index(locale, terminology, from),
+            deleted = locale.entries(terminology, deleted),
+            appended = locale.entries(terminology, appended)
         ),
         Note::InStep { last } => say!(locale, "raft-up-to-date", node, last).by("Raft §5.2"),
         // `has` is the term of the follower's entry at prevLogIndex, or 0 if it has none.
         Note::Mismatch { prev: (_, index), has: 0 } => {
-            say!(locale, "raft-entry-missing", node, index = log_index(locale, words, index))
+            say!(locale, "raft-entry-missing", node, index = log_index(locale, terminology, index))
         }
         Note::Mismatch { prev: (expected, index), has: found } => say!(
             locale,
             "raft-mismatch",
             node,
-            index = log_index(locale, words, index),
-            found = locale.term(words, found),
-            expected = locale.term(words, expected)
+            index = log_index(locale, terminology, index),
+            found = locale.term(terminology, found),
+            expected = locale.term(terminology, expected)
         ),
         Note::Matched { by: follower, index } => {
-            say!(locale, "raft-matched", node, follower, index = log_index(locale, words, index))
+            say!(locale, "raft-matched", node, follower, index = log_index(locale, terminology, index))
         }
         Note::Back { by: follower, next } => say!(locale, "raft-backtracks", follower, node, next),
         Note::Contradicts { by: follower, matched } => {
@@ -201,54 +210,63 @@ pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Not
         }
         Note::NothingNew { by: follower } => say!(locale, "raft-nothing-new", node, follower),
         Note::Committed { to: index, by_counting: false } => {
-            say!(locale, "raft-commit-learned", node, index = log_index(locale, words, index))
+            say!(locale, "raft-commit-learned", node, index = log_index(locale, terminology, index))
         }
         Note::Committed { to: index, .. } => say!(locale, "raft-committed", node, index).by("Raft §5.3 · §5.4.2"),
         Note::OlderTerm { index, term, current } => say!(
             locale,
             "raft-older-term",
-            index = log_index(locale, words, index),
-            term = locale.term(words, term),
+            index = log_index(locale, terminology, index),
+            term = locale.term(terminology, term),
             node,
-            current = locale.term(words, current)
+            current = locale.term(terminology, current)
         )
         .by("Raft §5.4.2"),
         Note::Heartbeats { told: count } => say!(locale, "raft-heartbeats", node, count).by("Raft §5.2"),
         Note::QuorumHeard { have, need } => say!(locale, "raft-check-quorum", node, have, need).by("D §6.2"),
-        Note::Applied { to: index } => say!(locale, "raft-applied", node, index = log_index(locale, words, index)),
+        Note::Applied { to: index } => {
+            say!(locale, "raft-applied", node, index = log_index(locale, terminology, index))
+        }
         Note::NoVote => say!(locale, "raft-no-vote", node).by("D §4.2.2"),
         Note::CatchingUp { whom: nodes, goal: index } => {
-            say!(locale, "raft-catching-up", nodes, index = log_index(locale, words, index)).by("D §4.2.1")
+            say!(locale, "raft-catching-up", nodes, index = log_index(locale, terminology, index)).by("D §4.2.1")
         }
         Note::Members { index, configuration } => say!(
             locale,
             "raft-members",
             node,
-            index = log_index(locale, words, index),
+            index = log_index(locale, terminology, index),
             members = members(locale, configuration)
         )
         .by("D §4.1"),
-        Note::ChangeEnded { how } => change_ended(locale, node, how),
+        Note::ChangeEnded { how: end } => change_ended(locale, node, end),
         Note::SnapshotTaken { last, base } => say!(
             locale,
             "raft-snapshot-taken",
             node,
-            last = log_index(locale, words, last),
-            base = log_index(locale, words, base)
+            last = log_index(locale, terminology, last),
+            base = log_index(locale, terminology, base)
         )
         .by("Raft §7"),
-        Note::ChunkSent { to, last, chunk, chunks } => {
-            say!(locale, "raft-chunk-sent", node, to, chunk = chunk + 1, chunks, last = log_index(locale, words, last))
+        Note::ChunkSent { to, last, chunk, chunks } => say!(
+            locale,
+            "raft-chunk-sent",
+            node,
+            to,
+            chunk = chunk + 1,
+            chunks,
+            last = log_index(locale, terminology, last)
+        )
+        .by("Raft §7"),
+        Note::ChunkStored { last, stored, chunks } => {
+            say!(locale, "raft-chunk-stored", node, stored, chunks, last = log_index(locale, terminology, last))
                 .by("Raft §7")
         }
-        Note::ChunkStored { last, stored, chunks } => {
-            say!(locale, "raft-chunk-stored", node, stored, chunks, last = log_index(locale, words, last)).by("Raft §7")
-        }
         Note::SnapshotKnown { last } => {
-            say!(locale, "raft-snapshot-known", node, last = log_index(locale, words, last)).by("D §5.1")
+            say!(locale, "raft-snapshot-known", node, last = log_index(locale, terminology, last)).by("D §5.1")
         }
         Note::SnapshotInstalled { last } => {
-            say!(locale, "raft-snapshot-installed", node, last = log_index(locale, words, last)).by("Raft §7")
+            say!(locale, "raft-snapshot-installed", node, last = log_index(locale, terminology, last)).by("Raft §7")
         }
         Note::HandsOver { to, is_behind: true } => say!(locale, "raft-transfer-waits", node, to).by("D §3.10"),
         Note::HandsOver { to, .. } => say!(locale, "raft-transfer-starts", node, to).by("D §3.10"),
@@ -257,7 +275,7 @@ pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Not
         Note::PassedOn { to } => say!(locale, "raft-forwarded", node, to).by("D §3.10"),
         Note::AsksForReadIndex { to } => say!(locale, "raft-asks-for-read-index", node, to).by("D §6.4"),
         Note::ReadWaits => say!(locale, "raft-read-waits", node).by("D §6.4"),
-        Note::Answered { answer } => responded(locale, node, answer),
+        Note::Answered { answer: response } => client_response(locale, node, response),
     };
-    if sentence.reference.is_empty() { sentence.by(words.source) } else { sentence }
+    if sentence.reference.is_empty() { sentence.by(terminology.source) } else { sentence }
 }

@@ -10,7 +10,7 @@ use crate::raft::{MessageSummary, Verdict};
 use crate::text::Terminology;
 
 /// The words that shared sentences use for this protocol. [`Terminology`] describes each field.
-pub fn words(locale: Locale) -> Terminology {
+pub fn terminology(locale: Locale) -> Terminology {
     Terminology {
         protocol: "KRaft",
         epoch: locale.label("kraft-epoch"),
@@ -51,7 +51,7 @@ pub fn words(locale: Locale) -> Terminology {
 }
 
 /// The name of a message in lists.
-pub fn message(locale: Locale, words: &Terminology, summary: &MessageSummary<MessageKind>) -> String {
+pub fn message_name(locale: Locale, terminology: &Terminology, summary: &MessageSummary<MessageKind>) -> String {
     match (summary.kind, summary.verdict) {
         (
             MessageKind::PreVote
@@ -61,10 +61,10 @@ pub fn message(locale: Locale, words: &Terminology, summary: &MessageSummary<Mes
             | MessageKind::Fetch
             | MessageKind::FetchSnapshot,
             _,
-        ) => format!("{} e{}", label(locale, summary), summary.epoch),
+        ) => format!("{} e{}", flight_label(locale, summary), summary.epoch),
         (MessageKind::FetchAnswer, Verdict::Refused) => locale.label("message-fetch-rejected").into(),
         (MessageKind::FetchAnswer, _) if summary.entries == 0 => locale.label("message-no-records").into(),
-        (MessageKind::FetchAnswer, _) => locale.entries(words, summary.entries),
+        (MessageKind::FetchAnswer, _) => locale.entries(terminology, summary.entries),
         (MessageKind::BeginQuorumEpochAnswer | MessageKind::EndQuorumEpochAnswer, Verdict::Refused) => {
             locale.label("message-rejected").into()
         }
@@ -72,12 +72,12 @@ pub fn message(locale: Locale, words: &Terminology, summary: &MessageSummary<Mes
             locale.label("message-acknowledged").into()
         }
         (MessageKind::Client, verdict) => shared::client_message(locale, verdict).into(),
-        _ => label(locale, summary).into(),
+        _ => flight_label(locale, summary).into(),
     }
 }
 
 /// The label of a message in flight.
-pub fn label(locale: Locale, summary: &MessageSummary<MessageKind>) -> &'static str {
+pub fn flight_label(locale: Locale, summary: &MessageSummary<MessageKind>) -> &'static str {
     match (summary.kind, summary.verdict) {
         (MessageKind::PreVote, _) => "PreVote",
         (MessageKind::Vote, _) => "Vote",

@@ -9,7 +9,7 @@ use crate::text::catalogue::shared;
 use crate::text::{Sentence, Terminology};
 
 /// Describes a change of role. `leader` is the leader that the node knows, if any.
-fn became(
+fn role_change(
     locale: Locale,
     node: ReplicaId,
     (from, to): (Option<RoleKind>, RoleKind),
@@ -64,46 +64,52 @@ fn became(
 
 /// Describes a note of `node`. In a vote, `theirs` is the end of the candidate's log, and `ours` that of the voter's. A
 /// sentence without a source of its own cites the protocol's default.
-pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Note) -> Sentence {
-    let log = |LogEnd { epoch, end }| say!(locale, "kraft-log-end", epoch = locale.term(words, epoch), end);
+pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note: &Note) -> Sentence {
+    let log = |LogEnd { epoch, end }| say!(locale, "kraft-log-end", epoch = locale.term(terminology, epoch), end);
     let sentence = match *note {
         Note::Became { from, to, epoch, cause, leader } => {
-            became(locale, node, (from, to), locale.term(words, epoch), cause, leader)
+            role_change(locale, node, (from, to), locale.term(terminology, epoch), cause, leader)
         }
         Note::Granted { to, pre_vote, theirs, ours, .. } if theirs.is_behind(ours) => {
             shared::voted_for_older(locale, node, to, pre_vote, log(theirs), log(ours)).by("KIP-595 · Raft §5.4.1")
         }
         Note::VotedAgain { to, before, epoch } => {
-            shared::voted_again(locale, node, to, before, locale.term(words, epoch))
+            shared::voted_again(locale, node, to, before, locale.term(terminology, epoch))
         }
-        Note::Granted { to, epoch, pre_vote: true, theirs, .. } => {
-            say!(locale, "kraft-pre-vote-granted", node, to, epoch = locale.term(words, epoch), theirs = log(theirs))
-                .by("KIP-996")
-        }
+        Note::Granted { to, epoch, pre_vote: true, theirs, .. } => say!(
+            locale,
+            "kraft-pre-vote-granted",
+            node,
+            to,
+            epoch = locale.term(terminology, epoch),
+            theirs = log(theirs)
+        )
+        .by("KIP-996"),
         Note::Granted { to, epoch: term, theirs, .. } => {
-            say!(locale, "event-vote-granted", node, to, term = locale.term(words, term), theirs = log(theirs))
+            say!(locale, "event-vote-granted", node, to, term = locale.term(terminology, term), theirs = log(theirs))
                 .by("KIP-595 · Raft §5.4.1")
         }
-        Note::Refused { to, epoch: term, pre_vote, why, theirs, ours } => {
-            let reason = match why {
+        Note::Refused { to, epoch: term, pre_vote, why: refusal, theirs, ours } => {
+            let reason = match refusal {
                 Refusal::LogBehind => say!(locale, "rejection-log-behind", theirs = log(theirs), ours = log(ours))
                     .by("KIP-595 · Raft §5.4.1"),
                 Refusal::VotedFor(other) => {
-                    say!(locale, "rejection-voted", other, term = locale.term(words, term)).by("KIP-595 · Raft §5.2")
+                    say!(locale, "rejection-voted", other, term = locale.term(terminology, term))
+                        .by("KIP-595 · Raft §5.2")
                 }
                 Refusal::KnowsLeader(leader) => {
-                    say!(locale, "rejection-knows-leader", leader, term = locale.term(words, term))
+                    say!(locale, "rejection-knows-leader", leader, term = locale.term(terminology, term))
                 }
                 Refusal::Fetched(leader) => {
-                    say!(locale, "rejection-fetched", leader, term = locale.term(words, term)).by("KAFKA-17641")
+                    say!(locale, "rejection-fetched", leader, term = locale.term(terminology, term)).by("KAFKA-17641")
                 }
                 Refusal::OwnCandidate => {
-                    say!(locale, "rejection-own-vote", term = locale.term(words, term)).by("Raft §5.2")
+                    say!(locale, "rejection-own-vote", term = locale.term(terminology, term)).by("Raft §5.2")
                 }
-                Refusal::Leads => say!(locale, "rejection-leads", term = locale.term(words, term)),
-                Refusal::HasResigned => say!(locale, "rejection-has-resigned", term = locale.term(words, term)),
+                Refusal::Leads => say!(locale, "rejection-leads", term = locale.term(terminology, term)),
+                Refusal::HasResigned => say!(locale, "rejection-has-resigned", term = locale.term(terminology, term)),
                 Refusal::OldEpoch => {
-                    say!(locale, "rejection-stale", term = locale.term(words, term)).by("KIP-595 · Raft §5.1")
+                    say!(locale, "rejection-stale", term = locale.term(terminology, term)).by("KIP-595 · Raft §5.1")
                 }
                 Refusal::NotMeant => say!(locale, "rejection-wrong-voter").by("KIP-853"),
                 Refusal::Invalid => say!(locale, "rejection-invalid"),
@@ -118,14 +124,14 @@ pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Not
             })
         }
         Note::Lost { epoch: term } => {
-            say!(locale, "event-election-lost", node, term = locale.term(words, term)).by("KAFKA-18345")
+            say!(locale, "event-election-lost", node, term = locale.term(terminology, term)).by("KAFKA-18345")
         }
         Note::LateAnswer { from } => say!(locale, "event-late-response", node, from).by("KAFKA-10842"),
         Note::OldAnswer { from, epoch } => {
-            say!(locale, "kraft-stale-response", node, from, epoch = locale.term(words, epoch))
+            say!(locale, "kraft-stale-response", node, from, epoch = locale.term(terminology, epoch))
         }
         Note::Fenced { from, epoch } => {
-            say!(locale, "kraft-fenced", node, from, epoch = locale.term(words, epoch)).by("KIP-595 · Raft §5.1")
+            say!(locale, "kraft-fenced", node, from, epoch = locale.term(terminology, epoch)).by("KIP-595 · Raft §5.1")
         }
         Note::NotLeader { from, .. } if from == node => say!(locale, "note-fetch-to-self", node),
         Note::NotLeader { from, leader: Some(leader) } => say!(locale, "kraft-redirect", node, from, leader),
@@ -134,29 +140,33 @@ pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Not
             locale,
             "kraft-served",
             node,
-            records = locale.entries(words, records),
+            records = locale.entries(terminology, records),
             to,
-            offset = locale.index(words, offset)
+            offset = locale.index(terminology, offset)
         ),
         Note::Parked { from, offset } => say!(locale, "kraft-parked", from, offset, node),
         Note::ToldDiverging { to, epoch, end_offset } => {
-            say!(locale, "kraft-diverging", node, to, epoch = locale.term(words, epoch), end_offset)
+            say!(locale, "kraft-diverging", node, to, epoch = locale.term(terminology, epoch), end_offset)
         }
         Note::WaitOver { to } => say!(locale, "kraft-wait-over", node, to),
         Note::Appended { count: records, end_offset } => {
-            say!(locale, "kraft-appended", node, records = locale.entries(words, records), end_offset)
+            say!(locale, "kraft-appended", node, records = locale.entries(terminology, records), end_offset)
         }
         Note::Truncated { end_offset } => say!(locale, "kraft-truncated", node, end_offset).by("KIP-595 · Raft §5.3"),
         Note::UpToDate { end_offset } => say!(locale, "kraft-up-to-date", node, end_offset),
         Note::LeaderChangeAppended { offset } => {
-            say!(locale, "kraft-leader-change-appended", node, offset = locale.index(words, offset))
+            say!(locale, "kraft-leader-change-appended", node, offset = locale.index(terminology, offset))
                 .by("KIP-595 · Raft §5.4.2")
         }
         Note::HighWatermark { to } => say!(locale, "kraft-high-watermark", node, to).by("KIP-595 · Raft §5.3"),
-        Note::HighWatermarkWaits { majority, epoch_start } => {
-            say!(locale, "kraft-high-watermark-waits", majority, node, epoch_start = locale.index(words, epoch_start))
-                .by("KAFKA-12619 · Raft §5.4.2")
-        }
+        Note::HighWatermarkWaits { majority, epoch_start } => say!(
+            locale,
+            "kraft-high-watermark-waits",
+            majority,
+            node,
+            epoch_start = locale.index(terminology, epoch_start)
+        )
+        .by("KAFKA-12619 · Raft §5.4.2"),
         Note::FellBack { from, before, now } => say!(locale, "kraft-fell-back", from, now, before),
         Note::HighWatermarkStays { at, have, need } => {
             say!(locale, "kraft-high-watermark-stays", node, at, have, need).by("KIP-595 · Raft §5.3")
@@ -166,25 +176,25 @@ pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Not
         Note::BeginQuorumRound { told: 0 } => say!(locale, "kraft-begin-quorum-skipped", node),
         Note::BeginQuorumRound { told: count } => say!(locale, "kraft-begin-quorum-round", node, count),
         Note::HeardLeader { leader, epoch } => {
-            say!(locale, "kraft-heard-leader", node, leader, epoch = locale.term(words, epoch))
+            say!(locale, "kraft-heard-leader", node, leader, epoch = locale.term(terminology, epoch))
         }
         Note::Acknowledged { by: voter } => say!(locale, "kraft-acknowledged", node, voter),
         Note::AppendTaken { offset, count: records } => say!(
             locale,
             "kraft-append-accepted",
             node,
-            records = locale.entries(words, records),
-            offset = locale.index(words, offset)
+            records = locale.entries(terminology, records),
+            offset = locale.index(terminology, offset)
         ),
         Note::Drained { count: records, end_offset } => {
-            say!(locale, "kraft-drained", node, records = locale.entries(words, records), end_offset)
+            say!(locale, "kraft-drained", node, records = locale.entries(terminology, records), end_offset)
         }
         Note::VotersChanged { added, removed } if added.is_empty() => {
             say!(locale, "kraft-voters-removed", node, removed).by("KIP-853")
         }
         Note::VotersChanged { added, .. } => say!(locale, "kraft-voters-added", node, added).by("KIP-853"),
-        Note::ChangeRefused { why } => {
-            say!(locale, "kraft-change-rejected", node, reason = shared::change_error(locale, why)).by("KIP-853")
+        Note::ChangeRefused { why: error } => {
+            say!(locale, "kraft-change-rejected", node, reason = shared::change_error(locale, error)).by("KIP-853")
         }
         Note::ChangeUncommitted { .. } => say!(locale, "note-change-uncommitted", node).by("KIP-853"),
         Note::ChangeCommitted { voter } => say!(locale, "kraft-change-committed", node, voter).by("KIP-853"),
@@ -194,38 +204,45 @@ pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Not
             locale,
             "kraft-snapshot-taken",
             node,
-            end_offset = locale.index(words, end_offset),
-            log_start = locale.index(words, log_start)
+            end_offset = locale.index(terminology, end_offset),
+            log_start = locale.index(terminology, log_start)
         )
         .by("KIP-630"),
         Note::SnapshotNeeded { end_offset } => {
-            say!(locale, "kraft-snapshot-needed", node, end_offset = locale.index(words, end_offset)).by("KIP-630")
+            say!(locale, "kraft-snapshot-needed", node, end_offset = locale.index(terminology, end_offset))
+                .by("KIP-630")
         }
         Note::ToldSnapshot { to, end_offset } => {
-            say!(locale, "kraft-snapshot-offered", node, to, end_offset = locale.index(words, end_offset)).by("KIP-630")
+            say!(locale, "kraft-snapshot-offered", node, to, end_offset = locale.index(terminology, end_offset))
+                .by("KIP-630")
         }
         Note::SnapshotServed { to, end_offset } => {
-            say!(locale, "kraft-snapshot-served", node, to, end_offset = locale.index(words, end_offset)).by("KIP-630")
+            say!(locale, "kraft-snapshot-served", node, to, end_offset = locale.index(terminology, end_offset))
+                .by("KIP-630")
         }
         Note::SnapshotPiece { have, size } => say!(locale, "kraft-snapshot-chunk", node, have, size).by("KIP-630"),
         Note::SnapshotGone => say!(locale, "kraft-snapshot-gone", node).by("KIP-630"),
         Note::SnapshotLoaded { end_offset } => {
-            say!(locale, "kraft-snapshot-loaded", node, end_offset = locale.index(words, end_offset)).by("KIP-630")
+            say!(locale, "kraft-snapshot-loaded", node, end_offset = locale.index(terminology, end_offset))
+                .by("KIP-630")
         }
         Note::Told { leader: Some(leader), epoch } => {
-            say!(locale, "kraft-listener-notified", node, leader, epoch = locale.term(words, epoch)).by("KAFKA-17333")
+            say!(locale, "kraft-listener-notified", node, leader, epoch = locale.term(terminology, epoch))
+                .by("KAFKA-17333")
         }
         Note::Told { leader: None, epoch } => {
-            say!(locale, "kraft-listener-no-leader", node, epoch = locale.term(words, epoch)).by("KAFKA-17333")
+            say!(locale, "kraft-listener-no-leader", node, epoch = locale.term(terminology, epoch)).by("KAFKA-17333")
         }
         Note::ResignAsked { epoch, current } if epoch < current => say!(
             locale,
             "kraft-resign-ignored",
             node,
-            epoch = locale.term(words, epoch),
-            current = locale.term(words, current)
+            epoch = locale.term(terminology, epoch),
+            current = locale.term(terminology, current)
         ),
-        Note::ResignAsked { epoch, .. } => say!(locale, "kraft-resign-asked", node, epoch = locale.term(words, epoch)),
+        Note::ResignAsked { epoch, .. } => {
+            say!(locale, "kraft-resign-asked", node, epoch = locale.term(terminology, epoch))
+        }
         Note::ShutdownAsked { timeout_ms } => say!(locale, "kraft-shutdown-asked", node, timeout_ms),
         Note::ShutdownEnded { ended: ShutdownOutcome::TimedOut, .. } => say!(locale, "kraft-shutdown-expired", node),
         Note::ShutdownEnded { leader: Some(leader), .. } if leader != node => {
@@ -235,5 +252,5 @@ pub fn describe(locale: Locale, words: &Terminology, node: ReplicaId, note: &Not
         Note::SuccessorWait { leader, wait_ms: 0 } => say!(locale, "kraft-first-successor", leader, node),
         Note::SuccessorWait { leader, wait_ms } => say!(locale, "kraft-successor-wait", leader, node, wait_ms),
     };
-    if sentence.reference.is_empty() { sentence.by(words.source) } else { sentence }
+    if sentence.reference.is_empty() { sentence.by(terminology.source) } else { sentence }
 }

@@ -95,7 +95,7 @@ pub fn audit(session: &Session, event: &Event<'_>, report: &mut Report) {
     if protocol.family() != Family::PAPER || event.is_delayed || !has_same_voters {
         return;
     }
-    let claim = callout.departure.as_deref().unwrap_or_default();
+    let claim = callout.standard_outcome.as_deref().unwrap_or_default();
     // Under these changes, a standard node may have other voters.
     let can_judge_win = !has_pre_votes(event) && !event.changes(&["config_rolls_back", "config_from_log"]);
     match contradiction(session, event) {

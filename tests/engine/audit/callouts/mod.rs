@@ -58,7 +58,7 @@ fn hides_second_result(event: &Event<'_>) -> bool {
 }
 
 fn audit_callout(session: &Session, event: &Event<'_>, report: &mut Report) {
-    let Callout { first_result, result, reason, .. } = event.callout;
+    let Callout { role_change: first_result, result, reason, .. } = event.callout;
     let detail = || format!("{:?}", event.callout);
     if result.split(' ').chain(reason.text.split(' ')).count() > WORDS_MAX {
         report.fault(session, "too long".to_owned(), detail);
@@ -84,7 +84,7 @@ fn audit_callout(session: &Session, event: &Event<'_>, report: &mut Report) {
 fn visible_decision(before: &Sim, after: &Sim) -> Option<&'static str> {
     let is_imposed = after.last_step().iter().any(|event| match event.what {
         TraceEventKind::Delivered { summary, .. } => summary.kind.rpc() == Some("InstallSnapshot"),
-        what => matches!(what, TraceEventKind::Command(Command::Edit { .. })),
+        kind => matches!(kind, TraceEventKind::Command(Command::Edit { .. })),
     });
     let responds = after.last_step().iter().any(|event| {
         matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::REQUEST)

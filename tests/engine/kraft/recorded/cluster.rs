@@ -36,7 +36,7 @@ const fn id(node: u8) -> ReplicaId {
 }
 
 impl Cluster {
-    pub fn new(recording: &Recording, behaviour: Behaviour, form: ExecutorMode) -> Self {
+    pub fn new(recording: &Recording, behaviour: Behaviour, mode: ExecutorMode) -> Self {
         let recorded = &recording.settings;
         let voters_from = match recorded.voters_from.as_str() {
             "configured" => VoterSource::Configured,
@@ -65,7 +65,7 @@ impl Cluster {
                 replicas: recording.nodes,
                 seed: recording.seed,
                 links: LinkConditions { latency_min_us: LATENCY_US, latency_max_us: LATENCY_US, ..Default::default() },
-                client: ClientSettings { form, ..ClientSettings::default() },
+                client: ClientSettings { form: mode, ..ClientSettings::default() },
                 protocol: ProtocolSettings::KRaft(settings),
                 disks: Vec::new(),
             },
@@ -87,8 +87,11 @@ impl Cluster {
 
     /// Performs an action, and then runs the timers that are due.
     pub fn perform(&mut self, action: &Action) -> Reaction {
-        let change =
-            |node, how, voter| Command::ChangeMembers { replica: id(node), how, who: ReplicaSet::only(id(voter)) };
+        let change = |node, change, voter| Command::ChangeMembers {
+            replica: id(node),
+            how: change,
+            who: ReplicaSet::only(id(voter)),
+        };
         match *action {
             Action::Start => self.observe(),
             Action::Wait { t } => self.now_us = t * MICROS_PER_MILLI,

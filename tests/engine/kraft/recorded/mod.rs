@@ -45,12 +45,12 @@ const DOCUMENTED: [(&str, &[&str]); 5] = [
     ),
 ];
 
-fn assert_as_documented(recording: &Recording, form: ExecutorMode) {
+fn assert_as_documented(recording: &Recording, mode: ExecutorMode) {
     let expected = DOCUMENTED.iter().find(|(name, _)| *name == recording.name).map(|(_, differences)| Mismatch {
         step: recording.steps.len() - 1,
         differences: differences.iter().map(|&it| it.to_owned()).collect(),
     });
-    assert_eq!(replay(recording, Behaviour::default(), form), expected, "{}", recording.name);
+    assert_eq!(replay(recording, Behaviour::default(), mode), expected, "{}", recording.name);
 }
 
 /// Also counts the rules that the recordings reach, which would otherwise need a second replay.

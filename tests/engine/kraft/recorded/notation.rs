@@ -97,7 +97,7 @@ pub fn message(body: &Body) -> String {
             format!("UpdateRaftVoter voter={voter} epoch={epoch}")
         }
         Body::ChangeResponse { kind: ChangeKind::Update, answer } => format!("UpdateRaftVoter {}", header(answer)),
-        Body::ChangeResponse { kind, answer } => format!("{kind:?}RaftVoter {}", error_name(answer.error)),
+        Body::ChangeResponse { kind, answer: header } => format!("{kind:?}RaftVoter {}", error_name(header.error)),
         Body::ApiVersionsRequest => "ApiVersions".to_owned(),
         Body::ApiVersionsResponse { error, .. } => format!("ApiVersions {}", error_name(*error)),
     }

@@ -15,8 +15,8 @@ pub struct Mismatch {
     pub differences: Vec<String>,
 }
 
-pub fn replay(recording: &Recording, behaviour: Behaviour, form: ExecutorMode) -> Option<Mismatch> {
-    let mut cluster = Cluster::new(recording, behaviour, form);
+pub fn replay(recording: &Recording, behaviour: Behaviour, mode: ExecutorMode) -> Option<Mismatch> {
+    let mut cluster = Cluster::new(recording, behaviour, mode);
     let mut kafka: BTreeMap<u8, NodeState> = BTreeMap::new();
     for (index, step) in recording.steps.iter().enumerate() {
         let mut differences = compare_reaction(step, &cluster.perform(&step.action));

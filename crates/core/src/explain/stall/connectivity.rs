@@ -18,7 +18,8 @@ pub(super) fn prevents_commits(sim: &Sim) -> bool {
     // A message that is still in flight from a disconnected node can complete or undo a membership change.
     let may_reconfigure = || {
         sim.settings().protocol.changes_voters()
-            && replicas().any(|it| it.votes().voters != sim.voters() || it.votes().voters.both().is_some())
+            && replicas()
+                .any(|replica| replica.votes().voters != sim.voters() || replica.votes().voters.both().is_some())
             && sim.flights().any(|(key, _)| {
                 running().any(|id| id == key.to) && !(is_running(sim, key.from) && delivers(sim, key.from, key.to))
             })
@@ -33,9 +34,9 @@ pub(super) fn prevents_commits(sim: &Sim) -> bool {
 /// Whether a node is running and connected to a majority of the current voters, and of those that it knows itself.
 pub(super) fn is_connected(sim: &Sim, id: ReplicaId) -> bool {
     let current = deciding_voters(sim, sim.voters());
-    let reached = reach(sim, id, current).iter().filter(|&it| sim.is_voter(it)).collect();
+    let reached = reach(sim, id, current).iter().filter(|&node| sim.is_voter(node)).collect();
     let reaches_own_voters =
-        sim.votes(id).is_some_and(|it| deciding_voters(sim, it.voters).is_majority(reach(sim, id, it.voters)));
+        sim.votes(id).is_some_and(|votes| deciding_voters(sim, votes.voters).is_majority(reach(sim, id, votes.voters)));
     is_running(sim, id) && current.is_majority(reached) && reaches_own_voters
 }
 
@@ -44,7 +45,9 @@ pub(crate) fn abandoned_leader(sim: &Sim) -> Option<ReplicaId> {
     let (leader, term) = sim.leader().filter(|&(leader, _)| !is_connected(sim, leader))?;
     let follows = |id| {
         id == leader
-            || is_running(sim, leader) && delivers(sim, leader, id) && sim.status(id).is_some_and(|it| it.epoch <= term)
+            || is_running(sim, leader)
+                && delivers(sim, leader, id)
+                && sim.status(id).is_some_and(|status| status.epoch <= term)
     };
     let (voters, unavailable) = (sim.voters(), sim.ids().filter(|&id| follows(id) || !sim.is_voter(id)).collect());
     let can_win =
@@ -53,7 +56,7 @@ pub(crate) fn abandoned_leader(sim: &Sim) -> Option<ReplicaId> {
 }
 
 /// The repair that restarts or resumes those of `nodes` that are down or paused.
-fn start_repair(sim: &Sim, nodes: ReplicaSet) -> Repair {
+fn restart_suggestion(sim: &Sim, nodes: ReplicaSet) -> Repair {
     let down = nodes.iter().filter(|&id| sim.replica(id).is_none()).collect();
     Repair::Start { down, paused: nodes.iter().filter(|&id| sim.is_paused(id)).collect() }
 }
@@ -70,38 +73,46 @@ pub(super) fn link_repair(sim: &Sim, from: ReplicaId, to: ReplicaId) -> Option<R
 }
 
 /// A repair that connects more voters with each other.
-pub(super) fn repair(sim: &Sim) -> Repair {
-    let known = sim.ids().filter_map(|id| sim.votes(id)).map(|it| it.voters.all());
-    let members =
-        known.chain(sim.leader().map(|(id, _)| ReplicaSet::only(id))).fold(sim.voters().all(), ReplicaSet::union);
+pub(super) fn suggested_repair(sim: &Sim) -> Repair {
+    let configurations = sim.ids().filter_map(|id| sim.votes(id)).map(|votes| votes.voters.all());
+    let members = configurations
+        .chain(sim.leader().map(|(id, _)| ReplicaSet::only(id)))
+        .fold(sim.voters().all(), ReplicaSet::union);
     let running = || members.iter().filter(|&id| is_running(sim, id));
     let links = running().flat_map(|from| running().filter(move |&to| to != from).map(move |to| (from, to)));
-    links.into_iter().find_map(|(from, to)| link_repair(sim, from, to)).unwrap_or_else(|| start_repair(sim, members))
+    links
+        .into_iter()
+        .find_map(|(from, to)| link_repair(sim, from, to))
+        .unwrap_or_else(|| restart_suggestion(sim, members))
 }
 
 /// The cause, if no voter and no leader is connected to a majority of the current voters.
 pub(super) fn cause(sim: &Sim) -> Option<Cause> {
     let voters = deciding_voters(sim, sim.voters());
     // If no running node knows the voters, the initial ones are assumed, but a node with a new disk is not among them.
-    let is_known = sim.ids().any(|id| sim.votes(id).is_some_and(|it| !it.voters.all().is_empty()));
-    let has_new_disk = |id| sim.replica(id).is_some_and(|it| it.directory() > 1);
-    let intact: ReplicaSet = sim.ids().filter(|&id| sim.is_voter(id) && (is_known || !has_new_disk(id))).collect();
+    let are_voters_known = sim.ids().any(|id| sim.votes(id).is_some_and(|votes| !votes.voters.all().is_empty()));
+    let has_new_disk = |id| sim.replica(id).is_some_and(|replica| replica.directory() > 1);
+    let intact: ReplicaSet =
+        sim.ids().filter(|&id| sim.is_voter(id) && (are_voters_known || !has_new_disk(id))).collect();
     let running: ReplicaSet = intact.iter().filter(|&id| is_running(sim, id)).collect();
     let down: ReplicaSet = sim.ids().filter(|&id| sim.replica(id).is_none()).collect();
-    if !voters.is_majority(intact) && (is_known || down.is_empty()) {
+    if !voters.is_majority(intact) && (are_voters_known || down.is_empty()) {
         return Some(Cause::LostDisks(voters.all().without(intact)));
     }
     if let Some(lacking) = voters.lacking(running) {
-        let set = voters.both().map(|[old, _]| if lacking == Voters::new(old) { JointSet::Old } else { JointSet::New });
-        let (count, stopped) = (running.intersection(lacking.all()).len(), intact.intersection(lacking.all()));
-        let (need, repair) =
-            (lacking.majority(), start_repair(sim, if is_known { stopped } else { stopped.union(down) }));
-        return Some(Cause::TooFewRunning { running: count, need, set, repair });
+        let joint_set =
+            voters.both().map(|[old, _]| if lacking == Voters::new(old) { JointSet::Old } else { JointSet::New });
+        let (count, needed_voters) = (running.intersection(lacking.all()).len(), intact.intersection(lacking.all()));
+        let (need, repair) = (
+            lacking.majority(),
+            restart_suggestion(sim, if are_voters_known { needed_voters } else { needed_voters.union(down) }),
+        );
+        return Some(Cause::TooFewRunning { running: count, need, set: joint_set, repair });
     }
     if running.iter().chain(sim.leader().map(|(id, _)| id)).any(|id| is_connected(sim, id)) {
         return None;
     }
     let side_of = |id| running.iter().filter(|&other| !sim.groups().are_apart(id, other)).collect();
     let is_partitioned = !running.iter().any(|id| voters.is_majority(side_of(id)));
-    Some(if is_partitioned { Cause::Partitioned } else { Cause::Disconnected(repair(sim)) })
+    Some(if is_partitioned { Cause::Partitioned } else { Cause::Disconnected(suggested_repair(sim)) })
 }

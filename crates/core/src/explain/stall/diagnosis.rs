@@ -125,5 +125,5 @@ pub struct Past<'a> {
     pub now_us: u64,
     /// The notable events, such as role changes and commits.
     pub marks: &'a [Mark],
-    pub commands: &'a [Placed<Action>],
+    pub actions: &'a [Placed<Action>],
 }

@@ -1,11 +1,11 @@
 //! Finds out why a cluster makes no progress although a majority can communicate. The cause may be an isolated leader,
 //! outdated logs, a client that cannot find the leader, or a node that keeps disrupting the others.
 
-use super::connectivity::{abandoned_leader, is_connected, link_repair, repair};
+use super::connectivity::{abandoned_leader, is_connected, link_repair, suggested_repair};
 use super::diagnosis::{Cause, Past, Symptom};
 use super::symptom::is_election;
 use super::timing::{self, has_cancelled_timer, links, running_nodes_where};
-use crate::explain::because::QuestionAnswer;
+use crate::explain::answer::QuestionAnswer;
 use crate::explain::durability::committed_end;
 use crate::explain::election::{is_running, prospect, unaware_voters};
 use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind};
@@ -15,8 +15,8 @@ use crate::sim::{MarkKind, Sim, client_id};
 /// node names, or else to the next node.
 fn misdirected_client(sim: &Sim, client: u8, first: ReplicaId, leader: ReplicaId) -> Option<Cause> {
     let hint = |id| {
-        let link = client_id(client);
-        let answers = is_running(sim, id) && link_repair(sim, link, id).is_none();
+        let endpoint = client_id(client);
+        let answers = is_running(sim, id) && link_repair(sim, endpoint, id).is_none();
         sim.status(id)?.leader.filter(|&to| answers && to != id)
     };
     let next = |&id: &ReplicaId| Some(hint(id).unwrap_or(ReplicaId((id.0 + 1) % sim.replicas())));
@@ -31,7 +31,7 @@ fn misdirected_client(sim: &Sim, client: u8, first: ReplicaId, leader: ReplicaId
 fn leader_cause(sim: &Sim) -> Option<Cause> {
     let (leader, term) = sim.leader()?;
     let replica = sim.replica(leader)?;
-    let is_waiting = replica.log().end_offset() > committed_end(sim);
+    let has_uncommitted = replica.log().end_offset() > committed_end(sim);
     let has_lost_entries = |id| {
         let mut peers = replica.peers().unwrap_or_default().into_iter();
         peers.any(|peer| peer.id == id && peer.matched > sim.log(id).map(Log::end_offset))
@@ -46,13 +46,13 @@ fn leader_cause(sim: &Sim) -> Option<Cause> {
         Some(Cause::IsolatedLeader {
             leader,
             has_check_quorum: sim.settings().protocol.has_check_quorum(),
-            repair: repair(sim),
+            repair: suggested_repair(sim),
         })
     } else if has_cancelled_timer(sim, leader) {
         Some(Cause::CancelledTimers(ReplicaSet::only(leader)))
-    } else if stuck_client.is_some() && !is_waiting {
+    } else if stuck_client.is_some() && !has_uncommitted {
         stuck_client
-    } else if is_waiting && replica.log().last_epoch() < term {
+    } else if has_uncommitted && replica.log().last_epoch() < term {
         Some(Cause::OlderEntries)
     } else {
         running_nodes_where(sim, has_lost_entries)
@@ -67,7 +67,7 @@ fn candidate_cause(sim: &Sim, now_us: u64) -> Option<Cause> {
     for node in running_nodes_where(sim, |id| is_connected(sim, id))?.iter() {
         match prospect(sim, now_us, node).because {
             QuestionAnswer::LogBehind { ahead, .. } => {
-                cause = cause.or(Some(Cause::OutdatedLog { node, ahead, repair: repair(sim) }));
+                cause = cause.or(Some(Cause::OutdatedLog { node, ahead, repair: suggested_repair(sim) }));
             }
             QuestionAnswer::OthersFollow { refusing, .. } | QuestionAnswer::LeaseActive { refusing } => {
                 let unaware = unaware_voters(sim).intersection(refusing);
@@ -84,7 +84,7 @@ fn candidate_cause(sim: &Sim, now_us: u64) -> Option<Cause> {
 fn disruption_cause(sim: &Sim, past: Past<'_>) -> Option<Cause> {
     let window = past.window(sim);
     let elections = |node| {
-        let is_candidacy = |what| matches!(what, MarkKind::Became { role: RoleKind::Candidate, .. });
+        let is_candidacy = |kind| matches!(kind, MarkKind::Became { role: RoleKind::Candidate, .. });
         window.iter().filter(|mark| mark.replica == node && is_candidacy(mark.what)).count()
     };
     let candidates = running_nodes_where(sim, |id| elections(id) > 0)?;
@@ -109,12 +109,12 @@ pub(super) fn cause(sim: &Sim, past: Past<'_>, symptom: Symptom) -> Option<Cause
     // Such a leader does not block an election, so the question is why the others do not elect a successor.
     if let Some(leader) = abandoned_leader(sim).filter(|_| symptom == Symptom::NoCommits) {
         let obstacle = candidate_cause(sim, past.now_us).or_else(|| timing::cause(sim, past.now_us, Symptom::NoLeader));
-        return obstacle.or(Some(Cause::NoSuccessor { leader, repair: repair(sim) }));
+        return obstacle.or(Some(Cause::NoSuccessor { leader, repair: suggested_repair(sim) }));
     }
-    let certain = match symptom {
+    let proven_cause = match symptom {
         Symptom::NoCommits => leader_cause(sim),
         Symptom::NoLeader => candidate_cause(sim, past.now_us),
         Symptom::UnstableLeader | Symptom::CannotCommit => None,
     };
-    certain.or_else(|| disruption_cause(sim, past)).or_else(|| timing::cause(sim, past.now_us, symptom))
+    proven_cause.or_else(|| disruption_cause(sim, past)).or_else(|| timing::cause(sim, past.now_us, symptom))
 }

@@ -15,7 +15,7 @@ const GRACE_TIMEOUTS: u64 = 3;
 const ELECTIONS_MAX: usize = 3;
 pub(crate) const WINDOW_TIMEOUTS: u64 = 10;
 
-const fn is_work(action: &Action) -> bool {
+const fn is_client_request(action: &Action) -> bool {
     matches!(
         action.as_command(),
         Some(Command::Append { .. } | Command::Ask { .. } | Command::ClientRequest { .. } | Command::ClientRead { .. })
@@ -28,7 +28,7 @@ pub(super) const fn is_election(mark: &Mark) -> bool {
 
 impl<'a> Past<'a> {
     fn last_interference_us(self) -> u64 {
-        self.commands.iter().rfind(|placed| !is_work(&placed.command)).map_or(0, |placed| placed.at_us)
+        self.actions.iter().rfind(|placed| !is_client_request(&placed.command)).map_or(0, |placed| placed.at_us)
     }
 
     /// The marks of the period in which elections are counted.
@@ -40,26 +40,28 @@ impl<'a> Past<'a> {
 }
 
 /// Whether the last elected leader was still the leader when the period of `recent` began.
-fn has_stepped_down(all: &[Mark], recent: &[Mark]) -> bool {
-    let Some(election) = all.iter().rposition(is_election) else { return false };
-    let leader = all[election].replica;
-    let ends = |mark: &Mark| mark.replica == leader && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped);
-    all[election + 1..all.len() - recent.len()].iter().all(|mark| !ends(mark))
+fn led_until_recently(marks: &[Mark], recent: &[Mark]) -> bool {
+    let Some(election) = marks.iter().rposition(is_election) else { return false };
+    let leader = marks[election].replica;
+    let ends_leadership =
+        |mark: &Mark| mark.replica == leader && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped);
+    marks[election + 1..marks.len() - recent.len()].iter().all(|mark| !ends_leadership(mark))
 }
 
 /// Whether an entry or a client has been waiting for a commit since `since_us`.
-fn has_waiting_work(sim: &Sim, past: Past<'_>, since_us: u64) -> bool {
+fn has_waiting_request(sim: &Sim, past: Past<'_>, since_us: u64) -> bool {
     let is_commit = |mark: &&Mark| matches!(mark.what, MarkKind::Committed { .. });
     let committed_us = past.marks.iter().rfind(is_commit).map_or(0, |mark| mark.at_us);
-    let later = &past.commands[past.commands.partition_point(|placed| placed.at_us < committed_us)..];
-    let first_work_us = later.iter().find(|placed| is_work(&placed.command)).map_or(0, |placed| placed.at_us);
+    let later_actions = &past.actions[past.actions.partition_point(|placed| placed.at_us < committed_us)..];
+    let first_request_us =
+        later_actions.iter().find(|placed| is_client_request(&placed.command)).map_or(0, |placed| placed.at_us);
     let leader_log = sim.leader().and_then(|(id, _)| sim.log(id));
     let has_entry = leader_log.is_some_and(|log| log.end_offset() > committed_end(sim));
     let is_waiting = |client: &ClientState| match client.every_us() {
         0 => client.requests().next_back().is_some_and(|request| !request.is_settled()),
         every_us => every_us <= sim.settings().protocol.longest_timeout_us(),
     };
-    committed_us.max(first_work_us) <= since_us && (has_entry || sim.clients().iter().any(is_waiting))
+    committed_us.max(first_request_us) <= since_us && (has_entry || sim.clients().iter().any(is_waiting))
 }
 
 pub(super) fn observe(sim: &Sim, past: Past<'_>) -> Option<Symptom> {
@@ -73,7 +75,7 @@ pub(super) fn observe(sim: &Sim, past: Past<'_>) -> Option<Symptom> {
         return None;
     }
     match sim.leader() {
-        Some(_) => has_waiting_work(sim, past, since_us).then_some(Symptom::NoCommits),
-        None => (!has_stepped_down(past.marks, recent)).then_some(Symptom::NoLeader),
+        Some(_) => has_waiting_request(sim, past, since_us).then_some(Symptom::NoCommits),
+        None => (!led_until_recently(past.marks, recent)).then_some(Symptom::NoLeader),
     }
 }

@@ -30,7 +30,7 @@ pub(super) fn links(sim: &Sim) -> impl Iterator<Item = (ReplicaId, ReplicaId)> {
 }
 
 pub(super) fn has_cancelled_timer(sim: &Sim, id: ReplicaId) -> bool {
-    sim.raft_client(id).is_some_and(|it| it.waking().count() < it.replica().timers().armed().count())
+    sim.raft_client(id).is_some_and(|client| client.waking().count() < client.replica().timers().armed().count())
 }
 
 /// A duration as a percentage of a timeout.
@@ -42,14 +42,14 @@ fn severity(duration_us: u64, timeout_ms: u32) -> u64 {
 /// of nodes, for example by their latency. A slow minority delays nothing.
 fn majority_cost(sim: &Sim, cost: &dyn Fn(ReplicaId, ReplicaId) -> u64) -> u64 {
     let (voters, leader) = (sim.committers(), sim.leader().map(|(id, _)| id));
-    let of = |id| {
+    let cost_from = |id| {
         let costs: Vec<_> = reach(sim, id, voters).iter().map(|peer| (peer, cost(id, peer))).collect();
-        let within = |limit| costs.iter().filter(|&&(_, cost)| cost <= limit).map(|&(peer, _)| peer).collect();
-        costs.iter().map(|&(_, cost)| cost).filter(|&limit| voters.is_majority(within(limit))).min()
+        let peers_within = |limit| costs.iter().filter(|&&(_, cost)| cost <= limit).map(|&(peer, _)| peer).collect();
+        costs.iter().map(|&(_, cost)| cost).filter(|&limit| voters.is_majority(peers_within(limit))).min()
     };
     leader
-        .and_then(of)
-        .or_else(|| running_nodes_where(sim, |id| sim.is_voter(id))?.iter().filter_map(of).min())
+        .and_then(cost_from)
+        .or_else(|| running_nodes_where(sim, |id| sim.is_voter(id))?.iter().filter_map(cost_from).min())
         .unwrap_or(0)
 }
 
@@ -65,27 +65,31 @@ fn link_cost(sim: &Sim, symptom: Symptom, cost: &dyn Fn(ReplicaId, ReplicaId) ->
 fn rate_slow_work(sim: &Sim, now_us: u64, symptom: Symptom) -> RatedCause {
     let leader = sim.leader().map(|(leader, _)| leader);
     // Without a leader, nothing new is committed, so nothing new is applied.
-    let of =
+    let delay_and_reason =
         |id| delay_us(sim, now_us, id, symptom != Symptom::NoLeader).filter(|_| sim.is_voter(id) || leader == Some(id));
-    let delays: Vec<Option<(u64, Slowness)>> = sim.ids().map(of).collect();
-    let of = |id: ReplicaId| delays.get(id.index()).copied().flatten();
-    let delay = |id| of(id).map_or(0, |(us, _)| us);
+    let delays: Vec<Option<(u64, Slowness)>> = sim.ids().map(delay_and_reason).collect();
+    let delay_and_reason = |id: ReplicaId| delays.get(id.index()).copied().flatten();
+    let delay = |id| delay_and_reason(id).map_or(0, |(us, _)| us);
     let needed_us = Some(majority_cost(sim, &|id, peer| delay(id).max(delay(peer)))).filter(|&us| us > 0)?;
     let (_, slowness) = delays.iter().flatten().copied().find(|&(us, _)| us == needed_us)?;
-    let slow = SlowNodes::find(sim, |id| of(id).map(|(_, slowness)| slowness).filter(|&it| it == slowness))?;
+    let slow =
+        SlowNodes::find(sim, |id| delay_and_reason(id).map(|(_, slowness)| slowness).filter(|&it| it == slowness))?;
     // A request waits for its sender's sync, and the response for the receiver's.
-    let times = if slowness == Slowness::Duration(WorkKind::Sync) { 2 } else { 1 };
-    Some((severity(times * needed_us, sim.settings().protocol.timing().shortest_timeout_ms), Cause::SlowWork(slow)))
+    let waits_per_round_trip = if slowness == Slowness::Duration(WorkKind::Sync) { 2 } else { 1 };
+    Some((
+        severity(waits_per_round_trip * needed_us, sim.settings().protocol.timing().shortest_timeout_ms),
+        Cause::SlowWork(slow),
+    ))
 }
 
 /// The longest round trip, in milliseconds.
-fn round_trip(sim: &Sim) -> u64 {
+fn round_trip_ms(sim: &Sim) -> u64 {
     let latency = |from, to| u64::from(sim.link(from, to).latency_max_us);
     links(sim).map(|(from, to)| latency(from, to) + latency(to, from)).max().unwrap_or(0) / 1_000
 }
 
 fn rate_latency(sim: &Sim, symptom: Symptom) -> RatedCause {
-    let (round_trip, timeout) = (round_trip(sim), sim.settings().protocol.timing().shortest_timeout_ms);
+    let (round_trip, timeout) = (round_trip_ms(sim), sim.settings().protocol.timing().shortest_timeout_ms);
     // A KRaft follower abandons a Fetch that times out. A Raft leader accepts a response however late it is.
     let only_waits = symptom == Symptom::NoCommits && sim.settings().protocol.family() == Family::PAPER;
     let cause =
@@ -98,7 +102,7 @@ fn rate_latency(sim: &Sim, symptom: Symptom) -> RatedCause {
 fn rate_idle_interval(sim: &Sim, symptom: Symptom) -> RatedCause {
     let Timing { idle_interval_ms: interval, idle_timeout_ms: timeout, .. } = sim.settings().protocol.timing();
     let rating = if symptom == Symptom::NoLeader { 0 } else { severity(u64::from(interval) * 1_000, timeout) };
-    let (round_trip, shortest) = (round_trip(sim), sim.settings().protocol.timing().shortest_timeout_ms);
+    let (round_trip, shortest) = (round_trip_ms(sim), sim.settings().protocol.timing().shortest_timeout_ms);
     let applies =
         interval >= timeout || round_trip < shortest.into() && u64::from(interval) + round_trip >= timeout.into();
     applies.then_some((rating, Cause::IdleInterval { interval, timeout }))
@@ -117,14 +121,14 @@ fn rate_loss(sim: &Sim, symptom: Symptom) -> RatedCause {
 /// A fast clock shortens a timeout, and a slow one lengthens the interval between heartbeats.
 fn rate_clock_drift(sim: &Sim, symptom: Symptom) -> RatedCause {
     let Timing { idle_interval_ms, idle_timeout_ms, .. } = sim.settings().protocol.timing();
-    let wrong = running_nodes_where(sim, |id| sim.clock(id).rate_ppm.abs_diff(PPM) > PPM / 5)?;
+    let drifting = running_nodes_where(sim, |id| sim.clock(id).rate_ppm.abs_diff(PPM) > PPM / 5)?;
     let stretched_us = |id| {
         let rate = sim.clock(id).rate_ppm.max(1);
         u64::from(idle_interval_ms) * 1_000 * u64::from(rate.max(PPM)) / u64::from(rate.min(PPM))
     };
     // Another node can usually win an election and commit, so a wrong clock ranks below any critical cause.
     let limit = if symptom == Symptom::UnstableLeader { CRITICAL - 1 } else { CRITICAL / 2 };
-    Some((severity(wrong.iter().map(stretched_us).max()?, idle_timeout_ms).min(limit), Cause::Clocks(wrong)))
+    Some((severity(drifting.iter().map(stretched_us).max()?, idle_timeout_ms).min(limit), Cause::Clocks(drifting)))
 }
 
 /// Candidates that time out within one message delay of each other split the vote.
@@ -137,7 +141,7 @@ fn rate_split_votes(sim: &Sim, symptom: Symptom) -> RatedCause {
 
 /// The most severe cause, or the first of equally severe ones.
 pub(super) fn cause(sim: &Sim, now_us: u64, symptom: Symptom) -> Option<Cause> {
-    let all = [
+    let rated_causes = [
         rate_slow_work(sim, now_us, symptom),
         rate_latency(sim, symptom),
         rate_idle_interval(sim, symptom),
@@ -147,5 +151,5 @@ pub(super) fn cause(sim: &Sim, now_us: u64, symptom: Symptom) -> Option<Cause> {
         rate_clock_drift(sim, symptom),
         rate_split_votes(sim, symptom),
     ];
-    all.into_iter().flatten().rev().max_by_key(|&(severity, _)| severity).map(|(_, cause)| cause)
+    rated_causes.into_iter().flatten().rev().max_by_key(|&(severity, _)| severity).map(|(_, cause)| cause)
 }

@@ -13,9 +13,9 @@ pub struct Attempt {
     pub challenge: Challenge,
     seed: u64,
     /// The challenge with all its cases.
-    whole: Challenge,
+    full_challenge: Challenge,
     /// Whether the attempt is for an assignment that predates the cases.
-    is_fixed: bool,
+    ignores_cases: bool,
     /// Selects one of [`Challenge::rounds`].
     round: usize,
     pub help: Help,
@@ -32,11 +32,11 @@ struct Failure {
     outcome: Outcome,
     position: u64,
     /// See [`Attempt::obstacle_position`].
-    obstacle: Option<u64>,
+    obstacle_position: Option<u64>,
     /// The number of the student's actions.
-    actions: usize,
+    action_count: usize,
     /// The index of the first check of the goal that did not hold.
-    unmet: Option<usize>,
+    unmet_check: Option<usize>,
 }
 
 /// Identifies an attempt by its cluster and the student's actions, wherever the playhead is.
@@ -49,25 +49,35 @@ fn checksum(session: &Session) -> u32 {
 
 impl Attempt {
     pub fn new(challenge: Challenge, round: usize) -> Self {
-        let (whole, help) = (challenge.clone(), Help::default());
-        let mut attempt =
-            Self { challenge, seed: 0, whole, is_fixed: false, round, help, setting: 0, hint: 0, failure: None };
-        attempt.select(round, false);
+        let (full_challenge, help) = (challenge.clone(), Help::default());
+        let mut attempt = Self {
+            challenge,
+            seed: 0,
+            full_challenge,
+            ignores_cases: false,
+            round,
+            help,
+            setting: 0,
+            hint: 0,
+            failure: None,
+        };
+        attempt.select_round(round, false);
         attempt
     }
 
     /// Switches to the case and seed of a round. After the last round, they repeat.
-    fn select(&mut self, round: usize, is_fixed: bool) {
-        let rounds = self.whole.rounds(is_fixed);
+    fn select_round(&mut self, round: usize, ignores_cases: bool) {
+        let rounds = self.full_challenge.rounds(ignores_cases);
         if let Some((challenge, seed)) = round.checked_rem(rounds.len()).map(|index| rounds[index]) {
             (self.challenge, self.seed, self.round) = (challenge.clone(), seed, round);
         }
     }
 
     fn select_seed(&mut self, seed: u64) {
-        for is_fixed in [false, true] {
-            if let Some(round) = self.whole.rounds(is_fixed).iter().position(|&(_, other)| other == seed) {
-                return self.select(round, is_fixed);
+        for ignores_cases in [false, true] {
+            if let Some(round) = self.full_challenge.rounds(ignores_cases).iter().position(|&(_, other)| other == seed)
+            {
+                return self.select_round(round, ignores_cases);
             }
         }
     }
@@ -77,21 +87,21 @@ impl Attempt {
     }
 
     pub const fn has_cases(&self) -> bool {
-        !self.whole.cases.is_empty()
+        !self.full_challenge.cases.is_empty()
     }
 
     /// Sets up the attempt for a student, with the help that they have had so far.
-    pub fn assign(&mut self, round: usize, is_fixed: bool, help: Help) {
-        (self.is_fixed, self.help) = (is_fixed, help);
-        self.select(round, is_fixed);
+    pub fn assign(&mut self, round: usize, ignores_cases: bool, help: Help) {
+        (self.ignores_cases, self.help) = (ignores_cases, help);
+        self.select_round(round, ignores_cases);
         self.skip_shown();
     }
 
     /// Moves on to a case whose solution has not been shown, if one is left.
     pub fn skip_shown(&mut self) {
-        for _ in 0..self.whole.cases.len() {
+        for _ in 0..self.full_challenge.cases.len() {
             if self.help.shown.contains(&self.seed) {
-                self.select(self.round + 1, self.is_fixed);
+                self.select_round(self.round + 1, self.ignores_cases);
             }
         }
     }
@@ -104,7 +114,7 @@ impl Attempt {
     }
 
     /// Shows the next of `count` hints, or hides the last one.
-    pub fn next_hint(&mut self, count: usize) {
+    pub fn show_next_hint(&mut self, count: usize) {
         self.hint = (self.hint + 1) % (count + 1);
         self.help.hints = self.help.hints.max(self.hint);
     }
@@ -130,7 +140,7 @@ impl Attempt {
 
     /// Starts again with the next case or seed. The hint is hidden, because it could give the new case away.
     pub fn retry(&mut self) {
-        self.select(self.round + 1, self.is_fixed);
+        self.select_round(self.round + 1, self.ignores_cases);
         self.hint = 0;
         self.choose_setting(0);
     }
@@ -147,25 +157,26 @@ impl Attempt {
 
     /// The position after the decision that best explains a failed attempt, such as a rejected vote. It is only sought
     /// if the student ran out of time or actions.
-    pub fn obstacle(&self) -> Option<u64> {
-        self.failure?.obstacle
+    pub fn obstacle_position(&self) -> Option<u64> {
+        self.failure?.obstacle_position
     }
 
     /// The index of the first check of the goal that does not hold, or did not when the attempt failed.
-    pub fn unmet(&self, session: &Session) -> Option<usize> {
-        self.failure.map_or_else(|| self.challenge.unmet(session), |failure| failure.unmet)
+    pub fn unmet_check(&self, session: &Session) -> Option<usize> {
+        self.failure.map_or_else(|| self.challenge.unmet_check(session), |failure| failure.unmet_check)
     }
 
     /// Evaluates the run, and returns the outcome if it is new. While the run `is_paused`, an attempt also fails if no
     /// action is left and waiting would not solve it.
-    pub fn watch(&mut self, session: &Session, is_paused: bool) -> Option<Outcome> {
-        let (position, actions) =
+    pub fn update_outcome(&mut self, session: &Session, is_paused: bool) -> Option<Outcome> {
+        let (position, action_count) =
             (session.position(), session.actions().iter().filter(|placed| is_manual(placed)).count());
         self.failure.take_if(|failure| {
-            let is_earlier = position < failure.position && failure.obstacle.is_none_or(|obstacle| position < obstacle);
+            let is_earlier = position < failure.position
+                && failure.obstacle_position.is_none_or(|obstacle_position| position < obstacle_position);
             let is_still_stuck =
                 failure.outcome == Outcome::OutOfActions && self.challenge.actions_left(session) == Some(0);
-            actions < failure.actions || is_earlier && !is_still_stuck
+            action_count < failure.action_count || is_earlier && !is_still_stuck
         });
         if self.failure.is_some() {
             return None;
@@ -173,17 +184,17 @@ impl Attempt {
         let is_stuck = || {
             is_paused
                 && self.challenge.actions_left(session) == Some(0)
-                && self.challenge.wait(&mut session.clone()) != Outcome::Solved
+                && self.challenge.play_to_end(&mut session.clone()) != Outcome::Solved
         };
         let outcome = self.challenge.evaluate(session).or_else(|| is_stuck().then_some(Outcome::OutOfActions))?;
-        let is_unreached = matches!(outcome, Outcome::OutOfActions | Outcome::OutOfTime);
-        let obstacle = is_unreached.then(|| self.challenge.obstacle(session)).flatten();
+        let has_run_out = matches!(outcome, Outcome::OutOfActions | Outcome::OutOfTime);
+        let obstacle_position = has_run_out.then(|| self.challenge.obstacle_position(session)).flatten();
         self.failure = (outcome != Outcome::Solved).then_some(Failure {
             outcome,
             position,
-            obstacle,
-            actions,
-            unmet: self.challenge.unmet(session),
+            obstacle_position,
+            action_count,
+            unmet_check: self.challenge.unmet_check(session),
         });
         if outcome != Outcome::Solved {
             self.help.record_failure(checksum(session));
@@ -200,13 +211,17 @@ impl Attempt {
         let Challenge { actions, turn_ms, .. } = self.challenge;
         let is_new_setting = actions == 0 && session.to_undo().is_none();
         let until_us = if is_new_setting { NEVER } else { session.playhead_us() + turn_ms * 1_000 };
-        let mut future = session.clone();
-        let outcome = self.challenge.play(&mut future, until_us);
-        let end = future.position();
+        let mut lookahead = session.clone();
+        let outcome = self.challenge.play(&mut lookahead, until_us);
+        let end = lookahead.position();
         if outcome.is_some() {
             return end;
         }
-        let is_failing = self.challenge.failures.iter().any(|it| it.holds(&future, self.challenge.start_us()));
-        if self.challenge.wait(&mut future) == Outcome::Solved || is_failing { future.position() } else { end }
+        let is_failing = self.challenge.failures.iter().any(|check| check.holds(&lookahead, self.challenge.start_us()));
+        if self.challenge.play_to_end(&mut lookahead) == Outcome::Solved || is_failing {
+            lookahead.position()
+        } else {
+            end
+        }
     }
 }

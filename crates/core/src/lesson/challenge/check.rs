@@ -52,7 +52,7 @@ pub enum Check {
 
 /// The decision of the last event, if a node refused a request in it.
 fn last_refusal(session: &Session) -> Option<Decision> {
-    let is_refusal = |what| matches!(what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
+    let is_refusal = |kind| matches!(kind, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
     // Finding the decision repeats the event, so the trace is examined first.
     session.sim().last_step().iter().find(|event| is_refusal(event.what))?;
     let (_, decision) = Decision::since(session, session.position().checked_sub(1)?).pop()?;
@@ -68,32 +68,33 @@ impl Check {
         let marks = session.marks();
         let marks = &marks[..marks.partition_point(|mark| mark.step <= session.position())];
         // The student's first action can happen at the start time itself, and the setup ends before it.
-        let (setup, marks) = marks.split_at(marks.partition_point(|mark| mark.at_us < start_us));
-        let latest = || marks.iter().rev();
-        let is_commit = |what| matches!(what, MarkKind::Committed { .. });
+        let (setup_marks, marks) = marks.split_at(marks.partition_point(|mark| mark.at_us < start_us));
+        let newest_first = || marks.iter().rev();
+        let is_commit = |kind| matches!(kind, MarkKind::Committed { .. });
         match *self {
-            Self::Is(condition) => session.holds(condition, setup.last().map_or(0, |mark| mark.step)),
+            Self::Is(condition) => session.holds(condition, setup_marks.last().map_or(0, |mark| mark.step)),
             Self::Not(ref check) => !check.holds(session, start_us),
             Self::Down(node) => sim.replica(id(node)).is_none(),
             Self::Voter(node) => sim.voters().contains(id(node)),
-            Self::CaughtUp(node) => (sim.replica(id(node)).and_then(|it| it.status().committed))
+            Self::CaughtUp(node) => (sim.replica(id(node)).and_then(|replica| replica.status().committed))
                 .is_some_and(|end| end + 1 >= sim.committed_log().end_offset()),
             Self::HasSnapshot(node) => sim.latest_snapshot(id(node)).is_some(),
             Self::TimedOut(node) => sim.ended(id(node)) == Some(ShutdownOutcome::TimedOut),
-            Self::Progress => latest()
+            Self::Progress => newest_first()
                 .take_while(|mark| !matches!(mark.what, MarkKind::Fault | MarkKind::Stopped))
                 .any(|mark| is_commit(mark.what)),
             Self::Steady(seconds) => session.leader().is_some_and(|(leader, _)| {
                 let election =
-                    latest().find(|mark| mark.replica == leader && matches!(mark.what, MarkKind::Became { .. }));
+                    newest_first().find(|mark| mark.replica == leader && matches!(mark.what, MarkKind::Became { .. }));
                 now_us >= election.map_or(start_us, |mark| mark.at_us) + seconds * SECOND_US
             }),
             Self::Commits(count) => {
-                let recent = latest().take_while(|mark| mark.at_us + RATE_WINDOW_US > now_us);
+                let recent = newest_first().take_while(|mark| mark.at_us + RATE_WINDOW_US > now_us);
                 recent.filter(|mark| is_commit(mark.what)).count() as u64 >= count
             }
-            Self::Returned(value) => (sim.clients().iter())
-                .any(|client| client.requests().any(|it| it.want == ClientOperation::Read && it.result == Some(value))),
+            Self::Returned(value) => (sim.clients().iter()).any(|client| {
+                client.requests().any(|request| request.want == ClientOperation::Read && request.result == Some(value))
+            }),
             Self::Sent(count) => u64::from(sim.sent().iter().sum::<u32>()) > count,
             Self::Elapsed(seconds) => now_us >= start_us + seconds * SECOND_US,
             Self::Flaw(flaw) => flaw.holds(session),

@@ -93,19 +93,19 @@ impl Challenge {
     /// The case and the seed for the first attempt, the second one, and so on. With `ignores_cases`, only the seeds of
     /// the challenge itself are used.
     #[must_use]
-    pub fn rounds(&self, is_fixed: bool) -> Vec<(&Self, u64)> {
-        let all = if is_fixed || self.cases.is_empty() { std::slice::from_ref(self) } else { &self.cases };
-        all.iter().flat_map(|case| case.seeds.iter().map(move |&seed| (case, seed))).collect()
+    pub fn rounds(&self, ignores_cases: bool) -> Vec<(&Self, u64)> {
+        let cases = if ignores_cases || self.cases.is_empty() { std::slice::from_ref(self) } else { &self.cases };
+        cases.iter().flat_map(|case| case.seeds.iter().map(move |&seed| (case, seed))).collect()
     }
 
     /// The index of the first check of the goal that does not hold.
     #[must_use]
-    pub fn unmet(&self, session: &Session) -> Option<usize> {
+    pub fn unmet_check(&self, session: &Session) -> Option<usize> {
         self.goal.iter().position(|check| !check.holds(session, self.start_us()))
     }
 
     /// The run of a setting without the solution, and the solution's actions.
-    fn split(&self, setting: usize) -> Option<(Run, Vec<Plan<Action>>)> {
+    fn split_off_solution(&self, setting: usize) -> Option<(Run, Vec<Plan<Action>>)> {
         let mut run = Run::from_link(self.runs.get(setting)?).ok()??;
         let mut solution = Vec::new();
         for (index, plan) in std::mem::take(&mut run.plans).into_iter().enumerate() {
@@ -117,7 +117,7 @@ impl Challenge {
     /// The cluster as the student receives it. `None` if the file is damaged.
     #[must_use]
     pub fn start(&self, setting: usize, seed: u64) -> Option<Session> {
-        let mut session = Session::from_run(Run { seed, ..self.split(setting)?.0 }).ok()?;
+        let mut session = Session::from_run(Run { seed, ..self.split_off_solution(setting)?.0 }).ok()?;
         while session.next_due_us() <= self.start_us() && session.step() {}
         session.set_playhead(self.start_us());
         Some(session)
@@ -127,12 +127,12 @@ impl Challenge {
     #[must_use]
     pub fn solve(&self, seed: u64) -> Option<(Session, Outcome)> {
         let mut session = self.start(self.setting, seed)?;
-        for Plan { at_us, command } in self.split(self.setting)?.1 {
+        for Plan { at_us, command: action } in self.split_off_solution(self.setting)?.1 {
             if let Some(outcome) = self.play(&mut session, at_us) {
                 return Some((session, outcome));
             }
             // A forced timeout is stored without the timer's number, which depends on the seed.
-            let action = match command {
+            let action = match action {
                 Action::Command(Command::SetTimeout { replica, .. }) => {
                     Command::RunNow { event: session.sim().campaign(replica)? }.into()
                 }
@@ -140,13 +140,14 @@ impl Challenge {
             };
             session.perform_without_undo(action).ok()?;
         }
-        let outcome = self.wait(&mut session);
+        let outcome = self.play_to_end(&mut session);
         Some((session, outcome))
     }
 
     /// The setting that a run uses.
     pub(crate) fn setting_of(&self, run: &Run) -> Option<usize> {
-        (0..self.runs.len()).find(|&setting| self.split(setting).is_some_and(|(it, _)| it.protocol == run.protocol))
+        (0..self.runs.len())
+            .find(|&setting| self.split_off_solution(setting).is_some_and(|(it, _)| it.protocol == run.protocol))
     }
 
     /// Whether the manual actions of a run solve the challenge. They are replayed on the challenge's own cluster, so
@@ -166,7 +167,7 @@ impl Challenge {
             session.set_playhead(placed.at_us);
             session.perform_without_undo(placed.command).ok()?;
         }
-        Some(self.wait(&mut session))
+        Some(self.play_to_end(&mut session))
     }
 
     /// Runs until the attempt ends, or at most until `until_us`.
@@ -184,7 +185,7 @@ impl Challenge {
     }
 
     /// Runs until the attempt ends.
-    pub fn wait(&self, session: &mut Session) -> Outcome {
+    pub fn play_to_end(&self, session: &mut Session) -> Outcome {
         self.play(session, self.deadline_us()).unwrap_or(Outcome::OutOfTime)
     }
 

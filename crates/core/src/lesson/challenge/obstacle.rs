@@ -57,25 +57,25 @@ fn is_unresolved(decision: &Decision, later: &[(u64, Decision)], session: &Sessi
 impl Challenge {
     /// The position after the decision that best explains why the goal is unmet. `None` if no node has refused
     /// anything, for example because the student has not provoked the election that the goal needs.
-    pub(super) fn obstacle(&self, session: &Session) -> Option<u64> {
+    pub(super) fn obstacle_position(&self, session: &Session) -> Option<u64> {
         // The student may have paused before the last action took effect.
         let last_action_us = session.actions().iter().rfind(|placed| is_manual(placed))?.at_us;
         let session = &mut session.clone();
         self.play(session, last_action_us + self.turn_ms * 1_000);
-        let need = RequiredDecision::of(&self.goal[self.unmet(session)?], session)?;
+        let required = RequiredDecision::of(&self.goal[self.unmet_check(session)?], session)?;
         let decisions = Decision::since(session, session.actions().iter().find(|placed| is_manual(placed))?.step);
         let ranked = decisions.iter().enumerate().filter_map(|(index, (position, decision))| {
             let subject = if decision.outcome == Outcome::RejectVote { decision.peer? } else { decision.node };
             let is_about_commit = matches!(decision.outcome, Outcome::RefuseCommit | Outcome::AwaitReplicas);
-            let is_wanted = !matches!(need, RequiredDecision::Leader(wanted) if wanted != subject);
-            let is_obstacle = if is_wanted {
-                is_about_commit == (need == RequiredDecision::Commit)
+            let is_about_goal_node = !matches!(required, RequiredDecision::Leader(wanted) if wanted != subject);
+            let is_obstacle = if is_about_goal_node {
+                is_about_commit == (required == RequiredDecision::Commit)
                     && is_unresolved(decision, &decisions[index + 1..], session)
             } else {
                 decision.outcome == Outcome::Win
             };
             // A refusal says why a majority is missing, and the latest one is the most relevant.
-            is_obstacle.then_some((is_wanted, decision.outcome.is_refusal(), *position))
+            is_obstacle.then_some((is_about_goal_node, decision.outcome.is_refusal(), *position))
         });
         ranked.max().map(|(.., position)| position)
     }

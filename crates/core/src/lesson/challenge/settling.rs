@@ -17,17 +17,17 @@ impl Challenge {
 
     /// The run once all messages in flight and their responses have arrived, without further actions.
     fn settled(&self, session: &Session) -> Session {
-        let mut future = session.detached();
+        let mut lookahead = session.detached();
         for _ in 0..STEPS_MAX {
-            if !self.is_unsettled(&future) || !future.step_unseen() {
+            if !self.is_unsettled(&lookahead) || !lookahead.step_unseen() {
                 break;
             }
         }
-        future
+        lookahead
     }
 
     /// Whether a goal that holds now will still hold once the run has settled.
     pub(super) fn stays_solved(&self, session: &Session) -> bool {
-        !self.is_unsettled(session) || self.unmet(&self.settled(session)).is_none()
+        !self.is_unsettled(session) || self.unmet_check(&self.settled(session)).is_none()
     }
 }

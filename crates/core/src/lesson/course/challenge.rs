@@ -10,7 +10,7 @@ impl Course {
     /// The attempt, if the current step is a challenge.
     #[doc(hidden)]
     pub fn attempt(&self) -> Option<&Attempt> {
-        if let Prompt::Challenge(attempt) = &self.current().prompt { Some(attempt) } else { None }
+        if let Prompt::Challenge(attempt) = &self.current_step().prompt { Some(attempt) } else { None }
     }
 
     /// The attempt, if the current step is the challenge that ends a lesson. Only that one is graded.
@@ -21,17 +21,17 @@ impl Course {
 
     #[doc(hidden)]
     pub fn attempt_mut(&mut self) -> Option<&mut Attempt> {
-        if let Prompt::Challenge(attempt) = &mut self.current_mut().prompt { Some(attempt) } else { None }
+        if let Prompt::Challenge(attempt) = &mut self.current_step_mut().prompt { Some(attempt) } else { None }
     }
 
     /// Sets up the lesson's challenge for a student, with the help that they have had so far. With `ignores_cases`,
     /// they get the original task, not one of its [variations](crate::lesson::challenge::Challenge::cases).
     #[doc(hidden)]
-    pub fn assign_challenge(&mut self, is_fixed: bool, help: Help) {
+    pub fn assign_challenge(&mut self, ignores_cases: bool, help: Help) {
         if let Some(step) = self.steps.last_mut()
             && let Prompt::Challenge(attempt) = &mut step.prompt
         {
-            attempt.assign(self.variant, is_fixed, help);
+            attempt.assign(self.variant, ignores_cases, help);
             step.fill_role_placeholders();
         }
     }
@@ -76,11 +76,12 @@ impl Course {
 
     /// Evaluates the open challenge. Returns true if the attempt has just ended.
     #[doc(hidden)]
-    pub fn watch_challenge(&mut self, session: &Session, is_paused: bool) -> bool {
+    pub fn evaluate_challenge(&mut self, session: &Session, is_paused: bool) -> bool {
         let is_open = self.is_open();
-        let outcome = self.attempt_mut().filter(|_| is_open).and_then(|attempt| attempt.watch(session, is_paused));
+        let outcome =
+            self.attempt_mut().filter(|_| is_open).and_then(|attempt| attempt.update_outcome(session, is_paused));
         if outcome == Some(Outcome::Solved) {
-            self.solve();
+            self.mark_solved();
         }
         outcome.is_some()
     }

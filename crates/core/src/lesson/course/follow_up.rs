@@ -10,19 +10,19 @@ use crate::lesson::challenge::Attempt;
 use crate::lesson::unit::{Exercise, FollowUp, Notes};
 
 impl Step {
-    pub(super) fn add_follow_up(&mut self, FollowUp { mut words, wrong, order }: FollowUp) {
+    pub(super) fn add_follow_up(&mut self, FollowUp { words: mut wording, wrong, order }: FollowUp) {
         // The button announces the next chapter, so it comes last.
-        words.button = std::mem::take(&mut self.words.button);
+        wording.button = std::mem::take(&mut self.wording.button);
         let position = self.answer_position.unwrap_or(self.position);
         let prompt = if order.is_empty() { Prompt::authored(&wrong) } else { Prompt::Order(order) };
-        self.follow_up = Some(Box::new(Self { position, words, corrections: wrong, prompt, ..self.clone() }));
+        self.follow_up = Some(Box::new(Self { position, wording, corrections: wrong, prompt, ..self.clone() }));
     }
 
-    pub(super) fn add_exercise(&mut self, Exercise { challenge, words }: Exercise, variant: usize) {
+    pub(super) fn add_exercise(&mut self, Exercise { challenge, wording }: Exercise, variant: usize) {
         self.follow_up = Some(Box::new(Self {
             origin: self.origin.clone(),
-            words: ChapterWording { button: std::mem::take(&mut self.words.button), ..words.as_chapter() },
-            notes: Notes { challenge: words, outline: self.notes.outline.clone(), ..Notes::default() },
+            wording: ChapterWording { button: std::mem::take(&mut self.wording.button), ..wording.as_chapter() },
+            notes: Notes { challenge: wording, outline: self.notes.outline.clone(), ..Notes::default() },
             prompt: Prompt::Challenge(Box::new(Attempt::new(challenge, variant))),
             ..Self::default()
         }));
@@ -38,18 +38,18 @@ impl Course {
     /// Whether a follow-up comes next. In the story, follow-ups are optional, so the result is false.
     #[doc(hidden)]
     pub fn precedes_follow_up(&self) -> bool {
-        self.current().follow_up.as_ref().is_some_and(|step| step.story.is_none()) && !self.skips_follow_up()
+        self.current_step().follow_up.as_ref().is_some_and(|step| step.story.is_none()) && !self.skips_follow_up()
     }
 
     #[doc(hidden)]
     pub fn precedes_exercise(&self) -> bool {
-        self.precedes_follow_up() && self.current().follow_up.as_deref().is_some_and(Step::is_challenge)
+        self.precedes_follow_up() && self.current_step().follow_up.as_deref().is_some_and(Step::is_challenge)
     }
 
     /// Moves to the current chapter's follow-up. Returns false if none is ahead.
     #[doc(hidden)]
     pub fn enter_follow_up(&mut self) -> bool {
-        let is_ahead = self.current().follow_up.is_some();
+        let is_ahead = self.current_step().follow_up.is_some();
         if is_ahead {
             (self.is_at_follow_up, self.stage) = (true, Stage::Told);
             self.ordering = Ordering::default();
@@ -63,7 +63,7 @@ impl Course {
         self.steps
             .iter()
             .enumerate()
-            .filter_map(|(index, step)| step.follow_up.as_ref().map(|it| (index, &it.words, it.given)))
+            .filter_map(|(index, step)| step.follow_up.as_ref().map(|it| (index, &it.wording, it.response)))
     }
 
     /// The chapters' own questions and their follow-ups, in the order in which they are asked.
@@ -76,8 +76,8 @@ impl Course {
     /// Whether a chapter's follow-up question was answered wrongly or skipped.
     #[doc(hidden)]
     pub fn is_follow_up_missed(&self, chapter: usize) -> bool {
-        let question = self.steps[chapter].follow_up.as_ref().filter(|step| step.answer(None).is_some());
-        question.is_some_and(|step| step.given.is_some() && step.given != step.answer(None))
+        let question = self.steps[chapter].follow_up.as_ref().filter(|step| step.correct_answer(None).is_some());
+        question.is_some_and(|step| step.response.is_some() && step.response != step.correct_answer(None))
     }
 
     /// Adopts the stored response to each chapter's follow-up, unless it does not fit the question.
@@ -85,7 +85,7 @@ impl Course {
     pub fn restore_follow_ups(&mut self, stored: impl Fn(usize) -> Option<StudentResponse>) {
         for (index, step) in self.steps.iter_mut().enumerate() {
             if let Some(step) = &mut step.follow_up {
-                step.given = stored(index).filter(|&guess| step.accepts(guess));
+                step.response = stored(index).filter(|&response| step.accepts(response));
             }
         }
     }

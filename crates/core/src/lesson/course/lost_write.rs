@@ -11,7 +11,7 @@ use crate::sim::{Action, Command, Placed};
 const APPEND_STEPS: u64 = 64;
 
 /// The offset and the first entry that an action has appended.
-fn appended(session: &Session, placed: &Placed<Action>) -> Option<(u64, Entry)> {
+fn appended_entry(session: &Session, placed: &Placed<Action>) -> Option<(u64, Entry)> {
     let Action::Command(Command::Append { replica, key, value, count }) = placed.command else { return None };
     let mut found = None;
     session.visit_states(placed.step + 1, session.position().min(placed.step + APPEND_STEPS), &mut |sim| {
@@ -28,7 +28,7 @@ fn appended(session: &Session, placed: &Placed<Action>) -> Option<(u64, Entry)> 
 pub fn has_lost_direct_write(session: &Session, since: u64) -> bool {
     let sim = session.sim();
     let actions = session.actions().iter().filter(|placed| (since..session.position()).contains(&placed.step));
-    actions.filter_map(|placed| appended(session, placed)).any(|(offset, entry)| {
+    actions.filter_map(|placed| appended_entry(session, placed)).any(|(offset, entry)| {
         sim.ids().filter_map(|id| sim.log(id).or_else(|| sim.disk_log(id))).all(|log| {
             let stored = if offset < log.start().end_offset { sim.ever_committed(offset) } else { log.get(offset) };
             stored.is_none_or(|it| it.epoch != entry.epoch)

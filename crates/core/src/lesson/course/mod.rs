@@ -12,8 +12,8 @@
 
 mod challenge;
 mod follow_up;
-mod groups;
 mod lost_write;
+mod majorities;
 mod ordering;
 mod parts;
 mod repeats;
@@ -27,7 +27,7 @@ pub use step::Origin;
 pub use step::StudentResponse;
 pub use story::StoryPlace;
 
-use super::beat::{BeatWords, Beats};
+use super::beat::{BeatWording, Beats};
 use super::majorities::{Demonstration, Majorities};
 use super::unit::Notes;
 use super::walkthrough::{self, Walkthrough};
@@ -86,12 +86,12 @@ pub struct Course {
 }
 
 impl Course {
-    fn current(&self) -> &Step {
+    fn current_step(&self) -> &Step {
         let step = &self.steps[self.index];
         step.follow_up.as_deref().filter(|_| self.is_at_follow_up).unwrap_or(step)
     }
 
-    fn current_mut(&mut self) -> &mut Step {
+    fn current_step_mut(&mut self) -> &mut Step {
         let step = &mut self.steps[self.index];
         if !self.is_at_follow_up || step.follow_up.is_none() {
             return step;
@@ -100,7 +100,7 @@ impl Course {
     }
 
     fn open_prompt(&self) -> Option<&Prompt> {
-        self.is_open().then(|| &self.current().prompt)
+        self.is_open().then(|| &self.current_step().prompt)
     }
 
     fn is_step_finished(&self) -> bool {
@@ -119,26 +119,26 @@ impl Course {
 
     #[doc(hidden)]
     pub fn notes(&self) -> &Notes {
-        &self.current().notes
+        &self.current_step().notes
     }
 
     #[doc(hidden)]
     pub fn beats(&self) -> &Beats {
-        self.trial_beats().map_or(&self.current().beats, |(beats, _)| beats)
+        self.trial_beats().map_or(&self.current_step().beats, |(beats, _)| beats)
     }
 
     #[doc(hidden)]
-    pub fn beat_words(&self) -> &BeatWords {
-        self.trial_beats().map_or(&self.current().beat_words, |(_, words)| words)
+    pub fn beat_wording(&self) -> &BeatWording {
+        self.trial_beats().map_or(&self.current_step().beat_wording, |(_, wording)| wording)
     }
 
     /// Whether the question asks which entries are committed at the moment on display.
     #[doc(hidden)]
     pub fn asks_about_current_commits(&self) -> bool {
-        let step = self.current();
+        let step = self.current_step();
         let condition = match &step.prompt {
             Prompt::Node(condition) => Some(condition),
-            Prompt::Choices(all) => all.first(),
+            Prompt::Choices(conditions) => conditions.first(),
             _ => None,
         };
         matches!(condition, Some(Condition::Committed { .. }))
@@ -149,26 +149,26 @@ impl Course {
     #[doc(hidden)]
     pub fn correction(&self) -> Option<&str> {
         if let Some(ordering) = self.ordering() {
-            return self.current().corrections.get(ordering.mistake?).map(String::as_str);
+            return self.current_step().corrections.get(ordering.mistake?).map(String::as_str);
         }
         let index = match self.stage {
             Stage::Shown(StudentResponse::Choice(index)) => index,
             Stage::Shown(StudentResponse::Node(_)) => 0,
             _ => return None,
         };
-        self.current().corrections.get(index).filter(|_| !self.was_correct).map(String::as_str)
+        self.current_step().corrections.get(index).filter(|_| !self.was_correct).map(String::as_str)
     }
 
     /// Whether the question of a chapter was answered wrongly or skipped.
     #[doc(hidden)]
     pub fn is_missed(&self, chapter: usize) -> bool {
         let step = &self.steps[chapter];
-        let (Some(guess), Prompt::Node(_) | Prompt::Choices(_) | Prompt::Authored { correct: Some(_) }) =
-            (step.given, &step.prompt)
+        let (Some(response), Prompt::Node(_) | Prompt::Choices(_) | Prompt::Authored { correct: Some(_) }) =
+            (step.response, &step.prompt)
         else {
             return false;
         };
-        step.answered_run().is_some_and(|session| !step.is_correct(guess, &session))
+        step.session_at_answer().is_some_and(|session| !step.is_correct(response, &session))
     }
 
     #[doc(hidden)]
@@ -179,13 +179,13 @@ impl Course {
 
     /// The current step as the author of a walkthrough wrote it.
     #[doc(hidden)]
-    pub fn step(&self) -> Option<&walkthrough::Step> {
+    pub fn walkthrough_step(&self) -> Option<&walkthrough::Step> {
         if let Origin::Moment(step) = self.origin() { Some(step) } else { None }
     }
 
     #[doc(hidden)]
     pub fn origin(&self) -> &Origin {
-        &self.current().origin
+        &self.current_step().origin
     }
 
     /// The id of the lesson and the index of the current chapter in it, also if a walkthrough includes that lesson.
@@ -197,14 +197,14 @@ impl Course {
     /// The goal of a link, or of the current step of a walkthrough.
     #[doc(hidden)]
     pub fn goal(&self) -> Option<Condition> {
-        let Prompt::Task(all) = &self.current().prompt else { return None };
-        all.first().copied().filter(|_| self.chapter().is_none())
+        let Prompt::Task(conditions) = &self.current_step().prompt else { return None };
+        conditions.first().copied().filter(|_| self.chapter().is_none())
     }
 
     /// The conditions of the current step's task.
     #[doc(hidden)]
     pub fn task(&self) -> &[Condition] {
-        if let Prompt::Task(all) = &self.current().prompt { all } else { &[] }
+        if let Prompt::Task(conditions) = &self.current_step().prompt { conditions } else { &[] }
     }
 
     /// Whether an open question or task has an answer to reveal. A goal has no solution, but may have an explanation.
@@ -268,25 +268,25 @@ impl Course {
     /// The text of the current chapter.
     #[must_use]
     pub fn words(&self) -> &ChapterWording {
-        &self.current().words
+        &self.current_step().wording
     }
 
     /// The text of the earlier chapters.
     #[must_use]
     pub fn said_before(&self) -> Vec<&str> {
-        self.steps[..self.index].iter().flat_map(|step| [step.words.says.as_str(), &step.words.then]).collect()
+        self.steps[..self.index].iter().flat_map(|step| [step.wording.says.as_str(), &step.wording.then]).collect()
     }
 
     /// The numbers of the nodes to highlight.
     #[must_use]
     pub fn looks_at(&self) -> &[u8] {
-        &self.current().nodes
+        &self.current_step().highlighted_nodes
     }
 
     /// Whether the chapter has an unanswered question or an unsolved task.
     #[must_use]
     pub fn is_open(&self) -> bool {
-        self.current().prompt != Prompt::Read && self.stage == Stage::Told
+        self.current_step().prompt != Prompt::Read && self.stage == Stage::Told
     }
 
     /// Whether the chapter has an unsolved task.
@@ -315,36 +315,36 @@ impl Course {
 
     /// The index, the text and the given answer of each chapter that has a question or a task.
     pub fn questions(&self) -> impl Iterator<Item = (usize, &ChapterWording, Option<StudentResponse>)> {
-        let all = self.steps.iter().enumerate().filter(|(_, step)| !step.words.asks.is_empty());
-        all.map(|(index, step)| (index, &step.words, step.given))
+        let steps = self.steps.iter().enumerate().filter(|(_, step)| !step.wording.asks.is_empty());
+        steps.map(|(index, step)| (index, &step.wording, step.response))
     }
 
     /// The correct answer to the question of a chapter; `None` for a task.
     #[must_use]
     pub fn answer(&self, chapter: usize) -> Option<StudentResponse> {
         let step = self.steps.get(chapter)?;
-        step.answer(step.answered_run().as_ref())
+        step.correct_answer(step.session_at_answer().as_ref())
     }
 
     /// Closes the open task if the run solves it, and returns whether it did.
     pub fn watch(&mut self, session: &Session) -> bool {
-        let Some(Prompt::Task(all)) = self.open_prompt() else { return false };
+        let Some(Prompt::Task(conditions)) = self.open_prompt() else { return false };
         let holds = |&condition: &Condition| {
             session.holds(condition, self.begins())
                 || condition == Condition::Vanished && lost_write::has_lost_direct_write(session, self.begins())
         };
-        let is_done = !all.is_empty() && all.iter().all(holds);
+        let is_done = !conditions.is_empty() && conditions.iter().all(holds);
         if is_done {
-            self.solve();
+            self.mark_solved();
         }
         is_done
     }
 
     /// Closes the current task as solved by the student.
     #[doc(hidden)]
-    pub fn solve(&mut self) {
+    pub fn mark_solved(&mut self) {
         self.stage = Stage::Shown(StudentResponse::Did);
-        self.current_mut().given = Some(StudentResponse::Did);
+        self.current_step_mut().response = Some(StudentResponse::Did);
     }
 
     /// The options that reopen the lesson at the current chapter.
@@ -355,15 +355,15 @@ impl Course {
 
     /// The latest answer in the current chapter.
     #[doc(hidden)]
-    pub fn given_answer(&self) -> Option<StudentResponse> {
-        self.current().given
+    pub fn response(&self) -> Option<StudentResponse> {
+        self.current_step().response
     }
 
     /// Adopts the stored answer of each chapter, unless it does not fit the question.
     #[doc(hidden)]
     pub fn restore_answers(&mut self, stored: impl Fn(usize) -> Option<StudentResponse>) {
         for (index, step) in self.steps.iter_mut().enumerate() {
-            step.given = stored(index).filter(|&guess| step.accepts(guess));
+            step.response = stored(index).filter(|&response| step.accepts(response));
         }
     }
 
@@ -376,21 +376,21 @@ impl Course {
     /// The start of the run with which the chapter compares its own.
     #[doc(hidden)]
     pub fn paired_run(&self) -> Option<Session> {
-        replay(&self.current().next_run, 0)
+        replay(&self.current_step().next_run, 0)
     }
 
     /// The chapter's run, as the fragment of a link.
     #[must_use]
     pub fn run(&self) -> &str {
         let chosen = self.trial().map(|trial| &trial.run).or_else(|| Some(&self.demonstration()?.link));
-        chosen.unwrap_or(&self.current().run)
+        chosen.unwrap_or(&self.current_step().run)
     }
 
     /// The position at which the chapter starts.
     #[must_use]
     pub fn begins(&self) -> u64 {
         let chosen = self.trial().map(|trial| trial.start).or_else(|| Some(self.demonstration()?.start));
-        chosen.unwrap_or(self.current().position)
+        chosen.unwrap_or(self.current_step().position)
     }
 
     /// The position to show: the chapter's start, or its answer once the student has responded.
@@ -399,36 +399,36 @@ impl Course {
         if let Some(demonstration) = self.demonstration() {
             return demonstration.end;
         }
-        let answer = self.trial().map(|trial| trial.end).or(self.current().answer_position);
-        answer.filter(|_| self.stage != Stage::Told).unwrap_or_else(|| self.begins())
+        let answer_position = self.trial().map(|trial| trial.end).or(self.current_step().answer_position);
+        answer_position.filter(|_| self.stage != Stage::Told).unwrap_or_else(|| self.begins())
     }
 
     /// Like [`position`](Self::position). The solution of a challenge is played to its end.
     #[doc(hidden)]
-    pub fn target(&self, session: &Session) -> u64 {
+    pub fn target_position(&self, session: &Session) -> u64 {
         if self.attempt().is_some() { session.length() } else { self.position() }
     }
 
     /// Records the student's answer. The run can then play to the correct one.
-    pub fn guess(&mut self, guess: StudentResponse) {
-        let is_placed = matches!(guess, StudentResponse::Choice(choice) if self.place_next(choice));
+    pub fn guess(&mut self, response: StudentResponse) {
+        let is_placed = matches!(response, StudentResponse::Choice(choice) if self.place_next(choice));
         if !is_placed && self.is_open() || self.waits_for_class() {
-            self.stage = Stage::Guessed(guess);
-            self.current_mut().given = Some(guess);
+            self.stage = Stage::Guessed(response);
+            self.current_step_mut().response = Some(response);
         }
     }
 
     /// Grades the guess if the run has reached the answer. The result is stored, because the run may continue.
     pub fn arrive(&mut self, session: &Session) {
-        if let Stage::Guessed(guess) = self.stage
-            && session.position() >= self.target(session)
+        if let Stage::Guessed(response) = self.stage
+            && session.position() >= self.target_position(session)
         {
-            self.correct_answer = self.current().answer(Some(session));
-            self.was_correct = self.current().is_correct(guess, session);
-            let correct =
-                session.sim().ids().filter(|&id| self.current().is_correct(StudentResponse::Node(id), session));
-            self.has_other_answers = self.is_about_nodes() && correct.count() > 1;
-            self.stage = Stage::Shown(guess);
+            self.correct_answer = self.current_step().correct_answer(Some(session));
+            self.was_correct = self.current_step().is_correct(response, session);
+            let correct_nodes =
+                session.sim().ids().filter(|&id| self.current_step().is_correct(StudentResponse::Node(id), session));
+            self.has_other_answers = self.is_about_nodes() && correct_nodes.count() > 1;
+            self.stage = Stage::Shown(response);
         }
     }
 
@@ -462,7 +462,7 @@ impl Course {
     /// Whether the chapter asks for a node.
     #[must_use]
     pub fn is_about_nodes(&self) -> bool {
-        matches!(self.current().prompt, Prompt::Node(_))
+        matches!(self.current_step().prompt, Prompt::Node(_))
     }
 
     #[doc(hidden)]

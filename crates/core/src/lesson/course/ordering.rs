@@ -17,7 +17,7 @@ impl Course {
     /// `None` if the current step is not an ordering question. Once the step is closed, all choices are placed.
     #[doc(hidden)]
     pub fn ordering(&self) -> Option<Ordering> {
-        let Prompt::Order(order) = &self.current().prompt else { return None };
+        let Prompt::Order(order) = &self.current_step().prompt else { return None };
         Some(if self.stage == Stage::Told {
             self.ordering.clone()
         } else {
@@ -31,7 +31,7 @@ impl Course {
         let remaining = &order[self.ordering.placed.len()..];
         if remaining == [choice] {
             self.ordering = Ordering::default();
-            self.solve();
+            self.mark_solved();
         } else if remaining.first() == Some(&choice) {
             self.ordering.placed.push(choice);
             self.ordering.mistake = None;

@@ -17,8 +17,8 @@ impl Course {
     pub fn of_walkthrough(walkthrough: Walkthrough, units: &[Unit]) -> Option<Self> {
         let mut steps = Vec::new();
         for (part, step) in walkthrough.steps.iter().enumerate() {
-            let own = if step.is_lesson() { included_steps(step, units) } else { vec![authored_step(step)?] };
-            steps.extend(own.into_iter().map(|step| Step { part, ..step }));
+            let part_steps = if step.is_lesson() { included_steps(step, units) } else { vec![authored_step(step)?] };
+            steps.extend(part_steps.into_iter().map(|step| Step { part, ..step }));
         }
         let title = plain(&walkthrough.title, LINE_MAX);
         Self::of_steps(Source::Walkthrough(walkthrough), title, steps, LessonStart::default())
@@ -28,8 +28,9 @@ impl Course {
     /// chapters are missing, because the steps would no longer correspond.
     #[doc(hidden)]
     pub fn translate_parts(&mut self, units: &[Unit]) {
-        let translated = self.walkthrough().and_then(|it| Self::of_walkthrough(it.clone(), units));
-        if let Some(translated) = translated.filter(|it| it.missing().eq(self.missing())) {
+        let translated = self.walkthrough().and_then(|walkthrough| Self::of_walkthrough(walkthrough.clone(), units));
+        if let Some(translated) = translated.filter(|course| course.missing_references().eq(self.missing_references()))
+        {
             self.adopt_text(translated);
         }
     }
@@ -50,8 +51,8 @@ impl Course {
     #[doc(hidden)]
     pub fn agenda(&self) -> impl Iterator<Item = (Range<usize>, &str)> {
         self.steps.chunk_by(|step, next| step.part == next.part).scan(0, |end, steps| {
-            let Step { title, words, .. } = &steps[0];
-            let text = title.as_ref().unwrap_or(if words.says.is_empty() { &words.asks } else { &words.says });
+            let Step { title, wording, .. } = &steps[0];
+            let text = title.as_ref().unwrap_or(if wording.says.is_empty() { &wording.asks } else { &wording.says });
             *end += steps.len();
             Some((*end - steps.len()..*end, text.as_str()))
         })
@@ -59,7 +60,7 @@ impl Course {
 
     /// The references that lead to no lesson or no chapter.
     #[doc(hidden)]
-    pub fn missing(&self) -> impl Iterator<Item = &Origin> {
+    pub fn missing_references(&self) -> impl Iterator<Item = &Origin> {
         self.steps.iter().map(|step| &step.origin).filter(|origin| matches!(origin, Origin::Missing(..)))
     }
 }
@@ -67,7 +68,7 @@ impl Course {
 /// All steps of a lesson, or of a figure of the paper, which is a walkthrough itself.
 fn unit_steps(unit: &Unit) -> Option<Vec<Step>> {
     if unit.lesson.chapters.is_empty() {
-        return Walkthrough::from_link(&unit.lesson.fragment(&unit.words))
+        return Walkthrough::from_link(&unit.lesson.fragment(&unit.wording))
             .ok()??
             .steps
             .iter()
@@ -80,43 +81,44 @@ fn unit_steps(unit: &Unit) -> Option<Vec<Step>> {
 /// The chapters that a reference names. One placeholder step represents all missing chapters.
 fn included_steps(reference: &walkthrough::Step, units: &[Unit]) -> Vec<Step> {
     let name = plain(&reference.lesson, LINE_MAX);
-    let missing = |chapter| Step {
+    let placeholder = |chapter| Step {
         origin: Origin::Missing(name.clone(), chapter),
         run: Run::newcomer().to_link(),
         ..Step::default()
     };
     let unit = units.iter().find(|unit| unit.lesson.name == reference.lesson);
-    let Some((unit, all)) = unit.zip(unit.and_then(unit_steps)) else {
-        return vec![Step { title: Some(name.clone()), ..missing(None) }];
+    let Some((unit, lesson_steps)) = unit.zip(unit.and_then(unit_steps)) else {
+        return vec![Step { title: Some(name.clone()), ..placeholder(None) }];
     };
-    let count = all.len();
+    let count = lesson_steps.len();
     let [first, last] = reference.chapters.map_or([1, count], |range| range.map(usize::from));
-    let mut steps: Vec<Step> = all.into_iter().take(last).skip(first.saturating_sub(1)).collect();
+    let mut steps: Vec<Step> = lesson_steps.into_iter().take(last).skip(first.saturating_sub(1)).collect();
     if let Some(step) = steps.last_mut() {
         // The button's label announces a chapter that is not included.
-        step.words.button.clear();
-        step.follow_up.iter_mut().for_each(|it| it.words.button.clear());
+        step.wording.button.clear();
+        step.follow_up.iter_mut().for_each(|it| it.wording.button.clear());
     }
-    steps.extend((last > count).then(|| missing(Some(first.max(count + 1)))));
-    steps.into_iter().map(|step| Step { title: Some(unit.words.title.clone()), ..step }).collect()
+    steps.extend((last > count).then(|| placeholder(Some(first.max(count + 1)))));
+    steps.into_iter().map(|step| Step { title: Some(unit.wording.title.clone()), ..step }).collect()
 }
 
 /// Converts a moment with the author's note, question or goal. `None` if its link is invalid.
 fn authored_step(step: &walkthrough::Step) -> Option<Step> {
-    let text = |text: &str| text.trim().lines().map(|line| plain(line, NOTE_MAX)).collect::<Vec<_>>().join("\n");
+    let sanitize =
+        |sanitize: &str| sanitize.trim().lines().map(|line| plain(line, NOTE_MAX)).collect::<Vec<_>>().join("\n");
     let choices = step.options().map(|(_, choice)| plain(choice, LINE_MAX)).collect();
-    let mut words = ChapterWording { choices, then: text(&step.explanation), ..ChapterWording::default() };
+    let mut wording = ChapterWording { choices, then: sanitize(&step.explanation), ..ChapterWording::default() };
     let run = step.run().ok()?;
     let prompt = if let Some(goal) = step.goal_in(&run) {
-        words.says = text(&step.note);
+        wording.says = sanitize(&step.note);
         Prompt::Task(vec![goal])
-    } else if words.choices.is_empty() && step.explanation.trim().is_empty() {
-        words.says = text(&step.note);
+    } else if wording.choices.is_empty() && step.explanation.trim().is_empty() {
+        wording.says = sanitize(&step.note);
         Prompt::Read
     } else {
-        words.asks = text(&step.note);
+        wording.asks = sanitize(&step.note);
         Prompt::Authored { correct: step.options().position(|(index, _)| Some(index) == step.right) }
     };
     let origin = Origin::Moment(Box::new(step.clone()));
-    Some(Step { origin, run: step.link.clone(), position: run.position, words, prompt, ..Step::default() })
+    Some(Step { origin, run: step.link.clone(), position: run.position, wording, prompt, ..Step::default() })
 }

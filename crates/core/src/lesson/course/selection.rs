@@ -8,7 +8,7 @@ use crate::session::Condition;
 use crate::sim::Sim;
 
 /// The node that a choice is about.
-fn node(condition: &Condition) -> Option<ReplicaId> {
+fn subject_node(condition: &Condition) -> Option<ReplicaId> {
     match *condition {
         Condition::Role { node, .. } | Condition::Committed { node, .. } => node.checked_sub(1).map(ReplicaId),
         _ => None,
@@ -20,27 +20,34 @@ impl Course {
     #[doc(hidden)]
     pub fn selectable_choices(&self) -> Option<&[Condition]> {
         match self.open_prompt()? {
-            Prompt::Choices(all) if all.len() > 1 && node(&all[0])? != node(&all[1])? => Some(all),
+            Prompt::Choices(choices)
+                if choices.len() > 1 && subject_node(&choices[0])? != subject_node(&choices[1])? =>
+            {
+                Some(choices)
+            }
             _ => None,
         }
     }
 
     /// The answer that selecting a node gives to the open question.
     #[doc(hidden)]
-    pub fn guess_for_node(&self, id: ReplicaId) -> Option<StudentResponse> {
+    pub fn response_for_node(&self, id: ReplicaId) -> Option<StudentResponse> {
         if self.is_open() && self.is_about_nodes() {
             return Some(StudentResponse::Node(id));
         }
-        self.selectable_choices()?.iter().position(|condition| node(condition) == Some(id)).map(StudentResponse::Choice)
+        self.selectable_choices()?
+            .iter()
+            .position(|condition| subject_node(condition) == Some(id))
+            .map(StudentResponse::Choice)
     }
 
     /// The answer that selecting an entry gives, in any log or in a message.
     #[doc(hidden)]
-    pub fn guess_for_entry(&self, sim: &Sim, offset: u64, term: u32) -> Option<StudentResponse> {
+    pub fn response_for_entry(&self, sim: &Sim, offset: u64, term: u32) -> Option<StudentResponse> {
         let is_about_entry = |condition: &Condition| {
-            let own = node(condition).and_then(|id| sim.log(id)?.get(offset));
+            let stored_entry = subject_node(condition).and_then(|id| sim.log(id)?.get(offset));
             matches!(*condition, Condition::Committed { offset: asked, .. } if asked == offset)
-                && own.is_some_and(|entry| entry.epoch == term)
+                && stored_entry.is_some_and(|entry| entry.epoch == term)
         };
         self.selectable_choices()?.iter().position(is_about_entry).map(StudentResponse::Choice)
     }

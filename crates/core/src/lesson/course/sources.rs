@@ -12,8 +12,8 @@ use crate::session::{Condition, Session};
 impl Course {
     /// Starts a lesson. `None` if its files do not match, or it has no such chapter or variant.
     #[must_use]
-    pub fn new(lesson: Lesson, words: LessonWording, start: LessonStart) -> Option<Self> {
-        Self::of_unit((lesson, words).into(), start)
+    pub fn new(lesson: Lesson, wording: LessonWording, start: LessonStart) -> Option<Self> {
+        Self::of_unit((lesson, wording).into(), start)
     }
 
     pub(super) fn of_steps(source: Source, title: String, steps: Vec<Step>, start: LessonStart) -> Option<Self> {
@@ -44,12 +44,12 @@ impl Course {
     pub fn of_unit(unit: Unit, start: LessonStart) -> Option<Self> {
         if let Some(story) = &unit.story {
             let source = Source::Lesson { name: unit.lesson.name, next: unit.lesson.next };
-            return Self::of_steps(source, unit.words.title, super::story::steps(story), start)
+            return Self::of_steps(source, unit.wording.title, super::story::steps(story), start)
                 .filter(|_| start.variant == 0);
         }
         let Unit {
             lesson: Lesson { name, next, chapters, variants, .. },
-            words,
+            wording,
             challenge,
             notes,
             corrections,
@@ -57,41 +57,42 @@ impl Course {
             exercises,
             groups,
             beats,
-            beat_words,
+            beat_wordings,
             ..
         } = unit;
-        let is_consistent = chapters.len() == words.chapters.len()
-            && variants.iter().all(|it| it.places.len() == chapters.len() && !it.runs.is_empty());
+        let is_consistent = chapters.len() == wording.chapters.len()
+            && variants.iter().all(|variant| variant.places.len() == chapters.len() && !variant.runs.is_empty());
         let variant = variants.get(start.variant).filter(|_| is_consistent)?;
         let mut corrections = corrections.into_iter();
-        let chapters = chapters.into_iter().zip(words.chapters).zip(&variant.places);
-        let steps = chapters.map(|((chapter, words), &(position, answer_position))| Step {
+        let chapters = chapters.into_iter().zip(wording.chapters).zip(&variant.places);
+        let steps = chapters.map(|((chapter, wording), &(position, answer_position))| Step {
             run: variant.runs.get(chapter.run).cloned().unwrap_or_default(),
             next_run: variant.runs.get(chapter.run + 1).cloned().unwrap_or_default(),
             position,
             answer_position,
-            nodes: chapter.looks_at,
-            words,
+            highlighted_nodes: chapter.looks_at,
+            wording,
 
             prompt: match chapter.asks {
                 None => Prompt::Read,
                 Some(Question::Node(condition)) => Prompt::Node(condition),
-                Some(Question::Choices(all)) if all.is_empty() => {
+                Some(Question::Choices(conditions)) if conditions.is_empty() => {
                     Prompt::authored(corrections.as_slice().first().map_or(&[], Vec::as_slice))
                 }
-                Some(Question::Choices(all)) => Prompt::Choices(all),
-                Some(Question::Task(all)) => Prompt::Task(all),
+                Some(Question::Choices(conditions)) => Prompt::Choices(conditions),
+                Some(Question::Task(conditions)) => Prompt::Task(conditions),
             },
             corrections: corrections.next().unwrap_or_default(),
             ..Step::default()
         });
         let challenge = challenge.map(|challenge| Step {
-            words: notes.challenge.as_chapter(),
+            wording: notes.challenge.as_chapter(),
             prompt: Prompt::Challenge(Box::new(Attempt::new(challenge, start.variant))),
             ..Step::default()
         });
-        let place = |(index, step)| Step { origin: Origin::Chapter(name.clone(), index), notes: notes.clone(), ..step };
-        let mut steps: Vec<Step> = steps.chain(challenge).enumerate().map(place).collect();
+        let with_origin =
+            |(index, step)| Step { origin: Origin::Chapter(name.clone(), index), notes: notes.clone(), ..step };
+        let mut steps: Vec<Step> = steps.chain(challenge).enumerate().map(with_origin).collect();
         for (step, follow_up) in steps.iter_mut().zip(follow_ups) {
             if let Some(follow_up) = follow_up {
                 step.add_follow_up(follow_up);
@@ -106,15 +107,15 @@ impl Course {
             step.prompt = Prompt::Group(group);
         }
         let beats = beats.into_iter().nth(start.variant).unwrap_or_default();
-        for (step, (beats, words)) in steps.iter_mut().zip(beats.into_iter().zip(beat_words)) {
+        for (step, (beats, wording)) in steps.iter_mut().zip(beats.into_iter().zip(beat_wordings)) {
             if let Some((follow_up, beat)) = step.follow_up.as_mut().zip(beats.follow_up.as_ref()) {
                 (follow_up.position, follow_up.answer_position) = (beat.position, Some(beat.position));
-                follow_up.nodes.clone_from(&beat.nodes);
+                follow_up.highlighted_nodes.clone_from(&beat.nodes);
             }
-            (step.beats, step.beat_words) = (beats, words);
+            (step.beats, step.beat_wording) = (beats, wording);
         }
         steps.iter_mut().for_each(Step::fill_role_placeholders);
-        Self::of_steps(Source::Lesson { name, next }, words.title, steps, start)
+        Self::of_steps(Source::Lesson { name, next }, wording.title, steps, start)
     }
 
     /// A single task that starts at the current moment of a run.
@@ -126,10 +127,10 @@ impl Course {
     }
 
     /// Replaces the text, unless the translation has a different number of chapters.
-    pub fn translate(&mut self, words: &LessonWording) {
-        if words.chapters.len() == self.steps.len() {
-            self.title.clone_from(&words.title);
-            self.steps.iter_mut().zip(&words.chapters).for_each(|(step, words)| step.words.clone_from(words));
+    pub fn translate(&mut self, wording: &LessonWording) {
+        if wording.chapters.len() == self.steps.len() {
+            self.title.clone_from(&wording.title);
+            self.steps.iter_mut().zip(&wording.chapters).for_each(|(step, wording)| step.wording.clone_from(wording));
         }
     }
 
@@ -139,7 +140,7 @@ impl Course {
         let Some(translated) = Self::of_unit(unit.clone(), self.start()) else { return };
         // A lesson that `new` has started lacks the challenge.
         if unit.story.is_some()
-            || unit.words.chapters.len() == self.steps.iter().filter(|step| !step.is_challenge()).count()
+            || unit.wording.chapters.len() == self.steps.iter().filter(|step| !step.is_challenge()).count()
         {
             self.adopt_text(translated);
         }
@@ -160,7 +161,7 @@ impl Step {
         if let Some((own, translated)) = follow_up.as_mut().zip(translated.follow_up.take()) {
             own.adopt_text(*translated);
         }
-        *self = Self { prompt: std::mem::take(&mut self.prompt), given: self.given, follow_up, ..translated };
+        *self = Self { prompt: std::mem::take(&mut self.prompt), response: self.response, follow_up, ..translated };
         self.fill_role_placeholders();
     }
 
@@ -171,7 +172,7 @@ impl Step {
             && attempt.has_cases()
         {
             self.notes.challenge = self.notes.template.with_roles(&attempt.challenge.roles);
-            self.words = self.notes.challenge.as_chapter();
+            self.wording = self.notes.challenge.as_chapter();
         }
     }
 }

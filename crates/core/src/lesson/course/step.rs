@@ -1,7 +1,7 @@
 //! One screen of a lesson in progress: the run and the text that it shows, the input that it expects, and how the
 //! student's response is graded. [Walkthroughs](walkthrough) and the goals of shared links use the same [`Step`].
 
-use crate::lesson::beat::{BeatWords, Beats};
+use crate::lesson::beat::{BeatWording, Beats};
 use crate::lesson::challenge::Attempt;
 use crate::lesson::majorities::Group;
 use crate::lesson::story::Story;
@@ -87,18 +87,18 @@ pub(super) struct Step {
     /// The position at which the run shows the answer.
     pub answer_position: Option<u64>,
     /// The numbers of the nodes to highlight.
-    pub nodes: Vec<u8>,
-    pub words: ChapterWording,
+    pub highlighted_nodes: Vec<u8>,
+    pub wording: ChapterWording,
     pub beats: Beats,
-    pub beat_words: BeatWords,
+    pub beat_wording: BeatWording,
     /// In the story, each choice can play a run of its own. These are the narrations of those runs, and the chosen one
     /// replaces `beats` and `beat_wording`.
-    pub trials: Vec<(Beats, BeatWords)>,
+    pub trials: Vec<(Beats, BeatWording)>,
     /// Why each choice is wrong.
     pub corrections: Vec<String>,
     pub prompt: Prompt,
     /// The student's latest response.
-    pub given: Option<StudentResponse>,
+    pub response: Option<StudentResponse>,
     /// A further question about the same moment, or an exercise. It shares the number of this step.
     pub follow_up: Option<Box<Self>>,
 }
@@ -109,42 +109,42 @@ impl Step {
     }
 
     /// The run at the position that shows the answer.
-    pub fn answered_run(&self) -> Option<Session> {
+    pub fn session_at_answer(&self) -> Option<Session> {
         replay(&self.run, self.answer_position?)
     }
 
     /// The correct answer; `None` for a task. Unless the author has specified it, this needs the [session at the
     /// answer](Self::session_at_answer).
-    pub fn answer(&self, session: Option<&Session>) -> Option<StudentResponse> {
+    pub fn correct_answer(&self, session: Option<&Session>) -> Option<StudentResponse> {
         match (&self.prompt, session) {
             (Prompt::Node(condition), Some(session)) => {
                 session.sim().ids().find(|&id| session.holds(condition.of(id), 0)).map(StudentResponse::Node)
             }
-            (Prompt::Choices(all), Some(session)) => {
-                Some(StudentResponse::Choice(all.iter().position(|&it| session.holds(it, 0)).unwrap_or(all.len())))
-            }
+            (Prompt::Choices(conditions), Some(session)) => Some(StudentResponse::Choice(
+                conditions.iter().position(|&condition| session.holds(condition, 0)).unwrap_or(conditions.len()),
+            )),
             (Prompt::Authored { correct }, _) => correct.map(StudentResponse::Choice),
             _ => None,
         }
     }
 
-    pub fn is_correct(&self, guess: StudentResponse, session: &Session) -> bool {
-        match (guess, &self.prompt) {
+    pub fn is_correct(&self, response: StudentResponse, session: &Session) -> bool {
+        match (response, &self.prompt) {
             // Several nodes can be correct.
             (StudentResponse::Node(id), Prompt::Node(condition)) => session.holds(condition.of(id), 0),
-            _ => self.answer(Some(session)) == Some(guess),
+            _ => self.correct_answer(Some(session)) == Some(response),
         }
     }
 
     /// Whether the student could have given this response.
-    pub fn accepts(&self, guess: StudentResponse) -> bool {
-        match (guess, &self.prompt) {
+    pub fn accepts(&self, response: StudentResponse) -> bool {
+        match (response, &self.prompt) {
             (_, Prompt::Read) => false,
             (StudentResponse::Node(id), Prompt::Node(_)) => {
-                replay(&self.run, 0).is_some_and(|it| id.0 < it.sim().replicas())
+                replay(&self.run, 0).is_some_and(|session| id.0 < session.sim().replicas())
             }
             (StudentResponse::Choice(index), Prompt::Choices(_) | Prompt::Authored { .. }) => {
-                index < self.words.choices.len()
+                index < self.wording.choices.len()
             }
             (StudentResponse::Did, Prompt::Task(_) | Prompt::Challenge(_) | Prompt::Group(_) | Prompt::Order(_))
             | (StudentResponse::ShowMe, _) => true,

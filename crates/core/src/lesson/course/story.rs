@@ -7,9 +7,9 @@
 use super::step::{Origin, Prompt, Step};
 use super::{Course, Stage, StudentResponse};
 use crate::lesson::ChapterWording;
-use crate::lesson::beat::{Beat, BeatWords, Beats};
+use crate::lesson::beat::{Beat, BeatWording, Beats};
 use crate::lesson::challenge::{Attempt, Challenge};
-use crate::lesson::story::{Activity, Chapter, ChapterText, Clip, Story, prose};
+use crate::lesson::story::{Activity, Chapter, ChapterText, Clip, Story, plain_narration};
 use std::sync::Arc;
 
 /// The student's position in the story.
@@ -32,25 +32,29 @@ pub struct StoryPlace<'a> {
 }
 
 /// The prompt for the first attempt at a challenge.
-fn attack(challenge: &Challenge) -> Prompt {
+fn challenge_prompt(challenge: &Challenge) -> Prompt {
     Prompt::Challenge(Box::new(Attempt::new(challenge.clone(), 0)))
 }
 
-fn step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
+fn chapter_step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
     let (text, opening) = (story.text_of(chapter), &chapter.clip);
-    let (prompt, answer) = match &chapter.activity {
+    let (prompt, answer_beats) = match &chapter.activity {
         Activity::Watch | Activity::Summary => (Prompt::Read, Vec::new()),
-        Activity::Attack { challenge, solution } => (attack(challenge), solution.beats.clone()),
-        Activity::Explore(challenge) => (attack(challenge), Vec::new()),
+        Activity::Attack { challenge, solution } => (challenge_prompt(challenge), solution.beats.clone()),
+        Activity::Explore(challenge) => (challenge_prompt(challenge), Vec::new()),
         Activity::Compare(_) => {
-            let still = Beat { position: opening.end, ..Beat::default() };
-            (Prompt::Authored { correct: text.choices.len().checked_sub(1) }, vec![still])
+            let paused_beat = Beat { position: opening.end, ..Beat::default() };
+            (Prompt::Authored { correct: text.choices.len().checked_sub(1) }, vec![paused_beat])
         }
         Activity::Repair { .. } => (Prompt::Authored { correct: chapter.correct_trial() }, Vec::new()),
         Activity::Rematch(_) => (Prompt::Authored { correct: None }, Vec::new()),
     };
-    let beats = |answer| Beats { opening: opening.beats.clone(), answer, follow_up: None };
-    let narration = |shows: &[String]| BeatWords { shows: prose(shows), marked: Vec::new(), ends_with_result: true };
+    let beats = |answer_beats| Beats { opening: opening.beats.clone(), answer: answer_beats, follow_up: None };
+    let narration = |sentences: &[String]| BeatWording {
+        shows: plain_narration(sentences),
+        marked: Vec::new(),
+        ends_with_result: true,
+    };
     let trials = chapter.trials().iter().zip(&text.trials);
     let mut step = Step {
         origin: Origin::Chapter(story.name.to_owned(), index),
@@ -58,25 +62,26 @@ fn step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
         run: opening.run.clone(),
         next_run: if let Activity::Compare(other) = &chapter.activity { other.run.clone() } else { String::new() },
         position: opening.end,
-        words: text.words(chapter.correct_trial()),
-        beats: beats(answer),
-        beat_words: narration(&text.shows),
+        wording: text.to_wording(chapter.correct_trial()),
+        beats: beats(answer_beats),
+        beat_wording: narration(&text.shows),
         trials: trials.map(|(clip, text)| (beats(clip.beats.clone()), narration(&text.shows))).collect(),
         prompt,
         ..Step::default()
     };
     step.notes.challenge.hints.clone_from(&text.hints);
     if let Activity::Repair { retest, .. } = &chapter.activity {
-        let words =
+        let wording =
             ChapterWording { asks: text.retest.asks.clone(), then: text.retest.then.clone(), ..Default::default() };
         let (origin, story) = (step.origin.clone(), step.story.clone());
-        step.follow_up = Some(Box::new(Step { origin, story, words, prompt: attack(retest), ..Step::default() }));
+        step.follow_up =
+            Some(Box::new(Step { origin, story, wording, prompt: challenge_prompt(retest), ..Step::default() }));
     }
     step
 }
 
 pub(super) fn steps(story: &Arc<Story>) -> Vec<Step> {
-    story.chapters.iter().enumerate().map(|(index, chapter)| step(story, index, chapter)).collect()
+    story.chapters.iter().enumerate().map(|(index, chapter)| chapter_step(story, index, chapter)).collect()
 }
 
 impl Course {
@@ -85,7 +90,7 @@ impl Course {
     #[must_use]
     pub fn auto_advances(&self) -> bool {
         let is_tour = |step: &Step| step.story.as_ref().is_some_and(|story| story.is_tour());
-        is_tour(self.current()) && self.steps.get(self.index + 1).is_some_and(is_tour)
+        is_tour(self.current_step()) && self.steps.get(self.index + 1).is_some_and(is_tour)
     }
 
     /// Whether the step invites experiments, and has no solution to show.
@@ -112,7 +117,7 @@ impl Course {
     /// Where the student is in the story. `None` if the current step belongs to another lesson.
     #[doc(hidden)]
     pub fn story(&self) -> Option<StoryPlace<'_>> {
-        let (story, (_, index)) = self.current().story.as_deref().zip(self.chapter())?;
+        let (story, (_, index)) = self.current_step().story.as_deref().zip(self.chapter())?;
         let (chapter, is_retest) = (&story.chapters[index], self.is_at_follow_up);
         let trial = match self.stage {
             _ if is_retest => None,
@@ -122,15 +127,15 @@ impl Course {
             }
             Stage::Guessed(_) | Stage::Shown(_) => chapter.correct_trial(),
         };
-        let design = if is_retest { chapter.correct_trial() } else { trial };
-        let clip = design.map_or(&chapter.clip, |index| &chapter.trials()[index]);
+        let shown_trial = if is_retest { chapter.correct_trial() } else { trial };
+        let clip = shown_trial.map_or(&chapter.clip, |index| &chapter.trials()[index]);
         let is_complete = is_retest || self.is_step_finished() && (trial.is_none() || clip.flaw.is_none());
         Some(StoryPlace { story, index, chapter, text: story.text_of(chapter), trial, clip, is_retest, is_complete })
     }
 
     /// The beats of the chosen trial, and their text.
-    pub(super) fn trial_beats(&self) -> Option<&(Beats, BeatWords)> {
-        self.current().trials.get(self.story()?.trial?)
+    pub(super) fn trial_beats(&self) -> Option<&(Beats, BeatWording)> {
+        self.current_step().trials.get(self.story()?.trial?)
     }
 
     /// The run of the repair or the attack that the student has chosen.

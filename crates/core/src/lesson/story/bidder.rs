@@ -48,7 +48,7 @@ impl Bidder {
     /// The bidder who sent `value` to `node`. The value's parity decides, unless a partition lets only the other bidder
     /// reach the node.
     pub(super) fn of_bid(node: ReplicaId, value: u64, groups: &Groups) -> Self {
-        let usual = Self::of_value(value);
-        [usual].into_iter().chain(Self::ALL).find(|bidder| bidder.reaches(node, groups)).unwrap_or(usual)
+        let by_parity = Self::of_value(value);
+        [by_parity].into_iter().chain(Self::ALL).find(|bidder| bidder.reaches(node, groups)).unwrap_or(by_parity)
     }
 }

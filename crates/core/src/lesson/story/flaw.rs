@@ -32,10 +32,10 @@ pub enum Flaw {
 
 /// Whether a leader will be elected or a write committed without any further action.
 fn recovers(sim: &Sim) -> bool {
-    let (mut future, known) = (sim.clone(), leaders(sim).collect::<Vec<_>>());
-    while future.next_due_us() <= sim.now_us() + RECOVERY_US && future.step() {
-        if future.committed_log().end_offset() > sim.committed_log().end_offset()
-            || leaders(&future).any(|leader| !known.contains(&leader))
+    let (mut lookahead, current_leaders) = (sim.clone(), leaders(sim).collect::<Vec<_>>());
+    while lookahead.next_due_us() <= sim.now_us() + RECOVERY_US && lookahead.step() {
+        if lookahead.committed_log().end_offset() > sim.committed_log().end_offset()
+            || leaders(&lookahead).any(|leader| !current_leaders.contains(&leader))
         {
             return true;
         }
@@ -45,13 +45,13 @@ fn recovers(sim: &Sim) -> bool {
 
 fn is_stuck(session: &Session) -> bool {
     let sim = session.sim();
-    let is_waiting = |id| super::values(sim, id).count() > committed_values(sim, id).count();
+    let has_uncommitted_write = |id| super::values(sim, id).count() > committed_values(sim, id).count();
     // An entry of an earlier term waits for the next write, which does not make its leader stuck.
-    let is_own = |id, term| {
-        sim.log(id).and_then(|log| log.get(log.end_offset().checked_sub(1)?)).is_some_and(|it| it.epoch == term)
+    let ends_in_term = |id, term| {
+        sim.log(id).and_then(|log| log.get(log.end_offset().checked_sub(1)?)).is_some_and(|entry| entry.epoch == term)
     };
-    let latest = leaders(sim).max_by_key(|&(_, term)| term);
-    latest.is_none_or(|(id, term)| is_waiting(id) && is_own(id, term)) && !recovers(sim)
+    let latest_leader = leaders(sim).max_by_key(|&(_, term)| term);
+    latest_leader.is_none_or(|(id, term)| has_uncommitted_write(id) && ends_in_term(id, term)) && !recovers(sim)
 }
 
 fn last_won_term(session: &Session) -> u32 {
@@ -72,12 +72,14 @@ impl Flaw {
     pub fn holds(self, session: &Session) -> bool {
         let sim = session.sim();
         match self {
-            Self::Unavailable => receipts(session).iter().any(|it| it.status == Status::Unavailable),
-            Self::Erased => receipts(session).iter().any(|it| matches!(it.status, Status::MissingOn(_))),
+            Self::Unavailable => receipts(session).iter().any(|receipt| receipt.status == Status::Unavailable),
+            Self::Erased => receipts(session).iter().any(|receipt| matches!(receipt.status, Status::MissingOn(_))),
             Self::Disagreement => sim.ids().any(|one| {
                 sim.ids().any(|other| committed_values(sim, one).zip(committed_values(sim, other)).any(|(a, b)| a != b))
             }),
-            Self::TwoLeaders => leaders(sim).any(|(id, term)| leaders(sim).any(|(other, other_term)| id != other && term == other_term)),
+            Self::TwoLeaders => {
+                leaders(sim).any(|(id, term)| leaders(sim).any(|(other, other_term)| id != other && term == other_term))
+            }
             Self::Stuck => is_stuck(session),
             Self::NoWinner => {
                 latest_term(sim) >= last_won_term(session) + FAILED_ELECTIONS && sim.flights().next().is_none()

@@ -29,7 +29,7 @@ pub use receipt::{
     BID_LATENCY_US, Bid, Receipt, Status, arriving_bid, bids, committed_values, is_saved, leaders, next_bid, offset_of,
     receipts, values,
 };
-pub(super) use text::prose;
+pub(super) use text::plain_narration;
 pub use text::{ChapterText, FigureBox, FigureRule, RetestText, Text, TrialText};
 
 use super::beat::Beat;
@@ -192,8 +192,8 @@ impl Story {
             variants: Vec::new(),
         };
         let chapters =
-            self.chapters.iter().map(|chapter| self.text_of(chapter).words(chapter.correct_trial())).collect();
-        let words = LessonWording { title: self.text.title.clone(), found_by: self.text.found_by.clone(), chapters };
-        (lesson, words)
+            self.chapters.iter().map(|chapter| self.text_of(chapter).to_wording(chapter.correct_trial())).collect();
+        let wording = LessonWording { title: self.text.title.clone(), found_by: self.text.found_by.clone(), chapters };
+        (lesson, wording)
     }
 }

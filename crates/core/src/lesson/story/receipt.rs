@@ -67,7 +67,7 @@ pub fn values(sim: &Sim, id: ReplicaId) -> impl Iterator<Item = u64> {
 
 /// The values that a running node knows to be committed.
 pub fn committed_values(sim: &Sim, id: ReplicaId) -> impl Iterator<Item = u64> {
-    let count = sim.replica(id).and_then(|it| it.status().committed).unwrap_or(0);
+    let count = sim.replica(id).and_then(|replica| replica.status().committed).unwrap_or(0);
     values(sim, id).zip(0..count).map(|(value, _)| value)
 }
 
@@ -96,35 +96,36 @@ pub fn offset_of(sim: &Sim, value: u64) -> Option<usize> {
 }
 
 fn status(sim: &Sim, value: u64) -> Status {
-    let has = |id| values(sim, id).any(|it| it == value);
+    let stores_value = |id| values(sim, id).any(|it| it == value);
     if !is_saved(sim, value) {
-        return if leaders(sim).any(|(id, _)| has(id)) { Status::Waiting } else { Status::Unanswered };
+        return if leaders(sim).any(|(id, _)| stores_value(id)) { Status::Waiting } else { Status::Unanswered };
     }
     let offset = offset_of(sim, value).unwrap_or(0);
     let has_committed_there = |id| committed_values(sim, id).count() > offset;
-    let lacking = leaders(sim).find(|&(id, term)| !has(id) && (term == latest_term(sim) || has_committed_there(id)));
-    let replacing = || sim.ids().find(|&id| !has(id) && has_committed_there(id)).map(Status::ReplacedOn);
-    let is_available = sim.ids().any(|id| sim.replica(id).is_some() && has(id));
+    let leader_without_value =
+        leaders(sim).find(|&(id, term)| !stores_value(id) && (term == latest_term(sim) || has_committed_there(id)));
+    let replaced_status = || sim.ids().find(|&id| !stores_value(id) && has_committed_there(id)).map(Status::ReplacedOn);
+    let is_available = sim.ids().any(|id| sim.replica(id).is_some() && stores_value(id));
     let otherwise = if is_available { Status::Saved } else { Status::Unavailable };
-    lacking.map(|(id, _)| Status::MissingOn(id)).or_else(replacing).unwrap_or(otherwise)
+    leader_without_value.map(|(id, _)| Status::MissingOn(id)).or_else(replaced_status).unwrap_or(otherwise)
 }
 
 /// All known bids of a run, including those after the current position.
 #[must_use]
 pub fn bids(session: &Session) -> Vec<Bid> {
-    let (mut groups, mut all) = (Groups::default(), Vec::new());
+    let (mut groups, mut bids) = (Groups::default(), Vec::new());
     for placed in session.actions() {
         match placed.command.as_command() {
             Some(Command::Partition { groups: new }) => groups = new,
             Some(Command::Heal) => groups = Groups::default(),
             Some(Command::Append { replica: node, value, .. }) => {
                 let bidder = Bidder::of_bid(node, value, &groups);
-                all.push(Bid { bidder, node, value, step: placed.step, at_us: placed.at_us });
+                bids.push(Bid { bidder, node, value, step: placed.step, at_us: placed.at_us });
             }
             _ => {}
         }
     }
-    all
+    bids
 }
 
 /// The bids up to the current position, oldest first.

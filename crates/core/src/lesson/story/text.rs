@@ -93,20 +93,21 @@ pub struct FigureRule {
 }
 
 /// Joins the sentences of a narration, and removes the asterisks.
-pub(crate) fn prose(beats: &[String]) -> String {
-    beats.join(" ").replace('*', "")
+pub(crate) fn plain_narration(sentences: &[String]) -> String {
+    sentences.join(" ").replace('*', "")
 }
 
 impl ChapterText {
     /// Converts the text to that of an ordinary lesson's chapter, as the search and the handout need it. If the chapter
     /// has trials, the one at the index `correct_trial` narrates the answer.
-    pub(crate) fn words(&self, trial: Option<usize>) -> ChapterWording {
-        let answer_narration = trial.and_then(|index| self.trials.get(index)).map_or(&self.shows, |it| &it.shows);
+    pub(crate) fn to_wording(&self, correct_trial: Option<usize>) -> ChapterWording {
+        let answer_narration =
+            correct_trial.and_then(|index| self.trials.get(index)).map_or(&self.shows, |text| &text.shows);
         ChapterWording {
-            says: prose(&self.says),
+            says: plain_narration(&self.says),
             asks: self.asks.clone(),
-            choices: self.choices.iter().chain(self.trials.iter().map(|it| &it.choice)).cloned().collect(),
-            then: prose(answer_narration),
+            choices: self.choices.iter().chain(self.trials.iter().map(|text| &text.choice)).cloned().collect(),
+            then: plain_narration(answer_narration),
             button: String::new(),
         }
     }

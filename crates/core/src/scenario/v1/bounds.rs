@@ -23,13 +23,13 @@ impl<'de, T: Deserialize<'de>, const N: usize> Visitor<'de> for AtMost<T, N> {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut seq: A) -> Result<Vec<T>, A::Error> {
-        let mut all = Vec::new();
-        while all.len() < N {
-            let Some(next) = seq.next_element()? else { return Ok(all) };
-            all.push(next);
+        let mut items = Vec::new();
+        while items.len() < N {
+            let Some(next) = seq.next_element()? else { return Ok(items) };
+            items.push(next);
         }
         seq.next_element::<Excess<N>>()?;
-        Ok(all)
+        Ok(items)
     }
 }
 

@@ -25,11 +25,11 @@ impl Bundle {
     /// Encodes the bundle. Each run is decompressed first, so that the compression can exploit what the runs share.
     pub fn pack(self, kind: DocumentKind) -> Result<Vec<u8>, PayloadError> {
         let runs = self.runs.iter().map(|run| decompress(run)).collect::<Result<_, _>>()?;
-        let plain = postcard::to_allocvec(&Self { runs, ..self }).map_err(|_| PayloadError::Senseless)?;
-        if plain.len() > UNPACKED_MAX {
-            return Err(PayloadError::TooMuch);
+        let uncompressed = postcard::to_allocvec(&Self { runs, ..self }).map_err(|_| PayloadError::Malformed)?;
+        if uncompressed.len() > UNPACKED_MAX {
+            return Err(PayloadError::TooLarge);
         }
-        Ok([vec![kind as u8], compress(plain)].concat())
+        Ok([vec![kind as u8], compress(uncompressed)].concat())
     }
 
     /// `None` if the payload is of another kind.
@@ -37,7 +37,7 @@ impl Bundle {
         let Some(body) = payload.strip_prefix(&[kind as u8]) else { return Ok(None) };
         match postcard::take_from_bytes::<Self>(&decompress(body)?) {
             Ok((Self { json, runs }, [])) => Ok(Some(Self { json, runs: runs.into_iter().map(compress).collect() })),
-            _ => Err(PayloadError::Senseless),
+            _ => Err(PayloadError::Malformed),
         }
     }
 }

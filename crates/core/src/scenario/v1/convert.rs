@@ -55,38 +55,41 @@ const RULES: [(Rule, wire::ClassicSwitch); 27] = [
     (Rule::TransferWhenCaughtUp, wire::ClassicSwitch::TransferWhenCaughtUp),
 ];
 
-fn links_out(c: &LinkConditions) -> wire::Links {
+fn links_out(conditions: &LinkConditions) -> wire::Links {
     wire::Links {
-        latency_min_us: c.latency_min_us,
-        latency_max_us: c.latency_max_us,
-        loss_ppm: c.loss_ppm,
-        duplicate_ppm: c.duplicate_ppm,
-        reorder_ppm: c.reorder_ppm,
+        latency_min_us: conditions.latency_min_us,
+        latency_max_us: conditions.latency_max_us,
+        loss_ppm: conditions.loss_ppm,
+        duplicate_ppm: conditions.duplicate_ppm,
+        reorder_ppm: conditions.reorder_ppm,
     }
 }
 
-fn links_in(c: &wire::Links) -> LinkConditions {
+fn links_in(links: &wire::Links) -> LinkConditions {
     LinkConditions {
-        latency_min_us: c.latency_min_us,
-        latency_max_us: c.latency_max_us,
-        loss_ppm: c.loss_ppm,
-        duplicate_ppm: c.duplicate_ppm,
-        reorder_ppm: c.reorder_ppm,
+        latency_min_us: links.latency_min_us,
+        latency_max_us: links.latency_max_us,
+        loss_ppm: links.loss_ppm,
+        duplicate_ppm: links.duplicate_ppm,
+        reorder_ppm: links.reorder_ppm,
     }
 }
 
-fn id_in(path: &str, shown: u8) -> Result<ReplicaId, InputError> {
-    shown.checked_sub(1).map(ReplicaId).ok_or_else(|| InputError::new(Code::NoSuch, path, "nodes are numbered from 1"))
+fn id_in(path: &str, wire_number: u8) -> Result<ReplicaId, InputError> {
+    wire_number
+        .checked_sub(1)
+        .map(ReplicaId)
+        .ok_or_else(|| InputError::new(Code::NoSuch, path, "nodes are numbered from 1"))
 }
 
 /// The number of the first client. Nodes and clients share one range of numbers.
 const FIRST_CLIENT_NUMBER: u8 = 101;
 
 /// Reads an endpoint of a link, which is a replica or a client.
-fn endpoint_in(path: &str, shown: u8) -> Result<ReplicaId, InputError> {
-    match shown.checked_sub(FIRST_CLIENT_NUMBER) {
+fn endpoint_in(path: &str, wire_number: u8) -> Result<ReplicaId, InputError> {
+    match wire_number.checked_sub(FIRST_CLIENT_NUMBER) {
         None => {
-            let id = id_in(path, shown)?;
+            let id = id_in(path, wire_number)?;
             if id.0 < REPLICAS_MAX {
                 Ok(id)
             } else {
@@ -102,11 +105,11 @@ fn endpoint_in(path: &str, shown: u8) -> Result<ReplicaId, InputError> {
     }
 }
 
-fn client_in(path: &str, shown: u8) -> Result<u8, InputError> {
-    let says = || format!("clients are numbered from {FIRST_CLIENT_NUMBER}");
+fn client_in(path: &str, wire_number: u8) -> Result<u8, InputError> {
+    let message = || format!("clients are numbered from {FIRST_CLIENT_NUMBER}");
     // The preview release numbered clients from 1.
-    let first = if shown <= CLIENTS_MAX { 1 } else { FIRST_CLIENT_NUMBER };
-    shown.checked_sub(first).ok_or_else(|| InputError::new(Code::NoSuch, path, says()))
+    let first = if wire_number <= CLIENTS_MAX { 1 } else { FIRST_CLIENT_NUMBER };
+    wire_number.checked_sub(first).ok_or_else(|| InputError::new(Code::NoSuch, path, message()))
 }
 
 const fn timer_out(kind: TimerKind) -> wire::TimerKind {
@@ -157,8 +160,8 @@ fn timer_in(path: &str, kind: &wire::TimerKind, peer: Option<u8>) -> Result<Time
     Ok(Timer { kind, peer })
 }
 
-const fn client_timer_out(alarm: ClientTimer) -> wire::Alarm {
-    match alarm {
+const fn client_timer_out(timer: ClientTimer) -> wire::Alarm {
+    match timer {
         ClientTimer::Timeout => wire::Alarm::Timeout,
         ClientTimer::Retry => wire::Alarm::Retry,
         ClientTimer::Next => wire::Alarm::Next,
@@ -179,29 +182,29 @@ fn flight_in(path: &str, flight: &wire::Flight) -> Result<FlightName, InputError
 }
 
 fn groups_in(path: &str, groups: &[Vec<u8>]) -> Result<Groups, InputError> {
-    let mut all = Groups::default();
+    let mut partition = Groups::default();
     for (index, group) in groups.iter().enumerate() {
         let number =
             u8::try_from(index + 1).map_err(|_| InputError::new(Code::TooMuch, path, "there are too many groups"))?;
         for &member in group {
             let id = endpoint_in(path, member)?;
-            if all.of(id) != 0 {
+            if partition.of(id) != 0 {
                 return Err(InputError::new(Code::Contradiction, path, "a node or client is in two groups"));
             }
-            all.put(id, number);
+            partition.put(id, number);
         }
     }
-    Ok(all)
+    Ok(partition)
 }
 
 fn groups_out(groups: &Groups) -> Vec<Vec<u8>> {
-    let mut all = vec![Vec::new(); usize::from(groups.last())];
+    let mut members_by_group = vec![Vec::new(); usize::from(groups.last())];
     for (id, group) in groups.apart() {
-        if let Some(members) = all.get_mut(usize::from(group) - 1) {
+        if let Some(members) = members_by_group.get_mut(usize::from(group) - 1) {
             members.push(display_number(id));
         }
     }
-    all
+    members_by_group
 }
 
 /// The user-facing number of a node (from 1) or a client (from 101).
@@ -286,9 +289,9 @@ fn command_out(command: Command) -> wire::Command {
             wire::Command::Append { replica: display_number(replica), key, value: Big(value), count }
         }
         Command::Resign { replica } => wire::Command::Resign { replica: display_number(replica) },
-        Command::ChangeMembers { replica, how, who } => wire::Command::ChangeMembers {
+        Command::ChangeMembers { replica, how: change, who } => wire::Command::ChangeMembers {
             replica: display_number(replica),
-            how: match how {
+            how: match change {
                 MemberChange::Add => wire::MemberChange::Add,
                 MemberChange::Remove => wire::MemberChange::Remove,
                 MemberChange::Learn => wire::MemberChange::Learn,
@@ -333,10 +336,10 @@ fn command_out(command: Command) -> wire::Command {
                 by_us,
             }
         }
-        Command::PushBack { event: EventName::Client { client, alarm, number }, by_us } => {
+        Command::PushBack { event: EventName::Client { client, alarm: timer, number }, by_us } => {
             wire::Command::PushBackClient {
                 client: display_number(client_id(client)),
-                alarm: client_timer_out(alarm),
+                alarm: client_timer_out(timer),
                 number,
                 by_us,
             }
@@ -344,9 +347,9 @@ fn command_out(command: Command) -> wire::Command {
         Command::PushBack { event: EventName::Delivery { .. } | EventName::Task { .. }, .. } => {
             unreachable!("the validator lets only timers be pushed back")
         }
-        Command::RunNow { event: EventName::Client { client, alarm, number } } => wire::Command::RunClient {
+        Command::RunNow { event: EventName::Client { client, alarm: timer, number } } => wire::Command::RunClient {
             client: display_number(client_id(client)),
-            alarm: client_timer_out(alarm),
+            alarm: client_timer_out(timer),
             number,
         },
         Command::SpaceTimers { apart_us } => wire::Command::SpaceTimers { apart_us },
@@ -403,9 +406,9 @@ fn command_out(command: Command) -> wire::Command {
 }
 
 pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Result<Action, InputError> {
-    let id = |field: &str, shown: u8| id_in(&format!("{path}.{field}"), shown);
-    let end = |field: &str, shown: u8| endpoint_in(&format!("{path}.{field}"), shown);
-    let client_of = |shown: u8| client_in(&format!("{path}.client"), shown);
+    let id = |field: &str, wire_number: u8| id_in(&format!("{path}.{field}"), wire_number);
+    let endpoint = |field: &str, wire_number: u8| endpoint_in(&format!("{path}.{field}"), wire_number);
+    let client_of = |wire_number: u8| client_in(&format!("{path}.client"), wire_number);
     let command = match *command {
         wire::Command::SetSyncInterval { replica, interval_us } => {
             return Ok(Action::SetSyncInterval { replica: id("replica", replica)?, interval_us });
@@ -433,7 +436,7 @@ pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Res
         }
         wire::Command::Restart { replica, is_wiped } => Command::Restart { replica: id("replica", replica)?, is_wiped },
         wire::Command::RunDelivery { from, to, number, is_copy } => Command::RunNow {
-            event: EventName::Delivery { from: end("from", from)?, to: end("to", to)?, number, is_copy },
+            event: EventName::Delivery { from: endpoint("from", from)?, to: endpoint("to", to)?, number, is_copy },
         },
         wire::Command::RunTimer { replica, ref kind, peer, number } => {
             let timer = timer_in(path, kind, peer)?;
@@ -451,7 +454,7 @@ pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Res
             event: EventName::Client { client: client_of(client)?, alarm: client_timer_in(alarm), number },
         },
         wire::Command::Delay { from, to, number, is_copy, by_us } => {
-            Command::Delay { from: end("from", from)?, to: end("to", to)?, number, is_copy, by_us }
+            Command::Delay { from: endpoint("from", from)?, to: endpoint("to", to)?, number, is_copy, by_us }
         }
         wire::Command::Swap { ref one, ref other } => Command::Swap {
             one: flight_in(&format!("{path}.one"), one)?,
@@ -496,9 +499,9 @@ pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Res
             Command::Append { replica: id("replica", replica)?, key, value: value.0, count }
         }
         wire::Command::Resign { replica } => Command::Resign { replica: id("replica", replica)? },
-        wire::Command::ChangeMembers { replica, ref how, ref who } => Command::ChangeMembers {
+        wire::Command::ChangeMembers { replica, how: ref change, ref who } => Command::ChangeMembers {
             replica: id("replica", replica)?,
-            how: match how {
+            how: match change {
                 wire::MemberChange::Add => MemberChange::Add,
                 wire::MemberChange::Remove => MemberChange::Remove,
                 wire::MemberChange::Learn => MemberChange::Learn,
@@ -529,19 +532,21 @@ pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Res
         }
         wire::Command::Cancel { replica, number } => Command::Cancel { replica: id("replica", replica)?, number },
         wire::Command::Drop { from, to, number, is_copy } => {
-            Command::Drop { from: end("from", from)?, to: end("to", to)?, number, is_copy }
+            Command::Drop { from: endpoint("from", from)?, to: endpoint("to", to)?, number, is_copy }
         }
         wire::Command::SetHeld { from, to, number, is_copy, is_held } => {
-            Command::SetHeld { from: end("from", from)?, to: end("to", to)?, number, is_copy, is_held }
+            Command::SetHeld { from: endpoint("from", from)?, to: endpoint("to", to)?, number, is_copy, is_held }
         }
         wire::Command::Duplicate { from, to, number, after_us } => {
-            Command::Duplicate { from: end("from", from)?, to: end("to", to)?, number, after_us }
+            Command::Duplicate { from: endpoint("from", from)?, to: endpoint("to", to)?, number, after_us }
         }
         wire::Command::SetCut { from, to, is_cut } => {
-            Command::SetCut { from: end("from", from)?, to: end("to", to)?, is_cut }
+            Command::SetCut { from: endpoint("from", from)?, to: endpoint("to", to)?, is_cut }
         }
         wire::Command::SetLink { link, ref conditions } => Command::SetLink {
-            link: link.map(|(from, to)| Ok::<_, InputError>((end("link", from)?, end("link", to)?))).transpose()?,
+            link: link
+                .map(|(from, to)| Ok::<_, InputError>((endpoint("link", from)?, endpoint("link", to)?)))
+                .transpose()?,
             conditions: links_in(conditions),
         },
     };
@@ -550,9 +555,9 @@ pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Res
 
 fn nodes_in(path: &str, nodes: &[u8]) -> Result<ReplicaSet, InputError> {
     let mut set = ReplicaSet::default();
-    for (index, &shown) in nodes.iter().enumerate() {
+    for (index, &wire_number) in nodes.iter().enumerate() {
         let path = format!("{path}[{index}]");
-        let id = id_in(&path, shown)?;
+        let id = id_in(&path, wire_number)?;
         if id.0 >= REPLICAS_MAX {
             return Err(InputError::new(Code::NoSuch, path, format!("there is no node {id}")));
         }
@@ -587,7 +592,9 @@ fn start_in(path: &str, start: &wire::Start) -> Result<Start, InputError> {
             format!("there are more than {START_RECORDS_MAX} records"),
         ));
     }
-    let id = |field: &str, shown: Option<u8>| shown.map(|shown| id_in(&format!("{path}.{field}"), shown)).transpose();
+    let id = |field: &str, wire_number: Option<u8>| {
+        wire_number.map(|wire_number| id_in(&format!("{path}.{field}"), wire_number)).transpose()
+    };
     Ok(Start {
         log: start.log.iter().flat_map(|&(epoch, count)| (0..count).map(move |_| epoch)).collect(),
         epoch: start.epoch,
@@ -599,80 +606,80 @@ fn start_in(path: &str, start: &wire::Start) -> Result<Start, InputError> {
 
 fn protocol_out(protocol: &ProtocolSettings) -> wire::Protocol {
     match protocol {
-        ProtocolSettings::KRaft(k) => wire::Protocol::Kraft(wire::KRaft {
-            election_timeout_ms: k.election_timeout_ms,
-            fetch_timeout_ms: k.fetch_timeout_ms,
-            election_backoff_max_ms: k.election_backoff_max_ms,
-            request_timeout_ms: k.request_timeout_ms,
-            retry_backoff_ms: k.retry_backoff_ms,
-            fetch_max_wait_ms: k.fetch_max_wait_ms,
-            linger_ms: k.linger_ms,
-            observers: k.observers.iter().map(|id| id.0 + 1).collect(),
-            observers_flush: k.observers_flush,
-            bootstrap: match k.bootstrap {
+        ProtocolSettings::KRaft(kraft) => wire::Protocol::Kraft(wire::KRaft {
+            election_timeout_ms: kraft.election_timeout_ms,
+            fetch_timeout_ms: kraft.fetch_timeout_ms,
+            election_backoff_max_ms: kraft.election_backoff_max_ms,
+            request_timeout_ms: kraft.request_timeout_ms,
+            retry_backoff_ms: kraft.retry_backoff_ms,
+            fetch_max_wait_ms: kraft.fetch_max_wait_ms,
+            linger_ms: kraft.linger_ms,
+            observers: kraft.observers.iter().map(|id| id.0 + 1).collect(),
+            observers_flush: kraft.observers_flush,
+            bootstrap: match kraft.bootstrap {
                 Bootstrap::Voters => wire::Bootstrap::Voters,
                 Bootstrap::Nobody => wire::Bootstrap::Nobody,
             },
-            voters_from: match k.voters_from {
+            voters_from: match kraft.voters_from {
                 VoterSource::Configured => wire::VoterSource::Configured,
                 VoterSource::Upgradable => wire::VoterSource::Upgradable,
                 VoterSource::Log => wire::VoterSource::Log,
             },
-            auto_join: k.auto_join,
-            moved: k.moved.iter().map(|id| id.0 + 1).collect(),
-            snapshot_every: k.snapshot_every,
+            auto_join: kraft.auto_join,
+            moved: kraft.moved.iter().map(|id| id.0 + 1).collect(),
+            snapshot_every: kraft.snapshot_every,
             rules: wire::KRaftRules {
-                pre_vote: k.rules.pre_vote,
-                check_quorum: k.rules.check_quorum,
-                fetched_refuses_pre_vote: k.rules.fetched_refuses_pre_vote,
-                one_vote: k.rules.one_vote,
-                vote_on_disk: k.rules.vote_on_disk,
-                compare_logs: k.rules.compare_logs,
-                own_epoch: k.rules.own_epoch,
-                only_voters: k.rules.only_voters,
-                one_change: k.rules.one_change,
+                pre_vote: kraft.rules.pre_vote,
+                check_quorum: kraft.rules.check_quorum,
+                fetched_refuses_pre_vote: kraft.rules.fetched_refuses_pre_vote,
+                one_vote: kraft.rules.one_vote,
+                vote_on_disk: kraft.rules.vote_on_disk,
+                compare_logs: kraft.rules.compare_logs,
+                own_epoch: kraft.rules.own_epoch,
+                only_voters: kraft.rules.only_voters,
+                one_change: kraft.rules.one_change,
             },
         }),
-        ProtocolSettings::Classic(c) => wire::Protocol::Classic(wire::Classic {
-            election_min_ms: c.election_min_ms,
-            election_max_ms: c.election_max_ms,
-            heartbeat_ms: c.heartbeat_ms,
-            batch: c.batch,
-            backtracking: match c.backtracking {
+        ProtocolSettings::Classic(raft) => wire::Protocol::Classic(wire::Classic {
+            election_min_ms: raft.election_min_ms,
+            election_max_ms: raft.election_max_ms,
+            heartbeat_ms: raft.heartbeat_ms,
+            batch: raft.batch,
+            backtracking: match raft.backtracking {
                 Backtracking::OneByOne => wire::Backtracking::OneByOne,
                 Backtracking::TermHint => wire::Backtracking::TermHint,
                 Backtracking::TwoSidedHint => wire::Backtracking::TwoSidedHint,
             },
-            refused: match c.refused {
+            refused: match raft.refused {
                 WhenRefused::Waits => wire::Refused::Waits,
                 WhenRefused::StepsDown => wire::Refused::StepsDown,
             },
             rules: wire::ClassicRules {
-                pre_vote: c.rules.pre_vote,
-                check_quorum: c.rules.check_quorum,
-                no_op: c.rules.no_op,
+                pre_vote: raft.rules.pre_vote,
+                check_quorum: raft.rules.check_quorum,
+                no_op: raft.rules.no_op,
             },
-            newcomers: c.newcomers.iter().map(display_number).collect(),
-            snapshot_every: c.snapshot_every,
-            snapshot_keep: c.snapshot_keep,
-            snapshot_chunks: c.snapshot_chunks,
-            catch_up_rounds: c.catch_up_rounds,
-            reads: match c.reads {
+            newcomers: raft.newcomers.iter().map(display_number).collect(),
+            snapshot_every: raft.snapshot_every,
+            snapshot_keep: raft.snapshot_keep,
+            snapshot_chunks: raft.snapshot_chunks,
+            catch_up_rounds: raft.catch_up_rounds,
+            reads: match raft.reads {
                 Reads::Log => wire::Reads::Log,
                 Reads::Index => wire::Reads::Index,
                 Reads::Lease => wire::Reads::Lease,
                 Reads::Local => wire::Reads::Local,
             },
-            lease_drift_percent: c.lease_drift_percent,
-            sessions_max: c.sessions_max,
-            off: RULES.iter().filter(|(rule, _)| c.off.contains(*rule)).map(|(_, name)| name.clone()).collect(),
-            pipelining: c.off.has_pipelining(),
+            lease_drift_percent: raft.lease_drift_percent,
+            sessions_max: raft.sessions_max,
+            off: RULES.iter().filter(|(rule, _)| raft.off.contains(*rule)).map(|(_, name)| name.clone()).collect(),
+            pipelining: raft.off.has_pipelining(),
             variants: VARIANTS
                 .iter()
-                .filter(|(variant, _)| c.off.has_variant(*variant))
+                .filter(|(variant, _)| raft.off.has_variant(*variant))
                 .map(|(_, name)| name.clone())
                 .collect(),
-            quorum: c.off.quorum().map(|it| wire::Quorum { election: it.election, commit: it.commit }),
+            quorum: raft.off.quorum().map(|quorum| wire::Quorum { election: quorum.election, commit: quorum.commit }),
         }),
     }
 }
@@ -709,90 +716,90 @@ fn options_in(settings: &wire::Classic, behaviour: u16) -> RuleOptions {
     let mut options: RuleOptions = disabled.map(|(rule, _)| *rule).collect();
     options.set_pipelining(settings.pipelining);
     VARIANTS.iter().for_each(|(variant, name)| options.set_variant(*variant, settings.variants.contains(name)));
-    options.set_quorum(settings.quorum.as_ref().map(|it| Quorum::new(it.election, it.commit)));
+    options.set_quorum(settings.quorum.as_ref().map(|quorum| Quorum::new(quorum.election, quorum.commit)));
     options.set_revision(if behaviour < 3 { Revision::Original } else { Revision::Repairing });
     options
 }
 
 fn protocol_in(protocol: wire::Protocol, behaviour: u16) -> Result<ProtocolSettings, InputError> {
     Ok(match protocol {
-        wire::Protocol::Kraft(k) => ProtocolSettings::KRaft(KRaftSettings {
+        wire::Protocol::Kraft(kraft) => ProtocolSettings::KRaft(KRaftSettings {
             behaviour: match behaviour {
                 1 => Behaviour::V1,
                 2 | 3 => Behaviour::V2,
                 _ => Behaviour::V4,
             },
-            election_timeout_ms: k.election_timeout_ms,
-            fetch_timeout_ms: k.fetch_timeout_ms,
-            election_backoff_max_ms: k.election_backoff_max_ms,
-            request_timeout_ms: k.request_timeout_ms,
-            retry_backoff_ms: k.retry_backoff_ms,
-            fetch_max_wait_ms: k.fetch_max_wait_ms,
-            linger_ms: k.linger_ms,
-            observers: nodes_in("protocol.kraft.observers", &k.observers)?,
-            observers_flush: k.observers_flush,
-            bootstrap: match k.bootstrap {
+            election_timeout_ms: kraft.election_timeout_ms,
+            fetch_timeout_ms: kraft.fetch_timeout_ms,
+            election_backoff_max_ms: kraft.election_backoff_max_ms,
+            request_timeout_ms: kraft.request_timeout_ms,
+            retry_backoff_ms: kraft.retry_backoff_ms,
+            fetch_max_wait_ms: kraft.fetch_max_wait_ms,
+            linger_ms: kraft.linger_ms,
+            observers: nodes_in("protocol.kraft.observers", &kraft.observers)?,
+            observers_flush: kraft.observers_flush,
+            bootstrap: match kraft.bootstrap {
                 wire::Bootstrap::Voters => Bootstrap::Voters,
                 wire::Bootstrap::Nobody => Bootstrap::Nobody,
             },
-            voters_from: match k.voters_from {
+            voters_from: match kraft.voters_from {
                 wire::VoterSource::Configured => VoterSource::Configured,
                 wire::VoterSource::Upgradable => VoterSource::Upgradable,
                 wire::VoterSource::Log => VoterSource::Log,
             },
-            auto_join: k.auto_join,
-            moved: nodes_in("protocol.kraft.moved", &k.moved)?,
-            snapshot_every: k.snapshot_every,
+            auto_join: kraft.auto_join,
+            moved: nodes_in("protocol.kraft.moved", &kraft.moved)?,
+            snapshot_every: kraft.snapshot_every,
             rules: Rules {
-                pre_vote: k.rules.pre_vote,
-                check_quorum: k.rules.check_quorum,
-                fetched_refuses_pre_vote: k.rules.fetched_refuses_pre_vote,
-                one_vote: k.rules.one_vote,
-                vote_on_disk: k.rules.vote_on_disk,
-                compare_logs: k.rules.compare_logs,
-                own_epoch: k.rules.own_epoch,
-                only_voters: k.rules.only_voters,
-                one_change: k.rules.one_change,
+                pre_vote: kraft.rules.pre_vote,
+                check_quorum: kraft.rules.check_quorum,
+                fetched_refuses_pre_vote: kraft.rules.fetched_refuses_pre_vote,
+                one_vote: kraft.rules.one_vote,
+                vote_on_disk: kraft.rules.vote_on_disk,
+                compare_logs: kraft.rules.compare_logs,
+                own_epoch: kraft.rules.own_epoch,
+                only_voters: kraft.rules.only_voters,
+                one_change: kraft.rules.one_change,
             },
         }),
-        wire::Protocol::Classic(c) => ProtocolSettings::Classic(ClassicSettings {
-            election_min_ms: c.election_min_ms,
-            election_max_ms: c.election_max_ms,
-            heartbeat_ms: c.heartbeat_ms,
-            batch: c.batch,
-            backtracking: match c.backtracking {
+        wire::Protocol::Classic(raft) => ProtocolSettings::Classic(ClassicSettings {
+            election_min_ms: raft.election_min_ms,
+            election_max_ms: raft.election_max_ms,
+            heartbeat_ms: raft.heartbeat_ms,
+            batch: raft.batch,
+            backtracking: match raft.backtracking {
                 wire::Backtracking::OneByOne => Backtracking::OneByOne,
                 wire::Backtracking::TermHint => Backtracking::TermHint,
                 wire::Backtracking::TwoSidedHint => Backtracking::TwoSidedHint,
             },
-            refused: match c.refused {
+            refused: match raft.refused {
                 wire::Refused::Waits => WhenRefused::Waits,
                 wire::Refused::StepsDown => WhenRefused::StepsDown,
             },
             rules: classic::Rules {
-                pre_vote: c.rules.pre_vote,
-                check_quorum: c.rules.check_quorum,
-                no_op: c.rules.no_op,
+                pre_vote: raft.rules.pre_vote,
+                check_quorum: raft.rules.check_quorum,
+                no_op: raft.rules.no_op,
             },
-            newcomers: nodes_in("protocol.classic.newcomers", &c.newcomers)?,
-            snapshot_every: c.snapshot_every,
-            snapshot_keep: c.snapshot_keep,
-            snapshot_chunks: c.snapshot_chunks,
-            catch_up_rounds: c.catch_up_rounds,
-            reads: match c.reads {
+            newcomers: nodes_in("protocol.classic.newcomers", &raft.newcomers)?,
+            snapshot_every: raft.snapshot_every,
+            snapshot_keep: raft.snapshot_keep,
+            snapshot_chunks: raft.snapshot_chunks,
+            catch_up_rounds: raft.catch_up_rounds,
+            reads: match raft.reads {
                 wire::Reads::Log => Reads::Log,
                 wire::Reads::Index => Reads::Index,
                 wire::Reads::Lease => Reads::Lease,
                 wire::Reads::Local => Reads::Local,
             },
-            lease_drift_percent: c.lease_drift_percent,
-            sessions_max: c.sessions_max,
-            off: options_in(&c, behaviour),
+            lease_drift_percent: raft.lease_drift_percent,
+            sessions_max: raft.sessions_max,
+            off: options_in(&raft, behaviour),
         }),
     })
 }
 
-pub(in crate::scenario) fn run_out(record: &Run) -> wire::Scenario {
+pub(in crate::scenario) fn run_out(run: &Run) -> wire::Scenario {
     // There is no `..`, so a new field causes a compile error here.
     let Run {
         title,
@@ -800,7 +807,7 @@ pub(in crate::scenario) fn run_out(record: &Run) -> wire::Scenario {
         names,
         seed,
         links,
-        client: ClientSettings { form, poll_state_max_age_ms },
+        client: ClientSettings { form: mode, poll_state_max_age_ms },
         protocol,
         extensions,
         starts,
@@ -811,13 +818,14 @@ pub(in crate::scenario) fn run_out(record: &Run) -> wire::Scenario {
         tasks,
         playhead_us,
         digest,
-    } = record;
+    } = run;
     let placed = |placed: &Placed<Action>| {
-        let Placed { step, tasks, at_us, command, is_planned, check } = *placed;
-        let command = action_out(command);
+        let Placed { step, tasks, at_us, command: action, is_planned, check } = *placed;
+        let command = action_out(action);
         wire::Placed { step: Big(step), tasks, at_us: Big(at_us), command, is_planned, check }
     };
-    let plan = |&Plan { at_us, command }: &Plan<Action>| wire::Plan { at_us: Big(at_us), command: action_out(command) };
+    let plan =
+        |&Plan { at_us, command: action }: &Plan<Action>| wire::Plan { at_us: Big(at_us), command: action_out(action) };
     let chapter = |Chapter { position, text, choices, right }: &Chapter| wire::Chapter {
         position: Big(*position),
         text: text.clone(),
@@ -832,7 +840,7 @@ pub(in crate::scenario) fn run_out(record: &Run) -> wire::Scenario {
             ProtocolSettings::Classic(settings) => match settings.off.revision() {
                 Revision::Original => 1,
                 // Every release can read revision 1.
-                Revision::Unspecified if settings.off.has_pipelining() && !record.can_lose_entries() => 1,
+                Revision::Unspecified if settings.off.has_pipelining() && !run.can_lose_entries() => 1,
                 _ => 3,
             },
         },
@@ -843,7 +851,7 @@ pub(in crate::scenario) fn run_out(record: &Run) -> wire::Scenario {
         seed: Big(*seed),
         links: links_out(links),
         raft_client: wire::RaftClient {
-            form: match form {
+            form: match mode {
                 ExecutorMode::SeparateEvents => wire::Form::SeparateEvents,
                 ExecutorMode::OnePoll => wire::Form::OnePoll,
             },
@@ -864,7 +872,7 @@ pub(in crate::scenario) const fn is_supported_version(format: u16, behaviour: u1
     format == FORMAT && matches!(behaviour, 1..=4)
 }
 
-pub(in crate::scenario) fn into_run(wire: wire::Scenario) -> Result<Run, InputError> {
+pub(in crate::scenario) fn run_in(wire: wire::Scenario) -> Result<Run, InputError> {
     if !is_supported_version(wire.format, wire.behaviour) {
         let path = if wire.format == FORMAT { "behaviour" } else { "format" };
         return Err(InputError::new(
@@ -886,8 +894,12 @@ pub(in crate::scenario) fn into_run(wire: wire::Scenario) -> Result<Run, InputEr
             check: placed.check,
         })
     };
-    let chapter =
-        |it: wire::Chapter| Chapter { position: it.position.0, text: it.text, choices: it.choices, right: it.right };
+    let chapter = |chapter: wire::Chapter| Chapter {
+        position: chapter.position.0,
+        text: chapter.text,
+        choices: chapter.choices,
+        right: chapter.right,
+    };
     let start = |(index, start): (usize, &wire::Start)| start_in(&format!("starts[{index}]"), start);
     let mut extensions = Extensions::default();
     let wire::Disk { sync_interval_us, sync_us, apply_us, snapshot_us, sync_mode } = wire.disk;

@@ -31,9 +31,9 @@ pub enum PayloadError {
     /// Its format, behaviour revision or compression method is not supported.
     Unknown,
     /// It is malformed.
-    Senseless,
+    Malformed,
     /// It exceeds the size limit.
-    TooMuch,
+    TooLarge,
 }
 
 /// Encodes a struct as a list of the fields that differ from their defaults, so that fields can be added later.
@@ -267,9 +267,9 @@ struct Layout {
 
 /// The difference between each number and its predecessor.
 fn deltas(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
-    let mut before = 0u64;
-    let less = |number: u64| number.wrapping_sub(std::mem::replace(&mut before, number));
-    numbers.map(less).collect()
+    let mut previous = 0u64;
+    let delta = |number: u64| number.wrapping_sub(std::mem::replace(&mut previous, number));
+    numbers.map(delta).collect()
 }
 
 /// The running sums, which reverse the delta encoding.
@@ -280,54 +280,57 @@ fn running_sums(steps: &[u64]) -> impl Iterator<Item = u64> {
     })
 }
 
-fn index(place: usize) -> u32 {
-    u32::try_from(place).unwrap_or(u32::MAX)
+fn index_u32(index: usize) -> u32 {
+    u32::try_from(index).unwrap_or(u32::MAX)
 }
 
-fn commands_out(all: Vec<wire::Placed>) -> Commands {
-    let mut out = Commands {
-        steps: deltas(all.iter().map(|placed| placed.step.0)),
-        times: deltas(all.iter().map(|placed| placed.at_us.0)),
+fn commands_out(commands: Vec<wire::Placed>) -> Commands {
+    let mut columns = Commands {
+        steps: deltas(commands.iter().map(|placed| placed.step.0)),
+        times: deltas(commands.iter().map(|placed| placed.at_us.0)),
         commands: Vec::new(),
         within: Vec::new(),
         planned: Vec::new(),
         unchecked: Vec::new(),
         checks: Vec::new(),
     };
-    for (place, placed) in all.into_iter().enumerate() {
+    for (index, placed) in commands.into_iter().enumerate() {
         let wire::Placed { step: _, tasks, at_us: _, command, is_planned, check } = placed;
-        out.commands.push(command);
+        columns.commands.push(command);
         if tasks > 0 {
-            out.within.push((index(place), tasks));
+            columns.within.push((index_u32(index), tasks));
         }
         if is_planned {
-            out.planned.push(index(place));
+            columns.planned.push(index_u32(index));
         }
         match check {
-            Some(check) => out.checks.push(check),
-            None => out.unchecked.push(index(place)),
+            Some(check) => columns.checks.push(check),
+            None => columns.unchecked.push(index_u32(index)),
         }
     }
-    out
+    columns
 }
 
-fn commands_in(all: Commands) -> Option<Vec<wire::Placed>> {
-    let count = all.commands.len();
-    if all.steps.len() != count || all.times.len() != count || all.unchecked.len() + all.checks.len() != count {
+fn commands_in(columns: Commands) -> Option<Vec<wire::Placed>> {
+    let count = columns.commands.len();
+    if columns.steps.len() != count
+        || columns.times.len() != count
+        || columns.unchecked.len() + columns.checks.len() != count
+    {
         return None;
     }
-    let (mut within, mut planned) = (all.within.iter().peekable(), all.planned.iter().peekable());
-    let (mut unchecked, mut checks) = (all.unchecked.iter().peekable(), all.checks.iter());
-    let places = running_sums(&all.steps).zip(running_sums(&all.times));
-    let placed = all.commands.into_iter().zip(places).enumerate().map(|(place, (command, (step, at_us)))| {
-        let place = index(place);
+    let (mut within, mut planned) = (columns.within.iter().peekable(), columns.planned.iter().peekable());
+    let (mut unchecked, mut checks) = (columns.unchecked.iter().peekable(), columns.checks.iter());
+    let moments = running_sums(&columns.steps).zip(running_sums(&columns.times));
+    let placed = columns.commands.into_iter().zip(moments).enumerate().map(|(index, (command, (step, at_us)))| {
+        let index = index_u32(index);
         wire::Placed {
             step: Big(step),
-            tasks: within.next_if(|&&(other, _)| other == place).map_or(0, |&(_, tasks)| tasks),
+            tasks: within.next_if(|&&(other, _)| other == index).map_or(0, |&(_, tasks)| tasks),
             at_us: Big(at_us),
             command,
-            is_planned: planned.next_if(|&&planned| planned == place).is_some(),
-            check: if unchecked.next_if(|&&it| it == place).is_some() { None } else { checks.next().copied() },
+            is_planned: planned.next_if(|&&planned| planned == index).is_some(),
+            check: if unchecked.next_if(|&&it| it == index).is_some() { None } else { checks.next().copied() },
         }
     });
     let placed: Vec<wire::Placed> = placed.collect();
@@ -336,7 +339,7 @@ fn commands_in(all: Commands) -> Option<Vec<wire::Placed>> {
     is_used.then_some(placed)
 }
 
-fn into_layout(record: wire::Scenario) -> Layout {
+fn into_layout(scenario: wire::Scenario) -> Layout {
     let wire::Scenario {
         format,
         behaviour,
@@ -354,10 +357,10 @@ fn into_layout(record: wire::Scenario) -> Layout {
         plans,
         chapters,
         view: wire::View { position, tasks, playhead_us, digest },
-    } = record;
+    } = scenario;
     let mut sections = Vec::new();
-    let mut section = |is_there: bool, section: Section| {
-        if is_there {
+    let mut section = |is_present: bool, section: Section| {
+        if is_present {
             sections.push(section);
         }
     };
@@ -370,20 +373,23 @@ fn into_layout(record: wire::Scenario) -> Layout {
     let times = deltas(plans.iter().map(|plan| plan.at_us.0));
     let planned = plans.into_iter().map(|plan| plan.command).collect();
     section(!times.is_empty(), Section::Plans(Plans { times, commands: planned }));
-    let right: Vec<(u32, u8)> =
-        chapters.iter().enumerate().filter_map(|(place, it)| Some((index(place), it.right?))).collect();
-    let chapter = |it: wire::Chapter| Chapter { position: it.position.0, text: it.text, choices: it.choices };
+    let correct_choices: Vec<(u32, u8)> =
+        chapters.iter().enumerate().filter_map(|(index, chapter)| Some((index_u32(index), chapter.right?))).collect();
+    let chapter =
+        |chapter: wire::Chapter| Chapter { position: chapter.position.0, text: chapter.text, choices: chapter.choices };
     section(!chapters.is_empty(), Section::Chapters(chapters.into_iter().map(chapter).collect()));
     section(
         position.0 > 0 || tasks > 0 || playhead_us.0 > 0 || digest.is_some(),
         Section::Moment { position: position.0, tasks, playhead_us: playhead_us.0, digest },
     );
-    section(!right.is_empty(), Section::Right(right));
+    section(!correct_choices.is_empty(), Section::Right(correct_choices));
     section(!disk.is_default(), Section::Disk(DiskOption::of(&disk)));
     section(reserve_nodes > 0, Section::ReserveNodes(reserve_nodes));
     let protocol = match protocol {
-        wire::Protocol::Kraft(it) => Protocol::Kraft(KRaftOption::of(&it), KRaftRule::of(&it.rules)),
-        wire::Protocol::Classic(it) => Protocol::Classic(ClassicOption::of(&it), ClassicRule::of(&it.rules)),
+        wire::Protocol::Kraft(kraft) => Protocol::Kraft(KRaftOption::of(&kraft), KRaftRule::of(&kraft.rules)),
+        wire::Protocol::Classic(classic) => {
+            Protocol::Classic(ClassicOption::of(&classic), ClassicRule::of(&classic.rules))
+        }
     };
     Layout { format, behaviour, protocol, replicas, seed: seed.0, sections }
 }
@@ -391,19 +397,19 @@ fn into_layout(record: wire::Scenario) -> Layout {
 fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
     let protocol = match layout.protocol {
         Protocol::Kraft(options, rules) => {
-            let mut it = wire::KRaft::default();
-            options.into_iter().for_each(|option| option.set(&mut it));
-            rules.into_iter().for_each(|rule| rule.set(&mut it.rules));
-            wire::Protocol::Kraft(it)
+            let mut kraft = wire::KRaft::default();
+            options.into_iter().for_each(|option| option.set(&mut kraft));
+            rules.into_iter().for_each(|rule| rule.set(&mut kraft.rules));
+            wire::Protocol::Kraft(kraft)
         }
         Protocol::Classic(options, rules) => {
-            let mut it = wire::Classic::default();
-            options.into_iter().for_each(|option| option.set(&mut it));
-            rules.into_iter().for_each(|rule| rule.set(&mut it.rules));
-            wire::Protocol::Classic(it)
+            let mut classic = wire::Classic::default();
+            options.into_iter().for_each(|option| option.set(&mut classic));
+            rules.into_iter().for_each(|rule| rule.set(&mut classic.rules));
+            wire::Protocol::Classic(classic)
         }
     };
-    let mut record = wire::Scenario {
+    let mut scenario = wire::Scenario {
         format: layout.format,
         behaviour: layout.behaviour,
         title: String::new(),
@@ -421,21 +427,21 @@ fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
         chapters: Vec::new(),
         view: wire::View::default(),
     };
-    let mut right = Vec::new();
+    let mut correct_choices = Vec::new();
     for section in layout.sections {
         match section {
-            Section::Title(title) => record.title = title,
-            Section::Names(names) => record.names = names,
-            Section::Links(links) => record.links = links,
-            Section::RaftClient(raft_client) => record.raft_client = raft_client,
-            Section::Starts(starts) => record.starts = starts,
-            Section::Commands(commands) => record.commands = commands_in(commands)?,
+            Section::Title(title) => scenario.title = title,
+            Section::Names(names) => scenario.names = names,
+            Section::Links(links) => scenario.links = links,
+            Section::RaftClient(raft_client) => scenario.raft_client = raft_client,
+            Section::Starts(starts) => scenario.starts = starts,
+            Section::Commands(commands) => scenario.commands = commands_in(commands)?,
             Section::Plans(Plans { times, commands }) => {
                 if times.len() != commands.len() {
                     return None;
                 }
                 let plan = |(at_us, command)| wire::Plan { at_us: Big(at_us), command };
-                record.plans = running_sums(&times).zip(commands).map(plan).collect();
+                scenario.plans = running_sums(&times).zip(commands).map(plan).collect();
             }
             Section::Chapters(chapters) => {
                 let chapter = |Chapter { position, text, choices }| wire::Chapter {
@@ -444,68 +450,71 @@ fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
                     choices,
                     right: None,
                 };
-                record.chapters = chapters.into_iter().map(chapter).collect();
+                scenario.chapters = chapters.into_iter().map(chapter).collect();
             }
-            Section::Disk(options) => options.into_iter().for_each(|option| option.set(&mut record.disk)),
-            Section::ReserveNodes(count) => record.reserve_nodes = count,
-            Section::Right(all) => right = all,
+            Section::Disk(options) => options.into_iter().for_each(|option| option.set(&mut scenario.disk)),
+            Section::ReserveNodes(count) => scenario.reserve_nodes = count,
+            Section::Right(all) => correct_choices = all,
             Section::Moment { position, tasks, playhead_us, digest } => {
                 let (position, playhead_us) = (Big(position), Big(playhead_us));
-                record.view = wire::View { position, tasks, playhead_us, digest };
+                scenario.view = wire::View { position, tasks, playhead_us, digest };
             }
         }
     }
-    for (chapter, choice) in right {
-        record.chapters.get_mut(chapter as usize)?.right = Some(choice);
+    for (chapter, choice) in correct_choices {
+        scenario.chapters.get_mut(chapter as usize)?.right = Some(choice);
     }
-    Some(record)
+    Some(scenario)
 }
 
 /// Encodes a scenario as a payload.
 ///
 /// # Panics
 /// Never: every scenario has a binary form.
-pub fn pack(record: wire::Scenario) -> Vec<u8> {
-    let plain = postcard::to_allocvec(&into_layout(record)).expect("every record has a binary form");
-    compress(plain)
+pub fn pack(scenario: wire::Scenario) -> Vec<u8> {
+    let uncompressed = postcard::to_allocvec(&into_layout(scenario)).expect("every record has a binary form");
+    compress(uncompressed)
 }
 
-pub(super) fn compress(plain: Vec<u8>) -> Vec<u8> {
-    let deflated = compress_to_vec(&plain, DEFLATE_LEVEL);
-    let (how, bytes) = if deflated.len() < plain.len() { (DEFLATED, deflated) } else { (PLAIN, plain) };
-    let mut all = vec![how];
-    all.extend(bytes);
-    all
+pub(super) fn compress(uncompressed: Vec<u8>) -> Vec<u8> {
+    let deflated = compress_to_vec(&uncompressed, DEFLATE_LEVEL);
+    let (method, bytes) =
+        if deflated.len() < uncompressed.len() { (DEFLATED, deflated) } else { (PLAIN, uncompressed) };
+    let mut payload = vec![method];
+    payload.extend(bytes);
+    payload
 }
 
 /// Decodes a payload. The scenario is not validated.
 pub fn unpack(bytes: &[u8]) -> Result<wire::Scenario, PayloadError> {
-    let plain = &decompress(bytes)?;
+    let uncompressed = &decompress(bytes)?;
     let ((format, behaviour), _) =
-        postcard::take_from_bytes::<(u16, u16)>(plain).map_err(|_| PayloadError::Senseless)?;
+        postcard::take_from_bytes::<(u16, u16)>(uncompressed).map_err(|_| PayloadError::Malformed)?;
     if !is_supported_version(format, behaviour) {
         return Err(PayloadError::Unknown);
     }
-    parse(plain).or_else(|| parse(&upgrade_link::<Protocol, Section>(plain)?)).ok_or(PayloadError::Senseless)
+    parse(uncompressed)
+        .or_else(|| parse(&upgrade_link::<Protocol, Section>(uncompressed)?))
+        .ok_or(PayloadError::Malformed)
 }
 
-fn parse(plain: &[u8]) -> Option<wire::Scenario> {
-    let (layout, _) = postcard::take_from_bytes::<Layout>(plain).ok().filter(|(_, rest)| rest.is_empty())?;
+fn parse(uncompressed: &[u8]) -> Option<wire::Scenario> {
+    let (layout, _) = postcard::take_from_bytes::<Layout>(uncompressed).ok().filter(|(_, rest)| rest.is_empty())?;
     into_scenario(layout)
 }
 
 pub(super) fn decompress(bytes: &[u8]) -> Result<Vec<u8>, PayloadError> {
-    let (&how, body) = bytes.split_first().ok_or(PayloadError::Senseless)?;
-    let plain = match how {
+    let (&method, body) = bytes.split_first().ok_or(PayloadError::Malformed)?;
+    let uncompressed = match method {
         PLAIN => body.to_vec(),
         DEFLATED => decompress_to_vec_with_limit(body, UNPACKED_MAX).map_err(|error| match error.status {
-            miniz_oxide::inflate::TINFLStatus::HasMoreOutput => PayloadError::TooMuch,
-            _ => PayloadError::Senseless,
+            miniz_oxide::inflate::TINFLStatus::HasMoreOutput => PayloadError::TooLarge,
+            _ => PayloadError::Malformed,
         })?,
         _ => return Err(PayloadError::Unknown),
     };
-    if plain.len() > UNPACKED_MAX {
-        return Err(PayloadError::TooMuch);
+    if uncompressed.len() > UNPACKED_MAX {
+        return Err(PayloadError::TooLarge);
     }
-    Ok(plain)
+    Ok(uncompressed)
 }

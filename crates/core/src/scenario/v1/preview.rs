@@ -53,7 +53,7 @@ impl Rewriter<'_> {
     }
 
     /// Copies a list of times and a list of commands, and appends the default `writes` to each `add_client`.
-    fn timed_commands(&mut self) -> Option<()> {
+    fn copy_timed_commands(&mut self) -> Option<()> {
         self.copy_list::<u64>()?;
         for _ in 0..self.copy::<u32>()? {
             if self.input.first() == Some(&ADD_CLIENT) {
@@ -69,46 +69,46 @@ impl Rewriter<'_> {
 
 /// Rewrites the bytes of a link. `Protocol` and `Section` parse the parts whose layout did not change.
 pub(super) fn upgrade_link<Protocol: DeserializeOwned, Section: DeserializeOwned>(input: &[u8]) -> Option<Vec<u8>> {
-    let mut it = Rewriter { input, output: Vec::new() };
+    let mut rewriter = Rewriter { input, output: Vec::new() };
     // The header: the format and the revision of the rules, then the protocol, the number of nodes and the seed.
-    it.copy::<(u16, u16)>().filter(|&versions| versions == (1, 1))?;
-    it.copy::<(Protocol, u8, u64)>()?;
+    rewriter.copy::<(u16, u16)>().filter(|&versions| versions == (1, 1))?;
+    rewriter.copy::<(Protocol, u8, u64)>()?;
     // The sections. Each starts with its variant number.
-    for _ in 0..it.copy::<u32>()? {
-        match *it.input.first()? {
+    for _ in 0..rewriter.copy::<u32>()? {
+        match *rewriter.input.first()? {
             COMMANDS => {
-                it.copy::<u8>()?;
+                rewriter.copy::<u8>()?;
                 // The columns of `layout::Commands`, in order.
-                it.copy_list::<u64>()?;
-                it.timed_commands()?;
-                it.copy_list::<(u32, u32)>()?;
-                it.copy_list::<u32>()?;
-                it.copy_list::<u32>()?;
-                it.copy_list::<u8>()?;
+                rewriter.copy_list::<u64>()?;
+                rewriter.copy_timed_commands()?;
+                rewriter.copy_list::<(u32, u32)>()?;
+                rewriter.copy_list::<u32>()?;
+                rewriter.copy_list::<u32>()?;
+                rewriter.copy_list::<u8>()?;
             }
             PLANS => {
-                it.copy::<u8>()?;
-                it.timed_commands()?;
+                rewriter.copy::<u8>()?;
+                rewriter.copy_timed_commands()?;
             }
             CHAPTERS => {
-                it.copy::<u8>()?;
-                for _ in 0..it.copy::<u32>()? {
-                    it.copy::<(u64, String)>()?;
-                    it.skip::<PageState>()?;
+                rewriter.copy::<u8>()?;
+                for _ in 0..rewriter.copy::<u32>()? {
+                    rewriter.copy::<(u64, String)>()?;
+                    rewriter.skip::<PageState>()?;
                     // No choices.
-                    it.output.push(0);
+                    rewriter.output.push(0);
                 }
             }
             PAGE_STATE => {
-                it.copy::<u8>()?;
-                it.skip::<PageState>()?;
+                rewriter.copy::<u8>()?;
+                rewriter.skip::<PageState>()?;
                 // This section now lists the right answers: none.
-                it.output.push(0);
+                rewriter.output.push(0);
             }
-            _ => drop(it.copy::<Section>()?),
+            _ => drop(rewriter.copy::<Section>()?),
         }
     }
-    it.input.is_empty().then_some(it.output)
+    rewriter.input.is_empty().then_some(rewriter.output)
 }
 
 const PAGE_FIELDS: [&str; 2] = ["selection", "panel"];

@@ -5,7 +5,7 @@
 //! [`Episode`] lists what changed in it.
 
 use super::plan::common_prefix;
-use super::strategy::{History, Stage, commit, log};
+use super::strategy::{History, TermSummary, commit_index, log_terms};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
 use crate::sim::{Command, Sim, TraceEventKind};
@@ -24,7 +24,7 @@ pub struct Entries {
 pub struct Episode {
     pub position: u64,
     /// The term to which the episode belongs. `None` for the final faults.
-    pub stage: Option<Stage>,
+    pub term_summary: Option<TermSummary>,
     pub is_election: bool,
     pub restarted: ReplicaSet,
     pub crashed: ReplicaSet,
@@ -41,7 +41,7 @@ pub struct Episode {
 }
 
 impl Episode {
-    fn read_step(&mut self, sim: &Sim) {
+    fn record_faults(&mut self, sim: &Sim) {
         for event in sim.last_step() {
             match event.what {
                 TraceEventKind::Command(Command::Crash { replica, .. }) => self.crashed.insert(replica),
@@ -57,12 +57,12 @@ impl Episode {
         }
     }
 
-    fn compare(&mut self, before: &Sim, after: &Sim) {
+    fn record_changes(&mut self, before: &Sim, after: &Sim) {
         let term = |sim: &Sim, id| sim.status(id).map_or(0, |status| status.epoch);
-        let leader = self.stage.and_then(|stage| stage.leader);
+        let leader = self.term_summary.and_then(|term_summary| term_summary.leader);
         self.failed_elections = leader.map_or(0, |id| term(after, id).saturating_sub(term(before, id) + 1));
         for id in after.ids() {
-            let (old, new) = (log(before, id), log(after, id));
+            let (old, new) = (log_terms(before, id), log_terms(after, id));
             let kept = common_prefix(&old, &new);
             let entries = Entries { first: kept + 1, last: new.len(), replaces: kept < old.len() };
             if kept < new.len() && leader == Some(id) {
@@ -70,8 +70,8 @@ impl Episode {
             } else if kept < new.len() {
                 self.received.entry(entries).or_default().insert(id);
             }
-            if commit(after, id) > commit(before, id) {
-                self.committed.entry(commit(after, id)).or_default().insert(id);
+            if commit_index(after, id) > commit_index(before, id) {
+                self.committed.entry(commit_index(after, id)).or_default().insert(id);
             }
         }
     }
@@ -80,17 +80,19 @@ impl Episode {
     fn play(mut self, session: &mut Session, end: u64, is_over: impl Fn(&Sim) -> bool) -> Self {
         let before = session.sim().clone();
         while session.position() < end && !is_over(session.sim()) && session.step() {
-            self.read_step(session.sim());
+            self.record_faults(session.sim());
         }
-        self.compare(&before, session.sim());
+        self.record_changes(&before, session.sim());
         Self { position: session.position(), ..self }
     }
 }
 
-fn is_elected(stage: &Stage, sim: &Sim) -> bool {
-    let has_voted = |id| sim.status(id).is_some_and(|it| (it.epoch, it.voted) == (stage.term, stage.leader));
-    stage.leader.and_then(|id| sim.status(id)).is_some_and(|it| it.role == RoleKind::Leader)
-        && stage.voters.iter().all(has_voted)
+fn is_elected(term_summary: &TermSummary, sim: &Sim) -> bool {
+    let has_voted = |id| {
+        sim.status(id).is_some_and(|status| (status.epoch, status.voted) == (term_summary.term, term_summary.leader))
+    };
+    term_summary.leader.and_then(|id| sim.status(id)).is_some_and(|status| status.role == RoleKind::Leader)
+        && term_summary.voters.iter().all(has_voted)
 }
 
 impl History {
@@ -98,9 +100,9 @@ impl History {
     fn end_of_terms(&self) -> u64 {
         use Command::{Crash, Partition, Restart, SetCut, SetLink, SetTimeout};
         let commands = self.run.commands.iter().rev().map(|placed| placed.command.as_command());
-        let is_setup = |it: &Option<Command>| {
+        let is_setup = |command: &Option<Command>| {
             matches!(
-                it,
+                command,
                 Some(
                     Crash { .. }
                         | Restart { .. }
@@ -117,12 +119,13 @@ impl History {
     /// Two episodes for each term, and one for the final faults.
     pub fn episodes(&self) -> Vec<Episode> {
         let Ok(mut session) = Session::from_run(self.run.clone().rewound()) else { return Vec::new() };
-        let ends = self.stages.iter().skip(1).map(|stage| stage.event).chain([self.end_of_terms()]);
+        let ends =
+            self.term_summaries.iter().skip(1).map(|term_summary| term_summary.event).chain([self.end_of_terms()]);
         let mut episodes = Vec::new();
-        for (stage, end) in self.stages.iter().zip(ends) {
-            let replication = Episode { stage: Some(*stage), ..Episode::default() };
+        for (term_summary, end) in self.term_summaries.iter().zip(ends) {
+            let replication = Episode { term_summary: Some(*term_summary), ..Episode::default() };
             let election = Episode { is_election: true, ..replication.clone() };
-            episodes.push(election.play(&mut session, end, |sim| is_elected(stage, sim)));
+            episodes.push(election.play(&mut session, end, |sim| is_elected(term_summary, sim)));
             episodes.push(replication.play(&mut session, end, |_| false));
         }
         episodes.push(Episode::default().play(&mut session, self.run.position, |_| false));

@@ -26,7 +26,7 @@ pub(super) struct Goal<'a> {
     pub term: u32,
     pub vote: Vote,
     /// `None` if any commit index will do.
-    pub commit: Option<usize>,
+    pub commit_index: Option<usize>,
 }
 
 impl<'a> Goal<'a> {
@@ -41,18 +41,20 @@ impl<'a> Goal<'a> {
             log: &node.log,
             term: node.term,
             vote: if is_vote_fixed { node.vote.map_or(Vote::None, Vote::For) } else { Vote::Any },
-            commit: (node.role != Role::Crashed && (has_defaults || node.has_commit)).then_some(node.commit),
+            commit_index: (node.role != Role::Crashed && (has_defaults || node.has_commit))
+                .then_some(node.commit_index),
         }
     }
 
     /// The entries up to and including a term.
-    pub fn through(&self, term: u32) -> &'a [u32] {
+    pub fn entries_through(&self, term: u32) -> &'a [u32] {
         &self.log[..self.log.partition_point(|&it| it <= term)]
     }
 
     /// The commit index that the node must not exceed as the leader of a term, because it will not restart afterwards.
-    pub fn commit_as_leader(&self, term: u32) -> Option<usize> {
-        self.commit.filter(|&index| self.term == term && (self.role == Role::Leader || self.is_role_open && index > 0))
+    pub fn commit_limit_as_leader(&self, term: u32) -> Option<usize> {
+        self.commit_index
+            .filter(|&index| self.term == term && (self.role == Role::Leader || self.is_role_open && index > 0))
     }
 
     /// Whether the node may vote for a candidate in a term.
@@ -70,12 +72,14 @@ pub(super) fn open_goals(state: &State) -> Vec<Goal<'_>> {
 /// and then also with a later term.
 pub(super) fn default_goals(state: &State) -> Vec<Vec<Goal<'_>>> {
     let later_term = state.nodes.iter().map(|node| node.term).max().unwrap_or(0) + 1;
-    let mut later = open_goals(state);
-    for (goal, _) in later.iter_mut().zip(&state.nodes).filter(|(goal, node)| goal.vote == Vote::Any && !node.has_term)
+    let mut later_goals = open_goals(state);
+    for (goal, _) in
+        later_goals.iter_mut().zip(&state.nodes).filter(|(goal, node)| goal.vote == Vote::Any && !node.has_term)
     {
         goal.term = later_term;
     }
-    let mut all = vec![state.nodes.iter().map(|node| Goal::new(node, true)).collect(), open_goals(state), later];
-    all.dedup();
-    all
+    let mut goal_sets =
+        vec![state.nodes.iter().map(|node| Goal::new(node, true)).collect(), open_goals(state), later_goals];
+    goal_sets.dedup();
+    goal_sets
 }

@@ -16,7 +16,7 @@ mod plan;
 mod strategy;
 
 pub use episode::{Entries, Episode};
-pub use strategy::{History, Stage};
+pub use strategy::{History, TermSummary};
 
 use super::finding::{Finding, Problem};
 use super::invariants::check;
@@ -55,37 +55,38 @@ pub enum Answer {
 struct Search<'a> {
     table: &'a Table,
     state: &'a State,
-    progress: &'a mut dyn FnMut(u32),
-    played: u32,
-    examined: u32,
+    report_progress: &'a mut dyn FnMut(u32),
+    plans_played: u32,
+    states_examined: u32,
 }
 
 impl Search<'_> {
     /// Plays plans for these goals until one succeeds, or a limit is reached. Each plan is played in two ways.
-    fn attempt(&mut self, goals: &[Goal<'_>], attempts: u32, states: u32) -> Option<History> {
-        let states = states.min(STATES_MAX - self.examined);
-        let mut planner = Planner::new(goals, states);
-        for attempt in 0..attempts.min(ATTEMPTS_MAX - self.played) {
+    fn try_goals(&mut self, goals: &[Goal<'_>], attempts_max: u32, states_max: u32) -> Option<History> {
+        let states_max = states_max.min(STATES_MAX - self.states_examined);
+        let mut planner = Planner::new(goals, states_max);
+        for attempt in 0..attempts_max.min(ATTEMPTS_MAX - self.plans_played) {
             let Some(plan) = planner.plan(attempt / 2) else { break };
             if let Some(history) = strategy::play(self.table, self.state, goals, &plan, attempt) {
                 return Some(history);
             }
-            self.played += 1;
-            (self.progress)(self.played);
+            self.plans_played += 1;
+            (self.report_progress)(self.plans_played);
         }
-        self.examined += states - planner.unused_budget();
+        self.states_examined += states_max - planner.unused_budget();
         None
     }
 }
 
 /// Searches for a history, or for a proof that there is none. `report_progress` is called with the number of plans that
 /// have been played.
-pub fn find(table: &Table, progress: &mut dyn FnMut(u32)) -> Answer {
+pub fn find(table: &Table, report_progress: &mut dyn FnMut(u32)) -> Answer {
     let state = match parse(table) {
         Ok(state) => state,
         Err(mut findings) => {
-            let is_proof = |it: &Finding| matches!(it.problem, Problem::Gap { .. } | Problem::TermDecreases { .. });
-            return match findings.iter().position(|it| !is_proof(it)) {
+            let proves_unreachable =
+                |finding: &Finding| matches!(finding.problem, Problem::Gap { .. } | Problem::TermDecreases { .. });
+            return match findings.iter().position(|finding| !proves_unreachable(finding)) {
                 Some(index) => Answer::Invalid(findings.swap_remove(index)),
                 None => Answer::Unreachable(findings.swap_remove(0)),
             };
@@ -99,15 +100,17 @@ pub fn find(table: &Table, progress: &mut dyn FnMut(u32)) -> Answer {
     if let Some(finding) = refutation(&state) {
         return Answer::Unreachable(finding);
     }
-    if state.nodes.len() > NODES_MAX || state.nodes.iter().any(|it| it.term > TERM_MAX || it.log.len() > ENTRIES_MAX) {
+    if state.nodes.len() > NODES_MAX
+        || state.nodes.iter().any(|node| node.term > TERM_MAX || node.log.len() > ENTRIES_MAX)
+    {
         return Answer::Unsupported;
     }
-    let mut search = Search { table, state: &state, progress, played: 0, examined: 0 };
+    let mut search = Search { table, state: &state, report_progress, plans_played: 0, states_examined: 0 };
     let defaults = if check(&state).is_empty() { default_goals(&state) } else { Vec::new() };
-    let share = 2 * u32::try_from(defaults.len()).unwrap_or(1);
-    let found = defaults.iter().find_map(|goals| search.attempt(goals, ATTEMPTS_MAX / share, STATES_MAX / share));
+    let divisor = 2 * u32::try_from(defaults.len()).unwrap_or(1);
+    let found = defaults.iter().find_map(|goals| search.try_goals(goals, ATTEMPTS_MAX / divisor, STATES_MAX / divisor));
     let found = found.or_else(|| {
-        completions(&state).find_map(|it| search.attempt(&open_goals(&it), COMPLETION_ATTEMPTS, COMPLETION_STATES))
+        completions(&state).find_map(|it| search.try_goals(&open_goals(&it), COMPLETION_ATTEMPTS, COMPLETION_STATES))
     });
     found.map_or(Answer::NotFound, |history| Answer::Found(Box::new(history)))
 }

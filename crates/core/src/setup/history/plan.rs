@@ -9,7 +9,7 @@
 
 use super::goal::{Goal, Vote};
 use crate::raft::{ReplicaId, ReplicaSet, Voters};
-use crate::setup::parse::{last, last_term};
+use crate::setup::parse::{last_term, log_recency};
 use crate::setup::table::Role;
 use crate::sim::{Stream, scale};
 use std::collections::BTreeSet;
@@ -18,7 +18,7 @@ use std::collections::BTreeSet;
 type Logs<'a> = Vec<&'a [u32]>;
 
 #[derive(Clone, Debug)]
-pub(super) struct Term<'a> {
+pub(super) struct TermPlan<'a> {
     pub term: u32,
     pub leader: Option<ReplicaId>,
     /// The nodes that must be candidates, because the table has votes for them.
@@ -39,7 +39,7 @@ pub(super) struct Planner<'a> {
     budget: u32,
     /// Varies the order of the choices; `None` for the most direct plan.
     random: Option<Stream>,
-    plan: Vec<Term<'a>>,
+    plan: Vec<TermPlan<'a>>,
 }
 
 impl<'a> Planner<'a> {
@@ -52,10 +52,10 @@ impl<'a> Planner<'a> {
     }
 
     /// A plan, which differs with `variation`. `None` if there is none, or the budget is used up.
-    pub fn plan(&mut self, variation: u32) -> Option<Vec<Term<'a>>> {
+    pub fn plan(&mut self, variation: u32) -> Option<Vec<TermPlan<'a>>> {
         self.random = (variation > 0).then(|| Stream::of_link(variation.into(), ReplicaId(0), ReplicaId(0)));
         self.plan.clear();
-        self.elect(1, &vec![&[][..]; self.goals.len()]).then(|| std::mem::take(&mut self.plan))
+        self.choose_leader(1, &vec![&[][..]; self.goals.len()]).then(|| std::mem::take(&mut self.plan))
     }
 
     /// With a probability of one in `odds`, starts the choices at a random one.
@@ -69,100 +69,112 @@ impl<'a> Planner<'a> {
 
     /// Whether a node can be elected in a term, and then end it with `leader_log`. That is `None` if the term has no
     /// entries.
-    fn can_lead(&self, leader: &Goal<'_>, term: &Term<'_>, own: Option<&[u32]>) -> bool {
-        let (id, log) = (leader.id, term.logs[leader.id.index()]);
+    fn can_lead(&self, leader: &Goal<'_>, term_plan: &TermPlan<'_>, leader_log: Option<&[u32]>) -> bool {
+        let (id, log) = (leader.id, term_plan.logs[leader.id.index()]);
         let is_voter = |voter: &&Goal<'_>| {
-            voter.may_vote(term.term, id)
-                && (voter.id == id || !term.candidates.contains(voter.id))
-                && last(term.logs[voter.id.index()]) <= last(log)
+            voter.may_vote(term_plan.term, id)
+                && (voter.id == id || !term_plan.candidates.contains(voter.id))
+                && log_recency(term_plan.logs[voter.id.index()]) <= log_recency(log)
         };
         let voters: ReplicaSet = self.goals.iter().filter(is_voter).map(|voter| voter.id).collect();
         let all: ReplicaSet = self.goals.iter().map(|goal| goal.id).collect();
         voters.contains(id)
             && Voters::new(all).is_majority(voters)
-            && own.is_none_or(|own| &own[..own.partition_point(|&it| it < term.term)] == log)
-            && (leader.term > term.term || leader.role != Role::Candidate && own.unwrap_or(log) == leader.log)
+            && leader_log
+                .is_none_or(|leader_log| &leader_log[..leader_log.partition_point(|&it| it < term_plan.term)] == log)
+            && (leader.term > term_plan.term
+                || leader.role != Role::Candidate && leader_log.unwrap_or(log) == leader.log)
     }
 
     /// Chooses the leader of a term that starts with these logs, and plans everything after that. Returns whether it
     /// succeeded.
-    fn elect(&mut self, term: u32, logs: &[&'a [u32]]) -> bool {
+    fn choose_leader(&mut self, term: u32, logs: &[&'a [u32]]) -> bool {
         let goals = self.goals;
         if goals.iter().all(|goal| goal.term < term) {
             return true;
         }
-        let mut plan = Term { term, leader: None, candidates: ReplicaSet::default(), logs: logs.to_vec() };
+        let mut plan = TermPlan { term, leader: None, candidates: ReplicaSet::default(), logs: logs.to_vec() };
         for goal in goals.iter().filter(|goal| goal.term == term) {
             let Vote::For(candidate) = goal.vote else { continue };
-            if last(logs[goal.id.index()]) > last(logs[candidate.index()]) {
+            if log_recency(logs[goal.id.index()]) > log_recency(logs[candidate.index()]) {
                 return false;
             }
             plan.candidates.insert(candidate);
         }
-        let own =
-            goals.iter().map(|goal| goal.through(term)).filter(|log| last_term(log) == term).max_by_key(|log| log.len());
-        let typed = goals.iter().find(|goal| (goal.role, goal.term) == (Role::Leader, term));
+        let leader_log = goals
+            .iter()
+            .map(|goal| goal.entries_through(term))
+            .filter(|log| last_term(log) == term)
+            .max_by_key(|log| log.len());
+        let required_leader = goals.iter().find(|goal| (goal.role, goal.term) == (Role::Leader, term));
         let mut leaders: Vec<&Goal<'_>> = goals
             .iter()
-            .filter(|goal| typed.is_none_or(|it| it.id == goal.id) && self.can_lead(goal, &plan, own))
+            .filter(|goal| required_leader.is_none_or(|it| it.id == goal.id) && self.can_lead(goal, &plan, leader_log))
             .collect();
         // The leader has most of its own entries, and learns of their commit first.
-        leaders.sort_by_key(|goal| std::cmp::Reverse((last(goal.through(term)), goal.commit)));
+        leaders.sort_by_key(|goal| std::cmp::Reverse((log_recency(goal.entries_through(term)), goal.commit_index)));
         let mut choices: Vec<Option<ReplicaId>> = leaders.iter().map(|goal| Some(goal.id)).collect();
-        if own.is_none() && typed.is_none() {
+        if leader_log.is_none() && required_leader.is_none() {
             choices.insert(0, None);
         }
         self.vary(&mut choices, 2);
         choices.into_iter().any(|leader| {
-            let mut plan = Term { leader, ..plan.clone() };
-            if let Some((leader, own)) = leader.zip(own) {
-                plan.logs[leader.index()] = own;
+            let mut plan = TermPlan { leader, ..plan.clone() };
+            if let Some((leader, leader_log)) = leader.zip(leader_log) {
+                plan.logs[leader.index()] = leader_log;
             }
-            self.replicate(&mut plan, 0)
+            self.choose_follower_logs(&mut plan, 0)
         })
     }
 
     /// The logs that a follower can have after a term, the most promising first.
-    fn options(&self, term: &Term<'a>, follower: &Goal<'_>) -> Logs<'a> {
-        let own = term.logs[follower.id.index()];
-        let is_deaf = follower.term < term.term || (follower.term, follower.role) == (term.term, Role::Candidate);
-        let Some(source) = term.leader.filter(|_| !is_deaf).map(|id| term.logs[id.index()]) else { return vec![own] };
-        let shared = common_prefix(source, own);
+    fn possible_logs(&self, term_plan: &TermPlan<'a>, follower: &Goal<'_>) -> Logs<'a> {
+        let current_log = term_plan.logs[follower.id.index()];
+        let ignores_leader =
+            follower.term < term_plan.term || (follower.term, follower.role) == (term_plan.term, Role::Candidate);
+        let Some(leader_log) = term_plan.leader.filter(|_| !ignores_leader).map(|id| term_plan.logs[id.index()]) else {
+            return vec![current_log];
+        };
+        let shared_length = common_prefix(leader_log, current_log);
         // Only some prefixes are tried: the shortest that overwrites a conflict, those that end a term, and those at
         // which a log of the table ends or diverges.
-        let is_landmark = |&length: &usize| {
-            length == shared + 1 && shared < own.len()
-                || source.get(length) != source.get(length - 1)
-                || self.goals.iter().any(|goal| common_prefix(source, goal.log) == length)
+        let is_worth_trying = |&length: &usize| {
+            length == shared_length + 1 && shared_length < current_log.len()
+                || leader_log.get(length) != leader_log.get(length - 1)
+                || self.goals.iter().any(|goal| common_prefix(leader_log, goal.log) == length)
         };
-        let best = common_prefix(source, follower.log);
-        let others = (shared + 1..=source.len()).rev().filter(|&length| length != best).filter(is_landmark);
-        let first = (best > shared).then(|| &source[..best]);
-        first.into_iter().chain([own]).chain(others.map(|length| &source[..length])).collect()
+        let goal_length = common_prefix(leader_log, follower.log);
+        let others = (shared_length + 1..=leader_log.len())
+            .rev()
+            .filter(|&length| length != goal_length)
+            .filter(is_worth_trying);
+        let first = (goal_length > shared_length).then(|| &leader_log[..goal_length]);
+        first.into_iter().chain([current_log]).chain(others.map(|length| &leader_log[..length])).collect()
     }
 
     /// Chooses the logs of the followers from `index` on, and plans the later terms.
-    fn replicate(&mut self, term: &mut Term<'a>, index: usize) -> bool {
-        let stage = [term.term, term.leader.map_or(0, |id| 1 + u32::from(id.0)), u32::try_from(index).unwrap_or(0)];
-        let ends = term.logs.iter().flat_map(|log| [last_term(log), u32::try_from(log.len()).unwrap_or(0)]);
-        let key: Vec<u32> = stage.into_iter().chain(ends).collect();
+    fn choose_follower_logs(&mut self, term_plan: &mut TermPlan<'a>, index: usize) -> bool {
+        let search_point =
+            [term_plan.term, term_plan.leader.map_or(0, |id| 1 + u32::from(id.0)), u32::try_from(index).unwrap_or(0)];
+        let ends = term_plan.logs.iter().flat_map(|log| [last_term(log), u32::try_from(log.len()).unwrap_or(0)]);
+        let key: Vec<u32> = search_point.into_iter().chain(ends).collect();
         if self.budget == 0 || self.dead_ends.contains(&key) {
             return false;
         }
         self.budget -= 1;
         let is_planned = match self.goals.get(index) {
             Some(follower) => {
-                let (own, mut options) = (term.logs[index], self.options(term, follower));
-                options.retain(|&log| follower.term != term.term || log == follower.log);
+                let (current_log, mut options) = (term_plan.logs[index], self.possible_logs(term_plan, follower));
+                options.retain(|&log| follower.term != term_plan.term || log == follower.log);
                 self.vary(&mut options, 6);
                 let is_planned = options.into_iter().any(|log| {
-                    term.logs[index] = log;
-                    self.replicate(term, index + 1)
+                    term_plan.logs[index] = log;
+                    self.choose_follower_logs(term_plan, index + 1)
                 });
-                term.logs[index] = own;
+                term_plan.logs[index] = current_log;
                 is_planned
             }
-            None => self.conclude(term),
+            None => self.finish_term(term_plan),
         };
         if !is_planned {
             self.dead_ends.insert(key);
@@ -171,17 +183,17 @@ impl<'a> Planner<'a> {
     }
 
     /// Adds a fully chosen term to the plan, and continues with the next one. Returns whether that succeeded.
-    fn conclude(&mut self, term: &Term<'a>) -> bool {
+    fn finish_term(&mut self, term_plan: &TermPlan<'a>) -> bool {
         // Each entry of the table that exists by now must be on a node that can still pass it on.
         let is_held = |goal: &Goal<'_>| {
-            let mut holders = self.goals.iter().filter(|it| it.id == goal.id || it.term > term.term);
-            holders.any(|it| term.logs[it.id.index()].starts_with(goal.through(term.term)))
+            let mut holders = self.goals.iter().filter(|it| it.id == goal.id || it.term > term_plan.term);
+            holders.any(|it| term_plan.logs[it.id.index()].starts_with(goal.entries_through(term_plan.term)))
         };
         if !self.goals.iter().all(is_held) {
             return false;
         }
-        self.plan.push(term.clone());
-        let is_planned = self.elect(term.term + 1, &term.logs);
+        self.plan.push(term_plan.clone());
+        let is_planned = self.choose_leader(term_plan.term + 1, &term_plan.logs);
         if !is_planned {
             self.plan.pop();
         }

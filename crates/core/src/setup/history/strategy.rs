@@ -8,11 +8,11 @@
 //! A method that returns `Option<()>` gives `None` if this attempt has failed.
 
 use super::goal::{Goal, Vote};
-use super::plan::{Term, common_prefix};
+use super::plan::{TermPlan, common_prefix};
 use crate::raft::{ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, Status, TimerKind};
 use crate::scenario::Run;
 use crate::session::{Budget, Driver, DryRun, Session};
-use crate::setup::build::faults;
+use crate::setup::build::fault_commands;
 use crate::setup::parse::State;
 use crate::setup::table::{Column, Role, Table};
 use crate::sim::{Command, EventName, FlightName, LinkConditions, Sim, Stream, scale};
@@ -23,11 +23,11 @@ const BUDGET: Budget = Budget(20_000);
 const HEARTBEATS_MAX: u32 = 2;
 /// The maximum number of entries per AppendEntries in each attempt. Large batches need no acknowledgements, so they do
 /// not constrain the commit indexes; small ones can stop a repair at any entry.
-const BATCHES: [u8; 4] = [16, 1, 16, 2];
+const BATCH_SIZES: [u8; 4] = [16, 1, 16, 2];
 
 /// What happens in one term of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
-pub struct Stage {
+pub struct TermSummary {
     /// The position at which it starts.
     #[serde(skip)]
     pub event: u64,
@@ -46,32 +46,32 @@ pub struct Stage {
 pub struct History {
     /// The run, which opens at its last position.
     pub run: Run,
-    pub stages: Vec<Stage>,
+    pub term_summaries: Vec<TermSummary>,
 }
 
-struct Strategy<'a> {
-    run: DryRun,
+struct PlanPlayer<'a> {
+    dry_run: DryRun,
     protocol: &'a ProtocolSettings,
     goals: &'a [Goal<'a>],
     /// The highest commit index that the leader may reach for now.
-    allowed: usize,
+    commit_limit: usize,
     /// The acknowledgements that are held, with the commit index that each one gives.
-    held: Vec<(usize, FlightName)>,
+    held_acks: Vec<(usize, FlightName)>,
     /// The value of the latest write. Each write gets a new one.
-    values: u64,
+    last_value: u64,
 }
 
-pub(super) fn log(sim: &Sim, id: ReplicaId) -> Vec<u32> {
+pub(super) fn log_terms(sim: &Sim, id: ReplicaId) -> Vec<u32> {
     sim.log(id).map_or_else(Vec::new, |log| (0..).map_while(|offset| Some(log.get(offset)?.epoch)).collect())
 }
 
-pub(super) fn commit(sim: &Sim, id: ReplicaId) -> usize {
+pub(super) fn commit_index(sim: &Sim, id: ReplicaId) -> usize {
     sim.status(id).and_then(|status| status.committed?.try_into().ok()).unwrap_or(0)
 }
 
-impl Strategy<'_> {
+impl PlanPlayer<'_> {
     fn sim(&self) -> &Sim {
-        self.run.sim()
+        self.dry_run.sim()
     }
 
     fn status(&self, id: ReplicaId) -> Status {
@@ -79,7 +79,7 @@ impl Strategy<'_> {
     }
 
     fn act(&mut self, command: Command) -> Option<()> {
-        (self.run.apply(command) && BUDGET.allows_more_after(self.sim().steps())).then_some(())
+        (self.dry_run.apply(command) && BUDGET.allows_more_after(self.sim().steps())).then_some(())
     }
 
     fn restart(&mut self, replica: ReplicaId) -> Option<()> {
@@ -87,41 +87,42 @@ impl Strategy<'_> {
         self.act(Command::Restart { replica, is_wiped: false })
     }
 
-    fn heartbeat(&mut self, leader: ReplicaId) -> Option<()> {
+    fn send_heartbeat(&mut self, leader: ReplicaId) -> Option<()> {
         let is_heartbeat = |event: &EventName| matches!(event, EventName::Timer { replica, timer, .. } if *replica == leader && timer.kind == TimerKind::Heartbeat);
         let event = self.sim().pending().into_iter().map(|next| next.name).find(is_heartbeat)?;
         self.act(Command::RunNow { event })
     }
 
     /// Whether a delivery leaves its receiver within the plan.
-    fn is_within(&self, term: &Term<'_>, after: &Sim, id: ReplicaId) -> bool {
+    fn stays_within_plan(&self, term_plan: &TermPlan<'_>, after: &Sim, id: ReplicaId) -> bool {
         let (goal, before) = (&self.goals[id.index()], self.status(id));
         let Some(status) = after.status(id) else { return false };
-        let (old, new) = (log(self.sim(), id), log(after, id));
+        let (old, new) = (log_terms(self.sim(), id), log_terms(after, id));
         let is_last_term = status.epoch == goal.term;
-        let is_vote_right = status.voted.is_none_or(|it| goal.may_vote(status.epoch, it));
+        let is_vote_right = status.voted.is_none_or(|node| goal.may_vote(status.epoch, node));
         let keeps_role = !is_last_term || goal.role != Role::Candidate || status.role == RoleKind::Candidate;
         // A restart can reset a commit index of 0 later.
-        let is_commit_right = term.leader == Some(id)
+        let is_commit_right = term_plan.leader == Some(id)
             || old != new
-            || commit(after, id) <= goal.commit.filter(|&it| it > 0).unwrap_or(usize::MAX).max(commit(self.sim(), id));
+            || commit_index(after, id)
+                <= goal.commit_index.filter(|&it| it > 0).unwrap_or(usize::MAX).max(commit_index(self.sim(), id));
         status.epoch <= goal.term
             && is_vote_right
             && keeps_role
             && is_commit_right
-            && (status.role != RoleKind::Leader || before.role == RoleKind::Leader || term.leader == Some(id))
-            && (old == new || term.logs[id.index()].starts_with(&new))
+            && (status.role != RoleKind::Leader || before.role == RoleKind::Leader || term_plan.leader == Some(id))
+            && (old == new || term_plan.logs[id.index()].starts_with(&new))
     }
 
     /// Runs until no message is in flight. `is_open` selects the links that may deliver.
-    fn settle(&mut self, term: &Term<'_>, is_open: &dyn Fn(ReplicaId, ReplicaId) -> bool) -> Option<()> {
+    fn settle(&mut self, term_plan: &TermPlan<'_>, is_open: &dyn Fn(ReplicaId, ReplicaId) -> bool) -> Option<()> {
         while self.sim().flights().any(|(_, flight)| flight.held.is_none())
             && BUDGET.allows_more_after(self.sim().steps())
         {
             let event = self.sim().next_event()?.name;
             let EventName::Delivery { from, to, number, is_copy } = event else {
                 let EventName::Timer { timer, .. } = event else {
-                    self.run.step();
+                    self.dry_run.step();
                     continue;
                 };
                 let ms = match timer.kind {
@@ -132,14 +133,15 @@ impl Strategy<'_> {
                 continue;
             };
             let mut after = self.sim().clone();
-            let is_wanted = is_open(from, to) && after.step() && self.is_within(term, &after, to);
-            let reached = commit(&after, to);
-            let is_early = term.leader == Some(to) && reached > commit(self.sim(), to).max(self.allowed);
-            let is_needed = self.goals.iter().any(|goal| goal.commit == Some(reached));
+            let is_wanted = is_open(from, to) && after.step() && self.stays_within_plan(term_plan, &after, to);
+            let new_commit = commit_index(&after, to);
+            let is_early =
+                term_plan.leader == Some(to) && new_commit > commit_index(self.sim(), to).max(self.commit_limit);
+            let is_needed = self.goals.iter().any(|goal| goal.commit_index == Some(new_commit));
             if is_wanted && !is_early {
-                self.run.step();
-            } else if is_wanted && is_needed && self.held.iter().all(|&(index, _)| index != reached) {
-                self.held.push((reached, (from, to, number, is_copy)));
+                self.dry_run.step();
+            } else if is_wanted && is_needed && self.held_acks.iter().all(|&(index, _)| index != new_commit) {
+                self.held_acks.push((new_commit, (from, to, number, is_copy)));
                 self.act(Command::SetHeld { from, to, number, is_copy, is_held: true })?;
             } else {
                 self.act(Command::Drop { from, to, number, is_copy })?;
@@ -149,102 +151,114 @@ impl Strategy<'_> {
     }
 
     /// Settles the messages to and from the leader, and drops all others.
-    fn exchange(&mut self, term: &Term<'_>, leader: ReplicaId) -> Option<()> {
-        self.settle(term, &|from, to| from == leader || to == leader)
+    fn exchange(&mut self, term_plan: &TermPlan<'_>, leader: ReplicaId) -> Option<()> {
+        self.settle(term_plan, &|from, to| from == leader || to == leader)
     }
 
     /// Lets a node time out until it is a candidate in a term. Only the requests of that term stay in flight.
-    fn campaign(&mut self, term: &Term<'_>, id: ReplicaId, target: u32) -> Option<()> {
+    fn campaign(&mut self, term_plan: &TermPlan<'_>, id: ReplicaId, target: u32) -> Option<()> {
         if self.status(id).role == RoleKind::Leader {
             self.restart(id)?;
         }
         while self.status(id).epoch < target {
-            self.settle(term, &|_, _| false)?;
+            self.settle(term_plan, &|_, _| false)?;
             self.act(Command::RunNow { event: self.sim().campaign(id)? })?;
         }
         Some(())
     }
 
     /// Lets the leader commit up to an index, if it has a held acknowledgement for it.
-    fn allow_commit(&mut self, term: &Term<'_>, leader: ReplicaId, index: usize) -> Option<()> {
-        let Some(position) = self.held.iter().position(|&(it, _)| it == index) else { return Some(()) };
-        let (_, (from, to, number, is_copy)) = self.held.remove(position);
-        self.allowed = self.allowed.max(index);
+    fn allow_commit(&mut self, term_plan: &TermPlan<'_>, leader: ReplicaId, index: usize) -> Option<()> {
+        let Some(position) = self.held_acks.iter().position(|&(it, _)| it == index) else { return Some(()) };
+        let (_, (from, to, number, is_copy)) = self.held_acks.remove(position);
+        self.commit_limit = self.commit_limit.max(index);
         self.act(Command::SetHeld { from, to, number, is_copy, is_held: false })?;
-        self.exchange(term, leader)
+        self.exchange(term_plan, leader)
     }
 
     /// Repeats heartbeats until a condition holds.
-    fn repeat(&mut self, term: &Term<'_>, leader: ReplicaId, is_done: &dyn Fn(&Sim) -> bool) -> Option<()> {
+    fn send_heartbeats_until(
+        &mut self,
+        term_plan: &TermPlan<'_>,
+        leader: ReplicaId,
+        is_done: &dyn Fn(&Sim) -> bool,
+    ) -> Option<()> {
         for _ in 0..HEARTBEATS_MAX {
             if !is_done(self.sim()) {
-                self.heartbeat(leader)?;
-                self.exchange(term, leader)?;
+                self.send_heartbeat(leader)?;
+                self.exchange(term_plan, leader)?;
             }
         }
         Some(())
     }
 
     /// Grows the leader's log in steps, and stops wherever a follower's log or commit index must end.
-    fn replicate(&mut self, term: &Term<'_>, leader: ReplicaId) -> Option<()> {
-        let (goals, source, first) = (self.goals, term.logs[leader.index()], log(self.sim(), leader).len());
-        let shared = |goal: &Goal<'_>| common_prefix(term.logs[goal.id.index()], source);
-        let followers = || goals.iter().filter(|goal| goal.id != leader && goal.term >= term.term);
-        let own = &goals[leader.index()];
-        let own_limit = own.commit_as_leader(term.term).unwrap_or(usize::MAX);
-        for length in first..=source.len() {
-            if length > first && !goals.iter().any(|goal| shared(goal) == length || goal.commit == Some(length)) {
+    fn replicate(&mut self, term_plan: &TermPlan<'_>, leader: ReplicaId) -> Option<()> {
+        let (goals, leader_log, initial_length) =
+            (self.goals, term_plan.logs[leader.index()], log_terms(self.sim(), leader).len());
+        let shared_length = |goal: &Goal<'_>| common_prefix(term_plan.logs[goal.id.index()], leader_log);
+        let followers = || goals.iter().filter(|goal| goal.id != leader && goal.term >= term_plan.term);
+        let leader_goal = &goals[leader.index()];
+        let leader_limit = leader_goal.commit_limit_as_leader(term_plan.term).unwrap_or(usize::MAX);
+        for length in initial_length..=leader_log.len() {
+            if length > initial_length
+                && !goals.iter().any(|goal| shared_length(goal) == length || goal.commit_index == Some(length))
+            {
                 continue;
             }
-            if let Ok(count @ 1..) = u8::try_from(length - log(self.sim(), leader).len()) {
-                self.act(Command::Append { replica: leader, key: 0, value: self.values + 1, count })?;
-                self.values += u64::from(count);
-                self.exchange(term, leader)?;
+            if let Ok(count @ 1..) = u8::try_from(length - log_terms(self.sim(), leader).len()) {
+                self.act(Command::Append { replica: leader, key: 0, value: self.last_value + 1, count })?;
+                self.last_value += u64::from(count);
+                self.exchange(term_plan, leader)?;
             }
-            self.repeat(term, leader, &|sim| {
-                followers().all(|goal| log(sim, goal.id).starts_with(&source[..shared(goal).min(length)]))
+            self.send_heartbeats_until(term_plan, leader, &|sim| {
+                followers()
+                    .all(|goal| log_terms(sim, goal.id).starts_with(&leader_log[..shared_length(goal).min(length)]))
             })?;
-            for index in 1..=length.min(own_limit) {
-                let is_too_high =
-                    |goal: &Goal<'_>| shared(goal) > length && goal.commit.is_some_and(|it| (1..index).contains(&it));
-                let learns = |goal: &&Goal<'_>| goal.commit == Some(index) && (index..=length).contains(&shared(goal));
+            for index in 1..=length.min(leader_limit) {
+                let is_too_high = |goal: &Goal<'_>| {
+                    shared_length(goal) > length && goal.commit_index.is_some_and(|it| (1..index).contains(&it))
+                };
+                let learns = |goal: &&Goal<'_>| {
+                    goal.commit_index == Some(index) && (index..=length).contains(&shared_length(goal))
+                };
                 if followers().any(is_too_high) {
                     break;
                 }
-                if followers().filter(learns).any(|goal| commit(self.sim(), goal.id) < index)
-                    || length == source.len() && own.commit == Some(index)
+                if followers().filter(learns).any(|goal| commit_index(self.sim(), goal.id) < index)
+                    || length == leader_log.len() && leader_goal.commit_index == Some(index)
                 {
-                    self.allow_commit(term, leader, index)?;
-                    self.repeat(term, leader, &|sim| {
-                        commit(sim, leader) < index
-                            || followers().filter(learns).all(|goal| commit(sim, goal.id) >= index)
+                    self.allow_commit(term_plan, leader, index)?;
+                    self.send_heartbeats_until(term_plan, leader, &|sim| {
+                        commit_index(sim, leader) < index
+                            || followers().filter(learns).all(|goal| commit_index(sim, goal.id) >= index)
                     })?;
                 }
             }
         }
-        for (_, (from, to, number, is_copy)) in std::mem::take(&mut self.held) {
+        for (_, (from, to, number, is_copy)) in std::mem::take(&mut self.held_acks) {
             self.act(Command::Drop { from, to, number, is_copy })?;
         }
         Some(())
     }
 
     /// Advances a node to its final term if it has received no message from that term.
-    fn catch_up(&mut self, term: &Term<'_>, goal: &Goal<'_>) -> Option<()> {
+    fn catch_up(&mut self, term_plan: &TermPlan<'_>, goal: &Goal<'_>) -> Option<()> {
         let (id, status) = (goal.id, self.status(goal.id));
-        let informed = self.sim().ids().find(|&other| self.status(other).epoch == term.term);
+        let informed = self.sim().ids().find(|&other| self.status(other).epoch == term_plan.term);
         match informed {
             // A request of an earlier term is answered with the current one.
-            Some(other) if status.role == RoleKind::Leader || status.epoch + 1 < term.term => {
+            Some(other) if status.role == RoleKind::Leader || status.epoch + 1 < term_plan.term => {
                 if status.role == RoleKind::Leader {
-                    self.heartbeat(id)?;
+                    self.send_heartbeat(id)?;
                 } else {
-                    self.campaign(term, id, status.epoch + 1)?;
+                    self.campaign(term_plan, id, status.epoch + 1)?;
                 }
-                self.settle(term, &|from, to| [from, to] == [id, other] || [to, from] == [id, other])
+                self.settle(term_plan, &|from, to| [from, to] == [id, other] || [to, from] == [id, other])
             }
             _ if goal.vote == Vote::Any => {
-                self.campaign(term, id, term.term)?;
-                self.settle(term, &|_, _| false)
+                self.campaign(term_plan, id, term_plan.term)?;
+                self.settle(term_plan, &|_, _| false)
             }
             _ => None,
         }
@@ -253,7 +267,7 @@ impl Strategy<'_> {
     /// Restarts the followers whose commit index has gone too far.
     fn reset_commits(&mut self, from_term: u32) -> Option<()> {
         for goal in self.goals.iter().filter(|goal| goal.term >= from_term) {
-            if goal.commit.is_some_and(|it| it < commit(self.sim(), goal.id)) {
+            if goal.commit_index.is_some_and(|it| it < commit_index(self.sim(), goal.id)) {
                 self.restart(goal.id)?;
             }
         }
@@ -262,50 +276,51 @@ impl Strategy<'_> {
 
     /// Plays the elections and the replication of one term. Returns its summary, or an empty list if nothing happens in
     /// it. With `commits_eagerly`, the leader commits as soon as it can; otherwise only where a goal requires it.
-    fn play_term(&mut self, term: &Term<'_>, is_eager: bool) -> Option<Vec<Stage>> {
-        let (goals, number, event) = (self.goals, term.term, self.sim().steps());
-        let ending = || goals.iter().filter(|goal| goal.term == number);
-        if term.leader.is_none() && ending().next().is_none() {
+    fn play_term(&mut self, term_plan: &TermPlan<'_>, commits_eagerly: bool) -> Option<Vec<TermSummary>> {
+        let (goals, number, event) = (self.goals, term_plan.term, self.sim().steps());
+        let goals_in_term = || goals.iter().filter(|goal| goal.term == number);
+        if term_plan.leader.is_none() && goals_in_term().next().is_none() {
             return Some(Vec::new());
         }
-        let logs: Vec<Vec<u32>> = self.sim().ids().map(|id| log(self.sim(), id)).collect();
+        let logs: Vec<Vec<u32>> = self.sim().ids().map(|id| log_terms(self.sim(), id)).collect();
         self.reset_commits(number)?;
-        let mut candidates = term.candidates;
-        if term.leader.is_none() && candidates.is_empty() {
+        let mut candidates = term_plan.candidates;
+        if term_plan.leader.is_none() && candidates.is_empty() {
             candidates.insert(goals.iter().find(|goal| goal.may_vote(number, goal.id))?.id);
         }
-        for rival in candidates.iter().filter(|&id| Some(id) != term.leader) {
-            self.campaign(term, rival, number)?;
-            let is_asked = |goal: &Goal<'_>| goal.term == number && (goal.vote != Vote::Any || term.leader.is_none());
-            self.settle(term, &|from, to| from == rival && is_asked(&goals[to.index()]))?;
+        for rival in candidates.iter().filter(|&id| Some(id) != term_plan.leader) {
+            self.campaign(term_plan, rival, number)?;
+            let is_asked =
+                |goal: &Goal<'_>| goal.term == number && (goal.vote != Vote::Any || term_plan.leader.is_none());
+            self.settle(term_plan, &|from, to| from == rival && is_asked(&goals[to.index()]))?;
         }
-        let mut stage = Stage {
+        let mut summary = TermSummary {
             event,
             term: number,
-            leader: term.leader,
+            leader: term_plan.leader,
             voters: candidates,
             appended: 0,
             receivers: ReplicaSet::default(),
         };
-        if let Some(leader) = term.leader {
-            let own = &goals[leader.index()];
-            let limit = own.commit_as_leader(number);
-            self.allowed = if is_eager { limit.unwrap_or(usize::MAX) } else { 0 };
-            self.campaign(term, leader, number)?;
-            self.exchange(term, leader)?;
-            self.replicate(term, leader)?;
+        if let Some(leader) = term_plan.leader {
+            let leader_goal = &goals[leader.index()];
+            let limit = leader_goal.commit_limit_as_leader(number);
+            self.commit_limit = if commits_eagerly { limit.unwrap_or(usize::MAX) } else { 0 };
+            self.campaign(term_plan, leader, number)?;
+            self.exchange(term_plan, leader)?;
+            self.replicate(term_plan, leader)?;
             let has_voted = |&id: &ReplicaId| (self.status(id).epoch, self.status(id).voted) == (number, Some(leader));
-            stage.voters = self.sim().ids().filter(has_voted).collect();
-            stage.appended = term.logs[leader.index()].len() - logs[leader.index()].len();
-            stage.receivers =
-                self.sim().ids().filter(|&id| id != leader && logs[id.index()] != term.logs[id.index()]).collect();
+            summary.voters = self.sim().ids().filter(has_voted).collect();
+            summary.appended = term_plan.logs[leader.index()].len() - logs[leader.index()].len();
+            summary.receivers =
+                self.sim().ids().filter(|&id| id != leader && logs[id.index()] != term_plan.logs[id.index()]).collect();
         }
-        for goal in ending() {
+        for goal in goals_in_term() {
             if self.status(goal.id).epoch < number {
-                self.catch_up(term, goal)?;
+                self.catch_up(term_plan, goal)?;
             }
         }
-        self.sim().ids().all(|id| log(self.sim(), id) == term.logs[id.index()]).then(|| vec![stage])
+        self.sim().ids().all(|id| log_terms(self.sim(), id) == term_plan.logs[id.index()]).then(|| vec![summary])
     }
 
     fn is_reached(&self, goal: &Goal<'_>) -> bool {
@@ -318,14 +333,14 @@ impl Strategy<'_> {
             Role::Crashed => status.role,
         };
         (status.role, status.epoch) == (role, goal.term)
-            && log(self.sim(), goal.id) == goal.log
+            && log_terms(self.sim(), goal.id) == goal.log
             && [Vote::Any, status.voted.map_or(Vote::None, Vote::For)].contains(&goal.vote)
-            && goal.commit.is_none_or(|index| index == commit(self.sim(), goal.id))
+            && goal.commit_index.is_none_or(|index| index == commit_index(self.sim(), goal.id))
     }
 }
 
 /// Empty nodes with the table's names, seed, timeouts and latency.
-fn start(table: &Table, batch: u8) -> Option<Run> {
+fn empty_run(table: &Table, batch: u8) -> Option<Run> {
     let settings = table.settings();
     let mut run = Run::new(settings.protocol.plain_raft(batch)?, u8::try_from(table.rows.len()).ok()?, settings.seed);
     let LinkConditions { latency_min_us, latency_max_us, .. } = settings.links;
@@ -343,38 +358,39 @@ pub(super) fn play(
     table: &Table,
     state: &State,
     goals: &[Goal<'_>],
-    plan: &[Term<'_>],
+    plan: &[TermPlan<'_>],
     attempt: u32,
 ) -> Option<History> {
-    let batch = BATCHES[attempt as usize % BATCHES.len()];
+    let batch = BATCH_SIZES[attempt as usize % BATCH_SIZES.len()];
     let mut random = Stream::of_link(attempt.into(), ReplicaId(0), ReplicaId(1));
-    let base = start(table, batch)?;
-    let run = DryRun::new(&Session::from_run(base.clone()).ok()?);
-    let mut strategy = Strategy { run, protocol: &base.protocol, goals, allowed: 0, held: Vec::new(), values: 0 };
-    let mut stages = Vec::new();
-    for term in plan {
-        let is_eager = if attempt < 2 { batch == 1 } else { scale(random.draw(), 2) == 0 };
-        stages.extend(strategy.play_term(term, is_eager)?);
+    let base = empty_run(table, batch)?;
+    let dry_run = DryRun::new(&Session::from_run(base.clone()).ok()?);
+    let mut player =
+        PlanPlayer { dry_run, protocol: &base.protocol, goals, commit_limit: 0, held_acks: Vec::new(), last_value: 0 };
+    let mut term_summaries = Vec::new();
+    for term_plan in plan {
+        let commits_eagerly = if attempt < 2 { batch == 1 } else { scale(random.draw(), 2) == 0 };
+        term_summaries.extend(player.play_term(term_plan, commits_eagerly)?);
     }
-    strategy.reset_commits(0)?;
+    player.reset_commits(0)?;
     for goal in goals.iter().filter(|goal| goal.role == Role::Follower && !goal.is_role_open) {
-        if strategy.status(goal.id).role != RoleKind::Follower {
-            strategy.restart(goal.id)?;
+        if player.status(goal.id).role != RoleKind::Follower {
+            player.restart(goal.id)?;
         }
     }
-    goals.iter().all(|goal| strategy.is_reached(goal)).then_some(())?;
+    goals.iter().all(|goal| player.is_reached(goal)).then_some(())?;
     let longest_us = u32::try_from(base.protocol.longest_timeout_us()).ok()?;
     for node in state.nodes.iter().filter(|node| matches!(node.role, Role::Follower | Role::Candidate)) {
-        if strategy.status(node.id).role == RoleKind::Leader {
+        if player.status(node.id).role == RoleKind::Leader {
             continue;
         }
         // The timers were postponed, so those that are not typed start again, well apart.
         let after_us = node.timeout_us.unwrap_or(longest_us - longest_us / 20 * u32::from(node.id.0));
-        strategy.act(Command::SetTimeout { replica: node.id, after_us })?;
+        player.act(Command::SetTimeout { replica: node.id, after_us })?;
     }
-    faults(state, base.links).into_iter().try_for_each(|command| strategy.act(command))?;
-    let sim = strategy.sim();
-    let commands = strategy.run.commands().map(Into::into).collect();
+    fault_commands(state, base.links).into_iter().try_for_each(|command| player.act(command))?;
+    let sim = player.sim();
+    let commands = player.dry_run.commands().map(Into::into).collect();
     let run = Run { commands, position: sim.steps(), playhead_us: sim.now_us(), ..base };
-    Some(History { run, stages })
+    Some(History { run, term_summaries })
 }

@@ -132,15 +132,15 @@ pub(super) struct Questions<'a> {
 impl Questions<'_> {
     /// Records a question. Returns the option that the user chose last, or else the proposed one.
     pub fn ask(&mut self, options: &[Choice], proposed: Choice) -> Choice {
-        let option = |answer: &Answer| options.iter().copied().find(|&it| *answer == Answer::Choose(it));
+        let option = |answer: &Answer| options.iter().copied().find(|&choice| *answer == Answer::Choose(choice));
         let chosen = self.answers.iter().rev().find_map(option).unwrap_or(proposed);
-        if !self.asked.iter().any(|it| it.options == options) {
+        if !self.asked.iter().any(|question| question.options == options) {
             self.asked.push(Question { options: options.to_vec(), chosen });
         }
         chosen
     }
 
-    pub fn is_aligned(&mut self) -> bool {
+    pub fn ask_if_aligned(&mut self) -> bool {
         self.ask(&[Choice::Aligned, Choice::Packed], Choice::Aligned) == Choice::Aligned
     }
 }

@@ -4,7 +4,7 @@
 //! a pair has its index or its term first is left to [`numbers`](super::numbers), which compares all logs.
 
 use super::answers::Meaning;
-use super::token::{Kind, Token, Tokens, adjacent_at, after, mark_at, mark_rest, number_at, outer, word_at};
+use super::token::{Kind, Token, Tokens, adjacent_at, end_of, mark_unmarked, number_at, symbol_at, top_level, word_at};
 use super::words::Word;
 use crate::setup::table::Column;
 
@@ -12,7 +12,7 @@ use crate::setup::table::Column;
 #[derive(Clone, Copy, Default)]
 pub struct Notation {
     /// The bracket around each entry.
-    tuple: Option<Kind>,
+    tuple_bracket: Option<Kind>,
     /// Whether commas join the numbers of an entry, as in `1,1 2,1`, instead of separating entries.
     has_comma_pairs: bool,
     /// Whether two tabs enclose an empty cell, instead of lining up columns.
@@ -20,41 +20,42 @@ pub struct Notation {
 }
 
 /// Whether a token is a number or a term such as `T3`, and has no meaning yet.
-fn is_free(token: &Token<'_>) -> bool {
-    token.is_unmarked() && (token.is_number() || token.is(Word::Entry))
+fn is_unmarked_value(token: &Token<'_>) -> bool {
+    token.is_unmarked() && (token.is_number() || token.is(Word::PrefixedTerm))
 }
 
 impl Notation {
-    pub fn of(tokens: Tokens<'_>) -> Self {
+    pub fn detect(tokens: Tokens<'_>) -> Self {
         let mut notation = Self::default();
-        let is_pair = |at: usize, mark| {
+        let is_pair = |at: usize, symbol| {
             number_at(tokens, at)
-                && mark_at(tokens, at + 1, mark)
+                && symbol_at(tokens, at + 1, symbol)
                 && number_at(tokens, at + 2)
                 && adjacent_at(tokens, at + 2)
         };
-        let mut lists = Vec::new();
+        let mut list_brackets = Vec::new();
         for (at, token) in tokens.iter().enumerate() {
-            notation.has_comma_pairs |= is_pair(at, ",") && is_pair(at + 3, ",") && !mark_at(tokens, at + 6, ",");
+            notation.has_comma_pairs |= is_pair(at, ",") && is_pair(at + 3, ",") && !symbol_at(tokens, at + 6, ",");
             notation.has_tab_cells |= is_pair(at, "\t");
-            let (end, inner) = (after(tokens, at), &tokens[at + 1..after(tokens, at)]);
+            let (end, inner) = (end_of(tokens, at), &tokens[at + 1..end_of(tokens, at)]);
             let numbers = inner.iter().filter(|it| it.is_number()).count();
             if numbers == 0 || inner.iter().any(|it| it.kind == token.kind) {
                 continue;
             }
-            let is_gap = |it: &&Token<'_>| it.is_separator() && (it.depth > 0 || !it.is_mark("\n")) || it.is(Word::Log);
+            let is_gap =
+                |it: &&Token<'_>| it.is_separator() && (it.depth > 0 || !it.is_symbol("\n")) || it.is(Word::Log);
             let next = end + tokens[end..].iter().take(3).take_while(is_gap).count();
             // `[1, 1, 2]` is a whole log. A bracket encloses an entry if it repeats or is nested, as in `[(1, 1)]`.
-            if numbers != 2 && token.is_mark("[") && inner.iter().all(|it| it.word().is_none() && it.span == 1) {
-                lists.push(token.kind);
+            if numbers != 2 && token.is_symbol("[") && inner.iter().all(|it| it.word().is_none() && it.span == 1) {
+                list_brackets.push(token.kind);
             } else if tokens.get(next).is_some_and(|it| it.kind == token.kind)
-                && tokens[next..after(tokens, next)].iter().any(Token::is_number)
-                || token.depth > 0 && token.is_mark("(<")
+                && tokens[next..end_of(tokens, next)].iter().any(Token::is_number)
+                || token.depth > 0 && token.is_symbol("(<")
             {
-                notation.tuple = notation.tuple.or(Some(token.kind));
+                notation.tuple_bracket = notation.tuple_bracket.or(Some(token.kind));
             }
         }
-        notation.tuple.take_if(|it| lists.contains(it));
+        notation.tuple_bracket.take_if(|kind| list_brackets.contains(kind));
         notation
     }
 
@@ -62,21 +63,25 @@ impl Notation {
     /// with its content. Each separator is a phrase of its own.
     fn phrases(self, tokens: Tokens<'_>) -> Vec<Tokens<'_>> {
         let is_break = |at: usize| {
-            let is_inside = self.has_comma_pairs && tokens[at].is_mark(",") && adjacent_at(tokens, at + 1);
-            tokens[at].is_separator() && !is_inside || tokens[at].is_mark("…")
+            let is_inside = self.has_comma_pairs && tokens[at].is_symbol(",") && adjacent_at(tokens, at + 1);
+            tokens[at].is_separator() && !is_inside || tokens[at].is_symbol("…")
         };
-        let joins = |at: usize| {
+        let joins_previous = |at: usize| {
             let (previous, token) = (&tokens[at - 1], &tokens[at]);
-            let is_next_box =
+            let starts_next_bracket =
                 previous.text.ends_with([')', ']', '}', '>']) && token.text.starts_with(['(', '[', '{', '<']);
-            let is_linked = token.is_mark("←=@:×")
-                || previous.is_mark("←=@×")
-                || previous.is_mark(":") && at > 1 && (is_free(&tokens[at - 2]) || !token.is_unmarked())
+            let is_linked = token.is_symbol("←=@:×")
+                || previous.is_symbol("←=@×")
+                || previous.is_symbol(":") && at > 1 && (is_unmarked_value(&tokens[at - 2]) || !token.is_unmarked())
                 || previous.is(Word::Term) && !token.is_unmarked();
-            let follows_key = previous.is_mark(":=") && at > 1 && tokens[at - 2].meaning().is_variable();
-            !is_break(at) && !is_break(at - 1) && !follows_key && (token.spaces == 0 && !is_next_box || is_linked)
+            let follows_key = previous.is_symbol(":=") && at > 1 && tokens[at - 2].meaning().is_variable();
+            !is_break(at)
+                && !is_break(at - 1)
+                && !follows_key
+                && (token.spaces_before == 0 && !starts_next_bracket || is_linked)
         };
-        let starts: Vec<usize> = outer(tokens).filter(|&at| at == 0 || !joins(at)).chain([tokens.len()]).collect();
+        let starts: Vec<usize> =
+            top_level(tokens).filter(|&at| at == 0 || !joins_previous(at)).chain([tokens.len()]).collect();
         starts.windows(2).map(|bounds| &tokens[bounds[0]..bounds[1]]).collect()
     }
 
@@ -84,39 +89,54 @@ impl Notation {
     /// outside brackets.
     fn mark_sequence(self, tokens: Tokens<'_>) {
         let phrases = self.phrases(tokens);
-        let valued = || phrases.iter().filter(|it| it.iter().any(is_free));
-        let has_bare = valued().any(|it| is_free(&it[0]) || it[0].is_mark("["));
-        let (is_single, last) = (valued().count() == 1, tokens.iter().rfind(|it| is_free(it)).map(|it| it.id));
+        let phrases_with_values = || phrases.iter().filter(|it| it.iter().any(is_unmarked_value));
+        let has_bare = phrases_with_values().any(|it| is_unmarked_value(&it[0]) || it[0].is_symbol("["));
+        let (is_single, last_value_id) = (
+            phrases_with_values().count() == 1,
+            tokens.iter().rfind(|token| is_unmarked_value(token)).map(|token| token.id),
+        );
         let mut has_entries = false;
         for (at, phrase) in phrases.iter().enumerate() {
             let next = phrases.get(at + 1).map(|it| &it[0]);
-            let is_bare = outer(phrase).any(|at| is_free(&phrase[at]));
-            let bracket = outer(phrase).filter(|&at| phrase[at].span > 1 && !is_bare).last();
-            let has_values = phrase.iter().any(is_free);
+            let is_bare = top_level(phrase).any(|at| is_unmarked_value(&phrase[at]));
+            let bracket = top_level(phrase).filter(|&at| phrase[at].span > 1 && !is_bare).last();
+            let has_values = phrase.iter().any(is_unmarked_value);
             match phrase {
                 // Two separators in a row, as in `1,,2`, stand for a missing entry.
-                [mark] if mark.is_separator() => {
-                    let is_cell = mark.is_mark(",;|&") || mark.is_mark("\t") && self.has_tab_cells;
-                    if is_cell && has_entries && Some(mark.id) < last && phrases[at - 1][0].kind == mark.kind {
-                        mark.mark(Meaning::Entry);
+                [separator] if separator.is_separator() => {
+                    let is_cell = separator.is_symbol(",;|&") || separator.is_symbol("\t") && self.has_tab_cells;
+                    if is_cell
+                        && has_entries
+                        && Some(separator.id) < last_value_id
+                        && phrases[at - 1][0].kind == separator.kind
+                    {
+                        separator.mark(Meaning::Entry);
                     }
                 }
                 // A dash before a word introduces a remark.
-                [dash] if dash.is_mark("-") && next.is_some_and(|it| it.word().is_some() && !is_free(it)) => {}
-                [count] if is_free(count) && next.is_some_and(|it| it.text == "entries" || it.text == "entry") => {
+                [dash]
+                    if dash.is_symbol("-")
+                        && next.is_some_and(|token| token.word().is_some() && !is_unmarked_value(token)) => {}
+                [count]
+                    if is_unmarked_value(count)
+                        && next.is_some_and(|token| token.text == "entries" || token.text == "entry") =>
+                {
                     count.mark(Meaning::Length);
                 }
                 // A remark beside the log.
-                _ if has_bare && phrase[0].is_mark("(") && !is_bare => mark_rest(phrase, Meaning::Unused),
+                _ if has_bare && phrase[0].is_symbol("(") && !is_bare => mark_unmarked(phrase, Meaning::Unused),
                 _ if let Some(at) = bracket
                     && let inner = &phrase[at + 1..(at + phrase[at].span - 1).min(phrase.len())]
-                    && (self.tuple != Some(phrase[at].kind) || inner.iter().any(|it| it.text == "[")) =>
+                    && (self.tuple_bracket != Some(phrase[at].kind) || inner.iter().any(|token| token.text == "[")) =>
                 {
                     self.mark_sequence(inner);
                 }
-                _ if is_single && has_values && phrase.iter().all(|it| is_free(it) || it.is_mark("-/")) => {
+                _ if is_single
+                    && has_values
+                    && phrase.iter().all(|token| is_unmarked_value(token) || token.is_symbol("-/")) =>
+                {
                     // Alone, "1/2" is a pair only if the other logs have pairs.
-                    if phrase.len() == 3 { mark_entry(phrase) } else { mark_rest(phrase, Meaning::Entry) }
+                    if phrase.len() == 3 { mark_entry(phrase) } else { mark_unmarked(phrase, Meaning::Entry) }
                 }
                 _ => mark_entry(phrase),
             }
@@ -127,18 +147,18 @@ impl Notation {
     /// Marks the entries in the text after a name, or in a cell.
     pub fn mark_log(self, mut tokens: Tokens<'_>) {
         let starts_comment = |&at: &usize| {
-            tokens[at].is_mark("#%") && !(number_at(tokens, at + 1) && adjacent_at(tokens, at + 1))
-                || tokens[at].is_mark("←") && at > 0 && word_at(tokens, at - 1).is_none()
+            tokens[at].is_symbol("#%") && !(number_at(tokens, at + 1) && adjacent_at(tokens, at + 1))
+                || tokens[at].is_symbol("←") && at > 0 && word_at(tokens, at - 1).is_none()
         };
-        let end = outer(tokens).find(starts_comment).unwrap_or(tokens.len());
-        mark_rest(&tokens[end..], Meaning::Unused);
+        let end = top_level(tokens).find(starts_comment).unwrap_or(tokens.len());
+        mark_unmarked(&tokens[end..], Meaning::Unused);
         tokens = &tokens[..end];
-        let is_key = |&at: &usize| tokens[at].is(Word::Log) && mark_at(tokens, at + 1, ":=");
+        let is_key = |&at: &usize| tokens[at].is(Word::Log) && symbol_at(tokens, at + 1, ":=");
         if let Some(at) = (0..tokens.len()).find(is_key) {
             tokens = &tokens[at + 2..];
         }
-        if mark_at(tokens, 0, "[") && mark_at(tokens, after(tokens, 0), ",") {
-            let end = after(tokens, 0);
+        if symbol_at(tokens, 0, "[") && symbol_at(tokens, end_of(tokens, 0), ",") {
+            let end = end_of(tokens, 0);
             tokens = if word_at(tokens, end + 1).is_some() { &tokens[..end] } else { tokens };
         }
         self.mark_sequence(tokens);
@@ -147,39 +167,49 @@ impl Notation {
 
 /// Marks the tokens of at most one entry, such as `2`, `(3, 1, x←5)` or `1×3`.
 pub fn mark_entry(tokens: Tokens<'_>) {
-    let free: Vec<usize> = (0..tokens.len()).filter(|&at| is_free(&tokens[at])).collect();
-    let keyed = tokens.iter().find(|it| it.is(Word::Entry) && is_free(it) || it.means(Meaning::Variable(Column::Term)));
+    let unmarked: Vec<usize> = (0..tokens.len()).filter(|&at| is_unmarked_value(&tokens[at])).collect();
+    let explicit_term = tokens.iter().find(|token| {
+        token.is(Word::PrefixedTerm) && is_unmarked_value(token) || token.means(Meaning::Variable(Column::Term))
+    });
     let mark = |at: usize, meaning| tokens[at].mark(meaning);
-    match free[..] {
+    match unmarked[..] {
         [] => {
-            let is_placeholder =
-                |it: &&Token<'_>| it.is(Word::Empty) || it.is(Word::Invalid) || tokens.len() == 1 && it.is_mark("_-.…");
-            tokens.iter().filter(|it| it.is_unmarked()).find(is_placeholder).inspect(|it| it.mark(Meaning::Entry));
+            let is_placeholder = |token: &&Token<'_>| {
+                token.is(Word::Empty) || token.is(Word::Invalid) || tokens.len() == 1 && token.is_symbol("_-.…")
+            };
+            tokens
+                .iter()
+                .filter(|token| token.is_unmarked())
+                .find(is_placeholder)
+                .inspect(|token| token.mark(Meaning::Entry));
         }
-        [one, other] if mark_at(tokens, other - 1, "×^") => {
-            let (term, count) = if tokens[other].is(Word::Entry) { (other, one) } else { (one, other) };
+        [one, other] if symbol_at(tokens, other - 1, "×^") => {
+            let (term, count) = if tokens[other].is(Word::PrefixedTerm) { (other, one) } else { (one, other) };
             mark(term, Meaning::Entry);
             mark(count, Meaning::Repeat);
         }
-        [one, other, ..] if tokens[one].is(Word::Entry) && tokens[other].is(Word::Entry) => {
-            mark_rest(tokens, Meaning::Entry);
+        [one, other, ..] if tokens[one].is(Word::PrefixedTerm) && tokens[other].is(Word::PrefixedTerm) => {
+            mark_unmarked(tokens, Meaning::Entry);
         }
         // The term is explicit, as in `T2` or `term=2`, so other numbers are a count, an index or a range.
-        _ if let Some(term) = keyed => {
+        _ if let Some(term) = explicit_term => {
             term.mark(Meaning::Entry);
-            if !tokens.iter().any(|it| it.means(Meaning::Index)) {
-                let mut rest = free.iter().copied().filter(|&at| tokens[at].is_unmarked());
+            if !tokens.iter().any(|token| token.means(Meaning::Index)) {
+                let mut rest = unmarked.iter().copied().filter(|&at| tokens[at].is_unmarked());
                 rest.next().inspect(|&at| {
-                    mark(at, if tokens.iter().any(|it| it.is_mark("×")) { Meaning::Repeat } else { Meaning::Index });
+                    mark(
+                        at,
+                        if tokens.iter().any(|token| token.is_symbol("×")) { Meaning::Repeat } else { Meaning::Index },
+                    );
                 });
-                rest.next().filter(|at| mark_at(tokens, at - 1, "-.")).inspect(|&at| mark(at, Meaning::RangeEnd));
+                rest.next().filter(|at| symbol_at(tokens, at - 1, "-.")).inspect(|&at| mark(at, Meaning::RangeEnd));
             }
         }
         [only] => mark(only, Meaning::Entry),
         // A tuple. Its first number counts as the term until all logs have been compared.
         _ => {
-            for (slot, &at) in (1..).zip(&free) {
-                tokens[at].slot.set(slot);
+            for (slot, &at) in (1..).zip(&unmarked) {
+                tokens[at].tuple_slot.set(slot);
                 mark(at, if slot == 1 { Meaning::Entry } else { Meaning::Unused });
             }
         }

@@ -2,7 +2,7 @@
 //! determines how the cells below it are interpreted.
 
 use super::answers::Meaning;
-use super::token::{Tokens, outer};
+use super::token::{Tokens, top_level};
 use super::words::Word;
 
 /// What a column holds, according to its heading.
@@ -28,21 +28,27 @@ pub enum Heading {
 
 impl Heading {
     /// Classifies a cell by its words outside brackets, and by how many numbers it has. `1.0` counts as one number.
-    pub fn read(cell: Tokens<'_>) -> Self {
-        let words: Vec<Word> = outer(cell).filter_map(|at| cell[at].word()).filter(|it| *it != Word::Filler).collect();
-        let is_decimal = matches!(cell, [_, dot, zero] if dot.is_mark(".") && zero.text == "0");
-        let numbers = cell.iter().filter(|it| it.is_number()).count() - usize::from(is_decimal);
+    pub fn classify(cell: Tokens<'_>) -> Self {
+        let words: Vec<Word> =
+            top_level(cell).filter_map(|at| cell[at].word()).filter(|word| *word != Word::Filler).collect();
+        let is_decimal = matches!(cell, [_, dot, zero] if dot.is_symbol(".") && zero.text == "0");
+        let number_count = cell.iter().filter(|token| token.is_number()).count() - usize::from(is_decimal);
         let has = |word| words.contains(&word);
-        match (&words[..], numbers) {
-            ([], 0) if cell.iter().any(|it| it.is_mark("…")) => Self::Entry,
-            ([], 0) if cell.iter().all(|it| it.is_layout() && !it.is_mark("#")) => Self::Blank,
-            ([] | [Word::Index | Word::Log | Word::Letter('i')], 1) | ([Word::Position], 0) => Self::Entry,
+        match (&words[..], number_count) {
+            ([], 0) if cell.iter().any(|token| token.is_symbol("…")) => Self::Entry,
+            ([], 0) if cell.iter().all(|token| token.is_punctuation() && !token.is_symbol("#")) => Self::Blank,
+            ([] | [Word::Index | Word::Log | Word::Letter('i')], 1) | ([Word::PrefixedIndex], 0) => Self::Entry,
             ([Word::Letter('i')], 0) => Self::Index,
             // An empty log with a remark, such as "∅ (candidate)".
             ([], _) if cell[0].is_blank() => Self::Data,
-            _ if cell.iter().any(|it| it.is(Word::Entry) || it.is(Word::Empty) || it.is_mark("=←")) => Self::Data,
+            _ if cell
+                .iter()
+                .any(|token| token.is(Word::PrefixedTerm) || token.is(Word::Empty) || token.is_symbol("=←")) =>
+            {
+                Self::Data
+            }
             ([Word::Identifier(_) | Word::Letter(_) | Word::Role(_), ..], _)
-                if outer(cell).all(|at| !cell[at].is_number()) =>
+                if top_level(cell).all(|at| !cell[at].is_number()) =>
             {
                 Self::Node
             }
@@ -51,7 +57,7 @@ impl Heading {
             }
             (_, 1..) => Self::Data,
             _ if has(Word::Other) || has(Word::Negation) || has(Word::Caption) => Self::Unknown,
-            _ if let Some(Word::Key(meaning)) = words.iter().find(|it| matches!(it, Word::Key(_))) => {
+            _ if let Some(Word::Key(meaning)) = words.iter().find(|word| matches!(word, Word::Key(_))) => {
                 Self::Value(*meaning)
             }
             _ if has(Word::Index) && !has(Word::Term) => Self::Index,

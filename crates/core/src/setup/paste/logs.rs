@@ -11,12 +11,12 @@ use crate::setup::log_cell::GAP;
 use crate::setup::parse::ENTRIES_MAX;
 
 /// Stands for an entry that the paste does not show. A log cell rejects it.
-const UNKNOWN: &str = "?";
+const UNKNOWN_TERM: &str = "?";
 /// The term of entries that are only counted. It conflicts with no later entry.
-const ASSUMED: &str = "1";
+const ASSUMED_TERM: &str = "1";
 
 /// One or more consecutive entries whose term is given by one token.
-struct Run<'a> {
+struct EntrySpan<'a> {
     token: &'a Token<'a>,
     /// The index of the first entry, the number of entries and the last index, as far as the text gives them.
     index: Option<u64>,
@@ -24,23 +24,24 @@ struct Run<'a> {
     end: Option<u64>,
 }
 
-impl Run<'_> {
-    fn is_filler(&self) -> bool {
-        self.token.is_blank() || self.token.is_separator() || self.token.is_mark("…")
+impl EntrySpan<'_> {
+    fn is_placeholder(&self) -> bool {
+        self.token.is_blank() || self.token.is_separator() || self.token.is_symbol("…")
     }
 }
 
 /// For each entry, the number with this meaning that belongs to it, such as its index. Numbers are paired with entries
 /// in order if each entry has one or they are listed first, and otherwise by distance. Leftover numbers are marked as
 /// unused.
-fn partners(node: &Node<'_>, meaning: Meaning) -> Vec<Option<u64>> {
-    let (values, entries) = (node.marked(meaning), &node.entries);
+fn paired_values(node: &Node<'_>, meaning: Meaning) -> Vec<Option<u64>> {
+    let (values, entries) = (node.values_meaning(meaning), &node.entries);
     let mut partners = vec![None; entries.len()];
-    let is_list = |last: &&Token<'_>| values.len() > 1 && entries.first().is_some_and(|it| last.id < it.token.id);
+    let is_list = |last: &&Token<'_>| values.len() > 1 && entries.first().is_some_and(|entry| last.id < entry.token.id);
     let is_in_order = values.len() == entries.len() || values.last().is_some_and(is_list);
     for (position, value) in values.iter().enumerate() {
-        let next = entries.partition_point(|it| it.token.id < value.id);
-        let distance = |&at: &usize| (entries[at].token.line != value.line, entries[at].token.start.abs_diff(value.start));
+        let next = entries.partition_point(|entry| entry.token.id < value.id);
+        let distance =
+            |&at: &usize| (entries[at].token.line != value.line, entries[at].token.start.abs_diff(value.start));
         let nearest = (next.saturating_sub(1)..entries.len().min(next + 1)).min_by_key(distance);
         match if is_in_order { Some(position) } else { nearest }.and_then(|at| partners.get_mut(at)) {
             Some(partner @ None) => *partner = value.value(),
@@ -52,47 +53,51 @@ fn partners(node: &Node<'_>, meaning: Meaning) -> Vec<Option<u64>> {
 }
 
 /// The index of each entry, if the entries take the ruler's indexes one after the other.
-fn packed(node: &Node<'_>) -> Vec<Option<u64>> {
-    let mut marks = node.ruler.iter().peekable();
+fn packed_indexes(node: &Node<'_>) -> Vec<Option<u64>> {
+    let mut ruler = node.ruler.iter().peekable();
     let mut index = |token: &Token<'_>| {
-        let has_ellipsis = marks.next_if(|it| it.value().is_none()).is_some();
-        if token.is_mark("…") && !has_ellipsis {
-            marks.by_ref().for_each(drop);
+        let has_ellipsis = ruler.next_if(|it| it.value().is_none()).is_some();
+        if token.is_symbol("…") && !has_ellipsis {
+            ruler.by_ref().for_each(drop);
         }
-        if has_ellipsis && token.value().is_none() { None } else { marks.next()?.value() }
+        if has_ellipsis && token.value().is_none() { None } else { ruler.next()?.value() }
     };
-    node.entries.iter().map(|it| index(it.token)).collect()
+    node.entries.iter().map(|entry| index(entry.token)).collect()
 }
 
 /// The index of each entry, if it takes the ruler's index directly above it. `None` if some entry is under none.
-fn aligned(node: &Node<'_>) -> Option<Vec<Option<u64>>> {
-    let mut marks = node.ruler.iter();
+fn aligned_indexes(node: &Node<'_>) -> Option<Vec<Option<u64>>> {
+    let mut ruler = node.ruler.iter();
     let mut above = |token: &Token<'_>| {
-        marks.find(|it| it.columns.start < token.columns.end && token.columns.start < it.columns.end)
+        ruler
+            .find(|it| it.text_columns.start < token.text_columns.end && token.text_columns.start < it.text_columns.end)
     };
-    node.entries.iter().map(|it| above(it.token).map(|mark| mark.value())).collect()
+    node.entries.iter().map(|entry| above(entry.token).map(|index| index.value())).collect()
 }
 
 /// A node's entries with their indexes, without trailing placeholders. `is_lined_up` says whether some log of the text
 /// is aligned with its ruler, so that horizontal positions can be trusted.
-fn runs<'a>(node: &Node<'a>, is_lined_up: bool, questions: &mut Questions<'_>) -> Vec<Run<'a>> {
-    let [indexes, counts, ends] = [Meaning::Index, Meaning::Repeat, Meaning::RangeEnd].map(|it| partners(node, it));
-    let (packed, is_padded) = (packed(node), is_lined_up && node.entries.iter().any(|it| it.token.spaces > 1));
-    let ruler = aligned(node).filter(|it| is_padded && *it != packed && questions.is_aligned()).unwrap_or(packed);
-    let run = |(at, &Entry { token, heading }): (usize, &Entry<'a>)| Run {
+fn spans<'a>(node: &Node<'a>, is_lined_up: bool, questions: &mut Questions<'_>) -> Vec<EntrySpan<'a>> {
+    let [indexes, counts, ends] =
+        [Meaning::Index, Meaning::Repeat, Meaning::RangeEnd].map(|meaning| paired_values(node, meaning));
+    let (packed, is_padded) =
+        (packed_indexes(node), is_lined_up && node.entries.iter().any(|entry| entry.token.spaces_before > 1));
+    let ruler =
+        aligned_indexes(node).filter(|it| is_padded && *it != packed && questions.ask_if_aligned()).unwrap_or(packed);
+    let span = |(at, &Entry { token, heading }): (usize, &Entry<'a>)| EntrySpan {
         token,
         index: indexes[at].or(heading.and_then(Token::value)).or(ruler[at]),
         count: counts[at],
         end: ends[at],
     };
-    let mut runs: Vec<Run<'a>> = node.entries.iter().enumerate().map(run).collect();
-    while let Some(Run { token, .. }) = runs.pop_if(|it| it.is_filler()) {
-        if token.is_mark("…") && token.means(Meaning::Entry) {
+    let mut spans: Vec<EntrySpan<'a>> = node.entries.iter().enumerate().map(span).collect();
+    while let Some(EntrySpan { token, .. }) = spans.pop_if(|it| it.is_placeholder()) {
+        if token.is_symbol("…") && token.means(Meaning::Entry) {
             token.mark(Meaning::Unused);
         }
     }
-    let start = runs.iter().take_while(|it| it.is_filler()).count();
-    runs.split_off(if runs.get(start).is_some_and(|it| it.index.is_some()) { start } else { 0 })
+    let start = spans.iter().take_while(|it| it.is_placeholder()).count();
+    spans.split_off(if spans.get(start).is_some_and(|it| it.index.is_some()) { start } else { 0 })
 }
 
 /// Splits terms that have lost their spaces. Terms have two digits from the first zero on: `891011` is `8 9 10 11`.
@@ -108,38 +113,43 @@ fn split_digits(mut digits: &str) -> Vec<String> {
 }
 
 /// Repeats a word until the log has this length.
-fn fill(log: &mut Vec<String>, length: u64, word: &str) -> Result<(), PasteError> {
+fn extend_to(log: &mut Vec<String>, length: u64, word: &str) -> Result<(), PasteError> {
     let length = usize::try_from(length).ok().filter(|&it| it <= ENTRIES_MAX).ok_or(PasteError::TooManyEntries)?;
     log.resize(length.max(log.len()), word.to_owned());
     Ok(())
 }
 
 /// Appends the spans to a log whose first entry has the index `base`.
-fn write(log: &mut Vec<String>, runs: &[Run<'_>], base: u64, notes: &mut Vec<Note>) -> Result<(), PasteError> {
-    for (at, run @ Run { token, .. }) in runs.iter().enumerate() {
-        if token.is_mark("…") && runs.get(at + 1).is_some_and(|it| it.index.is_some()) {
+fn append_spans(
+    log: &mut Vec<String>,
+    spans: &[EntrySpan<'_>],
+    base: u64,
+    notes: &mut Vec<Note>,
+) -> Result<(), PasteError> {
+    for (at, span @ EntrySpan { token, .. }) in spans.iter().enumerate() {
+        if token.is_symbol("…") && spans.get(at + 1).is_some_and(|it| it.index.is_some()) {
             continue;
         }
         let mut word = match token.value() {
-            _ if token.means(Meaning::BareEntry) => ASSUMED.to_owned(),
+            _ if token.means(Meaning::BareEntry) => ASSUMED_TERM.to_owned(),
             Some(term) => term.to_string(),
-            None if run.is_filler() && !token.is_mark("…") => GAP.to_owned(),
+            None if span.is_placeholder() && !token.is_symbol("…") => GAP.to_owned(),
             None => token.text.chars().take(40).collect(),
         };
         // In `2 … 2`, the omitted entries must have the same term.
-        let is_bridged = at > 0 && runs[at - 1].token.is_mark("…") && log.last() == Some(&word);
+        let is_bridged = at > 0 && spans[at - 1].token.is_symbol("…") && log.last() == Some(&word);
         if is_bridged || token.means(Meaning::BareEntry) {
             notes.push(Note::AssumedTerms);
         }
-        match run.index {
-            Some(index) if index < base + log.len() as u64 => word += UNKNOWN,
-            Some(index) => fill(log, index - base, if is_bridged { &word } else { UNKNOWN })?,
+        match span.index {
+            Some(index) if index < base + log.len() as u64 => word += UNKNOWN_TERM,
+            Some(index) => extend_to(log, index - base, if is_bridged { &word } else { UNKNOWN_TERM })?,
             None => {}
         }
         let is_digits = token.means(Meaning::Digits) && token.is_number();
         for word in if is_digits { split_digits(token.text) } else { vec![word] } {
-            let counted = log.len() as u64 + run.count.unwrap_or(1);
-            fill(log, run.end.map_or(counted, |end| (end + 1).saturating_sub(base)), &word)?;
+            let counted = log.len() as u64 + span.count.unwrap_or(1);
+            extend_to(log, span.end.map_or(counted, |end| (end + 1).saturating_sub(base)), &word)?;
         }
     }
     Ok(())
@@ -147,49 +157,63 @@ fn write(log: &mut Vec<String>, runs: &[Run<'_>], base: u64, notes: &mut Vec<Not
 
 /// The length and the last term of a log whose entries are not listed.
 fn summary(node: &Node<'_>) -> Option<(u64, u64)> {
-    let value = |meaning| node.marked(meaning).first()?.value();
-    let (term, indexes) = (value(Meaning::LastTerm), node.marked(Meaning::Index));
-    let last_index = indexes.last().and_then(|it| it.value()).map(|it| it.max(indexes.len() as u64));
+    let value = |meaning| node.values_meaning(meaning).first()?.value();
+    let (term, indexes) = (value(Meaning::LastTerm), node.values_meaning(Meaning::Index));
+    let last_index = indexes.last().and_then(|token| token.value()).map(|it| it.max(indexes.len() as u64));
     let length = value(Meaning::Length).or(last_index).or(term.map(|it| it.min(1)))?;
-    node.entries.iter().all(|it| it.token.is_blank()).then_some((length, term.unwrap_or(1)))
+    node.entries.iter().all(|entry| entry.token.is_blank()).then_some((length, term.unwrap_or(1)))
 }
 
 /// The log cell of each node, and the index in the pasted text that becomes index 1. Assumptions are added to `notes`.
-pub fn logs(
+pub fn log_cells(
     nodes: &[Node<'_>],
     questions: &mut Questions<'_>,
     notes: &mut Vec<Note>,
 ) -> Result<(Vec<String>, u64), PasteError> {
-    let is_lined_up = nodes.iter().any(|it| !it.entries.is_empty() && aligned(it) == Some(packed(it)));
-    let mut all: Vec<Vec<Run<'_>>> = nodes.iter().map(|it| runs(it, is_lined_up, questions)).collect();
+    let is_lined_up =
+        nodes.iter().any(|node| !node.entries.is_empty() && aligned_indexes(node) == Some(packed_indexes(node)));
+    let mut spans_by_node: Vec<Vec<EntrySpan<'_>>> =
+        nodes.iter().map(|node| spans(node, is_lined_up, questions)).collect();
     // Many implementations keep a dummy entry of term 0 at index 0.
-    if all.iter().filter_map(|it| it.first()).all(|it| it.token.value() == Some(0) && it.index.unwrap_or(0) == 0) {
-        all.iter_mut().filter(|it| !it.is_empty()).for_each(|it| it.remove(0).token.mark(Meaning::Unused));
+    if spans_by_node
+        .iter()
+        .filter_map(|it| it.first())
+        .all(|span| span.token.value() == Some(0) && span.index.unwrap_or(0) == 0)
+    {
+        spans_by_node.iter_mut().filter(|it| !it.is_empty()).for_each(|it| it.remove(0).token.mark(Meaning::Unused));
     }
-    let first = all.iter().filter_map(|it| it.first()).map(|it| it.index.unwrap_or(1)).min().unwrap_or(1);
-    let options = [Choice::KeepIndexes(first), Choice::Renumber(first)];
-    let must_renumber = first == 0 || first > ENTRIES_MAX as u64;
-    notes.extend(must_renumber.then_some(Note::Renumbered(first)));
-    let base = if must_renumber || first > 1 && questions.ask(&options, options[0]) == options[1] { first } else { 1 };
+    let first_index =
+        spans_by_node.iter().filter_map(|it| it.first()).map(|span| span.index.unwrap_or(1)).min().unwrap_or(1);
+    let options = [Choice::KeepIndexes(first_index), Choice::Renumber(first_index)];
+    let must_renumber = first_index == 0 || first_index > ENTRIES_MAX as u64;
+    notes.extend(must_renumber.then_some(Note::Renumbered(first_index)));
+    let base = if must_renumber || first_index > 1 && questions.ask(&options, options[0]) == options[1] {
+        first_index
+    } else {
+        1
+    };
     let summaries: Vec<_> = nodes.iter().map(summary).collect();
     let mut cells = Vec::new();
-    for ((node, runs), summary) in nodes.iter().zip(&all).zip(&summaries) {
+    for ((node, spans), summary) in nodes.iter().zip(&spans_by_node).zip(&summaries) {
         let mut log = Vec::new();
         if let Some((length, term)) = *summary {
             // Log Matching requires a term to start at the same index in all logs.
             let same_term = summaries.iter().flatten().filter(|&&(length, last_term)| last_term == term && length > 0);
             let start = same_term.map(|&(length, _)| length).min();
-            fill(&mut log, start.unwrap_or(0).min(length).saturating_sub(1), ASSUMED)?;
-            fill(&mut log, length, &term.to_string())?;
+            extend_to(&mut log, start.unwrap_or(0).min(length).saturating_sub(1), ASSUMED_TERM)?;
+            extend_to(&mut log, length, &term.to_string())?;
             notes.push(Note::AssumedTerms);
         } else {
-            fill(&mut log, first - base, ASSUMED)?;
-            write(&mut log, runs, base, notes)?;
+            extend_to(&mut log, first_index - base, ASSUMED_TERM)?;
+            append_spans(&mut log, spans, base, notes)?;
         }
-        let terms: Vec<u64> = log.iter().filter_map(|it| it.parse().ok()).collect();
+        let terms: Vec<u64> = log.iter().filter_map(|text| text.parse().ok()).collect();
         for (meaning, actual) in [(Meaning::Length, log.len() as u64), (Meaning::LastTerm, *terms.last().unwrap_or(&0))]
         {
-            node.marked(meaning).iter().filter(|it| it.value() != Some(actual)).for_each(|it| it.mark(Meaning::Unused));
+            node.values_meaning(meaning)
+                .iter()
+                .filter(|token| token.value() != Some(actual))
+                .for_each(|token| token.mark(Meaning::Unused));
         }
         notes.extend((terms.len() < log.len()).then_some(Note::MissingTerms));
         notes.extend((!terms.is_sorted()).then_some(Note::Decreasing));

@@ -17,7 +17,7 @@ fn is_html(text: &str) -> bool {
 }
 
 /// Whether [`strip`] removes anything that may carry a meaning, such as bold type, a merged cell or a ditto mark.
-pub fn is_typeset(text: &str) -> bool {
+pub fn has_formatting(text: &str) -> bool {
     let text = normalize(text);
     strip_formatting(&text) != text || !quotes_only_cells(&text)
 }
@@ -118,21 +118,23 @@ fn plain_char(letter: char) -> Option<char> {
     })
 }
 
-fn circled(letter: char) -> Option<usize> {
-    ['①'..='⑳', '❶'..='❿', '➀'..='➉'].into_iter().find_map(|mut all| Some(all.position(|it| it == letter)? + 1))
+fn circled_number(letter: char) -> Option<usize> {
+    ['①'..='⑳', '❶'..='❿', '➀'..='➉']
+        .into_iter()
+        .find_map(|mut range| Some(range.position(|character| character == letter)? + 1))
 }
 
 /// Writes `①②` as `1 2`, `1³` as `1^3`, and `1₃` as `1_3`.
 fn plain_numbers(text: &str) -> String {
     let (mut plain, mut previous) = (String::new(), ' ');
     for letter in text.chars() {
-        let small = || "⁰¹²³⁴⁵⁶⁷⁸⁹₀₁₂₃₄₅₆₇₈₉".chars().position(|it| it == letter);
+        let super_or_subscript = || "⁰¹²³⁴⁵⁶⁷⁸⁹₀₁₂₃₄₅₆₇₈₉".chars().position(|character| character == letter);
         if letter.is_ascii() || !letter.is_numeric() {
             plain.extend((letter.is_ascii_digit() && previous.is_numeric() && !previous.is_ascii()).then_some(' '));
             plain.push(letter);
-        } else if let Some(number) = circled(letter) {
+        } else if let Some(number) = circled_number(letter) {
             plain.extend([" ", &number.to_string()]);
-        } else if let Some(at) = small() {
+        } else if let Some(at) = super_or_subscript() {
             plain.extend(previous.is_ascii_digit().then_some(if at < 10 { '^' } else { '_' }));
             plain.push_str(&(at % 10).to_string());
         } else {
@@ -146,30 +148,33 @@ fn plain_numbers(text: &str) -> String {
 /// Turns the cells of an HTML table into tab-separated lines. Unknown tags stay as text.
 fn strip_html(text: &str) -> String {
     let mut pieces = text.split('<');
-    let (mut plain, mut cells) = (pieces.next().unwrap_or_default().to_owned(), None);
+    let (mut plain, mut cells_in_row) = (pieces.next().unwrap_or_default().to_owned(), None);
     for piece in pieces {
         let (tag, mut rest) = piece.split_once('>').unwrap_or_default();
         match tag.split(' ').next().unwrap_or_default().trim_matches('/').to_ascii_lowercase().as_str() {
             "tr" if !tag.starts_with('/') => {
-                cells = Some(0);
+                cells_in_row = Some(0);
                 plain.push('\n');
             }
             "td" | "th" if !tag.starts_with('/') => {
-                plain.extend((cells > Some(0)).then_some('\t'));
-                cells = cells.map(|count| count + 1);
+                plain.extend((cells_in_row > Some(0)).then_some('\t'));
+                cells_in_row = cells_in_row.map(|count| count + 1);
             }
             "table" => {
-                cells = None;
+                cells_in_row = None;
                 plain.push('\n');
             }
-            "br" | "p" | "li" | "div" | "caption" => plain.push(if cells.is_some() { ' ' } else { '\n' }),
+            "br" | "p" | "li" | "div" | "caption" => plain.push(if cells_in_row.is_some() { ' ' } else { '\n' }),
             "tr" | "td" | "th" | "thead" | "tbody" | "ul" | "ol" | "pre" | "code" | "span" | "b" | "strong" | "em" => {}
             _ => {
                 plain.push('<');
                 rest = piece;
             }
         }
-        plain.extend(rest.chars().map(|it| if cells.is_some() && it.is_whitespace() { ' ' } else { it }));
+        plain.extend(
+            rest.chars()
+                .map(|character| if cells_in_row.is_some() && character.is_whitespace() { ' ' } else { character }),
+        );
     }
     plain
 }
@@ -224,7 +229,9 @@ fn strip_latex(mut text: &str) -> String {
                 if let Some((replacement, arguments)) = latex_command(name) {
                     plain.push_str(replacement);
                     text = (0..arguments).fold(rest, |rest, _| skip_argument(rest));
-                } else if let Some(escaped) = text.chars().next().filter(|it| "\\{}_&%#,;! ()[]".contains(*it)) {
+                } else if let Some(escaped) =
+                    text.chars().next().filter(|character| "\\{}_&%#,;! ()[]".contains(*character))
+                {
                     plain.push(match escaped {
                         '\\' => '\n',
                         '{' | '}' | '_' | '&' | '%' | '#' => escaped,

@@ -7,7 +7,7 @@
 use super::answers::{Choice, Meaning, Questions};
 use super::reading::PasteError;
 use super::records::Record;
-use super::token::{Token, text};
+use super::token::{Token, joined_text};
 use super::words::Word;
 use crate::raft::REPLICAS_MAX;
 use std::rc::Rc;
@@ -30,23 +30,23 @@ pub struct Node<'a> {
     /// The line of indexes, such as `1 2 3 4`, that numbers its entries.
     pub ruler: Rc<Vec<&'a Token<'a>>>,
     /// See [`Record::is_separate`].
-    is_item: bool,
+    is_separate: bool,
 }
 
 impl<'a> Node<'a> {
-    pub fn marked(&self, meaning: Meaning) -> Vec<&'a Token<'a>> {
-        self.values.iter().copied().filter(|it| it.means(meaning)).collect()
+    pub fn values_meaning(&self, meaning: Meaning) -> Vec<&'a Token<'a>> {
+        self.values.iter().copied().filter(|token| token.means(meaning)).collect()
     }
 
-    fn is_bare(&self) -> bool {
+    fn has_only_name(&self) -> bool {
         self.entries.is_empty() && self.values.is_empty()
     }
 
     fn has_log(&self) -> bool {
-        !self.entries.is_empty() || self.values.iter().any(|it| it.means(Meaning::Length))
+        !self.entries.is_empty() || self.values.iter().any(|token| token.means(Meaning::Length))
     }
 
-    fn absorb(&mut self, mut other: Self) {
+    fn merge(&mut self, mut other: Self) {
         if self.entries.is_empty() {
             self.ruler = other.ruler;
         }
@@ -56,21 +56,21 @@ impl<'a> Node<'a> {
 
     fn discard(&self) {
         let entries = self.entries.iter().map(|entry| &entry.token);
-        self.name.iter().chain(&self.values).chain(entries).for_each(|it| it.mark(Meaning::Unused));
+        self.name.iter().chain(&self.values).chain(entries).for_each(|token| token.mark(Meaning::Unused));
     }
 }
 
 /// The nodes that one record describes. A name after a name and its values starts another node.
 fn mentions<'a>(record: &Record<'a>) -> Vec<Node<'a>> {
-    let (mut all, mut node) = (Vec::new(), Node { is_item: record.is_item, ..Node::default() });
+    let (mut nodes, mut node) = (Vec::new(), Node { is_separate: record.is_separate, ..Node::default() });
     for field in &record.fields {
-        let mut index = field.title.iter().take(4).find(|it| it.means(Meaning::Index));
+        let mut index = field.title.iter().take(4).find(|token| token.means(Meaning::Index));
         for token in field.tokens {
             match token.meaning() {
-                Meaning::Name if token.is_layout() && node.name.is_empty() => {}
+                Meaning::Name if token.is_punctuation() && node.name.is_empty() => {}
                 Meaning::Name => {
                     if !node.name.is_empty() && node.has_log() {
-                        all.push(std::mem::take(&mut node));
+                        nodes.push(std::mem::take(&mut node));
                     }
                     node.name.push(token);
                 }
@@ -80,51 +80,53 @@ fn mentions<'a>(record: &Record<'a>) -> Vec<Node<'a>> {
             }
         }
         // An empty cell under an ellipsis is part of that ellipsis.
-        let ellipsis = index.filter(|it| it.is_mark("…") && field.tokens.is_empty());
+        let ellipsis = index.filter(|token| token.is_symbol("…") && field.tokens.is_empty());
         node.entries.extend(ellipsis.map(|token| Entry { token, heading: None }));
     }
-    all.extend(Some(node).filter(|it| !it.name.is_empty() || !it.is_bare()));
-    all
+    nodes.extend(Some(node).filter(|it| !it.name.is_empty() || !it.has_only_name()));
+    nodes
 }
 
 /// Gives each mention the last line of indexes above it, or else the first one.
 fn with_rulers<'a>(records: &[Record<'a>]) -> Vec<Node<'a>> {
-    let (mut all, mut ruler) = (Vec::<Node<'a>>::new(), Rc::<Vec<_>>::default());
+    let (mut nodes, mut ruler) = (Vec::<Node<'a>>::new(), Rc::<Vec<_>>::default());
     for node in records.iter().flat_map(mentions) {
-        let is_ruler =
-            node.name.is_empty() && node.entries.is_empty() && node.values.iter().all(|it| it.means(Meaning::Index));
-        if is_ruler && all.is_empty() {
+        let is_ruler = node.name.is_empty()
+            && node.entries.is_empty()
+            && node.values.iter().all(|token| token.means(Meaning::Index));
+        if is_ruler && nodes.is_empty() {
             Rc::make_mut(&mut ruler).extend(node.values);
         } else if is_ruler && node.values.len() > 1 {
             if std::mem::replace(&mut ruler, Rc::new(node.values)).is_empty() {
-                all.iter_mut().for_each(|it| it.ruler = ruler.clone());
+                nodes.iter_mut().for_each(|it| it.ruler = ruler.clone());
             }
         } else {
-            all.push(Node { ruler: ruler.clone(), ..node });
+            nodes.push(Node { ruler: ruler.clone(), ..node });
         }
     }
-    all
+    nodes
 }
 
 /// Adds the lines without a name to the node above them.
-fn join_unnamed<'a>(mut all: Vec<Node<'a>>, questions: &mut Questions<'_>) -> Vec<Node<'a>> {
+fn join_unnamed<'a>(mut mentions: Vec<Node<'a>>, questions: &mut Questions<'_>) -> Vec<Node<'a>> {
     // A slide with the names in one text box and the logs in another is copied as all names, then all logs.
-    let names = all.iter().take_while(|it| !it.name.is_empty() && !it.has_log()).count();
-    if all.len() == 2 * names && all[names..].iter().all(|it| it.name.is_empty()) {
-        let logs = all.split_off(names);
-        all.iter_mut().zip(logs).for_each(|(node, log)| node.absorb(log));
+    let name_count = mentions.iter().take_while(|node| !node.name.is_empty() && !node.has_log()).count();
+    if mentions.len() == 2 * name_count && mentions[name_count..].iter().all(|node| node.name.is_empty()) {
+        let logs = mentions.split_off(name_count);
+        mentions.iter_mut().zip(logs).for_each(|(node, log)| node.merge(log));
     }
     let mut nodes: Vec<Node<'a>> = Vec::new();
-    for node in all {
+    for node in mentions {
         let mut continues = |above: &Node<'_>| {
-            let is_entry = node.entries.len() == 1 && node.marked(Meaning::Index).iter().any(|it| it.value() > Some(1));
+            let is_entry = node.entries.len() == 1
+                && node.values_meaning(Meaning::Index).iter().any(|token| token.value() > Some(1));
             let options = [Choice::UnnamedContinue, Choice::UnnamedAreNodes];
-            let is_own = above.name.is_empty() && !is_entry || !node.marked(Meaning::Role).is_empty();
+            let is_new_node = above.name.is_empty() && !is_entry || !node.values_meaning(Meaning::Role).is_empty();
             !above.name.is_empty() && (node.entries.is_empty() || above.entries.is_empty())
-                || questions.ask(&options, options[usize::from(is_own)]) == Choice::UnnamedContinue
+                || questions.ask(&options, options[usize::from(is_new_node)]) == Choice::UnnamedContinue
         };
         match nodes.last_mut() {
-            Some(above) if node.name.is_empty() && !node.is_item && continues(above) => above.absorb(node),
+            Some(above) if node.name.is_empty() && !node.is_separate && continues(above) => above.merge(node),
             _ => nodes.push(node),
         }
     }
@@ -132,45 +134,49 @@ fn join_unnamed<'a>(mut all: Vec<Node<'a>>, questions: &mut Questions<'_>) -> Ve
 }
 
 /// Resolves repeated names, which can describe several states, one entry at a time, or different nodes.
-fn join_repeats<'a>(all: Vec<Node<'a>>, questions: &mut Questions<'_>) -> Result<Vec<Node<'a>>, PasteError> {
-    let mut named: Vec<(String, Vec<Node<'a>>)> = Vec::new();
-    for node in all {
-        let name = text(&node.name).to_lowercase();
-        let is_unique = !node.name.iter().all(|it| it.is_role() || it.is(Word::Negation));
-        match named.iter_mut().find(|(other, _)| is_unique && *other == name) {
-            Some((_, same)) => match same.last_mut() {
+fn join_repeats<'a>(unmerged: Vec<Node<'a>>, questions: &mut Questions<'_>) -> Result<Vec<Node<'a>>, PasteError> {
+    let mut by_name: Vec<(String, Vec<Node<'a>>)> = Vec::new();
+    for node in unmerged {
+        let name = joined_text(&node.name).to_lowercase();
+        let is_unique = !node.name.iter().all(|token| token.is_role() || token.is(Word::Negation));
+        match by_name.iter_mut().find(|(other, _)| is_unique && *other == name) {
+            Some((_, same_name)) => match same_name.last_mut() {
                 Some(last)
-                    if [&*last, &node].iter().any(|it| it.entries.is_empty() && !it.is_bare() && !it.has_log()) =>
+                    if [&*last, &node]
+                        .iter()
+                        .any(|it| it.entries.is_empty() && !it.has_only_name() && !it.has_log()) =>
                 {
-                    last.absorb(node);
+                    last.merge(node);
                 }
-                _ => same.push(node),
+                _ => same_name.push(node),
             },
-            None => named.push((name, vec![node])),
+            None => by_name.push((name, vec![node])),
         }
-        if named.len() > REPLICAS_MAX.into() {
+        if by_name.len() > REPLICAS_MAX.into() {
             return Err(PasteError::TooManyNodes);
         }
     }
-    let states = named.iter().map(|(_, same)| same.len()).max().ok_or(PasteError::NoLogs)?;
-    let mentions = || named.iter().flat_map(|(_, same)| same);
-    let is_by_entry = mentions().all(|it| it.entries.len() < 2 && it.marked(Meaning::Length).is_empty());
-    let proposed = match named.iter().filter(|(_, same)| same.len() > 1).count() {
-        _ if is_by_entry && (named.len() > 1 || mentions().any(|it| !it.values.is_empty())) => Choice::RepeatsContinue,
+    let state_count = by_name.iter().map(|(_, same_name)| same_name.len()).max().ok_or(PasteError::NoLogs)?;
+    let mentions = || by_name.iter().flat_map(|(_, same_name)| same_name);
+    let is_by_entry = mentions().all(|node| node.entries.len() < 2 && node.values_meaning(Meaning::Length).is_empty());
+    let proposed = match by_name.iter().filter(|(_, same_name)| same_name.len() > 1).count() {
+        _ if is_by_entry && (by_name.len() > 1 || mentions().any(|node| !node.values.is_empty())) => {
+            Choice::RepeatsContinue
+        }
         0 | 1 => Choice::RepeatsAreNodes,
         _ => Choice::State(1),
     };
-    let options = (1..=states.min(STATES_MAX)).map(Choice::State);
+    let options = (1..=state_count.min(STATES_MAX)).map(Choice::State);
     let options: Vec<Choice> = options.chain([Choice::RepeatsContinue, Choice::RepeatsAreNodes]).collect();
-    let choice = if states > 1 { questions.ask(&options, proposed) } else { Choice::RepeatsAreNodes };
+    let choice = if state_count > 1 { questions.ask(&options, proposed) } else { Choice::RepeatsAreNodes };
     let mut nodes: Vec<Node<'a>> = Vec::new();
-    for (_, same) in named {
-        let count = same.len();
-        for (state, node) in (1..).zip(same) {
+    for (_, same_name) in by_name {
+        let count = same_name.len();
+        for (state, node) in (1..).zip(same_name) {
             match (choice, nodes.last_mut()) {
                 // A node that a later state omits is unchanged.
                 (Choice::State(wanted), _) if state != wanted.min(count) => node.discard(),
-                (Choice::RepeatsContinue, Some(last)) if state > 1 => last.absorb(node),
+                (Choice::RepeatsContinue, Some(last)) if state > 1 => last.merge(node),
                 _ => nodes.push(node),
             }
         }
@@ -179,12 +185,12 @@ fn join_repeats<'a>(all: Vec<Node<'a>>, questions: &mut Questions<'_>) -> Result
 }
 
 /// The nodes that the text describes. It fails if there are too many, or if nothing looks like a log.
-pub fn nodes<'a>(records: &[Record<'a>], questions: &mut Questions<'_>) -> Result<Vec<Node<'a>>, PasteError> {
+pub fn collect<'a>(records: &[Record<'a>], questions: &mut Questions<'_>) -> Result<Vec<Node<'a>>, PasteError> {
     let nodes = join_repeats(join_unnamed(with_rulers(records), questions), questions)?;
     let is_empty_log = |record: &Record<'_>| {
-        record.has(Meaning::Name) && record.line().is_none_or(|line| line[line.len() - 1].is_mark(":"))
+        record.has(Meaning::Name) && record.as_line().is_none_or(|line| line[line.len() - 1].is_symbol(":"))
     };
-    if nodes.iter().all(Node::is_bare) && !records.iter().any(is_empty_log) {
+    if nodes.iter().all(Node::has_only_name) && !records.iter().any(is_empty_log) {
         return Err(PasteError::NoLogs);
     }
     if nodes.len() > REPLICAS_MAX.into() { Err(PasteError::TooManyNodes) } else { Ok(nodes) }

@@ -6,79 +6,83 @@
 use super::answers::{Choice, Meaning, Questions};
 use super::heading::Heading;
 use super::records::Record;
-use super::token::{Token, Tokens, mark_at};
+use super::token::{Token, Tokens, symbol_at};
 use super::words::Word;
 use crate::setup::table::Column;
 
 /// In the lines of one node, finds the numbers after the word "term" that may be the terms of entries, instead of the
 /// node's current term. Also returns whether they clearly are.
-fn keyed_terms<'a>(all: Tokens<'a>, block: &[Record<'a>]) -> (Vec<&'a Token<'a>>, bool) {
-    let fields = block.iter().flat_map(|it| &it.fields).filter(|it| it.heading != Heading::Name);
-    let tokens: Vec<&Token<'_>> = fields.flat_map(|it| it.tokens).collect();
-    let log = tokens.iter().find(|it| it.is(Word::Log) && it.means(Meaning::Label) && mark_at(all, it.id + 1, ":="));
+fn keyed_terms<'a>(all_tokens: Tokens<'a>, block: &[Record<'a>]) -> (Vec<&'a Token<'a>>, bool) {
+    let fields = block.iter().flat_map(|record| &record.fields).filter(|field| field.heading != Heading::Name);
+    let tokens: Vec<&Token<'_>> = fields.flat_map(|field| field.tokens).collect();
+    let log_key = tokens
+        .iter()
+        .find(|token| token.is(Word::Log) && token.means(Meaning::Label) && symbol_at(all_tokens, token.id + 1, ":="));
     let is_candidate = |token: &&Token<'_>| {
-        let mut before = all[..token.id].iter().rev().take(6).filter(|it| !it.is_mark(":=,") && !it.is(Word::Filler));
-        let is_in_log =
-            |log: &&Token<'_>| log.id < token.id && (token.depth > log.depth || !mark_at(all, log.id + 2, "["));
+        let mut before =
+            all_tokens[..token.id].iter().rev().take(6).filter(|it| !it.is_symbol(":=,") && !it.is(Word::Filler));
+        let is_in_log = |log_key: &&Token<'_>| {
+            log_key.id < token.id && (token.depth > log_key.depth || !symbol_at(all_tokens, log_key.id + 2, "["))
+        };
         token.means(Meaning::Variable(Column::Term))
             && before.next().is_some_and(|key| key.is(Word::Term) || key.is(Word::Letter('t')))
             && !before.next().is_some_and(Token::is_role)
-            && !(mark_at(all, token.id + 1, ")") && mark_at(all, token.id + 2, ":"))
-            && log.is_none_or(is_in_log)
+            && !(symbol_at(all_tokens, token.id + 1, ")") && symbol_at(all_tokens, token.id + 2, ":"))
+            && log_key.is_none_or(is_in_log)
     };
-    let has = |meaning| tokens.iter().any(|it| it.means(meaning));
+    let has = |meaning| tokens.iter().any(|token| token.means(meaning));
     let terms: Vec<_> =
         if has(Meaning::Entry) { Vec::new() } else { tokens.iter().copied().filter(is_candidate).collect() };
-    let is_clear = terms.len() > usize::from(log.is_none() && !has(Meaning::Index) && !has(Meaning::Command));
+    let is_clear = terms.len() > usize::from(log_key.is_none() && !has(Meaning::Index) && !has(Meaning::Command));
     (terms, is_clear)
 }
 
 /// The word "term" introduces entries if a node repeats it, or has it in its log or beside an index.
 fn resolve_terms(tokens: Tokens<'_>, records: &[Record<'_>]) {
-    let blocks = records.chunk_by(|_, next| !next.is_item && !next.has(Meaning::Name));
+    let blocks = records.chunk_by(|_, next| !next.is_separate && !next.has(Meaning::Name));
     let blocks: Vec<_> = blocks.map(|block| keyed_terms(tokens, block)).collect();
     if blocks.iter().any(|&(_, is_clear)| is_clear) {
-        blocks.iter().flat_map(|(terms, _)| terms).for_each(|it| it.mark(Meaning::Entry));
+        blocks.iter().flat_map(|(terms, _)| terms).for_each(|token| token.mark(Meaning::Entry));
     }
 }
 
 /// In pairs, the number that counts upwards is the index, unless a legend such as "(term, index)" gives the order.
 fn resolve_pairs(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Questions<'_>) {
-    let logs: Vec<&Record<'_>> = records.iter().filter(|it| it.has(Meaning::Entry)).collect();
+    let logs: Vec<&Record<'_>> = records.iter().filter(|record| record.has(Meaning::Entry)).collect();
     let slot = |slot| -> Vec<Vec<&Token<'_>>> {
-        logs.iter().map(|log| log.tokens().filter(|it| it.slot.get() == slot).collect()).collect()
+        logs.iter().map(|log| log.tokens().filter(|token| token.tuple_slot.get() == slot).collect()).collect()
     };
     let (first, second) = (slot(1), slot(2));
-    let mark = |logs: &[Vec<&Token<'_>>], meaning| logs.iter().flatten().for_each(|it| it.mark(meaning));
+    let mark = |logs: &[Vec<&Token<'_>>], meaning| logs.iter().flatten().for_each(|token| token.mark(meaning));
     // `1.0` is a whole number, not a pair.
-    if second.iter().flatten().all(|it| it.text == "0" && tokens[it.id - 1].is_mark(".")) {
+    if second.iter().flatten().all(|token| token.text == "0" && tokens[token.id - 1].is_symbol(".")) {
         return mark(&second, Meaning::Label);
     }
     // If no log has more than one `1-2` or `1/2`, those are two entries.
-    if second.iter().all(|log| log.len() < 2 && log.iter().all(|it| tokens[it.id - 1].is_mark("-/"))) {
-        first.iter().chain(&second).flatten().for_each(|it| it.slot.set(0));
+    if second.iter().all(|log| log.len() < 2 && log.iter().all(|token| tokens[token.id - 1].is_symbol("-/"))) {
+        first.iter().chain(&second).flatten().for_each(|token| token.tuple_slot.set(0));
         return mark(&second, Meaning::Entry);
     }
     // How much numbers resemble indexes: whether they increase, are consecutive, and start at 0 or 1.
     let fit = |log: &Vec<&Token<'_>>| {
-        let values = || log.iter().filter_map(|it| it.value());
-        let counts = values().is_sorted_by(|one, next| one + 1 == *next);
-        (values().is_sorted_by(|one, next| one < next), counts, values().next().is_none_or(|it| it < 2))
+        let values = || log.iter().filter_map(|token| token.value());
+        let is_consecutive = values().is_sorted_by(|one, next| one + 1 == *next);
+        (values().is_sorted_by(|one, next| one < next), is_consecutive, values().next().is_none_or(|it| it < 2))
     };
     let [first_fit, second_fit] = [&first, &second].map(|logs| logs.iter().map(fit).min().unwrap_or_default());
     let legend =
-        tokens.windows(3).filter(|it| it[1].is_mark(",.:/@、")).find_map(|it| match (it[0].word()?, it[2].word()?) {
+        tokens.windows(3).filter(|it| it[1].is_symbol(",.:/@、")).find_map(|it| match (it[0].word()?, it[2].word()?) {
             (Word::Index, Word::Term) => Some(Choice::IndexFirst),
             (Word::Term, Word::Index) => Some(Choice::TermFirst),
             _ => None,
         });
-    let is_mixed = logs.iter().zip(&first).any(|(log, pairs)| {
-        (1..log.marked(Meaning::Entry).iter().filter(|it| it.is_number()).count()).contains(&pairs.len())
+    let mixes_pairs_and_terms = logs.iter().zip(&first).any(|(log, pairs)| {
+        (1..log.tokens_meaning(Meaning::Entry).iter().filter(|token| token.is_number()).count()).contains(&pairs.len())
     });
     let ((first_increases, ..), (second_increases, ..)) = (first_fit, second_fit);
-    if (first_increases || second_increases) && !is_mixed {
-        let has_zero =
-            second.iter().flatten().any(|it| it.text == "0") && first.iter().flatten().all(|it| it.text != "0");
+    if (first_increases || second_increases) && !mixes_pairs_and_terms {
+        let has_zero = second.iter().flatten().any(|token| token.text == "0")
+            && first.iter().flatten().all(|token| token.text != "0");
         let proposed = if first_fit >= second_fit && !has_zero { Choice::IndexFirst } else { Choice::TermFirst };
         let order = questions.ask(&[Choice::IndexFirst, Choice::TermFirst], legend.unwrap_or(proposed));
         let (indexes, terms) = if order == Choice::IndexFirst { (first, second) } else { (second, first) };
@@ -91,17 +95,19 @@ fn resolve_pairs(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Que
 /// terms would decrease across sections, only the first section with several numbers is kept as the log.
 fn resolve_sections(tokens: Tokens<'_>, logs: &[Vec<&Token<'_>>]) {
     let is_joined = |one: &&Token<'_>, next: &&Token<'_>| {
-        let is_break = |it: &Token<'_>| it.is_mark("\t|;&→[]/") || it.spaces > 2;
+        let is_break = |token: &Token<'_>| token.is_symbol("\t|;&→[]/") || token.spaces_before > 2;
         !tokens[one.id + 1..=next.id].iter().any(is_break)
     };
-    let is_line = |log: &&Vec<&Token<'_>>| log.iter().all(|it| it.column.get().is_none());
+    let is_line = |log: &&Vec<&Token<'_>>| log.iter().all(|token| token.table_column.get().is_none());
     let sections = || logs.iter().filter(is_line).flat_map(|log| log.chunk_by(is_joined).enumerate());
-    let Some((list, _)) = sections().filter(|(_, section)| section.len() > 1).min_by_key(|&(at, _)| at) else { return };
-    let is_one_log = logs.iter().all(|log| log.iter().filter_map(|it| it.value()).is_sorted());
+    let Some((log_section, _)) = sections().filter(|(_, section)| section.len() > 1).min_by_key(|&(at, _)| at) else {
+        return;
+    };
+    let is_one_log = logs.iter().all(|log| log.iter().filter_map(|token| token.value()).is_sorted());
     for (at, section) in sections() {
         for token in section {
             token.field.set(at);
-            if !is_one_log && at != list {
+            if !is_one_log && at != log_section {
                 token.mark(Meaning::Unused);
             }
         }
@@ -112,17 +118,21 @@ fn resolve_sections(tokens: Tokens<'_>, logs: &[Vec<&Token<'_>>]) {
 pub fn resolve(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Questions<'_>) {
     resolve_terms(tokens, records);
     resolve_pairs(tokens, records, questions);
-    let logs: Vec<_> = records.iter().map(|it| it.marked(Meaning::Entry)).filter(|it| !it.is_empty()).collect();
+    let logs: Vec<_> =
+        records.iter().map(|record| record.tokens_meaning(Meaning::Entry)).filter(|it| !it.is_empty()).collect();
     let longest = logs.iter().map(Vec::len).max().unwrap_or(0);
-    let numbers = || logs.iter().flatten().filter(|it| it.is_number());
-    let has_indexes = records.iter().any(|it| it.has(Meaning::Index) && it.has(Meaning::Entry));
+    let numbers = || logs.iter().flatten().filter(|token| token.is_number());
+    let has_indexes = records.iter().any(|record| record.has(Meaning::Index) && record.has(Meaning::Entry));
     let is_key =
-        |(index, token): (u64, &&Token<'_>)| token.value() == Some(index) && mark_at(tokens, token.id + 1, ":");
+        |(index, token): (u64, &&Token<'_>)| token.value() == Some(index) && symbol_at(tokens, token.id + 1, ":");
     if !has_indexes && longest > 2 && logs.iter().all(|log| (1..).zip(log).all(is_key)) {
         // "1:x=3 2:y=7 3:z=1"
-        numbers().for_each(|it| it.mark(Meaning::Index));
-    } else if !has_indexes && longest == 1 && numbers().any(|it| it.text.len() > 1 && it.text.as_bytes().is_sorted()) {
-        numbers().for_each(|it| it.mark(Meaning::Digits));
+        numbers().for_each(|token| token.mark(Meaning::Index));
+    } else if !has_indexes
+        && longest == 1
+        && numbers().any(|token| token.text.len() > 1 && token.text.as_bytes().is_sorted())
+    {
+        numbers().for_each(|token| token.mark(Meaning::Digits));
     } else {
         resolve_sections(tokens, &logs);
     }

@@ -49,53 +49,56 @@ impl Part {
 }
 
 /// The word or mark that introduces an unused value, such as "ct" in `ct=3`.
-fn key<'a>(tokens: Tokens<'a>, token: &Token<'a>) -> &'a str {
-    let previous = tokens[..token.id].iter().rev().take(3).find(|it| !it.is_mark(":="));
+fn preceding_key<'a>(tokens: Tokens<'a>, token: &Token<'a>) -> &'a str {
+    let previous = tokens[..token.id].iter().rev().take(3).find(|it| !it.is_symbol(":="));
     previous
         .filter(|it| !it.means(Meaning::Name) && !it.is_separator() && it.value().is_none())
         .map_or("", |it| it.text)
 }
 
 /// Lists the parts, and groups them by their proposed meaning and their surroundings.
-pub(super) fn parts(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
+pub(super) fn collect(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
     // For each token: its record, whether that has a name, and whether the token is in a cell for a single entry.
     let mut owners = vec![(None, false, false); tokens.len()];
     for (at, record) in records.iter().enumerate() {
         // A title and a numbered line differ from the lines that have a name and values.
-        let is_named = record.marked(Meaning::Name).iter().any(|it| it.word().is_some())
-            && record.tokens().any(|it| !it.means(Meaning::Name) && (it.value().is_some() || it.is_mark(":")));
+        let is_named = record.tokens_meaning(Meaning::Name).iter().any(|token| token.word().is_some())
+            && record
+                .tokens()
+                .any(|token| !token.means(Meaning::Name) && (token.value().is_some() || token.is_symbol(":")));
         for field in &record.fields {
             let is_cell = field.heading == Heading::Entry || field.heading == Heading::Log && field.title.is_empty();
-            field.tokens.iter().for_each(|it| owners[it.id] = (Some(at), is_named, is_cell));
+            field.tokens.iter().for_each(|token| owners[token.id] = (Some(at), is_named, is_cell));
         }
     }
     let (mut parts, mut groups) = (Vec::<Part>::new(), BTreeMap::new());
     let mut last_key = "";
-    let is_placeholder = |it: &Token<'_>| it.means(Meaning::Entry) || it.is_blank() && it.meaning().is_variable();
-    for token in tokens.iter().filter(|it| !it.is_layout() || is_placeholder(it)) {
+    let is_placeholder =
+        |token: &Token<'_>| token.means(Meaning::Entry) || token.is_blank() && token.meaning().is_variable();
+    for token in tokens.iter().filter(|token| !token.is_punctuation() || is_placeholder(token)) {
         let ((record, is_named, is_cell), meaning) = (owners[token.id], token.meaning());
-        let is_number = token.is_number() || token.is(Word::Entry);
-        let previous = parts.last().filter(|it| it.line() == token.line);
+        let is_number = token.is_number() || token.is(Word::PrefixedTerm);
+        let previous = parts.last().filter(|part| part.line() == token.line);
         let place = (token.line, previous.map_or(0, |&Part { place: (_, position), .. }| position + 1));
-        let follows_sign = tokens[..token.id].last().is_some_and(|it| it.is_mark(":="));
+        let follows_sign = tokens[..token.id].last().is_some_and(|it| it.is_symbol(":="));
         // The numbers of a list share the key of the first one.
-        last_key = match key(tokens, token) {
-            _ if meaning.is_used() || token.slot.get() > 0 => "",
+        last_key = match preceding_key(tokens, token) {
+            _ if meaning.is_used() || token.tuple_slot.get() > 0 => "",
             // In a line without a name, a word before a colon and a space may be that name.
-            key if !is_named && follows_sign && token.spaces == 0 => key,
+            key if !is_named && follows_sign && token.spaces_before == 0 => key,
             _ if !is_named => "",
-            "" if previous.is_some_and(|it| it.meaning == meaning && it.is_value) && is_number => last_key,
+            "" if previous.is_some_and(|part| part.meaning == meaning && part.is_value) && is_number => last_key,
             key if is_number || follows_sign => key,
             _ => "",
         };
         let field = if is_cell || record.is_none() { 0 } else { token.field.get() };
-        let follows_name = previous.is_some_and(|it| it.meaning == Meaning::Name) && meaning == Meaning::Name;
+        let follows_name = previous.is_some_and(|part| part.meaning == Meaning::Name) && meaning == Meaning::Name;
         let class = (is_number && !follows_name, token.is_role() && meaning != Meaning::Name, is_named && field == 0);
-        let count = groups.len();
+        let next_group = groups.len();
         parts.push(Part {
             bytes: token.start..token.start + token.text.len(),
             place,
-            column: token.column.get(),
+            column: token.table_column.get(),
             meaning,
             is_value: is_number || token.value().is_some() || is_placeholder(token) || token.is_blank(),
             is_role: token.word().and_then(Word::role).is_some(),
@@ -104,7 +107,7 @@ pub(super) fn parts(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
             token: token.id,
             record,
             field: token.field.get(),
-            group: *groups.entry((field, token.slot.get(), class, meaning, last_key)).or_insert(count),
+            group: *groups.entry((field, token.tuple_slot.get(), class, meaning, last_key)).or_insert(next_group),
         });
     }
     parts
@@ -113,14 +116,19 @@ pub(super) fn parts(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
 /// The positions of the parts that change together with the selected one. A heading or a key stands for its values.
 #[must_use]
 pub fn targets(parts: &[Part], selected: usize, scope: Scope) -> Vec<usize> {
-    let own = &parts[selected];
-    let those = |test: &dyn Fn(&Part) -> bool| (0..parts.len()).filter(|&at| test(&parts[at])).collect::<Vec<_>>();
+    let selected_part = &parts[selected];
+    let parts_where =
+        |test: &dyn Fn(&Part) -> bool| (0..parts.len()).filter(|&at| test(&parts[at])).collect::<Vec<_>>();
     match scope {
         Scope::Single => return vec![selected],
-        Scope::Numbers => return those(&|it| it.is_value && it.record.is_some() && !it.is_name),
-        Scope::Line => return those(&|it| it.line() == own.line()),
-        _ if own.record.is_none() && own.field > 0 => return those(&|it| it.record.is_some() && it.field == own.field),
-        _ if own.is_key && parts.get(selected + 1).is_some_and(|it| it.is_value && it.line() == own.line()) => {
+        Scope::Numbers => return parts_where(&|part| part.is_value && part.record.is_some() && !part.is_name),
+        Scope::Line => return parts_where(&|part| part.line() == selected_part.line()),
+        _ if selected_part.record.is_none() && selected_part.field > 0 => {
+            return parts_where(&|part| part.record.is_some() && part.field == selected_part.field);
+        }
+        _ if selected_part.is_key
+            && parts.get(selected + 1).is_some_and(|part| part.is_value && part.line() == selected_part.line()) =>
+        {
             return targets(parts, selected + 1, scope);
         }
         _ => {}
@@ -129,7 +137,7 @@ pub fn targets(parts: &[Part], selected: usize, scope: Scope) -> Vec<usize> {
     let row = |part: &Part| part.record.map_or(0, |at| at + 1);
     let mut counts = vec![0; parts.iter().map(row).max().unwrap_or(0) + 1];
     let mut ranked = Vec::new();
-    for at in those(&|it| it.group == own.group) {
+    for at in parts_where(&|part| part.group == selected_part.group) {
         ranked.push((at, counts[row(&parts[at])]));
         counts[row(&parts[at])] += 1;
     }
@@ -147,8 +155,10 @@ pub fn targets(parts: &[Part], selected: usize, scope: Scope) -> Vec<usize> {
 /// meanings apply to only one number of each list.
 #[must_use]
 pub fn fitting_scope(parts: &[Part], selected: usize, scope: Scope, meaning: Meaning) -> Scope {
-    let own = &parts[selected];
-    let has_sibling = |side: &[Part]| side.iter().any(|it| (it.group, it.record) == (own.group, own.record));
+    let selected_part = &parts[selected];
+    let has_sibling = |side: &[Part]| {
+        side.iter().any(|part| (part.group, part.record) == (selected_part.group, selected_part.record))
+    };
     let is_last = has_sibling(&parts[..selected]) && !has_sibling(&parts[selected + 1..]);
     let narrow = if is_last { Scope::FromEnd } else { Scope::FromStart };
     let is_single = scope == Scope::Similar && (meaning.is_variable() || meaning == Meaning::Name);
@@ -156,10 +166,10 @@ pub fn fitting_scope(parts: &[Part], selected: usize, scope: Scope, meaning: Mea
 }
 
 /// Gives the tokens the meanings that the user chose.
-pub(super) fn correct(parts: &[Part], tokens: Tokens<'_>, answers: &[Answer]) {
+pub(super) fn apply_corrections(parts: &[Part], tokens: Tokens<'_>, answers: &[Answer]) {
     for answer in answers {
         let Answer::Mark(place, scope, meaning) = *answer else { continue };
-        let Ok(selected) = parts.binary_search_by_key(&place, |it| it.place) else { continue };
+        let Ok(selected) = parts.binary_search_by_key(&place, |part| part.place) else { continue };
         let scope = fitting_scope(parts, selected, scope, meaning);
         for part in targets(parts, selected, scope).into_iter().map(|at| &parts[at]) {
             let token = &tokens[part.token];

@@ -9,23 +9,23 @@
 use super::answers::{Choice, Meaning, Question};
 use super::heading::Heading;
 use super::records::{Field, Record};
-use super::token::{Token, Tokens, after, mark_at, split};
+use super::token::{Token, Tokens, end_of, split, symbol_at};
 use super::words::Word;
-use crate::setup::parse::log;
+use crate::setup::parse::parse_log;
 use crate::setup::table::{Column, Role, Row};
 
 /// After a larger step between terms, a number such as 12 may be two terms that have lost their space.
-const STEP_MAX: u32 = 8;
+const TERM_STEP_MAX: u32 = 8;
 
 /// Whether the tokens clearly name a node, as `S1`, `a` and `Server 2` do. Names such as `e1`, `t` or "Alice" could
 /// also label entries or variables.
-fn is_name(tokens: Tokens<'_>) -> bool {
+fn is_plain_name(tokens: Tokens<'_>) -> bool {
     let is_id = |token: &Token<'_>| match token.word() {
         Some(Word::Identifier(first)) => "snpf".contains(first) && token.text[1..].parse::<u8>().is_ok(),
         Some(Word::Letter(letter)) => letter <= 'h',
         _ => false,
     };
-    tokens.iter().all(|it| it.means(Meaning::Name))
+    tokens.iter().all(|token| token.means(Meaning::Name))
         && match tokens {
             [only] => is_id(only) || only.is_role(),
             [kind, id] => (kind.is(Word::Node) || kind.is_role()) && (id.is_number() || is_id(id)),
@@ -34,38 +34,41 @@ fn is_name(tokens: Tokens<'_>) -> bool {
 }
 
 fn is_term(token: &Token<'_>) -> bool {
-    token.means(Meaning::Entry) && (token.is_number() || token.is(Word::Entry)) && !token.text.starts_with('0')
+    token.means(Meaning::Entry) && (token.is_number() || token.is(Word::PrefixedTerm)) && !token.text.starts_with('0')
 }
 
 /// Whether the tokens are terms with one space or a comma between them, perhaps in square brackets.
-fn is_log(tokens: Tokens<'_>) -> bool {
+fn is_plain_log(tokens: Tokens<'_>) -> bool {
     match tokens {
         [] => true,
         [only] if only.is_blank() => true,
         [open, only, _] if open.span == 3 && only.is(Word::Empty) => true,
-        [open, inner @ .., _] if open.is_mark("[") && open.span == tokens.len() => {
-            !mark_at(inner, 0, "[") && is_log(inner)
+        [open, inner @ .., _] if open.is_symbol("[") && open.span == tokens.len() => {
+            !symbol_at(inner, 0, "[") && is_plain_log(inner)
         }
         [first, rest @ ..] => {
-            let is_next = |it: &Token<'_>| is_term(it) && it.kind == first.kind;
+            let is_next = |token: &Token<'_>| is_term(token) && token.kind == first.kind;
             let is_listed = |pair: Tokens<'_>| {
-                pair[0].is_mark(",、") && pair.get(1).is_some_and(|it| is_next(it) && it.spaces == rest[1].spaces)
+                pair[0].is_symbol(",、")
+                    && pair.get(1).is_some_and(|token| is_next(token) && token.spaces_before == rest[1].spaces_before)
             };
-            is_term(first) && (rest.iter().all(|it| is_next(it) && it.spaces == 1) || rest.chunks(2).all(is_listed))
+            is_term(first)
+                && (rest.iter().all(|token| is_next(token) && token.spaces_before == 1)
+                    || rest.chunks(2).all(is_listed))
         }
     }
 }
 
 /// Whether it is a variable's full name. For example, "vote" could also count votes.
-fn is_key(token: &Token<'_>) -> bool {
+fn is_plain_key(token: &Token<'_>) -> bool {
     matches!(token.word(), Some(Word::Key(Meaning::Variable(_))))
         && !["vote", "voted", "commit", "partition", "投票", "分区"].contains(&token.text.to_lowercase().as_str())
 }
 
 /// Whether the tokens are at most one value of a variable: a number, or a node's name for a vote.
-fn is_value(tokens: Tokens<'_>) -> bool {
+fn is_plain_value(tokens: Tokens<'_>) -> bool {
     // A vote for a number depends on whether the nodes count from 0.
-    let is_vote = tokens.iter().all(|it| it.means(Meaning::Variable(Column::Vote)));
+    let is_vote = tokens.iter().all(|token| token.means(Meaning::Variable(Column::Vote)));
     match tokens {
         [only] => matches!(only.meaning(), Meaning::Variable(_)) && (only.is_blank() || only.is_number() != is_vote),
         [kind, _] => is_vote && kind.is(Word::Node),
@@ -77,11 +80,11 @@ fn is_value(tokens: Tokens<'_>) -> bool {
 /// name.
 fn are_facts(mut tokens: Tokens<'_>, is_beside_name: bool) -> bool {
     while let [first, rest @ ..] = tokens {
-        let start = usize::from(mark_at(rest, 0, ":="));
-        tokens = if first.is_mark("(),") || first.is_role() && first.means(Meaning::Role) {
+        let start = usize::from(symbol_at(rest, 0, ":="));
+        tokens = if first.is_symbol("(),") || first.is_role() && first.means(Meaning::Role) {
             rest
-        } else if (is_key(first) || is_beside_name && first.is(Word::Term))
-            && rest.get(start..=start).is_some_and(is_value)
+        } else if (is_plain_key(first) || is_beside_name && first.is(Word::Term))
+            && rest.get(start..=start).is_some_and(is_plain_value)
         {
             &rest[start + 1..]
         } else {
@@ -92,54 +95,57 @@ fn are_facts(mut tokens: Tokens<'_>, is_beside_name: bool) -> bool {
 }
 
 /// Whether a line has the form `name (facts): log facts`, in which the facts are optional.
-fn is_line(line: Tokens<'_>) -> bool {
-    let (name, rest) = line.split_at(line.iter().take_while(|it| it.means(Meaning::Name)).count());
-    let (remark, rest) = rest.split_at(if mark_at(rest, 0, "(") { after(rest, 0) } else { 0 });
+fn is_plain_line(line: Tokens<'_>) -> bool {
+    let (name, rest) = line.split_at(line.iter().take_while(|token| token.means(Meaning::Name)).count());
+    let (remark, rest) = rest.split_at(if symbol_at(rest, 0, "(") { end_of(rest, 0) } else { 0 });
     let [colon, body @ ..] = rest else { return false };
-    let last = body.iter().rposition(|it| it.means(Meaning::Entry));
-    let (log, facts) = body.split_at(last.map_or(0, |at| after(body, 0).max(at + 1)));
-    is_name(name)
+    let last = body.iter().rposition(|token| token.means(Meaning::Entry));
+    let (log, facts) = body.split_at(last.map_or(0, |at| end_of(body, 0).max(at + 1)));
+    is_plain_name(name)
         && are_facts(remark, true)
-        && colon.is_mark(":=")
-        && is_log(log)
+        && colon.is_symbol(":=")
+        && is_plain_log(log)
         && are_facts(facts, false)
         && (facts.is_empty() || !log.is_empty())
 }
 
-fn is_field(&Field { tokens, heading, title }: &Field<'_>, has_log_column: bool) -> bool {
+fn is_plain_cell(&Field { tokens, heading, title }: &Field<'_>, has_log_column: bool) -> bool {
     match (heading, title) {
-        (Heading::Name, []) => is_name(tokens),
-        (Heading::Name, [only]) => matches!(only.word(), Some(Word::Node | Word::Id | Word::Index)) && is_name(tokens),
+        (Heading::Name, []) => is_plain_name(tokens),
+        (Heading::Name, [only]) => {
+            matches!(only.word(), Some(Word::Node | Word::Id | Word::Index)) && is_plain_name(tokens)
+        }
         (_, []) => tokens.is_empty(),
         // Unquoted commas could also separate columns that have no heading.
         (Heading::Log, [only]) => {
             ["log", "logs", "日志"].contains(&only.text.to_lowercase().as_str())
-                && is_log(tokens)
-                && (split(tokens, ',').len() == 1 || tokens.get(2).is_some_and(|it| it.spaces > 0))
+                && is_plain_log(tokens)
+                && (split(tokens, ',').len() == 1 || tokens.get(2).is_some_and(|token| token.spaces_before > 0))
         }
-        (Heading::Entry, [only]) => only.is_number() && tokens.len() < 2 && is_log(tokens),
-        (Heading::Term, [_]) => has_log_column && is_value(tokens),
+        (Heading::Entry, [only]) => only.is_number() && tokens.len() < 2 && is_plain_log(tokens),
+        (Heading::Term, [_]) => has_log_column && is_plain_value(tokens),
         (Heading::Value(Meaning::Role), [_]) => tokens.iter().all(Token::is_role),
-        (Heading::Value(_), [only]) => is_key(only) && is_value(tokens),
+        (Heading::Value(_), [only]) => is_plain_key(only) && is_plain_value(tokens),
         _ => false,
     }
 }
 
 /// Whether a table row has a name, exactly one log, and only unambiguous cells.
-fn is_row(record: &Record<'_>) -> bool {
-    let count = |heading| record.fields.iter().filter(|it| it.heading == heading && !it.title.is_empty()).count();
+fn is_plain_row(record: &Record<'_>) -> bool {
+    let count =
+        |heading| record.fields.iter().filter(|field| field.heading == heading && !field.title.is_empty()).count();
     let logs = count(Heading::Log);
     record.has(Meaning::Name)
         && logs + count(Heading::Entry).min(1) == 1
-        && record.fields.iter().all(|it| is_field(it, logs == 1))
+        && record.fields.iter().all(|field| is_plain_cell(field, logs == 1))
 }
 
 /// Whether no log is indented against the others. An indented one may start at a later index.
 fn are_aligned(tokens: Tokens<'_>, records: &[Record<'_>]) -> bool {
     let start = |record: &Record<'_>| {
-        let first = record.tokens().find(|it| is_term(it))?;
-        let bracket = tokens[..first.id].last().filter(|it| it.is_mark("["));
-        Some((first.spaces + bracket.map_or(0, |it| it.spaces), first.columns.start))
+        let first = record.tokens().find(|token| is_term(token))?;
+        let bracket = tokens[..first.id].last().filter(|token| token.is_symbol("["));
+        Some((first.spaces_before + bracket.map_or(0, |token| token.spaces_before), first.text_columns.start))
     };
     let (indents, columns): (Vec<usize>, Vec<usize>) = records.iter().filter_map(start).unzip();
     indents.is_sorted_by(|&one, &next| one.max(1) == next.max(1)) || columns.is_sorted_by(|one, next| one == next)
@@ -147,56 +153,57 @@ fn are_aligned(tokens: Tokens<'_>, records: &[Record<'_>]) -> bool {
 
 /// Whether no rule, blank line or empty column divides the nodes into groups, such as the sides of a partition.
 fn are_evenly_spaced(tokens: Tokens<'_>, records: &[Record<'_>]) -> bool {
-    let starts: Vec<&Token<'_>> = records.iter().filter_map(|it| it.tokens().next()).collect();
+    let starts: Vec<&Token<'_>> = records.iter().filter_map(|record| record.tokens().next()).collect();
     let neighbours = || starts.iter().zip(starts.iter().skip(1));
-    let column = |token: &Token<'_>| token.column.get().unwrap_or(0);
+    let column = |token: &Token<'_>| token.table_column.get().unwrap_or(0);
     let distances = neighbours().map(|(one, next)| (one.line.abs_diff(next.line), column(one).abs_diff(column(next))));
     let has_rule = neighbours().any(|(one, next)| {
-        let mut between = tokens[one.id..].iter().take_while(|it| it.line < next.line);
-        between.any(|it| it.line > one.line && !it.is_mark("\n"))
+        let mut between = tokens[one.id..].iter().take_while(|token| token.line < next.line);
+        between.any(|token| token.line > one.line && !token.is_symbol("\n"))
     });
     distances.is_sorted_by(|one, next| one == next) && !has_rule
 }
 
 /// Whether a leader's row has a nextIndex or matchIndex. Such a value must belong to some other node.
 fn has_own_progress(row: &Row) -> bool {
-    row.role == Role::Leader && [Column::Next, Column::Match].into_iter().any(|it| !row.get(it).is_empty())
+    row.role == Role::Leader && [Column::Next, Column::Match].into_iter().any(|column| !row.get(column).is_empty())
 }
 
 /// Whether the `rows` that were built from the text can be used without confirmation.
 pub fn is_plain(tokens: Tokens<'_>, records: &[Record<'_>], rows: &[Row], questions: &[Question]) -> bool {
-    let Ok(logs) = rows.iter().map(|row| log(row.get(Column::Log))).collect::<Result<Vec<_>, _>>() else {
+    let Ok(logs) = rows.iter().map(|row| parse_log(row.get(Column::Log))).collect::<Result<Vec<_>, _>>() else {
         return false;
     };
-    let has_small_steps = |log: &Vec<u32>| [0].iter().chain(log).zip(log).all(|(one, next)| next - one <= STEP_MAX);
+    let has_small_steps =
+        |log: &Vec<u32>| [0].iter().chain(log).zip(log).all(|(one, next)| next - one <= TERM_STEP_MAX);
     // One number per node could be its term or its length, and two could be its last term and index.
-    let is_summary = logs.len() > 1
+    let may_be_summary = logs.len() > 1
         && [1, 2].iter().any(|&length| logs.iter().all(|it| it.len() == length || it.is_empty()))
         && logs.iter().flatten().any(|&term| term > 1);
-    let are_indexes =
+    let may_be_indexes =
         logs.iter().any(|it| it.len() > 2) && logs.iter().all(|log| (1..).zip(log).all(|(index, &term)| index == term));
     // A name of another kind, such as "P1" below "S1" and "S2", may be a heading.
-    let names = records.iter().filter_map(|it| it.marked(Meaning::Name).first()?.word());
-    let kinds = names.filter(|it| !matches!(it, Word::Role(_)));
-    let are_alike =
+    let names = records.iter().filter_map(|record| record.tokens_meaning(Meaning::Name).first()?.word());
+    let kinds = names.filter(|word| !matches!(word, Word::Role(_)));
+    let are_names_alike =
         kinds.is_sorted_by(|one, next| one == next || matches!((one, next), (Word::Letter(_), Word::Letter(_))));
-    let titles = records.iter().take(1).flat_map(|it| &it.fields).flat_map(|it| it.title);
-    let checked = records.iter().flat_map(Record::tokens).chain(titles).filter(|it| !it.is_layout());
-    let has_delimiters = tokens.iter().any(|it| it.is_mark("\t|,;") && it.column.get().is_none());
-    let lines = || records.iter().filter_map(|it| it.tokens().next()).map(|it| it.line);
-    let is_list =
-        records.iter().all(|it| it.line().is_some_and(is_line)) && lines().is_sorted_by(|one, next| one < next);
-    (is_list || has_delimiters && records.iter().all(is_row))
-        && checked.filter(|it| it.meaning() != Meaning::Unused).count()
-            == tokens.iter().filter(|it| !it.is_layout()).count()
+    let titles = records.iter().take(1).flat_map(|record| &record.fields).flat_map(|field| field.title);
+    let checked = records.iter().flat_map(Record::tokens).chain(titles).filter(|token| !token.is_punctuation());
+    let has_delimiters = tokens.iter().any(|token| token.is_symbol("\t|,;") && token.table_column.get().is_none());
+    let lines = || records.iter().filter_map(|record| record.tokens().next()).map(|token| token.line);
+    let is_list = records.iter().all(|record| record.as_line().is_some_and(is_plain_line))
+        && lines().is_sorted_by(|one, next| one < next);
+    (is_list || has_delimiters && records.iter().all(is_plain_row))
+        && checked.filter(|token| token.meaning() != Meaning::Unused).count()
+            == tokens.iter().filter(|token| !token.is_punctuation()).count()
         && records.len() == rows.len()
         && rows.iter().all(|row| !row.get(Column::Name).is_empty())
-        && questions.iter().all(|it| it.options.contains(&Choice::NoHeadings))
+        && questions.iter().all(|question| question.options.contains(&Choice::NoHeadings))
         && logs.iter().all(has_small_steps)
-        && are_alike
+        && are_names_alike
         && are_aligned(tokens, records)
         && are_evenly_spaced(tokens, records)
         && !rows.iter().any(has_own_progress)
-        && !is_summary
-        && !are_indexes
+        && !may_be_summary
+        && !may_be_indexes
 }

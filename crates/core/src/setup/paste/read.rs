@@ -16,20 +16,20 @@ pub fn read(source: &str, answers: &[Answer]) -> Reading {
     let is_too_long = source.len() > BYTES_MAX;
     let text = if is_too_long { String::new() } else { markup::strip(source) };
     let (mut questions, mut notes) = (Questions { answers, asked: Vec::new() }, Vec::new());
-    let tokens = token::tokens(&text);
+    let tokens = token::tokenize(&text);
     let records = table::records(&token::lines(&tokens), &mut questions);
     proposal::mark(&tokens, &records, &mut questions);
-    let mut parts = parts::parts(&tokens, &records);
-    parts::correct(&parts, &tokens, answers);
+    let mut parts = parts::collect(&tokens, &records);
+    parts::apply_corrections(&parts, &tokens, answers);
     let rows = if is_too_long {
         Err(PasteError::TooLong)
     } else {
-        nodes::nodes(&records, &mut questions).and_then(|nodes| rows::rows(&nodes, &mut questions, &mut notes))
+        nodes::collect(&records, &mut questions).and_then(|nodes| rows::build(&nodes, &mut questions, &mut notes))
     };
     parts.iter_mut().for_each(|part| part.meaning = tokens[part.token].meaning());
     let is_plain = answers.is_empty()
         && notes.is_empty()
-        && !markup::is_typeset(source)
+        && !markup::has_formatting(source)
         && rows.as_ref().is_ok_and(|rows| plain::is_plain(&tokens, &records, rows, &questions.asked));
     Reading { text, parts, questions: questions.asked, notes, rows, is_plain }
 }

@@ -5,7 +5,7 @@
 
 use super::answers::Meaning;
 use super::heading::Heading;
-use super::token::{Token, Tokens, after, mark_at, number_at, outer, word_at};
+use super::token::{Token, Tokens, end_of, number_at, symbol_at, top_level, word_at};
 use super::words::Word;
 
 /// One cell of a table. Outside a table, a record has a single field, with [`Heading::Data`] and no title.
@@ -21,60 +21,65 @@ pub struct Record<'a> {
     pub fields: Vec<Field<'a>>,
     /// Whether it is clearly a node of its own, like an item of `[[1, 1], [1]]`. Otherwise, a record without a name may
     /// continue the one before it.
-    pub is_item: bool,
+    pub is_separate: bool,
 }
 
 impl<'a> Record<'a> {
     /// Its tokens, unless it is part of a table.
-    pub fn line(&self) -> Option<Tokens<'a>> {
+    pub fn as_line(&self) -> Option<Tokens<'a>> {
         if let [Field { tokens, heading: Heading::Data, .. }] = self.fields[..] { Some(tokens) } else { None }
     }
 
     pub fn tokens(&self) -> impl Iterator<Item = &'a Token<'a>> {
-        self.fields.iter().flat_map(|it| it.tokens)
+        self.fields.iter().flat_map(|field| field.tokens)
     }
 
-    pub fn marked(&self, meaning: Meaning) -> Vec<&'a Token<'a>> {
-        self.tokens().filter(|it| it.means(meaning)).collect()
+    pub fn tokens_meaning(&self, meaning: Meaning) -> Vec<&'a Token<'a>> {
+        self.tokens().filter(|token| token.means(meaning)).collect()
     }
 
     pub fn has(&self, meaning: Meaning) -> bool {
-        self.tokens().any(|it| it.means(meaning))
+        self.tokens().any(|token| token.means(meaning))
     }
 
     pub fn discard(&self) {
-        self.tokens().for_each(|it| it.mark(Meaning::Unused));
+        self.tokens().for_each(|token| token.mark(Meaning::Unused));
     }
 }
 
 /// Whether the bracket at a position is one node in a list, as in `[[1, 1], [1]]` or `[{id: 1, log: [1]}]`.
 /// The first form counts only with `allows_unnamed`.
-fn is_item(line: Tokens<'_>, at: usize, is_bare: bool) -> bool {
-    let inner = &line[at + 1..after(line, at)];
-    let has_log = || outer(inner).any(|at| inner[at].is(Word::Log) && mark_at(inner, at + 1, ":="));
-    (at == 0 || line[at - 1].is_mark("[,\n"))
+fn starts_list_item(line: Tokens<'_>, at: usize, allows_unnamed: bool) -> bool {
+    let inner = &line[at + 1..end_of(line, at)];
+    let has_log = || top_level(inner).any(|at| inner[at].is(Word::Log) && symbol_at(inner, at + 1, ":="));
+    (at == 0 || line[at - 1].is_symbol("[,\n"))
         && line[at].depth > 0
-        && (line[at].is_mark("{") && has_log() || is_bare && line[at].text.starts_with('['))
+        && (line[at].is_symbol("{") && has_log() || allows_unnamed && line[at].text.starts_with('['))
 }
 
 /// Whether another name like `current_name` starts at a position, as in `S1: 1 1 S2: 1`.
-fn is_next_name(line: Tokens<'_>, at: usize, first: &Token<'_>) -> bool {
+fn is_next_name(line: Tokens<'_>, at: usize, current_name: &Token<'_>) -> bool {
     let token = &line[at];
-    let before = word_at(line, at.wrapping_sub(1 + usize::from(line[at - 1].is_mark(":="))));
-    if token.depth != first.depth || matches!(before, Some(Word::Key(_) | Word::Node | Word::Id | Word::State)) {
+    let previous_word = word_at(line, at.wrapping_sub(1 + usize::from(line[at - 1].is_symbol(":="))));
+    if token.depth != current_name.depth
+        || matches!(previous_word, Some(Word::Key(_) | Word::Node | Word::Id | Word::State))
+    {
         return false;
     }
-    let has_suffix = (token.is(Word::Node) || token.is_role()) && line.get(at + 1).is_some_and(|it| !it.is_layout());
+    let has_suffix =
+        (token.is(Word::Node) || token.is_role()) && line.get(at + 1).is_some_and(|it| !it.is_punctuation());
     let end = at + 1 + usize::from(has_suffix);
-    let end = if mark_at(line, end, "(") && !number_at(line, end + 1) { after(line, end) } else { end };
-    let has_colon = mark_at(line, end, ":") || mark_at(line, end, "=") && mark_at(line, end + 1, "[(<{");
+    let end = if symbol_at(line, end, "(") && !number_at(line, end + 1) { end_of(line, end) } else { end };
+    let has_colon = symbol_at(line, end, ":") || symbol_at(line, end, "=") && symbol_at(line, end + 1, "[(<{");
     let has_value = || line[end..].iter().take(4).any(|it| it.is_number() || it.is(Word::Empty));
-    match (token.word(), first.word()) {
-        (Some(Word::Identifier(_) | Word::Node), _) => has_colon || token.kind == first.kind && has_value(),
-        (Some(Word::Role(_)), _) => has_colon && (!line[at - 1].is_mark(",") || first.is_role()),
+    match (token.word(), current_name.word()) {
+        (Some(Word::Identifier(_) | Word::Node), _) => has_colon || token.kind == current_name.kind && has_value(),
+        (Some(Word::Role(_)), _) => has_colon && (!line[at - 1].is_symbol(",") || current_name.is_role()),
         (Some(Word::Letter(_)), Some(Word::Letter(_) | Word::Role(_))) | (Some(Word::Other), Some(Word::Other)) => {
-            let is_next_letter = token.text.len() == 1 && token.text.as_bytes()[0] == first.text.as_bytes()[0] + 1;
-            has_colon || (token.text == first.text || is_next_letter && mark_at(line, end, "([")) && has_value()
+            let is_next_letter =
+                token.text.len() == 1 && token.text.as_bytes()[0] == current_name.text.as_bytes()[0] + 1;
+            has_colon
+                || (token.text == current_name.text || is_next_letter && symbol_at(line, end, "([")) && has_value()
         }
         _ => false,
     }
@@ -82,42 +87,52 @@ fn is_next_name(line: Tokens<'_>, at: usize, first: &Token<'_>) -> bool {
 
 /// Appends a record for each node in a line that is not part of a table. If `is_only_line`, no other line has values,
 /// so semicolons and slashes also end a node.
-pub fn of_line<'a>(line: Tokens<'a>, is_only: bool, records: &mut Vec<Record<'a>>) {
+pub fn push_line_records<'a>(line: Tokens<'a>, is_only_line: bool, records: &mut Vec<Record<'a>>) {
     // `starts` has each record's first position and `is_separate` flag. The other two describe the current record.
-    let (mut starts, mut first, mut has_values) = (vec![(0, false)], None::<&Token<'_>>, false);
+    let (mut starts, mut current_name, mut has_values) = (vec![(0, false)], None::<&Token<'_>>, false);
     for (at, token) in line.iter().enumerate() {
-        let follows_end = at > 0 && (line[at - 1].is_mark(";") || line[at - 1].is_mark("/") && token.spaces > 0);
-        let is_bare = is_only && first.is_none_or(|it| it.is(Word::Other));
-        let is_item = is_only && follows_end && token.depth == 0 || is_item(line, at, is_bare);
+        let follows_separator =
+            at > 0 && (line[at - 1].is_symbol(";") || line[at - 1].is_symbol("/") && token.spaces_before > 0);
+        let allows_unnamed = is_only_line && current_name.is_none_or(|it| it.is(Word::Other));
+        let is_separate =
+            is_only_line && follows_separator && token.depth == 0 || starts_list_item(line, at, allows_unnamed);
         // In `logs = {S1: [1]}`, the words before the brace are a title.
         let opens_map = !has_values
             && matches!(token.word(), Some(Word::Identifier(_) | Word::Letter(_) | Word::Other))
             && token.depth > 0
-            && first.is_none_or(|it| it.is(Word::Other) && it.depth < token.depth)
-            && mark_at(line, at + 1, ":")
-            && mark_at(line, at + 2, "[{");
+            && current_name.is_none_or(|it| it.is(Word::Other) && it.depth < token.depth)
+            && symbol_at(line, at + 1, ":")
+            && symbol_at(line, at + 2, "[{");
         // In `{1: [1, 1], 2: [1]}`, numbers name the nodes.
-        let is_numbered = first.is_none_or(|it| it.is(Word::Other))
+        let is_numbered = current_name.is_none_or(|it| it.is(Word::Other))
             && token.is_number()
-            && mark_at(line, at.wrapping_sub(1), "{,\n")
-            && mark_at(line, at + 1, ":")
+            && symbol_at(line, at.wrapping_sub(1), "{,\n")
+            && symbol_at(line, at + 1, ":")
             && line.get(at + 2).is_some_and(|it| it.text.starts_with(['[', '{']));
-        if is_item || opens_map || is_numbered || has_values && first.is_some_and(|first| is_next_name(line, at, first))
+        if is_separate
+            || opens_map
+            || is_numbered
+            || has_values && current_name.is_some_and(|current_name| is_next_name(line, at, current_name))
         {
-            starts.push((at, is_item));
-            (first, has_values) = (None, false);
+            starts.push((at, is_separate));
+            (current_name, has_values) = (None, false);
         }
-        let is_strong = matches!(token.word(), Some(Word::Identifier(_) | Word::Role(_)))
-            || token.is(Word::Node) && !mark_at(line, at + 1, ":=");
-        let is_weak = matches!(token.word(), Some(Word::Letter(_) | Word::Other));
-        if first.map_or(is_strong || is_weak, |it| is_strong && it.is(Word::Other) && it.depth == token.depth) {
-            first = Some(token);
+        let is_clear_name = matches!(token.word(), Some(Word::Identifier(_) | Word::Role(_)))
+            || token.is(Word::Node) && !symbol_at(line, at + 1, ":=");
+        let is_possible_name = matches!(token.word(), Some(Word::Letter(_) | Word::Other));
+        if current_name.map_or(is_clear_name || is_possible_name, |it| {
+            is_clear_name && it.is(Word::Other) && it.depth == token.depth
+        }) {
+            current_name = Some(token);
         }
-        has_values |= token.is_number() || token.is(Word::Entry) || token.is(Word::Empty) || token.is_mark("_");
+        has_values |=
+            token.is_number() || token.is(Word::PrefixedTerm) || token.is(Word::Empty) || token.is_symbol("_");
     }
     starts.push((line.len(), false));
-    for (&(start, is_item), &(end, _)) in starts.iter().zip(&starts[1..]).filter(|((start, _), (end, _))| start < end) {
+    for (&(start, is_separate), &(end, _)) in
+        starts.iter().zip(&starts[1..]).filter(|((start, _), (end, _))| start < end)
+    {
         let field = Field { tokens: &line[start..end], heading: Heading::Data, title: &[] };
-        records.push(Record { fields: vec![field], is_item });
+        records.push(Record { fields: vec![field], is_separate });
     }
 }

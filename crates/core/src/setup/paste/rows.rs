@@ -3,10 +3,10 @@
 //! it was ignored.
 
 use super::answers::{Meaning, Questions};
-use super::logs::logs;
+use super::logs::log_cells;
 use super::nodes::Node;
 use super::reading::{Note, PasteError};
-use super::token::{Token, text};
+use super::token::{Token, joined_text};
 use super::words::{Word, keyword};
 use crate::raft::REPLICAS_MAX;
 use crate::setup::parse::NO_VOTE;
@@ -14,25 +14,28 @@ use crate::setup::table::{Column, Role, Row};
 
 /// Chooses a node's role among those that the text mentions, and marks the others as unused. A crash overrides any
 /// other role. Otherwise the last one counts, or else the one in a name such as "Leader".
-fn role(node: &Node<'_>) -> Option<Role> {
-    let (marked, of) = (node.marked(Meaning::Role), |token: &&Token<'_>| token.word()?.role());
-    let in_name = node.name.first().filter(|it| it.is_role()).and_then(of);
-    let crashed = marked.iter().filter_map(of).find(|it| *it == Role::Crashed);
-    let role = crashed.or(marked.iter().rev().find_map(of)).or(in_name);
-    marked.iter().filter(|it| of(it) != Some(role.unwrap_or_default())).for_each(|it| it.mark(Meaning::Unused));
+fn resolve_role(node: &Node<'_>) -> Option<Role> {
+    let (marked, role_of) = (node.values_meaning(Meaning::Role), |token: &&Token<'_>| token.word()?.role());
+    let in_name = node.name.first().filter(|token| token.is_role()).and_then(role_of);
+    let crashed = marked.iter().filter_map(role_of).find(|role| *role == Role::Crashed);
+    let role = crashed.or(marked.iter().rev().find_map(role_of)).or(in_name);
+    marked
+        .iter()
+        .filter(|token| role_of(token) != Some(role.unwrap_or_default()))
+        .for_each(|token| token.mark(Meaning::Unused));
     role
 }
 
 /// A name without what precedes its last word or number: `2` for "Server 2" and "S2".
 fn suffix(name: &str) -> &str {
-    let digits = name.trim_end_matches(|it: char| it.is_ascii_digit()).len();
+    let digits = name.trim_end_matches(|character: char| character.is_ascii_digit()).len();
     if digits < name.len() { &name[digits..] } else { name.rsplit(' ').next().unwrap_or(name) }
 }
 
 /// The row that a vote names.
-fn voted_row(text: &str, own: usize, names: &[String]) -> Option<usize> {
+fn voted_row(text: &str, own_row: usize, names: &[String]) -> Option<usize> {
     if ["self", "itself", "自己"].contains(&text.to_lowercase().as_str()) {
-        return Some(own);
+        return Some(own_row);
     }
     names.iter().position(|name| name.eq_ignore_ascii_case(text)).or_else(|| {
         let is_name =
@@ -45,15 +48,15 @@ fn voted_row(text: &str, own: usize, names: &[String]) -> Option<usize> {
 
 /// The text for a cell such as the term or the commit index. Indexes are shifted so that `first_index` becomes 1. What
 /// is not understood is copied, so that the cell reports it.
-fn value(tokens: &[&Token<'_>], column: Column, base: u64) -> String {
-    let [only] = tokens else { return text(tokens) };
+fn cell_text(tokens: &[&Token<'_>], column: Column, first_index: u64) -> String {
+    let [only] = tokens else { return joined_text(tokens) };
     let is_nothing = only.is_blank() || only.text == "-1";
     match (column, only.value()) {
         (Column::Vote, _) if is_nothing => NO_VOTE.to_owned(),
         _ if is_nothing => String::new(),
-        (Column::Commit | Column::Next | Column::Match, Some(index)) if base != 1 => {
+        (Column::Commit | Column::Next | Column::Match, Some(index)) if first_index != 1 => {
             let index = index + u64::from(!only.means(Meaning::HighWatermark));
-            index.saturating_sub(base).max(u64::from(column == Column::Next)).to_string()
+            index.saturating_sub(first_index).max(u64::from(column == Column::Next)).to_string()
         }
         (Column::Vote, _) | (_, None) => only.text.to_owned(),
         (_, Some(number)) => number.to_string(),
@@ -74,22 +77,22 @@ fn table_names(names: &[String]) -> Vec<String> {
 }
 
 /// The names in a label. `S1, S2` and `S1-S3` give several nodes the same log.
-fn names(tokens: &[&Token<'_>]) -> Vec<String> {
+fn expand_names(tokens: &[&Token<'_>]) -> Vec<String> {
     let is_list = tokens.len() > 2
         && tokens
             .iter()
             .step_by(2)
-            .all(|it| matches!(it.word(), Some(Word::Identifier(_))) && it.kind == tokens[0].kind);
+            .all(|token| matches!(token.word(), Some(Word::Identifier(_))) && token.kind == tokens[0].kind);
     if !is_list {
-        return vec![text(tokens)];
+        return vec![joined_text(tokens)];
     }
     let mut names = Vec::new();
     for (at, token) in tokens.iter().enumerate().step_by(2) {
         if at > 0
-            && tokens[at - 1].is_mark("-…")
+            && tokens[at - 1].is_symbol("-…")
             && let Some((first, last)) = tokens[at - 2].value().zip(token.value())
         {
-            let stem = token.text.trim_end_matches(|it: char| it.is_ascii_digit());
+            let stem = token.text.trim_end_matches(|character: char| character.is_ascii_digit());
             names.extend((first + 1..last).take(REPLICAS_MAX.into()).map(|it| format!("{stem}{it}")));
         }
         names.push(token.text.to_owned());
@@ -97,36 +100,40 @@ fn names(tokens: &[&Token<'_>]) -> Vec<String> {
     names
 }
 
-pub fn rows(nodes: &[Node<'_>], questions: &mut Questions<'_>, notes: &mut Vec<Note>) -> Result<Vec<Row>, PasteError> {
-    let (logs, base) = logs(nodes, questions, notes)?;
-    let named = (0..nodes.len()).flat_map(|at| names(&nodes[at].name).into_iter().map(move |name| (name, at)));
-    let (names, sources): (Vec<String>, Vec<usize>) = named.unzip();
+pub fn build(nodes: &[Node<'_>], questions: &mut Questions<'_>, notes: &mut Vec<Note>) -> Result<Vec<Row>, PasteError> {
+    let (logs, first_index) = log_cells(nodes, questions, notes)?;
+    let named = (0..nodes.len()).flat_map(|at| expand_names(&nodes[at].name).into_iter().map(move |name| (name, at)));
+    let (names, node_indexes): (Vec<String>, Vec<usize>) = named.unzip();
     if names.len() > REPLICAS_MAX.into() {
         return Err(PasteError::TooManyNodes);
     }
-    let (shown, mut rows) = (table_names(&names), Vec::new());
-    for (own, at) in sources.into_iter().enumerate() {
+    let (display_names, mut rows) = (table_names(&names), Vec::new());
+    for (own_row, at) in node_indexes.into_iter().enumerate() {
         let mut row = Row::default();
-        row.choose_role(role(&nodes[at]));
-        row.set(Column::Name, &shown[own]);
+        row.choose_role(resolve_role(&nodes[at]));
+        row.set(Column::Name, &display_names[own_row]);
         row.set(Column::Log, &logs[at]);
         for tokens in nodes[at].values.chunk_by(|one, next| one.id + 1 == next.id && one.meaning() == next.meaning()) {
             let column = match tokens[0].meaning() {
-                _ if tokens.iter().all(|it| it.is_layout() && !it.is_blank()) => continue,
+                _ if tokens.iter().all(|token| token.is_punctuation() && !token.is_blank()) => continue,
                 Meaning::Variable(column) => column,
                 Meaning::HighWatermark => Column::Commit,
                 _ => continue,
             };
-            let mut text = value(tokens, column, base);
+            let mut text = cell_text(tokens, column, first_index);
             if column == Column::Vote
-                && let Some(voted) = voted_row(&text, own, &names)
+                && let Some(voted) = voted_row(&text, own_row, &names)
             {
-                text = if shown[voted].is_empty() { (voted + 1).to_string() } else { shown[voted].clone() };
+                text = if display_names[voted].is_empty() {
+                    (voted + 1).to_string()
+                } else {
+                    display_names[voted].clone()
+                };
             }
             if ["", &text].contains(&row.get(column)) {
                 row.set(column, text);
             } else {
-                tokens.iter().for_each(|it| it.mark(Meaning::Unused));
+                tokens.iter().for_each(|token| token.mark(Meaning::Unused));
             }
         }
         rows.push(row);

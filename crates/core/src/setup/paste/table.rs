@@ -7,8 +7,8 @@
 
 use super::answers::{Choice, Meaning, Questions};
 use super::heading::Heading;
-use super::records::{Field, Record, of_line};
-use super::token::{Token, Tokens, has_word, mark_at, mark_rest, outer, split, word_at};
+use super::records::{Field, Record, push_line_records};
+use super::token::{Token, Tokens, has_word, mark_unmarked, split, symbol_at, top_level, word_at};
 use super::words::Word;
 use crate::raft::REPLICAS_MAX;
 
@@ -23,22 +23,22 @@ type Cells<'a> = Vec<Tokens<'a>>;
 
 /// Whether a line has several spaces in a row, which suggests aligned columns.
 fn is_padded(line: Tokens<'_>) -> bool {
-    line.iter().skip(1).any(|it| it.spaces > 1)
+    line.iter().skip(1).any(|token| token.spaces_before > 1)
 }
 
 /// The cells between spaces. A remark, a command or the number in "Server 1" stays with the cell before it.
-fn spaced(line: Tokens<'_>, is_header: bool) -> Cells<'_> {
+fn split_at_spaces(line: Tokens<'_>, is_header: bool) -> Cells<'_> {
     let has_long_titles = is_header && is_padded(line);
-    let has_names = !is_header || line.iter().filter(|it| it.is(Word::Node)).count() > 1;
-    let joins = |at: usize| {
+    let has_names = !is_header || line.iter().filter(|token| token.is(Word::Node)).count() > 1;
+    let joins_previous = |at: usize| {
         let (previous, token) = (&line[at - 1], &line[at]);
-        token.spaces == 0 && !previous.is_mark(":")
-            || token.is_mark(":(") && line.get(at + 1).is_none_or(|it| it.value().is_none() && !it.is_blank())
-            || mark_at(line, at + 1, "←")
+        token.spaces_before == 0 && !previous.is_symbol(":")
+            || token.is_symbol(":(") && line.get(at + 1).is_none_or(|it| it.value().is_none() && !it.is_blank())
+            || symbol_at(line, at + 1, "←")
             || has_names && previous.is(Word::Node)
-            || has_long_titles && token.spaces == 1 && (previous.is(Word::Other) || token.is(Word::Other))
+            || has_long_titles && token.spaces_before == 1 && (previous.is(Word::Other) || token.is(Word::Other))
     };
-    let starts: Vec<usize> = outer(line).filter(|&at| at == 0 || !joins(at)).chain([line.len()]).collect();
+    let starts: Vec<usize> = top_level(line).filter(|&at| at == 0 || !joins_previous(at)).chain([line.len()]).collect();
     starts.windows(2).map(|bounds| &line[bounds[0]..bounds[1]]).collect()
 }
 
@@ -58,10 +58,10 @@ struct Header<'a> {
 
 impl<'a> Header<'a> {
     fn new(line: Tokens<'a>) -> Self {
-        let delimiter = DELIMITERS.into_iter().find(|&it| split(line, it).len() > 1);
-        let mut titles = delimiter.map_or_else(|| spaced(line, true), |it| split(line, it));
+        let delimiter = DELIMITERS.into_iter().find(|&character| split(line, character).len() > 1);
+        let mut titles = delimiter.map_or_else(|| split_at_spaces(line, true), |character| split(line, character));
         while titles.pop_if(|it| it.is_empty()).is_some() {}
-        Self { delimiter, headings: titles.iter().map(|it| Heading::read(it)).collect(), titles }
+        Self { delimiter, headings: titles.iter().map(|it| Heading::classify(it)).collect(), titles }
     }
 
     fn count(&self, heading: Heading) -> usize {
@@ -74,12 +74,12 @@ impl<'a> Header<'a> {
 
     /// Splits a line into cells in the same way as the header. `None` if the line is not a row of this table.
     fn cells(&self, line: Tokens<'a>) -> Option<Cells<'a>> {
-        let mut cells = self.delimiter.map_or_else(|| spaced(line, false), |it| split(line, it));
+        let mut cells = self.delimiter.map_or_else(|| split_at_spaces(line, false), |character| split(line, character));
         let first = *cells.iter().find(|it| !it.is_empty())?;
         let words = if self.delimiter.is_some() { first } else { line };
         let is_text = first[0].is(Word::Caption)
             || word_at(words, 1) == Some(Word::Filler)
-            || outer(words).filter(|&at| words[at].is(Word::Other)).count() > 2;
+            || top_level(words).filter(|&at| words[at].is(Word::Other)).count() > 2;
         let is_row = cells.len() > 1 || self.delimiter.is_none() && first[0].is_number();
         if let [name, rest @ [_, ..]] = split(cells[0], ':')[..]
             && word_at(name, 0).is_some()
@@ -92,13 +92,16 @@ impl<'a> Header<'a> {
     /// Whether the rows or the columns are nodes, judging by the header's own `line` and the `next` one. `None` if they
     /// do not look like the start of a table.
     fn direction(&self, line: Tokens<'a>, next: Tokens<'a>) -> Option<Choice> {
-        let (row, corner) = (self.cells(next)?, self.headings.iter().position(|it| *it != Heading::Blank)?);
+        let (row, corner) = (self.cells(next)?, self.headings.iter().position(|heading| *heading != Heading::Blank)?);
         let start = row.iter().position(|it| !it.is_empty())?;
-        let (first, below) = (self.headings[corner], Heading::read(row[start]));
-        let keywords = self.headings.iter().filter(|it| it.is_keyword()).count();
-        let [nodes, unknown, entries] = [Heading::Node, Heading::Unknown, Heading::Entry].map(|it| self.count(it));
-        let is_grid = self.delimiter.is_some_and(|it| it != ',' || row.len() >= self.titles.len()) || is_padded(line);
-        let is_sentence = line.iter().any(|it| it.is_mark(":.?") || it.is(Word::Filler) || it.is(Word::Caption));
+        let (first, below) = (self.headings[corner], Heading::classify(row[start]));
+        let keywords = self.headings.iter().filter(|heading| heading.is_keyword()).count();
+        let [nodes, unknown, entries] =
+            [Heading::Node, Heading::Unknown, Heading::Entry].map(|heading| self.count(heading));
+        let is_grid = self.delimiter.is_some_and(|character| character != ',' || row.len() >= self.titles.len())
+            || is_padded(line);
+        let is_sentence =
+            line.iter().any(|token| token.is_symbol(":.?") || token.is(Word::Filler) || token.is(Word::Caption));
         if self.count(Heading::Data) > 0 || keywords + nodes + unknown + entries < 2 - usize::from(start < corner) {
             return None;
         }
@@ -122,25 +125,28 @@ impl<'a> Header<'a> {
             return Some(Choice::ColumnsAreNodes);
         }
         let is_header = first != Heading::Node
-            && (keywords > 2 || !mark_at(next, row[0].len().saturating_sub(1), ":"))
-            && (is_grid && !mark_at(line, line.len() - 1, ":.") || keywords > unknown.max(1) && !is_sentence);
+            && (keywords > 2 || !symbol_at(next, row[0].len().saturating_sub(1), ":"))
+            && (is_grid && !symbol_at(line, line.len() - 1, ":.") || keywords > unknown.max(1) && !is_sentence);
         is_header.then_some(Choice::RowsAreNodes)
     }
 
     /// Takes the indexes from a second line, as under a merged cell "Log". Returns whether it did.
-    fn merge(&mut self, second: &Self) -> bool {
+    fn merge_second_line(&mut self, second: &Self) -> bool {
         let is_header = self.delimiter.is_some()
             && self.count(Heading::Entry) == 0
             && second.count(Heading::Entry) > 1
             && second.position(Heading::Entry) > self.position(Heading::Name).or(Some(0))
             && second.titles.iter().filter_map(|it| it.first()?.value()).is_sorted_by(|one, next| one + 1 == *next)
-            && second.headings.iter().all(|it| it.is_keyword() || matches!(it, Heading::Entry | Heading::Blank));
+            && second
+                .headings
+                .iter()
+                .all(|heading| heading.is_keyword() || matches!(heading, Heading::Entry | Heading::Blank));
         if is_header {
             self.titles.resize(self.titles.len().max(second.titles.len()), &[]);
             for (title, lower) in self.titles.iter_mut().zip(&second.titles).filter(|(_, lower)| !lower.is_empty()) {
-                mark_rest(std::mem::replace(title, lower), Meaning::Label);
+                mark_unmarked(std::mem::replace(title, lower), Meaning::Label);
             }
-            self.headings = self.titles.iter().map(|it| Heading::read(it)).collect();
+            self.headings = self.titles.iter().map(|it| Heading::classify(it)).collect();
         }
         is_header
     }
@@ -151,18 +157,18 @@ impl<'a> Header<'a> {
     }
 
     /// Proposes the columns of the names and of the log, if the headings do not name them.
-    fn complete(&mut self, rows: &[Cells<'a>]) {
-        let has_entries = self.headings.iter().any(|it| it.holds_entries());
+    fn infer_headings(&mut self, rows: &[Cells<'a>]) {
+        let has_entries = self.headings.iter().any(|heading| heading.holds_entries());
         // Between spaces, "log index" before the indexes is their title and has no column.
         if let Some(at) = self.position(Heading::Entry).filter(|&at| at > 1 && self.delimiter.is_none())
             && matches!(self.headings[at - 1], Heading::Log | Heading::Index)
         {
             self.headings.remove(at - 1);
-            mark_rest(self.titles.remove(at - 1), Meaning::Label);
+            mark_unmarked(self.titles.remove(at - 1), Meaning::Label);
         }
         if let Some(row) = rows.first().filter(|_| self.count(Heading::Name) == 0) {
             let named = row.iter().zip(&self.headings).position(|(cell, heading)| {
-                *heading == Heading::Unknown && Heading::read(cell) == Heading::Node && !cell[0].is_role()
+                *heading == Heading::Unknown && Heading::classify(cell) == Heading::Node && !cell[0].is_role()
             });
             let at = named.or(row.iter().position(|it| !it.is_empty())).unwrap_or(0).min(self.titles.len() - 1);
             let is_corner = self.count(Heading::Entry) > 0 && row.len() <= self.titles.len();
@@ -178,13 +184,13 @@ impl<'a> Header<'a> {
         let has_log = has_entries || self.count(Heading::Value(Meaning::Length)) > 0;
         let is_by_entry = self.count(Heading::Index) > 0 && self.count(Heading::Term) > 0;
         let has_unknown = self.count(Heading::Unknown) + self.count(Heading::Node) > 0;
-        let is_list = |cell: &Tokens<'_>| cell.iter().filter(|it| it.value().is_some()).count() > 1;
+        let is_list = |cell: &Tokens<'_>| cell.iter().filter(|token| token.value().is_some()).count() > 1;
         let has_lists = rows.iter().flatten().any(is_list);
         let is_wider = rows.iter().any(|row| row.iter().skip(self.titles.len()).any(|it| !it.is_empty()));
-        let last_name = self.headings.iter().rposition(|it| *it == Heading::Name);
+        let last_name = self.headings.iter().rposition(|heading| *heading == Heading::Name);
         for at in 0..self.headings.len() {
             let fits_log = !has_log && (!has_lists || rows.iter().any(|row| row.get(at).is_some_and(is_list)));
-            let may_count = self.titles[at].iter().any(|it| it.text.eq_ignore_ascii_case("entries"));
+            let may_count = self.titles[at].iter().any(|token| token.text.eq_ignore_ascii_case("entries"));
             let is_merged = self.headings.get(at + 1) == Some(&Heading::Blank);
             self.headings[at] = match self.headings[at] {
                 Heading::Name if Some(at) != last_name => Heading::Unknown,
@@ -203,13 +209,14 @@ impl<'a> Header<'a> {
     }
 
     /// Puts each cell under the heading that spaces have lined it up with. Only a log takes several cells.
-    fn aligned(&self, line: Tokens<'a>, cells: &[Tokens<'a>]) -> Option<Cells<'a>> {
+    fn aligned_cells(&self, line: Tokens<'a>, cells: &[Tokens<'a>]) -> Option<Cells<'a>> {
         let mut columns: Cells<'a> = vec![&[]; self.titles.len()];
         for &cell in cells {
-            let own = cell.first()?.columns.start..cell.last()?.columns.end;
-            let starts_before = |title: &Tokens<'_>| title.first().is_none_or(|it| it.columns.start < own.end);
+            let extent = cell.first()?.text_columns.start..cell.last()?.text_columns.end;
+            let starts_before =
+                |title: &Tokens<'_>| title.first().is_none_or(|token| token.text_columns.start < extent.end);
             let at = self.titles.partition_point(starts_before).checked_sub(1)?;
-            let is_under = self.titles[at].last().is_none_or(|it| own.start < it.columns.end);
+            let is_under = self.titles[at].last().is_none_or(|token| extent.start < token.text_columns.end);
             if self.headings[at] != Heading::Log && !(is_under && columns[at].is_empty()) {
                 return None;
             }
@@ -220,12 +227,14 @@ impl<'a> Header<'a> {
 
     /// Splits a line into at least one cell per heading. Where the count differs, the columns of the log take up the
     /// difference. `None` if the line is not a row.
-    fn fit(&self, line: Tokens<'a>, questions: &mut Questions<'_>) -> Option<Cells<'a>> {
+    fn fit_to_headings(&self, line: Tokens<'a>, questions: &mut Questions<'_>) -> Option<Cells<'a>> {
         let (mut cells, width) = (self.cells(line)?, self.titles.len());
         while cells.len() > width && cells.pop_if(|it| it.is_empty()).is_some() {}
         let is_spaced = self.delimiter.is_none();
-        let aligned = (is_spaced && line.iter().any(|it| it.spaces > 1)).then(|| self.aligned(line, &cells)).flatten();
-        if let Some(last) = self.headings.iter().rposition(|it| it.holds_entries()) {
+        let aligned = (is_spaced && line.iter().any(|token| token.spaces_before > 1))
+            .then(|| self.aligned_cells(line, &cells))
+            .flatten();
+        if let Some(last) = self.headings.iter().rposition(|heading| heading.holds_entries()) {
             let end = (cells.len() + last + 1).saturating_sub(width);
             if cells.len() > width && self.headings[last] == Heading::Log {
                 let log = joined(line, &cells[last..end]);
@@ -236,43 +245,55 @@ impl<'a> Header<'a> {
         }
         cells.resize(cells.len().max(width), &[]);
         let differs = |other: &Cells<'_>| !other.iter().map(|it| it.len()).eq(cells.iter().map(|it| it.len()));
-        let cells = aligned.filter(|it| differs(it) && questions.is_aligned()).unwrap_or(cells);
+        let cells = aligned.filter(|it| differs(it) && questions.ask_if_aligned()).unwrap_or(cells);
         number_columns(&cells);
         Some(cells)
     }
 
     /// Appends the records of a table with one row per node. `lines` are those below the header.
-    fn rows(mut self, mut lines: &[Tokens<'a>], questions: &mut Questions<'_>, records: &mut Vec<Record<'a>>) {
-        if lines.len() > 1 && self.merge(&Self::new(lines[0])) {
+    fn push_row_records(
+        mut self,
+        mut lines: &[Tokens<'a>],
+        questions: &mut Questions<'_>,
+        records: &mut Vec<Record<'a>>,
+    ) {
+        if lines.len() > 1 && self.merge_second_line(&Self::new(lines[0])) {
             lines = &lines[1..];
         }
-        self.complete(&lines.iter().take(REPLICAS_MAX.into()).filter_map(|it| self.cells(it)).collect::<Vec<_>>());
+        self.infer_headings(
+            &lines.iter().take(REPLICAS_MAX.into()).filter_map(|it| self.cells(it)).collect::<Vec<_>>(),
+        );
         number_columns(&self.titles);
-        let extra = if self.headings.last() == Some(&Heading::Entry) { Heading::Log } else { Heading::Unknown };
+        let extra_heading = if self.headings.last() == Some(&Heading::Entry) { Heading::Log } else { Heading::Unknown };
         for line in lines {
-            let Some(cells) = self.fit(line, questions) else {
-                of_line(line, false, records);
+            let Some(cells) = self.fit_to_headings(line, questions) else {
+                push_line_records(line, false, records);
                 continue;
             };
             let is_same = |(cell, title): (&Tokens<'_>, &Tokens<'_>)| {
-                cell.iter().map(|it| it.text).eq(title.iter().map(|it| it.text))
+                cell.iter().map(|token| token.text).eq(title.iter().map(|token| token.text))
             };
             // A repeated header is not a node.
-            if cells.iter().zip(&self.titles).all(is_same) && line.iter().any(|it| it.word().is_some()) {
-                mark_rest(line, Meaning::Label);
+            if cells.iter().zip(&self.titles).all(is_same) && line.iter().any(|token| token.word().is_some()) {
+                mark_unmarked(line, Meaning::Label);
                 continue;
             }
             let field = |(at, tokens)| Field {
                 tokens,
-                heading: self.headings.get(at).copied().unwrap_or(extra),
+                heading: self.headings.get(at).copied().unwrap_or(extra_heading),
                 title: self.titles.get(at).copied().unwrap_or_default(),
             };
-            records.push(Record { fields: cells.into_iter().enumerate().map(field).collect(), is_item: false });
+            records.push(Record { fields: cells.into_iter().enumerate().map(field).collect(), is_separate: false });
         }
     }
 
     /// Appends the records of a table with one column per node. The labels of its rows serve as the headings.
-    fn columns(mut self, lines: &[Tokens<'a>], questions: &mut Questions<'_>, records: &mut Vec<Record<'a>>) {
+    fn push_column_records(
+        mut self,
+        lines: &[Tokens<'a>],
+        questions: &mut Questions<'_>,
+        records: &mut Vec<Record<'a>>,
+    ) {
         let first = lines.iter().find_map(|it| self.cells(it)).unwrap_or_default();
         let start = first.iter().position(|it| !it.is_empty()).unwrap_or(0).min(self.titles.len() - 1);
         let has_names = self.count(Heading::Node) > 1;
@@ -290,18 +311,18 @@ impl<'a> Header<'a> {
         let mut rows = vec![(if is_unnamed { Heading::Log } else { Heading::Name }, self.titles.clone())];
         let mut rest = Vec::new();
         for line in lines {
-            let Some(mut cells) = self.fit(line, questions) else {
-                of_line(line, false, &mut rest);
+            let Some(mut cells) = self.fit_to_headings(line, questions) else {
+                push_line_records(line, false, &mut rest);
                 continue;
             };
             let (heading, above) = &rows[rows.len() - 1];
             // Between single spaces, the values skip the logs that have ended.
-            if self.delimiter.is_none() && heading.holds_entries() && line.iter().all(|it| it.spaces < 2) {
+            if self.delimiter.is_none() && heading.holds_entries() && line.iter().all(|token| token.spaces_before < 2) {
                 let mut values = cells.into_iter();
                 cells = above.iter().map(|it| if it.is_empty() { it } else { values.next().unwrap_or(&[]) }).collect();
                 number_columns(&cells);
             }
-            rows.push((corner.map_or(Heading::Log, |at| Heading::read(cells[at])), cells));
+            rows.push((corner.map_or(Heading::Log, |at| Heading::classify(cells[at])), cells));
         }
         for at in (0..self.titles.len()).filter(|&at| Some(at) != corner && !self.titles[at].is_empty()) {
             let field = |(heading, cells): &(Heading, Cells<'a>)| Field {
@@ -309,7 +330,7 @@ impl<'a> Header<'a> {
                 heading: *heading,
                 title: corner.map_or(&[], |corner| cells[corner]),
             };
-            let record = Record { fields: rows.iter().map(field).collect(), is_item: true };
+            let record = Record { fields: rows.iter().map(field).collect(), is_separate: true };
             if self.headings[at].is_keyword() || has_names && self.headings[at] == Heading::Unknown {
                 record.discard();
             }
@@ -321,7 +342,7 @@ impl<'a> Header<'a> {
 
 fn number_columns(cells: &[Tokens<'_>]) {
     for (at, cell) in cells.iter().enumerate() {
-        cell.iter().for_each(|it| it.column.set(Some(at)));
+        cell.iter().for_each(|token| token.table_column.set(Some(at)));
     }
 }
 
@@ -334,20 +355,21 @@ pub fn records<'a>(lines: &[Tokens<'a>], questions: &mut Questions<'_>) -> Vec<R
     };
     let found = headers().find_map(|(at, header)| Some((at, header.direction(lines[at], lines[at + 1])?, header)));
     let possible = || {
-        let is_row = |(at, it): &(usize, Header<'a>)| it.cells(lines[*at]).and(it.cells(lines[at + 1])).is_some();
+        let is_row =
+            |(at, header): &(usize, Header<'a>)| header.cells(lines[*at]).and(header.cells(lines[at + 1])).is_some();
         headers().find(is_row).map(|(at, header)| (at, Choice::NoHeadings, header))
     };
     let options = [Choice::NoHeadings, Choice::RowsAreNodes, Choice::ColumnsAreNodes];
     let table = found.or_else(possible).map(|(at, proposed, header)| (at, questions.ask(&options, proposed), header));
     let table = table.filter(|&(_, layout, _)| layout != Choice::NoHeadings);
     let has_values = |line: &&Tokens<'_>| line.iter().any(Token::is_number) && !has_word(line, Word::Caption);
-    let (is_only, mut records) = (lines.iter().filter(has_values).count() == 1, Vec::new());
+    let (is_only_line, mut records) = (lines.iter().filter(has_values).count() == 1, Vec::new());
     for line in &lines[..table.as_ref().map_or(lines.len(), |&(header_line, ..)| header_line)] {
-        of_line(line, is_only, &mut records);
+        push_line_records(line, is_only_line, &mut records);
     }
     match table {
-        Some((at, Choice::RowsAreNodes, header)) => header.rows(&lines[at + 1..], questions, &mut records),
-        Some((at, _, header)) => header.columns(&lines[at + 1..], questions, &mut records),
+        Some((at, Choice::RowsAreNodes, header)) => header.push_row_records(&lines[at + 1..], questions, &mut records),
+        Some((at, _, header)) => header.push_column_records(&lines[at + 1..], questions, &mut records),
         None => {}
     }
     records

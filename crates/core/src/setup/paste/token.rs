@@ -15,7 +15,7 @@ pub enum Kind {
     Number,
     Word(Word),
     /// Any other character, including a tab or a line break.
-    Mark(char),
+    Symbol(char),
 }
 
 /// A word, a number or a symbol. All stages of the parser share the tokens, and record their results in the [`Cell`]
@@ -30,9 +30,9 @@ pub struct Token<'a> {
     pub start: usize,
     pub line: usize,
     /// Where it appears in a fixed-width font.
-    pub columns: Range<usize>,
+    pub text_columns: Range<usize>,
     /// The number of spaces before it.
-    pub spaces: usize,
+    pub spaces_before: usize,
     /// For an opening bracket, the number of tokens through the closing one. Otherwise 1.
     pub span: usize,
     /// The number of brackets around it.
@@ -40,11 +40,11 @@ pub struct Token<'a> {
     /// `None` until a stage has [marked](Self::mark) it.
     meaning: Cell<Option<Meaning>>,
     /// Its position among the numbers of a tuple such as `(3, 1)`, from 1; 0 outside a tuple.
-    pub slot: Cell<usize>,
+    pub tuple_slot: Cell<usize>,
     /// Which heading, or which section of a line, it belongs to.
     pub field: Cell<usize>,
     /// Its column in a table.
-    pub column: Cell<Option<usize>>,
+    pub table_column: Cell<Option<usize>>,
 }
 
 pub type Tokens<'a> = &'a [Token<'a>];
@@ -72,22 +72,22 @@ impl Token<'_> {
     }
 
     /// Whether it is one of the characters in `symbols`.
-    pub fn is_mark(&self, marks: &str) -> bool {
-        matches!(self.kind, Kind::Mark(mark) if marks.contains(mark))
+    pub fn is_symbol(&self, symbols: &str) -> bool {
+        matches!(self.kind, Kind::Symbol(symbol) if symbols.contains(symbol))
     }
 
     pub fn is_separator(&self) -> bool {
-        self.is_mark("\t|&;,→、\n")
+        self.is_symbol("\t|&;,→、\n")
     }
 
     /// Whether it is punctuation that only arranges other tokens.
-    pub fn is_layout(&self) -> bool {
-        self.is_separator() || self.is_mark(":=.-_/\\#%•()[]{}<>←@×^+")
+    pub fn is_punctuation(&self) -> bool {
+        self.is_separator() || self.is_symbol(":=.-_/\\#%•()[]{}<>←@×^+")
     }
 
     /// Whether it can stand for the absence of a value.
     pub fn is_blank(&self) -> bool {
-        self.is_mark("_-.") || self.is(Word::Empty)
+        self.is_symbol("_-.") || self.is(Word::Empty)
     }
 
     pub fn is_unmarked(&self) -> bool {
@@ -108,13 +108,13 @@ impl Token<'_> {
 }
 
 /// Gives a meaning to the words and numbers that have none yet.
-pub fn mark_rest(tokens: Tokens<'_>, meaning: Meaning) {
-    tokens.iter().filter(|it| it.is_unmarked() && !it.is_layout()).for_each(|it| it.mark(meaning));
+pub fn mark_unmarked(tokens: Tokens<'_>, meaning: Meaning) {
+    tokens.iter().filter(|token| token.is_unmarked() && !token.is_punctuation()).for_each(|token| token.mark(meaning));
 }
 
 /// Whether the token at a position is one of these symbols.
-pub fn mark_at(tokens: Tokens<'_>, at: usize, marks: &str) -> bool {
-    tokens.get(at).is_some_and(|token| token.is_mark(marks))
+pub fn symbol_at(tokens: Tokens<'_>, at: usize, symbols: &str) -> bool {
+    tokens.get(at).is_some_and(|token| token.is_symbol(symbols))
 }
 
 pub fn word_at(tokens: Tokens<'_>, at: usize) -> Option<Word> {
@@ -127,32 +127,32 @@ pub fn number_at(tokens: Tokens<'_>, at: usize) -> bool {
 
 /// Whether there is a token at a position, without a space before it.
 pub fn adjacent_at(tokens: Tokens<'_>, at: usize) -> bool {
-    tokens.get(at).is_some_and(|it| it.spaces == 0 && !it.is_separator())
+    tokens.get(at).is_some_and(|token| token.spaces_before == 0 && !token.is_separator())
 }
 
 pub fn has_word(tokens: Tokens<'_>, word: Word) -> bool {
-    tokens.iter().any(|it| it.is(word))
+    tokens.iter().any(|token| token.is(word))
 }
 
 /// The position after a token, or after its closing bracket.
-pub fn after(tokens: Tokens<'_>, at: usize) -> usize {
-    tokens.get(at).map_or(at, |it| at + it.span).min(tokens.len())
+pub fn end_of(tokens: Tokens<'_>, at: usize) -> usize {
+    tokens.get(at).map_or(at, |token| at + token.span).min(tokens.len())
 }
 
 /// The positions of the tokens outside brackets, and of the outer opening brackets.
-pub fn outer(tokens: Tokens<'_>) -> impl Iterator<Item = usize> {
-    std::iter::successors(Some(0), |&at| Some(after(tokens, at))).take_while(|&at| at < tokens.len())
+pub fn top_level(tokens: Tokens<'_>) -> impl Iterator<Item = usize> {
+    std::iter::successors(Some(0), |&at| Some(end_of(tokens, at))).take_while(|&at| at < tokens.len())
 }
 
 /// Splits at a symbol outside brackets.
-pub fn split(tokens: Tokens<'_>, mark: char) -> Vec<Tokens<'_>> {
-    let ends = outer(tokens).filter(|&at| tokens[at].kind == Kind::Mark(mark)).chain([tokens.len()]);
+pub fn split(tokens: Tokens<'_>, symbol: char) -> Vec<Tokens<'_>> {
+    let ends = top_level(tokens).filter(|&at| tokens[at].kind == Kind::Symbol(symbol)).chain([tokens.len()]);
     let mut start = 0;
     ends.map(|end| &tokens[std::mem::replace(&mut start, end + 1)..end]).collect()
 }
 
 /// The text of these tokens, with at most one space between them.
-pub fn text(tokens: &[&Token<'_>]) -> String {
+pub fn joined_text(tokens: &[&Token<'_>]) -> String {
     let (mut text, mut end) = (String::new(), None);
     for token in tokens {
         if end.replace(token.start + token.text.len()).is_some_and(|end| end != token.start) {
@@ -174,7 +174,7 @@ fn length_while(text: &str, test: impl Fn(char) -> bool) -> usize {
 /// Chinese has no spaces, so a word is the longest keyword, or else everything up to the next keyword.
 fn chinese_word(text: &str) -> (Word, usize) {
     let longest = |text: &str| {
-        let letters = text.chars().take(5).take_while(|&it| is_chinese(it)).count();
+        let letters = text.chars().take(5).take_while(|&character| is_chinese(character)).count();
         (1..=letters).rev().map(|count| count * '字'.len_utf8()).find_map(|end| Some((keyword(&text[..end])?, end)))
     };
     longest(text).unwrap_or_else(|| {
@@ -197,8 +197,8 @@ fn word(text: &str) -> (Word, usize) {
     let known = ends.into_iter().rev().find_map(|end| Some((keyword(&text[..end])?, end)));
     known.unwrap_or_else(|| {
         // "T1I2" is a term and an index.
-        let half = first + length_while(&text[first..], |it| it.is_ascii_digit());
-        if let word @ (Word::Entry | Word::Position) = by_shape(&text[..half]) {
+        let half = first + length_while(&text[first..], |character| character.is_ascii_digit());
+        if let word @ (Word::PrefixedTerm | Word::PrefixedIndex) = by_shape(&text[..half]) {
             return (word, half);
         }
         let mut end = length_while(text, is_part);
@@ -211,12 +211,12 @@ fn word(text: &str) -> (Word, usize) {
 }
 
 /// The kind and the length in bytes of the token at the start of `text`, whose first character is `first`.
-fn next(before: &str, text: &str, first: char) -> (Kind, usize) {
-    let digits = length_while(&text[first.len_utf8()..], |it| it.is_ascii_digit());
-    let follows_number = before.trim_end_matches(' ').ends_with(|it: char| it.is_ascii_digit());
+fn next_token(before: &str, text: &str, first: char) -> (Kind, usize) {
+    let digits = length_while(&text[first.len_utf8()..], |character| character.is_ascii_digit());
+    let follows_number = before.trim_end_matches(' ').ends_with(|character: char| character.is_ascii_digit());
     match first {
         '0'..='9' => (Kind::Number, 1 + digits),
-        'x' | '*' if digits > 0 && follows_number && !before.ends_with(' ') => (Kind::Mark('×'), 1),
+        'x' | '*' if digits > 0 && follows_number && !before.ends_with(' ') => (Kind::Symbol('×'), 1),
         '-' if digits > 0 && before.ends_with([' ', '\t', ',', ';', '=', ':', '[', '(', '|']) => {
             (Kind::Word(Word::Invalid), 1 + digits)
         }
@@ -229,59 +229,59 @@ fn next(before: &str, text: &str, first: char) -> (Kind, usize) {
             let (word, end) = if is_chinese(first) { chinese_word(text) } else { word(text) };
             (Kind::Word(word), end)
         }
-        '-' | '_' | '…' | '.' => (Kind::Mark(first), length_while(text, |it| it == first)),
-        _ => (Kind::Mark(first), first.len_utf8()),
+        '-' | '_' | '…' | '.' => (Kind::Symbol(first), length_while(text, |character| character == first)),
+        _ => (Kind::Symbol(first), first.len_utf8()),
     }
 }
 
 /// The tokens of the whole text. Square brackets and braces can span lines.
-pub fn tokens(text: &str) -> Vec<Token<'_>> {
-    let (mut all, mut open): (Vec<Token<'_>>, Vec<usize>) = (Vec::new(), Vec::new());
-    let (mut start, mut line, mut column, mut spaces) = (0, 1, 0, 0);
+pub fn tokenize(text: &str) -> Vec<Token<'_>> {
+    let (mut tokens, mut open_brackets): (Vec<Token<'_>>, Vec<usize>) = (Vec::new(), Vec::new());
+    let (mut start, mut line, mut column, mut spaces_before) = (0, 1, 0, 0);
     while let Some(first) = text[start..].chars().next() {
         if first == ' ' {
-            (start, column, spaces) = (start + 1, column + 1, spaces + 1);
+            (start, column, spaces_before) = (start + 1, column + 1, spaces_before + 1);
             continue;
         }
-        let (kind, length) = next(&text[..start], &text[start..], first);
-        let (id, text) = (all.len(), &text[start..start + length]);
-        all.push(Token {
+        let (kind, length) = next_token(&text[..start], &text[start..], first);
+        let (id, text) = (tokens.len(), &text[start..start + length]);
+        tokens.push(Token {
             kind,
             text,
             id,
             start,
             line,
-            columns: column..column + text.width(),
-            spaces,
+            text_columns: column..column + text.width(),
+            spaces_before,
             span: 1,
             depth: 0,
             meaning: Cell::default(),
-            slot: Cell::default(),
+            tuple_slot: Cell::default(),
             field: Cell::default(),
-            column: Cell::default(),
+            table_column: Cell::default(),
         });
-        (start, column, spaces) = (start + length, all[id].columns.end, 0);
+        (start, column, spaces_before) = (start + length, tokens[id].text_columns.end, 0);
         let opener = ")]}>".find(first).map(|at| &"([{<"[at..=at]);
-        if let Some(depth) = open.iter().rposition(|&at| Some(all[at].text) == opener) {
-            all[open[depth]].span = id + 1 - open[depth];
-            all[open[depth] + 1..id].iter_mut().for_each(|it| it.depth += 1);
-            open.truncate(depth);
-        } else if all[id].is_mark("([{<") && open.len() < DEPTH_MAX {
-            open.push(id);
-        } else if all[id].is_mark("\n") {
-            open.retain(|&at| all[at].is_mark("[{"));
+        if let Some(depth) = open_brackets.iter().rposition(|&at| Some(tokens[at].text) == opener) {
+            tokens[open_brackets[depth]].span = id + 1 - open_brackets[depth];
+            tokens[open_brackets[depth] + 1..id].iter_mut().for_each(|token| token.depth += 1);
+            open_brackets.truncate(depth);
+        } else if tokens[id].is_symbol("([{<") && open_brackets.len() < DEPTH_MAX {
+            open_brackets.push(id);
+        } else if tokens[id].is_symbol("\n") {
+            open_brackets.retain(|&at| tokens[at].is_symbol("[{"));
             (line, column) = (line + 1, 0);
         }
     }
-    all
+    tokens
 }
 
 /// The lines, without empty ones and rules such as `|---|---|`.
 pub fn lines(tokens: Tokens<'_>) -> Vec<Tokens<'_>> {
     let mut lines = split(tokens, '\n');
     lines.retain(|line| {
-        let dashes: usize = line.iter().filter(|it| it.is_mark("-=")).map(|it| it.text.len()).sum();
-        !(line.iter().all(Token::is_separator) || dashes > 1 && line.iter().all(|it| it.is_mark("-=+|:")))
+        let dashes: usize = line.iter().filter(|token| token.is_symbol("-=")).map(|token| token.text.len()).sum();
+        !(line.iter().all(Token::is_separator) || dashes > 1 && line.iter().all(|token| token.is_symbol("-=+|:")))
     });
     lines
 }

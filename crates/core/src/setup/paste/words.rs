@@ -33,9 +33,9 @@ pub enum Word {
     /// The first word of a caption, such as "Figure".
     Caption,
     /// An entry that is written as its term, such as `T3`.
-    Entry,
+    PrefixedTerm,
     /// An index that is written like `I3`.
-    Position,
+    PrefixedIndex,
     /// A value that cannot be a term, such as `?` or `-1`.
     Invalid,
     /// Letters with digits, such as `S1`. It holds the first letter.
@@ -46,7 +46,7 @@ pub enum Word {
 
 impl Word {
     /// If this word names a value, as in "term 3", the meaning of that value.
-    pub const fn key(self) -> Option<Meaning> {
+    pub const fn value_meaning(self) -> Option<Meaning> {
         match self {
             Self::Term => Some(Meaning::Variable(Column::Term)),
             Self::Index => Some(Meaning::Index),
@@ -73,7 +73,7 @@ const fn variable(column: Column) -> Word {
 
 /// The spellings of each keyword, separated by spaces. Each is in lower case, without its own spaces, hyphens or
 /// underscores.
-const WORDS: &[(Word, &str)] = &[
+const KEYWORDS: &[(Word, &str)] = &[
     (
         Word::Node,
         "node nodes server servers replica replicas peer machine host broker process member \
@@ -127,9 +127,10 @@ const WORDS: &[(Word, &str)] = &[
 pub fn keyword(text: &str) -> Option<Word> {
     static INDEX: OnceLock<BTreeMap<&str, Word>> = OnceLock::new();
     let index = INDEX.get_or_init(|| {
-        WORDS.iter().flat_map(|&(word, texts)| texts.split(' ').map(move |text| (text, word))).collect()
+        KEYWORDS.iter().flat_map(|&(word, texts)| texts.split(' ').map(move |text| (text, word))).collect()
     });
-    let key: String = text.chars().filter(|it| !" -_".contains(*it)).flat_map(char::to_lowercase).collect();
+    let key: String =
+        text.chars().filter(|character| !" -_".contains(*character)).flat_map(char::to_lowercase).collect();
     index.get(key.as_str()).copied()
 }
 
@@ -139,8 +140,8 @@ pub fn by_shape(text: &str) -> Word {
     let first = letters.next().unwrap_or_default().to_ascii_lowercase();
     match letters.as_str() {
         "" if first.is_ascii() => Word::Letter(first),
-        rest if first == 't' && rest.parse::<u32>().is_ok() => Word::Entry,
-        rest if first == 'i' && rest.parse::<u32>().is_ok() => Word::Position,
+        rest if first == 't' && rest.parse::<u32>().is_ok() => Word::PrefixedTerm,
+        rest if first == 'i' && rest.parse::<u32>().is_ok() => Word::PrefixedIndex,
         _ if text.contains(char::is_numeric) => Word::Identifier(first),
         _ => Word::Other,
     }

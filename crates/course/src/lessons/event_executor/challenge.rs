@@ -5,17 +5,17 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[Wait(3_000), Crash(1), Wait(200)],
-        given: vec![not(leader(ANY_NODE))],
-        tools: &[Tool::Timeout],
-        actions: 3,
-        limit_ms: 5_000,
-        turn_ms: 400,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[WaitMs(3_000), Crash(1), WaitMs(200)],
+        true_at_start: vec![not(leader(ANY_NODE))],
+        allowed_tools: &[Tool::Timeout],
+        max_actions: 3,
+        time_limit_ms: 5_000,
+        play_after_action_ms: 400,
         goal: vec![leader(ANY_NODE)],
         solution: &[ForceTimeout(2), ForceTimeout(3)],
-        refers_to: "executor",
-        ..on(kafka(0, |kraft| kraft.fetch_timeout_ms = 10_000))
+        on_screen: "executor",
+        ..defaults_for(kraft_with_brokers(0, |kraft| kraft.fetch_timeout_ms = 10_000))
     }
 }

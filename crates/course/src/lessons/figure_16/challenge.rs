@@ -5,12 +5,16 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        limit_ms: 2_000,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        time_limit_ms: 2_000,
         goal: vec![leader(ANY_NODE)],
-        refers_to: "sequence",
-        setting: 3,
-        ..among([(150, 150), (600, 600), (3_000, 6_000), (150, 300)].map(|it| with_timing(5, it, (7, 8))).into())
+        on_screen: "sequence",
+        solution_setting: 3,
+        ..choice_of_settings(
+            [(150, 150), (600, 600), (3_000, 6_000), (150, 300)]
+                .map(|timeout_ms| raft_with_timing(5, timeout_ms, (7, 8)))
+                .into(),
+        )
     }
 }

@@ -10,46 +10,46 @@ pub mod challenge;
 use crate::prelude::*;
 use raftwerk::sim::LinkConditions;
 
-pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(3).replaced_by("timing");
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(3).replaced_by("timing");
 
 /// Five nodes with election timeouts from 150 ms to `max_ms`, just after their leader has crashed.
 fn after_crash(seed: u64, max_ms: u32) -> Result<Script, String> {
-    let run = Script::new(5, seed, Timeouts::Natural).configure(|raft| {
+    let script = Script::new(5, seed, Timeouts::Natural).configure(|raft| {
         (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (150, max_ms, 75);
     });
     let links = LinkConditions { latency_min_us: 7_000, latency_max_us: 8_000, ..LinkConditions::default() };
-    let mut base = run.session.base().clone();
+    let mut base = script.session.base().clone();
     base.links = links;
-    let mut run = Script::of(base);
-    run.force_timeout(1);
-    run.await_all_messages();
-    claim(run.leaders() == [1], "node 1 leads")?;
-    run.crash(1);
-    Ok(run)
+    let mut script = Script::from_run(base);
+    script.force_timeout(1);
+    script.await_all_messages();
+    claim(script.leaders() == [1], "node 1 leads")?;
+    script.crash(1);
+    Ok(script)
 }
 
-fn play(seed: u64) -> Result<Played, String> {
+fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut fixed = after_crash(seed, 150)?;
     let first_crash = fixed.bookmark_position();
-    fixed.wait(2_000);
+    fixed.wait_ms(2_000);
     claim(fixed.leaders().is_empty() && fixed.term(2) > 10, "more than ten elections fail")?;
     let stuck = fixed.bookmark_position();
 
     let mut random = after_crash(seed, 200)?;
     let second_crash = random.bookmark_position();
-    random.until("an election", |run| !run.leaders().is_empty())?;
+    random.run_until("an election", |script| !script.leaders().is_empty())?;
     claim(!random.session.holds(leaderless_for_ms(500), RUN_START), "the outage is shorter than 500 ms")?;
     let elected = random.bookmark_position();
 
     let chapters = vec![
-        Chapter::choices(&[Condition::Leaders(0)]).refers_to("sequence").at(first_crash).answered_at(stuck),
+        Chapter::choices(&[Condition::Leaders(0)]).on_screen("sequence").at(first_crash).answered_at(stuck),
         Chapter::choices(&[leaderless_for_ms(500)])
             .in_run(1)
-            .refers_to("sequence")
+            .on_screen("sequence")
             .at(second_crash)
             .answered_at(elected)
-            .thumbnail(),
-        Chapter::text().in_run(1).refers_to("sequence").at(elected),
+            .use_as_thumbnail(),
+        Chapter::text().in_run(1).on_screen("sequence").at(elected),
     ];
-    Played::safe(&[&fixed, &random], chapters)
+    PlayedLesson::expect_safe(&[&fixed, &random], chapters)
 }

@@ -10,70 +10,70 @@ mod challenge;
 use crate::prelude::*;
 use raftwerk::raft::{ShutdownOutcome, TaskKind, Timer, TimerKind};
 
-pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(4);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::KRaft, play, challenge::spec).minutes(4);
 
 /// Asks node 1 to shut down at 3 s. Returns the deadline of its shutdown timeout.
-fn shut_down(run: &mut Script) -> Result<u64, String> {
-    claim(run.leaders() == [1], "node 1 is the leader")?;
-    run.shut_down(1);
+fn shut_down(script: &mut Script) -> Result<u64, String> {
+    claim(script.leaders() == [1], "node 1 is the leader")?;
+    script.shut_down(1);
     let announces =
-        run.session.sim().flights().any(|(_, it)| it.message.summary().kind.rpc() == Some("EndQuorumEpoch"));
-    claim(run.role(1) == Some(RoleKind::Resigned) && announces, "node 1 resigns and sends EndQuorumEpoch")?;
-    let deadline_us = run.deadline_us(1, TaskKind::Timer(Timer::new(TimerKind::Shutdown)))?;
+        script.session.sim().flights().any(|(_, flight)| flight.message.summary().kind.rpc() == Some("EndQuorumEpoch"));
+    claim(script.role(1) == Some(RoleKind::Resigned) && announces, "node 1 resigns and sends EndQuorumEpoch")?;
+    let deadline_us = script.deadline_us(1, TaskKind::Timer(Timer::new(TimerKind::Shutdown)))?;
     claim(deadline_us == 8_000_000, "the timeout is scheduled for 8 s")?;
     Ok(deadline_us)
 }
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::controllers(seed, 0);
-    let leading = run.moment().marking(&[1]);
-    let deadline_us = shut_down(&mut run)?;
-    let resigned = run.moment().marking(&[1]).at_task(TaskMark::ShutdownTimeout);
-    run.until("the end of the shutdown", |run| run.role(1).is_none())?;
-    let stopped = run.moment().marking(&[1]).at_task(TaskMark::ShutdownTimeout);
-    let elected = run.decided(resigned.position, ANY_NODE, Win, RuleName::MajorityVotes)?;
-    let sim = run.session.sim();
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::kraft_with_brokers(seed, 0);
+    let leading = script.beat_now().marking(&[1]);
+    let deadline_us = shut_down(&mut script)?;
+    let resigned = script.beat_now().marking(&[1]).marking_task(TaskMark::ShutdownTimeout);
+    script.run_until("the end of the shutdown", |script| script.role(1).is_none())?;
+    let stopped = script.beat_now().marking(&[1]).marking_task(TaskMark::ShutdownTimeout);
+    let elected = script.decision_after(resigned.position, ANY_NODE, Win, RuleName::MajorityVotes)?;
+    let sim = script.session.sim();
     claim(
         sim.ended(id(1)) == Some(ShutdownOutcome::Completed) && sim.now_us() < deadline_us,
         "the shutdown completes in time",
     )?;
-    claim(run.leaders().len() == 1 && run.tasks(1).is_empty(), "node 1 has a successor and no tasks")?;
-    let successor = run.leaders()[0];
-    run.wait(1_000);
-    run.fail_next_task(successor)?;
-    let failed = run.moment().marking(&[successor]);
+    claim(script.leaders().len() == 1 && script.tasks(1).is_empty(), "node 1 has a successor and no tasks")?;
+    let successor = script.leaders()[0];
+    script.wait_ms(1_000);
+    script.fail_next_task(successor)?;
+    let failed = script.beat_now().marking(&[successor]);
 
-    let mut alone = Script::controllers(seed, 0);
+    let mut alone = Script::kraft_with_brokers(seed, 0);
     alone.crash(2);
     alone.crash(3);
     let deadline_us = shut_down(&mut alone)?;
-    let requested = alone.moment().marking(&[1]).at_task(TaskMark::ShutdownTimeout);
-    alone.until("the last event before the deadline", |run| run.session.next_due_us() >= deadline_us)?;
-    let waiting = alone.moment().marking(&[1]).at_task(TaskMark::ShutdownTimeout);
+    let requested = alone.beat_now().marking(&[1]).marking_task(TaskMark::ShutdownTimeout);
+    alone.run_until("the last event before the deadline", |script| script.session.next_due_us() >= deadline_us)?;
+    let waiting = alone.beat_now().marking(&[1]).marking_task(TaskMark::ShutdownTimeout);
     claim(alone.role(1) == Some(RoleKind::Resigned), "node 1 is still waiting")?;
     alone.session.step();
-    let timed_out = alone.moment().marking(&[1]).at_task(TaskMark::ShutdownTimeout);
+    let timed_out = alone.beat_now().marking(&[1]).marking_task(TaskMark::ShutdownTimeout);
     let sim = alone.session.sim();
     claim(
         sim.ended(id(1)) == Some(ShutdownOutcome::TimedOut) && sim.now_us() == deadline_us,
         "one step reaches the deadline",
     )?;
-    let replay = Script::of(alone.session.run());
+    let replay = Script::from_run(alone.session.run());
     claim(replay.session.digests() == alone.session.digests(), "a replay is identical")?;
 
     let chapters = vec![
         Chapter::choices(&[leads(ANY_NODE)])
-            .refers_to("executor")
-            .opening(&[leading, resigned])
-            .answer(&[elected.marking(&elected.nodes), stopped])
-            .follow_up(failed),
+            .on_screen("executor")
+            .opening_beats(&[leading, resigned])
+            .answer_beats(&[elected.marking(&elected.nodes), stopped])
+            .follow_up_beat(failed),
         Chapter::choices(&[Condition::Role { node: 1, role: RoleKind::Resigned }])
             .in_run(1)
-            .refers_to("executor")
-            .opening(&[requested.marking(&[2, 3]), requested.marking(&[]), requested])
-            .answer(std::slice::from_ref(&waiting)),
-        Chapter::text().in_run(1).refers_to("executor").opening(&[waiting.marking(&[]), waiting]),
-        Chapter::text().in_run(1).refers_to("executor").opening(&[timed_out]),
+            .on_screen("executor")
+            .opening_beats(&[requested.marking(&[2, 3]), requested.marking(&[]), requested])
+            .answer_beats(std::slice::from_ref(&waiting)),
+        Chapter::text().in_run(1).on_screen("executor").opening_beats(&[waiting.marking(&[]), waiting]),
+        Chapter::text().in_run(1).on_screen("executor").opening_beats(&[timed_out]),
     ];
-    Played::safe(&[&run, &alone], chapters)
+    PlayedLesson::expect_safe(&[&script, &alone], chapters)
 }

@@ -5,14 +5,14 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        tools: &[Tool::Timeout, Tool::Write],
-        actions: 2,
-        goal: vec![Is(committed(ANY_NODE, 2)), Is(Copies { offset: 2, count: 1 })],
-        is_unsafe: true,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        allowed_tools: &[Tool::Timeout, Tool::Write],
+        max_actions: 2,
+        goal: vec![Is(committed_offset(ANY_NODE, 2)), Is(Copies { offset: 2, count: 1 })],
+        allows_violation: true,
         solution: &[ForceTimeout(3), Write(3, 3)],
-        refers_to: "log",
-        ..on(without(with_logs(&[&[1], &[1], &[1, 1]], 1), "check_prev"))
+        on_screen: "log",
+        ..defaults_for(without_rule(raft_with_logs(&[&[1], &[1], &[1, 1]], 1), "check_prev"))
     }
 }

@@ -9,7 +9,7 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Rules, play, challenge::design).minutes(4);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Rules, play, challenge::spec).minutes(4);
 
 /// Node 1 has an entry that the others lack.
 fn cluster(seed: u64) -> Script {
@@ -17,42 +17,42 @@ fn cluster(seed: u64) -> Script {
     Script::new(3, seed, Timeouts::Forced).starting_from(logs.map(|log| initial_state(log, 1, 1)).into())
 }
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = cluster(seed);
-    run.force_timeout(1);
-    let won = run.await_win(1)?;
-    run.await_all_messages();
-    claim(run.nodes().all(|node| run.log(node) == [1, 1]), "every node has the second entry")?;
-    let rejection = run.decided(won.position, 2, RejectRequest, RuleName::Consistency)?;
-    let first = Chapter::choices(&[Condition::Copies { offset: 1, count: 3 }])
-        .refers_to("entry-2 <heartbeat")
-        .opening(&[won.framing(&[1], 2), won.marking(&[1])])
-        .answer(&[rejection.stopping(), run.moment().framing(&[1, 2, 3], 2)]);
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = cluster(seed);
+    script.force_timeout(1);
+    let won = script.await_win(1)?;
+    script.await_all_messages();
+    claim(script.nodes().all(|node| script.log(node) == [1, 1]), "every node has the second entry")?;
+    let rejection = script.decision_after(won.position, 2, RejectRequest, RuleName::Consistency)?;
+    let chapter_1 = Chapter::choices(&[Condition::Copies { offset: 1, count: 3 }])
+        .on_screen("entry-2 <heartbeat")
+        .opening_beats(&[won.marking_entry(&[1], 2), won.marking(&[1])])
+        .answer_beats(&[rejection.pausing(), script.beat_now().marking_entry(&[1, 2, 3], 2)]);
 
-    let mut unchecked = cluster(seed).without("check_prev");
+    let mut unchecked = cluster(seed).without_rule("check_prev");
     unchecked.force_timeout(1);
     unchecked.await_all_messages();
     claim(unchecked.log(2) == [1], "the heartbeat does not reveal the gap")?;
-    let acknowledged = unchecked.moment();
-    unchecked.linger();
+    let acknowledged = unchecked.beat_now();
+    unchecked.idle_briefly();
     unchecked.write(1, 3);
-    let written = unchecked.moment();
+    let written = unchecked.beat_now();
     unchecked.await_all_messages();
     claim(unchecked.log(2).len() == 2 && unchecked.log(3).len() == 2, "the followers have two entries")?;
     let answer = [
-        unchecked.decided(written.position, 2, Append, RuleName::Consistency)?.stopping(),
-        unchecked.decided(written.position, 1, Commit, RuleName::OwnTerm)?,
+        unchecked.decision_after(written.position, 2, Append, RuleName::Consistency)?.pausing(),
+        unchecked.decision_after(written.position, 1, Commit, RuleName::OwnTerm)?,
     ];
-    let second = Chapter::choices(&[1, 3].map(|count| Condition::Copies { offset: 2, count }))
+    let chapter_2 = Chapter::choices(&[1, 3].map(|count| Condition::Copies { offset: 2, count }))
         .in_run(1)
-        .refers_to("log")
-        .opening(&[acknowledged.marking(&[2, 3]), written.framing(&[1], 3)])
-        .answer(&answer);
+        .on_screen("log")
+        .opening_beats(&[acknowledged.marking(&[2, 3]), written.marking_entry(&[1], 3)])
+        .answer_beats(&answer);
 
-    unchecked.linger();
+    unchecked.idle_briefly();
     unchecked.crash(1);
-    let crashed = unchecked.moment().framing(&[1], 2);
+    let crashed = unchecked.beat_now().marking_entry(&[1], 2);
     unchecked.force_timeout(2);
-    let third = Chapter::text().in_run(1).refers_to("log").opening(&[crashed, unchecked.await_win(2)?]);
-    Played::with_violation(&[&run, &unchecked], vec![first, second, third])
+    let chapter_3 = Chapter::text().in_run(1).on_screen("log").opening_beats(&[crashed, unchecked.await_win(2)?]);
+    PlayedLesson::expect_violation(&[&script, &unchecked], vec![chapter_1, chapter_2, chapter_3])
 }

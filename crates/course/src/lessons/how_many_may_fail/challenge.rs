@@ -5,14 +5,14 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[ForceTimeout(1), Wait(1_000)],
-        tools: &[Tool::Crash, Tool::Write],
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[ForceTimeout(1), WaitMs(1_000)],
+        allowed_tools: &[Tool::Crash, Tool::Write],
         goal: vec![Is(tolerates_failures(0)), Progress, not(Is(NoMajority))],
         failures: vec![Is(NoMajority), not(leader(1))],
         solution: &[Crash(5), Crash(6), Write(1, 1)],
-        refers_to: "log",
-        ..on(manual(6, |_| ()))
+        on_screen: "log",
+        ..defaults_for(raft_with_manual_elections(6, |_| ()))
     }
 }

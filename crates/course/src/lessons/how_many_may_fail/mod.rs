@@ -9,51 +9,55 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(4);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(4);
 
 /// Writes, and waits longer than a heartbeat interval. Returns the moment of the write.
-fn write_and_wait(run: &mut Script, value: u64) -> Result<Beat, String> {
-    run.write(1, value);
-    let written = run.moment();
-    run.wait(6_000);
-    claim(run.leaders() == [1], "node 1 remains the leader")?;
+fn write_and_wait(script: &mut Script, value: u64) -> Result<Beat, String> {
+    script.write(1, value);
+    let written = script.beat_now();
+    script.wait_ms(6_000);
+    claim(script.leaders() == [1], "node 1 remains the leader")?;
     Ok(written)
 }
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::new(5, seed, Timeouts::Forced);
-    run.force_timeout(1);
-    run.await_all_messages();
-    run.crash(5);
-    write_and_wait(&mut run, 1)?;
-    let one_down = run.moment();
-    run.crash(4);
-    let two_down = run.moment();
-    run.linger();
-    let written = write_and_wait(&mut run, 2)?;
-    let first = Chapter::choices(&[committed(ANY_NODE, 1)])
-        .refers_to("log")
-        .opening(&[one_down.framing(&[1, 2, 3, 4], 1), two_down.marking(&[4])])
-        .answer(&[written.framing(&[1], 2), run.decided(written.position, 1, Commit, RuleName::OwnTerm)?]);
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::new(5, seed, Timeouts::Forced);
+    script.force_timeout(1);
+    script.await_all_messages();
+    script.crash(5);
+    write_and_wait(&mut script, 1)?;
+    let one_down = script.beat_now();
+    script.crash(4);
+    let two_down = script.beat_now();
+    script.idle_briefly();
+    let written = write_and_wait(&mut script, 2)?;
+    let chapter_1 = Chapter::choices(&[committed_offset(ANY_NODE, 1)])
+        .on_screen("log")
+        .opening_beats(&[one_down.marking_entry(&[1, 2, 3, 4], 1), two_down.marking(&[4])])
+        .answer_beats(&[
+            written.marking_entry(&[1], 2),
+            script.decision_after(written.position, 1, Commit, RuleName::OwnTerm)?,
+        ]);
 
-    run.linger();
-    run.crash(3);
-    let three_down = run.moment();
-    run.linger();
-    let written = write_and_wait(&mut run, 3)?;
-    let pending = run.bookmark_position();
-    claim(run.commit_index(1) == 2, "the third write is not committed")?;
-    let second = Chapter::choices(&[committed(ANY_NODE, 2)])
-        .refers_to("log")
-        .opening(&[three_down.marking(&[3]), three_down.marking(&[1, 2])])
-        .answer(&[run.decided(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?])
-        .thumbnail();
+    script.idle_briefly();
+    script.crash(3);
+    let three_down = script.beat_now();
+    script.idle_briefly();
+    let written = write_and_wait(&mut script, 3)?;
+    let pending = script.bookmark_position();
+    claim(script.commit_index(1) == 2, "the third write is not committed")?;
+    let chapter_2 = Chapter::choices(&[committed_offset(ANY_NODE, 2)])
+        .on_screen("log")
+        .opening_beats(&[three_down.marking(&[3]), three_down.marking(&[1, 2])])
+        .answer_beats(&[script.decision_after(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?])
+        .use_as_thumbnail();
 
-    run.restart(3);
-    run.await_heartbeat_round();
-    let restored = run.moment();
-    claim(run.commit_index(1) == 3, "three nodes commit it")?;
-    let third = Chapter::task(&[committed(ANY_NODE, 2)]).refers_to("log").at(pending).answered_at(restored.position);
-    let fourth = Chapter::text().refers_to("log").opening(&[restored.marking(&[1, 2, 3]), restored]);
-    Played::safe(&[&run], vec![first, second, third, fourth])
+    script.restart(3);
+    script.await_heartbeat_round();
+    let restored = script.beat_now();
+    claim(script.commit_index(1) == 3, "three nodes commit it")?;
+    let chapter_3 =
+        Chapter::task(&[committed_offset(ANY_NODE, 2)]).on_screen("log").at(pending).answered_at(restored.position);
+    let chapter_4 = Chapter::text().on_screen("log").opening_beats(&[restored.marking(&[1, 2, 3]), restored]);
+    PlayedLesson::expect_safe(&[&script], vec![chapter_1, chapter_2, chapter_3, chapter_4])
 }

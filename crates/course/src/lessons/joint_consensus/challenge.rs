@@ -5,26 +5,26 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: &[
             ForceTimeout(1),
-            Wait(1_000),
+            WaitMs(1_000),
             ChangeMembers(1, Learn, &[4, 5, 6]),
-            Wait(1_500),
+            WaitMs(1_500),
             Crash(2),
             Crash(3),
             Crash(5),
             Crash(6),
             ChangeMembers(1, Replace, &[4, 5, 6]),
-            Wait(1_000),
+            WaitMs(1_000),
         ],
-        given: vec![Is(Copies { offset: 2, count: 2 })],
-        tools: &[Tool::Restart],
-        actions: 2,
-        goal: vec![Is(committed(1, 2))],
+        true_at_start: vec![Is(Copies { offset: 2, count: 2 })],
+        allowed_tools: &[Tool::Restart],
+        max_actions: 2,
+        goal: vec![Is(committed_offset(1, 2))],
         solution: &[Restart(2), Restart(5)],
-        refers_to: "entry-3 membership",
-        ..on(growing(6, &[4, 5, 6]))
+        on_screen: "entry-3 membership",
+        ..defaults_for(raft_with_newcomers(6, &[4, 5, 6]))
     }
 }

@@ -11,113 +11,132 @@ use crate::prelude::*;
 use raftwerk::raft::ReplicaSet;
 use raftwerk::raft::classic::Configuration;
 
-pub const PLAN: Plan = Plan::new(Topic::Rules, play, challenge::design).minutes(5);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Rules, play, challenge::spec).minutes(5);
 
-const OLD: ReplicaSet = ReplicaSet::first(3);
-const NEW: ReplicaSet = ReplicaSet::first(6).without(OLD);
+const OLD_VOTERS: ReplicaSet = ReplicaSet::first(3);
+const NEW_VOTERS: ReplicaSet = ReplicaSet::first(6).without(OLD_VOTERS);
 
 /// Node 1's latest configuration, with its index.
-fn configuration(run: &Script) -> (u64, Configuration) {
-    run.raft(1).expect("node 1 is running").members().latest()
+fn configuration(script: &Script) -> (u64, Configuration) {
+    script.raft(1).expect("node 1 is running").members().latest()
 }
 
 /// The nodes whose logs reach an index.
-fn holders(run: &Script, index: usize) -> Vec<u8> {
-    run.nodes().filter(|&node| run.log(node).len() >= index).collect()
+fn holders(script: &Script, index: usize) -> Vec<u8> {
+    script.nodes().filter(|&node| script.log(node).len() >= index).collect()
 }
 
 /// Index 1 is the leader's no-op, and index 2 adds the learners.
 fn with_learners(seed: u64) -> Result<Script, String> {
-    let mut run = Script::new(6, seed, Timeouts::Forced).with_no_op().configure(|raft| raft.newcomers = NEW);
-    run.force_timeout(1);
-    run.await_all_messages();
-    run.change_members(1, MemberChange::Learn, &[4, 5, 6]);
-    run.await_all_messages();
-    let expected = Configuration { learners: NEW, ..Configuration::of(OLD) };
-    claim(configuration(&run) == (2, expected) && holders(&run, 2).len() == 6, "the learners have caught up")?;
-    Ok(run)
+    let mut script = Script::new(6, seed, Timeouts::Forced).with_no_op().configure(|raft| raft.newcomers = NEW_VOTERS);
+    script.force_timeout(1);
+    script.await_all_messages();
+    script.change_members(1, MemberChange::Learn, &[4, 5, 6]);
+    script.await_all_messages();
+    let expected = Configuration { learners: NEW_VOTERS, ..Configuration::of(OLD_VOTERS) };
+    claim(configuration(&script) == (2, expected) && holders(&script, 2).len() == 6, "the learners have caught up")?;
+    Ok(script)
 }
 
 /// Commits a write, partitions the network, and appends C_old,new, which reaches only node 1's side. Returns the beats
 /// of the partition, of the change, and of the leader's last decision to wait for more replicas.
-fn stall(run: &mut Script, sides: &'static [&'static [u8]]) -> Result<[Beat; 3], String> {
-    run.write(1, 1);
-    run.await_all_messages();
-    run.partition(sides);
-    let partitioned = run.moment();
-    run.change_members(1, MemberChange::Replace, &[4, 5, 6]);
-    let appended = run.moment();
-    claim(configuration(run) == (4, Configuration { old: OLD, ..Configuration::of(NEW) }), "C_old,new is at index 4")?;
-    run.await_all_messages();
-    claim(holders(run, 4) == sides[0] && run.commit_index(1) == 3, "one majority does not commit C_old,new")?;
-    let count = run.last_decided(appended.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
-    Ok([partitioned, appended, count])
+fn stall_joint_change(script: &mut Script, sides: &'static [&'static [u8]]) -> Result<[Beat; 3], String> {
+    script.write(1, 1);
+    script.await_all_messages();
+    script.partition(sides);
+    let partitioned = script.beat_now();
+    script.change_members(1, MemberChange::Replace, &[4, 5, 6]);
+    let appended = script.beat_now();
+    claim(
+        configuration(script) == (4, Configuration { old: OLD_VOTERS, ..Configuration::of(NEW_VOTERS) }),
+        "C_old,new is at index 4",
+    )?;
+    script.await_all_messages();
+    claim(holders(script, 4) == sides[0] && script.commit_index(1) == 3, "one majority does not commit C_old,new")?;
+    let awaiting = script.last_decision_after(appended.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
+    Ok([partitioned, appended, awaiting])
 }
 
-fn play(seed: u64) -> Result<Played, String> {
+fn play(seed: u64) -> Result<PlayedLesson, String> {
     const WITHOUT_OLD: &[&[u8]] = &[&[1, 4, 5, 6], &[2, 3]];
 
-    let mut learning = with_learners(seed)?;
-    let learners = learning.moment().marking(&[4, 5, 6]);
-    learning.partition(WITHOUT_OLD);
-    learning.write(1, 1);
-    let written = learning.moment();
-    learning.await_all_messages();
-    claim(holders(&learning, 3) == [1, 4, 5, 6] && learning.commit_index(1) == 2, "learners do not count")?;
+    let mut learners_only = with_learners(seed)?;
+    let learners = learners_only.beat_now().marking(&[4, 5, 6]);
+    learners_only.partition(WITHOUT_OLD);
+    learners_only.write(1, 1);
+    let written = learners_only.beat_now();
+    learners_only.await_all_messages();
+    claim(holders(&learners_only, 3) == [1, 4, 5, 6] && learners_only.commit_index(1) == 2, "learners do not count")?;
     let mut chapters = vec![
-        Chapter::choices(&[committed(1, 2)])
-            .refers_to("entry-3 membership partition")
-            .opening(&[learners.clone(), learners, written.marking(&[2, 3])])
-            .answer(&[learning.last_decided(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?]),
+        Chapter::choices(&[committed_offset(1, 2)])
+            .on_screen("entry-3 membership partition")
+            .opening_beats(&[learners.clone(), learners, written.marking(&[2, 3])])
+            .answer_beats(&[learners_only.last_decision_after(
+                written.position,
+                1,
+                AwaitReplicas,
+                RuleName::MajorityMatch,
+            )?]),
     ];
 
     let mut without_old = with_learners(seed)?;
-    let [partitioned, appended, count] = stall(&mut without_old, WITHOUT_OLD)?;
+    let [partitioned, appended, awaiting] = stall_joint_change(&mut without_old, WITHOUT_OLD)?;
     chapters.push(
-        Chapter::choices(&[committed(1, 3)])
+        Chapter::choices(&[committed_offset(1, 3)])
             .in_run(1)
-            .refers_to("entry-4 membership quorums")
-            .opening(&[partitioned.framing(&[1], 3), appended.framing(&[1], 4), appended.marking(&[1, 2, 3])])
-            .answer(&[count])
-            .thumbnail(),
+            .on_screen("entry-4 membership quorums")
+            .opening_beats(&[
+                partitioned.marking_entry(&[1], 3),
+                appended.marking_entry(&[1], 4),
+                appended.marking(&[1, 2, 3]),
+            ])
+            .answer_beats(&[awaiting])
+            .use_as_thumbnail(),
     );
 
-    let mut run = with_learners(seed)?;
-    let [_, appended, count] = stall(&mut run, &[&[1, 2, 3, 4], &[5, 6]])?;
+    let mut script = with_learners(seed)?;
+    let [_, appended, awaiting] = stall_joint_change(&mut script, &[&[1, 2, 3, 4], &[5, 6]])?;
     chapters.push(
-        Chapter::choices(&[committed(1, 3)])
+        Chapter::choices(&[committed_offset(1, 3)])
             .in_run(2)
-            .refers_to("entry-4 membership quorums partition")
-            .opening(&[appended.marking(&[5, 6]), appended.marking(&[1, 2, 3])])
-            .answer(&[count]),
+            .on_screen("entry-4 membership quorums partition")
+            .opening_beats(&[appended.marking(&[5, 6]), appended.marking(&[1, 2, 3])])
+            .answer_beats(&[awaiting]),
     );
 
-    run.linger();
-    run.heal();
-    run.until("the commit of C_old,new", |run| run.commit_index(1) == 4)?;
-    let leaving = run.decided(appended.position, 1, Commit, RuleName::OwnTerm)?;
-    claim(configuration(&run) == (5, Configuration::of(NEW)) && run.leaders() == [1], "node 1 appends C_new")?;
-    run.until("the end of node 1's leadership", |run| run.role(1) == Some(RoleKind::Follower))?;
-    claim(run.commit_index(1) == 5 && run.term(1) == 1, "node 1 steps down because C_new is committed")?;
-    claim(holders(&run, 5).iter().filter(|&&node| node > 3).count() >= 2, "two new voters have C_new")?;
+    script.idle_briefly();
+    script.heal();
+    script.run_until("the commit of C_old,new", |script| script.commit_index(1) == 4)?;
+    let leaving = script.decision_after(appended.position, 1, Commit, RuleName::OwnTerm)?;
+    claim(
+        configuration(&script) == (5, Configuration::of(NEW_VOTERS)) && script.leaders() == [1],
+        "node 1 appends C_new",
+    )?;
+    script.run_until("the end of node 1's leadership", |script| script.role(1) == Some(RoleKind::Follower))?;
+    claim(script.commit_index(1) == 5 && script.term(1) == 1, "node 1 steps down because C_new is committed")?;
+    claim(holders(&script, 5).iter().filter(|&&node| node > 3).count() >= 2, "two new voters have C_new")?;
     chapters.push(
         Chapter::choices(&[leads(1)])
             .in_run(2)
-            .refers_to("entry-4 entry-5 membership")
-            .opening(&[leaving.clone(), leaving.framing(&[1], 5)])
-            .answer(&[run.decided(leaving.position, 1, StepDown, RuleName::RemovedLeader)?]),
+            .on_screen("entry-4 entry-5 membership")
+            .opening_beats(&[leaving.clone(), leaving.marking_entry(&[1], 5)])
+            .answer_beats(&[script.decision_after(leaving.position, 1, StepDown, RuleName::RemovedLeader)?]),
     );
 
-    run.await_all_messages();
-    (1..=3).for_each(|node| run.crash(node));
-    let stopped = run.moment().marking(&[1, 2, 3]);
-    run.force_timeout(4);
-    run.await_all_messages();
+    script.await_all_messages();
+    (1..=3).for_each(|node| script.crash(node));
+    let stopped = script.beat_now().marking(&[1, 2, 3]);
+    script.force_timeout(4);
+    script.await_all_messages();
     claim(
-        run.leaders() == [4] && run.commit_index(4) == 6 && run.value(4) == Some(1),
+        script.leaders() == [4] && script.commit_index(4) == 6 && script.value_of_x(4) == Some(1),
         "the new voters continue alone",
     )?;
-    chapters
-        .push(Chapter::text().in_run(2).refers_to("log membership").opening(&[stopped, run.moment().marking(&[4])]));
-    Played::safe(&[&learning, &without_old, &run], chapters)
+    chapters.push(
+        Chapter::text()
+            .in_run(2)
+            .on_screen("log membership")
+            .opening_beats(&[stopped, script.beat_now().marking(&[4])]),
+    );
+    PlayedLesson::expect_safe(&[&learners_only, &without_old, &script], chapters)
 }

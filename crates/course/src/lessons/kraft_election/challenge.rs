@@ -5,18 +5,18 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[Wait(3_000), Crash(1), Wait(500)],
-        given: vec![Is(Role { node: 2, role: Follower }), Is(Role { node: 3, role: Follower })],
-        tools: &[Tool::Timeout],
-        actions: 2,
-        limit_ms: 15_000,
-        turn_ms: 1_000,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[WaitMs(3_000), Crash(1), WaitMs(500)],
+        true_at_start: vec![Is(Role { node: 2, role: Follower }), Is(Role { node: 3, role: Follower })],
+        allowed_tools: &[Tool::Timeout],
+        max_actions: 2,
+        time_limit_ms: 15_000,
+        play_after_action_ms: 1_000,
         goal: vec![leader(2)],
         failures: vec![leader(3)],
         solution: &[ForceTimeout(3), ForceTimeout(2)],
-        refers_to: "states",
-        ..on(with_long_timeouts())
+        on_screen: "states",
+        ..defaults_for(kraft_with_manual_elections())
     }
 }

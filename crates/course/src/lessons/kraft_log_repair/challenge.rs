@@ -5,16 +5,16 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[Wait(3_000), Partition(&[&[2, 3], &[1]]), Write(1, 1), Wait(500)],
-        given: vec![leader(1), Is(Copies { offset: 1, count: 1 })],
-        tools: &[Tool::Timeout, Tool::Partition],
-        limit_ms: 20_000,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[WaitMs(3_000), Partition(&[&[2, 3], &[1]]), Write(1, 1), WaitMs(500)],
+        true_at_start: vec![leader(1), Is(Copies { offset: 1, count: 1 })],
+        allowed_tools: &[Tool::Timeout, Tool::Partition],
+        time_limit_ms: 20_000,
         goal: vec![not(Is(EntryTerm { node: 1, offset: 1, term: 1 }))],
-        failures: vec![Is(committed(1, 1))],
+        failures: vec![Is(committed_offset(1, 1))],
         solution: &[ForceTimeout(3), ForceTimeout(2), Heal],
-        refers_to: "log <partition", // `<`: only at the start.
-        ..on(with_long_timeouts())
+        on_screen: "log <partition", // `<`: only at the start.
+        ..defaults_for(kraft_with_manual_elections())
     }
 }

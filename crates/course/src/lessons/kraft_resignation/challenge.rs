@@ -5,18 +5,18 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[Wait(3_000)],
-        given: vec![leader(1)],
-        tools: &[Tool::Crash],
-        actions: 2,
-        limit_ms: 20_000,
-        turn_ms: 1_000,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[WaitMs(3_000)],
+        true_at_start: vec![leader(1)],
+        allowed_tools: &[Tool::Crash],
+        max_actions: 2,
+        time_limit_ms: 20_000,
+        play_after_action_ms: 1_000,
         goal: vec![Is(Role { node: 1, role: Resigned })],
         failures: vec![Down(1)],
         solution: &[Crash(2), Crash(3)],
-        refers_to: "states",
-        ..on(kafka(2, |_| ()))
+        on_screen: "states",
+        ..defaults_for(kraft_with_brokers(2, |_| ()))
     }
 }

@@ -10,56 +10,60 @@ mod challenge;
 use crate::prelude::*;
 use raftwerk::raft::RoleKind::{Leader, Prospective, Resigned};
 
-pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(5);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::KRaft, play, challenge::spec).minutes(5);
 
 /// The default of `controller.quorum.fetch.timeout.ms`.
 const FETCH_TIMEOUT_US: u64 = 2_000_000;
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut isolated = Script::controllers(seed, 1);
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut isolated = Script::kraft_with_brokers(seed, 1);
     claim(isolated.leaders() == [1], "node 1 leads")?;
-    let calm = isolated.moment();
+    let initial = isolated.beat_now();
     isolated.partition(&[&[2, 3], &[1, 4]]);
-    let split = isolated.moment();
-    isolated.until("node 1's resignation", |run| run.role(1) != Some(Leader))?;
-    let resigned = isolated.decided(split.position, 1, StepDown, RuleName::CheckQuorum)?;
-    isolated.until("node 1's timeout", |run| run.role(1) != Some(Resigned))?;
+    let split = isolated.beat_now();
+    isolated.run_until("node 1's resignation", |script| script.role(1) != Some(Leader))?;
+    let resigned = isolated.decision_after(split.position, 1, StepDown, RuleName::CheckQuorum)?;
+    isolated.run_until("node 1's timeout", |script| script.role(1) != Some(Resigned))?;
     claim(
         isolated.role(1) == Some(Prospective) && isolated.term(1) == 2,
         "node 1 asks for pre-votes in the next epoch",
     )?;
-    let opening = [calm, split.marking(&[4]), split.marking(&[1])];
+    let opening = [initial, split.marking(&[4]), split.marking(&[1])];
     let mut chapters = vec![
         Chapter::choices(&[Leader, Resigned].map(|role| Condition::Role { node: 1, role }))
-            .refers_to("states partition")
-            .opening(&opening)
-            .answer(std::slice::from_ref(&resigned)),
+            .on_screen("states partition")
+            .opening_beats(&opening)
+            .answer_beats(std::slice::from_ref(&resigned)),
         Chapter::text()
-            .refers_to("states partition")
-            .opening(&[resigned.marking(&[1]), isolated.moment().marking(&[1]), isolated.moment().marking(&[4])])
-            .thumbnail(),
+            .on_screen("states partition")
+            .opening_beats(&[
+                resigned.marking(&[1]),
+                isolated.beat_now().marking(&[1]),
+                isolated.beat_now().marking(&[4]),
+            ])
+            .use_as_thumbnail(),
     ];
 
-    let mut graceful = Script::controllers(seed, 1);
+    let mut graceful = Script::kraft_with_brokers(seed, 1);
     claim(graceful.leaders() == [1], "node 1 leads")?;
-    let (calm, start_us) = (graceful.moment(), graceful.session.playhead_us());
+    let (initial, start_us) = (graceful.beat_now(), graceful.session.playhead_us());
     graceful.shut_down(1);
-    let successor = |run: &Script| [2, 3].into_iter().find(|&node| run.role(node) == Some(Prospective));
-    graceful.until("a successor's pre-vote", |run| successor(run).is_some())?;
-    let asking = graceful.moment().marking(successor(&graceful).as_slice());
-    graceful.until("another leader", |run| run.leaders().iter().any(|&node| node != 1))?;
+    let successor = |script: &Script| [2, 3].into_iter().find(|&node| script.role(node) == Some(Prospective));
+    graceful.run_until("a successor's pre-vote", |script| successor(script).is_some())?;
+    let campaigning = graceful.beat_now().marking(successor(&graceful).as_slice());
+    graceful.run_until("another leader", |script| script.leaders().iter().any(|&node| node != 1))?;
     claim(graceful.session.playhead_us() - start_us < FETCH_TIMEOUT_US / 2, "no fetch timeout has passed")?;
     let answer = [
-        graceful.decided(calm.position, 1, StepDown, RuleName::Resign)?.stopping(),
-        asking,
-        graceful.decided(calm.position, ANY_NODE, Win, RuleName::MajorityVotes)?,
+        graceful.decision_after(initial.position, 1, StepDown, RuleName::Resign)?.pausing(),
+        campaigning,
+        graceful.decision_after(initial.position, ANY_NODE, Win, RuleName::MajorityVotes)?,
     ];
     chapters.push(
         Chapter::choices(&[leaderless_for_ms(2_000)])
             .in_run(1)
-            .refers_to("states")
-            .opening(&[calm.clone(), calm.marking(&[1])])
-            .answer(&answer),
+            .on_screen("states")
+            .opening_beats(&[initial.clone(), initial.marking(&[1])])
+            .answer_beats(&answer),
     );
-    Played::safe(&[&isolated, &graceful], chapters)
+    PlayedLesson::expect_safe(&[&isolated, &graceful], chapters)
 }

@@ -5,17 +5,17 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[ForceTimeout(1), Wait(1_000), Crash(3), Write(1, 1), Wait(20)],
-        tools: &[Tool::Messages, Tool::Write],
-        turn_ms: 1_000,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[ForceTimeout(1), WaitMs(1_000), Crash(3), Write(1, 1), WaitMs(20)],
+        allowed_tools: &[Tool::Messages, Tool::Write],
+        play_after_action_ms: 1_000,
         goal: vec![Is(SAFETY_VIOLATED)],
-        is_unsafe: true,
+        allows_violation: true,
         solution: &[Hold(1, 2), Write(1, 2), Release(1, 2)],
-        refers_to: "log <AppendEntries", // `<`: only at the start.
-        ..on(without(
-            manual(3, |raft| {
+        on_screen: "log <AppendEntries", // `<`: only at the start.
+        ..defaults_for(without_rule(
+            raft_with_manual_elections(3, |raft| {
                 raft.heartbeat_ms = 30_000;
                 raft.off.set_pipelining(true);
             }),

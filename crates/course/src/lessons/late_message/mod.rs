@@ -10,7 +10,7 @@ mod challenge;
 use crate::prelude::*;
 use raftwerk::sim::FlightName;
 
-pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(4);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(4);
 
 fn cluster(seed: u64) -> Script {
     Script::new(3, seed, Timeouts::Forced).configure(|raft| raft.off.set_pipelining(true))
@@ -22,56 +22,59 @@ const fn node_2_has(count: u64) -> Condition {
 
 /// The request with x = 3 overtakes the one with x = 2, and all three writes are committed. Returns the chapter about
 /// that, and the request that is still held.
-fn overtake(run: &mut Script) -> Result<(Chapter, FlightName), String> {
-    run.force_timeout(1);
-    run.await_all_messages();
-    run.write(1, 1);
-    run.await_all_messages();
-    run.write(1, 2);
-    let request = run.hold(1, 2)?;
-    let delayed = run.moment();
-    run.write(1, 3);
-    let overtaking = run.moment();
-    run.linger();
-    run.await_delivery(1, 2)?;
-    let rejection = run.decided(overtaking.position, 2, RejectRequest, RuleName::Consistency)?;
-    run.await_all_messages();
-    claim(run.nodes().all(|node| run.log(node).len() == 3) && run.commit_index(1) == 3, "all three are committed")?;
+fn overtake(script: &mut Script) -> Result<(Chapter, FlightName), String> {
+    script.force_timeout(1);
+    script.await_all_messages();
+    script.write(1, 1);
+    script.await_all_messages();
+    script.write(1, 2);
+    let request = script.hold(1, 2)?;
+    let delayed = script.beat_now();
+    script.write(1, 3);
+    let overtaking = script.beat_now();
+    script.idle_briefly();
+    script.await_delivery(1, 2)?;
+    let rejection = script.decision_after(overtaking.position, 2, RejectRequest, RuleName::Consistency)?;
+    script.await_all_messages();
+    claim(
+        script.nodes().all(|node| script.log(node).len() == 3) && script.commit_index(1) == 3,
+        "all three are committed",
+    )?;
     let chapter = Chapter::choices(&[2, 1].map(node_2_has))
-        .refers_to("log nextIndex")
-        .opening(&[delayed.marking(&[1]), delayed.framing(&[1], 2), overtaking.framing(&[1], 3)])
-        .answer(&[rejection]);
+        .on_screen("log nextIndex")
+        .opening_beats(&[delayed.marking(&[1]), delayed.marking_entry(&[1], 2), overtaking.marking_entry(&[1], 3)])
+        .answer_beats(&[rejection]);
     Ok((chapter, request))
 }
 
 /// Returns the moments before the release of the request, after it, and at its arrival.
-fn deliver_late(run: &mut Script, request: FlightName) -> Result<[Beat; 3], String> {
-    let before = run.moment();
-    run.linger();
-    run.release(request);
-    let released = run.moment().marking(&[2]);
-    run.await_delivery(1, 2)?;
-    Ok([before, released, run.moment()])
+fn deliver_late(script: &mut Script, request: FlightName) -> Result<[Beat; 3], String> {
+    let before = script.beat_now();
+    script.idle_briefly();
+    script.release(request);
+    let released = script.beat_now().marking(&[2]);
+    script.await_delivery(1, 2)?;
+    Ok([before, released, script.beat_now()])
 }
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = cluster(seed);
-    let (first, request) = overtake(&mut run)?;
-    let [before, released, arrived] = deliver_late(&mut run, request)?;
-    claim(run.log(2).len() == 3, "node 2 keeps its entries")?;
-    let second = Chapter::choices(&[3, 2, 1].map(node_2_has))
-        .refers_to("log")
-        .opening(&[before.framing(&[1, 2, 3], 3), released])
-        .answer(&[arrived.framing(&[2], 3)]);
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = cluster(seed);
+    let (chapter_1, request) = overtake(&mut script)?;
+    let [before, released, arrived] = deliver_late(&mut script, request)?;
+    claim(script.log(2).len() == 3, "node 2 keeps its entries")?;
+    let chapter_2 = Chapter::choices(&[3, 2, 1].map(node_2_has))
+        .on_screen("log")
+        .opening_beats(&[before.marking_entry(&[1, 2, 3], 3), released])
+        .answer_beats(&[arrived.marking_entry(&[2], 3)]);
 
-    let mut truncating = cluster(seed).without("cut_at_conflict");
+    let mut truncating = cluster(seed).without_rule("cut_at_conflict");
     let (_, request) = overtake(&mut truncating)?;
     let [before, released, _] = deliver_late(&mut truncating, request)?;
-    let truncation = truncating.decided(released.position, 2, Truncate, RuleName::Conflict)?;
-    let third = Chapter::choices(&[3, 2].map(node_2_has))
+    let truncation = truncating.decision_after(released.position, 2, Truncate, RuleName::Conflict)?;
+    let chapter_3 = Chapter::choices(&[3, 2].map(node_2_has))
         .in_run(1)
-        .refers_to("log matchIndex")
-        .opening(&[before.marking(&[2]), released])
-        .answer(&[truncation]);
-    Played::safe(&[&run, &truncating], vec![first, second, third])
+        .on_screen("log matchIndex")
+        .opening_beats(&[before.marking(&[2]), released])
+        .answer_beats(&[truncation]);
+    PlayedLesson::expect_safe(&[&script, &truncating], vec![chapter_1, chapter_2, chapter_3])
 }

@@ -5,29 +5,29 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: &[
             ForceTimeout(1),
-            Wait(1_000),
+            WaitMs(1_000),
             Write(1, 1),
-            Wait(500),
+            WaitMs(500),
             Partition(&[&[1, 2, 3], &[4, 5]]),
             Write(1, 2),
-            Wait(500),
+            WaitMs(500),
             Partition(&[&[2, 3, 4, 5], &[1]]),
             Write(1, 3),
-            Wait(200),
+            WaitMs(200),
             Crash(1),
             Heal,
-            Wait(200),
+            WaitMs(200),
         ],
-        tools: &[Tool::Restart, Tool::Timeout, Tool::Write],
-        actions: 4,
+        allowed_tools: &[Tool::Restart, Tool::Timeout, Tool::Write],
+        max_actions: 4,
         goal: vec![not(Is(EntryTerm { node: ANY_NODE, offset: 2, term: 1 }))],
         failures: vec![Is(EntryTerm { node: 2, offset: 2, term: 1 })],
         solution: &[ForceTimeout(2), Write(2, 4), Restart(1)],
-        refers_to: "entry-3",
-        ..on(manual(5, |_| ()))
+        on_screen: "entry-3",
+        ..defaults_for(raft_with_manual_elections(5, |_| ()))
     }
 }

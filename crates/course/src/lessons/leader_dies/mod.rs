@@ -10,79 +10,83 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(4).replaced_by("log-repair");
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(4).replaced_by("log-repair");
 
 /// The leader commits x = 1 and crashes before any follower learns of the commit. Also returns the positions at
 /// which it has crashed, and at which its successor has applied x = 1.
 fn crash_after_commit(seed: u64) -> Result<(Script, (u64, u64)), String> {
-    let mut run = Script::new(5, seed, Timeouts::Forced).with_no_op();
-    run.force_timeout(1);
-    run.await_all_messages();
-    run.write(1, 1);
-    run.await_all_messages();
+    let mut script = Script::new(5, seed, Timeouts::Forced).with_no_op();
+    script.force_timeout(1);
+    script.await_all_messages();
+    script.write(1, 1);
+    script.await_all_messages();
     claim(
-        run.value(1) == Some(1) && (2..=5).all(|node| run.value(node).is_none()),
+        script.value_of_x(1) == Some(1) && (2..=5).all(|node| script.value_of_x(node).is_none()),
         "only the leader has applied x = 1",
     )?;
-    run.crash(1);
-    let crashed = run.bookmark_position();
-    run.force_timeout(2);
-    run.until("node 2 applies x = 1", |run| run.value(2) == Some(1))?;
-    claim(run.leaders() == [2] && run.log(2) == [1, 1, 2] && run.commit_index(2) == 3, "its own entry commits x = 1")?;
-    let applied = run.bookmark_position();
-    Ok((run, (crashed, applied)))
+    script.crash(1);
+    let crashed = script.bookmark_position();
+    script.force_timeout(2);
+    script.run_until("node 2 applies x = 1", |script| script.value_of_x(2) == Some(1))?;
+    claim(
+        script.leaders() == [2] && script.log(2) == [1, 1, 2] && script.commit_index(2) == 3,
+        "its own entry commits x = 1",
+    )?;
+    let applied = script.bookmark_position();
+    Ok((script, (crashed, applied)))
 }
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::new(5, seed, Timeouts::Forced);
-    run.force_timeout(1);
-    run.await_all_messages();
-    run.write(1, 1);
-    run.await_all_messages();
-    run.partition(&[&[1, 2, 3], &[4], &[5]]);
-    run.write(1, 2);
-    run.await_all_messages();
-    run.partition(&[&[1], &[2], &[3], &[4], &[5]]);
-    run.write(1, 3);
-    run.await_all_messages();
-    run.heal();
-    let before = run.bookmark_position();
-    let holders = |run: &Script, count: usize| run.nodes().filter(|&node| run.log(node).len() >= count).count();
-    claim([1, 2, 3].map(|count| holders(&run, count)) == [5, 3, 1], "one everywhere, one on three, one alone")?;
-    claim(run.commit_index(1) == 2, "two are done")?;
-    run.crash(1);
-    run.await_timeout(4)?;
-    let asks = run.bookmark_position();
-    run.await_all_messages();
-    let refused = run.bookmark_position();
-    claim(run.leaders().is_empty() && run.votes(4) == [4, 5], "nodes 2 and 3 refuse")?;
-    run.await_timeout(2)?;
-    run.await_all_messages();
-    claim(run.leaders() == [2], "node 2 wins")?;
-    run.write(2, 4);
-    run.await_all_messages();
-    run.restart(1);
-    let back = run.bookmark_position();
-    claim(run.log(1).len() == 3 && run.log(2).len() == 3, "both have a third write")?;
-    run.await_heartbeat_round();
-    run.await_heartbeat_round();
-    let cut = run.bookmark_position();
-    claim(run.nodes().all(|node| run.log(node) == run.log(2)), "all logs are the same")?;
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::new(5, seed, Timeouts::Forced);
+    script.force_timeout(1);
+    script.await_all_messages();
+    script.write(1, 1);
+    script.await_all_messages();
+    script.partition(&[&[1, 2, 3], &[4], &[5]]);
+    script.write(1, 2);
+    script.await_all_messages();
+    script.partition(&[&[1], &[2], &[3], &[4], &[5]]);
+    script.write(1, 3);
+    script.await_all_messages();
+    script.heal();
+    let before = script.bookmark_position();
+    let holders =
+        |script: &Script, count: usize| script.nodes().filter(|&node| script.log(node).len() >= count).count();
+    claim([1, 2, 3].map(|count| holders(&script, count)) == [5, 3, 1], "one everywhere, one on three, one alone")?;
+    claim(script.commit_index(1) == 2, "two are done")?;
+    script.crash(1);
+    script.await_timeout(4)?;
+    let campaigning = script.bookmark_position();
+    script.await_all_messages();
+    let refused = script.bookmark_position();
+    claim(script.leaders().is_empty() && script.votes(4) == [4, 5], "nodes 2 and 3 refuse")?;
+    script.await_timeout(2)?;
+    script.await_all_messages();
+    claim(script.leaders() == [2], "node 2 wins")?;
+    script.write(2, 4);
+    script.await_all_messages();
+    script.restart(1);
+    let restarted = script.bookmark_position();
+    claim(script.log(1).len() == 3 && script.log(2).len() == 3, "both have a third write")?;
+    script.await_heartbeat_round();
+    script.await_heartbeat_round();
+    let truncated = script.bookmark_position();
+    claim(script.nodes().all(|node| script.log(node) == script.log(2)), "all logs are the same")?;
     let (unannounced, (crashed, applied)) = crash_after_commit(seed)?;
     let chapters = vec![
-        Chapter::text().highlighting(&[1]).refers_to("entry-1 entry-2 entry-3").at(before),
-        Chapter::choices(&[leads(4)]).highlighting(&[4]).refers_to("entry-2 <votes").at(asks).answered_at(refused),
+        Chapter::text().marking(&[1]).on_screen("entry-1 entry-2 entry-3").at(before),
+        Chapter::choices(&[leads(4)]).marking(&[4]).on_screen("entry-2 <votes").at(campaigning).answered_at(refused),
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 2, term: 1 }])
-            .highlighting(&[1])
-            .refers_to("entry-3")
-            .at(back)
-            .answered_at(cut),
+            .marking(&[1])
+            .on_screen("entry-3")
+            .at(restarted)
+            .answered_at(truncated),
         Chapter::choices(&[Condition::Value { node: 2, x: 1 }])
             .in_run(1)
-            .highlighting(&[2])
-            .refers_to("entry-2 >entry-3 machine")
+            .marking(&[2])
+            .on_screen("entry-2 >entry-3 machine")
             .at(crashed)
             .answered_at(applied),
     ];
-    Played::safe(&[&run, &unannounced], chapters)
+    PlayedLesson::expect_safe(&[&script, &unannounced], chapters)
 }

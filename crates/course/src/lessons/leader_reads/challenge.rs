@@ -5,46 +5,46 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: &[
             ForceTimeout(1),
-            Wait(1_000),
+            WaitMs(1_000),
             AddClient(Writes::Set, 1_500),
             ClientWrite(1),
-            Wait(2_500),
+            WaitMs(2_500),
             Partition(&[&[1, CLIENT], &[2, 3]]),
         ],
-        tools: &[Tool::Timeout, Tool::Write, Tool::Read],
-        actions: 4,
+        allowed_tools: &[Tool::Timeout, Tool::Write, Tool::Read],
+        max_actions: 4,
         goal: vec![Is(SAFETY_VIOLATED)],
-        is_unsafe: true,
+        allows_violation: true,
         solution: &[ForceTimeout(2), Write(2, 2), ClientRead],
-        refers_to: "machine receipts partition",
-        ..on(without(manual(3, |raft| raft.rules.no_op = true), "round_for_reads"))
+        on_screen: "machine receipts partition",
+        ..defaults_for(without_rule(raft_with_manual_elections(3, |raft| raft.rules.no_op = true), "round_for_reads"))
     }
 }
 
 /// An exercise with ReadIndex: get the client's read answered. The deposed leader cannot answer it, so the partition
 /// must heal.
-pub fn blocked_read() -> Design {
-    Design {
+pub fn blocked_read() -> ChallengeSpec {
+    ChallengeSpec {
         setup: &[
             ForceTimeout(1),
-            Wait(1_000),
+            WaitMs(1_000),
             AddClient(Writes::Set, 1_500),
             ClientWrite(1),
-            Wait(2_500),
+            WaitMs(2_500),
             Partition(&[&[1, CLIENT], &[2, 3]]),
             ForceTimeout(2),
-            Wait(1_000),
+            WaitMs(1_000),
             Write(2, 2),
-            Wait(1_000),
+            WaitMs(1_000),
         ],
-        tools: &[Tool::Read, Tool::Partition],
+        allowed_tools: &[Tool::Read, Tool::Partition],
         goal: vec![Returned(2)],
         solution: &[ClientRead, Heal],
-        refers_to: "receipts machine",
-        ..on(manual(3, |_| ()))
+        on_screen: "receipts machine",
+        ..defaults_for(raft_with_manual_elections(3, |_| ()))
     }
 }

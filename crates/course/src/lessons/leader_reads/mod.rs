@@ -9,62 +9,65 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Clients, play, challenge::design).minutes(5);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Clients, play, challenge::spec).minutes(5);
 
 /// Node 2 replaces node 1 and commits x = 2, and then a client reads at node 1. Returns the beats before the partition,
 /// at the commit and at the read.
-fn read_at_old_leader(run: &mut Script) -> Result<[Beat; 3], String> {
-    run.force_timeout(1);
-    run.await_all_messages();
-    run.write(1, 1);
-    run.await_all_messages();
-    run.await_heartbeat_round();
-    run.add_client(Writes::Set);
-    let calm = run.moment();
-    claim(run.nodes().all(|node| run.value(node) == Some(1)), "x is 1 everywhere")?;
-    run.partition(&[&[2, 3], &[1, CLIENT]]);
-    run.force_timeout(2);
-    run.await_all_messages();
-    run.write(2, 2);
-    run.await_all_messages();
-    let commit = run.decided(calm.position, 2, Commit, RuleName::OwnTerm)?;
-    run.client_read();
-    Ok([calm, commit, run.moment()])
+fn read_at_old_leader(script: &mut Script) -> Result<[Beat; 3], String> {
+    script.force_timeout(1);
+    script.await_all_messages();
+    script.write(1, 1);
+    script.await_all_messages();
+    script.await_heartbeat_round();
+    script.add_client(Writes::Set);
+    let initial = script.beat_now();
+    claim(script.nodes().all(|node| script.value_of_x(node) == Some(1)), "x is 1 everywhere")?;
+    script.partition(&[&[2, 3], &[1, CLIENT]]);
+    script.force_timeout(2);
+    script.await_all_messages();
+    script.write(2, 2);
+    script.await_all_messages();
+    let commit = script.decision_after(initial.position, 2, Commit, RuleName::OwnTerm)?;
+    script.client_read();
+    Ok([initial, commit, script.beat_now()])
 }
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut local = Script::new(3, seed, Timeouts::Forced).without("round_for_reads");
-    let [calm, commit, asking] = read_at_old_leader(&mut local)?;
-    local.until("the response", |run| run.is_answered(1))?;
-    let answered = local.moment();
-    claim(local.leaders() == [1, 2] && local.violates(Property::LinearizableReads), "node 1 returns a stale value")?;
-    claim([1, 2, 3].map(|node| local.value(node)) == [1, 2, 1].map(Some), "only node 2 has applied x = 2")?;
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut unconfirmed = Script::new(3, seed, Timeouts::Forced).without_rule("round_for_reads");
+    let [initial, commit, read_sent] = read_at_old_leader(&mut unconfirmed)?;
+    unconfirmed.run_until("the response", |script| script.is_answered(1))?;
+    let answered = unconfirmed.beat_now();
+    claim(
+        unconfirmed.leaders() == [1, 2] && unconfirmed.violates(Property::LinearizableReads),
+        "node 1 returns a stale value",
+    )?;
+    claim([1, 2, 3].map(|node| unconfirmed.value_of_x(node)) == [1, 2, 1].map(Some), "only node 2 has applied x = 2")?;
     let mut chapters = vec![
-        Chapter::text().refers_to("receipts machine").opening(&[calm.marking(&[1]), calm.clone()]),
+        Chapter::text().on_screen("receipts machine").opening_beats(&[initial.marking(&[1]), initial.clone()]),
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 1, x }))
-            .refers_to("receipts machine partition")
-            .opening(&[commit, asking.at_client(1)])
-            .answer(&[answered.at_client(1)])
-            .thumbnail(),
-        Chapter::node(Condition::Value { node: ANY_NODE, x: 2 })
-            .refers_to("receipts machine log")
-            .opening(&[answered.framing(&[3], 2)])
-            .answer(&[answered.marking(&[2])]),
+            .on_screen("receipts machine partition")
+            .opening_beats(&[commit, read_sent.marking_client(1)])
+            .answer_beats(&[answered.marking_client(1)])
+            .use_as_thumbnail(),
+        Chapter::pick_node(Condition::Value { node: ANY_NODE, x: 2 })
+            .on_screen("receipts machine log")
+            .opening_beats(&[answered.marking_entry(&[3], 2)])
+            .answer_beats(&[answered.marking(&[2])]),
     ];
 
-    let mut safe = Script::new(3, seed, Timeouts::Forced);
-    let [_, _, asking] = read_at_old_leader(&mut safe)?;
-    safe.await_delivery(CLIENT, 1)?;
-    let confirming = safe.moment();
-    safe.wait(1_000);
-    claim(safe.is_safe() && !safe.is_answered(1), "node 1 does not respond")?;
-    claim(confirming.position > asking.position, "the request arrives")?;
+    let mut read_index = Script::new(3, seed, Timeouts::Forced);
+    let [_, _, read_sent] = read_at_old_leader(&mut read_index)?;
+    read_index.await_delivery(CLIENT, 1)?;
+    let confirming = read_index.beat_now();
+    read_index.wait_ms(1_000);
+    claim(read_index.is_safe() && !read_index.is_answered(1), "node 1 does not respond")?;
+    claim(confirming.position > read_sent.position, "the request arrives")?;
     chapters.push(
         Chapter::text()
             .in_run(1)
-            .refers_to("receipts machine commitIndex without-round_for_reads")
-            .opening(&[confirming.marking(&[1]), safe.moment().at_client(1)])
+            .on_screen("receipts machine commitIndex without-round_for_reads")
+            .opening_beats(&[confirming.marking(&[1]), read_index.beat_now().marking_client(1)])
             .exercise(challenge::blocked_read),
     );
-    Played::with_violation(&[&local, &safe], chapters)
+    PlayedLesson::expect_violation(&[&unconfirmed, &read_index], chapters)
 }

@@ -10,107 +10,115 @@ mod challenge;
 use crate::prelude::*;
 use raftwerk::raft::classic::{Backtracking, ClassicMessage, Note};
 
-pub const PLAN: Plan = Plan::new(Topic::Paper, play, challenge::design).minutes(7);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(7);
 
 /// The logs of the leader and the follower, as the term of each entry.
-pub const LEADER: &[u32] = &[4, 6, 6, 6];
-pub const FOLLOWER: &[u32] = &[4, 5, 5];
+pub const LEADER_LOG: &[u32] = &[4, 6, 6, 6];
+pub const FOLLOWER_LOG: &[u32] = &[4, 5, 5];
 
 /// Node 1 has just been elected. Node 3 has the same log, and node 2 has a conflicting one.
 fn elected(seed: u64, leader: &[u32], follower: &[u32], backtracking: Backtracking) -> Result<Script, String> {
     let starts = [leader, follower, leader].map(|log| initial_state(log, 6, 1)).to_vec();
-    let mut run =
+    let mut script =
         Script::new(3, seed, Timeouts::Forced).starting_from(starts).configure(|raft| raft.backtracking = backtracking);
-    run.number_entries();
-    run.force_timeout(1);
-    run.until("node 1's election", |run| run.leaders() == [1])?;
-    claim(run.indexes(1, 2) == Some((5, 0)), "nextIndex starts at 5")?;
-    Ok(run)
+    script.assign_entry_values();
+    script.force_timeout(1);
+    script.run_until("node 1's election", |script| script.leaders() == [1])?;
+    claim(script.next_and_match_index(1, 2) == Some((5, 0)), "nextIndex starts at 5")?;
+    Ok(script)
 }
 
 /// Node 2 rejects the request in flight, and the leader lowers nextIndex to `next`. Returns both decisions.
-fn rejection(run: &mut Script, next: u64) -> Result<[Beat; 2], String> {
-    let start = run.bookmark_position();
-    run.await_delivery(1, 2)?;
-    run.await_delivery(2, 1)?;
-    claim(run.indexes(1, 2) == Some((next, 0)), "nextIndex is lowered and matchIndex stays 0")?;
+fn await_rejection(script: &mut Script, next: u64) -> Result<[Beat; 2], String> {
+    let start = script.bookmark_position();
+    script.await_delivery(1, 2)?;
+    script.await_delivery(2, 1)?;
+    claim(script.next_and_match_index(1, 2) == Some((next, 0)), "nextIndex is lowered and matchIndex stays 0")?;
     Ok([
-        run.decided(start, 2, RejectRequest, RuleName::Consistency)?,
-        run.decided(start, 1, Backtrack, RuleName::NextIndex)?,
+        script.decision_after(start, 2, RejectRequest, RuleName::Consistency)?,
+        script.decision_after(start, 1, Backtrack, RuleName::NextIndex)?,
     ])
 }
 
 /// Node 2 accepts the request in flight, and replaces its conflicting entries.
-fn repair(run: &mut Script) -> Result<Beat, String> {
-    let start = run.bookmark_position();
-    run.await_delivery(1, 2)?;
-    claim(run.log(2) == run.log(1), "the request repairs the log")?;
-    run.decided(start, 2, Truncate, RuleName::Conflict)
+fn await_repair(script: &mut Script) -> Result<Beat, String> {
+    let start = script.bookmark_position();
+    script.await_delivery(1, 2)?;
+    claim(script.log(2) == script.log(1), "the request repairs the log")?;
+    script.decision_after(start, 2, Truncate, RuleName::Conflict)
 }
 
 /// The leader learns that the logs match.
-fn acknowledgement(run: &mut Script) -> Result<Beat, String> {
-    run.await_delivery(2, 1)?;
-    claim(run.indexes(1, 2) == Some((5, 4)), "matchIndex is 4 and nextIndex is 5")?;
-    Ok(Beat { position: run.bookmark_position(), ..Beat::default() }.framing(&[1, 2], 4))
+fn await_acknowledgement(script: &mut Script) -> Result<Beat, String> {
+    script.await_delivery(2, 1)?;
+    claim(script.next_and_match_index(1, 2) == Some((5, 4)), "matchIndex is 4 and nextIndex is 5")?;
+    Ok(Beat { position: script.bookmark_position(), ..Beat::default() }.marking_entry(&[1, 2], 4))
 }
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut slow = elected(seed, LEADER, FOLLOWER, Backtracking::OneByOne)?;
-    let won = slow.decided(RUN_START, 1, Win, RuleName::MajorityVotes)?;
-    let [missing, first_retry] = rejection(&mut slow, 4)?;
-    let [conflict, second_retry] = rejection(&mut slow, 3)?;
-    let [next_conflict, third_retry] = rejection(&mut slow, 2)?;
-    let (repaired, confirmed) = (repair(&mut slow)?, acknowledgement(&mut slow)?);
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut slow = elected(seed, LEADER_LOG, FOLLOWER_LOG, Backtracking::OneByOne)?;
+    let won = slow.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?;
+    let [missing, first_retry] = await_rejection(&mut slow, 4)?;
+    let [conflict, second_retry] = await_rejection(&mut slow, 3)?;
+    let [next_conflict, third_retry] = await_rejection(&mut slow, 2)?;
+    let (repaired, confirmed) = (await_repair(&mut slow)?, await_acknowledgement(&mut slow)?);
     let mut chapters = vec![
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 6 }])
-            .refers_to("entry-4 nextIndex matchIndex")
-            .opening(&[won.framing(&[1, 2, 3], 1), won.marking(&[]), won.marking(&[1, 2]), won.marking(&[2])])
-            .answer(&[won.framing(&[1], 4), missing]),
+            .on_screen("entry-4 nextIndex matchIndex")
+            .opening_beats(&[
+                won.marking_entry(&[1, 2, 3], 1),
+                won.marking(&[]),
+                won.marking(&[1, 2]),
+                won.marking(&[2]),
+            ])
+            .answer_beats(&[won.marking_entry(&[1], 4), missing]),
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 6 }])
-            .refers_to("entry-2 entry-3 nextIndex matchIndex")
-            .opening(&[first_retry, conflict, second_retry.framing(&[1, 2], 2)])
-            .answer(&[next_conflict]),
-        Chapter::text().refers_to("entry-1 nextIndex matchIndex").opening(&[
-            third_retry.framing(&[1, 2], 1),
-            repaired.stopping(),
+            .on_screen("entry-2 entry-3 nextIndex matchIndex")
+            .opening_beats(&[first_retry, conflict, second_retry.marking_entry(&[1, 2], 2)])
+            .answer_beats(&[next_conflict]),
+        Chapter::text().on_screen("entry-1 nextIndex matchIndex").opening_beats(&[
+            third_retry.marking_entry(&[1, 2], 1),
+            repaired.pausing(),
             confirmed,
         ]),
     ];
 
-    let mut fast = elected(seed, LEADER, FOLLOWER, Backtracking::TermHint)?;
-    let won = fast.decided(RUN_START, 1, Win, RuleName::MajorityVotes)?;
-    let [missing, _] = rejection(&mut fast, 4)?;
-    let [conflict, skip] = rejection(&mut fast, 2)?;
-    let answer = [missing, conflict, skip.stopping(), repair(&mut fast)?];
+    let mut fast = elected(seed, LEADER_LOG, FOLLOWER_LOG, Backtracking::TermHint)?;
+    let won = fast.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?;
+    let [missing, _] = await_rejection(&mut fast, 4)?;
+    let [conflict, skip] = await_rejection(&mut fast, 2)?;
+    let answer = [missing, conflict, skip.pausing(), await_repair(&mut fast)?];
     chapters.push(
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 6 }])
             .in_run(1)
-            .refers_to("log nextIndex matchIndex")
-            .opening(&[won.marking(&[1, 2]), won.marking(&[2])])
-            .answer(&answer),
+            .on_screen("log nextIndex matchIndex")
+            .opening_beats(&[won.marking(&[1, 2]), won.marking(&[2])])
+            .answer_beats(&answer),
     );
 
     // Skipping all of term 5 overshoots here, because the logs share two entries of that term.
-    let mut low = elected(seed, &[4, 5, 5, 6], &[4, 5, 5, 5], Backtracking::TermHint)?;
-    let [conflict, skip] = rejection(&mut low, 2)?;
-    let resends = matches!(low.message(1, 2),
+    let mut overshooting = elected(seed, &[4, 5, 5, 6], &[4, 5, 5, 5], Backtracking::TermHint)?;
+    let [conflict, skip] = await_rejection(&mut overshooting, 2)?;
+    let resends = matches!(overshooting.message(1, 2),
         Some(ClassicMessage::AppendEntries { records: Some(records), .. }) if records.entries().len() == 3);
     claim(resends, "the leader sends three entries")?;
-    let repaired = repair(&mut low)?;
-    claim(low.has_noted(Note::Overwrote { from: 4, cut: 1, count: 1 }), "only index 4 is replaced")?;
-    let confirmed = acknowledgement(&mut low)?;
+    let repaired = await_repair(&mut overshooting)?;
+    claim(overshooting.has_noted(Note::Overwrote { from: 4, cut: 1, count: 1 }), "only index 4 is replaced")?;
+    let confirmed = await_acknowledgement(&mut overshooting)?;
     chapters.push(
         Chapter::choices(&[4, 7].map(|count| Condition::Entries { node: 2, count }))
             .in_run(2)
-            .refers_to("entry-4 nextIndex matchIndex")
-            .opening(&[conflict, skip.clone(), skip.marking(&[1, 2])])
-            .answer(&[repaired])
+            .on_screen("entry-4 nextIndex matchIndex")
+            .opening_beats(&[conflict, skip.clone(), skip.marking(&[1, 2])])
+            .answer_beats(&[repaired])
             .exercise(challenge::conflicting_entries),
     );
     chapters.push(
-        Chapter::text().in_run(2).refers_to("log nextIndex matchIndex").opening(&[confirmed.marking(&[2]), confirmed]),
+        Chapter::text()
+            .in_run(2)
+            .on_screen("log nextIndex matchIndex")
+            .opening_beats(&[confirmed.marking(&[2]), confirmed]),
     );
 
-    Played::safe(&[&slow, &fast, &low], chapters)
+    PlayedLesson::expect_safe(&[&slow, &fast, &overshooting], chapters)
 }

@@ -16,18 +16,18 @@ const ELECTION_LOGS: [[&[u32]; 5]; CASES] = [
     [&[1, 2, 2, 2], &[1, 1, 1], &[1, 2, 3], &[1], &[1, 2]],
 ];
 
-pub fn design() -> Design {
-    Design {
-        tools: &[Tool::Timeout],
-        actions: 1,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        allowed_tools: &[Tool::Timeout],
+        max_actions: 1,
         goal: vec![leader(3)],
         failures: vec![leader(ANY_NODE)],
         solution: &[ForceTimeout(3)],
-        refers_to: "log",
-        vary: Some(|design, case| {
-            design.clusters[0].starts = ELECTION_LOGS[case].map(|log| initial_state(log, 3, 1)).into();
+        on_screen: "log",
+        vary_case: Some(|spec, case| {
+            spec.clusters[0].starts = ELECTION_LOGS[case].map(|log| initial_state(log, 3, 1)).into();
         }),
-        has_prefixes: false,
-        ..on(with_logs(&ELECTION_LOGS[0], 2))
+        varies_log_length: false,
+        ..defaults_for(raft_with_logs(&ELECTION_LOGS[0], 2))
     }
 }

@@ -5,14 +5,14 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[ForceTimeout(1), Wait(1_000), Crash(3), Write(1, 1), Wait(2_500)],
-        tools: &[Tool::Crash, Tool::Restart, Tool::Wipe, Tool::Timeout],
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[ForceTimeout(1), WaitMs(1_000), Crash(3), Write(1, 1), WaitMs(2_500)],
+        allowed_tools: &[Tool::Crash, Tool::Restart, Tool::Wipe, Tool::Timeout],
         goal: vec![Is(SAFETY_VIOLATED)],
-        is_unsafe: true,
+        allows_violation: true,
         solution: &[Crash(1), Crash(2), RestartWiped(2), Restart(3), ForceTimeout(3)],
-        refers_to: "log",
-        ..on(manual(3, |_| ()))
+        on_screen: "log",
+        ..defaults_for(raft_with_manual_elections(3, |_| ()))
     }
 }

@@ -9,35 +9,36 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(10).replaced_by("safety-argument");
+pub const PLAN: LessonPlan =
+    LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(10).replaced_by("safety-argument");
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::new(5, seed, Timeouts::Natural);
-    run.add_client(Writes::Set);
-    run.write_every(1_000);
-    run.until("a leader", |run| !run.leaders().is_empty())?;
-    run.wait(1_500);
-    let start = run.bookmark_position();
-    claim(run.leaders() != [3], "another node leads")?;
-    run.force_timeout(3);
-    run.await_all_messages();
-    claim(run.leaders() == [3], "node 3 leads")?;
-    let led = run.bookmark_position();
-    run.wait(3_000);
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::new(5, seed, Timeouts::Natural);
+    script.add_client(Writes::Set);
+    script.write_every_ms(1_000);
+    script.run_until("a leader", |script| !script.leaders().is_empty())?;
+    script.wait_ms(1_500);
+    let start = script.bookmark_position();
+    claim(script.leaders() != [3], "another node leads")?;
+    script.force_timeout(3);
+    script.await_all_messages();
+    claim(script.leaders() == [3], "node 3 leads")?;
+    let elected = script.bookmark_position();
+    script.wait_ms(3_000);
     // Node 3 keeps accepting the client's writes, but cannot commit them. The next leader overwrites them.
-    run.partition(&[&[1, 2, 4, 5], &[3, CLIENT]]);
-    run.wait(2_000);
-    run.until("another leader", |run| run.leaders().iter().any(|&node| node != 3))?;
-    run.heal();
+    script.partition(&[&[1, 2, 4, 5], &[3, CLIENT]]);
+    script.wait_ms(2_000);
+    script.run_until("another leader", |script| script.leaders().iter().any(|&node| node != 3))?;
+    script.heal();
     let write_is_lost = Condition::Vanished;
-    run.until("a write is on no log any more", |run| run.session.holds(write_is_lost, RUN_START))?;
-    let gone = run.bookmark_position();
+    script.run_until("a write is on no log any more", |script| script.session.holds(write_is_lost, RUN_START))?;
+    let write_lost = script.bookmark_position();
     let chapters = vec![
-        Chapter::task(&[leads(3)]).refers_to("client").at(start).answered_at(led),
-        Chapter::task(&[write_is_lost]).refers_to("log").at(led).answered_at(gone).thumbnail(),
+        Chapter::task(&[leads(3)]).on_screen("client").at(start).answered_at(elected),
+        Chapter::task(&[write_is_lost]).on_screen("log").at(elected).answered_at(write_lost).use_as_thumbnail(),
         // This task is impossible, so it has no solution to show.
-        Chapter::task(&[SAFETY_VIOLATED]).refers_to("log").at(gone),
-        Chapter::text().refers_to("log").at(gone),
+        Chapter::task(&[SAFETY_VIOLATED]).on_screen("log").at(write_lost),
+        Chapter::text().on_screen("log").at(write_lost),
     ];
-    Played::safe(&[&run], chapters)
+    PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -7,56 +7,56 @@ use crate::challenges::prelude::*;
 
 /// Varies the start for each [case](crate::challenges::cases) of the challenge: up to three additions have completed,
 /// and the next one is still in flight as a request, a response or a log entry.
-fn vary_request(design: &mut Design, case: usize) {
+fn vary_request(spec: &mut ChallengeSpec, case: usize) {
     let (age_ms, solution): (u64, &[Step]) = match case % 3 {
         0 => (30, &[Duplicate(CLIENT, 1)]),
         1 => (330, &[DropMessage(1, CLIENT)]),
-        _ => (130, &[Wait(200), DropMessage(1, CLIENT)]),
+        _ => (130, &[WaitMs(200), DropMessage(1, CLIENT)]),
     };
     let count = case.div_ceil(2);
-    let earlier = [ClientWrite(1), Wait(2_000)].repeat(count);
-    design.clusters[0].links = latency(100, 100);
-    design.setup = joined(&[
-        &[ForceTimeout(1), Wait(1_000), AddClient(Writes::Add, 1_500)],
+    let earlier = [ClientWrite(1), WaitMs(2_000)].repeat(count);
+    spec.clusters[0].links = latency(100, 100);
+    spec.setup = concat_steps(&[
+        &[ForceTimeout(1), WaitMs(1_000), AddClient(Writes::Add, 1_500)],
         &earlier,
-        &[ClientWrite(1), Wait(age_ms)],
+        &[ClientWrite(1), WaitMs(age_ms)],
     ]);
-    design.goal = vec![Is(Value { node: 1, x: count as u64 + 2 })];
-    design.solution = solution;
+    spec.goal = vec![Is(Value { node: 1, x: count as u64 + 2 })];
+    spec.solution = solution;
 }
 
-pub fn design() -> Design {
-    Design {
-        setup: &[ForceTimeout(1), Wait(1_000), AddClient(Writes::Add, 1_500), ClientWrite(1), Wait(20)],
-        tools: &[Tool::Messages],
-        actions: 2,
-        limit_ms: 10_000,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[ForceTimeout(1), WaitMs(1_000), AddClient(Writes::Add, 1_500), ClientWrite(1), WaitMs(20)],
+        allowed_tools: &[Tool::Messages],
+        max_actions: 2,
+        time_limit_ms: 10_000,
         goal: vec![Is(Value { node: 1, x: 2 })],
         solution: &[Duplicate(CLIENT, 1)],
-        refers_to: "client log machine",
-        vary: Some(vary_request),
-        has_prefixes: false,
-        ..on(manual(3, |_| ()))
+        on_screen: "client log machine",
+        vary_case: Some(vary_request),
+        varies_log_length: false,
+        ..defaults_for(raft_with_manual_elections(3, |_| ()))
     }
 }
 
 /// An exercise: the same attempt against a client with a session. The duplicate is committed, but does not change x.
-pub fn repeated_request() -> Design {
-    Design {
+pub fn repeated_request() -> ChallengeSpec {
+    ChallengeSpec {
         setup: &[
             ForceTimeout(1),
-            Wait(1_000),
+            WaitMs(1_000),
             AddClient(Writes::AddOnce, 1_500),
             ClientWrite(1),
-            Wait(2_000),
+            WaitMs(2_000),
             ClientWrite(1),
-            Wait(10),
+            WaitMs(10),
         ],
-        tools: &[Tool::Messages],
-        limit_ms: 10_000,
-        goal: vec![Is(committed(1, 3)), Is(Value { node: 1, x: 2 })],
+        allowed_tools: &[Tool::Messages],
+        time_limit_ms: 10_000,
+        goal: vec![Is(committed_offset(1, 3)), Is(Value { node: 1, x: 2 })],
         solution: &[Duplicate(CLIENT, 1)],
-        refers_to: "log machine",
-        ..on(manual(3, |_| ()))
+        on_screen: "log machine",
+        ..defaults_for(raft_with_manual_elections(3, |_| ()))
     }
 }

@@ -5,25 +5,25 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: &[
-            Wait(3_000),
+            WaitMs(3_000),
             Partition(&[&[1, 3], &[2]]),
             Write(1, 1),
-            Wait(800),
+            WaitMs(800),
             Partition(&[&[1], &[2], &[3]]),
-            Wait(6_000),
+            WaitMs(6_000),
         ],
-        given: vec![not(leader(ANY_NODE)), Is(Copies { offset: 1, count: 2 })],
-        tools: &[Tool::Partition],
-        actions: 1,
-        limit_ms: 20_000,
-        turn_ms: 5_000,
+        true_at_start: vec![not(leader(ANY_NODE)), Is(Copies { offset: 1, count: 2 })],
+        allowed_tools: &[Tool::Partition],
+        max_actions: 1,
+        time_limit_ms: 20_000,
+        play_after_action_ms: 5_000,
         goal: vec![leader(3)],
         failures: vec![leader(ANY_NODE)],
         solution: &[Partition(&[&[2, 3], &[1]])],
-        refers_to: "log partition",
-        ..on(kafka(0, |_| ()))
+        on_screen: "log partition",
+        ..defaults_for(kraft_with_brokers(0, |_| ()))
     }
 }

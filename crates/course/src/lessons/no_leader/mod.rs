@@ -10,32 +10,33 @@ mod challenge;
 use crate::prelude::*;
 use raftwerk::raft::kraft::KRaftSettings;
 
-pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(5).replaced_by("kraft-election");
+pub const PLAN: LessonPlan =
+    LessonPlan::new(Topic::KRaft, play, challenge::spec).minutes(5).replaced_by("kraft-election");
 
-fn play(seed: u64) -> Result<Played, String> {
-    let parted = |pre_vote: bool| {
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let play_with_pre_vote = |pre_vote: bool| {
         let mut settings = KRaftSettings::default();
         settings.rules.pre_vote = pre_vote;
-        let mut run = Script::kraft(seed, 0, settings);
-        claim(run.leaders() == [1], "node 1 leads")?;
-        run.partition(&[&[1], &[2], &[3]]);
-        let cut = run.bookmark_position();
-        run.wait(20_000);
-        let later = run.bookmark_position();
-        claim(run.leaders().is_empty(), "nobody leads")?;
-        run.heal();
-        run.until("a leader", |run| !run.leaders().is_empty())?;
-        let mended = run.bookmark_position();
-        run.wait(300);
-        Ok::<_, String>((run, cut, later, mended))
+        let mut script = Script::kraft(seed, 0, settings);
+        claim(script.leaders() == [1], "node 1 leads")?;
+        script.partition(&[&[1], &[2], &[3]]);
+        let split = script.bookmark_position();
+        script.wait_ms(20_000);
+        let later = script.bookmark_position();
+        claim(script.leaders().is_empty(), "nobody leads")?;
+        script.heal();
+        script.run_until("a leader", |script| !script.leaders().is_empty())?;
+        let healed = script.bookmark_position();
+        script.wait_ms(300);
+        Ok::<_, String>((script, split, later, healed))
     };
-    let (run, cut, later, _) = parted(true)?;
-    let (again, cut_again, later_again, mended) = parted(false)?;
+    let (script, split, later, _) = play_with_pre_vote(true)?;
+    let (without_pre_vote, split_again, later_again, healed) = play_with_pre_vote(false)?;
 
     let chapters = vec![
-        Chapter::choices(&[Condition::Term { node: 2, from: 9 }]).at(cut).answered_at(later),
-        Chapter::choices(&[Condition::Term { node: 2, from: 9 }]).in_run(1).at(cut_again).answered_at(later_again),
-        Chapter::text().in_run(1).at(mended),
+        Chapter::choices(&[Condition::Term { node: 2, from: 9 }]).at(split).answered_at(later),
+        Chapter::choices(&[Condition::Term { node: 2, from: 9 }]).in_run(1).at(split_again).answered_at(later_again),
+        Chapter::text().in_run(1).at(healed),
     ];
-    Played::safe(&[&run, &again], chapters)
+    PlayedLesson::expect_safe(&[&script, &without_pre_vote], chapters)
 }

@@ -5,24 +5,24 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: &[
             ForceTimeout(3),
-            Wait(1_000),
+            WaitMs(1_000),
             Block(3, 1),
             Block(3, 5),
             Write(3, 1),
-            Wait(500),
+            WaitMs(500),
             Crash(3),
             Block(2, 4),
             Block(2, 5),
         ],
-        tools: &[Tool::Timeout],
-        actions: 1,
+        allowed_tools: &[Tool::Timeout],
+        max_actions: 1,
         goal: vec![leader(ANY_NODE)],
         solution: &[ForceTimeout(4)],
-        refers_to: "log",
-        ..on(manual(5, |_| ()))
+        on_screen: "log",
+        ..defaults_for(raft_with_manual_elections(5, |_| ()))
     }
 }

@@ -5,16 +5,16 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[Crash(5), ForceTimeout(1), Wait(1_500)],
-        given: vec![leader(1), Is(Copies { offset: 1, count: 5 })],
-        tools: &[Tool::Crash, Tool::Restart, Tool::Timeout],
-        actions: 5,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[Crash(5), ForceTimeout(1), WaitMs(1_500)],
+        true_at_start: vec![leader(1), Is(Copies { offset: 1, count: 5 })],
+        allowed_tools: &[Tool::Crash, Tool::Restart, Tool::Timeout],
+        max_actions: 5,
         goal: vec![Is(EntryTerm { node: 2, offset: 1, term: 3 })],
         failures: vec![not(Is(EntryTerm { node: 5, offset: 1, term: 3 }))],
         solution: &[Crash(1), Restart(5), ForceTimeout(5), ForceTimeout(5)],
-        refers_to: "log",
-        ..on(with_logs(&[&[1, 2], &[1, 2], &[1], &[1], &[1, 3]], 3))
+        on_screen: "log",
+        ..defaults_for(raft_with_logs(&[&[1, 2], &[1, 2], &[1], &[1], &[1, 3]], 3))
     }
 }

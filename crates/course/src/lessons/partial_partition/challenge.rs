@@ -6,21 +6,21 @@
 use crate::challenges::prelude::*;
 
 /// Node 1 cannot reach the leader, node 3, and misses a write.
-pub const BROKEN_LINK: &[Step] = &[ForceTimeout(3), Wait(1_500), Block(1, 3), Write(3, 1), Wait(300)];
+pub const BROKEN_LINK: &[Step] = &[ForceTimeout(3), WaitMs(1_500), Block(1, 3), Write(3, 1), WaitMs(300)];
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: BROKEN_LINK,
-        limit_ms: 16_000,
+        time_limit_ms: 16_000,
         goal: vec![Steady(15)],
         failures: vec![not(leader(3))],
-        refers_to: "log",
-        setting: 2,
-        ..among(vec![
-            production_with_timeouts(1_500, 750),
-            production_with_timeouts(1_500, 250),
-            production(|raft| raft.rules.pre_vote = true),
-            production_with_timeouts(5_000, 750),
+        on_screen: "log",
+        solution_setting: 2,
+        ..choice_of_settings(vec![
+            with_election_and_heartbeat_ms(1_500, 750),
+            with_election_and_heartbeat_ms(1_500, 250),
+            production_raft(|raft| raft.rules.pre_vote = true),
+            with_election_and_heartbeat_ms(5_000, 750),
         ])
     }
 }

@@ -7,36 +7,39 @@
 
 mod challenge;
 
-use crate::challenges::clusters::production;
+use crate::challenges::clusters::production_raft;
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::spec).minutes(5);
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::prepared(production(|_| ()), seed, challenge::BROKEN_LINK)?;
-    let blocked = run.moment();
-    claim(run.leaders() == [3] && run.commit_index(3) == 2, "node 3 commits without node 1")?;
-    let (candidate, timeout) = run.await_candidate()?;
-    run.until("the end of node 3's leadership", |run| run.leaders().is_empty())?;
-    claim(candidate == 1 && run.term(1) == 2 && run.votes(1) == [1], "node 1 starts an election and gets no vote")?;
-    let no_vote = run.decided(timeout.position, 2, RejectVote, RuleName::UpToDate)?;
-    let rejection = run.decided(timeout.position, 2, RejectRequest, RuleName::LeaderTerm)?;
-    let deposed = run.decided(timeout.position, 3, StepDown, RuleName::HigherTerm)?;
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::after_setup(production_raft(|_| ()), seed, challenge::BROKEN_LINK)?;
+    let blocked = script.beat_now();
+    claim(script.leaders() == [3] && script.commit_index(3) == 2, "node 3 commits without node 1")?;
+    let (candidate, timeout) = script.await_candidate()?;
+    script.run_until("the end of node 3's leadership", |script| script.leaders().is_empty())?;
+    claim(
+        candidate == 1 && script.term(1) == 2 && script.votes(1) == [1],
+        "node 1 starts an election and gets no vote",
+    )?;
+    let no_vote = script.decision_after(timeout.position, 2, RejectVote, RuleName::UpToDate)?;
+    let rejection = script.decision_after(timeout.position, 2, RejectRequest, RuleName::LeaderTerm)?;
+    let deposed = script.decision_after(timeout.position, 3, StepDown, RuleName::HigherTerm)?;
     // The student chooses among these causes. Only the condition of the true one holds.
     let (crash, higher_term, no_majority) =
         (tolerates_failures(0), Condition::Term { node: 2, from: 2 }, Condition::NoMajority);
     let chapters = vec![
-        Chapter::text().refers_to("log").opening(&[blocked.clone(), blocked.marking(&[1]), blocked.clone()]),
+        Chapter::text().on_screen("log").opening_beats(&[blocked.clone(), blocked.marking(&[1]), blocked.clone()]),
         Chapter::choices(&[leads(3)])
-            .refers_to("log")
-            .opening(&[blocked.marking(&[1, 3]), blocked.framing(&[2, 3], 2)])
-            .answer(&[timeout.clone(), no_vote.clone(), deposed.clone()]),
+            .on_screen("log")
+            .opening_beats(&[blocked.marking(&[1, 3]), blocked.marking_entry(&[2, 3], 2)])
+            .answer_beats(&[timeout.clone(), no_vote.clone(), deposed.clone()]),
         Chapter::choices(&[crash, higher_term, no_majority])
-            .refers_to("log")
-            .opening(&[timeout])
-            .answer(&[no_vote.marking(&[2]), rejection.stopping(), deposed.clone()])
-            .thumbnail(),
-        Chapter::text().refers_to("log").opening(&[deposed.marking(&[1, 3])]),
+            .on_screen("log")
+            .opening_beats(&[timeout])
+            .answer_beats(&[no_vote.marking(&[2]), rejection.pausing(), deposed.clone()])
+            .use_as_thumbnail(),
+        Chapter::text().on_screen("log").opening_beats(&[deposed.marking(&[1, 3])]),
     ];
-    Played::safe(&[&run], chapters)
+    PlayedLesson::expect_safe(&[&script], chapters)
 }

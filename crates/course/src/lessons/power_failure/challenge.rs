@@ -8,33 +8,33 @@ use crate::challenges::prelude::*;
 /// Node 1 leads, and each node syncs its disk only every two minutes.
 pub const RARE_SYNCS: &[Step] = &[
     ForceTimeout(1),
-    Wait(1_500),
+    WaitMs(1_500),
     SetSyncInterval(1, 120_000),
     SetSyncInterval(2, 120_000),
     SetSyncInterval(3, 120_000),
 ];
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: RARE_SYNCS,
-        events: &[
-            Wait(4_000),
+        scheduled_steps: &[
+            WaitMs(4_000),
             Write(1, 7),
-            Wait(1_000),
+            WaitMs(1_000),
             Crash(1),
             Crash(2),
             Crash(3),
-            Wait(500),
+            WaitMs(500),
             Restart(1),
             Restart(2),
             Restart(3),
         ],
-        tools: &[Tool::SyncInterval],
-        limit_ms: 15_000,
-        turn_ms: 500,
+        allowed_tools: &[Tool::SyncInterval],
+        time_limit_ms: 15_000,
+        play_after_action_ms: 500,
         goal: vec![Is(Elected(1)), Is(Value { node: ANY_NODE, x: 7 })],
         solution: &[SetSyncInterval(1, 0), SetSyncInterval(2, 0), SetSyncInterval(3, 0)],
-        refers_to: "log",
-        ..on(production(|_| ()))
+        on_screen: "log",
+        ..defaults_for(production_raft(|_| ()))
     }
 }

@@ -7,41 +7,41 @@
 
 mod challenge;
 
-use crate::challenges::clusters::production;
+use crate::challenges::clusters::production_raft;
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::spec).minutes(5);
 
 const ALL: &[u8] = &[1, 2, 3];
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::prepared(production(|_| ()), seed, challenge::RARE_SYNCS)?;
-    let idle = run.moment();
-    run.linger();
-    run.write(1, 7);
-    run.wait(1_200);
-    let applied = run.moment();
-    claim(run.nodes().all(|node| run.value(node) == Some(7)), "every node has applied x = 7")?;
-    run.nodes().for_each(|node| run.crash(node));
-    let crashed = run.moment().marking(ALL);
-    run.wait(300);
-    run.nodes().for_each(|node| run.restart(node));
-    let restarted = run.moment();
-    claim(run.nodes().all(|node| run.log(node).len() == 1), "every node has lost it")?;
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::after_setup(production_raft(|_| ()), seed, challenge::RARE_SYNCS)?;
+    let idle = script.beat_now();
+    script.idle_briefly();
+    script.write(1, 7);
+    script.wait_ms(1_200);
+    let applied = script.beat_now();
+    claim(script.nodes().all(|node| script.value_of_x(node) == Some(7)), "every node has applied x = 7")?;
+    script.nodes().for_each(|node| script.crash(node));
+    let crashed = script.beat_now().marking(ALL);
+    script.wait_ms(300);
+    script.nodes().for_each(|node| script.restart(node));
+    let restarted = script.beat_now();
+    claim(script.nodes().all(|node| script.log(node).len() == 1), "every node has lost it")?;
     // Two wrong explanations. Neither condition holds, which makes the text's third choice the correct one.
     let (one_replica, two_leaders) = (Condition::Copies { offset: 1, count: 1 }, Condition::Leaders(2));
     let chapters = vec![
-        Chapter::text().refers_to("log").opening(&[idle.clone(), idle.marking(ALL)]),
+        Chapter::text().on_screen("log").opening_beats(&[idle.clone(), idle.marking(ALL)]),
         Chapter::choices(&[Condition::Value { node: ANY_NODE, x: 7 }])
-            .refers_to("log machine")
-            .opening(&[applied.framing(ALL, 2), applied.clone()])
-            .answer(&[crashed, restarted.framing(ALL, 2)]),
+            .on_screen("log machine")
+            .opening_beats(&[applied.marking_entry(ALL, 2), applied.clone()])
+            .answer_beats(&[crashed, restarted.marking_entry(ALL, 2)]),
         Chapter::choices(&[one_replica, two_leaders])
-            .refers_to("log")
-            .opening(&[applied.marking(ALL)])
-            .answer(&[applied.framing(ALL, 2)])
-            .thumbnail(),
-        Chapter::text().refers_to("log").opening(&[restarted.marking(ALL)]),
+            .on_screen("log")
+            .opening_beats(&[applied.marking(ALL)])
+            .answer_beats(&[applied.marking_entry(ALL, 2)])
+            .use_as_thumbnail(),
+        Chapter::text().on_screen("log").opening_beats(&[restarted.marking(ALL)]),
     ];
-    Played::safe(&[&run], chapters)
+    PlayedLesson::expect_safe(&[&script], chapters)
 }

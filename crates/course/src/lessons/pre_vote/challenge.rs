@@ -5,16 +5,16 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[ForceTimeout(1), Wait(1_500)],
-        given: vec![leader(1)],
-        tools: &[Tool::Partition],
-        actions: 1,
-        limit_ms: 20_000,
-        turn_ms: 5_000,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[ForceTimeout(1), WaitMs(1_500)],
+        true_at_start: vec![leader(1)],
+        allowed_tools: &[Tool::Partition],
+        max_actions: 1,
+        time_limit_ms: 20_000,
+        play_after_action_ms: 5_000,
         goal: vec![Is(Term { node: ANY_NODE, from: 2 })],
         solution: &[Partition(&[&[2, 3], &[1]])],
-        ..on(live(3, |raft| raft.rules.pre_vote = true))
+        ..defaults_for(raft_with_timeouts(3, |raft| raft.rules.pre_vote = true))
     }
 }

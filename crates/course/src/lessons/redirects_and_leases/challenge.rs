@@ -5,25 +5,25 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: &[
             ForceTimeout(1),
-            Wait(1_000),
+            WaitMs(1_000),
             AddClient(Writes::Set, 1_500),
             ClientWrite(1),
-            Wait(1_700),
+            WaitMs(1_700),
             Partition(&[&[1, CLIENT], &[2, 3]]),
         ],
-        given: vec![leader(1)],
-        tools: &[Tool::Clock, Tool::Write, Tool::Read],
-        limit_ms: 60_000,
+        true_at_start: vec![leader(1)],
+        allowed_tools: &[Tool::Clock, Tool::Write, Tool::Read],
+        time_limit_ms: 60_000,
         goal: vec![Is(SAFETY_VIOLATED)],
         failures: vec![not(leader(1))],
-        is_unsafe: true,
-        solution: &[SetClockRate(1, 25), Wait(24_000), Write(2, 2), ClientRead],
-        refers_to: "lease machine receipts",
-        ..on(manual(3, |raft| {
+        allows_violation: true,
+        solution: &[SetClockRate(1, 25), WaitMs(24_000), Write(2, 2), ClientRead],
+        on_screen: "lease machine receipts",
+        ..defaults_for(raft_with_manual_elections(3, |raft| {
             (raft.election_min_ms, raft.election_max_ms) = (20_000, 25_000);
             (raft.reads, raft.rules.check_quorum) = (Reads::Lease, true);
         }))

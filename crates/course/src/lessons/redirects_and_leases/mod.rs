@@ -11,124 +11,129 @@ use crate::prelude::*;
 use raftwerk::raft::classic::{Note, Reads};
 use raftwerk::sim::{NetworkMessage, ReplyStatus};
 
-pub const PLAN: Plan = Plan::new(Topic::Clients, play, challenge::design).minutes(5);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Clients, play, challenge::spec).minutes(5);
 
 /// Node 2 is the leader, and a client has just sent x = 1 to node 1.
 fn misdirected(seed: u64) -> Script {
-    let mut run = Script::new(3, seed, Timeouts::Forced)
+    let mut script = Script::new(3, seed, Timeouts::Forced)
         .configure(|raft| (raft.reads, raft.rules.check_quorum) = (Reads::Lease, true));
-    run.force_timeout(2);
-    run.await_all_messages();
-    run.add_client(Writes::Set);
-    run.client_write(1, 1);
-    run
+    script.force_timeout(2);
+    script.await_all_messages();
+    script.add_client(Writes::Set);
+    script.client_write(1, 1);
+    script
 }
 
 /// The response that is in flight to the client.
-fn response(run: &Script) -> Option<ReplyStatus> {
-    run.session.sim().flights().find_map(|(_, flight)| match flight.message {
+fn response(script: &Script) -> Option<ReplyStatus> {
+    script.session.sim().flights().find_map(|(_, flight)| match flight.message {
         NetworkMessage::Reply(reply) => Some(reply.says),
         NetworkMessage::Ask(_) | NetworkMessage::Peer(_) => None,
     })
 }
 
 /// Renews node 2's lease, then isolates node 2 together with the client. Returns both moments.
-fn isolate_leader(run: &mut Script) -> [Beat; 2] {
-    run.await_heartbeat_round();
-    let renewed = run.moment().marking(&[2]);
-    run.partition(&[&[2], &[1, 3]]);
-    [renewed, run.moment().marking(&[2])]
+fn isolate_leader(script: &mut Script) -> [Beat; 2] {
+    script.await_heartbeat_round();
+    let renewed = script.beat_now().marking(&[2]);
+    script.partition(&[&[2], &[1, 3]]);
+    [renewed, script.beat_now().marking(&[2])]
 }
 
 /// Sends a read to node 2. Returns that moment, and the value with which node 2 responds at once, if it does.
-fn read(run: &mut Script) -> Result<(Beat, Option<u64>), String> {
-    run.client_read();
-    let sent = run.moment().at_client(1);
-    run.await_delivery(CLIENT, 2)?;
-    match response(run) {
+fn read(script: &mut Script) -> Result<(Beat, Option<u64>), String> {
+    script.client_read();
+    let sent = script.beat_now().marking_client(1);
+    script.await_delivery(CLIENT, 2)?;
+    match response(script) {
         Some(ReplyStatus::Answered { value: Some(value), .. }) => Ok((sent, Some(value))),
         None => Ok((sent, None)),
         Some(other) => Err(format!("the response is a value, not {other:?}")),
     }
 }
 
-fn await_response(run: &mut Script) -> Result<Beat, String> {
-    run.until("the client's response", |run| run.is_answered(1))?;
-    Ok(run.moment().at_client(1))
+fn await_response(script: &mut Script) -> Result<Beat, String> {
+    script.run_until("the client's response", |script| script.is_answered(1))?;
+    Ok(script.beat_now().marking_client(1))
 }
 
 fn with_slow_clock(seed: u64) -> Result<(Script, Chapter), String> {
-    let mut run = misdirected(seed);
-    await_response(&mut run)?;
-    isolate_leader(&mut run);
-    run.set_clock_rate(2, 50);
-    let slowed = run.moment().marking(&[2]);
-    run.await_timeout(3)?;
-    run.await_all_messages();
-    claim(run.leaders() == [2, 3], "node 3 is elected")?;
-    run.write(3, 2);
-    run.await_all_messages();
-    let replaced = run.moment().framing(&[3], 2);
-    run.linger();
-    let (sent, value) = read(&mut run)?;
-    claim(run.value(3) == Some(2) && value == Some(1), "node 2 returns a stale value")?;
-    let answer = [run.moment().marking(&[2]), await_response(&mut run)?];
-    claim(run.violates(Property::LinearizableReads), "the read is not linearizable")?;
+    let mut script = misdirected(seed);
+    await_response(&mut script)?;
+    isolate_leader(&mut script);
+    script.set_clock_rate(2, 50);
+    let slowed = script.beat_now().marking(&[2]);
+    script.await_timeout(3)?;
+    script.await_all_messages();
+    claim(script.leaders() == [2, 3], "node 3 is elected")?;
+    script.write(3, 2);
+    script.await_all_messages();
+    let replaced = script.beat_now().marking_entry(&[3], 2);
+    script.idle_briefly();
+    let (sent, value) = read(&mut script)?;
+    claim(script.value_of_x(3) == Some(2) && value == Some(1), "node 2 returns a stale value")?;
+    let answer = [script.beat_now().marking(&[2]), await_response(&mut script)?];
+    claim(script.violates(Property::LinearizableReads), "the read is not linearizable")?;
     let chapter = Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
         .in_run(1)
-        .refers_to("receipts lease machine clock")
-        .opening(&[slowed, replaced, sent])
-        .answer(&answer);
-    Ok((run, chapter))
+        .on_screen("receipts lease machine clock")
+        .opening_beats(&[slowed, replaced, sent])
+        .answer_beats(&answer);
+    Ok((script, chapter))
 }
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = misdirected(seed);
-    let sent = run.moment();
-    run.until("a redirect to node 2", |run| response(run) == Some(ReplyStatus::Declined { leader: Some(id(2)) }))?;
-    claim(run.log(1).is_empty() && run.session.sim().clients()[0].believes() == id(1), "node 1 appends nothing")?;
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = misdirected(seed);
+    let sent = script.beat_now();
+    script.run_until("a redirect to node 2", |script| {
+        response(script) == Some(ReplyStatus::Declined { leader: Some(id(2)) })
+    })?;
+    claim(script.log(1).is_empty() && script.session.sim().clients()[0].believes() == id(1), "node 1 appends nothing")?;
     let mut chapters = vec![
         Chapter::choices(&[Condition::Entries { node: 1, count: 1 }])
-            .refers_to("receipts client log")
-            .opening(&[sent.marking(&[2]), sent.at_client(1)])
-            .answer(&[run.moment().marking(&[1])]),
+            .on_screen("receipts client log")
+            .opening_beats(&[sent.marking(&[2]), sent.marking_client(1)])
+            .answer_beats(&[script.beat_now().marking(&[1])]),
     ];
 
-    let retried = await_response(&mut run)?;
-    let [renewed, isolated] = isolate_leader(&mut run);
-    let renewed_us = run.session.playhead_us();
-    chapters.push(Chapter::text().refers_to("receipts lease log").opening(&[
+    let retried = await_response(&mut script)?;
+    let [renewed, isolated] = isolate_leader(&mut script);
+    let renewed_us = script.session.playhead_us();
+    chapters.push(Chapter::text().on_screen("receipts lease log").opening_beats(&[
         retried.clone(),
         retried.marking(&[2]),
         renewed,
     ]));
 
-    let (_, value) = read(&mut run)?;
+    let (_, value) = read(&mut script)?;
     claim(value == Some(1), "node 2 serves the read without its followers")?;
     chapters.push(
-        Chapter::text().refers_to("receipts lease machine").opening(&[isolated, await_response(&mut run)?]).thumbnail(),
+        Chapter::text()
+            .on_screen("receipts lease machine")
+            .opening_beats(&[isolated, await_response(&mut script)?])
+            .use_as_thumbnail(),
     );
 
-    run.force_timeout(3);
-    let candidate = run.moment();
-    run.await_delivery(3, 1)?;
-    claim(run.has_noted(Note::Ignored { from: id(3), term: 2 }), "node 1 ignores the RequestVote")?;
+    script.force_timeout(3);
+    let candidate = script.beat_now();
+    script.await_delivery(3, 1)?;
+    claim(script.has_noted(Note::Ignored { from: id(3), term: 2 }), "node 1 ignores the RequestVote")?;
     chapters.push(
         Chapter::choices(&[leads(3)])
-            .refers_to("receipts lease")
-            .opening(&[candidate.marking(&[3]), candidate.marking(&[1, 3])])
-            .answer(&[run.decided(candidate.position, 1, RejectVote, RuleName::LeaderContact)?]),
+            .on_screen("receipts lease")
+            .opening_beats(&[candidate.marking(&[3]), candidate.marking(&[1, 3])])
+            .answer_beats(&[script.decision_after(candidate.position, 1, RejectVote, RuleName::LeaderContact)?]),
     );
 
-    run.wait(19_000 - (run.session.playhead_us() - renewed_us) / 1_000);
-    let (sent, value) = read(&mut run)?;
+    script.wait_ms(19_000 - (script.session.playhead_us() - renewed_us) / 1_000);
+    let (sent, value) = read(&mut script)?;
     claim(
-        value.is_none() && run.leaders() == [2] && run.is_safe(),
+        value.is_none() && script.leaders() == [2] && script.is_safe(),
         "the lease expires before a new leader is elected",
     )?;
-    chapters.push(Chapter::text().refers_to("receipts lease").opening(&[sent, run.moment().marking(&[2])]));
+    chapters.push(Chapter::text().on_screen("receipts lease").opening_beats(&[sent, script.beat_now().marking(&[2])]));
 
     let (slow, stale) = with_slow_clock(seed)?;
     chapters.push(stale);
-    Played::with_violation(&[&run, &slow], chapters)
+    PlayedLesson::expect_violation(&[&script, &slow], chapters)
 }

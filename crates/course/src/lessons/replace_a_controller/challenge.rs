@@ -5,17 +5,17 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[Wait(4_000)],
-        given: vec![leader(1)],
-        tools: &[Tool::Voters],
-        actions: 2,
-        limit_ms: 30_000,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[WaitMs(4_000)],
+        true_at_start: vec![leader(1)],
+        allowed_tools: &[Tool::Voters],
+        max_actions: 2,
+        time_limit_ms: 30_000,
         goal: vec![Voter(4), not(Voter(1)), Steady(2), not(leader(1)), Is(tolerates_failures(1))],
         failures: vec![Is(tolerates_failures(0))],
         solution: &[ChangeMembers(1, Add, &[4]), ChangeMembers(1, Remove, &[1])],
-        refers_to: "voters membership log",
-        ..on(kafka(1, |kraft| kraft.voters_from = VoterSource::Log))
+        on_screen: "voters membership log",
+        ..defaults_for(kraft_with_brokers(1, |kraft| kraft.voters_from = VoterSource::Log))
     }
 }

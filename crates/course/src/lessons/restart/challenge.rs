@@ -5,17 +5,17 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[Wait(3_000)],
-        given: vec![leader(1)],
-        tools: &[Tool::Crash, Tool::Shutdown],
-        actions: 1,
-        limit_ms: 15_000,
-        turn_ms: 5_000,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[WaitMs(3_000)],
+        true_at_start: vec![leader(1)],
+        allowed_tools: &[Tool::Crash, Tool::Shutdown],
+        max_actions: 1,
+        time_limit_ms: 15_000,
+        play_after_action_ms: 5_000,
         goal: vec![Is(Elected(1)), not(Is(leaderless_for_ms(1_201)))],
         failures: vec![Is(leaderless_for_ms(1_201))],
         solution: &[ShutDown(1)],
-        ..on(kafka(0, |_| ()))
+        ..defaults_for(kraft_with_brokers(0, |_| ()))
     }
 }

@@ -10,21 +10,21 @@ pub const RESTORE: [Step; 3] = [Partition(&[&[2, 3], &[1]]), Crash(2), RestoreBa
 
 /// Node 2 has a backup from before x = 7, which only nodes 1 and 2 store.
 pub const OLD_BACKUP: &[Step] =
-    &[ForceTimeout(1), Wait(1_500), TakeBackup(2), Partition(&[&[1, 2], &[3]]), Write(1, 7), Wait(1_500)];
+    &[ForceTimeout(1), WaitMs(1_500), TakeBackup(2), Partition(&[&[1, 2], &[3]]), Write(1, 7), WaitMs(1_500)];
 
-const DELAYED_RESTORE: &[Step] = &[Wait(6_000), RESTORE[0], RESTORE[1], RESTORE[2]];
+const DELAYED_RESTORE: &[Step] = &[WaitMs(6_000), RESTORE[0], RESTORE[1], RESTORE[2]];
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: OLD_BACKUP,
-        given: vec![leader(1), Is(Copies { offset: 1, count: 2 })],
-        events: DELAYED_RESTORE,
-        tools: &[Tool::Partition, Tool::Backup],
-        actions: 1,
-        limit_ms: 20_000,
+        true_at_start: vec![leader(1), Is(Copies { offset: 1, count: 2 })],
+        scheduled_steps: DELAYED_RESTORE,
+        allowed_tools: &[Tool::Partition, Tool::Backup],
+        max_actions: 1,
+        time_limit_ms: 20_000,
         goal: vec![Elapsed(7), Is(Elected(1)), Is(Value { node: 3, x: 7 })],
         solution: &[Heal],
-        refers_to: "log",
-        ..on(production(|raft| raft.rules.pre_vote = true))
+        on_screen: "log",
+        ..defaults_for(production_raft(|raft| raft.rules.pre_vote = true))
     }
 }

@@ -7,42 +7,50 @@
 
 mod challenge;
 
-use crate::challenges::clusters::production;
+use crate::challenges::clusters::production_raft;
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::spec).minutes(5);
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::prepared(production(|raft| raft.rules.pre_vote = true), seed, challenge::OLD_BACKUP)?;
-    let stored = run.moment();
-    run.linger();
-    claim(run.commit_index(1) == 2 && run.log(2).len() == 2 && run.log(3).len() == 1, "nodes 1 and 2 commit x = 7")?;
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script =
+        Script::after_setup(production_raft(|raft| raft.rules.pre_vote = true), seed, challenge::OLD_BACKUP)?;
+    let stored = script.beat_now();
+    script.idle_briefly();
+    claim(
+        script.commit_index(1) == 2 && script.log(2).len() == 2 && script.log(3).len() == 1,
+        "nodes 1 and 2 commit x = 7",
+    )?;
     let (partition, restore) = challenge::RESTORE.split_at(1);
-    run.take(partition)?;
-    let isolated = run.moment();
-    run.take(restore)?;
-    let restored = run.moment();
-    run.until("an election", |run| run.leaders().len() == 2)?;
-    let vote = run.last_decided(restored.position, ANY_NODE, GrantVote, RuleName::UpToDate)?;
-    let won = run.moment();
+    script.perform_steps(partition)?;
+    let isolated = script.beat_now();
+    script.perform_steps(restore)?;
+    let restored = script.beat_now();
+    script.run_until("an election", |script| script.leaders().len() == 2)?;
+    let vote = script.last_decision_after(restored.position, ANY_NODE, GrantVote, RuleName::UpToDate)?;
+    let won = script.beat_now();
     let (two_leaders, no_quorum, crash) = (Condition::Leaders(2), Condition::NoMajority, tolerates_failures(0));
     let chapters = vec![
-        Chapter::text().refers_to("entry-2 partition").opening(&[
+        Chapter::text().on_screen("entry-2 partition").opening_beats(&[
             stored.clone(),
             stored.clone(),
-            stored.framing(&[1, 2], 2),
+            stored.marking_entry(&[1, 2], 2),
         ]),
         Chapter::choices(&[SAFETY_VIOLATED])
-            .refers_to("log")
-            .opening(&[isolated.marking(&[1]), restored.marking(&[2])])
-            .answer(&[vote.stopping(), won.framing(&run.leaders(), 2)]),
+            .on_screen("log")
+            .opening_beats(&[isolated.marking(&[1]), restored.marking(&[2])])
+            .answer_beats(&[vote.pausing(), won.marking_entry(&script.leaders(), 2)]),
         // The right choice is that node 2 forgot the entry. No condition says so; the second leader stands for it.
         Chapter::choices(&[two_leaders, no_quorum, crash])
-            .refers_to("log")
-            .opening(&[stored.marking(&[1, 2]), stored.marking(&[2])])
-            .answer(&[stored.framing(&[2], 2), restored.framing(&[2], 2).stopping(), won.marking(&run.leaders()[1..])])
-            .thumbnail(),
-        Chapter::text().refers_to("log").opening(&[won.marking(&[2])]),
+            .on_screen("log")
+            .opening_beats(&[stored.marking(&[1, 2]), stored.marking(&[2])])
+            .answer_beats(&[
+                stored.marking_entry(&[2], 2),
+                restored.marking_entry(&[2], 2).pausing(),
+                won.marking(&script.leaders()[1..]),
+            ])
+            .use_as_thumbnail(),
+        Chapter::text().on_screen("log").opening_beats(&[won.marking(&[2])]),
     ];
-    Played::with_violation(&[&run], chapters)
+    PlayedLesson::expect_violation(&[&script], chapters)
 }

@@ -15,9 +15,9 @@ pub struct Attack {
     phases: &'static [&'static [Step]],
 }
 
-const ELECTION: &[Step] = &[Wait(10), ForceTimeout(1), Wait(1_000)];
-const WRITE: &[Step] = &[Write(1, VALUE), Wait(1), DropMessage(1, 4), DropMessage(1, 5)];
-const SETTLE: &[Step] = &[Wait(1_000)];
+const ELECTION: &[Step] = &[WaitMs(10), ForceTimeout(1), WaitMs(1_000)];
+const WRITE: &[Step] = &[Write(1, VALUE), WaitMs(1), DropMessage(1, 4), DropMessage(1, 5)];
+const SETTLE: &[Step] = &[WaitMs(1_000)];
 
 pub const EARLY_VOTE: Attack = Attack {
     log_of_5: &[1],
@@ -41,13 +41,13 @@ pub const LATER_TERM: Attack = Attack { log_of_5: &[1], phases: &[ELECTION, WRIT
 impl Attack {
     /// Nothing happens by itself, not even a heartbeat, and the leader does not wait for responses.
     fn cluster(&self) -> Run {
-        let mut run = manual(5, |raft| {
+        let mut run = raft_with_manual_elections(5, |raft| {
             raft.heartbeat_ms = 55_000;
             raft.off.set_pipelining(true);
         });
         run.starts = [&[1], &[1], &[1], &[1], self.log_of_5].map(|log| initial_state(log, 1, 1)).into();
-        let mut numbered = Script::of(run.clone());
-        numbered.number_entries();
+        let mut numbered = Script::from_run(run.clone());
+        numbered.assign_entry_values();
         run.commands = numbered.session.run().commands;
         run
     }
@@ -56,8 +56,8 @@ impl Attack {
     pub fn script(&self, seed: u64) -> Script {
         let mut run = self.cluster();
         (run.seed, run.commands) = (seed, Vec::new());
-        let mut script = Script::of(run);
-        script.number_entries();
+        let mut script = Script::from_run(run);
+        script.assign_entry_values();
         script
     }
 
@@ -65,8 +65,8 @@ impl Attack {
         self.phases.concat().leak()
     }
 
-    fn design(&self, tools: &'static [Tool], goal: Vec<Check>, solution: &'static [Step]) -> Design {
-        Design { setup: self.setup(), tools, goal, solution, ..on(self.cluster()) }
+    fn spec(&self, tools: &'static [Tool], goal: Vec<Check>, solution: &'static [Step]) -> ChallengeSpec {
+        ChallengeSpec { setup: self.setup(), allowed_tools: tools, goal, solution, ..defaults_for(self.cluster()) }
     }
 }
 
@@ -78,33 +78,36 @@ fn refusal(rule: RuleName) -> Check {
 const CANDIDATE: Check = Is(Role { node: 5, role: RoleKind::Candidate });
 
 /// Node 3 has voted before x = 7 reaches it. It then rejects the old leader's request.
-pub fn early_vote() -> Design {
-    Design { actions: 1, ..EARLY_VOTE.design(&[Tool::Messages], vec![refusal(RuleName::LeaderTerm)], &[Release(1, 3)]) }
+pub fn early_vote() -> ChallengeSpec {
+    ChallengeSpec {
+        max_actions: 1,
+        ..EARLY_VOTE.spec(&[Tool::Messages], vec![refusal(RuleName::LeaderTerm)], &[Release(1, 3)])
+    }
 }
 
 /// Every node with x = 7 has crashed. Node 3 restarts with the entry, and refuses its vote.
-pub fn crash() -> Design {
+pub fn crash() -> ChallengeSpec {
     let goal = vec![not(Down(3)), CANDIDATE, refusal(RuleName::UpToDate)];
-    Design {
+    ChallengeSpec {
         failures: vec![leader(ANY_NODE)],
-        ..CRASH.design(&[Tool::Restart, Tool::Timeout], goal, &[Restart(3), ForceTimeout(5)])
+        ..CRASH.spec(&[Tool::Restart, Tool::Timeout], goal, &[Restart(3), ForceTimeout(5)])
     }
 }
 
 /// Node 5 has a longer log, but it ends in an earlier term.
-pub fn longer_log() -> Design {
+pub fn longer_log() -> ChallengeSpec {
     let goal = vec![CANDIDATE, refusal(RuleName::UpToDate)];
-    Design { failures: vec![leader(ANY_NODE)], ..LONGER_LOG.design(&[Tool::Timeout], goal, &[ForceTimeout(5)]) }
+    ChallengeSpec { failures: vec![leader(ANY_NODE)], ..LONGER_LOG.spec(&[Tool::Timeout], goal, &[ForceTimeout(5)]) }
 }
 
 /// Node 5 is sent the entry after x = 7, but the consistency check does not let it skip one.
-pub fn same_term() -> Design {
-    SAME_TERM.design(&[Tool::Write], vec![refusal(RuleName::Consistency)], &[Write(1, 8)])
+pub fn same_term() -> ChallengeSpec {
+    SAME_TERM.spec(&[Tool::Write], vec![refusal(RuleName::Consistency)], &[Write(1, 8)])
 }
 
 /// Node 5 receives an entry from a later leader, but only together with x = 7.
-pub fn later_term() -> Design {
-    LATER_TERM.design(
+pub fn later_term() -> ChallengeSpec {
+    LATER_TERM.spec(
         &[Tool::Timeout, Tool::Write],
         vec![leader(ANY_NODE), Is(Entries { node: 5, count: 3 }), Is(EntryTerm { node: 5, offset: 1, term: 2 })],
         &[ForceTimeout(3), Write(3, 8)],
@@ -112,15 +115,15 @@ pub fn later_term() -> Design {
 }
 
 /// The lesson's challenge, in which a restart does erase the entry.
-pub fn design() -> Design {
+pub fn spec() -> ChallengeSpec {
     let goal = vec![Is(SAFETY_VIOLATED)];
     let tools = &[Tool::Crash, Tool::Restart, Tool::Timeout];
-    let design = SAME_TERM.design(tools, goal, &[Crash(3), Restart(3), ForceTimeout(5)]);
-    Design {
-        clusters: vec![without(SAME_TERM.cluster(), "entries_on_disk")],
-        is_unsafe: true,
-        actions: 5,
-        refers_to: "entry-2",
-        ..design
+    let spec = SAME_TERM.spec(tools, goal, &[Crash(3), Restart(3), ForceTimeout(5)]);
+    ChallengeSpec {
+        clusters: vec![without_rule(SAME_TERM.cluster(), "entries_on_disk")],
+        allows_violation: true,
+        max_actions: 5,
+        on_screen: "entry-2",
+        ..spec
     }
 }

@@ -8,109 +8,118 @@
 mod challenge;
 
 use crate::prelude::*;
-use crate::steps::Step::{DropMessage, Wait, Write};
+use crate::steps::Step::{DropMessage, WaitMs, Write};
 use challenge::Attack;
 use raftwerk::lesson::majorities::{self, Group};
 use raftwerk::sim::FlightName;
 
-pub const PLAN: Plan = Plan::new(Topic::Rules, play, challenge::design).minutes(12);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Rules, play, challenge::spec).minutes(12);
 
 /// The run at the start of an attack's exercise.
 fn prepared(attack: &Attack, seed: u64) -> Result<Script, String> {
-    let mut run = attack.script(seed);
-    run.take(attack.setup())?;
-    Ok(run)
+    let mut script = attack.script(seed);
+    script.perform_steps(attack.setup())?;
+    Ok(script)
 }
 
 /// The leader's first heartbeat to node 3 is still in flight when x = 7 is committed.
 fn with_delayed_heartbeat(seed: u64) -> Result<(Script, FlightName), String> {
-    let mut run = challenge::SAME_TERM.script(seed).configure(|raft| raft.off.set_pipelining(false));
-    run.number_entries();
-    run.force_timeout(1);
-    run.until("node 1's election", |run| run.leaders() == [1])?;
-    let heartbeat = run.hold(1, 3)?;
-    run.await_all_messages();
-    run.take(&[Write(1, majorities::VALUE), Wait(1), DropMessage(1, 4), DropMessage(1, 5), Wait(1_000)])?;
-    Ok((run, heartbeat))
+    let mut script = challenge::SAME_TERM.script(seed).configure(|raft| raft.off.set_pipelining(false));
+    script.assign_entry_values();
+    script.force_timeout(1);
+    script.run_until("node 1's election", |script| script.leaders() == [1])?;
+    let heartbeat = script.hold(1, 3)?;
+    script.await_all_messages();
+    script.perform_steps(&[
+        Write(1, majorities::VALUE),
+        WaitMs(1),
+        DropMessage(1, 4),
+        DropMessage(1, 5),
+        WaitMs(1_000),
+    ])?;
+    Ok((script, heartbeat))
 }
 
-fn play(seed: u64) -> Result<Played, String> {
+fn play(seed: u64) -> Result<PlayedLesson, String> {
     // The page replaces this run with that of the student's choice.
     let choosing = Script { session: majorities::cluster(seed).ok_or("the cluster is invalid")? };
     let start = choosing.session.position();
     let mut chapters = vec![
-        Chapter::majority(Group::Holders).refers_to("log").at(start),
-        Chapter::majority(Group::Voters).refers_to("log").at(start),
+        Chapter::pick_majority(Group::Holders).on_screen("log").at(start),
+        Chapter::pick_majority(Group::Voters).on_screen("log").at(start),
     ];
 
     let early = prepared(&challenge::EARLY_VOTE, seed)?;
-    let written = early.decided(RUN_START, 2, Append, RuleName::Consistency)?;
-    let vote = early.decided(written.position, 3, GrantVote, RuleName::UpToDate)?;
-    let ready = early.moment();
+    let written = early.decision_after(RUN_START, 2, Append, RuleName::Consistency)?;
+    let vote = early.decision_after(written.position, 3, GrantVote, RuleName::UpToDate)?;
+    let ready = early.beat_now();
     claim(early.leaders() == [1, 5] && early.log(3) == [1], "node 5 has won without the entry")?;
     chapters.push(
         Chapter::text()
             .in_run(1)
-            .refers_to("entry-2 held without-refuse_old_term")
-            .opening(&[written.marking(&[3]), vote.stopping(), ready.framing(&[1, 2], 2)])
+            .on_screen("entry-2 held without-refuse_old_term")
+            .opening_beats(&[written.marking(&[3]), vote.pausing(), ready.marking_entry(&[1, 2], 2)])
             .exercise(challenge::early_vote),
     );
 
     let crashed = prepared(&challenge::CRASH, seed)?;
-    let commit = crashed.decided(RUN_START, 1, Commit, RuleName::OwnTerm)?;
+    let commit = crashed.decision_after(RUN_START, 1, Commit, RuleName::OwnTerm)?;
     chapters.push(
         Chapter::text()
             .in_run(2)
-            .refers_to("entry-2 without-entries_on_disk")
-            .opening(&[commit.clone(), commit.framing(&[3], 2), crashed.moment().marking(&[3])])
+            .on_screen("entry-2 without-entries_on_disk")
+            .opening_beats(&[commit.clone(), commit.marking_entry(&[3], 2), crashed.beat_now().marking(&[3])])
             .exercise(challenge::crash),
     );
 
     let (mut delayed, heartbeat) = with_delayed_heartbeat(seed)?;
-    let waiting = delayed.moment();
+    let waiting = delayed.beat_now();
     claim(delayed.commit_index(1) == 2 && delayed.log(3) == [1, 2], "x = 7 is committed with node 3")?;
     delayed.release(heartbeat);
     delayed.await_delivery(1, 3)?;
     claim(delayed.session.sim().flights().any(|(key, _)| key.from == id(3)), "node 3 responds to the old request")?;
-    let opening = [waiting.framing(&[3], 2), waiting.marking(&[1, 3])];
+    let opening = [waiting.marking_entry(&[3], 2), waiting.marking(&[1, 3])];
     chapters.push(
         Chapter::choices(&[Condition::EntryTerm { node: 3, offset: 1, term: 2 }])
             .in_run(3)
-            .refers_to("entry-2 <held without-cut_at_conflict")
-            .opening(&opening)
-            .answer(&[delayed.moment().framing(&[3], 2)]),
+            .on_screen("entry-2 <held without-cut_at_conflict")
+            .opening_beats(&opening)
+            .answer_beats(&[delayed.beat_now().marking_entry(&[3], 2)]),
     );
 
     let longer = prepared(&challenge::LONGER_LOG, seed)?;
-    let ready = longer.moment();
+    let ready = longer.beat_now();
     claim(longer.log(5) == [1, 1, 1, 1] && longer.commit_index(1) == 2, "node 5 has a longer log of an earlier term")?;
     chapters.push(
         Chapter::text()
             .in_run(4)
-            .refers_to("entry-2 entry-4 without-compare_logs")
-            .opening(&[ready.framing(&[3], 2), ready.marking(&[5]), ready.framing(&[5], 4)])
+            .on_screen("entry-2 entry-4 without-compare_logs")
+            .opening_beats(&[ready.marking_entry(&[3], 2), ready.marking(&[5]), ready.marking_entry(&[5], 4)])
             .exercise(challenge::longer_log)
-            .thumbnail(),
+            .use_as_thumbnail(),
     );
 
     let same_term = prepared(&challenge::SAME_TERM, seed)?;
-    let ready = same_term.moment();
-    claim(same_term.log(5) == [1] && same_term.indexes(1, 5) == Some((3, 1)), "the leader would skip index 2")?;
+    let ready = same_term.beat_now();
+    claim(
+        same_term.log(5) == [1] && same_term.next_and_match_index(1, 5) == Some((3, 1)),
+        "the leader would skip index 2",
+    )?;
     chapters.push(
         Chapter::text()
             .in_run(5)
-            .refers_to("entry-2 without-check_prev")
-            .opening(&[ready.framing(&[3], 2), ready.marking(&[1]), ready.framing(&[5], 2)])
+            .on_screen("entry-2 without-check_prev")
+            .opening_beats(&[ready.marking_entry(&[3], 2), ready.marking(&[1]), ready.marking_entry(&[5], 2)])
             .exercise(challenge::same_term),
     );
 
     let mut later = prepared(&challenge::LATER_TERM, seed)?;
-    let ready = later.moment();
+    let ready = later.beat_now();
     chapters.push(
         Chapter::text()
             .in_run(6)
-            .refers_to("entry-2 without-check_prev")
-            .opening(&[ready.marking(&[5]), ready.marking(&[]), ready.marking(&[1])])
+            .on_screen("entry-2 without-check_prev")
+            .opening_beats(&[ready.marking(&[5]), ready.marking(&[]), ready.marking(&[1])])
             .exercise(challenge::later_term),
     );
     later.force_timeout(3);
@@ -118,16 +127,18 @@ fn play(seed: u64) -> Result<Played, String> {
     later.write(3, 8);
     later.await_all_messages();
     later.await_heartbeat_round();
-    let end = later.moment();
-    claim((2..=5).all(|node| later.value(node) == Some(8)), "the state machines agree")?;
+    let end = later.beat_now();
+    claim((2..=5).all(|node| later.value_of_x(node) == Some(8)), "the state machines agree")?;
     claim((2..=5).all(|node| later.log(node) == [1, 2, 3]), "every running node has x = 7")?;
-    chapters.push(Chapter::text().in_run(6).refers_to("entry-1 entry-2 machine without-count_own_term").opening(&[
-        end.framing(&[2, 3, 4, 5], 2),
-        end.marking(&[]).stopping(),
-        end.framing(&[2, 3, 4, 5], 1),
-        end.marking(&[]),
-        end.marking(&[2, 3, 4, 5]),
-    ]));
+    chapters.push(Chapter::text().in_run(6).on_screen("entry-1 entry-2 machine without-count_own_term").opening_beats(
+        &[
+            end.marking_entry(&[2, 3, 4, 5], 2),
+            end.marking(&[]).pausing(),
+            end.marking_entry(&[2, 3, 4, 5], 1),
+            end.marking(&[]),
+            end.marking(&[2, 3, 4, 5]),
+        ],
+    ));
 
-    Played::safe(&[&choosing, &early, &crashed, &delayed, &longer, &same_term, &later], chapters)
+    PlayedLesson::expect_safe(&[&choosing, &early, &crashed, &delayed, &longer, &same_term, &later], chapters)
 }

@@ -5,16 +5,16 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[ForceTimeout(1), Wait(1_000), Partition(&[&[1, 2], &[3]]), Write(1, 1), Wait(2_500)],
-        tools: &[Tool::Partition, Tool::Timeout],
-        actions: 3,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[ForceTimeout(1), WaitMs(1_000), Partition(&[&[1, 2], &[3]]), Write(1, 1), WaitMs(2_500)],
+        allowed_tools: &[Tool::Partition, Tool::Timeout],
+        max_actions: 3,
         goal: vec![Is(SAFETY_VIOLATED)],
         failures: vec![Is(Copies { offset: 0, count: 3 })],
-        is_unsafe: true,
+        allows_violation: true,
         solution: &[Partition(&[&[2, 3], &[1]]), ForceTimeout(3)],
-        refers_to: "log partition",
-        ..on(without(manual(3, |_| ()), "compare_logs"))
+        on_screen: "log partition",
+        ..defaults_for(without_rule(raft_with_manual_elections(3, |_| ()), "compare_logs"))
     }
 }

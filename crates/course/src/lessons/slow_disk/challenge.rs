@@ -8,28 +8,28 @@ use crate::challenges::prelude::*;
 /// Node 1 leads, each sync blocks its node for 3 s, and the client waits up to 10 s for a response.
 pub const SLOW_DISKS: &[Step] = &[
     ForceTimeout(1),
-    Wait(1_500),
+    WaitMs(1_500),
     SetSyncTime(1, 3_000, Blocking),
     SetSyncTime(2, 3_000, Blocking),
     SetSyncTime(3, 3_000, Blocking),
     AddClient(Writes::Set, 10_000),
 ];
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: SLOW_DISKS,
-        events: &[Wait(3_000), ClientWrite(1), ClientWrite(2)],
-        tools: &[Tool::Durations],
-        limit_ms: 30_000,
-        turn_ms: 500,
-        goal: vec![Steady(18), Is(committed(1, 2))],
+        scheduled_steps: &[WaitMs(3_000), ClientWrite(1), ClientWrite(2)],
+        allowed_tools: &[Tool::Durations],
+        time_limit_ms: 30_000,
+        play_after_action_ms: 500,
+        goal: vec![Steady(18), Is(committed_offset(1, 2))],
         failures: vec![not(leader(1))],
-        refers_to: "log",
-        setting: 2,
-        ..among(vec![
-            production_with_timeouts(1_500, 750),
-            production_with_timeouts(1_500, 250),
-            production_with_timeouts(10_000, 750),
+        on_screen: "log",
+        solution_setting: 2,
+        ..choice_of_settings(vec![
+            with_election_and_heartbeat_ms(1_500, 750),
+            with_election_and_heartbeat_ms(1_500, 250),
+            with_election_and_heartbeat_ms(10_000, 750),
         ])
     }
 }

@@ -7,43 +7,43 @@
 
 mod challenge;
 
-use crate::challenges::clusters::production;
+use crate::challenges::clusters::production_raft;
 use crate::prelude::*;
 use raftwerk::raft::{TaskKind, Timer, TimerKind};
 
-pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::spec).minutes(5);
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::prepared(production(|_| ()), seed, challenge::SLOW_DISKS)?;
-    let is_syncing = |run: &Script| run.session.sim().busy(id(1)).is_some();
-    let idle = run.moment();
-    run.linger();
-    run.client_write(1, 1);
-    run.until("the leader's sync", is_syncing)?;
-    let syncing = run.moment();
-    let (_, timeout) = run.await_candidate()?;
-    claim(is_syncing(&run) && run.leaders() == [1], "a follower times out during the sync")?;
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::after_setup(production_raft(|_| ()), seed, challenge::SLOW_DISKS)?;
+    let is_syncing = |script: &Script| script.session.sim().busy(id(1)).is_some();
+    let idle = script.beat_now();
+    script.idle_briefly();
+    script.client_write(1, 1);
+    script.run_until("the leader's sync", is_syncing)?;
+    let syncing = script.beat_now();
+    let (_, timeout) = script.await_candidate()?;
+    claim(is_syncing(&script) && script.leaders() == [1], "a follower times out during the sync")?;
     let is_overdue = |(due_us, task)| {
-        due_us < run.session.sim().now_us() && task == TaskKind::Timer(Timer::new(TimerKind::Heartbeat))
+        due_us < script.session.sim().now_us() && task == TaskKind::Timer(Timer::new(TimerKind::Heartbeat))
     };
-    claim(run.tasks(1).into_iter().any(is_overdue), "a heartbeat waits behind the sync")?;
-    run.until("the end of node 1's leadership", |run| run.role(1) != Some(RoleKind::Leader))?;
-    claim(run.commit_index(1) < 2, "the write is not committed")?;
-    let deposed = run.decided(timeout.position, 1, StepDown, RuleName::HigherTerm)?;
+    claim(script.tasks(1).into_iter().any(is_overdue), "a heartbeat waits behind the sync")?;
+    script.run_until("the end of node 1's leadership", |script| script.role(1) != Some(RoleKind::Leader))?;
+    claim(script.commit_index(1) < 2, "the write is not committed")?;
+    let deposed = script.decision_after(timeout.position, 1, StepDown, RuleName::HigherTerm)?;
     // The student chooses among these causes. Only the condition of the true one holds.
     let (partition, busy_leader, crash) = (Condition::NoMajority, tolerates_failures(1), tolerates_failures(0));
     let chapters = vec![
-        Chapter::text().refers_to("log").opening(&[idle.clone(), idle.marking(&[1, 2, 3])]),
+        Chapter::text().on_screen("log").opening_beats(&[idle.clone(), idle.marking(&[1, 2, 3])]),
         Chapter::choices(&[leads(1)])
-            .refers_to("log")
-            .opening(&[syncing.framing(&[1], 2), syncing.marking(&[2, 3])])
-            .answer(&[timeout.stopping(), deposed]),
+            .on_screen("log")
+            .opening_beats(&[syncing.marking_entry(&[1], 2), syncing.marking(&[2, 3])])
+            .answer_beats(&[timeout.pausing(), deposed]),
         Chapter::choices(&[partition, busy_leader, crash])
-            .refers_to("executor")
-            .opening(std::slice::from_ref(&timeout))
-            .answer(&[timeout.marking(&[1])])
-            .thumbnail(),
-        Chapter::text().refers_to("log").opening(&[timeout.framing(&[1], 2)]),
+            .on_screen("executor")
+            .opening_beats(std::slice::from_ref(&timeout))
+            .answer_beats(&[timeout.marking(&[1])])
+            .use_as_thumbnail(),
+        Chapter::text().on_screen("log").opening_beats(&[timeout.marking_entry(&[1], 2)]),
     ];
-    Played::safe(&[&run], chapters)
+    PlayedLesson::expect_safe(&[&script], chapters)
 }

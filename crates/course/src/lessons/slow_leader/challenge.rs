@@ -7,18 +7,18 @@ use crate::challenges::prelude::*;
 
 /// Node 1 leads, and its syncs take 2 s in the background. The client waits up to 10 s for a response.
 pub const SLOW_LEADER: &[Step] =
-    &[ForceTimeout(1), Wait(1_500), SetSyncTime(1, 2_000, Background), AddClient(Writes::Set, 10_000)];
+    &[ForceTimeout(1), WaitMs(1_500), SetSyncTime(1, 2_000, Background), AddClient(Writes::Set, 10_000)];
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: SLOW_LEADER,
-        events: &[Wait(100), WriteEvery(1_000)],
-        tools: &[Tool::Crash, Tool::Transfer],
-        actions: 2,
-        limit_ms: 30_000,
+        scheduled_steps: &[WaitMs(100), WriteEveryMs(1_000)],
+        allowed_tools: &[Tool::Crash, Tool::Transfer],
+        max_actions: 2,
+        time_limit_ms: 30_000,
         goal: vec![Commits(4)],
         solution: &[Transfer(1, 2)],
-        refers_to: "log",
-        ..on(production(|_| ()))
+        on_screen: "log",
+        ..defaults_for(production_raft(|_| ()))
     }
 }

@@ -7,43 +7,50 @@
 
 mod challenge;
 
-use crate::challenges::clusters::production;
+use crate::challenges::clusters::production_raft;
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::spec).minutes(5);
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::prepared(production(|_| ()), seed, challenge::SLOW_LEADER)?;
-    let idle = run.moment();
-    run.linger();
-    run.client_write(1, 1);
-    run.await_delivery(CLIENT, 1)?;
-    let arrived = run.moment();
-    run.wait(1_000);
-    run.await_heartbeat();
-    run.await_leader_messages();
-    claim(run.commit_index(1) == 1, "a heartbeat arrives during the sync")?;
-    let heartbeat = run.moment().marking(&[2, 3]);
-    run.until("the commit", |run| run.commit_index(1) == 2)?;
-    claim(run.session.playhead_us() > 3_500_000, "the write takes over two seconds")?;
-    let commit = run.decided(arrived.position, 1, Commit, RuleName::OwnTerm)?;
-    run.wait(300);
-    run.client_write(1, 2);
-    run.wait(1_400);
-    let syncing = run.moment();
-    claim(run.leaders() == [1] && run.log(1).len() == 3 && run.log(2).len() == 2, "the entry waits at the leader")?;
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::after_setup(production_raft(|_| ()), seed, challenge::SLOW_LEADER)?;
+    let idle = script.beat_now();
+    script.idle_briefly();
+    script.client_write(1, 1);
+    script.await_delivery(CLIENT, 1)?;
+    let arrived = script.beat_now();
+    script.wait_ms(1_000);
+    script.await_heartbeat();
+    script.await_leader_messages();
+    claim(script.commit_index(1) == 1, "a heartbeat arrives during the sync")?;
+    let heartbeat = script.beat_now().marking(&[2, 3]);
+    script.run_until("the commit", |script| script.commit_index(1) == 2)?;
+    claim(script.session.playhead_us() > 3_500_000, "the write takes over two seconds")?;
+    let commit = script.decision_after(arrived.position, 1, Commit, RuleName::OwnTerm)?;
+    script.wait_ms(300);
+    script.client_write(1, 2);
+    script.wait_ms(1_400);
+    let syncing = script.beat_now();
+    claim(
+        script.leaders() == [1] && script.log(1).len() == 3 && script.log(2).len() == 2,
+        "the entry waits at the leader",
+    )?;
     let chapters = vec![
-        Chapter::text().refers_to("receipts log").opening(&[idle.clone(), idle.clone(), idle.marking(&[1, 2, 3])]),
+        Chapter::text().on_screen("receipts log").opening_beats(&[
+            idle.clone(),
+            idle.clone(),
+            idle.marking(&[1, 2, 3]),
+        ]),
         Chapter::choices(&[Condition::Term { node: ANY_NODE, from: 2 }])
-            .refers_to("receipts log")
-            .opening(&[arrived.marking(&[1, 2, 3]), arrived.at_client(1)])
-            .answer(&[heartbeat.stopping(), commit]),
-        Chapter::node(Condition::Entries { node: ANY_NODE, count: 3 })
-            .refers_to("receipts entry-3")
-            .opening(&[syncing.at_client(1), syncing.clone()])
-            .answer(&[syncing.framing(&[1], 3)])
-            .thumbnail(),
-        Chapter::text().refers_to("receipts log").opening(&[syncing.marking(&[1])]),
+            .on_screen("receipts log")
+            .opening_beats(&[arrived.marking(&[1, 2, 3]), arrived.marking_client(1)])
+            .answer_beats(&[heartbeat.pausing(), commit]),
+        Chapter::pick_node(Condition::Entries { node: ANY_NODE, count: 3 })
+            .on_screen("receipts entry-3")
+            .opening_beats(&[syncing.marking_client(1), syncing.clone()])
+            .answer_beats(&[syncing.marking_entry(&[1], 3)])
+            .use_as_thumbnail(),
+        Chapter::text().on_screen("receipts log").opening_beats(&[syncing.marking(&[1])]),
     ];
-    Played::safe(&[&run], chapters)
+    PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -6,26 +6,33 @@
 use crate::challenges::prelude::*;
 
 /// Node 3 is down for nine seconds, during which the client writes twice a second.
-pub const LAGGING: &[Step] =
-    &[ForceTimeout(1), Wait(1_000), Crash(3), AddClient(Writes::Set, 1_500), WriteEvery(500), Wait(9_000), Restart(3)];
+pub const LAGGING: &[Step] = &[
+    ForceTimeout(1),
+    WaitMs(1_000),
+    Crash(3),
+    AddClient(Writes::Set, 1_500),
+    WriteEveryMs(500),
+    WaitMs(9_000),
+    Restart(3),
+];
 
 /// A cluster that takes a snapshot after `every` entries, and keeps the last `trailing` of them in its log. A snapshot
 /// takes 16 round trips to send.
 pub fn compacting(every: u32, trailing: u32) -> Run {
-    production(|raft| {
+    production_raft(|raft| {
         (raft.snapshot_every, raft.snapshot_keep, raft.snapshot_chunks) = (every, trailing, 16);
         raft.rules.pre_vote = true;
     })
 }
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: LAGGING,
-        given: vec![leader(1)],
-        limit_ms: 15_000,
+        true_at_start: vec![leader(1)],
+        time_limit_ms: 15_000,
         goal: vec![CaughtUp(3)],
-        refers_to: "snapshot log",
-        setting: 2,
-        ..among(vec![compacting(4, 1), compacting(2, 1), compacting(4, 12)])
+        on_screen: "snapshot log",
+        solution_setting: 2,
+        ..choice_of_settings(vec![compacting(4, 1), compacting(2, 1), compacting(4, 12)])
     }
 }

@@ -10,34 +10,34 @@ mod challenge;
 use crate::prelude::*;
 use raftwerk::raft::classic::ClassicMessage;
 
-pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::spec).minutes(5);
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::prepared(challenge::compacting(4, 1), seed, challenge::LAGGING)?;
-    let restarted = run.moment();
-    let is_sending = |run: &Script| matches!(run.message(1, 3), Some(ClassicMessage::InstallSnapshot { .. }));
-    run.until("InstallSnapshot", is_sending)?;
-    let sent = run.moment().marking(&[3]);
-    run.until("an installed snapshot", |run| run.last_applied(3) > 1)?;
-    let installed = run.decided(sent.position, 3, InstallSnapshot, RuleName::InstallSnapshot)?;
-    let needed = run.last_applied(3) + 1;
-    run.until("another InstallSnapshot", is_sending)?;
-    let resent = run.moment();
-    claim(run.leaders() == [1] && run.last_applied(3) + 4 < run.commit_index(1), "node 3 is still behind")?;
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::after_setup(challenge::compacting(4, 1), seed, challenge::LAGGING)?;
+    let restarted = script.beat_now();
+    let is_sending = |script: &Script| matches!(script.message(1, 3), Some(ClassicMessage::InstallSnapshot { .. }));
+    script.run_until("InstallSnapshot", is_sending)?;
+    let sent = script.beat_now().marking(&[3]);
+    script.run_until("an installed snapshot", |script| script.last_applied(3) > 1)?;
+    let installed = script.decision_after(sent.position, 3, InstallSnapshot, RuleName::InstallSnapshot)?;
+    let needed = script.last_applied(3) + 1;
+    script.run_until("another InstallSnapshot", is_sending)?;
+    let resent = script.beat_now();
+    claim(script.leaders() == [1] && script.last_applied(3) + 4 < script.commit_index(1), "node 3 is still behind")?;
     // Two wrong explanations. Neither condition holds, which makes the text's third choice the correct one.
     let (lost_messages, new_leader) = (Condition::NoMajority, Condition::Term { node: ANY_NODE, from: 2 });
     let chapters = vec![
-        Chapter::text().refers_to("snapshot log").opening(&[restarted.clone(), restarted.marking(&[3])]),
-        Chapter::choices(&[committed(3, 24)])
-            .refers_to("snapshot log")
-            .opening(&[sent])
-            .answer(&[installed.stopping(), resent.marking(&[1])]),
+        Chapter::text().on_screen("snapshot log").opening_beats(&[restarted.clone(), restarted.marking(&[3])]),
+        Chapter::choices(&[committed_offset(3, 24)])
+            .on_screen("snapshot log")
+            .opening_beats(&[sent])
+            .answer_beats(&[installed.pausing(), resent.marking(&[1])]),
         Chapter::choices(&[lost_messages, new_leader])
-            .refers_to("snapshot log")
-            .opening(&[installed.marking(&[3])])
-            .answer(&[resent.framing(&[1, 3], needed)])
-            .thumbnail(),
-        Chapter::text().refers_to("snapshot log").opening(&[resent.marking(&[1])]),
+            .on_screen("snapshot log")
+            .opening_beats(&[installed.marking(&[3])])
+            .answer_beats(&[resent.marking_entry(&[1, 3], needed)])
+            .use_as_thumbnail(),
+        Chapter::text().on_screen("snapshot log").opening_beats(&[resent.marking(&[1])]),
     ];
-    Played::safe(&[&run], chapters)
+    PlayedLesson::expect_safe(&[&script], chapters)
 }

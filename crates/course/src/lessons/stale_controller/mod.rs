@@ -9,39 +9,39 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::spec).minutes(5);
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::prepared(challenge::controllers(false, 2_000), seed, challenge::ISOLATED_CONTROLLER)?;
-    let blocked = run.moment();
-    claim(run.leaders() == [1], "node 1 leads")?;
-    run.wait(8_000);
-    let won = run.decided(blocked.position, ANY_NODE, Win, RuleName::MajorityVotes)?;
-    let stale = run.moment();
-    let follows = run.session.sim().status(id(4)).and_then(|status| status.leader);
-    claim(run.leaders().len() == 2 && follows == Some(id(1)), "the broker follows the deposed leader")?;
-    run.until("the broker's next Fetch", |run| !run.flights(4, 1).is_empty())?;
-    let fetch = run.moment().marking(&[4]);
-    run.until("its response", |run| !run.flights(1, 4).is_empty())?;
-    let response = run.moment().marking(&[1]);
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::after_setup(challenge::controllers(false, 2_000), seed, challenge::ISOLATED_CONTROLLER)?;
+    let blocked = script.beat_now();
+    claim(script.leaders() == [1], "node 1 leads")?;
+    script.wait_ms(8_000);
+    let won = script.decision_after(blocked.position, ANY_NODE, Win, RuleName::MajorityVotes)?;
+    let stale = script.beat_now();
+    let follows = script.session.sim().status(id(4)).and_then(|status| status.leader);
+    claim(script.leaders().len() == 2 && follows == Some(id(1)), "the broker follows the deposed leader")?;
+    script.run_until("the broker's next Fetch", |script| !script.in_flight(4, 1).is_empty())?;
+    let fetch = script.beat_now().marking(&[4]);
+    script.run_until("its response", |script| !script.in_flight(1, 4).is_empty())?;
+    let response = script.beat_now().marking(&[1]);
     // The student chooses among these causes. Only the condition of the true one holds.
-    let (crash, old_leader, nothing_new) = (tolerates_failures(0), leads(1), committed(4, 1));
+    let (crash, old_leader, nothing_new) = (tolerates_failures(0), leads(1), committed_offset(4, 1));
     let chapters = vec![
-        Chapter::text().refers_to("membership log").opening(&[
+        Chapter::text().on_screen("membership log").opening_beats(&[
             blocked.clone(),
             blocked.marking(&[1]),
             blocked.marking(&[4]),
         ]),
         Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
-            .refers_to("membership log")
-            .opening(&[blocked.marking(&[2, 3])])
-            .answer(&[won.clone(), stale.marking(&[1])]),
+            .on_screen("membership log")
+            .opening_beats(&[blocked.marking(&[2, 3])])
+            .answer_beats(&[won.clone(), stale.marking(&[1])]),
         Chapter::choices(&[crash, old_leader, nothing_new])
-            .refers_to("membership log")
-            .opening(&[stale.framing(&[won.nodes[0], 4], 2)])
-            .answer(&[fetch, response.clone()])
-            .thumbnail(),
-        Chapter::text().refers_to("membership log").opening(&[response.marking(&[4])]),
+            .on_screen("membership log")
+            .opening_beats(&[stale.marking_entry(&[won.nodes[0], 4], 2)])
+            .answer_beats(&[fetch, response.clone()])
+            .use_as_thumbnail(),
+        Chapter::text().on_screen("membership log").opening_beats(&[response.marking(&[4])]),
     ];
-    Played::safe(&[&run], chapters)
+    PlayedLesson::expect_safe(&[&script], chapters)
 }

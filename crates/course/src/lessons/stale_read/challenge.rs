@@ -8,37 +8,39 @@ use crate::challenges::prelude::*;
 /// The client is with the deposed leader, node 1. Node 2 has committed x = 2.
 pub const DEPOSED: &[Step] = &[
     ForceTimeout(1),
-    Wait(1_000),
+    WaitMs(1_000),
     AddClient(Writes::Set, 1_500),
     ClientWrite(1),
-    Wait(1_000),
+    WaitMs(1_000),
     Partition(&[&[1, CLIENT], &[2, 3]]),
     ForceTimeout(2),
-    Wait(1_000),
+    WaitMs(1_000),
     Write(2, 2),
-    Wait(1_000),
+    WaitMs(1_000),
 ];
 
 /// Three nodes. Unless `confirms_leadership` is set, a leader answers reads without contacting a majority.
-pub fn reading(reads: Reads, confirms: bool, heartbeat_ms: u32) -> Run {
-    let run = manual(3, |raft| (raft.reads, raft.rules.no_op, raft.heartbeat_ms) = (reads, true, heartbeat_ms));
-    if confirms { run } else { without(run, "round_for_reads") }
+pub fn cluster(reads: Reads, confirms_leadership: bool, heartbeat_ms: u32) -> Run {
+    let run = raft_with_manual_elections(3, |raft| {
+        (raft.reads, raft.rules.no_op, raft.heartbeat_ms) = (reads, true, heartbeat_ms)
+    });
+    if confirms_leadership { run } else { without_rule(run, "round_for_reads") }
 }
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: DEPOSED,
-        events: &[Wait(200), ClientRead, Wait(2_000), Heal],
-        limit_ms: 15_000,
+        scheduled_steps: &[WaitMs(200), ClientRead, WaitMs(2_000), Heal],
+        time_limit_ms: 15_000,
         goal: vec![Returned(2)],
         failures: vec![Is(SAFETY_VIOLATED)],
-        is_unsafe: true,
-        refers_to: "machine",
-        setting: 1,
-        ..among(vec![
-            reading(Reads::Index, false, 2_000),
-            reading(Reads::Index, true, 2_000),
-            reading(Reads::Index, false, 500),
+        allows_violation: true,
+        on_screen: "machine",
+        solution_setting: 1,
+        ..choice_of_settings(vec![
+            cluster(Reads::Index, false, 2_000),
+            cluster(Reads::Index, true, 2_000),
+            cluster(Reads::Index, false, 500),
         ])
     }
 }

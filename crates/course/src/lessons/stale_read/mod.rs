@@ -12,30 +12,31 @@ use raftwerk::lesson::challenge::Check;
 use raftwerk::raft::classic::Reads;
 use raftwerk::session::Condition::{Copies, Leaders, Value};
 
-pub const PLAN: Plan = Plan::new(Topic::Outages, play, challenge::design).minutes(5).replaced_by("leader-reads");
+pub const PLAN: LessonPlan =
+    LessonPlan::new(Topic::Outages, play, challenge::spec).minutes(5).replaced_by("leader-reads");
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::prepared(challenge::reading(Reads::Index, false, 2_000), seed, challenge::DEPOSED)?;
-    let before = run.bookmark_position();
-    claim(run.leaders() == [1, 2] && run.value(2) == Some(2), "node 2 has committed x = 2")?;
-    run.client_read();
-    let asked = run.bookmark_position();
-    run.until("the stale value", |run| Check::Returned(1).holds(&run.session, RUN_START))?;
-    let end = run.bookmark_position();
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::after_setup(challenge::cluster(Reads::Index, false, 2_000), seed, challenge::DEPOSED)?;
+    let before = script.bookmark_position();
+    claim(script.leaders() == [1, 2] && script.value_of_x(2) == Some(2), "node 2 has committed x = 2")?;
+    script.client_read();
+    let asked = script.bookmark_position();
+    script.run_until("the stale value", |script| Check::Returned(1).holds(&script.session, RUN_START))?;
+    let end = script.bookmark_position();
     let chapters = vec![
-        Chapter::text().refers_to("machine partition client").at(before),
+        Chapter::text().on_screen("machine partition client").at(before),
         Chapter::choices(&[1, 2].map(|x| Value { node: 1, x }))
-            .highlighting(&[1])
-            .refers_to("machine")
+            .marking(&[1])
+            .on_screen("machine")
             .at(asked)
             .answered_at(end),
         Chapter::choices(&[Leaders(2), Copies { offset: 3, count: 1 }, tolerates_failures(0)])
-            .highlighting(&[1])
-            .refers_to("machine")
+            .marking(&[1])
+            .on_screen("machine")
             .at(end)
             .answered_at(end)
-            .thumbnail(),
-        Chapter::text().refers_to("machine").at(end),
+            .use_as_thumbnail(),
+        Chapter::text().on_screen("machine").at(end),
     ];
-    Played::with_violation(&[&run], chapters)
+    PlayedLesson::expect_violation(&[&script], chapters)
 }

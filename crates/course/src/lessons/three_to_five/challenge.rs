@@ -6,32 +6,32 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[ForceTimeout(1), Wait(1_000), Crash(3)],
-        tools: &[Tool::Voters],
-        actions: 2,
-        goal: vec![Is(tolerates_failures(1)), Is(committed(ANY_NODE, 2))],
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[ForceTimeout(1), WaitMs(1_000), Crash(3)],
+        allowed_tools: &[Tool::Voters],
+        max_actions: 2,
+        goal: vec![Is(tolerates_failures(1)), Is(committed_offset(ANY_NODE, 2))],
         solution: &[ChangeMembers(1, Add, &[4]), ChangeMembers(1, Add, &[5])],
-        refers_to: "voters <membership", // `<`: only at the start.
-        ..on(growing(5, &[4, 5]))
+        on_screen: "voters <membership", // `<`: only at the start.
+        ..defaults_for(raft_with_newcomers(5, &[4, 5]))
     }
 }
 
 /// An exercise: make node 5 a voter too. The addition of node 4 must commit first, so the partition must heal.
-pub fn second_change() -> Design {
-    Design {
+pub fn second_change() -> ChallengeSpec {
+    ChallengeSpec {
         setup: &[
             ForceTimeout(3),
-            Wait(2_500),
+            WaitMs(2_500),
             Partition(&[&[3, 4, 5], &[1, 2]]),
             ChangeMembers(3, Add, &[4]),
-            Wait(2_500),
+            WaitMs(2_500),
         ],
-        tools: &[Tool::Voters, Tool::Partition],
-        goal: vec![Is(committed(3, 1)), Voter(5)],
+        allowed_tools: &[Tool::Voters, Tool::Partition],
+        goal: vec![Is(committed_offset(3, 1)), Voter(5)],
         solution: &[Heal, ChangeMembers(3, Add, &[5])],
-        refers_to: "log voters without-one_change",
-        ..on(growing(5, &[4, 5]))
+        on_screen: "log voters without-one_change",
+        ..defaults_for(raft_with_newcomers(5, &[4, 5]))
     }
 }

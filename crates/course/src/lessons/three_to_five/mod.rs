@@ -10,63 +10,66 @@ mod challenge;
 use crate::nodes::ids;
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Paper, play, challenge::design).minutes(6);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(6);
 
 fn cluster(seed: u64) -> Script {
     Script::new(5, seed, Timeouts::Forced).with_no_op().configure(|raft| raft.newcomers = ids(&[4, 5]).collect())
 }
 
 /// Node 3 leads, and changes the voters on its side of a partition. Returns the moments before and after the change.
-fn change_voters(run: &mut Script, how: MemberChange, who: &'static [u8]) -> Result<[Beat; 2], String> {
-    run.force_timeout(3);
-    run.await_all_messages();
-    run.await_heartbeat_round();
-    run.partition(&[&[3, 4, 5], &[1, 2]]);
-    let before = run.moment();
-    run.change_members(3, how, who);
+fn change_voters(script: &mut Script, change: MemberChange, nodes: &'static [u8]) -> Result<[Beat; 2], String> {
+    script.force_timeout(3);
+    script.await_all_messages();
+    script.await_heartbeat_round();
+    script.partition(&[&[3, 4, 5], &[1, 2]]);
+    let before = script.beat_now();
+    script.change_members(3, change, nodes);
     let has_grown =
-        |run: &Script| run.session.sim().votes(id(3)).is_some_and(|votes| votes.voters.all().len() > 3);
-    run.until("the new configuration", has_grown)?;
-    run.await_all_messages();
-    Ok([before, run.moment()])
+        |script: &Script| script.session.sim().votes(id(3)).is_some_and(|votes| votes.voters.all().len() > 3);
+    script.run_until("the new configuration", has_grown)?;
+    script.await_all_messages();
+    Ok([before, script.beat_now()])
 }
 
-fn write_on_both_sides(run: &mut Script) -> Claim {
-    run.write(3, 1);
-    run.await_all_messages();
-    run.force_timeout(1);
-    run.until("node 1's election", |run| run.leaders().contains(&1))?;
-    run.write(1, 2);
-    run.await_all_messages();
+fn write_on_both_sides(script: &mut Script) -> Claim {
+    script.write(3, 1);
+    script.await_all_messages();
+    script.force_timeout(1);
+    script.run_until("node 1's election", |script| script.leaders().contains(&1))?;
+    script.write(1, 2);
+    script.await_all_messages();
     Ok(())
 }
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut jump = cluster(seed).without("joint");
-    let [before, changed] = change_voters(&mut jump, MemberChange::Replace, &[1, 2, 3, 4, 5])?;
-    write_on_both_sides(&mut jump)?;
-    let won = jump.decided(changed.position, 1, Win, RuleName::MajorityVotes)?;
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut two_at_once = cluster(seed).without_rule("joint");
+    let [before, changed] = change_voters(&mut two_at_once, MemberChange::Replace, &[1, 2, 3, 4, 5])?;
+    write_on_both_sides(&mut two_at_once)?;
+    let won = two_at_once.decision_after(changed.position, 1, Win, RuleName::MajorityVotes)?;
     let answer = [
-        jump.decided(changed.position, 3, Commit, RuleName::OwnTerm)?.stopping(),
-        won.stopping(),
-        jump.decided(won.position, 1, Commit, RuleName::OwnTerm)?,
+        two_at_once.decision_after(changed.position, 3, Commit, RuleName::OwnTerm)?.pausing(),
+        won.pausing(),
+        two_at_once.decision_after(won.position, 1, Commit, RuleName::OwnTerm)?,
     ];
-    let opening = [before.marking(&[4, 5]), changed.framing(&[3, 4, 5], 2), changed.marking(&[1, 2])];
-    let first = Chapter::choices(&[SAFETY_VIOLATED]).refers_to("voters partition").opening(&opening).answer(&answer);
+    let opening = [before.marking(&[4, 5]), changed.marking_entry(&[3, 4, 5], 2), changed.marking(&[1, 2])];
+    let chapter_1 = Chapter::choices(&[SAFETY_VIOLATED])
+        .on_screen("voters partition")
+        .opening_beats(&opening)
+        .answer_beats(&answer);
 
     let mut single = cluster(seed);
     let [before, changed] = change_voters(&mut single, MemberChange::Add, &[4])?;
     write_on_both_sides(&mut single)?;
     claim(single.is_safe() && single.commit_index(3) < single.commit_index(1), "only nodes 1 and 2 commit")?;
     let answer = [
-        single.decided(changed.position, 3, AwaitReplicas, RuleName::MajorityMatch)?.stopping(),
-        single.decided(changed.position, 1, Commit, RuleName::OwnTerm)?,
+        single.decision_after(changed.position, 3, AwaitReplicas, RuleName::MajorityMatch)?.pausing(),
+        single.decision_after(changed.position, 1, Commit, RuleName::OwnTerm)?,
     ];
-    let second = Chapter::choices(&[SAFETY_VIOLATED])
+    let chapter_2 = Chapter::choices(&[SAFETY_VIOLATED])
         .in_run(1)
-        .refers_to("voters partition without-change_after_own_entry")
-        .opening(&[before, changed.marking(&[4])])
-        .answer(&answer)
+        .on_screen("voters partition without-change_after_own_entry")
+        .opening_beats(&[before, changed.marking(&[4])])
+        .answer_beats(&answer)
         .exercise(challenge::second_change);
-    Played::with_violation(&[&jump, &single], vec![first, second])
+    PlayedLesson::expect_violation(&[&two_at_once, &single], vec![chapter_1, chapter_2])
 }

@@ -5,12 +5,16 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        limit_ms: 10_000,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        time_limit_ms: 10_000,
         goal: vec![Steady(3)],
-        refers_to: "sequence",
-        setting: 2,
-        ..among([(150, 300), (200, 350), (2_000, 4_000), (15_000, 30_000)].map(|it| with_timing(3, it, (200, 250))).into())
+        on_screen: "sequence",
+        solution_setting: 2,
+        ..choice_of_settings(
+            [(150, 300), (200, 350), (2_000, 4_000), (15_000, 30_000)]
+                .map(|timeout_ms| raft_with_timing(3, timeout_ms, (200, 250)))
+                .into(),
+        )
     }
 }

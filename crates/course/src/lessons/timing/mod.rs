@@ -7,12 +7,12 @@
 
 mod challenge;
 
-use crate::challenges::clusters::with_timing;
+use crate::challenges::clusters::raft_with_timing;
 use crate::prelude::*;
 use raftwerk::raft::Verdict;
 use raftwerk::sim::{Command, TraceEvent, TraceEventKind};
 
-pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(4);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(4);
 
 /// Ranges of the one-way latency, in milliseconds.
 const LOCAL: (u32, u32) = (5, 10);
@@ -20,86 +20,93 @@ const WORLDWIDE: (u32, u32) = (200, 250);
 
 /// Three nodes with election timeouts between `timeout_ms` and twice that.
 fn cluster(seed: u64, latency_ms: (u32, u32), timeout_ms: u32) -> Script {
-    Script::of(with_timing(3, (timeout_ms, 2 * timeout_ms), latency_ms)).rebuild(|run| run.seed = seed)
+    Script::from_run(raft_with_timing(3, (timeout_ms, 2 * timeout_ms), latency_ms)).rebuild(|run| run.seed = seed)
 }
 
 /// Runs through the next election. Returns the last timeout of its winner, and the win.
-fn elect(run: &mut Script, term: u32) -> Result<[Beat; 2], String> {
+fn elect(script: &mut Script, term: u32) -> Result<[Beat; 2], String> {
     let mut timeouts = Vec::new();
-    while run.leaders().is_empty() {
-        let candidates = run.candidates();
-        run.until("an election", |run| run.candidates() != candidates)?;
+    while script.leaders().is_empty() {
+        let candidates = script.candidates();
+        script.run_until("an election", |script| script.candidates() != candidates)?;
         timeouts.extend(
-            run.candidates()
+            script
+                .candidates()
                 .into_iter()
                 .filter(|node| !candidates.contains(node))
-                .map(|node| run.moment().marking(&[node])),
+                .map(|node| script.beat_now().marking(&[node])),
         );
     }
-    let leader = run.leaders()[0];
-    claim(run.term(leader) == term, "the first attempt succeeds")?;
+    let leader = script.leaders()[0];
+    claim(script.term(leader) == term, "the first attempt succeeds")?;
     let timeout = timeouts.into_iter().rfind(|beat| beat.nodes == [leader]).ok_or("the leader has timed out")?;
-    let won = run.decided(timeout.position, leader, Win, RuleName::MajorityVotes)?;
+    let won = script.decision_after(timeout.position, leader, Win, RuleName::MajorityVotes)?;
     Ok([timeout, won])
 }
 
 /// Node 1 gets both votes, but times out again before either arrives.
-fn livelock(run: &mut Script) -> Result<Chapter, String> {
+fn livelock(script: &mut Script) -> Result<Chapter, String> {
     // The others wait as long as the range allows, so that only one candidate's messages are in the picture.
     for (node, after_us) in [(1, 10_000), (2, 299_000), (3, 299_000)] {
-        run.act(Command::SetTimeout { replica: id(node), after_us });
+        script.act(Command::SetTimeout { replica: id(node), after_us });
     }
-    let start = run.moment();
-    let (candidate, timeout) = run.await_candidate()?;
-    run.until("its second term", |run| run.term(candidate) == 2)?;
-    claim(run.votes(candidate) == [candidate], "it times out again")?;
-    let again = run.moment().marking(&[candidate]);
+    let start = script.beat_now();
+    let (candidate, timeout) = script.await_candidate()?;
+    script.run_until("its second term", |script| script.term(candidate) == 2)?;
+    claim(script.votes(candidate) == [candidate], "it times out again")?;
+    let second_timeout = script.beat_now().marking(&[candidate]);
     let is_response = |event: &TraceEvent| {
         event.replica == id(candidate)
             && matches!(event.what, TraceEventKind::Delivered { summary, .. } if summary.verdict == Verdict::Granted)
     };
-    run.until("a vote", |run| run.session.last_step().iter().any(is_response))?;
-    let late = run.moment().marking(&[candidate]);
-    run.wait(10_000);
-    claim(run.session.holds(Condition::Elected(0), RUN_START), "no leader is ever elected")?;
+    script.run_until("a vote", |script| script.session.last_step().iter().any(is_response))?;
+    let late_vote = script.beat_now().marking(&[candidate]);
+    script.wait_ms(10_000);
+    claim(script.session.holds(Condition::Elected(0), RUN_START), "no leader is ever elected")?;
     Ok(Chapter::choices(&[leads(ANY_NODE)])
         .in_run(1)
-        .refers_to("sequence")
-        .opening(&[start.marking(&[1, 2, 3]), start])
-        .answer(&[timeout, again, late]))
+        .on_screen("sequence")
+        .opening_beats(&[start.marking(&[1, 2, 3]), start])
+        .answer_beats(&[timeout, second_timeout, late_vote]))
 }
 
-fn play(seed: u64) -> Result<Played, String> {
+fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut local = cluster(seed, LOCAL, 150);
-    let start = local.moment().marking(&[1, 2, 3]);
+    let start = local.beat_now().marking(&[1, 2, 3]);
     let [timeout, won] = elect(&mut local, 1)?;
-    let mut chapters = vec![Chapter::text().refers_to("sequence").opening(&[start, timeout, won])];
+    let mut chapters = vec![Chapter::text().on_screen("sequence").opening_beats(&[start, timeout, won])];
 
     let mut worldwide = cluster(seed, WORLDWIDE, 150);
     chapters.push(livelock(&mut worldwide)?);
 
     let mut tuned = cluster(seed, WORLDWIDE, 5_000);
-    let start = tuned.moment();
+    let start = tuned.beat_now();
     chapters.push(
-        Chapter::choices(&[leads(ANY_NODE)]).in_run(2).refers_to("sequence").opening(&[start]).answer(&elect(&mut tuned, 1)?),
+        Chapter::choices(&[leads(ANY_NODE)])
+            .in_run(2)
+            .on_screen("sequence")
+            .opening_beats(&[start])
+            .answer_beats(&elect(&mut tuned, 1)?),
     );
 
     tuned.await_all_messages();
     let leader = tuned.leaders()[0];
     tuned.crash(leader);
-    let crashed = tuned.moment();
+    let crashed = tuned.beat_now();
     let others: Vec<u8> = tuned.nodes().filter(|&node| node != leader).collect();
     let answer = elect(&mut tuned, 2)?;
     claim(tuned.session.holds(leaderless_for_ms(4_001), RUN_START), "the outage lasts more than 4 s")?;
     chapters.push(
         Chapter::choices(&[leaderless_for_ms(4_000)])
             .in_run(2)
-            .refers_to("sequence")
-            .opening(&[crashed.marking(&[leader]), crashed.marking(&others)])
-            .answer(&answer)
-            .exercise(super::figure_16::challenge::design)
-            .thumbnail(),
+            .on_screen("sequence")
+            .opening_beats(&[crashed.marking(&[leader]), crashed.marking(&others)])
+            .answer_beats(&answer)
+            .exercise(super::figure_16::challenge::spec)
+            .use_as_thumbnail(),
     );
-    chapters.push(Chapter::text().in_run(2).refers_to("sequence").opening(&[tuned.moment().marking(&tuned.leaders())]));
-    Played::safe(&[&local, &worldwide, &tuned], chapters)
+    chapters.push(
+        Chapter::text().in_run(2).on_screen("sequence").opening_beats(&[tuned.beat_now().marking(&tuned.leaders())]),
+    );
+    PlayedLesson::expect_safe(&[&local, &worldwide, &tuned], chapters)
 }

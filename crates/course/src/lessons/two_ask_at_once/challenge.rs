@@ -5,8 +5,8 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: &[
             SetLatency(1, 3, 300),
             SetLatency(2, 4, 300),
@@ -14,14 +14,14 @@ pub fn design() -> Design {
             SetLatency(2, 3, 600),
             ForceTimeout(1),
             ForceTimeout(2),
-            Wait(40),
+            WaitMs(40),
         ],
-        tools: &[Tool::Messages],
-        actions: 2,
-        limit_ms: 10_000,
+        allowed_tools: &[Tool::Messages],
+        max_actions: 2,
+        time_limit_ms: 10_000,
         goal: vec![leader(ANY_NODE)],
         solution: &[DropMessage(2, 4)],
-        refers_to: "<RequestVote", // `<`: only at the start.
-        ..on(manual(4, |_| ()))
+        on_screen: "<RequestVote", // `<`: only at the start.
+        ..defaults_for(raft_with_manual_elections(4, |_| ()))
     }
 }

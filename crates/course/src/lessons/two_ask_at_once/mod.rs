@@ -9,32 +9,32 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(3);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(3);
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::new(4, seed, Timeouts::Natural);
-    run.force_timeout(1);
-    run.force_timeout(2);
-    let both = run.moment();
-    run.linger();
-    run.deliver(1, 3)?;
-    run.deliver(2, 4)?;
-    run.await_all_messages();
-    let split = run.moment();
-    claim((run.votes(1), run.votes(2)) == (vec![1, 3], vec![2, 4]), "each candidate has two votes")?;
-    let rejection = run.decided(both.position, 3, RejectVote, RuleName::OneVote)?;
-    let first = Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
-        .refers_to("votes <RequestVote")
-        .opening(&[both.marking(&[1, 2]), both.marking(&[3, 4])])
-        .answer(&[rejection.stopping(), split.marking(&[1, 2])]);
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::new(4, seed, Timeouts::Natural);
+    script.force_timeout(1);
+    script.force_timeout(2);
+    let both = script.beat_now();
+    script.idle_briefly();
+    script.deliver(1, 3)?;
+    script.deliver(2, 4)?;
+    script.await_all_messages();
+    let split = script.beat_now();
+    claim((script.votes(1), script.votes(2)) == (vec![1, 3], vec![2, 4]), "each candidate has two votes")?;
+    let rejection = script.decision_after(both.position, 3, RejectVote, RuleName::OneVote)?;
+    let chapter_1 = Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
+        .on_screen("votes <RequestVote")
+        .opening_beats(&[both.marking(&[1, 2]), both.marking(&[3, 4])])
+        .answer_beats(&[rejection.pausing(), split.marking(&[1, 2])]);
 
-    let (candidate, timeout) = run.await_candidate()?;
-    let won = run.await_win(candidate)?;
-    claim(run.term(candidate) == 2, "the second election succeeds")?;
-    let second = Chapter::node(leads(ANY_NODE))
-        .refers_to("<timers")
-        .opening(&[split.marking(&[1, 2, 3, 4]), split])
-        .answer(&[timeout, won.clone()]);
-    let third = Chapter::text().opening(&[won.marking(&[candidate]), won.marking(&[])]);
-    Played::safe(&[&run], vec![first, second, third])
+    let (candidate, timeout) = script.await_candidate()?;
+    let won = script.await_win(candidate)?;
+    claim(script.term(candidate) == 2, "the second election succeeds")?;
+    let chapter_2 = Chapter::pick_node(leads(ANY_NODE))
+        .on_screen("<timers")
+        .opening_beats(&[split.marking(&[1, 2, 3, 4]), split])
+        .answer_beats(&[timeout, won.clone()]);
+    let chapter_3 = Chapter::text().opening_beats(&[won.marking(&[candidate]), won.marking(&[])]);
+    PlayedLesson::expect_safe(&[&script], vec![chapter_1, chapter_2, chapter_3])
 }

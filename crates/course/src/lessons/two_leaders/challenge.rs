@@ -4,11 +4,11 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[ForceTimeout(1), Wait(1_000)],
-        tools: &[Tool::Partition, Tool::Timeout],
-        actions: 6,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[ForceTimeout(1), WaitMs(1_000)],
+        allowed_tools: &[Tool::Partition, Tool::Timeout],
+        max_actions: 6,
         goal: vec![Is(Leaders(3))],
         solution: &[
             Partition(&[&[2, 3, 4, 5], &[1]]),
@@ -16,7 +16,7 @@ pub fn design() -> Design {
             Partition(&[&[3, 4, 5], &[1], &[2]]),
             ForceTimeout(3),
         ],
-        refers_to: "log",
-        ..on(manual(5, |_| ()))
+        on_screen: "log",
+        ..defaults_for(raft_with_manual_elections(5, |_| ()))
     }
 }

@@ -9,63 +9,69 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Paper, play, challenge::design).minutes(4);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(4);
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::new(5, seed, Timeouts::Forced);
-    run.force_timeout(1);
-    run.await_all_messages();
-    run.partition(&[&[3, 4, 5], &[1, 2]]);
-    let split = run.moment();
-    run.force_timeout(3);
-    let asking = run.moment();
-    run.linger();
-    run.await_all_messages();
-    let both = run.moment();
-    run.linger();
-    claim(run.leaders() == [1, 3] && (run.term(1), run.term(3)) == (1, 2), "two lead, in two terms")?;
-    let answer = [run.decided(asking.position, 3, Win, RuleName::MajorityVotes)?, both.marking(&[1])];
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::new(5, seed, Timeouts::Forced);
+    script.force_timeout(1);
+    script.await_all_messages();
+    script.partition(&[&[3, 4, 5], &[1, 2]]);
+    let split = script.beat_now();
+    script.force_timeout(3);
+    let campaigning = script.beat_now();
+    script.idle_briefly();
+    script.await_all_messages();
+    let both_lead = script.beat_now();
+    script.idle_briefly();
+    claim(script.leaders() == [1, 3] && (script.term(1), script.term(3)) == (1, 2), "two lead, in two terms")?;
+    let answer =
+        [script.decision_after(campaigning.position, 3, Win, RuleName::MajorityVotes)?, both_lead.marking(&[1])];
     let mut chapters = vec![
         Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
-            .refers_to("partition <votes")
-            .opening(&[split.clone(), split.marking(&[1, 2]), asking.marking(&[3])])
-            .answer(&answer),
+            .on_screen("partition <votes")
+            .opening_beats(&[split.clone(), split.marking(&[1, 2]), campaigning.marking(&[3])])
+            .answer_beats(&answer),
     ];
 
-    run.write(1, 1);
-    run.write(3, 2);
-    let written = run.moment();
-    run.linger();
-    run.await_all_messages();
-    let landed = run.moment();
-    run.linger();
-    claim((run.commit_index(1), run.commit_index(3)) == (0, 1), "only node 3 commits its write")?;
-    run.decided(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
-    let answer = [run.decided(written.position, 3, Commit, RuleName::OwnTerm)?, landed.framing(&[1, 2], 1)];
+    script.write(1, 1);
+    script.write(3, 2);
+    let written = script.beat_now();
+    script.idle_briefly();
+    script.await_all_messages();
+    let replicated = script.beat_now();
+    script.idle_briefly();
+    claim((script.commit_index(1), script.commit_index(3)) == (0, 1), "only node 3 commits its write")?;
+    script.decision_after(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
+    let answer =
+        [script.decision_after(written.position, 3, Commit, RuleName::OwnTerm)?, replicated.marking_entry(&[1, 2], 1)];
     chapters.push(
-        Chapter::choices(&[committed(1, 0), committed(3, 0)])
-            .refers_to("partition log")
-            .opening(&[both.marking(&[1, 3]), both, written.framing(&[1, 3], 1)])
-            .answer(&answer)
-            .thumbnail(),
+        Chapter::choices(&[committed_offset(1, 0), committed_offset(3, 0)])
+            .on_screen("partition log")
+            .opening_beats(&[both_lead.marking(&[1, 3]), both_lead, written.marking_entry(&[1, 3], 1)])
+            .answer_beats(&answer)
+            .use_as_thumbnail(),
     );
 
-    run.heal();
-    let healed = run.moment();
-    run.await_heartbeat_round();
-    let repaired = run.moment();
-    run.linger();
-    claim(run.leaders() == [3] && run.nodes().all(|node| run.log(node) == [2]), "one log is left")?;
-    let deposed = run.decided(healed.position, 1, StepDown, RuleName::HigherTerm)?;
-    chapters.push(Chapter::text().refers_to("log").opening(&[
+    script.heal();
+    let healed = script.beat_now();
+    script.await_heartbeat_round();
+    let repaired = script.beat_now();
+    script.idle_briefly();
+    claim(script.leaders() == [3] && script.nodes().all(|node| script.log(node) == [2]), "one log is left")?;
+    let deposed = script.decision_after(healed.position, 1, StepDown, RuleName::HigherTerm)?;
+    chapters.push(Chapter::text().on_screen("log").opening_beats(&[
         healed.clone(),
         healed,
-        deposed.stopping(),
-        repaired.framing(&[1, 2], 1),
+        deposed.pausing(),
+        repaired.marking_entry(&[1, 2], 1),
     ]));
 
-    run.partition(&[&[1, 2], &[3, 4], &[5]]);
-    chapters
-        .push(Chapter::task(&[Condition::NoMajority]).refers_to("log").at(repaired.position).answered_at(run.bookmark_position()));
-    Played::safe(&[&run], chapters)
+    script.partition(&[&[1, 2], &[3, 4], &[5]]);
+    chapters.push(
+        Chapter::task(&[Condition::NoMajority])
+            .on_screen("log")
+            .at(repaired.position)
+            .answered_at(script.bookmark_position()),
+    );
+    PlayedLesson::expect_safe(&[&script], chapters)
 }

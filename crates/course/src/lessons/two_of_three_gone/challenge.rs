@@ -5,16 +5,16 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[Wait(3_000)],
-        given: vec![leader(1)],
-        tools: &[Tool::Crash, Tool::Write],
-        turn_ms: 1_000,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[WaitMs(3_000)],
+        true_at_start: vec![leader(1)],
+        allowed_tools: &[Tool::Crash, Tool::Write],
+        play_after_action_ms: 1_000,
         goal: vec![Down(4), Down(5), Is(tolerates_failures(0)), Progress, not(Is(NoMajority))],
         failures: vec![Is(NoMajority)],
         solution: &[Crash(3), Crash(4), Crash(5), Write(1, 1)],
-        refers_to: "membership log",
-        ..on(kafka(2, |_| ()))
+        on_screen: "membership log",
+        ..defaults_for(kraft_with_brokers(2, |_| ()))
     }
 }

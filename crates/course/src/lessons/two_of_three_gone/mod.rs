@@ -9,35 +9,40 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::KRaft, play, challenge::design).minutes(5).replaced_by("kraft-resignation");
+pub const PLAN: LessonPlan =
+    LessonPlan::new(Topic::KRaft, play, challenge::spec).minutes(5).replaced_by("kraft-resignation");
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::controllers(seed, 2);
-    claim(run.leaders() == [1], "node 1 leads")?;
-    run.crash(2);
-    run.crash(3);
-    run.write(1, 1);
-    let down = run.bookmark_position();
-    run.until("node 1 resigns", |run| run.leaders().is_empty())?;
-    run.wait(30_000);
-    let minute = run.bookmark_position();
-    claim(run.leaders().is_empty(), "nobody leads")?;
-    run.restart(2);
-    run.until("node 1 leads", |run| run.leaders() == [1])?;
-    let led = run.bookmark_position();
-    claim(run.commit_index(1) < 2, "the record is not committed yet")?;
-    run.wait(2_000);
-    let done = run.bookmark_position();
-    claim(run.commit_index(1) >= 2, "the record is committed")?;
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::kraft_with_brokers(seed, 2);
+    claim(script.leaders() == [1], "node 1 leads")?;
+    script.crash(2);
+    script.crash(3);
+    script.write(1, 1);
+    let down = script.bookmark_position();
+    script.run_until("node 1 resigns", |script| script.leaders().is_empty())?;
+    script.wait_ms(30_000);
+    let leaderless = script.bookmark_position();
+    claim(script.leaders().is_empty(), "nobody leads")?;
+    script.restart(2);
+    script.run_until("node 1 leads", |script| script.leaders() == [1])?;
+    let elected = script.bookmark_position();
+    claim(script.commit_index(1) < 2, "the record is not committed yet")?;
+    script.wait_ms(2_000);
+    let record_committed = script.bookmark_position();
+    claim(script.commit_index(1) >= 2, "the record is committed")?;
     let chapters = vec![
         Chapter::choices(&[leads(1), leads(4)])
-            .highlighting(&[1])
-            .refers_to("log membership")
+            .marking(&[1])
+            .on_screen("log membership")
             .at(down)
-            .answered_at(minute),
-        Chapter::task(&[Condition::Elected(1)]).refers_to("log membership").at(minute).answered_at(led),
-        Chapter::choices(&[committed(ANY_NODE, 1)]).highlighting(&[1]).refers_to("log membership").at(led).answered_at(done),
-        Chapter::text().highlighting(&[4, 5]).refers_to("log membership").at(done),
+            .answered_at(leaderless),
+        Chapter::task(&[Condition::Elected(1)]).on_screen("log membership").at(leaderless).answered_at(elected),
+        Chapter::choices(&[committed_offset(ANY_NODE, 1)])
+            .marking(&[1])
+            .on_screen("log membership")
+            .at(elected)
+            .answered_at(record_committed),
+        Chapter::text().marking(&[4, 5]).on_screen("log membership").at(record_committed),
     ];
-    Played::safe(&[&run], chapters)
+    PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -5,25 +5,25 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: &[
             ForceTimeout(1),
-            Wait(1_000),
+            WaitMs(1_000),
             Partition(&[&[1, 2], &[3], &[4, 5]]),
             Write(1, 1),
-            Wait(500),
+            WaitMs(500),
             Partition(&[&[2, 4, 5], &[1], &[3]]),
             ForceTimeout(2),
-            Wait(1_000),
+            WaitMs(1_000),
         ],
-        given: vec![leader(1), leader(2)],
-        tools: &[Tool::Partition],
-        actions: 2,
-        goal: vec![Is(committed(1, 0)), leader(1), Is(Leaders(2))],
+        true_at_start: vec![leader(1), leader(2)],
+        allowed_tools: &[Tool::Partition],
+        max_actions: 2,
+        goal: vec![Is(committed_offset(1, 0)), leader(1), Is(Leaders(2))],
         failures: vec![not(leader(1))],
         solution: &[Partition(&[&[2, 4, 5], &[1, 3]])],
-        refers_to: "entry-1 partition",
-        ..on(manual(5, |_| ()))
+        on_screen: "entry-1 partition",
+        ..defaults_for(raft_with_manual_elections(5, |_| ()))
     }
 }

@@ -10,59 +10,64 @@ mod challenge;
 use crate::prelude::*;
 use raftwerk::sim::FlightName;
 
-pub const PLAN: Plan = Plan::new(Topic::Faults, play, challenge::design).minutes(5);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(5);
 
 /// The write is on nodes 1 and 2. Returns the held request for node 3.
-fn delay_request(run: &mut Script) -> Result<FlightName, String> {
-    run.force_timeout(1);
-    run.await_all_messages();
-    run.partition(&[&[1, 2, 3], &[4], &[5]]);
-    run.write(1, 1);
-    let request = run.hold(1, 3)?;
-    run.await_all_messages();
-    claim(run.commit_index(1) == 0 && run.log(2).len() == 1, "the entry is on two nodes")?;
+fn delay_request(script: &mut Script) -> Result<FlightName, String> {
+    script.force_timeout(1);
+    script.await_all_messages();
+    script.partition(&[&[1, 2, 3], &[4], &[5]]);
+    script.write(1, 1);
+    let request = script.hold(1, 3)?;
+    script.await_all_messages();
+    claim(script.commit_index(1) == 0 && script.log(2).len() == 1, "the entry is on two nodes")?;
     Ok(request)
 }
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::new(5, seed, Timeouts::Forced);
-    let request = delay_request(&mut run)?;
-    let delayed = run.moment();
-    run.partition(&[&[2, 4, 5], &[1, 3]]);
-    run.force_timeout(2);
-    let elected = run.await_win(2)?;
-    let mut chapters = vec![Chapter::text().refers_to("entry-1 held").opening(&[
-        delayed.framing(&[1, 2], 1),
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::new(5, seed, Timeouts::Forced);
+    let request = delay_request(&mut script)?;
+    let delayed = script.beat_now();
+    script.partition(&[&[2, 4, 5], &[1, 3]]);
+    script.force_timeout(2);
+    let elected = script.await_win(2)?;
+    let mut chapters = vec![Chapter::text().on_screen("entry-1 held").opening_beats(&[
+        delayed.marking_entry(&[1, 2], 1),
         delayed.marking(&[1]),
         elected,
     ])];
 
-    run.linger();
-    run.release(request);
-    let released = run.moment();
-    run.until("node 1's commit", |run| run.commit_index(1) == 1)?;
-    claim(run.leaders() == [1, 2] && run.term(1) == 1, "node 2 leads term 2 meanwhile")?;
-    let commit = run.decided(released.position, 1, Commit, RuleName::OwnTerm)?;
+    script.idle_briefly();
+    script.release(request);
+    let released = script.beat_now();
+    script.run_until("node 1's commit", |script| script.commit_index(1) == 1)?;
+    claim(script.leaders() == [1, 2] && script.term(1) == 1, "node 2 leads term 2 meanwhile")?;
+    let commit = script.decision_after(released.position, 1, Commit, RuleName::OwnTerm)?;
     chapters.push(
-        Chapter::choices(&[committed(1, 0)])
-            .refers_to("entry-1")
-            .opening(&[released.marking(&[1, 3]), released.marking(&[3])])
-            .answer(&[run.decided(released.position, 3, Append, RuleName::Consistency)?.stopping(), commit.clone()]),
+        Chapter::choices(&[committed_offset(1, 0)])
+            .on_screen("entry-1")
+            .opening_beats(&[released.marking(&[1, 3]), released.marking(&[3])])
+            .answer_beats(&[
+                script.decision_after(released.position, 3, Append, RuleName::Consistency)?.pausing(),
+                commit.clone(),
+            ]),
     );
     chapters.push(
         Chapter::choices(&[SAFETY_VIOLATED])
-            .refers_to("entry-1")
-            .opening(&[commit.marking(&[1])])
-            .answer(&[commit.framing(&[1, 2], 1)]),
+            .on_screen("entry-1")
+            .opening_beats(&[commit.marking(&[1])])
+            .answer_beats(&[commit.marking_entry(&[1, 2], 1)]),
     );
 
-    run.await_all_messages();
-    run.heal();
-    run.write(2, 2);
-    run.await_heartbeat_round();
-    claim(run.nodes().all(|node| run.log(node) == [1, 2]), "every node has both entries")?;
+    script.await_all_messages();
+    script.heal();
+    script.write(2, 2);
+    script.await_heartbeat_round();
+    claim(script.nodes().all(|node| script.log(node) == [1, 2]), "every node has both entries")?;
     chapters.push(
-        Chapter::text().refers_to("log").opening(&[commit.marking(&[2]), run.moment().framing(&[1, 2, 3, 4, 5], 1)]),
+        Chapter::text()
+            .on_screen("log")
+            .opening_beats(&[commit.marking(&[2]), script.beat_now().marking_entry(&[1, 2, 3, 4, 5], 1)]),
     );
 
     let mut fenced = Script::new(5, seed, Timeouts::Forced);
@@ -71,15 +76,15 @@ fn play(seed: u64) -> Result<Played, String> {
     fenced.force_timeout(4);
     let elected = fenced.await_win(4)?;
     fenced.release(request);
-    let released = fenced.moment();
+    let released = fenced.beat_now();
     fenced.await_all_messages();
     claim(fenced.commit_index(1) == 0 && fenced.log(3).is_empty(), "node 3 does not store the entry")?;
     chapters.push(
-        Chapter::choices(&[committed(1, 0)])
+        Chapter::choices(&[committed_offset(1, 0)])
             .in_run(1)
-            .refers_to("log")
-            .opening(&[elected, released.marking(&[3])])
-            .answer(&[fenced.decided(released.position, 3, RejectRequest, RuleName::LeaderTerm)?]),
+            .on_screen("log")
+            .opening_beats(&[elected, released.marking(&[3])])
+            .answer_beats(&[fenced.decision_after(released.position, 3, RejectRequest, RuleName::LeaderTerm)?]),
     );
-    Played::safe(&[&run, &fenced], chapters)
+    PlayedLesson::expect_safe(&[&script, &fenced], chapters)
 }

@@ -5,17 +5,17 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[Wait(3_000), Pause(3), Pause(4), Pause(5), Pause(2), Write(1, 1), Wait(300)],
-        given: vec![leader(1)],
-        tools: &[Tool::Resume],
-        actions: 1,
-        limit_ms: 20_000,
-        turn_ms: 1_000,
-        goal: vec![Is(committed(ANY_NODE, 1))],
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[WaitMs(3_000), Pause(3), Pause(4), Pause(5), Pause(2), Write(1, 1), WaitMs(300)],
+        true_at_start: vec![leader(1)],
+        allowed_tools: &[Tool::Resume],
+        max_actions: 1,
+        time_limit_ms: 20_000,
+        play_after_action_ms: 1_000,
+        goal: vec![Is(committed_offset(ANY_NODE, 1))],
         solution: &[Resume(2)],
-        refers_to: "membership log",
-        ..on(kafka(2, |_| ()))
+        on_screen: "membership log",
+        ..defaults_for(kraft_with_brokers(2, |_| ()))
     }
 }

@@ -5,29 +5,29 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
         setup: &[Crash(2), Crash(3), Crash(4), Crash(5)],
-        tools: &[Tool::Restart, Tool::Timeout],
-        actions: 3,
+        allowed_tools: &[Tool::Restart, Tool::Timeout],
+        max_actions: 3,
         goal: vec![leader(4)],
         solution: &[Restart(4), Restart(2), ForceTimeout(4)],
-        refers_to: "currentTerm votedFor",
+        on_screen: "currentTerm votedFor",
         // This challenge does not display logs, so varying them would be pointless.
-        has_prefixes: false,
-        ..on(manual(5, |_| ()))
+        varies_log_length: false,
+        ..defaults_for(raft_with_manual_elections(5, |_| ()))
     }
 }
 
 /// An exercise: the vote requests of two candidates are held. The student elects node 2 by releasing its request first.
-pub fn two_candidates() -> Design {
-    Design {
-        setup: &[ForceTimeout(1), ForceTimeout(2), Wait(1), Hold(1, 2), Hold(1, 3), Hold(2, 1), Hold(2, 3)],
-        tools: &[Tool::Messages],
+pub fn two_candidates() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[ForceTimeout(1), ForceTimeout(2), WaitMs(1), Hold(1, 2), Hold(1, 3), Hold(2, 1), Hold(2, 3)],
+        allowed_tools: &[Tool::Messages],
         goal: vec![leader(2)],
         failures: vec![leader(1)],
         solution: &[Release(2, 3)],
-        refers_to: "currentTerm votedFor",
-        ..on(manual(3, |_| ()))
+        on_screen: "currentTerm votedFor",
+        ..defaults_for(raft_with_manual_elections(3, |_| ()))
     }
 }

@@ -10,81 +10,89 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Paper, play, challenge::design).minutes(5).seeds(&[7]);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(5).seeds(&[7]);
 
 /// Runs until a node times out, and returns it.
-fn next_candidate(run: &mut Script) -> Result<u8, String> {
-    let candidate = |run: &Script| run.nodes().find(|&node| run.role(node) == Some(RoleKind::Candidate));
-    run.until("a timeout", |run| candidate(run).is_some())?;
-    candidate(run).ok_or_else(|| "no node is a candidate".to_owned())
+fn next_candidate(script: &mut Script) -> Result<u8, String> {
+    let candidate = |script: &Script| script.nodes().find(|&node| script.role(node) == Some(RoleKind::Candidate));
+    script.run_until("a timeout", |script| candidate(script).is_some())?;
+    candidate(script).ok_or_else(|| "no node is a candidate".to_owned())
 }
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::new(5, seed, Timeouts::Natural);
-    let start = run.moment();
-    let leader = next_candidate(&mut run)?;
-    let asked = run.moment();
-    run.linger();
-    claim(run.votes(leader) == [leader], "it begins with its own vote")?;
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::new(5, seed, Timeouts::Natural);
+    let start = script.beat_now();
+    let leader = next_candidate(&mut script)?;
+    let timed_out = script.beat_now();
+    script.idle_briefly();
+    claim(script.votes(leader) == [leader], "it begins with its own vote")?;
     let mut chapters = vec![
-        Chapter::node(Condition::Role { node: ANY_NODE, role: RoleKind::Candidate })
-            .refers_to("timers currentTerm votedFor >votes >RequestVote")
-            .opening(&[start.clone(), start.clone(), start])
-            .answer(&[asked.marking(&[leader])]),
+        Chapter::pick_node(Condition::Role { node: ANY_NODE, role: RoleKind::Candidate })
+            .on_screen("timers currentTerm votedFor >votes >RequestVote")
+            .opening_beats(&[start.clone(), start.clone(), start])
+            .answer_beats(&[timed_out.marking(&[leader])]),
     ];
 
-    run.until("a leader", |run| !run.leaders().is_empty())?;
-    run.linger();
-    claim(run.leaders() == [leader] && run.term(leader) == 1, "the first candidate leads term 1")?;
-    let (vote, won) =
-        (run.decided(RUN_START, ANY_NODE, GrantVote, RuleName::UpToDate)?, run.decided(RUN_START, leader, Win, RuleName::MajorityVotes)?);
+    script.run_until("a leader", |script| !script.leaders().is_empty())?;
+    script.idle_briefly();
+    claim(script.leaders() == [leader] && script.term(leader) == 1, "the first candidate leads term 1")?;
+    let (vote, won) = (
+        script.decision_after(RUN_START, ANY_NODE, GrantVote, RuleName::UpToDate)?,
+        script.decision_after(RUN_START, leader, Win, RuleName::MajorityVotes)?,
+    );
     chapters.push(
         Chapter::text()
-            .refers_to("votes currentTerm votedFor")
-            .opening(&[vote.stopping(), won.clone(), won.marking(&[])])
+            .on_screen("votes currentTerm votedFor")
+            .opening_beats(&[vote.pausing(), won.clone(), won.marking(&[])])
             .exercise(challenge::two_candidates)
-            .thumbnail(),
+            .use_as_thumbnail(),
     );
 
-    let followers: Vec<u8> = run.nodes().filter(|&node| node != leader).collect();
-    run.await_heartbeat_response();
-    let heartbeat = run.moment();
-    run.linger();
-    chapters.push(Chapter::text().refers_to("heartbeat response currentTerm votedFor").opening(&[
+    let followers: Vec<u8> = script.nodes().filter(|&node| node != leader).collect();
+    script.await_heartbeat_response();
+    let heartbeat = script.beat_now();
+    script.idle_briefly();
+    chapters.push(Chapter::text().on_screen("heartbeat response currentTerm votedFor").opening_beats(&[
         won.marking(&followers),
         heartbeat.marking(&[leader]),
         heartbeat.marking(&followers),
     ]));
-    run.await_leader_messages();
-    run.linger();
-    claim(run.leaders() == [leader], "it still leads")?;
+    script.await_leader_messages();
+    script.idle_briefly();
+    claim(script.leaders() == [leader], "it still leads")?;
 
-    run.crash(leader);
-    let crashed = run.moment();
-    run.await_all_messages();
-    let alone = run.moment();
-    run.linger();
-    claim(run.leaders().is_empty(), "there is no leader after the crash")?;
-    let successor = next_candidate(&mut run)?;
-    let asked = run.moment();
-    run.until("the next leader", |run| !run.leaders().is_empty())?;
-    let next = run.bookmark_position();
-    claim(run.leaders() == [successor] && run.term(successor) == 2, "the first candidate leads term 2")?;
-    let answer = [asked.marking(&[successor]), run.decided(asked.position, successor, Win, RuleName::MajorityVotes)?];
+    script.crash(leader);
+    let crashed = script.beat_now();
+    script.await_all_messages();
+    let leaderless = script.beat_now();
+    script.idle_briefly();
+    claim(script.leaders().is_empty(), "there is no leader after the crash")?;
+    let successor = next_candidate(&mut script)?;
+    let timed_out = script.beat_now();
+    script.run_until("the next leader", |script| !script.leaders().is_empty())?;
+    let replaced = script.bookmark_position();
+    claim(script.leaders() == [successor] && script.term(successor) == 2, "the first candidate leads term 2")?;
+    let answer = [
+        timed_out.marking(&[successor]),
+        script.decision_after(timed_out.position, successor, Win, RuleName::MajorityVotes)?,
+    ];
     chapters.push(
-        Chapter::node(leads(ANY_NODE))
-            .refers_to("<timers currentTerm votedFor")
-            .opening(&[crashed.marking(&[leader]), alone.marking(&followers)])
-            .answer(&answer),
+        Chapter::pick_node(leads(ANY_NODE))
+            .on_screen("<timers currentTerm votedFor")
+            .opening_beats(&[crashed.marking(&[leader]), leaderless.marking(&followers)])
+            .answer_beats(&answer),
     );
 
-    run.wait(500);
-    run.crash(successor);
-    let third = run.nodes().find(|&node| run.role(node).is_some()).expect("three are left");
-    run.crash(third);
-    run.wait(3_000);
+    script.wait_ms(500);
+    script.crash(successor);
+    let third = script.nodes().find(|&node| script.role(node).is_some()).expect("three are left");
+    script.crash(third);
+    script.wait_ms(3_000);
     chapters.push(
-        Chapter::task(&[Condition::NoMajority]).refers_to("currentTerm votedFor").at(next).answered_at(run.bookmark_position()),
+        Chapter::task(&[Condition::NoMajority])
+            .on_screen("currentTerm votedFor")
+            .at(replaced)
+            .answered_at(script.bookmark_position()),
     );
-    Played::safe(&[&run], chapters)
+    PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -5,14 +5,14 @@
 
 use crate::challenges::prelude::*;
 
-pub fn design() -> Design {
-    Design {
-        setup: &[ForceTimeout(1), Wait(1_000), Crash(3), Write(1, 1), Write(1, 2), Wait(2_500), Crash(1)],
-        tools: &[Tool::Restart, Tool::Timeout],
-        actions: 2,
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[ForceTimeout(1), WaitMs(1_000), Crash(3), Write(1, 1), Write(1, 2), WaitMs(2_500), Crash(1)],
+        allowed_tools: &[Tool::Restart, Tool::Timeout],
+        max_actions: 2,
         goal: vec![Is(Value { node: 3, x: 2 })],
         solution: &[Restart(3), ForceTimeout(2)],
-        refers_to: "log machine",
-        ..on(manual(3, |raft| raft.rules.no_op = true))
+        on_screen: "log machine",
+        ..defaults_for(raft_with_manual_elections(3, |raft| raft.rules.no_op = true))
     }
 }

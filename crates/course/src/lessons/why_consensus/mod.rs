@@ -11,107 +11,111 @@ use crate::prelude::*;
 use raftwerk::raft::RoleKind::{Candidate, Follower, Leader};
 use raftwerk::raft::classic::ClassicMessage;
 
-pub const PLAN: Plan = Plan::new(Topic::Paper, play, challenge::design).minutes(5);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(5);
 
 /// Node 3 votes twice, and then confirms both leaders' entries.
 fn two_leaders(seed: u64) -> Result<(Script, Chapter), String> {
-    let mut run = Script::new(3, seed, Timeouts::Forced).without("one_vote");
-    run.set_blocked(1, 2, true);
-    run.set_blocked(2, 1, true);
-    run.force_timeout(1);
-    run.force_timeout(2);
-    run.await_all_messages();
-    let elected = run.moment();
-    claim(run.leaders() == [1, 2] && run.term(1) == run.term(2), "one term has two leaders")?;
-    run.write(1, 1);
-    run.await_all_messages();
-    let first_commit = run.decided(elected.position, 1, Commit, RuleName::OwnTerm)?;
-    run.write(2, 2);
-    let conflicting = run.moment();
-    run.await_delivery(2, 3)?;
-    let confirmed = run.moment();
-    run.await_all_messages();
-    let second_commit = run.decided(confirmed.position, 2, Commit, RuleName::OwnTerm)?;
-    claim((run.value(1), run.value(2)) == (Some(1), Some(2)), "the state machines differ")?;
-    claim(run.violates(Property::StateMachineSafety), "the run is unsafe")?;
-    let opening = [elected.marking(&[]), elected.marking(&[1, 2]), first_commit, conflicting.framing(&[2], 1)];
+    let mut script = Script::new(3, seed, Timeouts::Forced).without_rule("one_vote");
+    script.set_blocked(1, 2, true);
+    script.set_blocked(2, 1, true);
+    script.force_timeout(1);
+    script.force_timeout(2);
+    script.await_all_messages();
+    let elected = script.beat_now();
+    claim(script.leaders() == [1, 2] && script.term(1) == script.term(2), "one term has two leaders")?;
+    script.write(1, 1);
+    script.await_all_messages();
+    let first_commit = script.decision_after(elected.position, 1, Commit, RuleName::OwnTerm)?;
+    script.write(2, 2);
+    let conflicting = script.beat_now();
+    script.await_delivery(2, 3)?;
+    let confirmed = script.beat_now();
+    script.await_all_messages();
+    let second_commit = script.decision_after(confirmed.position, 2, Commit, RuleName::OwnTerm)?;
+    claim((script.value_of_x(1), script.value_of_x(2)) == (Some(1), Some(2)), "the state machines differ")?;
+    claim(script.violates(Property::StateMachineSafety), "the run is unsafe")?;
+    let opening = [elected.marking(&[]), elected.marking(&[1, 2]), first_commit, conflicting.marking_entry(&[2], 1)];
     Ok((
-        run,
+        script,
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
             .in_run(1)
-            .refers_to("log machine")
-            .opening(&opening)
-            .answer(&[confirmed.framing(&[3], 1).stopping(), second_commit]),
+            .on_screen("log machine")
+            .opening_beats(&opening)
+            .answer_beats(&[confirmed.marking_entry(&[3], 1).pausing(), second_commit]),
     ))
 }
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::new(3, seed, Timeouts::Forced);
-    let start = run.moment();
-    claim(run.nodes().all(|node| run.role(node) == Some(Follower)), "all nodes start as followers")?;
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::new(3, seed, Timeouts::Forced);
+    let start = script.beat_now();
+    claim(script.nodes().all(|node| script.role(node) == Some(Follower)), "all nodes start as followers")?;
     let all = start.marking(&[1, 2, 3]);
     let mut chapters =
-        vec![Chapter::text().refers_to("machine").opening(&[start.clone(), all.clone(), all, start.clone()])];
+        vec![Chapter::text().on_screen("machine").opening_beats(&[start.clone(), all.clone(), all, start.clone()])];
 
-    run.force_timeout(1);
-    let candidate = run.moment().marking(&[1]);
-    run.await_all_messages();
-    let answer =
-        [run.decided(RUN_START, ANY_NODE, GrantVote, RuleName::UpToDate)?, run.decided(RUN_START, 1, Win, RuleName::MajorityVotes)?];
+    script.force_timeout(1);
+    let candidate = script.beat_now().marking(&[1]);
+    script.await_all_messages();
+    let answer = [
+        script.decision_after(RUN_START, ANY_NODE, GrantVote, RuleName::UpToDate)?,
+        script.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?,
+    ];
     chapters.push(
         Chapter::choices(&[Follower, Candidate, Leader].map(|role| Condition::Role { node: 1, role }))
-            .refers_to("votes machine")
-            .opening(&[start.clone(), start.marking(&[2, 3]), candidate.clone(), candidate])
-            .answer(&answer),
+            .on_screen("votes machine")
+            .opening_beats(&[start.clone(), start.marking(&[2, 3]), candidate.clone(), candidate])
+            .answer_beats(&answer),
     );
 
     // One request carries both entries, so the followers learn of no commit in between.
-    run.write_batch(1, 1, 2);
-    let appended = run.moment();
-    run.await_all_messages();
-    let committed = run.moment();
-    claim(run.commit_index(1) == 2 && run.last_applied(1) == 2, "the leader has applied both entries")?;
-    let is_waiting = |node| run.log(node) == [1, 1] && run.commit_index(node) == 0 && run.last_applied(node) == 0;
+    script.write_batch(1, 1, 2);
+    let appended = script.beat_now();
+    script.await_all_messages();
+    let committed = script.beat_now();
+    claim(script.commit_index(1) == 2 && script.last_applied(1) == 2, "the leader has applied both entries")?;
+    let is_waiting =
+        |node| script.log(node) == [1, 1] && script.commit_index(node) == 0 && script.last_applied(node) == 0;
     claim(is_waiting(2) && is_waiting(3), "the followers store both entries but have applied neither")?;
-    let stored = run.decided(appended.position, ANY_NODE, Append, RuleName::Consistency)?;
-    let answer = [stored.marking(&stored.nodes), run.decided(appended.position, 1, Commit, RuleName::OwnTerm)?];
+    let stored = script.decision_after(appended.position, ANY_NODE, Append, RuleName::Consistency)?;
+    let answer =
+        [stored.marking(&stored.nodes), script.decision_after(appended.position, 1, Commit, RuleName::OwnTerm)?];
     chapters.push(
-        Chapter::node(Condition::Value { node: ANY_NODE, x: 2 })
-            .refers_to("entry-1 entry-2 lastApplied")
-            .opening(&[appended.marking(&[1]), appended.marking(&[2, 3]), appended])
-            .answer(&answer)
-            .thumbnail(),
+        Chapter::pick_node(Condition::Value { node: ANY_NODE, x: 2 })
+            .on_screen("entry-1 entry-2 lastApplied")
+            .opening_beats(&[appended.marking(&[1]), appended.marking(&[2, 3]), appended])
+            .answer_beats(&answer)
+            .use_as_thumbnail(),
     );
 
-    run.until("a heartbeat with leaderCommit 2", |run| {
-        matches!(run.message(1, 2), Some(ClassicMessage::AppendEntries { commit: 2, .. }))
+    script.run_until("a heartbeat with leaderCommit 2", |script| {
+        matches!(script.message(1, 2), Some(ClassicMessage::AppendEntries { commit: 2, .. }))
     })?;
-    let heartbeat = run.moment();
-    claim(run.last_applied(2) == 0, "node 2 is still waiting")?;
-    run.await_all_messages();
-    claim(run.nodes().all(|node| run.value(node) == Some(2)), "x is 2 on every node")?;
-    let applied = run.decided(heartbeat.position, 2, LearnCommit, RuleName::FollowerCommit)?;
+    let heartbeat = script.beat_now();
+    claim(script.last_applied(2) == 0, "node 2 is still waiting")?;
+    script.await_all_messages();
+    claim(script.nodes().all(|node| script.value_of_x(node) == Some(2)), "x is 2 on every node")?;
+    let applied = script.decision_after(heartbeat.position, 2, LearnCommit, RuleName::FollowerCommit)?;
     chapters.push(
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
-            .refers_to("machine lastApplied <heartbeat")
-            .opening(&[committed.marking(&[2, 3]), heartbeat.marking(&[1])])
-            .answer(&[applied]),
+            .on_screen("machine lastApplied <heartbeat")
+            .opening_beats(&[committed.marking(&[2, 3]), heartbeat.marking(&[1])])
+            .answer_beats(&[applied]),
     );
 
-    let calm = run.moment();
-    run.force_timeout(2);
-    let challenged = run.moment();
-    run.await_delivery(2, 1)?;
-    claim(run.role(1) == Some(Follower) && run.term(1) == 2 && run.is_safe(), "node 1 steps down in term 2")?;
-    let deposed = run.decided(challenged.position, 1, StepDown, RuleName::HigherTerm)?;
+    let initial = script.beat_now();
+    script.force_timeout(2);
+    let challenged = script.beat_now();
+    script.await_delivery(2, 1)?;
+    claim(script.role(1) == Some(Follower) && script.term(1) == 2 && script.is_safe(), "node 1 steps down in term 2")?;
+    let deposed = script.decision_after(challenged.position, 1, StepDown, RuleName::HigherTerm)?;
     chapters.push(
         Chapter::choices(&[Follower, Candidate, Leader].map(|role| Condition::Role { node: 1, role }))
-            .refers_to("machine <RequestVote")
-            .opening(&[calm.clone(), calm.clone(), calm.marking(&[1]), challenged.marking(&[2])])
-            .answer(&[deposed]),
+            .on_screen("machine <RequestVote")
+            .opening_beats(&[initial.clone(), initial.clone(), initial.marking(&[1]), challenged.marking(&[2])])
+            .answer_beats(&[deposed]),
     );
 
     let (unsafe_run, diverging) = two_leaders(seed)?;
     chapters.push(diverging);
-    Played::with_violation(&[&run, &unsafe_run], chapters)
+    PlayedLesson::expect_violation(&[&script, &unsafe_run], chapters)
 }

@@ -6,27 +6,27 @@ use crate::challenges::prelude::*;
 
 /// Varies the start for each [case](crate::challenges::cases) of the challenge: more or fewer than three nodes are
 /// running, so the student must first crash or restart some.
-fn vary_running_nodes(design: &mut Design, case: usize) {
+fn vary_running_nodes(spec: &mut ChallengeSpec, case: usize) {
     let (crashes, repair): (&[Step], &[Step]) = match case {
         0 => (&[], &[Crash(4), Crash(5)]),
         2 | 4 => (&[Crash(5)], &[Crash(4)]),
         3 => (&[Crash(2), Crash(3), Crash(4), Crash(5)], &[Restart(3), Restart(4)]),
         _ => (&[Crash(3), Crash(4), Crash(5)], &[Restart(3)]),
     };
-    design.tools = &[Tool::Crash, Tool::Restart, Tool::Partition, Tool::Write];
-    (design.setup, design.solution) = (joined(&[design.setup, crashes]), joined(&[repair, &[Write(1, 1)]]));
+    spec.allowed_tools = &[Tool::Crash, Tool::Restart, Tool::Partition, Tool::Write];
+    (spec.setup, spec.solution) = (concat_steps(&[spec.setup, crashes]), concat_steps(&[repair, &[Write(1, 1)]]));
 }
 
-pub fn design() -> Design {
-    Design {
-        setup: &[ForceTimeout(1), Wait(1_000)],
-        tools: &[Tool::Crash, Tool::Partition, Tool::Write],
-        actions: 3,
-        goal: vec![Is(committed(ANY_NODE, 0)), Is(Copies { offset: 0, count: 3 })],
+pub fn spec() -> ChallengeSpec {
+    ChallengeSpec {
+        setup: &[ForceTimeout(1), WaitMs(1_000)],
+        allowed_tools: &[Tool::Crash, Tool::Partition, Tool::Write],
+        max_actions: 3,
+        goal: vec![Is(committed_offset(ANY_NODE, 0)), Is(Copies { offset: 0, count: 3 })],
         failures: vec![Is(Copies { offset: 0, count: 4 }), not(leader(1))],
         solution: &[Crash(4), Crash(5), Write(1, 1)],
-        refers_to: "log",
-        vary: Some(vary_running_nodes),
-        ..on(manual(5, |_| ()))
+        on_screen: "log",
+        vary_case: Some(vary_running_nodes),
+        ..defaults_for(raft_with_manual_elections(5, |_| ()))
     }
 }

@@ -9,59 +9,59 @@ mod challenge;
 
 use crate::prelude::*;
 
-pub const PLAN: Plan = Plan::new(Topic::Paper, play, challenge::design).minutes(4);
+pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(4);
 
-fn play(seed: u64) -> Result<Played, String> {
-    let mut run = Script::new(5, seed, Timeouts::Forced);
-    run.force_timeout(1);
-    run.await_all_messages();
-    claim(run.leaders() == [1], "node 1 leads")?;
+fn play(seed: u64) -> Result<PlayedLesson, String> {
+    let mut script = Script::new(5, seed, Timeouts::Forced);
+    script.force_timeout(1);
+    script.await_all_messages();
+    claim(script.leaders() == [1], "node 1 leads")?;
     for far in [4, 5] {
-        run.set_latency(1, far, 3_000);
+        script.set_latency(1, far, 3_000);
     }
-    run.add_client(Writes::Set);
-    let calm = run.moment();
-    let mut chapters = vec![Chapter::text().refers_to("client receipts delay").opening(&[
-        calm.at_client(1),
-        calm.clone(),
-        calm.marking(&[1]),
-        calm.marking(&[4, 5]),
+    script.add_client(Writes::Set);
+    let initial = script.beat_now();
+    let mut chapters = vec![Chapter::text().on_screen("client receipts delay").opening_beats(&[
+        initial.marking_client(1),
+        initial.clone(),
+        initial.marking(&[1]),
+        initial.marking(&[4, 5]),
     ])];
 
-    run.client_write(1, 7);
-    run.until("node 1 has the write", |run| run.log(1).len() == 1)?;
-    let written = run.moment();
-    run.until("the response", |run| run.is_answered(1))?;
-    let answered = run.moment();
-    claim(run.nodes().filter(|&node| !run.log(node).is_empty()).eq([1, 2, 3]), "three of five have it")?;
-    claim(run.nodes().filter(|&node| run.commit_index(node) == 1).eq([1]), "node 1 alone knows")?;
+    script.client_write(1, 7);
+    script.run_until("node 1 has the write", |script| script.log(1).len() == 1)?;
+    let written = script.beat_now();
+    script.run_until("the response", |script| script.is_answered(1))?;
+    let answered = script.beat_now();
+    claim(script.nodes().filter(|&node| !script.log(node).is_empty()).eq([1, 2, 3]), "three of five have it")?;
+    claim(script.nodes().filter(|&node| script.commit_index(node) == 1).eq([1]), "node 1 alone knows")?;
     let answer = [
-        run.decided(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?,
-        run.decided(written.position, 1, Commit, RuleName::OwnTerm)?.stopping(),
-        answered.at_client(1),
+        script.decision_after(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?,
+        script.decision_after(written.position, 1, Commit, RuleName::OwnTerm)?.pausing(),
+        answered.marking_client(1),
     ];
     chapters.push(
         Chapter::choices(&[1, 2, 3, 5].map(|count| Condition::Copies { offset: 0, count }))
-            .refers_to("entry-1 client receipts <AppendEntries")
-            .opening(&[written.framing(&[1], 1), written.marking(&[2, 3, 4, 5])])
-            .answer(&answer)
-            .thumbnail(),
+            .on_screen("entry-1 client receipts <AppendEntries")
+            .opening_beats(&[written.marking_entry(&[1], 1), written.marking(&[2, 3, 4, 5])])
+            .answer_beats(&answer)
+            .use_as_thumbnail(),
     );
-    let opening = [answered.framing(&[1, 2, 3], 1), answered.clone(), answered.clone()];
+    let opening = [answered.marking_entry(&[1, 2, 3], 1), answered.clone(), answered.clone()];
     chapters.push(
-        Chapter::node(committed(ANY_NODE, 0))
-            .refers_to("entry-1 receipts commitIndex machine")
-            .opening(&opening)
-            .answer(&[answered.framing(&[1], 1)]),
+        Chapter::pick_node(committed_offset(ANY_NODE, 0))
+            .on_screen("entry-1 receipts commitIndex machine")
+            .opening_beats(&opening)
+            .answer_beats(&[answered.marking_entry(&[1], 1)]),
     );
 
-    run.await_heartbeat_round();
-    claim(run.nodes().all(|node| run.commit_index(node) == 1), "all know")?;
-    let told = run.decided(answered.position, ANY_NODE, LearnCommit, RuleName::FollowerCommit)?;
+    script.await_heartbeat_round();
+    claim(script.nodes().all(|node| script.commit_index(node) == 1), "all know")?;
+    let commit_learned = script.decision_after(answered.position, ANY_NODE, LearnCommit, RuleName::FollowerCommit)?;
     chapters.push(
         Chapter::text()
-            .refers_to("entry-1 receipts commitIndex machine")
-            .opening(&[told, run.moment().marking(&[2, 3, 4, 5])]),
+            .on_screen("entry-1 receipts commitIndex machine")
+            .opening_beats(&[commit_learned, script.beat_now().marking(&[2, 3, 4, 5])]),
     );
-    Played::safe(&[&run], chapters)
+    PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -32,7 +32,7 @@ impl ClassicReplica {
                 applied!(rulebook::GRANT_PRE_VOTE, ["candidateId" = to]);
                 cx.note(Note::Granted { to, term, pre_vote: true, theirs, ours });
             }
-            Some(why) => cx.note(Note::Refused { to, term, pre_vote: true, why, theirs, ours }),
+            Some(refusal) => cx.note(Note::Refused { to, term, pre_vote: true, why: refusal, theirs, ours }),
         }
         cx.send(to, ClassicMessage::Vote { term, asked: request.term, granted: refusal.is_none(), pre_vote: true });
     }

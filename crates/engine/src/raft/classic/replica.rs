@@ -326,8 +326,8 @@ impl ClassicReplica {
             cx.disarm(&mut self.timers, timer);
         }
         if let Some(change) = self.extensions.change.take() {
-            let how = if change == Change::Appended { ChangeEnd::Unknown } else { ChangeEnd::NotLeader };
-            cx.note(Note::ChangeEnded { how });
+            let end = if change == Change::Appended { ChangeEnd::Unknown } else { ChangeEnd::NotLeader };
+            cx.note(Note::ChangeEnded { how: end });
         }
     }
 
@@ -543,10 +543,10 @@ impl Replica for ClassicReplica {
         match request {
             UserRequest::Resign { .. } | UserRequest::Upgrade { .. } => Err(RequestError::NoSuchThing),
             UserRequest::TakeSnapshot => self.take_snapshot(cx),
-            UserRequest::ChangeMembers { how, who } => self.change_members(how, who, cx),
+            UserRequest::ChangeMembers { how: change, who } => self.change_members(change, who, cx),
             UserRequest::Transfer { to } => self.transfer_leadership(to, cx),
-            UserRequest::Ask { ticket, ask } => {
-                self.on_client_request(ticket, ask, cx);
+            UserRequest::Ask { ticket, ask: request } => {
+                self.on_client_request(ticket, request, cx);
                 Ok(None)
             }
             UserRequest::Append { epoch, key, value, count } => {

@@ -128,14 +128,14 @@ impl ClassicReplica {
         cx.send(to, ClassicMessage::Vote { term: self.current_term, asked: term, granted: true, pre_vote: false });
     }
 
-    fn reject_vote(&mut self, request: RequestVote, why: Refusal, cx: &mut Cx<'_>) {
+    fn reject_vote(&mut self, request: RequestVote, refusal: Refusal, cx: &mut Cx<'_>) {
         if self.options.has_variant(Variant::ResetOnAnyVoteRequest) && !self.is_leader() {
             applied!(*Variant::ResetOnAnyVoteRequest.rule());
             self.reset_election_timer(cx);
         }
         let (to, term) = (request.candidate_id, self.current_term);
         let (theirs, ours) = (request.last_log.into(), self.last_entry().into());
-        cx.note(Note::Refused { to, term, pre_vote: false, why, theirs, ours });
+        cx.note(Note::Refused { to, term, pre_vote: false, why: refusal, theirs, ours });
         cx.send(to, ClassicMessage::Vote { term, asked: request.term, granted: false, pre_vote: false });
     }
 }

@@ -34,8 +34,8 @@ use crate::raft::voters::Voters;
 const CAUGHT_UP_WINDOW_US: u64 = 3_600_000 * MICROS_PER_MILLI;
 
 /// The error code of the response to a failed voter change.
-const fn error_code(why: ChangeError) -> ErrorCode {
-    match why {
+const fn error_code(error: ChangeError) -> ErrorCode {
+    match error {
         ChangeError::NotLeader => ErrorCode::NotLeaderOrFollower,
         ChangeError::ShuttingDown => ErrorCode::BrokerNotAvailable,
         ChangeError::Invalid | ChangeError::NotSupported | ChangeError::DoesNotFlush => ErrorCode::InvalidRequest,
@@ -206,9 +206,9 @@ impl KRaftReplica {
         let error = match self.begin_change(Some((from, correlation)), change, cx) {
             Ok(false) => return None,
             Ok(true) => ErrorCode::None,
-            Err(why) => {
-                cx.note(Note::ChangeRefused { why });
-                error_code(why)
+            Err(error) => {
+                cx.note(Note::ChangeRefused { why: error });
+                error_code(error)
             }
         };
         Some(Body::ChangeResponse { kind, answer: self.response_header(error) })
@@ -415,8 +415,8 @@ impl KRaftReplica {
         let is_in_log = matches!(pending.stage, Stage::AwaitingCommit { offset } if offset < self.log.end_offset());
         cx.note(match result {
             Ok(()) => Note::ChangeCommitted { voter: pending.voter },
-            Err(why) if is_in_log => Note::ChangeUncommitted { why },
-            Err(why) => Note::ChangeRefused { why },
+            Err(error) if is_in_log => Note::ChangeUncommitted { why: error },
+            Err(error) => Note::ChangeRefused { why: error },
         });
     }
 

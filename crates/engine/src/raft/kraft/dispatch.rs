@@ -144,7 +144,7 @@ impl Replica for KRaftReplica {
 
     fn ended(&self) -> Option<ShutdownOutcome> {
         match self.shutdown {
-            Some(Shutdown::Ended(ended)) => Some(ended),
+            Some(Shutdown::Ended(outcome)) => Some(outcome),
             Some(Shutdown::InProgress) | None => None,
         }
     }

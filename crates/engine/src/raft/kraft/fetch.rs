@@ -383,8 +383,8 @@ impl KRaftReplica {
 /// Records a successful Fetch response as an applied rule, for display. Any other response is already explained by the
 /// check that failed.
 fn report_response(to: ReplicaId, body: &Body) {
-    if let Body::FetchResponse { answer, high_watermark, outcome: FetchOutcome::Records(records) } = body
-        && answer.error == ErrorCode::None
+    if let Body::FetchResponse { answer: header, high_watermark, outcome: FetchOutcome::Records(records) } = body
+        && header.error == ErrorCode::None
     {
         applied!(
             rulebook::SERVE_FETCH,

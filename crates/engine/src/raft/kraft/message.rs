@@ -406,9 +406,9 @@ impl KRaftMessage {
                 out.i64(*last_offset);
                 out.bool(*pre_vote);
             }
-            Body::VoteResponse { answer, granted } => {
+            Body::VoteResponse { answer: header, granted } => {
                 out.u8(1);
-                answer.encode(out);
+                header.encode(out);
                 out.bool(*granted);
             }
             Body::BeginQuorumEpochRequest { leader, epoch } => {
@@ -416,9 +416,9 @@ impl KRaftMessage {
                 out.u8(leader.0);
                 out.i64(i64::from(*epoch));
             }
-            Body::BeginQuorumEpochResponse { answer } => {
+            Body::BeginQuorumEpochResponse { answer: header } => {
                 out.u8(3);
-                answer.encode(out);
+                header.encode(out);
             }
             Body::EndQuorumEpochRequest { leader, epoch, successors } => {
                 out.u8(4);
@@ -429,9 +429,9 @@ impl KRaftMessage {
                     out.u8(id.0);
                 }
             }
-            Body::EndQuorumEpochResponse { answer } => {
+            Body::EndQuorumEpochResponse { answer: header } => {
                 out.u8(5);
-                answer.encode(out);
+                header.encode(out);
             }
             Body::FetchRequest { epoch, offset, last_epoch, high_watermark, max_wait_ms } => {
                 out.u8(6);
@@ -441,9 +441,9 @@ impl KRaftMessage {
                 out.i64(*high_watermark);
                 out.i64(i64::from(*max_wait_ms));
             }
-            Body::FetchResponse { answer, high_watermark, outcome } => {
+            Body::FetchResponse { answer: header, high_watermark, outcome } => {
                 out.u8(7);
-                answer.encode(out);
+                header.encode(out);
                 out.i64(*high_watermark);
                 match outcome {
                     FetchOutcome::Records(None) => out.u8(0),
@@ -474,9 +474,9 @@ impl KRaftMessage {
                 out.u64(id.end_offset);
                 out.i64((*position).into());
             }
-            Body::FetchSnapshotResponse { answer, position, snapshot } => {
+            Body::FetchSnapshotResponse { answer: header, position, snapshot } => {
                 out.u8(9);
-                answer.encode(out);
+                header.encode(out);
                 out.i64((*position).into());
                 // The committed log determines a snapshot's contents, so its end offset identifies it.
                 out.option(snapshot.as_ref().map(|snapshot| snapshot.id.end_offset));
@@ -504,10 +504,10 @@ impl KRaftMessage {
                     }
                 }
             }
-            Body::ChangeResponse { kind, answer } => {
+            Body::ChangeResponse { kind, answer: header } => {
                 out.u8(11);
                 out.u8(*kind as u8);
-                answer.encode(out);
+                header.encode(out);
             }
             Body::ApiVersionsRequest => out.u8(12),
             Body::ApiVersionsResponse { error, supports } => {
@@ -526,43 +526,43 @@ impl KRaftMessage {
         match &self.body {
             Body::VoteRequest { epoch, pre_vote: true, .. } => summary(MessageKind::PreVote, *epoch, Verdict::REQUEST),
             Body::VoteRequest { epoch, .. } => summary(MessageKind::Vote, *epoch, Verdict::REQUEST),
-            Body::VoteResponse { answer, granted } => {
+            Body::VoteResponse { answer: header, granted } => {
                 let verdict = if *granted { Verdict::Granted } else { Verdict::Refused };
-                summary(MessageKind::VoteAnswer, answer.epoch, verdict)
+                summary(MessageKind::VoteAnswer, header.epoch, verdict)
             }
             Body::BeginQuorumEpochRequest { epoch, .. } => {
                 summary(MessageKind::BeginQuorumEpoch, *epoch, Verdict::REQUEST)
             }
-            Body::BeginQuorumEpochResponse { answer } => {
-                summary(MessageKind::BeginQuorumEpochAnswer, answer.epoch, answer.verdict())
+            Body::BeginQuorumEpochResponse { answer: header } => {
+                summary(MessageKind::BeginQuorumEpochAnswer, header.epoch, header.verdict())
             }
             Body::EndQuorumEpochRequest { epoch, .. } => summary(MessageKind::EndQuorumEpoch, *epoch, Verdict::REQUEST),
-            Body::EndQuorumEpochResponse { answer } => {
-                summary(MessageKind::EndQuorumEpochAnswer, answer.epoch, answer.verdict())
+            Body::EndQuorumEpochResponse { answer: header } => {
+                summary(MessageKind::EndQuorumEpochAnswer, header.epoch, header.verdict())
             }
             Body::FetchRequest { epoch, .. } => summary(MessageKind::Fetch, *epoch, Verdict::REQUEST),
-            Body::FetchResponse { answer, outcome, .. } => {
+            Body::FetchResponse { answer: header, outcome, .. } => {
                 let entries = match outcome {
                     FetchOutcome::Records(Some(records)) => u8::try_from(records.entries().len()).unwrap_or(u8::MAX),
                     FetchOutcome::Records(None) | FetchOutcome::Diverging(_) | FetchOutcome::Snapshot(_) => 0,
                 };
                 let verdict = match outcome {
                     FetchOutcome::Diverging(_) | FetchOutcome::Snapshot(_) => Verdict::Refused,
-                    FetchOutcome::Records(_) => answer.verdict(),
+                    FetchOutcome::Records(_) => header.verdict(),
                 };
-                MessageSummary { entries, ..summary(MessageKind::FetchAnswer, answer.epoch, verdict) }
+                MessageSummary { entries, ..summary(MessageKind::FetchAnswer, header.epoch, verdict) }
             }
             Body::FetchSnapshotRequest { epoch, .. } => summary(MessageKind::FetchSnapshot, *epoch, Verdict::REQUEST),
-            Body::FetchSnapshotResponse { answer, .. } => {
-                summary(MessageKind::FetchSnapshotAnswer, answer.epoch, answer.verdict())
+            Body::FetchSnapshotResponse { answer: header, .. } => {
+                summary(MessageKind::FetchSnapshotAnswer, header.epoch, header.verdict())
             }
             Body::ChangeRequest(change) => {
                 let epoch = if let Change::Update { epoch, .. } = change { *epoch } else { 0 };
                 summary(MessageKind::ChangeVoters(change.kind()), epoch, Verdict::REQUEST)
             }
-            Body::ChangeResponse { kind, answer } => {
-                let verdict = if answer.error == ErrorCode::None { Verdict::Granted } else { Verdict::Refused };
-                summary(MessageKind::ChangeVotersAnswer(*kind), answer.epoch, verdict)
+            Body::ChangeResponse { kind, answer: header } => {
+                let verdict = if header.error == ErrorCode::None { Verdict::Granted } else { Verdict::Refused };
+                summary(MessageKind::ChangeVotersAnswer(*kind), header.epoch, verdict)
             }
             Body::ApiVersionsRequest => summary(MessageKind::ApiVersions, 0, Verdict::REQUEST),
             Body::ApiVersionsResponse { .. } => summary(MessageKind::ApiVersionsAnswer, 0, Verdict::ACKNOWLEDGED),

@@ -191,12 +191,12 @@ impl KRaftReplica {
             return;
         }
         let header = match &body {
-            Body::VoteResponse { answer, .. }
-            | Body::BeginQuorumEpochResponse { answer }
-            | Body::EndQuorumEpochResponse { answer }
-            | Body::FetchResponse { answer, .. }
-            | Body::FetchSnapshotResponse { answer, .. }
-            | Body::ChangeResponse { answer, .. } => *answer,
+            Body::VoteResponse { answer: header, .. }
+            | Body::BeginQuorumEpochResponse { answer: header }
+            | Body::EndQuorumEpochResponse { answer: header }
+            | Body::FetchResponse { answer: header, .. }
+            | Body::FetchSnapshotResponse { answer: header, .. }
+            | Body::ChangeResponse { answer: header, .. } => *header,
             // This response has no header, so build one around its error code. The other fields are not read.
             Body::ApiVersionsResponse { error, .. } => self.response_header(*error),
             Body::VoteRequest { .. }

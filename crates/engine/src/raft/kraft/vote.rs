@@ -52,8 +52,8 @@ impl KRaftReplica {
         if !self.check_voter_key(address) {
             return self.reject_vote(from, pre_vote, Refusal::NotMeant, theirs, ErrorCode::InvalidVoterKey, cx);
         }
-        if let Some(why) = self.rejection_reason(from, address.sender, theirs, pre_vote, cx) {
-            return self.reject_vote(from, pre_vote, why, theirs, ErrorCode::None, cx);
+        if let Some(refusal) = self.rejection_reason(from, address.sender, theirs, pre_vote, cx) {
+            return self.reject_vote(from, pre_vote, refusal, theirs, ErrorCode::None, cx);
         }
         // The request is granted. A PreVote changes no state, and neither does a repeated request from the same
         // candidate.
@@ -161,13 +161,13 @@ impl KRaftReplica {
         &self,
         to: ReplicaId,
         pre_vote: bool,
-        why: Refusal,
+        refusal: Refusal,
         theirs: LogEnd,
         error: ErrorCode,
         cx: &mut Cx<'_>,
     ) -> Body {
         let (epoch, end) = self.log_position();
-        cx.note(Note::Refused { to, epoch: self.epoch, pre_vote, why, theirs, ours: LogEnd { epoch, end } });
+        cx.note(Note::Refused { to, epoch: self.epoch, pre_vote, why: refusal, theirs, ours: LogEnd { epoch, end } });
         Body::VoteResponse { answer: self.response_header(error), granted: false }
     }
 

@@ -393,8 +393,8 @@ impl Sim {
                 self.submit(replica, UserRequest::Resign { epoch });
                 replica
             }
-            Command::ChangeMembers { replica, how, who } => {
-                self.submit(replica, UserRequest::ChangeMembers { how, who });
+            Command::ChangeMembers { replica, how: change, who } => {
+                self.submit(replica, UserRequest::ChangeMembers { how: change, who });
                 replica
             }
             Command::Transfer { replica, to } => {

@@ -43,8 +43,8 @@ impl Sim {
         let CompletedTask { number, kind, queued_for_us, result } = completed;
         let Some(Member::Up(driver)) = self.members.get(id.index()) else { return };
         let after = driver.client().replica().status();
-        let ended = match driver.state() {
-            DriverState::Ended(ended) => Some(ended),
+        let outcome = match driver.state() {
+            DriverState::Ended(outcome) => Some(outcome),
             DriverState::Running | DriverState::Failed(_) => None,
         };
         self.trace(id, TraceEventKind::Task { number, kind, queued_for_us });
@@ -90,8 +90,8 @@ impl Sim {
             }
             self.respond_to_pending_writes(id);
         }
-        if let Some(ended) = ended {
-            self.complete_shutdown(id, ended);
+        if let Some(outcome) = outcome {
+            self.complete_shutdown(id, outcome);
         }
     }
 

@@ -293,7 +293,7 @@ impl Sim {
     #[must_use]
     pub fn ended(&self, id: ReplicaId) -> Option<ShutdownOutcome> {
         match self.members.get(id.index()) {
-            Some(Member::Down { ended, .. }) => *ended,
+            Some(Member::Down { outcome, .. }) => *outcome,
             _ => None,
         }
     }

@@ -69,7 +69,7 @@ enum Member {
         /// The fatal error that stopped the node, if any.
         failure: Option<Failure>,
         /// How its graceful shutdown ended, if that is what stopped it.
-        ended: Option<ShutdownOutcome>,
+        outcome: Option<ShutdownOutcome>,
         /// Its role, epoch, vote and log offsets when it stopped.
         status: Status,
         /// How many times each timer has been armed. The counts continue after a restart, so that each
@@ -233,7 +233,7 @@ impl Sim {
                 .into_iter()
                 .map(|disk| {
                     let timers = TimerTable::new(replicas);
-                    Member::Down { disk, failure: None, ended: None, status, timers, tasks: 0, executor: None }
+                    Member::Down { disk, failure: None, outcome: None, status, timers, tasks: 0, executor: None }
                 })
                 .collect(),
             random: (0..replicas).map(|id| ReplicaRandom::new(settings.seed, ReplicaId(id))).collect(),

@@ -66,7 +66,7 @@ impl Sim {
         match std::mem::replace(&mut self.members[id.index()], Member::Moving) {
             Member::Up(driver) => {
                 let mut status = driver.client().replica().status();
-                let ended = driver.client().ended();
+                let outcome = driver.client().ended();
                 // Timer and task numbers continue after a restart. The preview release, which preceded version 1.0,
                 // started them from 0 again, and a replay of one of its runs must do the same.
                 let (timers, tasks) = if self.scratch.protocol_encoder.is_preview {
@@ -83,7 +83,7 @@ impl Sim {
                     status = disk.status_after_crash(status);
                     self.checker.lower_epoch(id, status.epoch);
                 }
-                self.members[id.index()] = Member::Down { disk, failure, ended, status, timers, tasks, executor };
+                self.members[id.index()] = Member::Down { disk, failure, outcome, status, timers, tasks, executor };
                 self.checker.on_stopped(id);
                 self.pending_requests.remove_requests_of(id);
                 if let Some(workload) = self.workloads.get_mut(id.index()) {
@@ -101,8 +101,8 @@ impl Sim {
     }
 
     /// Completes a graceful shutdown, which preserves all writes, flushed or not.
-    pub(super) fn complete_shutdown(&mut self, id: ReplicaId, ended: ShutdownOutcome) {
-        self.trace(id, TraceEventKind::Ended(ended));
+    pub(super) fn complete_shutdown(&mut self, id: ReplicaId, outcome: ShutdownOutcome) {
+        self.trace(id, TraceEventKind::Ended(outcome));
         self.stop_member(id, StopCause::Shutdown);
     }
 

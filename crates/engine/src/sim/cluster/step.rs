@@ -131,7 +131,7 @@ impl Sim {
 
     /// Like [`trace`](Self::trace), for the kinds of entry that [`TraceEventKind`] cannot represent.
     pub(super) fn trace_extended(&mut self, replica: ReplicaId, kind: Extended) {
-        self.scratch.extended.push(ExtendedEvent { at_us: self.time.now_us(), replica, what: kind });
+        self.scratch.extended.push(ExtendedEvent { at_us: self.time.now_us(), replica, kind });
     }
 
     /// Adds a note about a node's disk or slow work to the trace.

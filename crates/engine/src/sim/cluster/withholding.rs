@@ -86,7 +86,7 @@ impl Sim {
         }
         self.workloads[from.index()].withheld.push(withheld);
         // Consecutive withheld messages share one note in the trace.
-        match self.scratch.extended.last_mut().map(|event| &mut event.what) {
+        match self.scratch.extended.last_mut().map(|event| &mut event.kind) {
             Some(Extended::Note(ExtendedNote::MessagesWithheld { messages })) => *messages += 1,
             _ => self.note(from, ExtendedNote::MessagesWithheld { messages: 1 }),
         }

@@ -570,7 +570,7 @@ impl History {
         let mut committed = self.committed_end;
         let mut marks = Vec::new();
         for event in self.sim.last_step() {
-            let (replica, what) = match event.what {
+            let (replica, kind) = match event.what {
                 TraceEventKind::Note(note) => match (note.role_change(), note.commit()) {
                     (Some(change), _) => (event.replica, MarkKind::Became { role: change.to, epoch: change.epoch }),
                     (None, Some(end)) if end > committed => {
@@ -584,7 +584,7 @@ impl History {
                 TraceEventKind::Command(command) if command.is_fault() => (command.place(), MarkKind::Fault),
                 _ => continue,
             };
-            marks.push(Mark { step, at_us: event.at_us, replica, what });
+            marks.push(Mark { step, at_us: event.at_us, replica, what: kind });
         }
         if let Some(action) = self.sim.last_trace().action().filter(Action::is_fault) {
             marks.push(Mark { step, at_us: self.sim.now_us(), replica: action.place(), what: MarkKind::Fault });

@@ -37,13 +37,13 @@ impl History {
     /// The commands among the [skipped actions](Self::skipped).
     #[deprecated(since = "1.6.0", note = "use `skipped`")]
     pub fn missed(&self) -> impl Iterator<Item = (Plan, CommandError)> {
-        self.skipped().filter_map(|(plan, why)| Some((plan.as_command()?, why)))
+        self.skipped().filter_map(|(plan, error)| Some((plan.as_command()?, error)))
     }
 
     /// The commands among [`about_to_skip`](Self::about_to_skip).
     #[deprecated(since = "1.6.0", note = "use `about_to_skip`")]
     pub fn about_to_miss(&self, at_us: u64) -> impl Iterator<Item = (Plan, CommandError)> {
-        self.about_to_skip(at_us).filter_map(|(plan, why)| Some((plan.as_command()?, why)))
+        self.about_to_skip(at_us).filter_map(|(plan, error)| Some((plan.as_command()?, error)))
     }
 
     /// The commands among [`all_scheduled`](Self::all_scheduled).

@@ -41,7 +41,7 @@ pub enum Cause {
 }
 
 impl Cause {
-    pub(super) const fn is_of_cluster(self) -> bool {
+    pub(super) const fn is_cluster_wide(self) -> bool {
         matches!(self, Self::ClusterRestart(_) | Self::ForcedNewCluster(_))
     }
 }

@@ -2,9 +2,9 @@
 //! term.
 
 use super::election::{Cause, Election, Interval};
-use super::support;
+use super::leadership_end;
 use crate::raft::{ReplicaId, RoleKind};
-use crate::trace::calls::{Calls, Stage, stage};
+use crate::trace::calls::{CallStage, Calls, stage};
 use crate::trace::import::{Format, Trace};
 use crate::trace::line::{Event, EventKind, Kind};
 use std::collections::BTreeSet;
@@ -12,12 +12,13 @@ use std::ops::Range;
 
 /// Whether the trace is of this kind: JSON lines, none of which states a role or a leader.
 pub(super) fn applies(trace: &Trace) -> bool {
-    trace.format == Format::Lines && trace.events.iter().all(|it| it.now.role.is_none() && it.now.leader.is_none())
+    trace.format == Format::Lines
+        && trace.events.iter().all(|event| event.now.role.is_none() && event.now.leader.is_none())
 }
 
 /// The term of a request that the event sends as a leader, or as a candidate.
 fn request_term(event: &Event, role: RoleKind) -> Option<u32> {
-    let (Stage::Request, request) = stage(event)? else { return None };
+    let (CallStage::Request, request) = stage(event)? else { return None };
     request.term.filter(|_| request.kind != Kind::PreVote && (role == RoleKind::Leader) == (request.kind != Kind::Vote))
 }
 
@@ -27,10 +28,10 @@ fn last_majority_contact(trace: &Trace, leader: ReplicaId, term: u32, window: Ra
     let (mut unanswered, mut followed) = (vec![None; nodes], vec![window.start; nodes]);
     for position in window {
         match stage(&trace.events[position]) {
-            Some((Stage::HandlerStart, request)) if request.from == leader && request.term == Some(term) => {
+            Some((CallStage::HandlerStart, request)) if request.from == leader && request.term == Some(term) => {
                 unanswered[request.to.index()].get_or_insert(position);
             }
-            Some((Stage::HandlerEnd, response)) if response.to == leader && response.kind == Kind::Append => {
+            Some((CallStage::HandlerEnd, response)) if response.to == leader && response.kind == Kind::Append => {
                 let (node, is_success) = (response.from.index(), response.ok == Some(true));
                 followed[node] = unanswered[node].take().filter(|_| is_success).unwrap_or(followed[node]);
             }
@@ -66,10 +67,10 @@ const fn unexplained(event: usize) -> Election {
 /// The row of the leader whose first request is `event`.
 fn row(trace: &Trace, previous: Option<&Election>, (leader, term): (ReplicaId, u32), event: usize) -> Election {
     let (events, term) = (&trace.events, Some(term));
-    let window = previous.map_or(0, |it| it.event)..event;
+    let window = previous.map_or(0, |election| election.event)..event;
     let find = |filter: &dyn Fn(&Event) -> bool| window.clone().find(|&position| filter(&events[position]));
     let row = Election { leader: Some(leader), term, ..unexplained(event) };
-    let Some((old_leader, old_term)) = previous.and_then(|it| it.leader.zip(it.term)) else {
+    let Some((old_leader, old_term)) = previous.and_then(|election| election.leader.zip(election.term)) else {
         return Election {
             cause: find(&|it| it.what == EventKind::Start).map_or(Cause::Unknown, |_| Cause::Startup),
             ..row
@@ -100,15 +101,16 @@ fn row(trace: &Trace, previous: Option<&Election>, (leader, term): (ReplicaId, u
 /// The row of a trace that ends without a leader. `latest` is the election with the highest term.
 fn last_row(trace: &Trace, calls: &Calls, latest: Option<&Election>) -> Option<Election> {
     let (events, end) = (&trace.events, trace.events.len().checked_sub(1)?);
-    let campaign =
-        |from: usize| (from..=end).find(|&it| request_term(&events[it], RoleKind::Candidate) > latest.and_then(|row| row.term));
+    let campaign = |from: usize| {
+        (from..=end).find(|&it| request_term(&events[it], RoleKind::Candidate) > latest.and_then(|row| row.term))
+    };
     let (from, cause) = match latest {
-        Some(row) => support::leadership_end(trace, calls, row.leader?, row.term?, row.event)?,
+        Some(row) => leadership_end::leadership_end(trace, calls, row.leader?, row.term?, row.event)?,
         None => {
             // Another program may print its votes but not its appends.
             let mut messages = events.iter().filter_map(stage);
             let has_only_votes =
-                calls.is_recording() && messages.all(|(_, it)| matches!(it.kind, Kind::Vote | Kind::PreVote));
+                calls.is_recording() && messages.all(|(_, message)| matches!(message.kind, Kind::Vote | Kind::PreVote));
             has_only_votes
                 .then_some((0, if events[0].what == EventKind::Start { Cause::Startup } else { Cause::Unknown }))?
         }

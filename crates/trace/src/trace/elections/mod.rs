@@ -18,43 +18,43 @@
 //! - A node *searches* while it has no leader.
 //! - A *quiet* follower belongs to a system that does not log whether it has found a leader.
 
-mod bounds;
 mod cause;
 mod election;
-mod history;
+mod evidence;
+mod leadership_end;
 mod messages;
-mod signs;
-mod support;
+mod outage;
+mod trace_index;
 mod victories;
 mod waiting;
 
 use super::calls::Calls;
 use super::import::Trace;
 use super::line::{EventKind, Note};
-use bounds::Outage;
 use cause::Explanation;
 pub use election::{Cause, Election, Interval};
-use history::History;
-use signs::{ElectionEvidence, Observer};
+use evidence::{ElectionEvidence, EvidenceCollector};
+use outage::Outage;
+use trace_index::TraceIndex;
 use victories::{Victory, victories};
 
 /// Builds the row for a victory, or for the end of a log without a leader if `victory` is `None`.
 fn row(
-    history: &History<'_>,
-    signs: &ElectionEvidence,
+    trace_index: &TraceIndex<'_>,
+    evidence: &ElectionEvidence,
     explanation: &Explanation,
     victory: Option<Victory>,
 ) -> Election {
-    let outage = Outage::new(history, signs, explanation, victory);
+    let outage = Outage::new(trace_index, evidence, explanation, victory);
     let shortest = outage.shortest();
     // The proven part of an outage is a sign of it, too.
-    let cause_event = explanation.first_sign.into_iter().chain(shortest.map(|it| it.from)).min();
+    let cause_event = explanation.first_sign.into_iter().chain(shortest.map(|interval| interval.from)).min();
     let row = Election {
         leader: victory.map(|it| it.leader),
         term: victory.and_then(|it| it.term),
         event: explanation.event,
         is_after_election: victory.is_some_and(|it| !it.is_exact),
-        previous: signs.leader,
+        previous: evidence.leader,
         cause: explanation.cause,
         cause_event,
         detection_event: explanation.detection,
@@ -67,12 +67,12 @@ fn row(
         unknown_from: None,
         is_sign_stale: cause_event.is_some_and(|sign| outage.is_stale(sign)),
     };
-    if !row.is_sign_stale || !row.may_follow_unlisted || row.cause.is_of_cluster() {
+    if !row.is_sign_stale || !row.may_follow_unlisted || row.cause.is_cluster_wide() {
         return row;
     }
     // The signs explain the end of the previous row's leadership, but not this election. Only its own campaign does.
-    let campaign = row.on_one_node.map(|it| it.from);
-    let is_timeout = |&event: &usize| matches!(history.events[event].what, EventKind::Note(Note::Timeout { .. }));
+    let campaign = row.on_one_node.map(|interval| interval.from);
+    let is_timeout = |&event: &usize| matches!(trace_index.events[event].what, EventKind::Note(Note::Timeout { .. }));
     Election {
         previous: None,
         cause: campaign.filter(is_timeout).map_or(Cause::Unknown, |_| Cause::Timeout),
@@ -102,23 +102,23 @@ fn rows(trace: &Trace, calls: &Calls) -> Vec<Election> {
     if messages::applies(trace) {
         return messages::elections(trace, calls);
     }
-    let history = History::new(trace);
-    let mut observer = Observer::new(&history, &calls.quorums);
+    let trace_index = TraceIndex::new(trace);
+    let mut collector = EvidenceCollector::new(&trace_index, &calls.quorums);
     let (mut rows, mut previous) = (Vec::<Election>::new(), None::<Victory>);
-    for victory in victories(trace, &history).into_iter().map(Some).chain([None]) {
-        let signs = observer.collect(previous, victory);
-        let explanation = cause::explain(&history, &signs, victory);
-        let row = explanation.map(|explanation| row(&history, &signs, &explanation, victory)).or_else(|| {
-            let (explanation, wait) = waiting::explain(trace, &signs)?;
-            Some(Election { on_one_node: Some(wait), ..row(&history, &signs, &explanation, None) })
+    for victory in victories(trace, &trace_index).into_iter().map(Some).chain([None]) {
+        let evidence = collector.collect(previous, victory);
+        let explanation = cause::explain(&trace_index, &evidence, victory);
+        let row = explanation.map(|explanation| row(&trace_index, &evidence, &explanation, victory)).or_else(|| {
+            let (explanation, wait) = waiting::explain(trace, &evidence)?;
+            Some(Election { on_one_node: Some(wait), ..row(&trace_index, &evidence, &explanation, None) })
         });
         if let Some(last) = rows.last_mut() {
             last.unknown_from = match row {
-                _ if signs.is_after_unlisted => signs.listed_end,
-                Some(Election { cause: Cause::ClusterRestart(_), .. }) => signs.pause,
+                _ if evidence.is_after_unlisted => evidence.listed_end,
+                Some(Election { cause: Cause::ClusterRestart(_), .. }) => evidence.pause,
                 Some(row) if row.may_follow_unlisted => explanation.and_then(|it| it.first_sign),
                 Some(_) => None,
-                None => signs.abdication.map(|(event, _)| event),
+                None => evidence.step_down.map(|(event, _)| event),
             };
         }
         rows.extend(row);

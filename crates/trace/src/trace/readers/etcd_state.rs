@@ -1,8 +1,8 @@
 //! The state trace of etcd's Raft library (`state_trace.go`), which it writes when built for trace validation.
 
 use super::statement;
-use crate::trace::draft::Draft;
 use crate::trace::line::{EventKind, Kind, Message};
+use crate::trace::parsed_line::ParsedLine;
 use crate::trace::timestamp::{self, Stamp};
 use serde::Deserialize;
 
@@ -54,7 +54,7 @@ struct Msg {
 }
 
 /// Reads a line. Returns `Ok(None)` if the line is not part of an etcd state trace.
-pub(super) fn read(text: &str) -> Result<Option<Draft>, String> {
+pub(super) fn read(text: &str) -> Result<Option<ParsedLine>, String> {
     if !text.contains("\"tag\":\"trace\"") {
         return Ok(None);
     }
@@ -63,7 +63,7 @@ pub(super) fn read(text: &str) -> Result<Option<Draft>, String> {
         serde_json::from_str(text).map_err(|error| format!("invalid etcd trace event: {error}"))?;
     let Event { name, nid, state, role, log, conf, msg } = event;
     let is_sent = name.starts_with("Send");
-    let what = match msg.and_then(message) {
+    let event_kind = match msg.and_then(message) {
         _ if name == "InitState" => EventKind::Start,
         Some(message) if is_sent => EventKind::Send(message),
         Some(message) if name.starts_with("Receive") => EventKind::Receive(message),
@@ -74,12 +74,12 @@ pub(super) fn read(text: &str) -> Result<Option<Draft>, String> {
         [voters, old] if old.is_empty() && !voters.is_empty() => Some(voters.clone()),
         _ => Some(Vec::new()),
     };
-    Ok(Some(Draft {
+    Ok(Some(ParsedLine {
         time: ts.and_then(|ts| match ts {
             Time::Seconds(seconds) => Stamp::from_number(seconds, 1e6),
             Time::Date(date) => timestamp::find(&date),
         }),
-        what,
+        event_kind,
         role: statement::role(&role),
         term: Some(state.term),
         // etcd sends its response before it records the vote, so the vote in a sending line may be stale.
@@ -88,7 +88,7 @@ pub(super) fn read(text: &str) -> Result<Option<Draft>, String> {
         last: Some(log),
         voters,
         node: nid,
-        ..Draft::default()
+        ..ParsedLine::default()
     }))
 }
 
@@ -104,7 +104,7 @@ fn message(msg: Msg) -> Option<Message<String>> {
         _ => return None,
     };
     // A stale leader receives a response with the new term and index 0, which is neither a success nor a rejection.
-    let says_nothing = kind == Kind::Append && msg.index == 0 && !msg.reject;
+    let has_no_result = kind == Kind::Append && msg.index == 0 && !msg.reject;
     let is_request = !is_answer && kind != Kind::Heartbeat;
     Some(Message {
         kind,
@@ -117,6 +117,6 @@ fn message(msg: Msg) -> Option<Message<String>> {
         entries: (kind == Kind::Append && !is_answer).then_some(msg.entries),
         terms: Vec::new(),
         commit: (!is_answer && kind != Kind::Vote).then_some(msg.commit),
-        ok: (is_answer && !says_nothing).then_some(!msg.reject),
+        ok: (is_answer && !has_no_result).then_some(!msg.reject),
     })
 }

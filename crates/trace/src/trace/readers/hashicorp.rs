@@ -3,82 +3,93 @@
 //!
 //! Nodes are addresses. Only changes of state name their own node, and voters do not log the votes that they grant.
 
-use super::statement::{Match, Statement, System, field};
+use super::statement::{LogGrammar, Statement, StatementMatch, field};
 use crate::raft::RoleKind;
-use crate::trace::draft::{Draft, Identity};
-use crate::trace::expression::Expression;
 use crate::trace::import::Format;
+use crate::trace::lazy_regex::LazyRegex;
 use crate::trace::line::{EventKind, Note};
+use crate::trace::parsed_line::{Identity, ParsedLine};
 
-pub(super) static SYSTEM: System = System { format: Format::Hashicorp, statements: STATEMENTS, node, group };
+pub(super) static GRAMMAR: LogGrammar = LogGrammar { format: Format::Hashicorp, statements: STATEMENTS, node, group };
 
 const STATEMENTS: &[Statement] = &[
-    (r"entering (?<role>[Cc]andidate) state(?: in term #term#)?", |it| {
-        Some(Draft { term: it.get("term").or_else(|| it.field("term")), ..it.state() })
+    (r"entering (?<role>[Cc]andidate) state(?: in term #term#)?", |found| {
+        Some(ParsedLine { term: found.get("term").or_else(|| found.field("term")), ..found.state() })
     }),
-    (r"entering (?<role>[Ll]eader) state", |it| Some(it.state())),
-    (r"entering (?<role>[Ff]ollower) state", |it| {
-        Some(Draft { leader: address(it, &["leader-address", "leader", "Leader"]), ..it.state() })
+    (r"entering (?<role>[Ll]eader) state", |found| Some(found.state())),
+    (r"entering (?<role>[Ff]ollower) state", |found| {
+        Some(ParsedLine { leader: address(found, &["leader-address", "leader", "Leader"]), ..found.state() })
     }),
-    (r#"[Hh]eartbeat timeout (?:from "(?<peer>[^"]+)?" )?reached, starting election"#, |it| {
-        it.note(Note::Timeout { leader: it.get("peer").or_else(|| address(it, &["last-leader-addr", "last-leader"])) })
+    (r#"[Hh]eartbeat timeout (?:from "(?<peer>[^"]+)?" )?reached, starting election"#, |found| {
+        found.note(Note::Timeout {
+            leader: found.get("peer").or_else(|| address(found, &["last-leader-addr", "last-leader"])),
+        })
     }),
-    (r"Election timeout reached, restarting election", |it| it.note(Note::Timeout { leader: None })),
-    (r"no known peers[,.] [Aa]borting election", |it| it.note(Note::ElectionAborted { has_peers: false })),
-    (r"not part of (?:a )?stable configuration(?:, aborting election| or a non-voter)", |it| {
-        it.note(Note::ElectionAborted { has_peers: true })
+    (r"Election timeout reached, restarting election", |found| found.note(Note::Timeout { leader: None })),
+    (r"no known peers[,.] [Aa]borting election", |found| found.note(Note::ElectionAborted { has_peers: false })),
+    (r"not part of (?:a )?stable configuration(?:, aborting election| or a non-voter)", |found| {
+        found.note(Note::ElectionAborted { has_peers: true })
     }),
     // Consul's periodic writes. In an RPC error, another server has no leader.
-    (r"failed to sync (?:remote state|changes)|[Cc]oordinate update error", |it| {
-        it.note(Note::NoLeader).filter(|_| it.line.contains("No cluster leader") && !it.line.contains("rpc error"))
+    (r"failed to sync (?:remote state|changes)|[Cc]oordinate update error", |found| {
+        found
+            .note(Note::NoLeader)
+            .filter(|_| found.line.contains("No cluster leader") && !found.line.contains("rpc error"))
     }),
     (r"pre-vote successful, starting election", pre_vote_result),
-    (r"pre-vote campaign failed", |it| Some(Draft { role: Some(RoleKind::Prospective), ..pre_vote_result(it)? })),
-    (r"[Ee]lection won", |it| {
-        let tally = Note::Tally(it.field("tally").or_else(|| it.field("Tally"))?);
-        Some(Draft { term: it.field("term"), ..it.state().with_note(tally) })
+    (r"pre-vote campaign failed", |found| {
+        Some(ParsedLine { role: Some(RoleKind::Prospective), ..pre_vote_result(found)? })
     }),
-    (r"[Rr]ejecting (?<pre>pre-)?vote request (?:from (?<peer>\S+) )?since", |it| {
-        let candidate = it.get("peer").or_else(|| address(it, &["from", "candidate"]))?;
-        it.event(EventKind::Send(it.vote(candidate, it.text("pre").is_some(), false)))
+    (r"[Ee]lection won", |found| {
+        let tally = Note::Tally(found.field("tally").or_else(|| found.field("Tally"))?);
+        Some(ParsedLine { term: found.field("term"), ..found.state().with_note(tally) })
     }),
-    (r"[Ff]ailed to make [Rr]equestVote RPC", |it| it.note(Note::RequestFailed(server(it)?))),
-    (r"peer (?:\{[^}]*\} )?has newer term, stopping replication", |it| it.note(Note::NewerTerm(server(it)?))),
-    (r"[Ff]ailed to contact quorum of nodes, stepping down", |it| it.note(Note::QuorumLost)),
-    (r#"(?:(?:consul|server|nomad): |"@message":")cluster leadership lost"#, |it| it.note(Note::SteppedDown)),
-    (r"leadership lost, stopping active operation", |it| it.note(Note::SteppedDown)),
-    (r"removed ourself, transitioning to follower", |it| it.note(Note::SteppedDown)),
-    (r"starting leadership transfer|stepping down from active operation", |it| it.note(Note::Transfer)),
-    (r#"(?:nomad[\w.]*: |server: |"@message":")(?:successfully )?transferred leadership"#, |it| {
-        it.note(Note::Transferred)
+    (r"[Rr]ejecting (?<pre>pre-)?vote request (?:from (?<peer>\S+) )?since", |found| {
+        let candidate = found.get("peer").or_else(|| address(found, &["from", "candidate"]))?;
+        found.event(EventKind::Send(found.vote(candidate, found.text("pre").is_some(), false)))
     }),
-    (r#"(?:nomad[\w.]*: |server: |"@message":")failed to transfer leadership"#, |it| it.note(Note::TransferFailed)),
-    (r"found peers.json file, recovering Raft|raft recovery initiated", |it| it.note(Note::ForcedNewCluster)),
+    (r"[Ff]ailed to make [Rr]equestVote RPC", |found| found.note(Note::RequestFailed(server(found)?))),
+    (r"peer (?:\{[^}]*\} )?has newer term, stopping replication", |found| found.note(Note::NewerTerm(server(found)?))),
+    (r"[Ff]ailed to contact quorum of nodes, stepping down", |found| found.note(Note::QuorumLost)),
+    (r#"(?:(?:consul|server|nomad): |"@message":")cluster leadership lost"#, |found| found.note(Note::SteppedDown)),
+    (r"leadership lost, stopping active operation", |found| found.note(Note::SteppedDown)),
+    (r"removed ourself, transitioning to follower", |found| found.note(Note::SteppedDown)),
+    (r"starting leadership transfer|stepping down from active operation", |found| found.note(Note::Transfer)),
+    (r#"(?:nomad[\w.]*: |server: |"@message":")(?:successfully )?transferred leadership"#, |found| {
+        found.note(Note::Transferred)
+    }),
+    (r#"(?:nomad[\w.]*: |server: |"@message":")failed to transfer leadership"#, |found| {
+        found.note(Note::TransferFailed)
+    }),
+    (r"found peers.json file, recovering Raft|raft recovery initiated", |found| found.note(Note::ForcedNewCluster)),
     (r#"[Ii]nitial configuration(?:: index=| \(index=|",)"#, start),
-    (r#"agent: Caught:? signal|"@message":"Caught(?: signal|")|Vault shutdown triggered|==> Caught signal"#, |it| {
+    (r#"agent: Caught:? signal|"@message":"Caught(?: signal|")|Vault shutdown triggered|==> Caught signal"#, |found| {
         let signals = ["terminated", "interrupt", "shutdown", r#""signal":15"#, r#""signal":2"#];
-        let stops = signals.iter().any(|signal| it.line.contains(signal));
-        it.note(Note::ShuttingDown).filter(|_| stops)
+        let stops = signals.iter().any(|signal| found.line.contains(signal));
+        found.note(Note::ShuttingDown).filter(|_| stops)
     }),
-    (r#"(?:core: |"@message":")marked as sealed"#, |it| it.note(Note::ShuttingDown)),
-    (r#"(?:core: |"@message":")vault is sealed"#, |it| it.event(EventKind::Stop)),
-    (r#"agent: shutdown complete|"@message":"shutdown complete","@module":"agent""#, |it| it.event(EventKind::Stop)),
-    (r#"(?:server: |consul: |"@message":")New leader elected(?:: (?<name>[^\s=]+) *$)?"#, |it| {
-        let leader = it.get("name").or_else(|| it.field("payload")).filter(|_| !it.line.contains("agent.client"))?;
-        Some(Draft { leader: Some(leader), ..it.note(Note::Announced)? })
+    (r#"(?:core: |"@message":")marked as sealed"#, |found| found.note(Note::ShuttingDown)),
+    (r#"(?:core: |"@message":")vault is sealed"#, |found| found.event(EventKind::Stop)),
+    (r#"agent: shutdown complete|"@message":"shutdown complete","@module":"agent""#, |found| {
+        found.event(EventKind::Stop)
     }),
-    (r#"Adding LAN server.*?[ "](?<name>[^\s"]+) \(Addr: tcp/(?<address>[^\s)]+)\)"#, |it| {
-        let identity = Identity::Name { name: it.get("name")?, address: it.get("address")? };
-        Some(Draft { identity: Some(identity), ..it.state() })
+    (r#"(?:server: |consul: |"@message":")New leader elected(?:: (?<name>[^\s=]+) *$)?"#, |found| {
+        let leader =
+            found.get("name").or_else(|| found.field("payload")).filter(|_| !found.line.contains("agent.client"))?;
+        Some(ParsedLine { leader: Some(leader), ..found.note(Note::Announced)? })
     }),
-    (r"Node name: '(?<name>[^']+)'", |it| it.alias(true)),
+    (r#"Adding LAN server.*?[ "](?<name>[^\s"]+) \(Addr: tcp/(?<address>[^\s)]+)\)"#, |found| {
+        let identity = Identity::Name { name: found.get("name")?, address: found.get("address")? };
+        Some(ParsedLine { identity: Some(identity), ..found.state() })
+    }),
+    (r"Node name: '(?<name>[^']+)'", |found| found.alias(true)),
 ];
 
-fn node<'a>(found: &Match<'a>) -> Option<&'a str> {
-    static NODE: Expression = Expression::new(r"Node at (\S+) \[");
-    let address = NODE.group(found.line);
+fn node<'a>(matched: &StatementMatch<'a>) -> Option<&'a str> {
+    static NODE: LazyRegex = LazyRegex::new(r"Node at (\S+) \[");
+    let address = NODE.first_group(matched.line);
     // Other programs also print "entering leader state".
-    if found.text("role").is_some() && address.is_none() && !found.line.contains("\"@message\"") {
+    if matched.text("role").is_some() && address.is_none() && !matched.line.contains("\"@message\"") {
         return None;
     }
     // A wildcard address is the same on every node.
@@ -88,32 +99,35 @@ fn node<'a>(found: &Match<'a>) -> Option<&'a str> {
 
 /// Treats Vault and Nomad as Raft groups of their own, because the products often share a host and its journal.
 fn group(line: &str) -> Option<String> {
-    static VAULT: Expression = Expression::new(r#"storage\.raft|Vault shutdown|\] +core: |"@module":"core""#);
-    static NOMAD: Expression =
-        Expression::new(r#"nomad\.raft|\] +nomad[\w.]*: |"@module":"nomad|(?:==> |"@message":")Caught signal"#);
+    static VAULT: LazyRegex = LazyRegex::new(r#"storage\.raft|Vault shutdown|\] +core: |"@module":"core""#);
+    static NOMAD: LazyRegex =
+        LazyRegex::new(r#"nomad\.raft|\] +nomad[\w.]*: |"@module":"nomad|(?:==> |"@message":")Caught signal"#);
     let products = [("Vault", &VAULT), ("Nomad", &NOMAD)];
     products.into_iter().find(|(_, markers)| markers.is_match(line)).map(|(product, _)| product.to_owned())
 }
 
 /// The address in `{Voter id address}`, or in the same structure as JSON.
-fn server(found: &Match<'_>) -> Option<String> {
-    static SERVER: Expression =
-        Expression::new(r#"\{(?:Voter|Nonvoter|Staging) \S+ ([^\s}]+)\}|"Address": ?"([^"]+)""#);
-    SERVER.group(found.line).map(str::to_owned)
+fn server(matched: &StatementMatch<'_>) -> Option<String> {
+    static SERVER: LazyRegex = LazyRegex::new(r#"\{(?:Voter|Nonvoter|Staging) \S+ ([^\s}]+)\}|"Address": ?"([^"]+)""#);
+    SERVER.first_group(matched.line).map(str::to_owned)
 }
 
-fn address(found: &Match<'_>, keys: &[&str]) -> Option<String> {
-    keys.iter().find_map(|key| field(found.rest(), key)).map(str::to_owned)
+fn address(matched: &StatementMatch<'_>, keys: &[&str]) -> Option<String> {
+    keys.iter().find_map(|key| field(matched.rest(), key)).map(str::to_owned)
 }
 
-fn pre_vote_result(found: &Match<'_>) -> Option<Draft> {
-    Some(Draft { quorum: found.field("votesNeeded"), ..found.note(Note::PreVoteTally(found.field("tally")?))? })
+fn pre_vote_result(matched: &StatementMatch<'_>) -> Option<ParsedLine> {
+    Some(ParsedLine {
+        quorum: matched.field("votesNeeded"),
+        ..matched.note(Note::PreVoteTally(matched.field("tally")?))?
+    })
 }
 
 /// Parses the "initial configuration" that a starting server logs. Index 0 means that it has no data.
-fn start(found: &Match<'_>) -> Option<Draft> {
-    static VOTER: Expression = Expression::new(r"Suffrage:Voter ID:\S+ Address:([^\s}]+)\}");
-    let voters = VOTER.captures_iter(found.line).map(|voter| voter[1].to_owned()).collect();
-    let what = if found.field::<u64>("index")? == 0 { EventKind::Note(Note::NewServer) } else { EventKind::Start };
-    Some(Draft { what, voters: Some(voters), ..found.state() })
+fn start(matched: &StatementMatch<'_>) -> Option<ParsedLine> {
+    static VOTER: LazyRegex = LazyRegex::new(r"Suffrage:Voter ID:\S+ Address:([^\s}]+)\}");
+    let voters = VOTER.captures_iter(matched.line).map(|voter| voter[1].to_owned()).collect();
+    let event_kind =
+        if matched.field::<u64>("index")? == 0 { EventKind::Note(Note::NewServer) } else { EventKind::Start };
+    Some(ParsedLine { event_kind, voters: Some(voters), ..matched.state() })
 }

@@ -1,9 +1,9 @@
 //! Extracts the IDs that identify a server across restarts: hashicorp/raft's pairs of ID and address, and the ID of
 //! Kafka's data directory.
 
-use crate::trace::draft::Identity;
-use crate::trace::expression::Expression;
 use crate::trace::import::Format;
+use crate::trace::lazy_regex::LazyRegex;
+use crate::trace::parsed_line::Identity;
 
 /// The IDs that appear anywhere in a log line.
 pub(super) fn read(format: Format, line: &str) -> Option<Identity> {
@@ -15,16 +15,17 @@ pub(super) fn read(format: Format, line: &str) -> Option<Identity> {
 }
 
 fn addresses(line: &str) -> Option<Identity> {
-    static ID_FIRST: Expression = Expression::new(r"(?:ID:|\{(?:Voter|Nonvoter) )(\S+) (?:Address:)?([^\s}]+)\}");
-    static ADDRESS_FIRST: Expression = Expression::new(r"leader-addr(?:ess)?=(\S+) (?:last-)?leader-id=(\S+)");
-    let pairs = ID_FIRST.captures_iter(line).map(|it| (it[1].to_owned(), it[2].to_owned()));
-    let pairs = pairs.chain(ADDRESS_FIRST.captures(line).map(|it| (it[2].to_owned(), it[1].to_owned())));
+    static ID_FIRST: LazyRegex = LazyRegex::new(r"(?:ID:|\{(?:Voter|Nonvoter) )(\S+) (?:Address:)?([^\s}]+)\}");
+    static ADDRESS_FIRST: LazyRegex = LazyRegex::new(r"leader-addr(?:ess)?=(\S+) (?:last-)?leader-id=(\S+)");
+    let pairs = ID_FIRST.captures_iter(line).map(|captures| (captures[1].to_owned(), captures[2].to_owned()));
+    let pairs =
+        pairs.chain(ADDRESS_FIRST.captures(line).map(|captures| (captures[2].to_owned(), captures[1].to_owned())));
     Some(pairs.collect::<Vec<_>>()).filter(|pairs| !pairs.is_empty()).map(Identity::Addresses)
 }
 
 fn directory(line: &str) -> Option<Identity> {
-    static DIRECTORY: Expression = Expression::new(
+    static DIRECTORY: LazyRegex = LazyRegex::new(
         r"local(?:DirectoryId=|ReplicaKey=ReplicaKey\(id=\d+, directoryId=)(?:Optional\[)?([\w-]+)[,)\]]",
     );
-    DIRECTORY.group(line).map(|id| Identity::Directory(id.to_owned()))
+    DIRECTORY.first_group(line).map(|id| Identity::Directory(id.to_owned()))
 }

@@ -4,10 +4,10 @@
 //! Accepts text around the object, extra fields, any letter case, numbers as strings, and Python dictionaries.
 
 use super::statement::role;
-use crate::trace::calls::Tag;
-use crate::trace::draft::{Draft, node_or_none};
-use crate::trace::expression::Expression;
+use crate::trace::calls::CallTag;
+use crate::trace::lazy_regex::LazyRegex;
 use crate::trace::line::{EventKind, Kind, Message};
+use crate::trace::parsed_line::{ParsedLine, node_or_none};
 use crate::trace::timestamp::{self, Stamp};
 use regex::Captures;
 use serde_json::{Deserializer, Map, Value};
@@ -25,9 +25,9 @@ const ALIASES: [(&str, [&str; 2]); 4] = [
 
 /// The Raft group and the content of each event in a line. There are several in an array, or if threads printed at
 /// once.
-pub(super) fn read(line: &str) -> Result<Vec<(String, Draft)>, String> {
-    static NODE: Expression = Expression::new(r#"["']node["']\s*:"#);
-    static OBJECT: Expression = Expression::new(r#"\{\s*["']"#);
+pub(super) fn read(line: &str) -> Result<Vec<(String, ParsedLine)>, String> {
+    static NODE: LazyRegex = LazyRegex::new(r#"["']node["']\s*:"#);
+    static OBJECT: LazyRegex = LazyRegex::new(r#"\{\s*["']"#);
     // hclog's JSON layout has a field `node` too.
     if !line.contains("node") || !NODE.is_match(line) || line.contains("\"@message\"") {
         return Ok(Vec::new());
@@ -53,9 +53,12 @@ pub(super) fn read(line: &str) -> Result<Vec<(String, Draft)>, String> {
         })?;
         let Some(Value::Object(fields)) = value else { break };
         let object = Object { fields: &fields, path: "" };
-        if let Some(draft) = object.draft()? {
+        if let Some(parsed_line) = object.parsed_line()? {
             let group = object.get("group").and_then(name).map(|group| format!("group {group}"));
-            events.push((group.unwrap_or_default(), Draft { time: draft.time.or(prefix_time), ..draft }));
+            events.push((
+                group.unwrap_or_default(),
+                ParsedLine { time: parsed_line.time.or(prefix_time), ..parsed_line },
+            ));
         }
         rest = rest[values.byte_offset()..].trim_start_matches([' ', ',']);
     }
@@ -63,8 +66,8 @@ pub(super) fn read(line: &str) -> Result<Vec<(String, Draft)>, String> {
 }
 
 fn python_to_json(text: &str) -> String {
-    static TOKEN: Expression =
-        Expression::new(r#""(?:[^"\\]|\\.)*"|'((?:[^'\\]|\\.)*)'|<([\w.]+): [^<>]*>|\b(?:None|True|False)\b"#);
+    static TOKEN: LazyRegex =
+        LazyRegex::new(r#""(?:[^"\\]|\\.)*"|'((?:[^'\\]|\\.)*)'|<([\w.]+): [^<>]*>|\b(?:None|True|False)\b"#);
     let convert = |token: &Captures<'_>| match (token.get(1).or_else(|| token.get(2)), &token[0]) {
         (Some(text), _) => Value::from(text.as_str()).to_string(),
         (_, "None") => "null".into(),
@@ -90,7 +93,7 @@ fn integer<T: TryFrom<u64>>(value: &Value) -> Option<T> {
 /// The terms of entries, given as numbers or as objects with a `term`. A placeholder may have term -1.
 fn terms(value: &Value) -> Option<Vec<u32>> {
     let terms = value.as_array()?.iter().map(|entry| entry.get("term").unwrap_or(entry)).enumerate();
-    terms.map(|(place, term)| if place == 0 && term.as_i64() == Some(-1) { Some(0) } else { integer(term) }).collect()
+    terms.map(|(index, term)| if index == 0 && term.as_i64() == Some(-1) { Some(0) } else { integer(term) }).collect()
 }
 
 fn keyword(value: &Value) -> Option<String> {
@@ -155,35 +158,35 @@ impl Object<'_> {
     }
 
     /// Reads `vote` or `leader`. The result is `None` if the field is absent or null, and `Some(None)` for "no node".
-    fn choice(&self, key: &str) -> Result<Option<Option<String>>, String> {
+    fn optional_node(&self, key: &str) -> Result<Option<Option<String>>, String> {
         Ok(self.optional(key, "a node's number or name, or -1 for none", name)?.map(|name| node_or_none(&name)))
     }
 
     /// Converts the object. Returns `None` if it is some other program's structured log line.
-    fn draft(&self) -> Result<Option<Draft>, String> {
+    fn parsed_line(&self) -> Result<Option<ParsedLine>, String> {
         if !self.fields.contains_key("node") {
             return Ok(None);
         }
-        let what = self.what()?;
+        let event_kind = self.event_kind()?;
         let state = self.get("state").and_then(|state| role(state.as_str()?));
-        if what == EventKind::State && state.is_none() && RAFT_FIELDS.iter().all(|key| self.get(key).is_none()) {
+        if event_kind == EventKind::State && state.is_none() && RAFT_FIELDS.iter().all(|key| self.get(key).is_none()) {
             self.check_spelling()?;
             if !self.fields.keys().all(|key| matches!(key.as_str(), "node" | "time" | "text" | "index")) {
                 return Ok(None);
             }
         }
         let roles = r#""follower", "pre_candidate", "candidate" or "leader""#;
-        Ok(Some(Draft {
+        Ok(Some(ParsedLine {
             node: self.node("node")?,
             alias: None,
             identity: None,
             time: self.optional("time", "seconds or an ISO 8601 time", time)?,
-            call: self.tag().filter(|_| matches!(what, EventKind::Send(_) | EventKind::Receive(_))),
-            what,
+            call: self.tag().filter(|_| matches!(event_kind, EventKind::Send(_) | EventKind::Receive(_))),
+            event_kind,
             role: self.optional("role", roles, |value| role(value.as_str()?))?.or(state),
             term: self.number("term")?,
-            vote: self.choice("vote")?.or_else(|| self.get("vote").map(|_| None)),
-            leader: self.choice("leader")?.flatten(),
+            vote: self.optional_node("vote")?.or_else(|| self.get("vote").map(|_| None)),
+            leader: self.optional_node("leader")?.flatten(),
             commit: self.number("commit")?,
             last: self.number("last")?,
             last_term: self.number("last_term")?,
@@ -194,16 +197,17 @@ impl Object<'_> {
     }
 
     /// The id of the message's call. An `id` that is not a number belongs to the program, like any other extra field.
-    fn tag(&self) -> Option<Tag> {
+    fn tag(&self) -> Option<CallTag> {
         let id = integer(self.get("message")?.get("id")?)?;
-        Some(Tag::new(id, self.get("cut").and_then(boolean).unwrap_or(false)))
+        Some(CallTag::new(id, self.get("cut").and_then(boolean).unwrap_or(false)))
     }
 
     /// Rejects a field that differs from a known one only in case or in the order of its letters.
     fn check_spelling(&self) -> Result<(), String> {
         for key in self.fields.keys() {
             let lower = key.to_ascii_lowercase();
-            let is_meant = |known: &&str| known.len() == lower.len() && known.chars().all(|it| lower.contains(it));
+            let is_meant =
+                |known: &&str| known.len() == lower.len() && known.chars().all(|character| lower.contains(character));
             if let Some(known) = RAFT_FIELDS.into_iter().find(is_meant) {
                 return Err(format!("`{key}` is not a field; print `{known}`"));
             }
@@ -211,7 +215,7 @@ impl Object<'_> {
         Ok(())
     }
 
-    fn what(&self) -> Result<EventKind<String>, String> {
+    fn event_kind(&self) -> Result<EventKind<String>, String> {
         // A `message` that is text belongs to the logging library.
         let message = self.get("message").and_then(Value::as_object).map(|fields| Object { fields, path: "message." });
         Ok(match (self.get("event").and_then(keyword).as_deref(), message) {

@@ -14,9 +14,9 @@ mod raft_rs;
 pub(super) mod recorded;
 mod statement;
 
-use super::draft::Draft;
 use super::error::ReadError;
 use super::import::Format;
+use super::parsed_line::ParsedLine;
 use super::timestamp;
 use pattern::Pattern;
 use statement::Catalogue;
@@ -24,7 +24,7 @@ use std::sync::LazyLock;
 
 /// raft-rs precedes etcd, from which it inherited the wording of its statements.
 static CATALOGUE: LazyLock<Catalogue> =
-    LazyLock::new(|| Catalogue::new(&[&kafka::SYSTEM, &raft_rs::SYSTEM, &etcd::SYSTEM, &hashicorp::SYSTEM]));
+    LazyLock::new(|| Catalogue::new(&[&kafka::GRAMMAR, &raft_rs::GRAMMAR, &etcd::GRAMMAR, &hashicorp::GRAMMAR]));
 
 /// A parsed line, with the format and the Raft group that it belongs to.
 #[derive(Debug)]
@@ -32,7 +32,7 @@ pub(super) struct Reading {
     pub format: Format,
     /// The Raft group; empty if the line names none.
     pub group: String,
-    pub draft: Draft,
+    pub parsed_line: ParsedLine,
 }
 
 #[derive(Debug)]
@@ -42,29 +42,31 @@ pub(super) struct Readers {
 
 impl Readers {
     pub(super) fn new(patterns: &str) -> Result<Self, ReadError> {
-        Ok(Self { patterns: Pattern::all(patterns).map_err(|(line, why)| ReadError::Pattern { line, why })? })
+        Ok(Self { patterns: Pattern::compile_all(patterns).map_err(|(line, why)| ReadError::Pattern { line, why })? })
     }
 
     /// The events in a line: none for unrelated output, and an error for an invalid trace line.
     pub(super) fn read(&self, line: &str) -> Result<Vec<Reading>, String> {
-        let reading = |format, group, draft: Draft| Ok(Reading { format, group, draft: draft.validate()? });
-        if let Some(draft) = self.patterns.iter().find_map(|pattern| pattern.read(line)) {
-            return Ok(vec![reading(Format::Pattern, String::new(), draft?)?]);
+        let reading = |format, group, parsed_line: ParsedLine| {
+            Ok(Reading { format, group, parsed_line: parsed_line.validate()? })
+        };
+        if let Some(parsed_line) = self.patterns.iter().find_map(|pattern| pattern.read(line)) {
+            return Ok(vec![reading(Format::Pattern, String::new(), parsed_line?)?]);
         }
-        if let Some((group, draft)) = recorded::read(line) {
-            return Ok(vec![reading(Format::Lines, group, draft)?]);
+        if let Some((group, parsed_line)) = recorded::read(line) {
+            return Ok(vec![reading(Format::Lines, group, parsed_line)?]);
         }
-        if let Some(draft) = etcd_state::read(line)? {
-            return Ok(vec![reading(Format::Etcd, String::new(), draft)?]);
+        if let Some(parsed_line) = etcd_state::read(line)? {
+            return Ok(vec![reading(Format::Etcd, String::new(), parsed_line)?]);
         }
         let objects = json::read(line);
         if !objects.as_ref().is_ok_and(|objects| !objects.is_empty())
-            && let Some((system, start, draft)) = CATALOGUE.read(line)
+            && let Some((grammar, start, parsed_line)) = CATALOGUE.read(line)
         {
-            let identity = draft.identity.or_else(|| identity::read(system.format, line));
-            let draft = Draft { time: timestamp::of_line(line, start), identity, ..draft };
-            return Ok(vec![reading(system.format, (system.group)(line).unwrap_or_default(), draft)?]);
+            let identity = parsed_line.identity.or_else(|| identity::read(grammar.format, line));
+            let parsed_line = ParsedLine { time: timestamp::of_line(line, start), identity, ..parsed_line };
+            return Ok(vec![reading(grammar.format, (grammar.group)(line).unwrap_or_default(), parsed_line)?]);
         }
-        objects?.into_iter().map(|(group, draft)| reading(Format::Lines, group, draft)).collect()
+        objects?.into_iter().map(|(group, parsed_line)| reading(Format::Lines, group, parsed_line)).collect()
     }
 }

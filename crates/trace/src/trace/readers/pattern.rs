@@ -3,9 +3,9 @@
 //! A pattern is a line with placeholders where it varies: `S{node} Granting Vote to S{to} at T{term} => grants`.
 
 use super::statement::role;
-use crate::trace::draft::{Draft, node_or_none};
-use crate::trace::expression::{Expression, ascii};
+use crate::trace::lazy_regex::{LazyRegex, ascii};
 use crate::trace::line::{EventKind, Message};
+use crate::trace::parsed_line::{ParsedLine, node_or_none};
 use crate::trace::timestamp;
 use regex::{Captures, Regex};
 use std::str::FromStr;
@@ -66,17 +66,17 @@ fn unit_us(unit: &str) -> Option<f64> {
     (factor > 0.0 && factor.is_finite()).then_some(factor * us)
 }
 
-fn number<T: FromStr>(found: &Captures<'_>, name: &str) -> Result<Option<T>, String> {
-    let digits = found
+fn number<T: FromStr>(captures: &Captures<'_>, name: &str) -> Result<Option<T>, String> {
+    let digits = captures
         .name(name)
-        .map(|it| it.as_str().trim_start())
-        .filter(|text| text.starts_with(|it: char| it.is_ascii_digit()));
+        .map(|found| found.as_str().trim_start())
+        .filter(|text| text.starts_with(|character: char| character.is_ascii_digit()));
     digits.map(|text| text.parse().map_err(|_| format!("{{{name}}} is too large: {text:.40}"))).transpose()
 }
 
 impl Pattern {
     /// Compiles one pattern per line. An error has the line's number and the reason.
-    pub(super) fn all(text: &str) -> Result<Vec<Self>, (usize, String)> {
+    pub(super) fn compile_all(text: &str) -> Result<Vec<Self>, (usize, String)> {
         let lines = (1..).zip(text.trim_start_matches('\u{feff}').lines()).filter(|(_, line)| !line.trim().is_empty());
         if let Some((number, _)) = lines.clone().nth(PATTERNS_MAX) {
             return Err((number, format!("the limit is {PATTERNS_MAX} patterns")));
@@ -85,7 +85,7 @@ impl Pattern {
     }
 
     fn new(line: &str) -> Result<Self, String> {
-        static TOKEN: Expression = Expression::new(r"(?s)\{([a-z_]+)\}|\{time:([^{}]*)\}|\s+\.\.\.\s+|\.\.\.|\s+|.");
+        static TOKEN: LazyRegex = LazyRegex::new(r"(?s)\{([a-z_]+)\}|\{time:([^{}]*)\}|\s+\.\.\.\s+|\.\.\.|\s+|.");
         if line.len() > LENGTH_MAX {
             return Err(format!("the limit is {LENGTH_MAX} bytes; replace constant text with ..."));
         }
@@ -128,23 +128,24 @@ impl Pattern {
     }
 
     /// Reads a line, if it matches.
-    pub(super) fn read(&self, line: &str) -> Option<Result<Draft, String>> {
-        Some(self.draft(line, &self.regex.captures(line)?))
+    pub(super) fn read(&self, line: &str) -> Option<Result<ParsedLine, String>> {
+        Some(self.parsed_line(line, &self.regex.captures(line)?))
     }
 
-    fn draft(&self, line: &str, found: &Captures<'_>) -> Result<Draft, String> {
-        let text = |name| found.name(name).map(|it| it.as_str().trim_start());
+    fn parsed_line(&self, line: &str, captures: &Captures<'_>) -> Result<ParsedLine, String> {
+        let text = |name| captures.name(name).map(|found| found.as_str().trim_start());
         let node = |name| text(name).unwrap_or_default().to_owned();
-        let (term, index, log_term) = (number(found, "term")?, number(found, "index")?, number(found, "log_term")?);
+        let (term, index, log_term) =
+            (number(captures, "term")?, number(captures, "index")?, number(captures, "log_term")?);
         let vote = |from, to, ok| Message { index, log_term, ..Message::vote(node(from), node(to), term, ok) };
         let time = match text("time") {
             Some(time) => timestamp::parse(time, self.time_unit_us),
-            None => timestamp::find(&line[..found.name("node").map_or(0, |it| it.start())]),
+            None => timestamp::find(&line[..captures.name("node").map_or(0, |found| found.start())]),
         };
-        Ok(Draft {
+        Ok(ParsedLine {
             node: node("node"),
             time,
-            what: match self.meaning {
+            event_kind: match self.meaning {
                 "start" => EventKind::Start,
                 "stop" => EventKind::Stop,
                 "grants" => EventKind::Send(vote("node", "to", true)),
@@ -157,10 +158,10 @@ impl Pattern {
             term,
             vote: text("vote").map(node_or_none),
             leader: text("leader").and_then(node_or_none),
-            commit: number(found, "commit")?,
-            last: number(found, "last")?,
-            last_term: number(found, "last_term")?,
-            ..Draft::default()
+            commit: number(captures, "commit")?,
+            last: number(captures, "last")?,
+            last_term: number(captures, "last_term")?,
+            ..ParsedLine::default()
         })
     }
 }

@@ -2,10 +2,10 @@
 //! million of them, so they are decoded directly into their fields. Any other line, however similar, is left to the
 //! tolerant reader in `json`.
 
-use crate::trace::calls::Tag;
-use crate::trace::draft::Draft;
-use crate::trace::expression::Expression;
+use crate::trace::calls::CallTag;
+use crate::trace::lazy_regex::LazyRegex;
 use crate::trace::line::{self, EventKind, Kind, wire};
+use crate::trace::parsed_line::ParsedLine;
 use crate::trace::timestamp::Stamp;
 use serde::Deserialize;
 
@@ -40,7 +40,7 @@ struct Message {
 
 /// Whether a line has the recorder's layout, which distinguishes it from the tested program's own output.
 pub(in crate::trace) fn has_layout(text: &str) -> bool {
-    static LAYOUT: Expression = Expression::new(r#"\{"time":\d+\.\d{4},"node":\d"#);
+    static LAYOUT: LazyRegex = LazyRegex::new(r#"\{"time":\d+\.\d{4},"node":\d"#);
     LAYOUT.is_match(text)
 }
 
@@ -50,16 +50,17 @@ pub(in crate::trace) fn has_message_layout(text: &str) -> bool {
 
 /// Whether an unread line may be a part of one of the recorder's.
 pub(in crate::trace) fn is_fragment(text: &str) -> bool {
-    static FRAGMENT: Expression =
-        Expression::new(r#""message":\{"|"event":"(?:start|stop)"|"(?:id|to|from)":\d+,"(?:to|from|term)":\d"#);
+    static FRAGMENT: LazyRegex =
+        LazyRegex::new(r#""message":\{"|"event":"(?:start|stop)"|"(?:id|to|from)":\d+,"(?:to|from|term)":\d"#);
     has_layout(text) || FRAGMENT.is_match(text)
 }
 
 /// The Raft group and the content of a line; `None` unless it is a message in exactly the recorder's format.
-pub(super) fn read(text: &str) -> Option<(String, Draft)> {
-    let is_candidate = text.starts_with("{\"time\":") && ["}}", "true}", "\"}"].iter().any(|end| text.ends_with(end));
+pub(super) fn read(text: &str) -> Option<(String, ParsedLine)> {
+    let may_be_recorded =
+        text.starts_with("{\"time\":") && ["}}", "true}", "\"}"].iter().any(|end| text.ends_with(end));
     let Line { time, node, group, event, message, cut } =
-        serde_json::from_str(Some(text).filter(|_| is_candidate)?).ok()?;
+        serde_json::from_str(Some(text).filter(|_| may_be_recorded)?).ok()?;
     let Message { id, kind, from, to, term, index, log_term, entries, commit, ok } = message;
     let (kind, is_answer) = match kind {
         wire::Kind::PreVote => (Kind::PreVote, false),
@@ -84,12 +85,12 @@ pub(super) fn read(text: &str) -> Option<(String, Draft)> {
         commit,
         ok,
     };
-    let what = match event {
+    let event_kind = match event {
         wire::Event::Send => EventKind::Send(message(node, to?)),
         wire::Event::Receive => EventKind::Receive(message(from?, node)),
         _ => return None,
     };
-    let (time, call) = (Some(Stamp::from_number(time, 1e6)?), Some(Tag::new(id, cut)));
-    let draft = Draft { node: node.to_string(), time, what, call, ..Draft::default() };
-    Some((group.map(|group| format!("group {}", group.trim())).unwrap_or_default(), draft))
+    let (time, call) = (Some(Stamp::from_number(time, 1e6)?), Some(CallTag::new(id, cut)));
+    let parsed_line = ParsedLine { node: node.to_string(), time, event_kind, call, ..ParsedLine::default() };
+    Some((group.map(|group| format!("group {}", group.trim())).unwrap_or_default(), parsed_line))
 }

@@ -4,24 +4,24 @@
 //! term #term#`. The [`Catalogue`] matches a line against all of them in one pass.
 
 use crate::raft::RoleKind;
-use crate::trace::draft::{Alias, Draft};
-use crate::trace::expression::{Expression, ascii};
 use crate::trace::import::Format;
+use crate::trace::lazy_regex::{LazyRegex, ascii};
 use crate::trace::line::{EventKind, Kind, Message, Note};
+use crate::trace::parsed_line::{Alias, ParsedLine};
 use regex::{Captures, Regex, RegexSet};
 use std::str::FromStr;
 use std::sync::OnceLock;
 
 /// One kind of log message: a regular expression, in which `<name>` captures a word and `#name#` a number, and the
 /// function that converts a match.
-pub(super) type Statement = (&'static str, fn(&Match<'_>) -> Option<Draft>);
+pub(super) type Statement = (&'static str, fn(&StatementMatch<'_>) -> Option<ParsedLine>);
 
 /// Describes the log of one system.
-pub(super) struct System {
+pub(super) struct LogGrammar {
     pub format: Format,
     pub statements: &'static [Statement],
     /// The node that wrote a line: empty if the line does not say, and `None` if the line is from another system.
-    pub node: for<'a> fn(&Match<'a>) -> Option<&'a str>,
+    pub node: for<'a> fn(&StatementMatch<'a>) -> Option<&'a str>,
     /// The Raft group that a line names, where several groups share a log.
     pub group: fn(&str) -> Option<String>,
 }
@@ -29,51 +29,51 @@ pub(super) struct System {
 /// The statements of all systems. A statement's own `Regex`, which finds its captures, is compiled on its first match.
 pub(super) struct Catalogue {
     set: RegexSet,
-    entries: Vec<(&'static System, &'static Statement, OnceLock<Regex>)>,
+    entries: Vec<(&'static LogGrammar, &'static Statement, OnceLock<Regex>)>,
 }
 
 /// Replaces `<name>` and `#name#` with named capture groups.
 fn expand(source: &str) -> String {
-    static WORD: Expression = Expression::new(r"(^|[^?])<(\w+)>");
-    static NUMBER: Expression = Expression::new(r"#(\w+)#");
+    static WORD: LazyRegex = LazyRegex::new(r"(^|[^?])<(\w+)>");
+    static NUMBER: LazyRegex = LazyRegex::new(r"#(\w+)#");
     ascii(&NUMBER.replace_all(&WORD.replace_all(source, r"${1}(?<${2}>[\w-]+)"), r"(?<${1}>\d+)"))
 }
 
 impl Catalogue {
-    pub(super) fn new(systems: &[&'static System]) -> Self {
-        let entries: Vec<_> = systems
+    pub(super) fn new(grammars: &[&'static LogGrammar]) -> Self {
+        let entries: Vec<_> = grammars
             .iter()
-            .flat_map(|&system| system.statements.iter().map(move |it| (system, it, OnceLock::new())))
+            .flat_map(|&grammar| grammar.statements.iter().map(move |it| (grammar, it, OnceLock::new())))
             .collect();
         let set = RegexSet::new(entries.iter().map(|(_, (source, _), _)| expand(source)));
         Self { set: set.expect("built-in statements are valid"), entries }
     }
 
     /// The grammar that matches a line, the byte offset of the match, and the line's content.
-    pub(super) fn read(&self, line: &str) -> Option<(&'static System, usize, Draft)> {
+    pub(super) fn read(&self, line: &str) -> Option<(&'static LogGrammar, usize, ParsedLine)> {
         if !self.set.is_match(line) {
             return None;
         }
-        self.set.matches(line).into_iter().find_map(|place| {
-            let (system, (_, read), regex) = &self.entries[place];
-            let regex = regex.get_or_init(|| Regex::new(&self.set.patterns()[place]).expect("it compiled in the set"));
-            let mut found = Match { line, node: "", captures: regex.captures(line)? };
-            found.node = (system.node)(&found)?;
-            Some((*system, found.captures.get(0)?.start(), read(&found)?))
+        self.set.matches(line).into_iter().find_map(|index| {
+            let (grammar, (_, read), regex) = &self.entries[index];
+            let regex = regex.get_or_init(|| Regex::new(&self.set.patterns()[index]).expect("it compiled in the set"));
+            let mut matched = StatementMatch { line, node: "", captures: regex.captures(line)? };
+            matched.node = (grammar.node)(&matched)?;
+            Some((*grammar, matched.captures.get(0)?.start(), read(&matched)?))
         })
     }
 }
 
 /// A statement in a line. The groups `term`, `last`, `last_term`, `commit` and `leader` describe the line's node.
-pub(super) struct Match<'a> {
+pub(super) struct StatementMatch<'a> {
     pub line: &'a str,
     node: &'a str,
     captures: Captures<'a>,
 }
 
-impl<'a> Match<'a> {
+impl<'a> StatementMatch<'a> {
     pub(super) fn text(&self, group: &str) -> Option<&'a str> {
-        self.captures.name(group).map(|found| found.as_str())
+        self.captures.name(group).map(|matched| matched.as_str())
     }
 
     pub(super) fn get<T: FromStr>(&self, group: &str) -> Option<T> {
@@ -86,12 +86,12 @@ impl<'a> Match<'a> {
 
     /// The line after the statement.
     pub(super) fn rest(&self) -> &'a str {
-        &self.line[self.captures.get(0).map_or(0, |found| found.end())..]
+        &self.line[self.captures.get(0).map_or(0, |matched| matched.end())..]
     }
 
     /// A parsed line that only reports the captured state of its node.
-    pub(super) fn state(&self) -> Draft {
-        Draft {
+    pub(super) fn state(&self) -> ParsedLine {
+        ParsedLine {
             node: self.node.to_owned(),
             role: self.text("role").and_then(role),
             term: self.get("term"),
@@ -99,22 +99,22 @@ impl<'a> Match<'a> {
             commit: self.get("commit"),
             last: self.get("last"),
             last_term: self.get("last_term"),
-            ..Draft::default()
+            ..ParsedLine::default()
         }
     }
 
-    pub(super) fn event(&self, what: EventKind<String>) -> Option<Draft> {
-        Some(Draft { what, ..self.state() })
+    pub(super) fn event(&self, event_kind: EventKind<String>) -> Option<ParsedLine> {
+        Some(ParsedLine { event_kind, ..self.state() })
     }
 
-    pub(super) fn note(&self, note: Note<String>) -> Option<Draft> {
+    pub(super) fn note(&self, note: Note<String>) -> Option<ParsedLine> {
         Some(self.state().with_note(note))
     }
 
     /// A parsed line that gives its node the captured `name`. A banner is printed before the process logs its ID.
-    pub(super) fn alias(&self, is_banner: bool) -> Option<Draft> {
+    pub(super) fn alias(&self, is_banner: bool) -> Option<ParsedLine> {
         let name = self.text("name")?.chars().take(100).collect();
-        Some(Draft { alias: Some(Alias { name, is_banner }), ..self.state() })
+        Some(ParsedLine { alias: Some(Alias { name, is_banner }), ..self.state() })
     }
 
     /// This node's response to a vote request. The groups `index` and `log_term` are the candidate's last entry.
@@ -142,12 +142,12 @@ pub(super) fn role(name: &str) -> Option<RoleKind> {
 
 /// The last value of a structured logger's field: `key=value`, `[key="a value"]`, `key: value` or `"key":value`.
 pub(super) fn field<'a>(line: &'a str, key: &str) -> Option<&'a str> {
-    static VALUE: Expression = Expression::new(r#"^(?:"?=|": ?|: )(?:"([^"]+)"|(\[[\w:]+\]:\d+|[^\s",\]})]+))"#);
+    static VALUE: LazyRegex = LazyRegex::new(r#"^(?:"?=|": ?|: )(?:"([^"]+)"|(\[[\w:]+\]:\d+|[^\s",\]})]+))"#);
     let mut keys = line.rmatch_indices(key).filter(|(at, _)| line[..*at].ends_with([' ', '[', '"', ',', '(']));
-    keys.find_map(|(at, _)| VALUE.group(&line[at + key.len()..]))
+    keys.find_map(|(at, _)| VALUE.first_group(&line[at + key.len()..]))
 }
 
 /// The decimal numbers in a list.
 pub(super) fn numbers(list: &str) -> impl Iterator<Item = &str> {
-    list.split(|letter: char| !letter.is_ascii_digit()).filter(|number| !number.is_empty())
+    list.split(|character: char| !character.is_ascii_digit()).filter(|number| !number.is_empty())
 }

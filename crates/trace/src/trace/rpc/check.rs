@@ -3,16 +3,16 @@
 //! Each event is compared with what the [`Observer`] has inferred from the earlier ones. Events are identified by their
 //! index in the trace, and each violation lists those that prove it.
 
-use super::ceiling::TermUpperBound;
 use super::hints::accepts_heartbeats;
-use super::log::{Conflict, Slice};
-use super::node::Node;
+use super::log::{AppendSlice, Conflict};
+use super::node::ObservedNode;
 use super::observer::Observer;
+use super::term_upper_bound::TermUpperBound;
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::trace::calls::{Calls, Stage, stage};
+use crate::trace::calls::{CallStage, Calls, stage};
 use crate::trace::detail::{Detail, Entry};
-use crate::trace::judge::{Fault, FaultKind};
 use crate::trace::line::{Event, Kind, Message};
+use crate::trace::state_checker::{Fault, FaultKind};
 use crate::trace::violation::{Hint, Stall, Suspect, Violation};
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
@@ -30,7 +30,7 @@ struct Committed {
 type SentEntries = BTreeMap<u64, (u32, usize)>;
 
 /// The coverage of the checks, and the harmless departures from Figure 2 that they found.
-pub(in crate::trace) struct Checked {
+pub(in crate::trace) struct CheckSummary {
     /// Whether there is no sign of a missing line.
     pub is_intact: bool,
     /// Whether the trace also starts with the cluster, so that commits were checked.
@@ -63,11 +63,11 @@ struct Checker<'a> {
     votes: BTreeMap<(ReplicaId, u32), (ReplicaId, usize)>,
     candidacies: BTreeMap<(ReplicaId, u32), Candidacy>,
     /// For each node, the highest term in a message that it has received.
-    heard: Vec<u32>,
+    received_terms: Vec<u32>,
     /// For each node and term, its last response to a request of that term.
     responses: BTreeMap<(ReplicaId, u32), usize>,
     /// For each node. They are computed on demand.
-    ceilings: Option<Vec<TermUpperBound>>,
+    term_upper_bounds: Option<Vec<TermUpperBound>>,
     counted_elections: usize,
     /// Whether any heartbeat of the trace is accepted. It is computed on demand.
     accepts_heartbeats: Option<bool>,
@@ -86,7 +86,7 @@ pub(in crate::trace) fn check(
     events: &[Event],
     calls: &Calls,
     report: &mut dyn FnMut(Violation),
-) -> Checked {
+) -> CheckSummary {
     let mut checker = Checker {
         events,
         calls,
@@ -95,9 +95,9 @@ pub(in crate::trace) fn check(
         leaders: BTreeMap::new(),
         votes: BTreeMap::new(),
         candidacies: BTreeMap::new(),
-        heard: vec![0; nodes],
+        received_terms: vec![0; nodes],
         responses: BTreeMap::new(),
-        ceilings: None,
+        term_upper_bounds: None,
         counted_elections: 0,
         accepts_heartbeats: None,
         hints: Vec::new(),
@@ -114,8 +114,8 @@ pub(in crate::trace) fn check(
         }
     }
     let Checker { observer, counted_elections, hints, .. } = checker;
-    Checked {
-        is_intact: observer.intact == events.len(),
+    CheckSummary {
+        is_intact: observer.intact_count == events.len(),
         is_complete: observer.is_complete,
         bounds_acknowledgements: observer.nodes.iter().all(|node| !node.has_unbounded_acknowledgement),
         counted_elections,
@@ -136,19 +136,21 @@ impl Checker<'_> {
         self.events[self.position].node
     }
 
-    fn node(&self) -> &Node {
+    fn node(&self) -> &ObservedNode {
         &self.observer.nodes[self.id().index()]
     }
 
     fn check_event(&mut self) {
-        let Some((stage, message)) = stage(&self.events[self.position]).filter(|(_, it)| it.from != it.to) else {
+        let Some((stage, message)) =
+            stage(&self.events[self.position]).filter(|(_, message)| message.from != message.to)
+        else {
             return;
         };
-        self.note_election(stage, message);
-        let (start, request) = match stage {
-            Stage::Request => (self.position, message),
-            Stage::HandlerStart => return,
-            Stage::HandlerEnd | Stage::Response => {
+        self.track_candidacy(stage, message);
+        let (handler_start, request) = match stage {
+            CallStage::Request => (self.position, message),
+            CallStage::HandlerStart => return,
+            CallStage::HandlerEnd | CallStage::Response => {
                 let Some(request) = self.calls.request(self.events, self.position) else { return };
                 request
             }
@@ -156,15 +158,15 @@ impl Checker<'_> {
         let Some(term) = request.term else { return };
         match (stage, request.kind) {
             (_, Kind::PreVote) => {}
-            (Stage::Request, Kind::Vote) if self.calls.is_empty() => {}
-            (Stage::Request, Kind::Vote) => self.check_campaign(request, term),
-            (Stage::Request, _) => {
+            (CallStage::Request, Kind::Vote) if self.calls.is_empty() => {}
+            (CallStage::Request, Kind::Vote) => self.check_campaign(request, term),
+            (CallStage::Request, _) => {
                 self.check_leader(request, term);
                 self.check_commit(request, term);
                 self.check_entries(request, term);
             }
-            (Stage::HandlerEnd, _) => {
-                self.check_handler(start, request, term, message);
+            (CallStage::HandlerEnd, _) => {
+                self.check_handler(handler_start, request, term, message);
                 self.responses.insert((self.id(), term), self.position);
             }
             (_, Kind::Vote) => {
@@ -179,42 +181,44 @@ impl Checker<'_> {
         }
     }
 
-    fn note_election(&mut self, stage: Stage, message: &Message) {
+    fn track_candidacy(&mut self, stage: CallStage, message: &Message) {
         let (id, position) = (self.id(), self.position);
         match (stage, message.kind, message.term) {
             (_, Kind::PreVote, _) => return,
-            (Stage::Request, Kind::Vote, Some(term)) => {
+            (CallStage::Request, Kind::Vote, Some(term)) => {
                 self.candidacies.entry((id, term)).or_default().campaign.get_or_insert(position);
             }
-            (Stage::HandlerStart | Stage::Response, _, Some(term)) if term > self.heard[id.index()] => {
-                self.heard[id.index()] = term;
+            (CallStage::HandlerStart | CallStage::Response, _, Some(term))
+                if term > self.received_terms[id.index()] =>
+            {
+                self.received_terms[id.index()] = term;
                 self.candidacies.entry((id, term)).or_default().first_heard = Some(position);
             }
             _ => {}
         }
         if message.kind == Kind::Vote
             && let Some(&Message { from, to, term: Some(term), .. }) =
-                self.observer.unfinished(self.events, self.calls, position)
+                self.observer.unfinished_request(self.events, self.calls, position)
         {
             self.candidacies.entry((from, term)).or_default().undecided.insert(to);
         }
     }
 
-    fn violation(&mut self, term: u32, wrong: FaultKind, detail: Detail, evidence: &[Option<usize>]) {
-        self.attributed_violation(term, wrong, detail, None, evidence);
+    fn report_violation(&mut self, term: u32, fault_kind: FaultKind, detail: Detail, evidence: &[Option<usize>]) {
+        self.report_with_suspect(term, fault_kind, detail, None, evidence);
     }
 
     /// Reports a violation in the current event, once per rule, node and term. `suspect` is its likely cause.
-    fn attributed_violation(
+    fn report_with_suspect(
         &mut self,
         term: u32,
-        wrong: FaultKind,
+        fault_kind: FaultKind,
         detail: Detail,
         suspect: Option<Suspect>,
         evidence: &[Option<usize>],
     ) {
         let (event, node) = (self.position, self.id());
-        let fault = Fault { line: self.events[event].line, event, node, wrong };
+        let fault = Fault { line: self.events[event].line, event, node, wrong: fault_kind };
         let evidence: BTreeSet<usize> = evidence.iter().flatten().copied().chain([event]).collect();
         let violation =
             Violation { fault, term: Some(term), detail, evidence: evidence.into_iter().collect(), suspect };
@@ -237,16 +241,16 @@ impl Checker<'_> {
         let (first, event) = *self.votes.entry((self.id(), term)).or_insert((second, self.position));
         if first != second {
             let evidence = [Some(event), self.restart_since(Some(event))];
-            self.violation(term, FaultKind::VotedTwice { term, first, second }, Detail::None, &evidence);
+            self.report_violation(term, FaultKind::VotedTwice { term, first, second }, Detail::None, &evidence);
         }
     }
 
     /// Reports that the node lacks an entry that it had.
-    fn report_lost_entries(&mut self, term: u32, remaining: u64, detail: Detail, start: Option<usize>) {
+    fn report_lost_entries(&mut self, term: u32, remaining: u64, detail: Detail, handler_start: Option<usize>) {
         let node = self.node();
         let (known, success, extended) = (node.log.last().index, node.last_success, node.log.extended_by);
         let restart = self.restart_since(success.max(extended));
-        let wrong = match restart {
+        let fault_kind = match restart {
             Some(_) => FaultKind::ForgotLog { from: known, to: remaining },
             None => FaultKind::CutLog { from: known, to: remaining },
         };
@@ -254,11 +258,11 @@ impl Checker<'_> {
             Detail::Advertised { sent, .. } => sent,
             _ => Entry { term: u32::MAX, index: remaining },
         };
-        let truncation = node.truncation(last).filter(|_| restart.is_none());
+        let truncation = node.possible_truncation(last).filter(|_| restart.is_none());
         let is_misstated = matches!(detail, Detail::Advertised { .. }) && restart.or(truncation).is_none();
         let responses = [extended, success, truncation];
-        let evidence = [&responses[..], &responses.map(|it| self.request_of(it)), &[restart, start]].concat();
-        self.attributed_violation(term, wrong, detail, is_misstated.then_some(Suspect::RequestFields), &evidence);
+        let evidence = [&responses[..], &responses.map(|it| self.request_of(it)), &[restart, handler_start]].concat();
+        self.report_with_suspect(term, fault_kind, detail, is_misstated.then_some(Suspect::RequestFields), &evidence);
         let id = self.id();
         self.observer.nodes[id.index()].log.forget_from(0);
     }
@@ -267,9 +271,9 @@ impl Checker<'_> {
     fn check_campaign(&mut self, request: &Message, term: u32) {
         // A disconnected request may come from an instance that has been killed and can no longer persist its vote.
         if !self.calls.is_cut(self.position) {
-            if let Some((restart, floor)) = self.node().restart.filter(|(_, floor)| term <= floor.term) {
-                let wrong = FaultKind::ForgotTerm { from: floor.term, to: term };
-                self.violation(term, wrong, Detail::Request(Kind::Vote), &[floor.event, Some(restart)]);
+            if let Some((restart, min_term)) = self.node().restart.filter(|(_, min_term)| term <= min_term.term) {
+                let fault_kind = FaultKind::ForgotTerm { from: min_term.term, to: term };
+                self.report_violation(term, fault_kind, Detail::Request(Kind::Vote), &[min_term.event, Some(restart)]);
             }
             self.check_vote(term, request.from);
         }
@@ -282,60 +286,72 @@ impl Checker<'_> {
     }
 
     /// Checks a response against the node's term and log when its handler started.
-    fn check_handler(&mut self, start: usize, request: &Message, term: u32, response: &Message) {
+    fn check_handler(&mut self, handler_start: usize, request: &Message, term: u32, response: &Message) {
         if request.kind == Kind::Vote && response.ok == Some(true) {
             self.check_vote(term, request.from);
         }
         let node = self.node();
-        let Some(&handler) = node.handlers.get(&start) else { return };
-        if response.ok == Some(true) && term < handler.floor.term {
-            let wrong = FaultKind::ObeyedOldLeader { old: term, term: handler.floor.term };
-            let evidence = [handler.floor.event, self.restart_since(handler.floor.event), Some(start)];
-            return self.violation(term, wrong, Detail::request(request), &evidence);
+        let Some(&handler) = node.handlers.get(&handler_start) else { return };
+        if response.ok == Some(true) && term < handler.min_term.term {
+            let fault_kind = FaultKind::ObeyedOldLeader { old: term, term: handler.min_term.term };
+            let evidence = [handler.min_term.event, self.restart_since(handler.min_term.event), Some(handler_start)];
+            return self.report_violation(term, fault_kind, Detail::request(request), &evidence);
         }
-        let Some(named) = Entry::named_by(request)
-            .filter(|_| node.is_only_log_writer(&handler) && self.position < self.observer.intact)
+        let Some(named_entry) = Entry::named_by(request)
+            .filter(|_| node.is_only_log_writer(&handler) && self.position < self.observer.intact_count)
         else {
             return;
         };
         let success = node.last_success;
         match (request.kind, response.ok) {
             // After a leader of this term was heard, the grant may repeat one that was right at the time.
-            (Kind::Vote, Some(true)) if named < handler.last_entry && node.leader_term < term => {
-                let detail = Detail::LastEntries { candidate: named, voter: handler.last_entry };
+            (Kind::Vote, Some(true)) if named_entry < handler.last_entry && node.leader_term < term => {
+                let detail = Detail::LastEntries { candidate: named_entry, voter: handler.last_entry };
                 let restart = self.restart_since(success.max(handler.extended_by));
-                let truncation = node.truncation(named);
-                let evidence =
-                    [handler.extended_by, self.request_of(truncation), truncation, success, restart, Some(start)];
-                let wrong = FaultKind::VotedForOlderLog { to: request.from };
-                self.attributed_violation(term, wrong, detail, truncation.map(|_| Suspect::Truncation), &evidence);
+                let truncation = node.possible_truncation(named_entry);
+                let evidence = [
+                    handler.extended_by,
+                    self.request_of(truncation),
+                    truncation,
+                    success,
+                    restart,
+                    Some(handler_start),
+                ];
+                let fault_kind = FaultKind::VotedForOlderLog { to: request.from };
+                self.report_with_suspect(term, fault_kind, detail, truncation.map(|_| Suspect::Truncation), &evidence);
             }
             (Kind::Append, Some(true)) => {
-                let Some(instead) = node.log.lacks(named) else { return };
-                let detail = Detail::mismatch(request, instead);
-                let evidence = [success, node.log.bounded_by, Some(start)];
-                self.violation(term, FaultKind::TookWithoutMatch { index: named.index }, detail, &evidence);
+                let Some(actual_content) = node.log.lacks(named_entry) else { return };
+                let detail = Detail::mismatch(request, actual_content);
+                let evidence = [success, node.log.bounded_by, Some(handler_start)];
+                self.report_violation(
+                    term,
+                    FaultKind::TookWithoutMatch { index: named_entry.index },
+                    detail,
+                    &evidence,
+                );
                 // This success does not show that the node has the entries.
                 let id = self.id();
-                self.observer.nodes[id.index()].mark_outcome_unknown(start);
+                self.observer.nodes[id.index()].mark_outcome_unknown(handler_start);
             }
             (Kind::Append, Some(false)) => {
                 let states_term = response.term == Some(term);
                 // Some implementations reject the first request of a term. Without a term, `min_term` stays low.
-                let earlier = self.responses.get(&(self.id(), term)).filter(|&&it| it < start && !states_term).copied();
+                let earlier =
+                    self.responses.get(&(self.id(), term)).filter(|&&it| it < handler_start && !states_term).copied();
                 let has_adopted =
-                    handler.floor.term == term || earlier.is_some() && self.restart_since(earlier).is_none();
-                let may_be_current = has_adopted && node.floor.term <= term && response.term <= Some(term);
+                    handler.min_term.term == term || earlier.is_some() && self.restart_since(earlier).is_none();
+                let may_be_current = has_adopted && node.min_term.term <= term && response.term <= Some(term);
                 // A committed entry may have been compacted. An excerpt may lack the commits of earlier leaders.
-                let is_uncommitted =
-                    named.index >= handler.allowed_commit.max(1) && (self.observer.is_complete || named.term == term);
-                if !(may_be_current && is_uncommitted && node.log.has(named)) {
+                let is_uncommitted = named_entry.index >= handler.allowed_commit.max(1)
+                    && (self.observer.is_complete || named_entry.term == term);
+                if !(may_be_current && is_uncommitted && node.log.has(named_entry)) {
                     return;
                 }
                 if states_term || self.has_no_higher_term(term) {
-                    self.check_rejection(start, request, term, named);
+                    self.check_rejection(handler_start, request, term, named_entry);
                 } else {
-                    self.hint(start, Stall::RejectedWithoutTerm);
+                    self.add_hint(handler_start, Stall::RejectedWithoutTerm);
                 }
             }
             _ => {}
@@ -343,31 +359,37 @@ impl Checker<'_> {
     }
 
     /// The node has rejected a request whose previous entry it had. That shows a loss, unless it had another reason.
-    fn check_rejection(&mut self, start: usize, request: &Message, term: u32, previous: Entry) {
-        let conflict = Slice::of(request).map_or(Conflict::Possible, |slice| self.node().log.conflict(slice));
+    fn check_rejection(&mut self, handler_start: usize, request: &Message, term: u32, previous: Entry) {
+        let conflict = AppendSlice::of(request).map_or(Conflict::Possible, |slice| self.node().log.conflict(slice));
         let stall = match conflict {
             Conflict::Possible => return,
             Conflict::At(index) => Stall::RejectedConflict { index },
             Conflict::None if request.entries == Some(0) && !self.accepts_heartbeats() => Stall::RejectedHeartbeats,
             Conflict::None => {
-                return self.report_lost_entries(term, previous.index - 1, Detail::Rejected(previous), Some(start));
+                return self.report_lost_entries(
+                    term,
+                    previous.index - 1,
+                    Detail::Rejected(previous),
+                    Some(handler_start),
+                );
             }
         };
-        self.hint(start, stall);
+        self.add_hint(handler_start, stall);
     }
 
     fn has_no_higher_term(&mut self, term: u32) -> bool {
         let node = self.id().index();
-        let heard = self.observer.is_complete.then_some(self.heard[node]);
-        let ceilings =
-            self.ceilings.get_or_insert_with(|| TermUpperBound::of_all(self.heard.len(), self.events, self.calls));
-        ceilings[node].is_at_most(term, self.position, heard)
+        let received_term = self.observer.is_complete.then_some(self.received_terms[node]);
+        let term_upper_bounds = self
+            .term_upper_bounds
+            .get_or_insert_with(|| TermUpperBound::for_each_node(self.received_terms.len(), self.events, self.calls));
+        term_upper_bounds[node].is_at_most(term, self.position, received_term)
     }
 
     /// Keeps the first hint of each kind.
-    fn hint(&mut self, start: usize, stall: Stall) {
+    fn add_hint(&mut self, handler_start: usize, stall: Stall) {
         if self.hints.iter().all(|hint| discriminant(&hint.stall) != discriminant(&stall)) {
-            self.hints.push(Hint { node: self.id(), events: [start, self.position], stall });
+            self.hints.push(Hint { node: self.id(), events: [handler_start, self.position], stall });
         }
     }
 
@@ -377,7 +399,7 @@ impl Checker<'_> {
 
     /// The message from which a node adopted a term, if it never campaigned in it.
     fn term_adoption(&self, node: ReplicaId, term: u32) -> Option<(Suspect, usize)> {
-        let candidacy = self.candidacies.get(&(node, term)).filter(|it| it.campaign.is_none())?;
+        let candidacy = self.candidacies.get(&(node, term)).filter(|candidacy| candidacy.campaign.is_none())?;
         Some((Suspect::DeposedLeader(node), candidacy.first_heard.filter(|_| self.observer.is_complete)?))
     }
 
@@ -387,8 +409,8 @@ impl Checker<'_> {
         if first != request.from {
             let (suspect, adoption) =
                 self.term_adoption(request.from, term).or(self.term_adoption(first, term)).unzip();
-            let (wrong, detail) = (FaultKind::SecondLeader { term, first }, Detail::Request(request.kind));
-            self.attributed_violation(term, wrong, detail, suspect, &[Some(event), adoption]);
+            let (fault_kind, detail) = (FaultKind::SecondLeader { term, first }, Detail::Request(request.kind));
+            self.report_with_suspect(term, fault_kind, detail, suspect, &[Some(event), adoption]);
         }
         if self.observer.is_complete && term > self.node().led_term {
             self.check_majority(request, term);
@@ -409,12 +431,12 @@ impl Checker<'_> {
             return;
         }
         let (deposed, adoption) = self.term_adoption(id, term).unzip();
-        let earlier = self.candidacies.range((id, 0)..(id, term)).flat_map(|(_, it)| &it.grants);
+        let earlier = self.candidacies.range((id, 0)..(id, term)).flat_map(|(_, candidacy)| &candidacy.grants);
         let late: Vec<_> = earlier.filter(|&&grant| campaign.or(adoption).is_some_and(|since| grant > since)).collect();
         let suspect = deposed.or((!late.is_empty()).then_some(Suspect::EarlierGrants));
         let evidence: Vec<_> = grants.iter().chain(late).map(|&it| Some(it)).chain([*campaign, adoption]).collect();
-        let wrong = FaultKind::LedWithoutMajority { term, have, need };
-        self.attributed_violation(term, wrong, Detail::Request(request.kind), suspect, &evidence);
+        let fault_kind = FaultKind::LedWithoutMajority { term, have, need };
+        self.report_with_suspect(term, fault_kind, Detail::Request(request.kind), suspect, &evidence);
     }
 
     fn majority(&self) -> u32 {
@@ -432,20 +454,23 @@ impl Checker<'_> {
         }
         let acknowledgements = if is_too_high { &node.acknowledgements } else { &node.delivered };
         let acknowledged = || acknowledgements.iter().filter(|_| node.led_term == term);
-        let have = acknowledged().filter(|(_, it)| it.index >= index).fold(1, |count, _| count + 1);
-        let wrong = match self.majority() {
+        let have =
+            acknowledged().filter(|(_, acknowledgement)| acknowledgement.index >= index).fold(1, |count, _| count + 1);
+        let fault_kind = match self.majority() {
             need if have < need && is_too_high => FaultKind::CommittedWithoutMajority { index, have, need },
             _ => FaultKind::CommittedOldTerm { index },
         };
         let detail = Detail::Acknowledged {
-            indexes: acknowledged().map(|(&follower, it)| (follower, it.index)).collect(),
-            entry_term: node.log.term_at(index).filter(|_| node.floor.term == term),
+            indexes: acknowledged().map(|(&follower, acknowledgement)| (follower, acknowledgement.index)).collect(),
+            entry_term: node.log.term_at(index).filter(|_| node.min_term.term == term),
         };
         // Before its first append as leader, it can only have got the commit index as a follower.
         let inherited = node.last_success.filter(|_| term > node.led_term && !sends_own_entry(request, index));
-        let evidence = acknowledged().map(|(_, it)| Some(it.event)).chain([self.request_of(inherited), inherited]);
+        let evidence = acknowledged()
+            .map(|(_, acknowledgement)| Some(acknowledgement.event))
+            .chain([self.request_of(inherited), inherited]);
         let evidence: Vec<_> = evidence.collect();
-        self.attributed_violation(term, wrong, detail, inherited.map(|_| Suspect::FollowerCommit), &evidence);
+        self.report_with_suspect(term, fault_kind, detail, inherited.map(|_| Suspect::FollowerCommit), &evidence);
         // Later leaders inherit this commit index through no fault of their own, and so does this node.
         let id = self.id();
         let node = &mut self.observer.nodes[id.index()];
@@ -455,15 +480,23 @@ impl Checker<'_> {
     /// Compares the entries that a request names with those that earlier leaders have committed.
     fn check_entries(&mut self, request: &Message, leader_term: u32) {
         let Some(previous) = request.index else { return };
-        let named = request.log_term.filter(|_| previous > 0).map(|term| (previous, term));
-        let entries = || named.into_iter().chain((previous + 1..).zip(request.terms.iter().copied()));
+        let named_entry = request.log_term.filter(|_| previous > 0).map(|term| (previous, term));
+        let entries = || named_entry.into_iter().chain((previous + 1..).zip(request.terms.iter().copied()));
         let replaced = entries().find_map(|(index, sent)| {
-            let committed = self.committed.get(&index).filter(|it| it.term != sent && it.leader_term < leader_term)?;
+            let committed = self
+                .committed
+                .get(&index)
+                .filter(|committed| committed.term != sent && committed.leader_term < leader_term)?;
             Some((index, sent, *committed))
         });
         if let Some((index, sent, committed)) = replaced {
             let detail = Detail::Replaced { committed: committed.term, sent };
-            self.violation(leader_term, FaultKind::CommittedOther { index }, detail, &committed.events.map(Some));
+            self.report_violation(
+                leader_term,
+                FaultKind::CommittedOther { index },
+                detail,
+                &committed.events.map(Some),
+            );
         }
         let (term, uncommitted) = &mut self.uncommitted[request.from.index()];
         if leader_term > *term {

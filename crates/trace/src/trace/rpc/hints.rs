@@ -3,7 +3,7 @@
 //! them too.
 
 use crate::raft::{ReplicaId, RoleKind};
-use crate::trace::calls::{Calls, Stage, stage};
+use crate::trace::calls::{CallStage, Calls, stage};
 use crate::trace::line::{Event, EventKind, Kind, Message};
 use crate::trace::violation::{Hint, Stall};
 
@@ -26,7 +26,7 @@ struct Streak {
 
 impl Streak {
     fn extend(earlier: Option<Self>, position: usize, term: u32, request: &Message) -> Self {
-        let (first, count) = earlier.map_or((position, 0), |it| (it.first, it.count));
+        let (first, count) = earlier.map_or((position, 0), |streak| (streak.first, streak.count));
         Self { first, last: position, count: count + 1, term, peer: request.from, index: request.index }
     }
 
@@ -38,35 +38,35 @@ impl Streak {
 /// The streaks of one node. Rejected votes count once per term.
 #[derive(Clone, Copy, Default)]
 struct HintDetector {
-    appends: Option<Streak>,
-    votes: Option<Streak>,
-    longest_votes: Option<Streak>,
+    rejected_appends: Option<Streak>,
+    rejected_votes: Option<Streak>,
+    longest_rejected_votes: Option<Streak>,
 }
 
-fn campaigns(event: &Event) -> bool {
+fn is_campaign(event: &Event) -> bool {
     matches!(event.now.role, Some(RoleKind::Candidate | RoleKind::Prospective)) && event.what == EventKind::State
-        || matches!(stage(event), Some((Stage::Request, request)) if matches!(request.kind, Kind::Vote | Kind::PreVote))
+        || matches!(stage(event), Some((CallStage::Request, request)) if matches!(request.kind, Kind::Vote | Kind::PreVote))
 }
 
 impl HintDetector {
-    fn respond(&mut self, events: &[Event], position: usize, request: &Message, response: &Message) {
+    fn record_response(&mut self, events: &[Event], position: usize, request: &Message, response: &Message) {
         // The rejection of a stale request says nothing about the log or the timer.
         let Some(term) = request.term.filter(|&term| response.term.is_none_or(|own| own <= term)) else { return };
         match (request.kind, response.ok) {
-            (Kind::Append, Some(false)) if self.appends.is_none_or(|streak| streak.term <= term) => {
-                let earlier = self.appends.filter(|streak| streak.term == term);
-                self.appends = Some(Streak::extend(earlier, position, term, request));
+            (Kind::Append, Some(false)) if self.rejected_appends.is_none_or(|streak| streak.term <= term) => {
+                let earlier = self.rejected_appends.filter(|streak| streak.term == term);
+                self.rejected_appends = Some(Streak::extend(earlier, position, term, request));
             }
-            (Kind::Append, Some(true)) => self.appends = None,
-            (Kind::Vote, Some(false)) if self.votes.is_none_or(|streak| streak.term < term) => {
-                let streak = Streak::extend(self.votes, position, term, request);
-                self.votes = Some(streak);
-                let is_longest = self.longest_votes.is_none_or(|longest| longest.count < streak.count);
+            (Kind::Append, Some(true)) => self.rejected_appends = None,
+            (Kind::Vote, Some(false)) if self.rejected_votes.is_none_or(|streak| streak.term < term) => {
+                let streak = Streak::extend(self.rejected_votes, position, term, request);
+                self.rejected_votes = Some(streak);
+                let is_longest = self.longest_rejected_votes.is_none_or(|longest| longest.count < streak.count);
                 if is_longest && streak.reaches(events, PASSIVE_TERMS_MIN) {
-                    self.longest_votes = Some(streak);
+                    self.longest_rejected_votes = Some(streak);
                 }
             }
-            (Kind::Vote, Some(true)) => self.votes = None,
+            (Kind::Vote, Some(true)) => self.rejected_votes = None,
             _ => {}
         }
     }
@@ -82,43 +82,43 @@ pub(super) fn accepts_heartbeats(events: &[Event], calls: &Calls) -> bool {
 
 /// At most one hint of each kind per node. The events must have real times.
 pub(in crate::trace) fn hints(nodes: usize, events: &[Event], calls: &Calls) -> Vec<Hint> {
-    let mut watches = vec![HintDetector::default(); nodes];
+    let mut detectors = vec![HintDetector::default(); nodes];
     let counts_heartbeats = calls.is_empty() || accepts_heartbeats(events, calls);
     // Without ids, a response belongs to the last request that its node has received from that peer.
     let mut received: Vec<Option<&Message>> = vec![None; nodes * nodes];
     for (position, event) in events.iter().enumerate() {
-        let watch = &mut watches[event.node.index()];
-        if campaigns(event) || matches!(event.what, EventKind::Start | EventKind::Stop) {
-            watch.votes = None;
+        let detector = &mut detectors[event.node.index()];
+        if is_campaign(event) || matches!(event.what, EventKind::Start | EventKind::Stop) {
+            detector.rejected_votes = None;
         }
         match stage(event) {
-            Some((Stage::HandlerStart, request)) => {
+            Some((CallStage::HandlerStart, request)) => {
                 received[request.to.index() * nodes + request.from.index()] = Some(request);
                 if !matches!(request.kind, Kind::Vote | Kind::PreVote) {
-                    watch.votes = None;
+                    detector.rejected_votes = None;
                 }
             }
-            Some((Stage::HandlerEnd, response)) => {
+            Some((CallStage::HandlerEnd, response)) => {
                 let latest = received[response.from.index() * nodes + response.to.index()];
                 let request = calls.request(events, position).map(|(_, request)| request).or(latest);
-                if let Some(request) =
-                    request.filter(|it| it.kind == response.kind && (counts_heartbeats || it.entries != Some(0)))
-                {
-                    watch.respond(events, position, request, response);
+                if let Some(request) = request.filter(|message| {
+                    message.kind == response.kind && (counts_heartbeats || message.entries != Some(0))
+                }) {
+                    detector.record_response(events, position, request, response);
                 }
             }
             _ => {}
         }
     }
     let end_us = events.last().map_or(0, |event| event.at_us);
-    let shows_campaigns = events.iter().any(campaigns);
+    let shows_campaigns = events.iter().any(is_campaign);
     let hint =
         |streak: Streak, stall| Hint { node: events[streak.first].node, events: [streak.first, streak.last], stall };
-    let refusals = watches.iter().filter_map(|watch| watch.appends).filter_map(|streak| {
+    let refusals = detectors.iter().filter_map(|detector| detector.rejected_appends).filter_map(|streak| {
         let Streak { term, peer: leader, count, index, .. } = streak;
         let lasts = streak.reaches(events, REJECTIONS_MIN) && events[streak.last].at_us + SECOND_US >= end_us;
         lasts.then(|| hint(streak, Stall::Refusals { term, leader, count, previous_index: index }))
     });
-    let passive = watches.iter().filter_map(|watch| watch.longest_votes).filter(|_| shows_campaigns);
+    let passive = detectors.iter().filter_map(|detector| detector.longest_rejected_votes).filter(|_| shows_campaigns);
     refusals.chain(passive.map(|streak| hint(streak, Stall::NeverCampaigns { terms: streak.count }))).collect()
 }

@@ -5,12 +5,12 @@ use crate::trace::line::Message;
 
 /// The entries that an append request names: the one before the new ones, and the new ones.
 #[derive(Clone, Copy)]
-pub(super) struct Slice<'a> {
+pub(super) struct AppendSlice<'a> {
     pub previous: Entry,
     terms: &'a [u32],
 }
 
-impl<'a> Slice<'a> {
+impl<'a> AppendSlice<'a> {
     /// `None` unless the message states all their terms.
     pub(super) fn of(message: &'a Message) -> Option<Self> {
         let is_whole = message.entries? as usize == message.terms.len();
@@ -34,7 +34,7 @@ pub(super) enum Conflict {
 #[derive(Clone, Debug)]
 pub(super) struct KnownLog {
     /// The first entry of each term in the known range. Compaction is invisible, so the node may have discarded some.
-    runs: Vec<Entry>,
+    term_starts: Vec<Entry>,
     /// The end of the known range.
     end: u64,
     /// The whole log has no higher index and no higher term.
@@ -51,7 +51,7 @@ pub(super) struct KnownLog {
 
 impl KnownLog {
     pub(super) const UNKNOWN: Self = Self {
-        runs: Vec::new(),
+        term_starts: Vec::new(),
         end: 0,
         max_index: u64::MAX,
         max_term: u32::MAX,
@@ -66,8 +66,8 @@ impl KnownLog {
     }
 
     pub(super) fn term_at(&self, index: u64) -> Option<u32> {
-        let runs = &self.runs[..self.runs.partition_point(|run| run.index <= index)];
-        if index == 0 { Some(0) } else { runs.last().filter(|_| index <= self.end).map(|run| run.term) }
+        let term_starts = &self.term_starts[..self.term_starts.partition_point(|start| start.index <= index)];
+        if index == 0 { Some(0) } else { term_starts.last().filter(|_| index <= self.end).map(|start| start.term) }
     }
 
     pub(super) fn has(&self, entry: Entry) -> bool {
@@ -76,7 +76,7 @@ impl KnownLog {
 
     /// The last known entry. The log is at least as up-to-date.
     pub(super) fn last(&self) -> Entry {
-        self.runs.last().map_or_else(Entry::default, |run| Entry { term: run.term, index: self.end })
+        self.term_starts.last().map_or_else(Entry::default, |start| Entry { term: start.term, index: self.end })
     }
 
     /// Whether the last known entry is the last entry of the log.
@@ -94,7 +94,7 @@ impl KnownLog {
         }
     }
 
-    pub(super) fn conflict(&self, slice: Slice<'_>) -> Conflict {
+    pub(super) fn conflict(&self, slice: AppendSlice<'_>) -> Conflict {
         let mut new = (slice.previous.index + 1..).zip(slice.terms);
         match new.find(|&(index, &term)| !self.has(Entry { term, index })) {
             Some((index, _)) if self.term_at(index).is_some() => Conflict::At(index),
@@ -105,8 +105,8 @@ impl KnownLog {
 
     /// Forgets the entries from an index on. The bounds still hold.
     pub(super) fn forget_from(&mut self, index: u64) {
-        self.runs.truncate(self.runs.partition_point(|run| run.index < index));
-        self.end = if self.runs.is_empty() { 0 } else { self.end.min(index - 1) };
+        self.term_starts.truncate(self.term_starts.partition_point(|start| start.index < index));
+        self.end = if self.term_starts.is_empty() { 0 } else { self.end.min(index - 1) };
         self.acknowledged = self.acknowledged.min(self.end);
     }
 
@@ -121,14 +121,14 @@ impl KnownLog {
     }
 
     fn push(&mut self, entry: Entry) {
-        if self.runs.last().is_none_or(|run| run.term != entry.term) {
-            self.runs.push(entry);
+        if self.term_starts.last().is_none_or(|start| start.term != entry.term) {
+            self.term_starts.push(entry);
         }
         self.end = entry.index;
     }
 
     /// Records that the log contains these entries.
-    pub(super) fn learn(&mut self, slice: Slice<'_>, event: usize) {
+    pub(super) fn learn(&mut self, slice: AppendSlice<'_>, event: usize) {
         if self.has(slice.last()) {
             return;
         }
@@ -147,7 +147,7 @@ impl KnownLog {
     }
 
     /// The node has accepted an append request. If the last entry was new to it, the log now ends there (Figure 2).
-    pub(super) fn accept(&mut self, slice: Slice<'_>, event: usize) {
+    pub(super) fn accept(&mut self, slice: AppendSlice<'_>, event: usize) {
         let last = slice.last();
         let is_new = !slice.terms.is_empty() && self.lacks(last).is_some();
         self.learn(slice, event);
@@ -161,7 +161,7 @@ impl KnownLog {
     pub(super) fn end_at(&mut self, last: Entry, event: usize) {
         // A snapshot that it has not yet installed could still replace that entry.
         if self.acknowledged >= self.snapshot {
-            self.learn(Slice { previous: last, terms: &[] }, event);
+            self.learn(AppendSlice { previous: last, terms: &[] }, event);
             self.forget_from(last.index + 1);
             (self.max_index, self.max_term) = (last.index, last.term);
             self.bounded_by = Some(event);

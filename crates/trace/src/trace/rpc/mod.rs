@@ -4,17 +4,17 @@
 //! proves only an earlier state. A handler acts at some moment between its two lines, and handlers overlap. `node` and
 //! `log` therefore keep only bounds that hold in every such order, and `check` reports what no order can explain.
 
-mod ceiling;
 mod check;
 mod hints;
 mod log;
 mod node;
 mod observer;
 mod progress;
-mod withheld;
+mod strict_voters;
+mod term_upper_bound;
 
-pub(super) use check::{Checked, check};
+pub(super) use check::{CheckSummary, check};
 pub(super) use hints::hints;
 pub(super) use observer::Observer;
-pub(super) use progress::stalls;
-pub(super) use withheld::strict_voters;
+pub(super) use progress::progress_hints;
+pub(super) use strict_voters::strict_voters;

@@ -4,12 +4,12 @@
 //! can overlap, so the log is checked only while no other *writer*, an append or snapshot handler, is running. Events
 //! are identified by their index in the trace.
 
-use super::log::{Conflict, KnownLog, Slice};
+use super::log::{AppendSlice, Conflict, KnownLog};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::trace::calls::stage;
 use crate::trace::detail::Entry;
+use crate::trace::inferred_node::{InferredNode, TRACKED_ENTRIES_MAX};
 use crate::trace::line::{Event, Kind, Message};
-use crate::trace::mind::{InferredNode, TRACKED_ENTRIES_MAX};
 use std::collections::BTreeMap;
 
 /// The maximum number of unfinished handlers that are tracked per node. A trace without responses would otherwise keep
@@ -26,12 +26,12 @@ pub(super) struct TermLowerBound {
 /// The node's known state when a handler started.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Handler {
-    pub floor: TermLowerBound,
+    pub min_term: TermLowerBound,
     pub allowed_commit: u64,
     pub last_entry: Entry,
     pub extended_by: Option<usize>,
     /// The node's `log_writers` after the start, if no other handler could change the log then.
-    alone_at: Option<u64>,
+    writers_if_alone: Option<u64>,
 }
 
 /// A successful response to a leader's append request.
@@ -45,20 +45,21 @@ pub(super) struct Acknowledgement {
 
 /// The highest index that a leader may commit with these acknowledgements.
 fn committable(acknowledged: &BTreeMap<ReplicaId, Acknowledgement>, term: u32, nodes: usize) -> u64 {
-    let followers = |index: u64| acknowledged.values().filter(|it| it.index >= index).count();
+    let followers = |index: u64| acknowledged.values().filter(|acknowledgement| acknowledgement.index >= index).count();
     // An entry that every node stores is committed whatever its term (§5.4.2).
-    let may_commit = |it: &&Acknowledgement| {
-        followers(it.index) >= if it.term.is_none_or(|of_entry| of_entry == term) { nodes / 2 } else { nodes - 1 }
+    let may_commit = |acknowledgement: &&Acknowledgement| {
+        followers(acknowledgement.index)
+            >= if acknowledgement.term.is_none_or(|entry_term| entry_term == term) { nodes / 2 } else { nodes - 1 }
     };
-    acknowledged.values().filter(may_commit).map(|it| it.index).max().unwrap_or(0)
+    acknowledged.values().filter(may_commit).map(|acknowledgement| acknowledgement.index).max().unwrap_or(0)
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Node {
+pub(super) struct ObservedNode {
     /// A lower bound on the node's term.
-    pub floor: TermLowerBound,
+    pub min_term: TermLowerBound,
     /// The highest term of a request that it has accepted, which it must have persisted.
-    durable_floor: TermLowerBound,
+    durable_term: TermLowerBound,
     pub log: KnownLog,
     /// The latest term whose leader has changed `log`.
     log_term: u32,
@@ -90,7 +91,7 @@ pub(super) struct Node {
     /// Whether a request of unknown extent may have been acknowledged, which allows any commit index.
     pub has_unbounded_acknowledgement: bool,
     pub has_run: bool,
-    shown: DisplayedState,
+    displayed: DisplayedState,
 }
 
 /// The state as of a node's last message. It is displayed, and proves nothing.
@@ -109,11 +110,11 @@ const fn writes_log(message: &Message) -> bool {
     matches!(message.kind, Kind::Append | Kind::Heartbeat | Kind::Snapshot)
 }
 
-impl Node {
+impl ObservedNode {
     pub(super) fn new(log: KnownLog) -> Self {
         Self {
-            floor: TermLowerBound::default(),
-            durable_floor: TermLowerBound::default(),
+            min_term: TermLowerBound::default(),
+            durable_term: TermLowerBound::default(),
             log,
             log_term: 0,
             leader_term: 0,
@@ -132,30 +133,30 @@ impl Node {
             inherited_commit: 0,
             has_unbounded_acknowledgement: false,
             has_run: false,
-            shown: DisplayedState::default(),
+            displayed: DisplayedState::default(),
         }
     }
 
     /// Its response to an append that would explain why its log ends at or before `last`, if it wrongly deletes all
     /// entries after those in a request.
-    pub(super) fn truncation(&self, last: Entry) -> Option<usize> {
+    pub(super) fn possible_truncation(&self, last: Entry) -> Option<usize> {
         let (event, end) = self.shortest_append?;
         (Some(event) > self.log.extended_by && end <= last).then_some(event)
     }
 
     /// Whether no other handler that can change the log has overlapped this one.
     pub(super) fn is_only_log_writer(&self, handler: &Handler) -> bool {
-        handler.alone_at == Some(self.log_writers)
+        handler.writers_if_alone == Some(self.log_writers)
     }
 
     /// Whether its log cannot have changed since it started its election for a term.
     pub(super) const fn is_unchanged_since_campaign(&self, term: u32) -> bool {
-        self.open_writers == 0 && self.leader_term < term && !self.shown.is_down
+        self.open_writers == 0 && self.leader_term < term && !self.displayed.is_down
     }
 
-    fn raise_floor(&mut self, term: u32, event: usize) {
-        if term > self.floor.term {
-            (self.floor, self.shown.role) = (TermLowerBound { term, event: Some(event) }, None);
+    fn raise_min_term(&mut self, term: u32, event: usize) {
+        if term > self.min_term.term {
+            (self.min_term, self.displayed.role) = (TermLowerBound { term, event: Some(event) }, None);
         }
     }
 
@@ -181,9 +182,9 @@ impl Node {
     }
 
     /// A request was, or may have been, applied to the log, with an unknown outcome.
-    fn may_have_applied(&mut self, request: &Message) {
+    fn record_possible_write(&mut self, request: &Message) {
         let term = request.term.unwrap_or(u32::MAX);
-        match (request.kind, Entry::named_by(request), Slice::of(request)) {
+        match (request.kind, Entry::named_by(request), AppendSlice::of(request)) {
             (Kind::Snapshot, Some(last), _) => self.log.receive_snapshot(last),
             (Kind::Append, _, Some(slice)) if term >= self.log_term => {
                 if !self.log.has(slice.last()) {
@@ -200,23 +201,23 @@ impl Node {
         let requests = std::mem::take(&mut self.handlers).into_keys().filter_map(|start| stage(&events[start]));
         let mut finished = 0;
         for (_, request) in requests.filter(|(_, request)| writes_log(request)) {
-            self.may_have_applied(request);
+            self.record_possible_write(request);
             finished += 1;
         }
         if std::mem::take(&mut self.open_writers) > finished {
             self.record_unknown_log_change(self.leader_term);
         }
         self.log.crash();
-        let stored_term = self.shown.stored_term.max(self.floor.term);
-        self.floor = self.durable_floor;
-        self.shown =
-            DisplayedState { is_down: true, stored_term, voted: self.shown.voted, ..DisplayedState::default() };
+        let stored_term = self.displayed.stored_term.max(self.min_term.term);
+        self.min_term = self.durable_term;
+        self.displayed =
+            DisplayedState { is_down: true, stored_term, voted: self.displayed.voted, ..DisplayedState::default() };
     }
 
     /// Records what a request proves about its sender. `is_complete` says that the trace has all messages so far.
     pub(super) fn send_request(&mut self, request: &Message, term: u32, event: usize, is_complete: bool) {
-        self.raise_floor(term, event);
-        let is_current = term == self.floor.term && !self.shown.is_down;
+        self.raise_min_term(term, event);
+        let is_current = term == self.min_term.term && !self.displayed.is_down;
         if request.kind == Kind::Vote {
             if let Some(last) = Entry::named_by(request).filter(|_| self.is_unchanged_since_campaign(term)) {
                 self.log.end_at(last, event);
@@ -225,8 +226,8 @@ impl Node {
                 // The responses may be missing, so it may win unnoticed.
                 self.record_possible_leadership(term);
             }
-            if is_current && self.shown.role.is_none() {
-                (self.shown.role, self.shown.voted) = (Some(RoleKind::Candidate), Some((term, request.from)));
+            if is_current && self.displayed.role.is_none() {
+                (self.displayed.role, self.displayed.voted) = (Some(RoleKind::Candidate), Some((term, request.from)));
             }
             return;
         }
@@ -235,13 +236,13 @@ impl Node {
             (self.led_term, self.acknowledgements) = (term, BTreeMap::new());
             (self.delivered, self.inherited_commit) = (BTreeMap::new(), self.allowed_commit);
         }
-        let is_own_log = term == self.log_term && !self.shown.is_down && request.kind == Kind::Append;
-        if let Some(slice) = Slice::of(request).filter(|_| is_own_log) {
+        let is_own_log = term == self.log_term && !self.displayed.is_down && request.kind == Kind::Append;
+        if let Some(slice) = AppendSlice::of(request).filter(|_| is_own_log) {
             self.log.learn(slice, event);
         }
         if is_current {
-            (self.shown.role, self.shown.leader) = (Some(RoleKind::Leader), Some((term, request.from)));
-            self.shown.commit = self.shown.commit.max(request.commit);
+            (self.displayed.role, self.displayed.leader) = (Some(RoleKind::Leader), Some((term, request.from)));
+            self.displayed.commit = self.displayed.commit.max(request.commit);
         }
     }
 
@@ -251,11 +252,11 @@ impl Node {
             (self.log_writers, self.open_writers) = (self.log_writers + 1, self.open_writers + 1);
         }
         let handler = Handler {
-            floor: self.floor,
+            min_term: self.min_term,
             allowed_commit: self.allowed_commit,
             last_entry: self.log.last(),
             extended_by: self.log.extended_by,
-            alone_at: is_alone.then_some(self.log_writers),
+            writers_if_alone: is_alone.then_some(self.log_writers),
         };
         if self.handlers.len() < HANDLERS_MAX {
             self.handlers.insert(event, handler);
@@ -273,18 +274,18 @@ impl Node {
     }
 
     /// A request to it was lost, or the lines of its handler are missing.
-    pub(super) fn may_have_handled(&mut self, request: &Message) {
-        if writes_log(request) && request.term >= Some(self.durable_floor.term) {
+    pub(super) fn record_possible_handling(&mut self, request: &Message) {
+        if writes_log(request) && request.term >= Some(self.durable_term.term) {
             self.log_writers += 1;
             self.record_leader_request(request);
-            self.may_have_applied(request);
+            self.record_possible_write(request);
         }
     }
 
     /// Records what the node's response proves about its term and log. `request` includes the handler's first event.
     pub(super) fn end_handler(&mut self, response: &Message, request: Option<(usize, &Message)>, event: usize) {
         let handler = request.and_then(|(start, _)| self.handlers.remove(&start));
-        self.raise_floor(response.term.unwrap_or(0), event);
+        self.raise_min_term(response.term.unwrap_or(0), event);
         let (Some(handler), Some((_, request @ &Message { term: Some(term), .. }))) = (handler, request) else {
             if writes_log(response) {
                 self.record_unknown_log_change(
@@ -293,29 +294,29 @@ impl Node {
             }
             return;
         };
-        let is_quiet = self.is_only_log_writer(&handler);
+        let is_only_writer = self.is_only_log_writer(&handler);
         self.open_writers -= u64::from(writes_log(request));
         // The term in a response may be unset, or the one from before the handler adopted the request's.
         if response.ok == Some(true) {
-            self.raise_floor(term, event);
-            if term > self.durable_floor.term {
-                self.durable_floor = TermLowerBound { term, event: Some(event) };
+            self.raise_min_term(term, event);
+            if term > self.durable_term.term {
+                self.durable_term = TermLowerBound { term, event: Some(event) };
             }
         }
         let is_obeyed = response.ok == Some(true) || writes_log(request) && response.term == Some(term);
-        if is_obeyed && term == self.floor.term {
-            self.shown.role = Some(RoleKind::Follower);
-            let peer = if writes_log(request) { &mut self.shown.leader } else { &mut self.shown.voted };
+        if is_obeyed && term == self.min_term.term {
+            self.displayed.role = Some(RoleKind::Follower);
+            let peer = if writes_log(request) { &mut self.displayed.leader } else { &mut self.displayed.voted };
             *peer = Some((term, request.from));
         }
-        if !writes_log(request) || term < handler.floor.term && response.ok != Some(true) {
+        if !writes_log(request) || term < handler.min_term.term && response.ok != Some(true) {
             return;
         }
-        match (request.kind, response.ok, Slice::of(request)) {
+        match (request.kind, response.ok, AppendSlice::of(request)) {
             (Kind::Append, Some(true), Some(slice)) if term >= self.log_term => {
                 if self.log.has(slice.last())
                     && slice.last() < self.log.last()
-                    && self.truncation(slice.last()).is_none()
+                    && self.possible_truncation(slice.last()).is_none()
                 {
                     self.shortest_append = Some((event, slice.last()));
                 }
@@ -324,14 +325,15 @@ impl Node {
             }
             (Kind::Append, Some(false), _) => {
                 // Some implementations delete a conflicting entry when they reject the request.
-                let is_kept = is_quiet && Entry::named_by(request).is_some_and(|previous| self.log.has(previous));
-                let has_conflict = Slice::of(request).is_none_or(|slice| self.log.conflict(slice) != Conflict::None);
+                let is_kept = is_only_writer && Entry::named_by(request).is_some_and(|previous| self.log.has(previous));
+                let has_conflict =
+                    AppendSlice::of(request).is_none_or(|slice| self.log.conflict(slice) != Conflict::None);
                 if !is_kept || has_conflict {
                     self.log.forget_from(request.index.unwrap_or(0) + u64::from(is_kept));
                 }
             }
             (Kind::Append, Some(true), _) => self.record_unknown_log_change(term),
-            _ => self.may_have_applied(request),
+            _ => self.record_possible_write(request),
         }
     }
 
@@ -354,7 +356,7 @@ impl Node {
     }
 
     /// Its request or the response was lost, or their lines are missing.
-    pub(super) fn may_have_succeeded(&mut self, request: &Message, event: usize, nodes: usize) {
+    pub(super) fn record_possible_success(&mut self, request: &Message, event: usize, nodes: usize) {
         match request.term {
             Some(term) if request.kind == Kind::Vote => self.record_possible_leadership(term),
             _ => self.acknowledge(request, None, event, nodes),
@@ -368,13 +370,13 @@ impl Node {
         // A request whose extent is not printed may have carried any entries.
         let entries = request.entries.or((request.kind == Kind::Snapshot).then_some(0));
         let sent = request.index.zip(entries).map_or(u64::MAX, |(index, entries)| index + u64::from(entries));
-        let index = sent.max(response.and_then(|it| it.index).unwrap_or(0));
-        let entry_term = Slice::of(request).map(|slice| slice.last().term).filter(|_| index == sent);
+        let index = sent.max(response.and_then(|message| message.index).unwrap_or(0));
+        let entry_term = AppendSlice::of(request).map(|slice| slice.last().term).filter(|_| index == sent);
         self.has_unbounded_acknowledgement |= index == u64::MAX;
-        let raise = |all: &mut BTreeMap<ReplicaId, Acknowledgement>| {
-            let is_higher = all.get(&request.to).is_none_or(|earlier| earlier.index < index);
+        let raise = |acknowledgements: &mut BTreeMap<ReplicaId, Acknowledgement>| {
+            let is_higher = acknowledgements.get(&request.to).is_none_or(|earlier| earlier.index < index);
             if is_higher {
-                all.insert(request.to, Acknowledgement { index, term: entry_term, event });
+                acknowledgements.insert(request.to, Acknowledgement { index, term: entry_term, event });
             }
             is_higher
         };
@@ -392,37 +394,39 @@ impl Node {
         let (term, assumed) = (self.led_term, &self.acknowledgements);
         // Some leaders send no higher commit index than the follower can use.
         let may_be_capped = || {
-            Slice::of(request).is_none_or(|slice| slice.last().index == index)
-                || assumed.get(&request.to).is_some_and(|it| it.index == index)
+            AppendSlice::of(request).is_none_or(|slice| slice.last().index == index)
+                || assumed.get(&request.to).is_some_and(|acknowledgement| acknowledgement.index == index)
         };
         index > self.inherited_commit
             && (request.term, self.log_term) == (Some(term), term)
-            && self.log.term_at(index).is_some_and(|of_entry| of_entry < term)
+            && self.log.term_at(index).is_some_and(|entry_term| entry_term < term)
             && index > committable(&self.delivered, term, nodes)
-            && assumed.values().filter(|it| it.index >= index).count() < nodes - 1
+            && assumed.values().filter(|acknowledgement| acknowledgement.index >= index).count() < nodes - 1
             && !may_be_capped()
     }
 
     pub(super) fn start(&mut self, events: &[Event], event: usize) {
         self.crash(events);
-        self.restart = self.has_run.then_some((event, self.floor));
-        (self.shown.is_down, self.shown.role) = (false, Some(RoleKind::Follower));
+        self.restart = self.has_run.then_some((event, self.min_term));
+        (self.displayed.is_down, self.displayed.role) = (false, Some(RoleKind::Follower));
     }
 
     /// Copies its role, term, vote and commit index for display.
-    pub(super) fn show(&self, mind: &mut InferredNode, is_complete: bool) {
-        let DisplayedState { is_down, stored_term, role, voted, leader, commit } = self.shown;
-        (mind.is_down, mind.role, mind.voted, mind.leader, mind.commit) = (is_down, role, voted, leader, commit);
-        mind.term = Some(self.floor.term.max(stored_term)).filter(|&term| term > 0 || is_complete);
-        mind.granted = if self.election_term == self.floor.term { self.votes } else { ReplicaSet::default() };
+    pub(super) fn copy_state_to(&self, inferred_node: &mut InferredNode, is_complete: bool) {
+        let DisplayedState { is_down, stored_term, role, voted, leader, commit } = self.displayed;
+        (inferred_node.is_down, inferred_node.role, inferred_node.voted, inferred_node.leader, inferred_node.commit) =
+            (is_down, role, voted, leader, commit);
+        inferred_node.term = Some(self.min_term.term.max(stored_term)).filter(|&term| term > 0 || is_complete);
+        inferred_node.granted =
+            if self.election_term == self.min_term.term { self.votes } else { ReplicaSet::default() };
     }
 
     /// Copies the end of its known log for display.
-    pub(super) fn show_log(&self, mind: &mut InferredNode) {
+    pub(super) fn copy_log_to(&self, inferred_node: &mut InferredNode) {
         let last = self.log.last().index;
-        mind.may_have_more = !self.log.knows_last_entry() || self.open_writers > 0;
-        mind.last = (last > 0 || !mind.may_have_more).then_some(last);
+        inferred_node.may_have_more = !self.log.knows_last_entry() || self.open_writers > 0;
+        inferred_node.last = (last > 0 || !inferred_node.may_have_more).then_some(last);
         let indexes = last.saturating_sub(TRACKED_ENTRIES_MAX) + 1..=last;
-        mind.log = indexes.filter_map(|index| Some((index, self.log.term_at(index)?))).collect();
+        inferred_node.log = indexes.filter_map(|index| Some((index, self.log.term_at(index)?))).collect();
     }
 }

@@ -4,11 +4,11 @@
 //! unknown, so that no violation is reported on incomplete evidence.
 
 use super::log::KnownLog;
-use super::node::Node;
+use super::node::ObservedNode;
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::trace::calls::{Calls, Stage, stage};
+use crate::trace::calls::{CallStage, Calls, stage};
+use crate::trace::inferred_node::InferredNode;
 use crate::trace::line::{Event, EventKind, Kind, Message, Note};
-use crate::trace::mind::InferredNode;
 
 /// Far longer than the lab's network delays a request.
 const IN_FLIGHT_US: u64 = 500_000;
@@ -16,14 +16,14 @@ const IN_FLIGHT_US: u64 = 500_000;
 /// The state of all nodes, as far as the messages so far prove it.
 #[derive(Clone, Debug)]
 pub(in crate::trace) struct Observer {
-    pub(super) nodes: Vec<Node>,
+    pub(super) nodes: Vec<ObservedNode>,
     /// For each node, the first event from which the trace shows its handlers. Before that, its log can change
     /// unnoticed.
     visible_from: Vec<usize>,
     /// The number of events before the first sign of a missing line. After it, nothing is inferred from absence.
-    pub(super) intact: usize,
+    pub(super) intact_count: usize,
     /// The last request, if the ids count lines. Nothing shows whether lines are missing after it.
-    last_counted: Option<usize>,
+    last_numbered_request: Option<usize>,
     /// Whether the trace has all messages so far of a cluster with fixed members, from its first start.
     pub(super) is_complete: bool,
 }
@@ -40,10 +40,11 @@ fn starts_at_beginning(events: &[Event]) -> bool {
     is_first_election && before.iter().any(|event| event.what == EventKind::Start)
 }
 
-fn intact(events: &[Event], calls: &Calls) -> usize {
+fn intact_count(events: &[Event], calls: &Calls) -> usize {
     let is_damaged = |(position, event): (usize, &Event)| {
         calls.missing_from().is_some_and(|line| event.line >= line)
-            || stage(event).is_some_and(|(_, it)| !calls.has_id(position) || !it.is_answer && it.term.is_none())
+            || stage(event)
+                .is_some_and(|(_, message)| !calls.has_id(position) || !message.is_answer && message.term.is_none())
     };
     events.iter().enumerate().position(is_damaged).unwrap_or(events.len())
 }
@@ -51,44 +52,51 @@ fn intact(events: &[Event], calls: &Calls) -> usize {
 impl Observer {
     pub(in crate::trace) fn new(nodes: usize, events: &[Event], calls: &Calls) -> Self {
         let (mut lines_by_stage, mut authors) = ([0_usize; 4], ReplicaSet::default());
-        let (intact, lacks_start) = (intact(events, calls), calls.numbering().lacks_start);
+        let (intact_count, lacks_start) = (intact_count(events, calls), calls.numbering().lacks_start);
         let (mut has_all_lines, mut skips_handlers) = (starts_at_beginning(events) && !lacks_start, false);
-        let is_request = |event: &Event| matches!(stage(event), Some((Stage::Request, _)));
+        let is_request = |event: &Event| matches!(stage(event), Some((CallStage::Request, _)));
         let mut visible_from = vec![events.iter().position(is_request).filter(|_| lacks_start).unwrap_or(0); nodes];
-        for (position, event) in events[..intact].iter().enumerate() {
+        for (position, event) in events[..intact_count].iter().enumerate() {
             authors.insert(event.node);
             has_all_lines &= event.what != EventKind::Note(Note::Gap) && event.now.voters.is_none();
-            let Some((own, _)) = stage(event) else { continue };
+            let Some((own_stage, _)) = stage(event) else { continue };
             let previous = calls.previous(position).and_then(|previous| stage(&events[previous])).map(|it| it.0);
-            lines_by_stage[own as usize] += 1;
+            lines_by_stage[own_stage as usize] += 1;
             // The request of a killed instance is handled although its line was dropped.
-            let is_linked = own <= Stage::HandlerStart || previous.is_some_and(|it| it as u8 + 1 == own as u8);
+            let is_linked = own_stage <= CallStage::HandlerStart
+                || previous.is_some_and(|stage| stage as u8 + 1 == own_stage as u8);
             has_all_lines &= is_linked;
-            if own == Stage::HandlerEnd && !is_linked {
+            if own_stage == CallStage::HandlerEnd && !is_linked {
                 visible_from[event.node.index()] = visible_from[event.node.index()].max(position + 1);
             }
-            skips_handlers |= own == Stage::Response && previous == Some(Stage::Request);
+            skips_handlers |= own_stage == CallStage::Response && previous == Some(CallStage::Request);
         }
-        if skips_handlers || lines_by_stage[Stage::HandlerStart as usize] == 0 {
+        if skips_handlers || lines_by_stage[CallStage::HandlerStart as usize] == 0 {
             visible_from.fill(usize::MAX);
         }
         let is_complete = has_all_lines && !lines_by_stage.contains(&0) && authors.len() as usize == nodes;
-        let last_counted = events.iter().rposition(is_request).filter(|_| calls.numbering().counts_lines);
+        let last_numbered_request = events.iter().rposition(is_request).filter(|_| calls.numbering().counts_lines);
         let log = if is_complete { KnownLog::empty() } else { KnownLog::UNKNOWN };
-        Self { nodes: vec![Node::new(log); nodes], visible_from, intact, last_counted, is_complete }
+        Self {
+            nodes: vec![ObservedNode::new(log); nodes],
+            visible_from,
+            intact_count,
+            last_numbered_request,
+            is_complete,
+        }
     }
 
     /// Applies the event with this index. Events must be observed in order.
     pub(in crate::trace) fn observe(&mut self, events: &[Event], calls: &Calls, position: usize) {
         self.read(events, calls, position);
-        if Some(position) == self.last_counted {
+        if Some(position) == self.last_numbered_request {
             self.allow_unseen_handlers(events, calls, position);
         }
         let next = position + 1;
-        if next == self.intact && next < events.len() {
+        if next == self.intact_count && next < events.len() {
             self.is_complete = false;
             self.nodes.iter_mut().for_each(|node| node.log = KnownLog::UNKNOWN);
-        } else if next > self.intact {
+        } else if next > self.intact_count {
             self.nodes[events[position].node.index()].log = KnownLog::UNKNOWN;
         }
     }
@@ -97,22 +105,27 @@ impl Observer {
     fn allow_unseen_handlers(&mut self, events: &[Event], calls: &Calls, end: usize) {
         let recent = (0..=end).rev().take_while(|&it| events[it].at_us + IN_FLIGHT_US >= events[end].at_us);
         for position in recent.filter(|&it| !calls.is_continued(it) && !calls.is_cut(it)) {
-            if let Some((Stage::Request, request)) = stage(&events[position]) {
-                self.nodes[request.to.index()].may_have_handled(request);
+            if let Some((CallStage::Request, request)) = stage(&events[position]) {
+                self.nodes[request.to.index()].record_possible_handling(request);
             }
         }
     }
 
     /// The request of a call that ends at this line, if it may have succeeded in lines that are missing.
-    pub(super) fn unfinished<'a>(&self, events: &'a [Event], calls: &Calls, position: usize) -> Option<&'a Message> {
-        if calls.numbering().counts_lines || calls.is_continued(position) || position >= self.intact {
+    pub(super) fn unfinished_request<'a>(
+        &self,
+        events: &'a [Event],
+        calls: &Calls,
+        position: usize,
+    ) -> Option<&'a Message> {
+        if calls.numbering().counts_lines || calls.is_continued(position) || position >= self.intact_count {
             return None;
         }
         match stage(&events[position])? {
-            (Stage::Request, _) if calls.is_cut(position) => None,
-            (Stage::Request | Stage::HandlerStart, request) => Some(request),
-            (Stage::HandlerEnd, response) if response.ok != Some(false) => Some(calls.request(events, position)?.1),
-            (Stage::HandlerEnd | Stage::Response, _) => None,
+            (CallStage::Request, _) if calls.is_cut(position) => None,
+            (CallStage::Request | CallStage::HandlerStart, request) => Some(request),
+            (CallStage::HandlerEnd, response) if response.ok != Some(false) => Some(calls.request(events, position)?.1),
+            (CallStage::HandlerEnd | CallStage::Response, _) => None,
         }
     }
 
@@ -122,37 +135,39 @@ impl Observer {
         match &event.what {
             EventKind::Start => node.start(events, position),
             EventKind::Stop => node.crash(events),
-            EventKind::Note(Note::Gap) => *node = Node::new(KnownLog::UNKNOWN),
+            EventKind::Note(Note::Gap) => *node = ObservedNode::new(KnownLog::UNKNOWN),
             _ => {}
         }
         node.has_run = true;
         // A pre-vote changes no state, and its term may be one that no node has reached.
-        let Some((stage, message)) = stage(event).filter(|(_, it)| it.kind != Kind::PreVote && it.from != it.to) else {
+        let Some((stage, message)) =
+            stage(event).filter(|(_, message)| message.kind != Kind::PreVote && message.from != message.to)
+        else {
             return;
         };
         match (stage, message.term, calls.request(events, position)) {
-            (Stage::Request, Some(term), _) => node.send_request(message, term, position, self.is_complete),
-            (Stage::HandlerStart, ..) => node.start_handler(message, position),
-            (Stage::HandlerEnd, _, request) => node.end_handler(message, request, position),
-            (Stage::Response, _, Some((_, request))) => node.receive_response(message, request, position, nodes),
-            (Stage::Request | Stage::Response, ..) => {}
+            (CallStage::Request, Some(term), _) => node.send_request(message, term, position, self.is_complete),
+            (CallStage::HandlerStart, ..) => node.start_handler(message, position),
+            (CallStage::HandlerEnd, _, request) => node.end_handler(message, request, position),
+            (CallStage::Response, _, Some((_, request))) => node.receive_response(message, request, position, nodes),
+            (CallStage::Request | CallStage::Response, ..) => {}
         }
         if position < self.visible_from[event.node.index()] {
             node.log = KnownLog::UNKNOWN;
         }
-        if let Some(request) = self.unfinished(events, calls, position) {
-            self.nodes[request.from.index()].may_have_succeeded(request, position, nodes);
-            if stage == Stage::Request {
-                self.nodes[request.to.index()].may_have_handled(request);
+        if let Some(request) = self.unfinished_request(events, calls, position) {
+            self.nodes[request.from.index()].record_possible_success(request, position, nodes);
+            if stage == CallStage::Request {
+                self.nodes[request.to.index()].record_possible_handling(request);
             }
         }
     }
 
-    pub(in crate::trace) fn show(&self, id: ReplicaId, mind: &mut InferredNode) {
-        self.nodes[id.index()].show(mind, self.is_complete);
+    pub(in crate::trace) fn copy_state_to(&self, id: ReplicaId, inferred_node: &mut InferredNode) {
+        self.nodes[id.index()].copy_state_to(inferred_node, self.is_complete);
     }
 
-    pub(in crate::trace) fn show_log(&self, id: ReplicaId, mind: &mut InferredNode) {
-        self.nodes[id.index()].show_log(mind);
+    pub(in crate::trace) fn copy_log_to(&self, id: ReplicaId, inferred_node: &mut InferredNode) {
+        self.nodes[id.index()].copy_log_to(inferred_node);
     }
 }

@@ -5,7 +5,7 @@
 //! times.
 
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::trace::calls::{Calls, Stage, stage};
+use crate::trace::calls::{CallStage, Calls, stage};
 use crate::trace::line::{Event, EventKind, Kind, Message};
 use crate::trace::violation::{Hint, Stall};
 
@@ -46,13 +46,13 @@ struct Election {
 
 /// Elections since the last append: the responses that completed the first and the last majority, and their number.
 #[derive(Clone, Copy)]
-struct Series {
+struct ElectionSeries {
     events: [usize; 2],
     terms: u32,
     last_term: u32,
 }
 
-impl Series {
+impl ElectionSeries {
     fn extend(series: &mut Option<Self>, term: u32, position: usize) {
         let series = series.get_or_insert(Self { events: [position; 2], terms: 0, last_term: 0 });
         if term > series.last_term {
@@ -69,8 +69,8 @@ struct ProgressMonitor<'a> {
     highest_leader_term: u32,
     elections: Vec<Election>,
     /// The elections in which a majority responded, and those in which it granted its votes.
-    answered: Option<Series>,
-    won: Option<Series>,
+    answered: Option<ElectionSeries>,
+    won: Option<ElectionSeries>,
     /// For each node, its first handler since its start that never returns.
     blocked: Vec<Option<(usize, Kind)>>,
     silent_leaders: u32,
@@ -90,16 +90,16 @@ impl ProgressMonitor<'_> {
             self.blocked[event.node.index()] = None;
             self.leader.take_if(|leader| leader.node == event.node);
         }
-        let Some((stage, message)) = stage(event).filter(|(_, it)| it.kind != Kind::PreVote) else { return };
+        let Some((stage, message)) = stage(event).filter(|(_, message)| message.kind != Kind::PreVote) else { return };
         match (stage, message.kind) {
-            (Stage::Request, Kind::Vote) => {
+            (CallStage::Request, Kind::Vote) => {
                 let (election, term) = (&mut self.elections[event.node.index()], message.term.unwrap_or(0));
                 if term > election.term {
                     *election = Election { term, ..Election::default() };
                 }
             }
-            (Stage::Request, _) => self.record_leader_request(message, position),
-            (Stage::HandlerStart, kind) => {
+            (CallStage::Request, _) => self.record_leader_request(message, position),
+            (CallStage::HandlerStart, kind) => {
                 if !self.calls.is_continued(position) {
                     self.blocked[event.node.index()].get_or_insert((position, kind));
                 }
@@ -107,9 +107,9 @@ impl ProgressMonitor<'_> {
                     self.check_silent_leader(message, position);
                 }
             }
-            (Stage::Response, Kind::Vote) => self.count_vote(message, position),
-            (Stage::Response, _) => self.acknowledge(message, position),
-            (Stage::HandlerEnd, _) => {}
+            (CallStage::Response, Kind::Vote) => self.count_vote(message, position),
+            (CallStage::Response, _) => self.acknowledge(message, position),
+            (CallStage::HandlerEnd, _) => {}
         }
         self.leader.take_if(|leader| leader.node == event.node && message.term > Some(leader.term));
     }
@@ -124,7 +124,9 @@ impl ProgressMonitor<'_> {
         } else if !self.calls.is_cut(position) {
             (self.answered, self.won) = (None, None);
         }
-        let Some(leader) = self.leader.as_mut().filter(|it| (it.node, it.term) == (node, term)) else { return };
+        let Some(leader) = self.leader.as_mut().filter(|leader| (leader.node, leader.term) == (node, term)) else {
+            return;
+        };
         leader.followers[request.to.index()].request = Some((position, false));
         let Some(commit) = request.commit else { return };
         leader.commit = leader.commit.max(commit);
@@ -166,7 +168,8 @@ impl ProgressMonitor<'_> {
         let campaign = self.calls.previous(position).unwrap_or(position);
         if is_answered && elapsed_us(self.events, [since, campaign]) >= SILENCE_US {
             self.silent_leaders += 1;
-            let (sent, has_response) = leader.followers.iter().filter_map(|it| it.request).max().unwrap_or((since, true));
+            let (sent, has_response) =
+                leader.followers.iter().filter_map(|follower| follower.request).max().unwrap_or((since, true));
             let (term, follower, count) = (leader.term, request.from, self.silent_leaders);
             let stall = Stall::SilentLeader { term, follower, count, is_waiting: !has_response };
             self.silence = Some(Hint { node: leader.node, events: [sent.min(campaign), campaign], stall });
@@ -185,22 +188,22 @@ impl ProgressMonitor<'_> {
         }
         for (voters, series) in [(election.answered, &mut self.answered), (election.granted, &mut self.won)] {
             if voters.len() as usize >= others_needed {
-                Series::extend(series, election.term, position);
+                ElectionSeries::extend(series, election.term, position);
             }
         }
     }
 
-    fn leaderless(&self, series: Option<Series>, has_won: bool) -> Option<Hint> {
+    fn no_leader_hint(&self, series: Option<ElectionSeries>, has_won: bool) -> Option<Hint> {
         let (terms_min, duration_us) = if has_won { WON_MIN } else { ANSWERED_MIN };
-        let Series { events, terms, .. } =
+        let ElectionSeries { events, terms, .. } =
             series.filter(|it| it.terms >= terms_min && elapsed_us(self.events, it.events) >= duration_us)?;
         Some(Hint { node: self.events[events[1]].node, events, stall: Stall::NoLeader { terms, has_won } })
     }
 }
 
 /// At most one hint of each kind. `is_explained` says that another hint already accounts for lost elections.
-pub(in crate::trace) fn stalls(nodes: usize, events: &[Event], calls: &Calls, is_explained: bool) -> Vec<Hint> {
-    let mut watch = ProgressMonitor {
+pub(in crate::trace) fn progress_hints(nodes: usize, events: &[Event], calls: &Calls, is_explained: bool) -> Vec<Hint> {
+    let mut monitor = ProgressMonitor {
         events,
         calls,
         leader: None,
@@ -213,13 +216,16 @@ pub(in crate::trace) fn stalls(nodes: usize, events: &[Event], calls: &Calls, is
         silence: None,
         late_commit: None,
     };
-    (0..events.len()).for_each(|position| watch.read(position));
-    let blocked = watch.blocked.iter().flatten().min().and_then(|&(start, kind)| {
+    (0..events.len()).for_each(|position| monitor.read(position));
+    let blocked = monitor.blocked.iter().flatten().min().and_then(|&(start, kind)| {
         let hint =
             Hint { node: events[start].node, events: [start, events.len() - 1], stall: Stall::BlockedHandler(kind) };
         (elapsed_us(events, hint.events) >= BLOCKED_US).then_some(hint)
     });
-    let lost = watch.leaderless(watch.answered, false).filter(|_| !is_explained);
-    let silence = watch.silence.filter(|_| watch.silent_leaders >= SILENT_LEADERS_MIN);
-    [blocked, silence, watch.late_commit, watch.leaderless(watch.won, true).or(lost)].into_iter().flatten().collect()
+    let lost = monitor.no_leader_hint(monitor.answered, false).filter(|_| !is_explained);
+    let silence = monitor.silence.filter(|_| monitor.silent_leaders >= SILENT_LEADERS_MIN);
+    [blocked, silence, monitor.late_commit, monitor.no_leader_hint(monitor.won, true).or(lost)]
+        .into_iter()
+        .flatten()
+        .collect()
 }

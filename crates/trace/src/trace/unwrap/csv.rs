@@ -1,6 +1,6 @@
 //! Reads the CSV exports of Kibana, Grafana and other search tools, also after a spreadsheet has saved them.
 
-use super::envelope::{HOST_FIELDS, MESSAGE_FIELDS, TIME_FIELDS, Unwrapped, open};
+use super::envelope::{HOST_FIELDS, MESSAGE_FIELDS, TIME_FIELDS, Unwrapped, extract_line};
 use serde_json::{Map, Value};
 
 /// The header must be among this many first lines, and have at most this many bytes.
@@ -10,7 +10,7 @@ const HEADER_BYTES: usize = 20_000;
 const RECORD_LINES: usize = 200;
 
 #[derive(Default)]
-pub(super) struct Table {
+pub(super) struct CsvReader {
     lines_before_header: usize,
     /// The delimiter and the names of the columns.
     header: Option<(char, Vec<String>)>,
@@ -28,13 +28,13 @@ struct Record {
 impl Record {
     /// Adds a line, and returns the cells unless a quoted one continues in the next line.
     fn add(&mut self, line: &str, delimiter: char) -> Option<Vec<String>> {
-        let mut letters = line.chars().peekable();
-        while let Some(letter) = letters.next() {
-            match letter {
-                '"' if self.is_quoted && letters.next_if_eq(&'"').is_some() => self.cell.push('"'),
+        let mut characters = line.chars().peekable();
+        while let Some(character) = characters.next() {
+            match character {
+                '"' if self.is_quoted && characters.next_if_eq(&'"').is_some() => self.cell.push('"'),
                 '"' if self.is_quoted || self.cell.trim_start().is_empty() => self.is_quoted = !self.is_quoted,
-                _ if letter == delimiter && !self.is_quoted => self.cells.push(std::mem::take(&mut self.cell)),
-                _ => self.cell.push(letter),
+                _ if character == delimiter && !self.is_quoted => self.cells.push(std::mem::take(&mut self.cell)),
+                _ => self.cell.push(character),
             }
         }
         self.lines += 1;
@@ -64,7 +64,7 @@ fn header(line: &str, delimiter: char) -> Option<(char, Vec<String>)> {
     is_header.then_some((delimiter, names))
 }
 
-impl Table {
+impl CsvReader {
     /// Converts a row to a log line. Returns `None` until a header has been found, and for a row with too many cells.
     pub(super) fn read(&mut self, line: &str) -> Option<Unwrapped<'static>> {
         let Some((delimiter, names)) = &self.header else {
@@ -85,6 +85,6 @@ impl Table {
             (name.clone(), labels.unwrap_or_else(|| cell.trim().into()))
         };
         let record: Map<String, Value> = names.iter().zip(cells).map(cell).collect();
-        open(&record.into(), None).map(|line| Unwrapped::Line(line.into()))
+        extract_line(&record.into(), None).map(|line| Unwrapped::Line(line.into()))
     }
 }

@@ -1,14 +1,14 @@
 //! Reads log exports that are JSON documents indented over many lines. The lines are buffered until the document is
 //! complete, and its records then become one line each.
 
-use super::envelope::{Unwrapped, of_export};
+use super::envelope::{Unwrapped, unwrap_export};
 use serde_json::Value;
 
 /// A larger document is read line by line.
 const BYTES_MAX: usize = 16_000_000;
 
 #[derive(Default)]
-pub(super) struct Document {
+pub(super) struct DocumentReader {
     lines: Vec<String>,
     bytes: usize,
     /// Whether the file has had a line outside a document.
@@ -17,7 +17,7 @@ pub(super) struct Document {
 
 /// The records of an export, or the events of the JSON-lines format that a formatter has indented.
 fn records(text: &str) -> Option<Unwrapped<'static>> {
-    of_export(text).or_else(|| {
+    unwrap_export(text).or_else(|| {
         let events = match serde_json::from_str(text).ok()? {
             Value::Array(events) => events,
             event => vec![event],
@@ -28,7 +28,7 @@ fn records(text: &str) -> Option<Unwrapped<'static>> {
     })
 }
 
-impl Document {
+impl DocumentReader {
     /// `None` unless the line is in a document. Only a document's own brackets are not indented.
     pub(super) fn read(&mut self, line: &str) -> Option<Unwrapped<'static>> {
         if self.lines.is_empty() && (self.is_plain || !matches!(line.trim_end(), "[" | "{")) {
@@ -52,7 +52,7 @@ impl Document {
     /// The collected lines, each on its own.
     pub(super) fn flush_as_lines(&mut self) -> Unwrapped<'static> {
         self.is_plain = true;
-        let unwrap = |line: String| match of_export(line.trim_start()) {
+        let unwrap = |line: String| match unwrap_export(line.trim_start()) {
             Some(Unwrapped::Line(inner)) => inner.into_owned(),
             _ => line,
         };

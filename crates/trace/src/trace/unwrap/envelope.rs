@@ -1,7 +1,7 @@
 //! Extracts log lines from the JSON records of Docker, journald, stern, Loki and Elasticsearch.
 
 use crate::trace::decode::clean;
-use crate::trace::expression::Expression;
+use crate::trace::lazy_regex::LazyRegex;
 use crate::trace::timestamp::{self, Stamp};
 use serde_json::Value;
 use std::borrow::Cow;
@@ -76,10 +76,16 @@ impl<'a> Fields<'a> {
     /// `host | `, or nothing.
     fn prefix(&self) -> String {
         // Swarm gives each restart of a replica a new task ID.
-        static TASK: Expression = Expression::new(r"^(.+\.\d+)\.[a-z\d]{25}$");
+        static TASK: LazyRegex = LazyRegex::new(r"^(.+\.\d+)\.[a-z\d]{25}$");
         let Some(host) = self.texts(&HOST_FIELDS).next() else { return String::new() };
-        let letters = TASK.group(host).unwrap_or(host).trim_start_matches('/').chars().take(253);
-        letters.map(|it| if it.is_ascii_alphanumeric() || "./:-".contains(it) { it } else { '_' }).collect::<String>()
+        let characters = TASK.first_group(host).unwrap_or(host).trim_start_matches('/').chars().take(253);
+        characters
+            .map(
+                |character| {
+                    if character.is_ascii_alphanumeric() || "./:-".contains(character) { character } else { '_' }
+                },
+            )
+            .collect::<String>()
             + " | "
     }
 
@@ -109,7 +115,7 @@ fn is_whole_line(message: &str) -> bool {
 }
 
 /// The line in a record. If a collector has parsed the line into fields, it is the record itself, whose text is `raw`.
-pub(super) fn open(record: &Value, raw: Option<&str>) -> Option<String> {
+pub(super) fn extract_line(record: &Value, raw: Option<&str>) -> Option<String> {
     // A trace line may have any other field.
     if record.get("node").is_some() && record.get("@message").is_none() {
         return None;
@@ -129,18 +135,18 @@ pub(super) fn open(record: &Value, raw: Option<&str>) -> Option<String> {
 }
 
 /// The line in a record of Docker's `json-file` driver or of `journalctl -o json`.
-pub(super) fn of_runtime(line: &str) -> Option<Unwrapped<'static>> {
+pub(super) fn unwrap_runtime_record(line: &str) -> Option<Unwrapped<'static>> {
     let is_envelope = line.starts_with("{\"log\":") || line.starts_with('{') && line.contains("\"MESSAGE\"");
-    is_envelope.then(|| of_export(line)).flatten()
+    is_envelope.then(|| unwrap_export(line)).flatten()
 }
 
 /// The lines in any supported record, search result or array.
-pub(super) fn of_export(line: &str) -> Option<Unwrapped<'static>> {
-    static FIELD: Expression = Expression::new(
+pub(super) fn unwrap_export(line: &str) -> Option<Unwrapped<'static>> {
+    static FIELD: LazyRegex = LazyRegex::new(
         r#""(?:MESSAGE"|(?:log|message|[Ll]ine|_raw|host|hostname|pod|pod_name)": ?"|(?:_source|fields|host|kubernetes|labels|stream)": ?\{)"#,
     );
     if !line.starts_with(['{', '[']) {
-        return of_logcli(line).map(|line| Unwrapped::Line(line.into()));
+        return unwrap_logcli(line).map(|line| Unwrapped::Line(line.into()));
     }
     // An array may have one record per line.
     let text = line.trim_end().trim_end_matches(',');
@@ -148,9 +154,9 @@ pub(super) fn of_export(line: &str) -> Option<Unwrapped<'static>> {
         Ok(value) => value,
         Err(error) => return has_several_records(text).then(|| Unwrapped::Invalid(describe(&error))),
     };
-    let hit = |hit: &Value, raw| open(hit.get("_source").unwrap_or(hit), raw);
+    let hit = |hit: &Value, raw| extract_line(hit.get("_source").unwrap_or(hit), raw);
     if let Some(streams) = value["data"]["result"].as_array() {
-        return Some(Unwrapped::Batch(streams.iter().filter_map(of_stream).flatten().collect()));
+        return Some(Unwrapped::Batch(streams.iter().filter_map(loki_stream_lines).flatten().collect()));
     }
     match value.as_array().or_else(|| value["hits"]["hits"].as_array()) {
         Some(hits) => hits.iter().map(|it| hit(it, None)).collect::<Option<_>>().map(Unwrapped::Batch),
@@ -160,7 +166,7 @@ pub(super) fn of_export(line: &str) -> Option<Unwrapped<'static>> {
 
 /// Whether a text is an array or a search response. Read as one line, all but one of its records would be lost.
 fn has_several_records(text: &str) -> bool {
-    static EXPORT: Expression = Expression::new(r#"^\[\s*\{\s*".*\}\s*,?\s*\{\s*"|^\{.*"(?:hits|values)": ?\["#);
+    static EXPORT: LazyRegex = LazyRegex::new(r#"^\[\s*\{\s*".*\}\s*,?\s*\{\s*"|^\{.*"(?:hits|values)": ?\["#);
     EXPORT.is_match(text)
 }
 
@@ -170,20 +176,22 @@ fn describe(error: &serde_json::Error) -> String {
 }
 
 /// The lines of one stream in a response of Loki's API.
-fn of_stream(stream: &Value) -> Option<Vec<String>> {
+fn loki_stream_lines(stream: &Value) -> Option<Vec<String>> {
     let mut fields = Fields::default();
     fields.add("", &stream["stream"]);
     // Only the name is kept, so that the labels are not searched again for every line.
     let host = fields.texts(&HOST_FIELDS).next().map(|host| &host[..host.floor_char_boundary(300)]);
-    let line = |entry: &Value| open(&serde_json::json!({ "host": host, "time": entry[0], "log": entry[1] }), None);
+    let line =
+        |entry: &Value| extract_line(&serde_json::json!({ "host": host, "time": entry[0], "log": entry[1] }), None);
     Some(stream["values"].as_array()?.iter().filter_map(line).collect())
 }
 
 /// `time {label="value", ...} line`
-fn of_logcli(line: &str) -> Option<String> {
-    static ENTRY: Expression = Expression::new(r#"^(\d\S+) \{((?:\w+="[^"]*",? ?)+)\} +"#);
-    static LABEL: Expression = Expression::new(r#"(\w+)="([^"]*)""#);
+fn unwrap_logcli(line: &str) -> Option<String> {
+    static ENTRY: LazyRegex = LazyRegex::new(r#"^(\d\S+) \{((?:\w+="[^"]*",? ?)+)\} +"#);
+    static LABEL: LazyRegex = LazyRegex::new(r#"(\w+)="([^"]*)""#);
     let entry = ENTRY.is_match(line).then(|| ENTRY.captures(line)).flatten()?;
-    let labels: Value = LABEL.captures_iter(&entry[2]).map(|it| (it[1].to_owned(), it[2].to_owned())).collect();
-    open(&serde_json::json!({ "labels": labels, "time": &entry[1], "log": &line[entry[0].len()..] }), None)
+    let labels: Value =
+        LABEL.captures_iter(&entry[2]).map(|captures| (captures[1].to_owned(), captures[2].to_owned())).collect();
+    extract_line(&serde_json::json!({ "labels": labels, "time": &entry[1], "log": &line[entry[0].len()..] }), None)
 }

@@ -16,9 +16,9 @@ struct Record {
 
 /// Buffers the current line of output, since Go divides a long one among several records.
 #[derive(Default)]
-pub(super) struct Output(String);
+pub(super) struct GoTestReader(String);
 
-impl Output {
+impl GoTestReader {
     /// Adds the output in a record. Returns `None` if the line is not from `go test -json`.
     pub(super) fn read(&mut self, line: &str) -> Option<Unwrapped<'static>> {
         let is_record = ["{\"Time\":", "{\"Action\":", "{\"ImportPath\":"].iter().any(|start| line.starts_with(start));

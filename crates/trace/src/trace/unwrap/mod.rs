@@ -17,39 +17,39 @@ pub(super) struct Unwrapper {
     /// Whether the exports of log search tools are unwrapped. The user's own line patterns disable this, since they may
     /// describe the very fields of an export.
     reads_exports: bool,
-    document: document::Document,
-    table: csv::Table,
-    test: go_test::Output,
+    document: document::DocumentReader,
+    csv: csv::CsvReader,
+    go_test: go_test::GoTestReader,
 }
 
 impl Unwrapper {
     pub(super) fn new(reads_exports: bool) -> Self {
         Self {
             reads_exports,
-            document: document::Document::default(),
-            table: csv::Table::default(),
-            test: go_test::Output::default(),
+            document: document::DocumentReader::default(),
+            csv: csv::CsvReader::default(),
+            go_test: go_test::GoTestReader::default(),
         }
     }
 
     pub(super) fn unwrap<'a>(&mut self, line: &'a str) -> Unwrapped<'a> {
-        if let Some(output) = self.test.read(line) {
+        if let Some(output) = self.go_test.read(line) {
             return output;
         }
         let unwrapped = if self.reads_exports {
             self.document
                 .read(line)
-                .or_else(|| self.table.read(line))
-                .or_else(|| envelope::of_export(line.trim_start()))
+                .or_else(|| self.csv.read(line))
+                .or_else(|| envelope::unwrap_export(line.trim_start()))
         } else {
-            envelope::of_runtime(line)
+            envelope::unwrap_runtime_record(line)
         };
         unwrapped.unwrap_or(Unwrapped::Line(line.into()))
     }
 
     /// The lines of a document or a test's output that the file ended in.
     pub(super) fn finish(mut self) -> Unwrapped<'static> {
-        let rest = self.test.take();
+        let rest = self.go_test.take();
         if rest.is_empty() { self.document.flush_as_lines() } else { Unwrapped::Batch(vec![rest]) }
     }
 }

@@ -1,6 +1,6 @@
 //! Finds the *origin* of a log line: the process that a collector's prefix names, such as `etcd-1` in `etcd-1 | ...`.
 
-use crate::trace::expression::Expression;
+use crate::trace::lazy_regex::LazyRegex;
 
 const LEVELS: [&str; 11] =
     ["trace", "debug", "info", "notice", "warn", "warning", "error", "fatal", "utc", "stdout", "stderr"];
@@ -13,7 +13,7 @@ fn is_name(word: &str) -> bool {
 
 /// The pod, container, host or file that the line's prefix names; empty if there is none. It may have several words.
 pub(in crate::trace) fn origin(line: &str) -> &str {
-    static KNOWN: Expression = Expression::new(
+    static KNOWN: LazyRegex = LazyRegex::new(
         r"(?x)^(?:
             \[pod/([^/\]]+)                                              # kubectl logs --prefix
           | (?:\S+Z\s)?[\w.-]+\.(?:0|\w{25})\.\w+@([\w.-]+)\s+\|         # docker service logs, global mode
@@ -28,7 +28,7 @@ pub(in crate::trace) fn origin(line: &str) -> &str {
         )",
     );
     // stern, pdsh and others print words before whatever the program's own line starts with.
-    static WORDS: Expression = Expression::new(
+    static WORDS: LazyRegex = LazyRegex::new(
         r#"(?x)^\[?(\w[\w./@-]*(?:[\s:\]\[]{1,3}\w[\w./@-]*){0,2}?)\]?:?\s+
             (?: \{" | (?:\[|raft)?\d{4}[-/]\d\d[-/] | \d\d-\d\d\s\d\d: | ==> | Node\sname: )"#,
     );
@@ -37,7 +37,7 @@ pub(in crate::trace) fn origin(line: &str) -> &str {
         return "";
     }
     // Most lines have no prefix, and a match is much cheaper than its groups.
-    let find = |prefix: &Expression| prefix.is_match(line).then(|| prefix.group(line)).flatten();
+    let find = |prefix: &LazyRegex| prefix.is_match(line).then(|| prefix.first_group(line)).flatten();
     let are_names = |words: &&str| !words.starts_with("raft2") && words.split([' ', '\t']).all(is_name);
     find(&KNOWN).or_else(|| find(&WORDS)).filter(are_names).unwrap_or_default()
 }

@@ -9,14 +9,14 @@ use crate::session::Session;
 use crate::sim::Property;
 use yew::prelude::*;
 
-pub fn properties(session: &Session, send: &Callback<Effect>, on_shrink: &Callback<()>) -> Html {
-    let (words, violations) = (wording::words(session), session.sim().violations());
+pub fn properties(session: &Session, on_effect: &Callback<Effect>, on_shrink: &Callback<()>) -> Html {
+    let (terminology, violations) = (wording::words(session), session.sim().violations());
     let seek = |text: String, step: u64| {
-        let onclick = send.reform(move |_| Effect::Time(TimeMsg::GoToStep(step)));
+        let onclick = on_effect.reform(move |_| Effect::Playback(TimeMsg::GoToStep(step)));
         html! { <Button {onclick}>{ text }</Button> }
     };
     let item = |property: Property| {
-        let (name, meaning) = language().property(words, property);
+        let (name, meaning) = language().property(terminology, property);
         let violation = violations.iter().find(|violation| violation.property == property);
         let state = if violation.is_some() { label!("panel-violated") } else { label!("panel-holds") };
         html! {

@@ -7,7 +7,7 @@ use crate::app::panels::analysis::view::{Costs, costs};
 use crate::app::panels::branches::ui::comparison::headings;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::ViewMsg;
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::label;
 use crate::session::Session;
 use yew::prelude::*;
@@ -20,29 +20,30 @@ struct Column {
     pub leaders: Vec<String>,
 }
 
-pub fn tables(run: RunContext<'_>, session: &Session, send: &Callback<Effect>) -> Html {
+pub fn tables(run: RunContext<'_>, session: &Session, on_effect: &Callback<Effect>) -> Html {
     let column = |session: &Session, name: String| {
-        let costs = costs(session, run.look.counts_from_us);
+        let costs = costs(session, run.view_state.counts_from_us);
         Column { name, leaders: costs.led.iter().map(|(id, _)| wording::node(session, *id)).collect(), costs }
     };
     let (name, other_name) = headings(run).unwrap_or_default();
-    let mut runs = vec![column(session, name)];
-    runs.extend(run.beside.map(|other| column(other.session(), other_name)));
-    let first = &runs[0];
+    let mut columns = vec![column(session, name)];
+    columns.extend(run.compared_run.map(|other| column(other.session(), other_name)));
+    let first = &columns[0];
     let (from_us, to_us) = first.costs.span_us;
     let head = html! {
-        if runs.len() > 1 {
-            <thead><tr><td></td>{ for runs.iter().map(|run| html! { <th scope="col">{ run.name.clone() }</th> }) }</tr></thead>
+        if columns.len() > 1 {
+            <thead><tr><td></td>{ for columns.iter().map(|column| html! { <th scope="col">{ column.name.clone() }</th> }) }</tr></thead>
         }
     };
     let row = |name: String, value: &dyn Fn(&Column) -> String| {
-        html! { <tr><th scope="row">{ name }</th>{ for runs.iter().map(|run| html! { <td>{ value(run) }</td> }) }</tr> }
+        html! { <tr><th scope="row">{ name }</th>{ for columns.iter().map(|column| html! { <td>{ value(column) }</td> }) }</tr> }
     };
     // The protocols name their traffic categories differently, and a protocol may lack a category.
-    let sent = |part: usize| {
-        let mut names: Vec<&str> = runs.iter().map(|run| run.costs.sent[part].0).filter(|it| !it.is_empty()).collect();
+    let messages_row = |category: usize| {
+        let mut names: Vec<&str> =
+            columns.iter().map(|column| column.costs.sent[category].0).filter(|text| !text.is_empty()).collect();
         names.dedup();
-        let count = move |run: &Column| run.costs.sent[part].1.to_string();
+        let count = move |column: &Column| column.costs.sent[category].1.to_string();
         if names.is_empty() {
             html! {}
         } else {
@@ -50,19 +51,20 @@ pub fn tables(run: RunContext<'_>, session: &Session, send: &Callback<Effect>) -
         }
     };
     let mut leaders: Vec<&String> = Vec::new();
-    for name in runs.iter().flat_map(|run| &run.leaders) {
+    for name in columns.iter().flat_map(|column| &column.leaders) {
         if !leaders.contains(&name) {
             leaders.push(name);
         }
     }
-    let led = |name: &String| {
-        row(name.clone(), &|run| {
-            let place = run.leaders.iter().position(|it| it == name);
-            place.map_or_else(String::new, |place| language().time(run.costs.led[place].1))
+    let leader_row = |name: &String| {
+        row(name.clone(), &|column| {
+            let index = column.leaders.iter().position(|text| text == name);
+            index.map_or_else(String::new, |index| language().time(column.costs.led[index].1))
         })
     };
-    let sum = |run: &Column| run.costs.sent.iter().map(|(_, count)| u64::from(*count)).sum::<u64>().to_string();
-    let count_from = |us: u64| send.reform(move |_| Effect::Look(ViewMsg::CountFrom(us)));
+    let total_messages =
+        |column: &Column| column.costs.sent.iter().map(|(_, count)| u64::from(*count)).sum::<u64>().to_string();
+    let count_from = |us: u64| on_effect.reform(move |_| Effect::View(ViewMsg::CountFrom(us)));
     html! {
         <section class="analysis scrolls" tabindex="0" aria-label={label!("statistics-title")}>
             <p class="note">{ format!("{} – {}", language().time(from_us), language().time(to_us)) }</p>
@@ -70,16 +72,16 @@ pub fn tables(run: RunContext<'_>, session: &Session, send: &Callback<Effect>) -
                 <caption>{ label!("statistics-messages-sent") }</caption>
                 { head.clone() }
                 <tbody>
-                    { for (0..first.costs.sent.len()).map(sent) }
-                    { row(label!("statistics-total"), &sum) }
+                    { for (0..first.costs.sent.len()).map(messages_row) }
+                    { row(label!("statistics-total"), &total_messages) }
                 </tbody>
             </table>
             <table class="data-table statistics">
                 <caption>{ label!("statistics-time-as-leader") }</caption>
                 { head }
                 <tbody>
-                    { for leaders.into_iter().map(led) }
-                    { row(label!("statistics-no-leader"), &|run| language().time(run.costs.nobody_us)) }
+                    { for leaders.into_iter().map(leader_row) }
+                    { row(label!("statistics-no-leader"), &|column| language().time(column.costs.nobody_us)) }
                 </tbody>
             </table>
             <p class="do">

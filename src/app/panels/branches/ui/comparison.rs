@@ -4,7 +4,7 @@
 use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::cluster::ui::drawing::Stage;
+use crate::app::stage::cluster::ui::drawing::ClusterView;
 use crate::app::stage::cluster::ui::viewport::Viewport;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
@@ -29,55 +29,57 @@ pub fn branch_name(session: &Session, id: u32) -> String {
 
 /// The headings of the current run and the compared run, while two are shown side by side.
 pub fn headings(run: RunContext<'_>) -> Option<(String, String)> {
-    let (beside, session) = (run.beside?, run.session?);
+    let (compared_run, session) = (run.compared_run?, run.session?);
     let protocol = |session: &Session| language().words_of(session.sim()).protocol.to_owned();
-    Some(match beside.which() {
-        _ if beside.is_pair() => (label!("viewpoint-left"), label!("viewpoint-right")),
+    Some(match compared_run.which() {
+        _ if compared_run.is_from_lesson() => (label!("viewpoint-left"), label!("viewpoint-right")),
         ComparisonTarget::Future(id) => (branch_name(session, session.branch()), branch_name(session, id)),
-        ComparisonTarget::Protocol => (protocol(session), protocol(beside.session())),
+        ComparisonTarget::Protocol => (protocol(session), protocol(compared_run.session())),
     })
 }
 
 /// The heading above the current run during a comparison.
 pub fn current_heading(run: RunContext<'_>) -> Html {
-    let name = headings(run).map(|(here, _)| here);
+    let name = headings(run).map(|(current, _)| current);
     html! { if let Some(name) = name { <p class="comparison-heading"><b>{ name }</b></p> } }
 }
 
 /// The compared run's cluster view and node table.
 pub fn compared_run_view(
     run: RunContext<'_>,
-    picture: &Viewport,
+    viewport: &Viewport,
     table: Option<NodeTable>,
     controls: Controls,
     pointed: ReplicaSet,
-    tell: &Callback<Effect>,
+    on_effect: &Callback<Effect>,
 ) -> Html {
-    let (Some(beside), Some(session)) = (run.beside, run.session) else { return html! {} };
-    let heading = headings(run).map_or_else(String::new, |(_, there)| there);
-    let put_away = tell.reform(|_: MouseEvent| Effect::Branches(BranchMsg::Compare(None)));
-    let difference = session.first_difference(beside.session()).filter(|_| {
-        matches!(beside.which(), ComparisonTarget::Future(_)) && !beside.is_pair() && controls.has_first_difference
+    let (Some(compared_run), Some(session)) = (run.compared_run, run.session) else { return html! {} };
+    let heading = headings(run).map_or_else(String::new, |(_, compared)| compared);
+    let close = on_effect.reform(|_: MouseEvent| Effect::Branches(BranchMsg::Compare(None)));
+    let difference = session.first_difference(compared_run.session()).filter(|_| {
+        matches!(compared_run.which(), ComparisonTarget::Future(_))
+            && !compared_run.is_from_lesson()
+            && controls.has_first_difference
     });
-    let stage = match &picture.floor {
-        Some(floor) => html! {
-            <Stage names={Rc::from(session.names())} scene={Rc::new(beside.scene().clone())} badges={picture.badges.clone()} floor={floor.clone()} motion={picture.motion.clone()}
-                chosen={None::<Selected>} pointed={pointed} on_press={Callback::noop()} />
+    let stage = match &viewport.layout {
+        Some(layout) => html! {
+            <ClusterView names={Rc::from(session.names())} scene={Rc::new(compared_run.scene().clone())} badges={viewport.badges.clone()} layout={layout.clone()} motion={viewport.motion.clone()}
+                selected={None::<Selected>} pointed={pointed} on_press={Callback::noop()} />
         },
-        None => html! { <svg class="stage" ref={picture.motion.stage()} /> },
+        None => html! { <svg class="stage" ref={viewport.motion.svg()} /> },
     };
     html! {
         <section class="comparison-stage" aria-label={heading.clone()}>
             <p class="comparison-heading">
                 <b>{ heading }</b>
-                if beside.is_behind() {
+                if compared_run.is_behind() {
                     <span class="note" role="status">{ label!("panel-catching-up") }</span>
                 }
                 if let Some(step) = difference {
-                    <Button size={ButtonSize::Small} onclick={tell.reform(move |_: MouseEvent| Effect::Time(TimeMsg::GoToStep(step + 1)))}>{ label!("panel-go-to-first-difference") }</Button>
+                    <Button size={ButtonSize::Small} onclick={on_effect.reform(move |_: MouseEvent| Effect::Playback(TimeMsg::GoToStep(step + 1)))}>{ label!("panel-go-to-first-difference") }</Button>
                 }
-                if !beside.is_pair() {
-                    <Button size={ButtonSize::Small} onclick={put_away}>{ label!("panel-close") }</Button>
+                if !compared_run.is_from_lesson() {
+                    <Button size={ButtonSize::Small} onclick={close}>{ label!("panel-close") }</Button>
                 }
             </p>
             { stage }

@@ -1,12 +1,12 @@
-use super::{DiskAct, actions, damageable};
+use super::{DiskOperation, actions, damageable_offsets};
 use crate::app::common::view::message_filter::TrafficKinds;
 use crate::app::panels::executor::view::other_mode::Mirror;
-use crate::app::panels::executor::view::queues::Mode;
+use crate::app::panels::executor::view::queues::ExecutorSnapshot;
 use crate::app::panels::sequence::view::activity::Activity;
 use crate::app::panels::sequence::view::content::sequence;
 use crate::app::stage::cluster::view::badges::badges;
-use crate::app::stage::node_table::view::run::{Request, node_table};
-use crate::app::stage::node_table::view::table::Mark;
+use crate::app::stage::node_table::view::run::{TableOptions, node_table};
+use crate::app::stage::node_table::view::table::CellMark;
 use crate::raft::{Family, ReplicaId};
 use crate::scenario::Run;
 use crate::session::Session;
@@ -25,7 +25,7 @@ fn elected(family: Family, seed: u64) -> (Session, ReplicaId) {
     (session, leader)
 }
 
-fn act(session: &mut Session, node: Option<ReplicaId>, act: DiskAct) {
+fn act(session: &mut Session, node: Option<ReplicaId>, act: DiskOperation) {
     session.perform_all(&actions(session.sim(), node, act)).unwrap();
 }
 
@@ -40,19 +40,19 @@ fn log_end(session: &Session, node: ReplicaId) -> u64 {
 #[test]
 fn a_slow_sync_appears_in_the_cluster_view_the_executor_panel_and_the_diagram() {
     let (mut session, leader) = elected(Family::PAPER, 1);
-    act(&mut session, Some(leader), DiskAct::SetDurations(Durations::new(1_400_000, 0, 0, SyncMode::Blocking)));
+    act(&mut session, Some(leader), DiskOperation::SetDurations(Durations::new(1_400_000, 0, 0, SyncMode::Blocking)));
     write(&mut session, leader, 1);
     wait(&mut session, 1_050_000);
 
     assert_eq!(badges(&session, false)[leader.index()].work.as_deref(), Some("sync, 4 queued"));
-    let executor = Mode::new(&session, session.sim(), None, &[]).nodes.remove(leader.index());
+    let executor = ExecutorSnapshot::new(&session, session.sim(), None, &[]).nodes.remove(leader.index());
     let (_, progress) = executor.busy.unwrap();
     assert_eq!((progress.text.as_str(), progress.percent), ("sync: 1.050 s of 1.400 s", 75));
     let waiting: Vec<_> = executor.queues.ready.iter().map(|task| task.name.as_str()).collect();
     assert!(waiting.len() == 4 && waiting.contains(&"heartbeat"), "{waiting:?}");
     let activity = Activity::of(&session, &sequence(&session, 12, TrafficKinds::default()));
     assert_eq!(
-        activity.timers.iter().map(|it| (it.node, it.text.as_str())).collect::<Vec<_>>(),
+        activity.timers.iter().map(|timer| (timer.node, timer.text.as_str())).collect::<Vec<_>>(),
         [(leader, "heartbeat due, waiting")]
     );
 }
@@ -63,11 +63,11 @@ fn the_diagram_has_a_bar_exactly_while_a_node_works() {
     for seed in 0..8 {
         let (mut session, leader) = elected(Family::ALL[seed % 2], seed as u64);
         let mode = [SyncMode::Blocking, SyncMode::Background][seed / 2 % 2];
-        act(&mut session, None, DiskAct::SetDurations(Durations::new(300_000, 40_000, 0, mode)));
+        act(&mut session, None, DiskOperation::SetDurations(Durations::new(300_000, 40_000, 0, mode)));
         for turn in 0..60 {
             match turn {
                 0 | 9 => write(&mut session, leader, turn),
-                14 => act(&mut session, Some(ReplicaId((leader.0 + 1) % 5)), DiskAct::FailPower),
+                14 => act(&mut session, Some(ReplicaId((leader.0 + 1) % 5)), DiskOperation::FailPower),
                 _ => assert!(session.step()),
             }
             let diagram = sequence(&session, 12, TrafficKinds::default());
@@ -99,15 +99,15 @@ fn a_power_failure_loses_exactly_the_entries_marked_as_not_synced() {
         let (mut session, leader) = elected(family, 2);
         write(&mut session, leader, 1);
         wait(&mut session, 3_000_000);
-        act(&mut session, None, DiskAct::SetSyncInterval(600_000_000));
+        act(&mut session, None, DiskOperation::SetSyncInterval(600_000_000));
         write(&mut session, leader, 2);
         write(&mut session, leader, 3);
         wait(&mut session, 3_000_000);
-        let table = node_table(&session, &Request { width_rem: 64.0, ..Request::default() });
+        let table = node_table(&session, &TableOptions { width_rem: 64.0, ..TableOptions::default() });
         let before = log_end(&session, leader);
-        act(&mut session, None, DiskAct::FailPower);
+        act(&mut session, None, DiskOperation::FailPower);
         for row in &table.rows {
-            let marked = row.cells.iter().filter(|cell| cell.marks.contains(&Mark::Unsynced));
+            let marked = row.cells.iter().filter(|cell| cell.marks.contains(&CellMark::Unsynced));
             assert!(marked.map(|cell| cell.column.first).eq(log_end(&session, row.id)..before), "{family:?} {row:?}");
             assert_eq!(log_end(&session, row.id), before - 2);
         }
@@ -119,16 +119,16 @@ fn a_running_node_restarts_from_its_backup_or_with_any_offered_entry_damaged() {
     for family in Family::ALL {
         let (mut session, leader) = elected(family, 3);
         let node = ReplicaId((leader.0 + 1) % 5);
-        act(&mut session, Some(node), DiskAct::BackUp);
+        act(&mut session, Some(node), DiskOperation::BackUp);
         let backed_up = log_end(&session, node);
         for value in 1..4 {
             write(&mut session, leader, value);
             wait(&mut session, 3_000_000);
         }
-        let offered = damageable(session.sim(), node, session.playhead_us());
+        let offered = damageable_offsets(session.sim(), node, session.playhead_us());
         assert_eq!(offered.end, backed_up + 3);
-        let damages = offered.map(|offset| (DiskAct::Damage(offset.try_into().unwrap()), offset));
-        for (fault, end) in damages.chain([(DiskAct::Restore, backed_up)]) {
+        let damages = offered.map(|offset| (DiskOperation::Damage(offset.try_into().unwrap()), offset));
+        for (fault, end) in damages.chain([(DiskOperation::Restore, backed_up)]) {
             let mut session = session.clone();
             act(&mut session, Some(node), fault);
             assert!(session.sim().replica(node).is_some(), "{family:?} {fault:?}");
@@ -141,7 +141,7 @@ fn a_running_node_restarts_from_its_backup_or_with_any_offered_entry_damaged() {
 fn the_executor_modes_differ_when_applying_takes_time() {
     let has_diverged = |apply_us| {
         let (mut session, leader) = elected(Family::PAPER, 4);
-        act(&mut session, None, DiskAct::SetDurations(Durations::new(0, apply_us, 0, SyncMode::Blocking)));
+        act(&mut session, None, DiskOperation::SetDurations(Durations::new(0, apply_us, 0, SyncMode::Blocking)));
         write(&mut session, leader, 1);
         let mut mirror = Mirror::new(&session);
         (0..80).any(|_| session.step() && mirror.other_mode(&session).unwrap().1)

@@ -6,7 +6,7 @@
 //! read stays as it is.
 
 use super::history::{Direction, History};
-use super::storage::{Keys, set_tab_item};
+use super::storage::{StorageKeys, set_tab_item};
 use super::typing::Keystroke;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::label;
@@ -36,7 +36,7 @@ pub(crate) trait Document: Serialize + DeserializeOwned {
 
 /// What a tab stores of a draft.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-struct State {
+struct TabState {
     id: Option<u64>,
     /// The stored text as this tab last saw it.
     seen: Option<String>,
@@ -46,28 +46,29 @@ struct State {
     history: History,
 }
 
-impl State {
-    fn read(key: &str, outside: &dyn PageEnvironment) -> Option<Self> {
-        serde_json::from_str(&outside.tab_item(key)?).ok()
+impl TabState {
+    fn read(key: &str, environment: &dyn PageEnvironment) -> Option<Self> {
+        serde_json::from_str(&environment.tab_item(key)?).ok()
     }
 
     /// Leaves out the history if there is no room for it.
-    fn write(&self, key: &str, outside: &mut dyn PageEnvironment) -> bool {
-        let mut write = |state: &Self| serde_json::to_string(state).is_ok_and(|it| set_tab_item(key, &it, outside));
+    fn write(&self, key: &str, environment: &mut dyn PageEnvironment) -> bool {
+        let mut write =
+            |state: &Self| serde_json::to_string(state).is_ok_and(|text| set_tab_item(key, &text, environment));
         write(self) || write(&Self { history: History::new(self.history.present().to_owned()), ..self.clone() })
     }
 
     /// The id, unless another tab has changed or deleted the entry.
-    fn own_id(&self, keys: Keys, outside: &dyn PageEnvironment) -> Option<u64> {
-        self.id.filter(|&id| outside.item(&keys.draft(id)) == self.seen)
+    fn own_id(&self, keys: StorageKeys, environment: &dyn PageEnvironment) -> Option<u64> {
+        self.id.filter(|&id| environment.item(&keys.draft_key(id)) == self.seen)
     }
 
     /// Makes the entry hold `text`.
-    fn save(&mut self, text: Option<String>, keys: Keys, outside: &mut dyn PageEnvironment) {
+    fn save(&mut self, text: Option<String>, keys: StorageKeys, environment: &mut dyn PageEnvironment) {
         self.is_unsaved = false;
         if text != self.seen {
-            let id = self.own_id(keys, outside).unwrap_or_else(|| keys.new_id(outside));
-            if outside.set_item(&keys.draft(id), text.as_deref()) {
+            let id = self.own_id(keys, environment).unwrap_or_else(|| keys.new_id(environment));
+            if environment.set_item(&keys.draft_key(id), text.as_deref()) {
                 (self.id, self.seen) = (Some(id), text);
             } else {
                 self.is_unsaved = true;
@@ -88,7 +89,7 @@ pub(crate) enum Target<D> {
 #[derive(Clone, Debug)]
 pub(crate) struct Draft<D> {
     content: D,
-    state: State,
+    state: TabState,
     survives_reload: bool,
 }
 
@@ -99,32 +100,33 @@ impl<D: Document + Default> Default for Draft<D> {
 }
 
 impl<D: Document> Draft<D> {
-    const KEYS: Keys = Keys(D::NAME);
+    const KEYS: StorageKeys = StorageKeys(D::NAME);
 
     pub fn new(content: D) -> Self {
-        let state = State { history: History::new(content.write()), ..State::default() };
+        let state = TabState { history: History::new(content.write()), ..TabState::default() };
         Self { content, state, survives_reload: false }
     }
 
     /// The draft that this tab had open before a reload.
-    pub fn restore(outside: &dyn PageEnvironment) -> Option<Self> {
-        Self::resume(State::read(&Self::KEYS.open(), outside)?, outside)
+    pub fn restore(environment: &dyn PageEnvironment) -> Option<Self> {
+        Self::resume(TabState::read(&Self::KEYS.open_draft_key(), environment)?, environment)
     }
 
     /// A stored draft, with the history that it has in this tab.
-    pub fn load(id: u64, outside: &dyn PageEnvironment) -> Option<Self> {
-        let text = outside.item(&Self::KEYS.draft(id))?;
+    pub fn load(id: u64, environment: &dyn PageEnvironment) -> Option<Self> {
+        let text = environment.item(&Self::KEYS.draft_key(id))?;
         let mut draft = Self::new(D::read(&text)?);
         (draft.state.id, draft.state.seen) = (Some(id), Some(text));
-        let earlier = State::read(&Self::KEYS.history(id), outside).filter(|it| it.seen.is_some() && !it.is_unsaved);
-        earlier.and_then(|state| Self::resume(state, outside)).or(Some(draft))
+        let earlier = TabState::read(&Self::KEYS.history_key(id), environment)
+            .filter(|state| state.seen.is_some() && !state.is_unsaved);
+        earlier.and_then(|state| Self::resume(state, environment)).or(Some(draft))
     }
 
     /// Continues a draft from this tab's state. What another tab has changed meanwhile becomes an edit that can be
     /// undone.
-    fn resume(mut state: State, outside: &dyn PageEnvironment) -> Option<Self> {
+    fn resume(mut state: TabState, environment: &dyn PageEnvironment) -> Option<Self> {
         let id = state.id.filter(|_| state.seen.is_some() && !state.is_unsaved);
-        if let Some(text) = id.and_then(|id| outside.item(&Self::KEYS.draft(id)))
+        if let Some(text) = id.and_then(|id| environment.item(&Self::KEYS.draft_key(id)))
             && Some(&text) != state.seen.as_ref()
             && let Some(newer) = D::read(&text)
         {
@@ -153,20 +155,20 @@ impl<D: Document> Draft<D> {
     }
 
     /// Replaces the content as one undo step, which a keystroke may share with those before it.
-    pub fn edit(&mut self, content: D, keystroke: Option<Keystroke>, outside: &mut dyn PageEnvironment) {
+    pub fn edit(&mut self, content: D, keystroke: Option<Keystroke>, environment: &mut dyn PageEnvironment) {
         if keystroke.is_none() {
-            self.note_deletion(&content, outside);
+            self.note_deletion(&content, environment);
         }
-        self.state.history.record(content.write(), keystroke, outside.date_ms().unwrap_or(0.0));
+        self.state.history.record(content.write(), keystroke, environment.date_ms().unwrap_or(0.0));
         self.content = content;
-        self.save(outside);
+        self.save(environment);
     }
 
     /// Replaces the content without an undo step.
-    pub fn amend(&mut self, content: D, outside: &mut dyn PageEnvironment) {
+    pub fn amend(&mut self, content: D, environment: &mut dyn PageEnvironment) {
         self.state.history.amend(content.write());
         self.content = content;
-        self.save(outside);
+        self.save(environment);
     }
 
     pub const fn end_typing(&mut self) {
@@ -174,32 +176,32 @@ impl<D: Document> Draft<D> {
     }
 
     /// Undoes or redoes one step, if there is one.
-    pub fn travel(&mut self, direction: Direction, outside: &mut dyn PageEnvironment) {
+    pub fn undo_or_redo(&mut self, direction: Direction, environment: &mut dyn PageEnvironment) {
         self.end_typing();
         let Some(content) = self.state.history.peek(direction).and_then(|text| D::read(&text)) else { return };
         if direction == Direction::Redo {
-            self.note_deletion(&content, outside);
+            self.note_deletion(&content, environment);
         }
-        self.state.history.travel(direction);
+        self.state.history.undo_or_redo(direction);
         self.content = content;
-        self.save_restored(outside);
+        self.save_restored(environment);
     }
 
     /// A draft that becomes blank disappears from the list, so the tab keeps it.
-    fn note_deletion(&self, next: &D, outside: &mut dyn PageEnvironment) {
+    fn note_deletion(&self, next: &D, environment: &mut dyn PageEnvironment) {
         if next.is_blank() && !self.content.is_blank() {
-            Self::KEYS.set_deleted(self.state.history.present(), true, outside);
+            Self::KEYS.set_deleted(self.state.history.present(), true, environment);
         }
     }
 
     /// Opens another draft. Returns false if the user prefers to stay with edits that could not be stored.
-    pub fn switch(&mut self, target: Target<D>, outside: &mut dyn PageEnvironment) -> bool {
+    pub fn switch(&mut self, target: Target<D>, environment: &mut dyn PageEnvironment) -> bool {
         self.end_typing();
-        self.save(outside);
+        self.save(environment);
         let is_restored = matches!(target, Target::Deleted(_));
         let (id, content) = match target {
             Target::Stored(id) => (Some(id), None),
-            Target::Deleted(index) => (None, Self::KEYS.deleted(outside).get(index).and_then(|text| D::read(text))),
+            Target::Deleted(index) => (None, Self::KEYS.deleted(environment).get(index).and_then(|text| D::read(text))),
             Target::Content(content) => (None, Some(content)),
         };
         let text = content.as_ref().map(D::write);
@@ -207,52 +209,58 @@ impl<D: Document> Draft<D> {
             return true;
         }
         if let Some(id) = self.state.id {
-            self.state.write(&Self::KEYS.history(id), outside);
+            self.state.write(&Self::KEYS.history_key(id), environment);
         }
-        let same = Self::KEYS.drafts(outside).into_iter().find(|(_, stored)| Some(stored) == text.as_ref());
-        let stored = id.or(same.map(|(id, _)| id)).and_then(|id| Self::load(id, outside));
+        let identical_draft =
+            Self::KEYS.drafts(environment).into_iter().find(|(_, stored)| Some(stored) == text.as_ref());
+        let stored = id.or(identical_draft.map(|(id, _)| id)).and_then(|id| Self::load(id, environment));
         let Some(next) = stored.or_else(|| content.map(Self::new)) else { return true };
         if self.is_unsaved() {
-            if !outside.confirm(&label!("draft-leave-unsaved")) {
+            if !environment.confirm(&label!("draft-leave-unsaved")) {
                 return false;
             }
-            Self::KEYS.set_deleted(self.state.history.present(), true, outside);
+            Self::KEYS.set_deleted(self.state.history.present(), true, environment);
         }
         *self = next;
         self.state.is_restored |= is_restored;
-        self.save_restored(outside);
+        self.save_restored(environment);
         true
     }
 
     /// Stores the draft, or removes a blank one.
-    pub fn save(&mut self, outside: &mut dyn PageEnvironment) {
+    pub fn save(&mut self, environment: &mut dyn PageEnvironment) {
         let text = (!self.content.is_blank()).then(|| self.state.history.present().to_owned());
-        self.state.save(text, Self::KEYS, outside);
-        self.survives_reload = self.state.write(&Self::KEYS.open(), outside);
+        self.state.save(text, Self::KEYS, environment);
+        self.survives_reload = self.state.write(&Self::KEYS.open_draft_key(), environment);
     }
 
     /// Stores the history of a restored draft, which may have gained another tab's change as a step.
-    pub fn keep_history(&mut self, environment: &mut dyn PageEnvironment) {
-        self.survives_reload = self.survives_reload && self.state.write(&Self::KEYS.open(), environment);
+    pub fn save_history(&mut self, environment: &mut dyn PageEnvironment) {
+        self.survives_reload = self.survives_reload && self.state.write(&Self::KEYS.open_draft_key(), environment);
     }
 
     /// Saves content that may have been among the deleted drafts.
-    fn save_restored(&mut self, outside: &mut dyn PageEnvironment) {
-        self.save(outside);
+    fn save_restored(&mut self, environment: &mut dyn PageEnvironment) {
+        self.save(environment);
         if !self.state.is_unsaved {
-            Self::KEYS.set_deleted(self.state.history.present(), false, outside);
+            Self::KEYS.set_deleted(self.state.history.present(), false, environment);
         }
     }
 
     /// The other readable drafts by id, newest first. They include what another tab has made of this one.
-    pub fn others(&self, outside: &dyn PageEnvironment) -> Vec<(u64, D)> {
-        let own = self.state.own_id(Self::KEYS, outside);
-        let others = Self::KEYS.drafts(outside).into_iter().filter(|(id, _)| Some(*id) != own);
+    pub fn others(&self, environment: &dyn PageEnvironment) -> Vec<(u64, D)> {
+        let own = self.state.own_id(Self::KEYS, environment);
+        let others = Self::KEYS.drafts(environment).into_iter().filter(|(id, _)| Some(*id) != own);
         others.filter_map(|(id, text)| Some((id, D::read(&text)?))).collect()
     }
 
     /// The drafts that were deleted in this tab by index, latest first.
-    pub fn deleted(outside: &dyn PageEnvironment) -> Vec<(usize, D)> {
-        Self::KEYS.deleted(outside).iter().enumerate().filter_map(|(at, text)| Some((at, D::read(text)?))).collect()
+    pub fn deleted(environment: &dyn PageEnvironment) -> Vec<(usize, D)> {
+        Self::KEYS
+            .deleted(environment)
+            .iter()
+            .enumerate()
+            .filter_map(|(index, text)| Some((index, D::read(text)?)))
+            .collect()
     }
 }

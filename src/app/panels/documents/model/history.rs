@@ -101,7 +101,7 @@ impl History {
         (if direction == Direction::Undo { &self.past } else { &self.future }).last()?.apply(&self.present)
     }
 
-    pub fn travel(&mut self, direction: Direction) {
+    pub fn undo_or_redo(&mut self, direction: Direction) {
         let Some(text) = self.peek(direction) else { return };
         let (from, to) = match direction {
             Direction::Undo => (&mut self.past, &mut self.future),

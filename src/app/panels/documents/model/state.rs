@@ -32,7 +32,7 @@ pub enum DocumentMsg {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum Kind {
+pub(crate) enum EditorKind {
     Walkthrough,
     Table,
 }
@@ -45,7 +45,7 @@ pub(crate) struct OpenDocument {
     /// restored.
     pub fragment: String,
     pub lesson: Option<String>,
-    pub editor: Option<Kind>,
+    pub editor: Option<EditorKind>,
     pub playing: Option<Walkthrough>,
     /// The selected step of the walkthrough that is being edited.
     pub step: Option<usize>,
@@ -59,11 +59,11 @@ pub(crate) struct OpenDocument {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Documents {
     /// The editor that is open, or that *Share* has replaced.
-    pub editor: Option<Kind>,
+    pub editor: Option<EditorKind>,
     /// Whether the run was edited after the walkthrough beside it, so that Ctrl+Z applies to the run.
-    pub run_has_keys: bool,
+    pub undo_targets_run: bool,
     /// The screen as it was last stored.
     pub(crate) stored: OpenDocument,
     /// The screen to return to once its lesson has loaded.
-    pub(crate) awaited: Option<OpenDocument>,
+    pub(crate) awaiting_lesson: Option<OpenDocument>,
 }

@@ -8,31 +8,31 @@ use crate::app::common::model::environment::PageEnvironment;
 const DELETED_MAX: usize = 10;
 
 /// Stores an item for this tab. If it does not fit, the outdated value is removed and the result is false.
-pub fn set_tab_item(key: &str, value: &str, outside: &mut dyn PageEnvironment) -> bool {
-    outside.set_tab_item(key, value);
-    let is_stored = outside.tab_item(key).is_some_and(|stored| stored == value);
+pub fn set_tab_item(key: &str, value: &str, environment: &mut dyn PageEnvironment) -> bool {
+    environment.set_tab_item(key, value);
+    let is_stored = environment.tab_item(key).is_some_and(|stored| stored == value);
     if !is_stored {
-        outside.set_tab_item(key, "");
+        environment.set_tab_item(key, "");
     }
     is_stored
 }
 
 /// The keys for one kind of document, which start with this name.
 #[derive(Clone, Copy)]
-pub(super) struct Keys(pub &'static str);
+pub(super) struct StorageKeys(pub &'static str);
 
-impl Keys {
-    pub fn draft(self, id: u64) -> String {
+impl StorageKeys {
+    pub fn draft_key(self, id: u64) -> String {
         format!("{}.1.{id}", self.0)
     }
 
     /// The per-tab item with the open draft and its history.
-    pub fn open(self) -> String {
+    pub fn open_draft_key(self) -> String {
         format!("{}-open.1", self.0)
     }
 
     /// The per-tab item with the history of a draft that was open earlier.
-    pub fn history(self, id: u64) -> String {
+    pub fn history_key(self, id: u64) -> String {
         format!("{}-history.1.{id}", self.0)
     }
 
@@ -41,30 +41,30 @@ impl Keys {
     }
 
     /// The stored drafts by id, newest first.
-    pub fn drafts(self, outside: &dyn PageEnvironment) -> Vec<(u64, String)> {
+    pub fn drafts(self, environment: &dyn PageEnvironment) -> Vec<(u64, String)> {
         let prefix = format!("{}.1.", self.0);
         let draft = |(key, text): (String, String)| Some((key.strip_prefix(&prefix)?.parse().ok()?, text));
-        let mut all: Vec<(u64, String)> = outside.items().into_iter().filter_map(draft).collect();
+        let mut all: Vec<(u64, String)> = environment.items().into_iter().filter_map(draft).collect();
         all.sort_by_key(|(id, _)| std::cmp::Reverse(*id));
         all
     }
 
     /// Ids follow the clock, so that a new draft does not get the id of a deleted one that another tab still shows.
-    pub fn new_id(self, outside: &dyn PageEnvironment) -> u64 {
+    pub fn new_id(self, environment: &dyn PageEnvironment) -> u64 {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a date in whole milliseconds")]
-        let now_ms = outside.date_ms().unwrap_or(0.0) as u64;
-        self.drafts(outside).first().map_or(0, |(id, _)| *id).saturating_add(1).max(now_ms)
+        let now_ms = environment.date_ms().unwrap_or(0.0) as u64;
+        self.drafts(environment).first().map_or(0, |(id, _)| *id).saturating_add(1).max(now_ms)
     }
 
     /// The drafts that were deleted in this tab, latest first.
-    pub fn deleted(self, outside: &dyn PageEnvironment) -> Vec<String> {
-        outside.tab_item(&self.deleted_key()).unwrap_or_default().lines().map(str::to_owned).collect()
+    pub fn deleted(self, environment: &dyn PageEnvironment) -> Vec<String> {
+        environment.tab_item(&self.deleted_key()).unwrap_or_default().lines().map(str::to_owned).collect()
     }
 
     /// Adds a draft to the deleted ones, or takes it out.
-    pub fn set_deleted(self, text: &str, is_deleted: bool, outside: &mut dyn PageEnvironment) {
-        let others = self.deleted(outside).into_iter().filter(|other| other != text);
+    pub fn set_deleted(self, text: &str, is_deleted: bool, environment: &mut dyn PageEnvironment) {
+        let others = self.deleted(environment).into_iter().filter(|other| other != text);
         let mut all: Vec<_> = is_deleted.then(|| text.to_owned()).into_iter().chain(others).take(DELETED_MAX).collect();
-        while !set_tab_item(&self.deleted_key(), &all.join("\n"), outside) && all.pop().is_some() {}
+        while !set_tab_item(&self.deleted_key(), &all.join("\n"), environment) && all.pop().is_some() {}
     }
 }

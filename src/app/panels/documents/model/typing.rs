@@ -8,7 +8,7 @@ const PAUSE_MS: f64 = 2_000.0;
 pub(crate) type Field = (usize, usize);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Effect {
+enum EditKind {
     Insert,
     Delete,
     /// A character replaces a selection.
@@ -18,7 +18,7 @@ enum Effect {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Keystroke {
     field: Field,
-    effect: Effect,
+    kind: EditKind,
 }
 
 /// Compares two texts. Returns the length of their common prefix in bytes, the text removed, and the text inserted.
@@ -34,16 +34,18 @@ impl Keystroke {
     /// `None` if the change is more than a keystroke, such as a paste or the deletion of a selection.
     pub fn of(field: Field, before: &str, after: &str) -> Option<Self> {
         let (_, removed, inserted) = difference(before, after);
-        let effect = match (removed.chars().count(), inserted.chars().count()) {
+        let kind = match (removed.chars().count(), inserted.chars().count()) {
             (0, 0) => return None,
             // An input method adds a separator before a syllable, and later replaces the syllables with characters.
-            (0, 1 | 2) => Effect::Insert,
-            (1.., 1..) if removed.is_ascii() && inserted.chars().all(|it| !it.is_ascii()) => Effect::Insert,
-            (1, 0) => Effect::Delete,
-            (_, 1) => Effect::Overwrite,
+            (0, 1 | 2) => EditKind::Insert,
+            (1.., 1..) if removed.is_ascii() && inserted.chars().all(|character| !character.is_ascii()) => {
+                EditKind::Insert
+            }
+            (1, 0) => EditKind::Delete,
+            (_, 1) => EditKind::Overwrite,
             _ => return None,
         };
-        Some(Self { field, effect })
+        Some(Self { field, kind })
     }
 
     /// The keystroke, if exactly one of the fields has changed. Each is given with its text before and after.
@@ -54,12 +56,12 @@ impl Keystroke {
     }
 
     pub(super) fn continues(self, previous: Self, pause_ms: f64) -> bool {
-        let effects = (previous.effect, self.effect);
+        let kinds = (previous.kind, self.kind);
         self.field == previous.field
             && pause_ms < PAUSE_MS
             && matches!(
-                effects,
-                (Effect::Insert | Effect::Overwrite, Effect::Insert) | (Effect::Delete, Effect::Delete)
+                kinds,
+                (EditKind::Insert | EditKind::Overwrite, EditKind::Insert) | (EditKind::Delete, EditKind::Delete)
             )
     }
 }

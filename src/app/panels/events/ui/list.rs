@@ -1,7 +1,7 @@
 //! The event list, which is divided at the present: the past is above the line, and the next events are below it.
 
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
-use crate::app::common::ui::controls::send;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::message_filter::EventFilter;
@@ -11,7 +11,7 @@ use crate::app::panels::events::view::history::{EventLine, events};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Tab, ViewMsg};
+use crate::app::stage::run::model::view_state::{Tab, ViewMsg};
 use crate::app::stage::steps::view::list::last_event;
 use crate::label;
 use crate::session::Session;
@@ -21,12 +21,12 @@ use yew::prelude::*;
 const PAST_ROWS: usize = 60;
 const FUTURE_ROWS: usize = 20;
 
-fn filter(session: &Session, sieve: &EventFilter, on: &Callback<Effect>) -> Html {
-    let current = sieve.clone();
-    let on_change = on.reform(|sieve| Effect::Look(ViewMsg::Sieve(sieve)));
+fn filter_controls(session: &Session, filter: &EventFilter, on_effect: &Callback<Effect>) -> Html {
+    let current = filter.clone();
+    let on_change = on_effect.reform(|filter| Effect::View(ViewMsg::Sieve(filter)));
     let on_search =
         on_change.reform(move |event: InputEvent| EventFilter { search: input_value(&event), ..current.clone() });
-    let current = sieve.clone();
+    let current = filter.clone();
     let on_kind = on_change.reform(move |kind| EventFilter { kind, ..current.clone() });
     let kinds: Rc<[String]> = language().event_kinds().into_iter().map(str::to_owned).collect();
 
@@ -35,13 +35,13 @@ fn filter(session: &Session, sieve: &EventFilter, on: &Callback<Effect>) -> Html
         .iter()
         .map(|node| node.map_or_else(|| label!("list-any-node"), |id| wording::node(session, id)))
         .collect();
-    let selected = nodes.iter().position(|&node| node == sieve.replica).unwrap_or(0);
-    let current = sieve.clone();
+    let selected = nodes.iter().position(|&node| node == filter.replica).unwrap_or(0);
+    let current = filter.clone();
     let on_node = on_change.reform(move |index: usize| EventFilter { replica: nodes[index], ..current.clone() });
     html! {
         <p class="event-filter">
-            <input type="search" aria-label={label!("list-find-events")} placeholder={label!("list-find-events")} value={sieve.search.clone()} oninput={on_search} />
-            <Select label={label!("list-event-type")} options={kinds} selected={sieve.kind} on_change={on_kind} />
+            <input type="search" aria-label={label!("list-find-events")} placeholder={label!("list-find-events")} value={filter.search.clone()} oninput={on_search} />
+            <Select label={label!("list-event-type")} options={kinds} selected={filter.kind} on_change={on_kind} />
             <Select label={label!("setting-nodes")} options={names} {selected} on_change={on_node} />
         </p>
     }
@@ -56,12 +56,12 @@ fn hint(id: &str) -> Html {
 }
 
 /// `lines` has the latest event first. Each row leads to its event.
-fn rows(name: String, lines: &[EventLine], on: &Callback<Effect>) -> Html {
+fn rows(name: String, lines: &[EventLine], on_effect: &Callback<Effect>) -> Html {
     let row = |line: &EventLine| {
         html! {
             <li key={line.step} aria-current={line.is_here.then_some("true")}>
                 { time(line.at_us) }
-                <Button kind={ButtonKind::Row} size={ButtonSize::Small} onclick={send(Effect::Time(TimeMsg::GoToStep(line.step)), on)}>{ line.text.clone() }</Button>
+                <Button kind={ButtonKind::Row} size={ButtonSize::Small} onclick={click_handler(Effect::Playback(TimeMsg::GoToStep(line.step)), on_effect)}>{ line.text.clone() }</Button>
             </li>
         }
     };
@@ -69,7 +69,7 @@ fn rows(name: String, lines: &[EventLine], on: &Callback<Effect>) -> Html {
 }
 
 /// Only the last event. Its short name fits one line, so that the next events do not move.
-fn folded(session: &Session) -> Html {
+fn collapsed_history(session: &Session) -> Html {
     last_event(session).map_or_else(
         || hint("list-no-past"),
         |(at_us, name)| html! { <p class="last-event">{ time(at_us) }{ name }</p> },
@@ -78,39 +78,41 @@ fn folded(session: &Session) -> Html {
 
 /// The list of past events. While a filter is set, a second list has the matching events that were already simulated
 /// beyond the current position.
-fn history(run: RunContext<'_>, session: &Session, on: &Callback<Effect>) -> (Html, Option<Html>) {
-    let is_filtered = run.look.sieve != EventFilter::default();
-    let future_rows = if is_filtered && !run.is_asking() { FUTURE_ROWS } else { 0 };
-    let lines = events(session, &run.look.sieve, PAST_ROWS, future_rows);
+fn expanded_history(run: RunContext<'_>, session: &Session, on_effect: &Callback<Effect>) -> (Html, Option<Html>) {
+    let is_filtered = run.view_state.sieve != EventFilter::default();
+    let future_rows = if is_filtered && !run.has_open_question() { FUTURE_ROWS } else { 0 };
+    let lines = events(session, &run.view_state.sieve, PAST_ROWS, future_rows);
     let (future, past) = lines.split_at(lines.partition_point(|line| line.is_ahead));
     let list = html! {
         <div class="past-events scrolls">
             if lines.is_empty() {
                 <div role="status">{ hint(if is_filtered { "list-no-match" } else { "list-no-past" }) }</div>
             } else {
-                { rows(label!("past-events"), past, on) }
+                { rows(label!("past-events"), past, on_effect) }
             }
         </div>
     };
-    let future =
-        html! { if !future.is_empty() { <div class="scrolls">{ rows(label!("next-events"), future, on) }</div> } };
+    let future = html! { if !future.is_empty() { <div class="scrolls">{ rows(label!("next-events"), future, on_effect) }</div> } };
     (list, is_filtered.then_some(future))
 }
 
 /// `next` lists the pending events.
-pub fn event_list(run: RunContext<'_>, session: &Session, next: Html, on: &Callback<Effect>) -> Html {
-    let is_open = run.look.tab == Tab::Events;
-    let (heading, (past, future)) = match (run.withheld(), is_open) {
+pub fn event_list(run: RunContext<'_>, session: &Session, next: Html, on_effect: &Callback<Effect>) -> Html {
+    let is_expanded = run.view_state.tab == Tab::Events;
+    let (heading, (past, future)) = match (run.withheld(), is_expanded) {
         (Withheld::Commits, _) => (hint("lessons-hidden-until-answer"), Default::default()),
-        (_, true) => (filter(session, &run.look.sieve, on), history(run, session, on)),
-        (_, false) => (folded(session), Default::default()),
+        (_, true) => {
+            (filter_controls(session, &run.view_state.sieve, on_effect), expanded_history(run, session, on_effect))
+        }
+        (_, false) => (collapsed_history(session), Default::default()),
     };
-    let toggle = send(Effect::Look(ViewMsg::Tab(if is_open { Tab::Next } else { Tab::Events })), on);
+    let toggle =
+        click_handler(Effect::View(ViewMsg::Tab(if is_expanded { Tab::Next } else { Tab::Events })), on_effect);
     html! {
-        <div class={classes!("event-list", is_open.then_some("with-history"))}>
+        <div class={classes!("event-list", is_expanded.then_some("with-history"))}>
             <div class="history-bar">
                 { heading }
-                <Button kind={ButtonKind::Text} expanded={is_open} onclick={toggle}>{ label!("past-events") }</Button>
+                <Button kind={ButtonKind::Text} expanded={is_expanded} onclick={toggle}>{ label!("past-events") }</Button>
             </div>
             { past }
             <hr class="present" aria-label={label!("list-present")} />

@@ -2,7 +2,7 @@
 //! above it deliver or drop many messages together.
 
 use crate::app::common::ui::button::{Button, ButtonSize};
-use crate::app::common::ui::controls::{reveal, send};
+use crate::app::common::ui::controls::{click_handler, reveal};
 use crate::app::common::view::flights::message_of;
 use crate::app::panels::events::model::{Bulk, Scope};
 use crate::app::panels::events::view::rows::NextEvent;
@@ -16,11 +16,11 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct BulkProps {
     pub nodes: Vec<(ReplicaId, String)>,
-    pub on: Callback<Bulk>,
+    pub send: Callback<Bulk>,
 }
 
 #[component]
-pub fn BulkActions(BulkProps { nodes, on }: &BulkProps) -> Html {
+pub fn BulkActions(BulkProps { nodes, send }: &BulkProps) -> Html {
     let is_open = use_state_eq(|| false);
     let toggle = Callback::from({
         let is_open = is_open.clone();
@@ -28,18 +28,18 @@ pub fn BulkActions(BulkProps { nodes, on }: &BulkProps) -> Html {
     });
     let row = |text: String, bulk: fn(ReplicaId) -> Bulk| {
         let button = |(id, name): &(ReplicaId, String)| {
-            html! { <Button size={ButtonSize::Small} label={format!("{text} {name}")} onclick={send(bulk(*id), on)}>{ name.clone() }</Button> }
+            html! { <Button size={ButtonSize::Small} label={format!("{text} {name}")} onclick={click_handler(bulk(*id), send)}>{ name.clone() }</Button> }
         };
         html! { <p class="buttons small"><span>{ text.clone() }</span>{ for nodes.iter().map(button) }</p> }
     };
     html! {
         <>
             <p class="buttons small">
-                <Button size={ButtonSize::Small} onclick={send(Bulk::Deliver(Scope::All), on)}>{ label!("bulk-deliver") }</Button>
-                <Button size={ButtonSize::Small} title={label!("bulk-idle-hint")} onclick={send(Bulk::DeliverUntilIdle, on)}>
+                <Button size={ButtonSize::Small} onclick={click_handler(Bulk::Deliver(Scope::All), send)}>{ label!("bulk-deliver") }</Button>
+                <Button size={ButtonSize::Small} title={label!("bulk-idle-hint")} onclick={click_handler(Bulk::DeliverUntilIdle, send)}>
                     { label!("bulk-idle") }
                 </Button>
-                <Button size={ButtonSize::Small} onclick={send(Bulk::Drop(Scope::All), on)}>{ label!("bulk-drop") }</Button>
+                <Button size={ButtonSize::Small} onclick={click_handler(Bulk::Drop(Scope::All), send)}>{ label!("bulk-drop") }</Button>
                 <Button size={ButtonSize::Small} expanded={*is_open} onclick={toggle}>{ label!("bulk-by-node") }</Button>
             </p>
             if *is_open {
@@ -64,7 +64,7 @@ pub struct NextProps {
     /// The message whose arrow is under the pointer.
     pub pointed: Option<FlightName>,
     pub on_point: Callback<Option<FlightName>>,
-    pub on: Callback<Effect>,
+    pub on_effect: Callback<Effect>,
 }
 
 fn row(index: usize, event: &NextEvent, props: &NextProps) -> Html {
@@ -77,7 +77,7 @@ fn row(index: usize, event: &NextEvent, props: &NextProps) -> Html {
     // A shortcut for the mouse. Everyone else has the same action in the inspector.
     let shortcut = event.actions.first().and_then(|&(id, command)| {
         let effect = Effect::perform([command?]);
-        let onclick = props.on.reform(move |click: MouseEvent| {
+        let onclick = props.on_effect.reform(move |click: MouseEvent| {
             click.stop_propagation();
             effect.clone()
         });
@@ -86,7 +86,7 @@ fn row(index: usize, event: &NextEvent, props: &NextProps) -> Html {
     html! {
         <li id={format!("next-event-{index}")} role="option" aria-selected={(props.selected == Some(event.name)).to_string()}
             class={classes!((message.is_some() && message == props.pointed).then_some("pointed"))}
-            onclick={send(Effect::Inspect(event.name), &props.on)} onpointerover={props.on_point.reform(move |_| message)}>
+            onclick={click_handler(Effect::Inspect(event.name), &props.on_effect)} onpointerover={props.on_point.reform(move |_| message)}>
             <span class="event-summary" aria-hidden="true">{ summary }</span>
             <span class="spoken">{ event.description.clone() }</span>{ " " }
             <small class="preview">{ preview }</small>{ " " }
@@ -99,14 +99,14 @@ fn row(index: usize, event: &NextEvent, props: &NextProps) -> Html {
 /// The inspector describes the selected row. The up and down arrows move the selection.
 #[component]
 pub fn NextEvents(props: &NextProps) -> Html {
-    let ((events, more), list) = (&*props.events, use_node_ref());
+    let ((events, omitted_count), list) = (&*props.events, use_node_ref());
     let selected = events.iter().position(|event| Some(event.name) == props.selected);
     use_effect_with(selected, {
         let list = list.clone();
         move |_| reveal(&list, "[aria-selected=true]")
     });
     let onkeydown = {
-        let (events, on) = (props.events.clone(), props.on.clone());
+        let (events, on_effect) = (props.events.clone(), props.on_effect.clone());
         move |key: KeyboardEvent| {
             let index = match key.key().as_str() {
                 "ArrowDown" => selected.map_or(0, |index| index + 1),
@@ -115,7 +115,7 @@ pub fn NextEvents(props: &NextProps) -> Html {
             };
             key.prevent_default();
             if let Some(event) = events.0.get(index) {
-                on.emit(Effect::Inspect(event.name));
+                on_effect.emit(Effect::Inspect(event.name));
             }
         }
     };
@@ -127,8 +127,8 @@ pub fn NextEvents(props: &NextProps) -> Html {
             </ol>
             if events.is_empty() {
                 <p class="hint">{ label!("next-empty") }</p>
-            } else if *more > 0 {
-                <p class="hint">{ label!("next-more", count = *more) }</p>
+            } else if *omitted_count > 0 {
+                <p class="hint">{ label!("next-more", count = *omitted_count) }</p>
             }
         </div>
     }

@@ -24,26 +24,26 @@ pub struct EventLine {
 impl EventFilter {
     fn accepts(&self, explanation: &Explanation, step: StepTrace<'_>) -> bool {
         let trace = step.events;
-        let has = |wanted: &[NoteCategory]| {
+        let has_note = |wanted: &[NoteCategory]| {
             trace
                 .iter()
                 .any(|event| matches!(event.what, TraceEventKind::Note(note) if wanted.contains(&note.summary().theme)))
         };
-        let is_answer_to_campaign = |trigger: &Trigger| {
+        let is_vote_response = |trigger: &Trigger| {
             matches!(trigger, Trigger::Delivery { summary, .. }
                 if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::REQUEST)
         };
         // `kind` is an index into the filter's options, `Labels::event_kinds`: all events, role changes, votes,
         // rejections, commits, logs, faults and commands, and clients.
-        let is_kind = match self.kind {
-            1 => has(&[NoteCategory::Role]),
+        let matches_kind = match self.kind {
+            1 => has_note(&[NoteCategory::Role]),
             2 => {
-                has(&[NoteCategory::Vote, NoteCategory::VoteRefused, NoteCategory::Count])
-                    || is_answer_to_campaign(&explanation.trigger)
+                has_note(&[NoteCategory::Vote, NoteCategory::VoteRefused, NoteCategory::Count])
+                    || is_vote_response(&explanation.trigger)
             }
-            3 => has(&[NoteCategory::VoteRefused, NoteCategory::Refusal]),
-            4 => has(&[NoteCategory::Commit]),
-            5 => has(&[NoteCategory::Log, NoteCategory::TRUNCATION, NoteCategory::WRITE_ACCEPTED]),
+            3 => has_note(&[NoteCategory::VoteRefused, NoteCategory::Refusal]),
+            4 => has_note(&[NoteCategory::Commit]),
+            5 => has_note(&[NoteCategory::Log, NoteCategory::TRUNCATION, NoteCategory::WRITE_ACCEPTED]),
             6 => {
                 matches!(explanation.trigger, Trigger::Command(_))
                     || step.action().is_some()
@@ -54,29 +54,29 @@ impl EventFilter {
             7 => trace.iter().any(|event| matches!(event.what, TraceEventKind::Call(_))),
             _ => true,
         };
-        is_kind && self.replica.is_none_or(|id| step.involves(id))
+        matches_kind && self.replica.is_none_or(|id| step.involves(id))
     }
 }
 
 /// The event list, with at most `limit` lines up to the current position and at most `ahead` lines after it.
 #[must_use]
-pub fn events(session: &Session, sieve: &EventFilter, limit: usize, ahead: usize) -> Vec<EventLine> {
-    let here = session.begun();
-    let search = sieve.search.trim().to_lowercase();
+pub fn events(session: &Session, filter: &EventFilter, limit: usize, ahead: usize) -> Vec<EventLine> {
+    let position = session.begun();
+    let search = filter.search.trim().to_lowercase();
     let line = |(step, trace): (u64, StepTrace<'_>)| {
-        let is_open = session.is_open() && step == here;
-        let explanation = explain_step(trace, is_open);
+        let is_unfinished = session.is_open() && step == position;
+        let explanation = explain_step(trace, is_unfinished);
         let at_us = trace.at_us()?;
-        if !sieve.accepts(&explanation, trace) {
+        if !filter.accepts(&explanation, trace) {
             return None;
         }
-        let text = wording::plain(session, &wording::describe(session, trace, is_open));
-        let is_found = search.is_empty() || text.to_lowercase().contains(&search);
-        is_found.then_some(EventLine { step, at_us, text, is_here: step == here, is_ahead: step > here })
+        let text = wording::plain(session, &wording::describe(session, trace, is_unfinished));
+        let matches_search = search.is_empty() || text.to_lowercase().contains(&search);
+        matches_search.then_some(EventLine { step, at_us, text, is_here: step == position, is_ahead: step > position })
     };
     let mut lines: Vec<EventLine> =
-        session.traces().skip_while(|&(step, _)| step <= here).filter_map(line).take(ahead).collect();
+        session.traces().skip_while(|&(step, _)| step <= position).filter_map(line).take(ahead).collect();
     lines.reverse();
-    lines.extend(session.traces().rev().skip_while(|&(step, _)| step > here).filter_map(line).take(limit));
+    lines.extend(session.traces().rev().skip_while(|&(step, _)| step > position).filter_map(line).take(limit));
     lines
 }

@@ -29,8 +29,12 @@ pub struct PendingItem {
 fn end_of_work(session: &Session, replica: ReplicaId, task: u64) -> Option<Sentence> {
     let sim = session.sim();
     let node = sim.node_work(replica, sim.now_us());
-    let work =
-        node.busy.into_iter().chain(node.background_sync).filter(|it| it.task == task).min_by_key(|it| it.end_us)?;
+    let work = node
+        .busy
+        .into_iter()
+        .chain(node.background_sync)
+        .filter(|work| work.task == task)
+        .min_by_key(|work| work.end_us)?;
     Some(if node.fetch_due_us.is_some_and(|at_us| at_us < work.end_us) {
         tr!("work-pending-fetch")
     } else {
@@ -44,8 +48,8 @@ pub fn event_text(session: &Session, sim: &Sim, name: &EventName, summary: Optio
         EventName::Task { replica, number } => {
             let queue = tasks(sim, replica);
             let task = queue.into_iter().find(|task| task.number == u64::from(number));
-            let says = task.map(|task| task.says).or_else(|| end_of_work(session, replica, number.into()));
-            says.map_or_else(Sentence::default, |says| language().pending_task(replica, says))
+            let description = task.map(|task| task.says).or_else(|| end_of_work(session, replica, number.into()));
+            description.map_or_else(Sentence::default, |description| language().pending_task(replica, description))
         }
         EventName::Timer { replica, timer, .. }
             if sim.raft_client(replica).is_some_and(|client| client.settings().form == ExecutorMode::OnePoll) =>
@@ -75,18 +79,18 @@ pub fn tasks(sim: &Sim, replica: ReplicaId) -> Vec<QueuedTask> {
     let Some(client) = sim.raft_client(replica) else {
         return Vec::new();
     };
-    let what = |kind: TaskKind, due_us: u64| match kind {
+    let describe_task = |kind: TaskKind, due_us: u64| match kind {
         TaskKind::Poll => {
-            let mut over: Vec<_> =
-                client.waking().filter(|(_, line)| client.clock().global_us(line.at_us) <= due_us).collect();
-            over.sort_by_key(|(timer, line)| (line.at_us, timer.kind as u64, timer.peer));
-            let timers: Vec<Timer> = over.into_iter().map(|(timer, _)| timer).collect();
+            let mut expired: Vec<_> =
+                client.waking().filter(|(_, deadline)| client.clock().global_us(deadline.at_us) <= due_us).collect();
+            expired.sort_by_key(|(timer, deadline)| (deadline.at_us, timer.kind as u64, timer.peer));
+            let timers: Vec<Timer> = expired.into_iter().map(|(timer, _)| timer).collect();
             language().poll_finds(&timers, client.inbox_len())
         }
         other => language().task(other),
     };
     let queue = client.queue().into_iter();
-    queue.map(|(due_us, number, kind)| QueuedTask { number, due_us, says: what(kind, due_us) }).collect()
+    queue.map(|(due_us, number, kind)| QueuedTask { number, due_us, says: describe_task(kind, due_us) }).collect()
 }
 
 /// The first `limit` pending events in the order in which they are due, and the total number of pending events.
@@ -95,7 +99,7 @@ pub fn pending(session: &Session, limit: usize) -> (Vec<PendingItem>, usize) {
     let sim = session.sim();
     let all = sim.pending();
     let count = all.len();
-    let shown = all
+    let items = all
         .into_iter()
         .take(limit)
         .map(|event| {
@@ -119,5 +123,5 @@ pub fn pending(session: &Session, limit: usize) -> (Vec<PendingItem>, usize) {
             }
         })
         .collect();
-    (shown, count)
+    (items, count)
 }

@@ -14,28 +14,28 @@ const ROWS_MAX: usize = 40;
 
 /// What an event did to a node that is running before and after it. The methods that build a clause take its
 /// grammatical subject as `node`: the node's name, or "it".
-struct Effects<'a> {
-    say: Phrases<'a>,
+struct NodeChange<'a> {
+    phrases: Phrases<'a>,
     before: &'a Sim,
     after: &'a Sim,
     id: ReplicaId,
-    was: Status,
-    is: Status,
+    old: Status,
+    new: Status,
 }
 
-impl Effects<'_> {
+impl NodeChange<'_> {
     fn notes(&self) -> impl DoubleEndedIterator<Item = AnyNote> {
         self.after
             .last_step()
             .iter()
-            .filter_map(|it| if let TraceEventKind::Note(note) = it.what { Some(note) } else { None })
+            .filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None })
     }
 
-    fn sent(&self) -> impl Iterator<Item = Verdict> {
+    fn sent_verdicts(&self) -> impl Iterator<Item = Verdict> {
         let events = self.after.last_step().iter();
-        events.filter_map(
-            |it| if let TraceEventKind::Sent { summary, .. } = it.what { Some(summary.verdict) } else { None },
-        )
+        events.filter_map(|event| {
+            if let TraceEventKind::Sent { summary, .. } = event.what { Some(summary.verdict) } else { None }
+        })
     }
 
     /// The votes that a node has received, and those that it needs.
@@ -47,9 +47,9 @@ impl Effects<'_> {
 
     /// Describes a leader or a candidate that has stepped down.
     fn lost_role(&self, node: Sentence) -> Option<Sentence> {
-        let has_withdrawn = matches!(self.is.role, RoleKind::Follower | RoleKind::Unattached);
-        Some(match self.was.role {
-            RoleKind::Leader if self.is.role != RoleKind::Leader => tr!("preview-steps-down", node = node),
+        let has_withdrawn = matches!(self.new.role, RoleKind::Follower | RoleKind::Unattached);
+        Some(match self.old.role {
+            RoleKind::Leader if self.new.role != RoleKind::Leader => tr!("preview-steps-down", node = node),
             RoleKind::Candidate if has_withdrawn => tr!("preview-abandons-election", node = node),
             RoleKind::Prospective if has_withdrawn => tr!("preview-abandons-pre-vote", node = node),
             _ => return None,
@@ -57,36 +57,38 @@ impl Effects<'_> {
     }
 
     /// The response to a request for a vote or a pre-vote. A vote that is cast here has not been received yet.
-    fn ballot(&self, node: Sentence, note: AnyNote) -> Option<Sentence> {
-        let (ballot, term) = (note.ballot()?, self.is.epoch);
+    fn vote_response(&self, node: Sentence, note: AnyNote) -> Option<Sentence> {
+        let (ballot, term) = (note.ballot()?, self.new.epoch);
         let candidate = note.vote().map(|(id, _)| id);
-        let theirs = candidate.and_then(|id| self.after.status(id)).filter(|it| it.epoch == term);
-        Some(match (ballot, self.is.voted) {
+        let candidate_status = candidate.and_then(|id| self.after.status(id)).filter(|status| status.epoch == term);
+        Some(match (ballot, self.new.voted) {
             (Ballot::Granted, _) if note.is_pre_vote() => tr!("preview-pre-vote", node = node),
             (Ballot::Granted, _) => match self.tally(candidate?) {
-                Some((votes, need)) if theirs.is_some_and(|it| it.role == RoleKind::Candidate) => {
+                Some((votes, need)) if candidate_status.is_some_and(|status| status.role == RoleKind::Candidate) => {
                     tr!("preview-vote", node = node, candidate = language().who(candidate?), votes = votes, need = need)
                 }
-                _ => tr!(for self.say, "preview-late-vote", node = node),
+                _ => tr!(for self.phrases, "preview-late-vote", node = node),
             },
             (Ballot::LogBehind, _) => tr!("preview-log-behind", node = node),
             (Ballot::HasLeader, _) => tr!("preview-has-leader", node = node),
-            (Ballot::TermTaken, Some(voted)) if !note.is_pre_vote() && theirs.is_some() && Some(voted) != candidate => {
+            (Ballot::TermTaken, Some(voted))
+                if !note.is_pre_vote() && candidate_status.is_some() && Some(voted) != candidate =>
+            {
                 if voted == self.id {
                     tr!("preview-own-vote", node = node)
                 } else {
                     tr!("preview-other-vote", node = node, other = language().who(voted))
                 }
             }
-            (Ballot::TermTaken, _) => tr!("preview-term-taken", node = node, term = self.say.term(term)),
+            (Ballot::TermTaken, _) => tr!("preview-term-taken", node = node, term = self.phrases.term(term)),
             _ => tr!("preview-rejects", node = node),
         })
     }
 
     /// The receipt of such a response.
-    fn count(&self, node: Sentence) -> Option<Sentence> {
-        let note = self.notes().rfind(|it| it.summary().theme == NoteCategory::Count && it.vote().is_some())?;
-        let (votes, need) = self.tally(self.id).filter(|_| self.is.role == self.was.role)?;
+    fn vote_receipt(&self, node: Sentence) -> Option<Sentence> {
+        let note = self.notes().rfind(|note| note.summary().theme == NoteCategory::Count && note.vote().is_some())?;
+        let (votes, need) = self.tally(self.id).filter(|_| self.new.role == self.old.role)?;
         Some(match note.vote()? {
             (_, false) => tr!("preview-count-rejection", node = node),
             _ if note.is_pre_vote() => tr!("preview-count-pre-vote", node = node, votes = votes, need = need),
@@ -96,30 +98,32 @@ impl Effects<'_> {
 
     /// The most important decision or change of state, apart from a lost role.
     fn decision(&self, node: Sentence) -> Option<Sentence> {
-        let Self { say, was, is, .. } = *self;
-        let has_grown = is.end_offset > was.end_offset;
-        Some(match self.notes().filter_map(|note| note.role_change()).next_back().map(|it| it.to) {
+        let Self { phrases, old, new, .. } = *self;
+        let has_grown = new.end_offset > old.end_offset;
+        Some(match self.notes().filter_map(|note| note.role_change()).next_back().map(|change| change.to) {
             Some(RoleKind::Leader) => tr!("preview-leader", node = node),
-            Some(RoleKind::Candidate) => tr!("preview-candidate", node = node, term = say.term(is.epoch)),
-            _ if self.notes().any(|it| it.summary().theme == NoteCategory::TRUNCATION) => {
-                tr!(for say, "preview-truncates", node = node, entries_word = say.terminology.entries)
+            Some(RoleKind::Candidate) => tr!("preview-candidate", node = node, term = phrases.term(new.epoch)),
+            _ if self.notes().any(|note| note.summary().theme == NoteCategory::TRUNCATION) => {
+                tr!(for phrases, "preview-truncates", node = node, entries_word = phrases.terminology.entries)
             }
             // A leader's commit is news to the cluster, and a follower's is not.
-            _ if let Some(end @ 1..) = is.committed
-                && is.committed > was.committed
-                && (is.role == RoleKind::Leader || !has_grown) =>
+            _ if let Some(end @ 1..) = new.committed
+                && new.committed > old.committed
+                && (new.role == RoleKind::Leader || !has_grown) =>
             {
-                tr!("preview-commits", node = node, entry = say.entry(end - 1))
+                tr!("preview-commits", node = node, entry = phrases.entry(end - 1))
             }
-            _ if let Some(response) = self.notes().rev().find_map(|note| self.ballot(node.clone(), note)) => response,
+            _ if let Some(response) = self.notes().rev().find_map(|note| self.vote_response(node.clone(), note)) => {
+                response
+            }
             Some(RoleKind::Prospective) => tr!("preview-prospective", node = node),
-            _ if let Some(count) = self.count(node.clone()) => count,
-            _ if has_grown => tr!("preview-appends", node = node, entry = say.entry(is.end_offset - 1)),
-            _ if self.sent().any(|it| it == Verdict::Refused) => tr!("preview-rejects", node = node),
-            _ if let Some(leader) = is.leader.filter(|&it| it != self.id && was.leader != Some(it)) => {
+            _ if let Some(count) = self.vote_receipt(node.clone()) => count,
+            _ if has_grown => tr!("preview-appends", node = node, entry = phrases.entry(new.end_offset - 1)),
+            _ if self.sent_verdicts().any(|verdict| verdict == Verdict::Refused) => tr!("preview-rejects", node = node),
+            _ if let Some(leader) = new.leader.filter(|&it| it != self.id && old.leader != Some(it)) => {
                 tr!("preview-follows", node = node, leader = language().who(leader))
             }
-            _ if is.epoch > was.epoch => tr!("preview-term", node = node, term = say.term(is.epoch)),
+            _ if new.epoch > old.epoch => tr!("preview-term", node = node, term = phrases.term(new.epoch)),
             _ => return None,
         })
     }
@@ -127,13 +131,15 @@ impl Effects<'_> {
     /// Describes an event without a decision, such as a heartbeat that only resets a timer.
     fn routine(&self, node: Sentence) -> Sentence {
         let Self { before, after, id, .. } = *self;
-        let progress =
-            |sim: &Sim| Some(sim.replica(id)?.peers()?.iter().map(|it| (it.matched, it.next)).collect::<Vec<_>>());
-        let waits = |(_, it)| matches!(it, ExtendedNote::TaskQueued { .. } | ExtendedNote::NodeBusy { .. });
-        match self.sent().count() {
-            _ if after.last_trace().notes().any(waits) => tr!("preview-busy", node = node),
+        let progress = |sim: &Sim| {
+            Some(sim.replica(id)?.peers()?.iter().map(|peer| (peer.matched, peer.next)).collect::<Vec<_>>())
+        };
+        let is_waiting_note =
+            |(_, note)| matches!(note, ExtendedNote::TaskQueued { .. } | ExtendedNote::NodeBusy { .. });
+        match self.sent_verdicts().count() {
+            _ if after.last_trace().notes().any(is_waiting_note) => tr!("preview-busy", node = node),
             _ if progress(before) != progress(after) => tr!("preview-progress", node = node),
-            _ if self.is.role == self.was.role && before.campaign(id) != after.campaign(id) => {
+            _ if self.new.role == self.old.role && before.campaign(id) != after.campaign(id) => {
                 tr!("preview-resets", node = node)
             }
             0 => tr!("preview-nothing"),
@@ -143,30 +149,31 @@ impl Effects<'_> {
 }
 
 /// The effects of an event on its node, the most important first.
-pub fn effect(say: Phrases<'_>, before: &Sim, after: &Sim, event: EventName) -> Option<Sentence> {
+pub fn preview_sentence(phrases: Phrases<'_>, before: &Sim, after: &Sim, event: EventName) -> Option<Sentence> {
     let id = event.place();
-    let (was, is_unsafe) = (before.replica(id)?.status(), after.violations().len() > before.violations().len());
+    let (old, causes_violation) = (before.replica(id)?.status(), after.violations().len() > before.violations().len());
     // Only the start of a line is clear with a bare number.
-    let node = || if is_unsafe { language().who(id) } else { language().mark(id) };
-    let text = match after.replica(id).map(|it| Effects { say, before, after, id, was, is: it.status() }) {
-        None => tr!("preview-stops", node = node()),
-        Some(effects) if let Some(first) = effects.lost_role(node()) => match effects.decision(tr!("preview-it")) {
-            Some(second) => tr!("preview-both", first = first, second = second),
-            None => first,
-        },
-        Some(effects) => effects.decision(node()).unwrap_or_else(|| effects.routine(node())),
-    };
-    Some(if is_unsafe { tr!("preview-violation", effect = text) } else { text })
+    let node = || if causes_violation { language().who(id) } else { language().mark(id) };
+    let text =
+        match after.replica(id).map(|replica| NodeChange { phrases, before, after, id, old, new: replica.status() }) {
+            None => tr!("preview-stops", node = node()),
+            Some(change) if let Some(first) = change.lost_role(node()) => match change.decision(tr!("preview-it")) {
+                Some(second) => tr!("preview-both", first = first, second = second),
+                None => first,
+            },
+            Some(change) => change.decision(node()).unwrap_or_else(|| change.routine(node())),
+        };
+    Some(if causes_violation { tr!("preview-violation", effect = text) } else { text })
 }
 
 /// One line for each of the first events. It is empty for an event of a client or of a node that is not running.
 #[must_use]
 pub fn previews(session: &Session, events: &[NextEvent]) -> Vec<String> {
-    let (sim, say) = (session.sim(), wording::phrases(session));
+    let (sim, phrases) = (session.sim(), wording::phrases(session));
     let preview = |next: &NextEvent| {
         let mut after = sim.clone();
         after.apply(Placed::by_hand(sim.steps(), session.playhead_us(), Command::RunNow { event: next.name })).ok()?;
-        Some(wording::plain(session, &effect(say, sim, &after, next.name)?))
+        Some(wording::plain(session, &preview_sentence(phrases, sim, &after, next.name)?))
     };
     events.iter().take(ROWS_MAX).map(|next| preview(next).unwrap_or_default()).collect()
 }

@@ -2,8 +2,8 @@
 //! on it, such as delivering or dropping a message.
 
 use super::pending::{PendingItem, pending};
-use crate::app::common::view::flights::{duplicate, find, message_of};
-use crate::app::common::view::rpc::{Namer, describe};
+use crate::app::common::view::flights::{duplicate, find_flight, message_of};
+use crate::app::common::view::rpc::{MessageNamer, describe};
 use crate::app::common::view::values::value;
 use crate::app::common::view::wording::{self, language};
 use crate::executor::NEVER;
@@ -37,7 +37,7 @@ pub fn message_actions(
     sim: &Sim,
     name @ (from, to, number, is_copy): FlightName,
 ) -> Vec<(&'static str, Option<Command>)> {
-    let Some(flight) = find(sim, name) else { return Vec::new() };
+    let Some(flight) = find_flight(sim, name) else { return Vec::new() };
     let is_held = flight.held.is_some();
     vec![
         ("action-deliver", (!sim.is_paused(to)).then(|| Command::RunNow { event: name.into() })),
@@ -64,11 +64,11 @@ pub fn timer_actions(event: EventName) -> Vec<(&'static str, Option<Command>)> {
 /// The arguments of a message in flight: `term 1, candidateId 3, …`.
 #[must_use]
 pub fn arguments(session: &Session, name: FlightName) -> String {
-    let Some(Flight { message: NetworkMessage::Peer(message), .. }) = find(session.sim(), name) else {
+    let Some(Flight { message: NetworkMessage::Peer(message), .. }) = find_flight(session.sim(), name) else {
         return String::new();
     };
     let mut fields = Vec::new();
-    message.fields(name.0, &mut |name, it| fields.push((name, it)));
+    message.fields(name.0, &mut |name, value| fields.push((name, value)));
     if let Some(sender) = message.summary().kind.sender_field() {
         fields.insert(1, (sender, Value::Node(Some(name.0))));
     }
@@ -78,9 +78,9 @@ pub fn arguments(session: &Session, name: FlightName) -> String {
     fields.into_iter().map(field).collect::<Vec<_>>().join(", ")
 }
 
-fn next_event(session: &Session, namer: &Namer, item: PendingItem) -> NextEvent {
+fn next_event(session: &Session, namer: &MessageNamer, item: PendingItem) -> NextEvent {
     let (sim, event) = (session.sim(), item.name);
-    let mut next = NextEvent {
+    let mut row = NextEvent {
         name: event,
         title: item.text.clone(),
         description: item.text,
@@ -90,25 +90,25 @@ fn next_event(session: &Session, namer: &Namer, item: PendingItem) -> NextEvent 
         actions: timer_actions(event),
     };
     if let EventName::Task { replica, .. } | EventName::Timer { replica, .. } = event
-        && let Some(rest) = next.description.strip_prefix(&wording::node(session, replica))
+        && let Some(rest) = row.description.strip_prefix(&wording::node(session, replica))
     {
         // Like a message, the row starts with the bare name of its node.
-        next.title = format!("{}{rest}", wording::short_node_name(session, replica));
+        row.title = format!("{}{rest}", wording::short_node_name(session, replica));
     }
     if let Some(name @ (from, to, number, is_copy)) = message_of(event) {
-        let Some(flight) = find(sim, name) else { return next };
+        let Some(flight) = find_flight(sim, name) else { return row };
         let rpc = namer.name_message((from, to, number), &flight.message);
-        next.title = format!(
+        row.title = format!(
             "{}→{} {}",
             wording::short_node_name(session, from),
             wording::short_node_name(session, to),
             rpc.title
         );
-        next.description = describe(session, &rpc, from, to);
-        next.outcome = rpc.outcome;
-        next.arguments = arguments(session, name);
-        next.actions = message_actions(sim, name);
-        next.status = match flight.held {
+        row.description = describe(session, &rpc, from, to);
+        row.outcome = rpc.outcome;
+        row.arguments = arguments(session, name);
+        row.actions = message_actions(sim, name);
+        row.status = match flight.held {
             Some(_) => label!("arrow-held"),
             None if item.at_us == NEVER => label!("next-receiver-paused"),
             None if client_number(to).is_none() && sim.replica(to).is_none() => label!("next-receiver-down"),
@@ -116,13 +116,13 @@ fn next_event(session: &Session, namer: &Namer, item: PendingItem) -> NextEvent 
             None => String::new(),
         };
     }
-    next
+    row
 }
 
 /// The first `limit` events in the order in which they are due, and the number of remaining events.
 #[must_use]
 pub fn next_events(session: &Session, limit: usize) -> (Vec<NextEvent>, usize) {
     let (items, count) = pending(session, limit);
-    let namer = Namer::in_flight(session);
+    let namer = MessageNamer::in_flight(session);
     (items.into_iter().map(|item| next_event(session, &namer, item)).collect(), count.saturating_sub(limit))
 }

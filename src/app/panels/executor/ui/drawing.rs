@@ -1,14 +1,14 @@
 //! Draws the [*Executor* panel](crate::app::panels::executor) as SVG: a horizontal lane for each node, a card for each
 //! task, an arrow for each message, and a vertical line for the clock. [`Layout`] supplies the positions, in rem.
 
-use super::task::{TaskButtons, class};
+use super::task::{TaskButtons, card_classes};
 use crate::app::panels::executor::view::geometry::{
-    AXIS_HEIGHT, Arrow, BUTTON_WIDTH, CARD_HEIGHT, FONT_SIZE, Layout, Placed,
+    AXIS_HEIGHT, Arrow, BUTTON_WIDTH, CARD_HEIGHT, FONT_SIZE, Layout, PlacedCard,
 };
-use crate::app::panels::executor::view::lanes::{Lane, State};
-use crate::app::panels::sequence::ui::{arrow_shape, phase};
+use crate::app::panels::executor::view::lanes::{Lane, TaskState};
+use crate::app::panels::sequence::ui::{arrow_shape, lifeline_segment};
 use crate::app::stage::cluster::ui::svg::px;
-use crate::app::stage::cluster::ui::term_colours::hue;
+use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::arrows::Route;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::raft::ReplicaSet;
@@ -38,7 +38,7 @@ impl Drawing<'_> {
 
     fn lane(&self, index: usize) -> Html {
         let (lane, Layout { left, size, .. }) = (&self.lanes[index], &self.layout);
-        let (y, omitted) = (self.layout.rows[index], self.layout.omitted[index]);
+        let (y, omitted) = (self.layout.lane_ys[index], self.layout.omitted[index]);
         let name = if *left > 0.0 {
             [self.text("lifeline", (0.0, y - 0.5), &lane.name), self.text("role", (0.0, y + 0.6), &lane.subtitle)]
         } else {
@@ -46,7 +46,7 @@ impl Drawing<'_> {
         };
         html! {
             <>
-                { phase(lane.phase, (left * self.rem, y * self.rem), size.0 * self.rem) }
+                { lifeline_segment(lane.phase, (left * self.rem, y * self.rem), size.0 * self.rem) }
                 if self.marked.contains(lane.id) && !self.layout.cards.iter().any(|placed| placed.card.is_marked) {
                     { self.rect("marked-lane", (left / 2.0 - 0.125, y), (left - 0.25, CARD_HEIGHT)) }
                 }
@@ -57,29 +57,29 @@ impl Drawing<'_> {
         }
     }
 
-    fn card(&self, placed: &Placed<'_>) -> Html {
-        let Placed { card, lane, centre: (x, y), width } = *placed;
-        let middle = if self.layout.has_button(lane, card) { x - BUTTON_WIDTH / 2.0 + 0.2 } else { x };
+    fn card(&self, placed: &PlacedCard<'_>) -> Html {
+        let PlacedCard { card, lane, centre: (x, y), width } = *placed;
+        let text_x = if self.layout.has_button(lane, card) { x - BUTTON_WIDTH / 2.0 + 0.2 } else { x };
         html! {
-            <g class={class(card)}>
+            <g class={card_classes(card)}>
                 { self.rect("", (x, y), (width, placed.height())) }
-                if card.state == State::Cancelled {
+                if card.state == TaskState::Cancelled {
                     { self.text("name", (x - width / 2.0 + 0.375, y), &card.name) }
                     { self.text("aside", (x + width / 2.0 - 0.375, y), &card.detail) }
                 } else {
-                    { self.text("name", (middle, y - 0.55), &card.name) }
-                    { self.text("", (middle, y + 0.55), &card.detail) }
+                    { self.text("name", (text_x, y - 0.55), &card.name) }
+                    { self.text("", (text_x, y + 0.55), &card.detail) }
                 }
             </g>
         }
     }
 
-    fn button(&self, placed: &Placed<'_>) -> Option<Html> {
+    fn button(&self, placed: &PlacedCard<'_>) -> Option<Html> {
         let buttons = self.buttons?;
-        let (name, onclick) = buttons.of(&self.lanes[placed.lane], placed.card)?;
+        let (name, onclick) = buttons.label_and_callback(&self.lanes[placed.lane], placed.card)?;
         let centre = (placed.centre.0 + (placed.width - BUTTON_WIDTH) / 2.0, placed.centre.1);
         Some(html! {
-            <g class={classes!("cancel", (placed.card.state == State::Due).then_some("due"))} role="button" tabindex="0" aria-label={name} {onclick}>
+            <g class={classes!("cancel", (placed.card.state == TaskState::Due).then_some("due"))} role="button" tabindex="0" aria-label={name} {onclick}>
                 { self.rect("", centre, (BUTTON_WIDTH, CARD_HEIGHT)) }
                 <g aria-hidden="true">{ self.text("", centre, buttons.symbol()) }</g>
             </g>
@@ -88,29 +88,29 @@ impl Drawing<'_> {
 
     fn arrow(&self, arrow: &Arrow<'_>) -> Html {
         let [from, to] = [arrow.from, arrow.to].map(|(x, y)| (x * self.rem, y * self.rem));
-        let class = classes!("call", hue(arrow.message.term), arrow.message.is_response.then_some("answer"));
+        let class = classes!("call", term_class(arrow.message.term), arrow.message.is_response.then_some("answer"));
         html! { <g {class}>{ arrow_shape(&Route::straight(from, to), false, self.rem) }</g> }
     }
 
     pub fn view(&self) -> Html {
-        let Layout { left, clock, size: (width, height), .. } = self.layout;
+        let Layout { left, clock_x, size: (width, height), .. } = self.layout;
         let (bottom, [past, now, future]) = (height - AXIS_HEIGHT, &self.axis);
-        let (captions, labels) =
-            (height - AXIS_HEIGHT / 2.0, self.layout.arrows.iter().filter_map(|it| it.label.as_ref()));
+        let (captions_y, labels) =
+            (height - AXIS_HEIGHT / 2.0, self.layout.arrows.iter().filter_map(|arrow| arrow.label.as_ref()));
         html! {
             <svg height={px((height * self.rem).floor())} font-size={px(FONT_SIZE * self.rem)}>
                 <g aria-hidden="true">
-                    { self.rect("elapsed", (left.midpoint(clock), bottom / 2.0), (clock - left, bottom)) }
-                    { self.rect("clock-line", (clock, bottom / 2.0), (0.125, bottom)) }
+                    { self.rect("elapsed", (left.midpoint(clock_x), bottom / 2.0), (clock_x - left, bottom)) }
+                    { self.rect("clock-line", (clock_x, bottom / 2.0), (0.125, bottom)) }
                     { for (0..self.lanes.len()).map(|index| self.lane(index)) }
-                    { for self.layout.arrows.iter().map(|it| self.arrow(it)) }
-                    { for self.layout.cards.iter().map(|it| self.card(it)) }
+                    { for self.layout.arrows.iter().map(|arrow| self.arrow(arrow)) }
+                    { for self.layout.cards.iter().map(|card| self.card(card)) }
                     { for labels.map(|(text, at)| self.text("", *at, text)) }
-                    { self.text("role", (left, captions), past) }
-                    { self.text("mock-clock", (clock, captions), now) }
-                    { self.text("aside", (width, captions), future) }
+                    { self.text("role", (left, captions_y), past) }
+                    { self.text("mock-clock", (clock_x, captions_y), now) }
+                    { self.text("aside", (width, captions_y), future) }
                 </g>
-                { for self.layout.cards.iter().filter_map(|it| self.button(it)) }
+                { for self.layout.cards.iter().filter_map(|card| self.button(card)) }
             </svg>
         }
     }

@@ -1,7 +1,7 @@
 //! The [*Executor* panel](crate::app::panels::executor) as plain lists, for narrow screens and screen readers. Each
 //! [`Lane`] lists one node's past tasks, the clock, the messages on their way to it, and its waiting tasks.
 
-use super::task::{TaskButtons, class};
+use super::task::{TaskButtons, card_classes};
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::panels::executor::view::lanes::{Card, Lane, Message};
 use crate::label;
@@ -11,9 +11,9 @@ fn item(lane: &Lane, card: &Card, buttons: Option<TaskButtons<'_>>) -> Html {
     let received = card.received.iter().map(|message| ("received", message));
     let messages = received.chain(card.sent.iter().map(|message| ("sent", message)));
     html! {
-        <li class={class(card)}>
+        <li class={card_classes(card)}>
             <b>{ card.name.clone() }</b>{ " " }<span>{ card.detail.clone() }</span>
-            if let Some(buttons) = buttons && let Some((name, onclick)) = buttons.of(lane, card) {
+            if let Some(buttons) = buttons && let Some((name, onclick)) = buttons.label_and_callback(lane, card) {
                 <Button kind={ButtonKind::Cell} label={name} attribute={("data-symbol", buttons.symbol().to_owned())} {onclick} />
             }
             { for messages.map(|(class, message)| html! { <p {class}>{ message.caption.clone() }</p> }) }
@@ -22,7 +22,7 @@ fn item(lane: &Lane, card: &Card, buttons: Option<TaskButtons<'_>>) -> Html {
 }
 
 /// `clock` is the caption of the clock. `flights` are the messages in flight, each with its arrival time.
-pub fn list(lane: &Lane, clock: &str, flights: &[(u64, Message)], buttons: Option<TaskButtons<'_>>) -> Html {
+pub fn lane_list(lane: &Lane, clock: &str, flights: &[(u64, Message)], buttons: Option<TaskButtons<'_>>) -> Html {
     let incoming = flights.iter().filter(|(_, Message { id: (_, to, _), .. })| *to == lane.id);
     let in_flight = |(_, message): &(u64, Message)| {
         html! { <li class="in-flight">{ label!("executor-in-flight", message = message.caption.clone()) }</li> }

@@ -3,10 +3,10 @@
 //! the panel shows one.
 
 use super::drawing::Drawing;
-use super::list::list;
+use super::list::lane_list;
 use super::task::TaskButtons;
 use crate::app::common::ui::button::{Button, ButtonSize};
-use crate::app::common::ui::controls::send;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
 use crate::app::panels::executor::view::geometry::{Layout, WIDTH_MIN, fits, slide_unit};
@@ -14,7 +14,7 @@ use crate::app::panels::executor::view::picture::{Picture, Subject};
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
+use crate::app::stage::run::model::protocol_view::{Pane, ProtocolMsg};
 use crate::label;
 use crate::raft::ReplicaSet;
 use std::rc::Rc;
@@ -32,20 +32,20 @@ pub struct ExecutorProps {
     pub size: Point,
     pub rem: f64,
     pub is_slide: bool,
-    pub on: Callback<Effect>,
+    pub on_effect: Callback<Effect>,
 }
 
 /// The buttons that run a task and advance the clock. They are enabled in turn, so the disabled one must be able to
 /// keep the focus.
-fn step_buttons(ExecutorProps { picture, can_run, on, .. }: &ExecutorProps) -> Html {
+fn step_buttons(ExecutorProps { picture, can_run, on_effect, .. }: &ExecutorProps) -> Html {
     let button = |name: String, needs_due_task: bool, effect: Effect| {
         let is_enabled = *can_run && picture.next_us.is_some_and(|at_us| (at_us <= picture.now_us) == needs_due_task);
-        let onclick = is_enabled.then(|| send(effect, on));
+        let onclick = is_enabled.then(|| click_handler(effect, on_effect));
         html! { <Button size={ButtonSize::Small} {onclick}>{ name }</Button> }
     };
     html! {
         <>
-            { button(label!("executor-step"), true, Effect::Time(TimeMsg::Task)) }
+            { button(label!("executor-step"), true, Effect::Playback(TimeMsg::Task)) }
             { button(label!("executor-advance"), false, Effect::AdvanceClock) }
         </>
     }
@@ -66,7 +66,7 @@ fn reveal_marked_card(diagram: &NodeRef) {
 
 #[component]
 pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
-    let ExecutorProps { picture, is_lesson, referenced, size, rem, is_slide, on, .. } = props;
+    let ExecutorProps { picture, is_lesson, referenced, size, rem, is_slide, on_effect, .. } = props;
     let selection = use_state_eq(|| None::<usize>);
     use_effect_with(*referenced, {
         let selection = selection.setter();
@@ -87,53 +87,54 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
         }
     });
     let unit = if *is_slide { slide_unit(size.0, *rem) } else { *rem };
-    let (size, compares) = ((size.0 / unit, size.1 / unit), picture.subject == Subject::Designs);
-    let shows_all = !compares && fits(picture.nodes.len(), size);
+    let (size, compares_designs) = ((size.0 / unit, size.1 / unit), picture.subject == Subject::Designs);
+    let shows_all_nodes = !compares_designs && fits(picture.nodes.len(), size);
     let selected = selection.filter(|&node| node < picture.nodes.len());
-    let lanes = if shows_all { &picture.nodes } else { &picture.details[selected.unwrap_or(picture.followed)] };
-    let automatic = label!("executor-follow", node = picture.nodes[picture.followed].name.clone());
-    let options: Rc<[String]> = [automatic].into_iter().chain(picture.nodes.iter().map(|it| it.name.clone())).collect();
+    let lanes = if shows_all_nodes { &picture.nodes } else { &picture.details[selected.unwrap_or(picture.followed)] };
+    let follow_option = label!("executor-follow", node = picture.nodes[picture.followed].name.clone());
+    let options: Rc<[String]> =
+        [follow_option].into_iter().chain(picture.nodes.iter().map(|lane| lane.name.clone())).collect();
     let on_change = Callback::from(move |option: usize| selection.set(option.checked_sub(1)));
 
-    let is_thread = picture.subject == Subject::Threads;
+    let shows_threads = picture.subject == Subject::Threads;
     let clock = label!(
-        if is_thread { "executor-real-clock" } else { "executor-clock" },
+        if shows_threads { "executor-real-clock" } else { "executor-clock" },
         time = language().time(picture.now_us)
     );
-    let buttons = (!is_lesson).then_some(TaskButtons { fails: *fails, on });
+    let buttons = (!is_lesson).then_some(TaskButtons { fails: *fails, on_effect });
     let drawing = (size.0 >= WIDTH_MIN).then(|| {
-        let layout = if shows_all {
+        let layout = if shows_all_nodes {
             Layout::of_cluster(lanes, &picture.flights, size, buttons.is_some())
         } else {
-            Layout::of_details(lanes, size, buttons.is_some())
+            Layout::of_single_node(lanes, size, buttons.is_some())
         };
-        let future = label!(if is_thread { "executor-no-tasks" } else { "executor-future" });
+        let future = label!(if shows_threads { "executor-no-tasks" } else { "executor-future" });
         let axis = [label!("executor-past"), clock.clone(), future];
-        let marked = if shows_all { *referenced } else { ReplicaSet::default() };
+        let marked = if shows_all_nodes { *referenced } else { ReplicaSet::default() };
         Drawing { lanes, layout, axis, marked, rem: unit, buttons }.view()
     });
-    let flights = if compares { &[] } else { picture.flights.as_slice() };
+    let flights = if compares_designs { &[] } else { picture.flights.as_slice() };
     let is_drawn = drawing.is_some();
     html! {
         <>
             <div class="buttons small executor-tools">
-                if !is_thread { { step_buttons(props) } }
+                if !shows_threads { { step_buttons(props) } }
                 if !is_lesson {
                     <Button size={ButtonSize::Small} pressed={*fails} onclick={toggle_failing}>{ label!("executor-fail-a-task") }</Button>
-                    <Button size={ButtonSize::Small} pressed={compares} onclick={send(Effect::Protocol(ProtocolMsg::Show(if compares { Pane::Executor } else { Pane::Modes })), on)}>{ label!("executor-compare") }</Button>
+                    <Button size={ButtonSize::Small} pressed={compares_designs} onclick={click_handler(Effect::Protocol(ProtocolMsg::Show(if compares_designs { Pane::Executor } else { Pane::Modes })), on_effect)}>{ label!("executor-compare") }</Button>
                 }
-                if !shows_all {
+                if !shows_all_nodes {
                     <Select label={label!("executor-shown-node")} {options} selected={selected.map_or(0, |node| node + 1)} {on_change} />
                 }
-                if !compares { <b>{ picture.design.clone() }</b> }
+                if !compares_designs { <b>{ picture.design.clone() }</b> }
             </div>
             if let Some(warning) = &picture.warning {
                 <p role="status">{ warning.clone() }</p>
             }
-            <div ref={diagram} class={classes!("diagram", "executors", (compares && *is_lesson).then_some("designs"))} tabindex="0" role="group" aria-label={label!("executor")}>
+            <div ref={diagram} class={classes!("diagram", "executors", (compares_designs && *is_lesson).then_some("designs"))} tabindex="0" role="group" aria-label={label!("executor")}>
                 { drawing }
                 <div class={if is_drawn { "spoken" } else { "lanes" }}>
-                    { for lanes.iter().map(|lane| list(lane, &clock, flights, buttons.filter(|_| !is_drawn))) }
+                    { for lanes.iter().map(|lane| lane_list(lane, &clock, flights, buttons.filter(|_| !is_drawn))) }
                 </div>
             </div>
         </>

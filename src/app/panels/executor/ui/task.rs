@@ -1,21 +1,21 @@
 //! The CSS classes of a task's card in the [*Executor* panel](crate::app::panels::executor), and the button that
 //! cancels the task or makes it fail. The SVG drawing and the plain list share them.
 
-use crate::app::common::ui::controls::send;
-use crate::app::panels::executor::view::lanes::{Card, Lane, State};
+use crate::app::common::ui::controls::click_handler;
+use crate::app::panels::executor::view::lanes::{Card, Lane, TaskState};
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::sim::{Action, Command};
 use yew::prelude::*;
 
-pub fn class(card: &Card) -> Classes {
+pub fn card_classes(card: &Card) -> Classes {
     let state = match card.state {
-        State::Ran => "ran",
-        State::Failed => "failed",
-        State::Running => "working",
-        State::Due => "due",
-        State::Scheduled | State::Rescheduled => "scheduled",
-        State::Cancelled => "cancelled",
+        TaskState::Ran => "ran",
+        TaskState::Failed => "failed",
+        TaskState::Running => "working",
+        TaskState::Due => "due",
+        TaskState::Scheduled | TaskState::Rescheduled => "scheduled",
+        TaskState::Cancelled => "cancelled",
     };
     classes!("task", state, card.is_marked.then_some("marked"))
 }
@@ -25,7 +25,7 @@ pub fn class(card: &Card) -> Classes {
 pub struct TaskButtons<'a> {
     /// Whether it makes the task fail, instead of cancelling it.
     pub fails: bool,
-    pub on: &'a Callback<Effect>,
+    pub on_effect: &'a Callback<Effect>,
 }
 
 impl TaskButtons<'_> {
@@ -34,7 +34,7 @@ impl TaskButtons<'_> {
     }
 
     /// The name and the action of a task's button; `None` if it has none.
-    pub fn of(self, lane: &Lane, card: &Card) -> Option<(String, Callback<MouseEvent>)> {
+    pub fn label_and_callback(self, lane: &Lane, card: &Card) -> Option<(String, Callback<MouseEvent>)> {
         let (replica, number) = (lane.id, u32::try_from(card.number.filter(|_| lane.can_cancel)?).ok()?);
         let (name, action) = if self.fails {
             ("executor-fail", Action::FailTask { replica, number })
@@ -42,6 +42,6 @@ impl TaskButtons<'_> {
             ("executor-cancel", Command::Cancel { replica, number }.into())
         };
         let name = label!(name, task = card.name.clone(), lane = lane.name.clone());
-        Some((name, send(Effect::perform([action]), self.on)))
+        Some((name, click_handler(Effect::perform([action]), self.on_effect)))
     }
 }

@@ -3,7 +3,7 @@
 //!
 //! The x axis shows order, not duration: a card that ran later, or is due later, is further right.
 
-use super::lanes::{Card, Lane, Message, State};
+use super::lanes::{Card, Lane, Message, TaskState};
 use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::cluster::view::shapes::text_width;
@@ -23,7 +23,7 @@ const LANE_HEIGHT_MIN: f64 = 4.0;
 const DETAIL_HEIGHT_MIN: f64 = 6.75;
 const GAP: f64 = 0.375;
 /// The least distance between consecutive cards of different lanes.
-const ADVANCE: f64 = 1.25;
+const CARD_STAGGER: f64 = 1.25;
 /// The room for the number of cards that do not fit.
 const COUNT_WIDTH: f64 = 2.0;
 const FLIGHTS_MAX: usize = 12;
@@ -35,16 +35,16 @@ const SLIDE_WIDTH: f64 = 56.0;
 const SLIDE_UNIT_MIN_PX: f64 = 16.0 / FONT_SIZE;
 
 #[derive(Clone, Copy, Debug)]
-pub struct Placed<'a> {
+pub struct PlacedCard<'a> {
     pub card: &'a Card,
     pub lane: usize,
     pub centre: Point,
     pub width: f64,
 }
 
-impl Placed<'_> {
+impl PlacedCard<'_> {
     pub fn height(&self) -> f64 {
-        if self.card.state == State::Cancelled { CANCELLED_HEIGHT } else { CARD_HEIGHT }
+        if self.card.state == TaskState::Cancelled { CANCELLED_HEIGHT } else { CARD_HEIGHT }
     }
 }
 
@@ -63,9 +63,9 @@ pub struct Layout<'a> {
     pub size: Point,
     /// Where the lanes start.
     pub left: f64,
-    pub clock: f64,
-    pub rows: Vec<f64>,
-    pub cards: Vec<Placed<'a>>,
+    pub clock_x: f64,
+    pub lane_ys: Vec<f64>,
+    pub cards: Vec<PlacedCard<'a>>,
     /// For each lane, the number of waiting cards that do not fit.
     pub omitted: Vec<usize>,
     pub arrows: Vec<Arrow<'a>>,
@@ -94,22 +94,31 @@ pub fn slide_unit(width_px: f64, rem: f64) -> f64 {
 impl<'a> Layout<'a> {
     fn empty(lanes: &'a [Lane], size: Point, left: f64, has_buttons: bool) -> Self {
         let height = (size.1 - AXIS_HEIGHT) / float(lanes.len());
-        let rows = (0..lanes.len()).map(|index| (float(index) + 0.5) * height).collect();
+        let lane_ys = (0..lanes.len()).map(|index| (float(index) + 0.5) * height).collect();
         let omitted = vec![0; lanes.len()];
-        let layout =
-            Self { lanes, size, left, clock: left, rows, cards: Vec::new(), omitted, arrows: Vec::new(), has_buttons };
-        Self { clock: layout.clock_position(), ..layout }
+        let layout = Self {
+            lanes,
+            size,
+            left,
+            clock_x: left,
+            lane_ys,
+            cards: Vec::new(),
+            omitted,
+            arrows: Vec::new(),
+            has_buttons,
+        };
+        Self { clock_x: layout.clock_position(), ..layout }
     }
 
     /// The x of the clock. It moves left if the longest queue needs the space, and right to keep a highlighted card in
     /// view.
     fn clock_position(&self) -> f64 {
-        let queue = |lane: usize| self.lanes[lane].waiting().map(|card| self.width(lane, card) + GAP).sum::<f64>();
+        let queue = |lane: usize| self.lanes[lane].waiting().map(|card| self.card_width(lane, card) + GAP).sum::<f64>();
         let longest = (0..self.lanes.len()).map(queue).fold(0.0, f64::max);
         let at_share = |share: f64| self.left + share * (self.size.0 - self.left);
         let since_marked = |lane: usize| {
             let cards = self.lanes[lane].past.iter().skip_while(|card| !card.is_marked);
-            cards.map(|card| self.width(lane, card) + GAP).sum::<f64>()
+            cards.map(|card| self.card_width(lane, card) + GAP).sum::<f64>()
         };
         let needed = self.left + (0..self.lanes.len()).map(since_marked).fold(0.0, f64::max) + GAP;
         (self.size.0 - longest - GAP).min(at_share(PAST_SHARE)).max(at_share(PAST_SHARE_MIN)).max(needed)
@@ -124,28 +133,28 @@ impl<'a> Layout<'a> {
         let arrivals = layout.place_future(0..lanes.len(), flights);
         for placed in layout.cards.clone() {
             if let Some(message) = &placed.card.received {
-                layout.connect(message, placed.centre, Some(placed.card));
+                layout.add_arrow(message, placed.centre, Some(placed.card));
             }
         }
         for (message, at) in arrivals {
-            layout.connect(message, at, None);
+            layout.add_arrow(message, at, None);
         }
         layout
     }
 
     /// The lanes of one node, which do not interact. Each has a heading, and short arrows that name their other end.
-    pub fn of_details(lanes: &'a [Lane], (width, height): Point, has_buttons: bool) -> Self {
+    pub fn of_single_node(lanes: &'a [Lane], (width, height): Point, has_buttons: bool) -> Self {
         let height = height.max(float(lanes.len()) * DETAIL_HEIGHT_MIN + AXIS_HEIGHT);
         let mut layout = Self::empty(lanes, (width, height), 0.0, has_buttons);
         for lane in 0..lanes.len() {
-            layout.rows[lane] += 0.5;
+            layout.lane_ys[lane] += 0.5;
             layout.place_past(lane..lane + 1);
             layout.place_future(lane..lane + 1, &[]);
         }
-        for Placed { card, centre: (x, y), .. } in layout.cards.clone() {
+        for PlacedCard { card, centre: (x, y), .. } in layout.cards.clone() {
             let bottom = y + CARD_HEIGHT / 2.0;
             if let Some(message) = &card.received {
-                layout.add_stub(message, (x, y - CARD_HEIGHT / 2.0));
+                layout.add_short_arrow(message, (x, y - CARD_HEIGHT / 2.0));
             }
             if let Some(message) = card.sent.first() {
                 let more = if card.sent.len() > 1 { format!(" +{}", card.sent.len() - 1) } else { String::new() };
@@ -167,38 +176,39 @@ impl<'a> Layout<'a> {
         self.has_buttons && self.lanes[lane].can_cancel && card.number.is_some()
     }
 
-    fn width(&self, lane: usize, card: &Card) -> f64 {
+    fn card_width(&self, lane: usize, card: &Card) -> f64 {
         let button = if self.has_button(lane, card) { BUTTON_WIDTH - GAP } else { 0.0 };
         label_width(&card.name).max(label_width(&card.detail)) + 2.0 * GAP + button
     }
 
     /// Goes back from the clock, until a card does not fit.
-    fn place_past(&mut self, range: std::ops::Range<usize>) {
+    fn place_past(&mut self, lane_indexes: std::ops::Range<usize>) {
         let lanes = self.lanes;
-        let mut cards: Vec<_> = range.flat_map(|lane| lanes[lane].past.iter().map(move |card| (lane, card))).collect();
+        let mut cards: Vec<_> =
+            lane_indexes.flat_map(|lane| lanes[lane].past.iter().map(move |card| (lane, card))).collect();
         cards.sort_by_key(|(_, card)| card.order);
-        let (mut ends, mut later) = (vec![self.clock - GAP; lanes.len()], f64::MAX);
+        let (mut ends, mut next_x) = (vec![self.clock_x - GAP; lanes.len()], f64::MAX);
         for (lane, card) in cards.into_iter().rev() {
-            let width = self.width(lane, card);
-            let x = (ends[lane] - width / 2.0).min(later - ADVANCE);
+            let width = self.card_width(lane, card);
+            let x = (ends[lane] - width / 2.0).min(next_x - CARD_STAGGER);
             if x - width / 2.0 < self.left {
                 break;
             }
             ends[lane] = x - width / 2.0 - GAP;
-            if card.state != State::Running {
-                later = x;
+            if card.state != TaskState::Running {
+                next_x = x;
             }
-            self.cards.push(Placed { card, lane, centre: (x, self.rows[lane]), width });
+            self.cards.push(PlacedCard { card, lane, centre: (x, self.lane_ys[lane]), width });
         }
     }
 
     fn place_cancelled(&mut self, lane: usize) {
-        let y = self.rows[lane] + (CARD_HEIGHT + CANCELLED_HEIGHT) / 2.0 + 0.125;
-        let mut start = self.clock + GAP;
-        for card in self.lanes[lane].future.iter().filter(|card| card.state == State::Cancelled) {
+        let y = self.lane_ys[lane] + (CARD_HEIGHT + CANCELLED_HEIGHT) / 2.0 + 0.125;
+        let mut start = self.clock_x + GAP;
+        for card in self.lanes[lane].future.iter().filter(|card| card.state == TaskState::Cancelled) {
             let width = label_width(&card.name) + label_width(&card.detail) + 3.0 * GAP;
             if start + width <= self.size.0 {
-                self.cards.push(Placed { card, lane, centre: (start + width / 2.0, y), width });
+                self.cards.push(PlacedCard { card, lane, centre: (start + width / 2.0, y), width });
                 start += width + GAP;
             }
         }
@@ -207,87 +217,92 @@ impl<'a> Layout<'a> {
     /// Goes forward from the clock, and returns the points at which the messages arrive.
     fn place_future(
         &mut self,
-        range: std::ops::Range<usize>,
+        lane_indexes: std::ops::Range<usize>,
         flights: &'a [(u64, Message)],
     ) -> Vec<(&'a Message, Point)> {
         let lanes = self.lanes;
-        range.clone().for_each(|lane| self.place_cancelled(lane));
+        lane_indexes.clone().for_each(|lane| self.place_cancelled(lane));
         // Each item is a time, a lane, and either a waiting card (`Ok`) or an arriving message (`Err`).
-        let cards = range.flat_map(|lane| lanes[lane].waiting().map(move |card| (card.order, lane, Ok(card))));
+        let cards = lane_indexes.flat_map(|lane| lanes[lane].waiting().map(move |card| (card.order, lane, Ok(card))));
         let flights = flights.iter().map(|(at_us, message)| (*at_us, message.id.1.index(), Err(message)));
         let mut items: Vec<_> = cards.chain(flights).filter(|&(_, lane, _)| lane < lanes.len()).collect();
         items.sort_by_key(|&(at_us, ..)| at_us);
-        let widths: Vec<f64> = items.iter().map(|&(_, lane, item)| item.map_or(ADVANCE, |card| self.width(lane, card))).collect();
-        let (mut starts, mut earlier, mut arrivals) = (vec![self.clock + GAP; lanes.len()], self.clock, Vec::new());
+        let widths: Vec<f64> = items
+            .iter()
+            .map(|&(_, lane, item)| item.map_or(CARD_STAGGER, |card| self.card_width(lane, card)))
+            .collect();
+        let (mut starts, mut previous_x, mut arrivals) =
+            (vec![self.clock_x + GAP; lanes.len()], self.clock_x, Vec::new());
         for (index, &(_, lane, item)) in items.iter().enumerate() {
             let rest = items.iter().zip(&widths).skip(index).filter(|((_, other, _), _)| *other == lane);
             let (width, needed) = (widths[index], rest.map(|(_, width)| width + GAP).sum::<f64>());
             // A crowded lane gives up its alignment with the others before it omits a card.
-            let start = (earlier + ADVANCE - width / 2.0).min(self.size.0 - needed).max(starts[lane]);
+            let start = (previous_x + CARD_STAGGER - width / 2.0).min(self.size.0 - needed).max(starts[lane]);
             let is_crowded = start + needed > self.size.0 + GAP && start + width > self.size.0 - COUNT_WIDTH;
-            let centre = (start + width / 2.0, self.rows[lane]);
+            let centre = (start + width / 2.0, self.lane_ys[lane]);
             match item {
                 Ok(_) if is_crowded || self.omitted[lane] > 0 => {
                     self.omitted[lane] += 1;
                     continue;
                 }
-                Ok(card) => self.cards.push(Placed { card, lane, centre, width }),
+                Ok(card) => self.cards.push(PlacedCard { card, lane, centre, width }),
                 Err(message) => arrivals.push((message, (centre.0.min(self.size.0 - GAP), centre.1))),
             }
-            (starts[lane], earlier) = (start + width + GAP, earlier.max(centre.0));
+            (starts[lane], previous_x) = (start + width + GAP, previous_x.max(centre.0));
         }
         arrivals
     }
 
     fn sender(&self, id: MessageId) -> Option<Point> {
-        self.cards.iter().find(|it| it.card.sent.iter().any(|sent| sent.id == id)).map(|it| it.centre)
+        self.cards.iter().find(|card| card.card.sent.iter().any(|sent| sent.id == id)).map(|card| card.centre)
     }
 
     /// The first of these positions at which a label covers no card and no other label.
-    fn label(&self, text: &str, places: impl IntoIterator<Item = Point>) -> Option<(String, Point)> {
-        let labels = self.arrows.iter().filter_map(|it| it.label.as_ref());
+    fn place_label(&self, text: &str, candidates: impl IntoIterator<Item = Point>) -> Option<(String, Point)> {
+        let labels = self.arrows.iter().filter_map(|arrow| arrow.label.as_ref());
         let labels = labels.map(|(other, at)| (*at, (label_width(other), FONT_SIZE)));
-        let taken = labels.chain(self.cards.iter().map(|it| (it.centre, (it.width, it.height()))));
+        let occupied = labels.chain(self.cards.iter().map(|card| (card.centre, (card.width, card.height()))));
         let is_free = |&(x, y): &Point| {
-            taken.clone().all(|(at, size)| {
+            occupied.clone().all(|(at, size)| {
                 2.0 * (x - at.0).abs() > label_width(text) + size.0 || 2.0 * (y - at.1).abs() > FONT_SIZE + size.1
             })
         };
-        Some((text.to_owned(), places.into_iter().find(is_free)?))
+        Some((text.to_owned(), candidates.into_iter().find(is_free)?))
     }
 
     /// Adds a short arrow, whose label names the sender.
-    fn add_stub(&mut self, message: &'a Message, (x, y): Point) {
+    fn add_short_arrow(&mut self, message: &'a Message, (x, y): Point) {
         let half = label_width(&message.caption) / 2.0;
-        let places = [x + GAP + half, x - 1.0 - GAP - half].map(|x| (x.min(self.size.0 - half), y - 0.7));
-        let label = self.label(&message.caption, places);
+        let candidates = [x + GAP + half, x - 1.0 - GAP - half].map(|x| (x.min(self.size.0 - half), y - 0.7));
+        let label = self.place_label(&message.caption, candidates);
         self.arrows.push(Arrow { message, from: (x - 1.0, y - 1.1), to: (x, y), label });
     }
 
     /// Adds the arrow of a message that ends at a card or, while it is in flight, on a lane.
-    fn connect(&mut self, message: &'a Message, end: Point, card: Option<&Card>) {
+    fn add_arrow(&mut self, message: &'a Message, end: Point, card: Option<&Card>) {
         let is_behind_card = self
             .cards
             .iter()
             .any(|it| it.lane == message.id.1.index() && it.card.number.is_some() && it.centre.0 < end.0);
         let distance = if card.is_some() || is_behind_card { CARD_HEIGHT / 2.0 } else { 0.0 };
         // If the task that sent it is out of view, it comes from the start of the sender's lane.
-        let lane_start = || Some((self.left + GAP, *self.rows.get(message.id.0.index())?));
+        let lane_start = || Some((self.left + GAP, *self.lane_ys.get(message.id.0.index())?));
         let Some(sender) = self.sender(message.id).or_else(lane_start) else {
-            return self.add_stub(message, (end.0, end.1 - distance));
+            return self.add_short_arrow(message, (end.0, end.1 - distance));
         };
-        let down = (end.1 - sender.1).signum();
-        let (from, to) = ((sender.0, sender.1 + down * CARD_HEIGHT / 2.0), (end.0, end.1 - down * distance));
+        let direction = (end.1 - sender.1).signum();
+        let (from, to) = ((sender.0, sender.1 + direction * CARD_HEIGHT / 2.0), (end.0, end.1 - direction * distance));
         // The label is placed in the gap beside the receiver's lane, unless the card has the message's name.
-        let lane_height = (self.size.1 - AXIS_HEIGHT) / float(self.rows.len());
-        let places = [0.0, 1.125, -1.125]
+        let lane_height = (self.size.1 - AXIS_HEIGHT) / float(self.lane_ys.len());
+        let candidates = [0.0, 1.125, -1.125]
             .into_iter()
-            .filter(|aside: &f64| 2.0 * aside.abs() + CARD_HEIGHT + FONT_SIZE < lane_height)
-            .map(|aside| {
-                let y = end.1 - down * lane_height / 2.0 + aside;
+            .filter(|offset: &f64| 2.0 * offset.abs() + CARD_HEIGHT + FONT_SIZE < lane_height)
+            .map(|offset| {
+                let y = end.1 - direction * lane_height / 2.0 + offset;
                 (from.0 + (to.0 - from.0) * (y - from.1) / (to.1 - from.1), y)
             });
-        let label = self.label(&message.name, places).filter(|_| card.is_none_or(|card| card.name != message.name));
+        let label =
+            self.place_label(&message.name, candidates).filter(|_| card.is_none_or(|card| card.name != message.name));
         self.arrows.push(Arrow { message, from, to, label });
     }
 }

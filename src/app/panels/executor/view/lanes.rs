@@ -3,9 +3,9 @@
 //!
 //! The waiting cards of a lane are exactly the queue of its executor, in order.
 
-use super::queues::{Mode, NodeExecutor, Task, task_name};
+use super::queues::{ExecutorSnapshot, NodeExecutor, Task, task_name};
 use crate::app::common::view::disk_work::duration;
-use crate::app::common::view::rpc::{MessageId, Namer};
+use crate::app::common::view::rpc::{MessageId, MessageNamer};
 use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::{AnyKind, ExecutorMode, Fault, MessageSummary, ReplicaId, RoleKind, ShutdownOutcome, TaskKind};
@@ -13,7 +13,7 @@ use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum State {
+pub enum TaskState {
     Ran,
     /// It ended with a fault, which stopped the node.
     Failed,
@@ -42,7 +42,7 @@ pub struct Message {
 pub struct Card {
     pub name: String,
     pub detail: String,
-    pub state: State,
+    pub state: TaskState,
     /// The task's number, while it waits.
     pub number: Option<u64>,
     /// Orders the cards of all lanes: a count for a task that has run, and otherwise the deadline in microseconds.
@@ -54,7 +54,7 @@ pub struct Card {
 }
 
 impl Card {
-    pub const fn new(name: String, detail: String, state: State, order: u64) -> Self {
+    pub const fn new(name: String, detail: String, state: TaskState, order: u64) -> Self {
         Self { name, detail, state, number: None, order, received: None, sent: Vec::new(), is_marked: false }
     }
 }
@@ -78,7 +78,7 @@ pub struct Lane {
 impl Lane {
     /// The executor's queue.
     pub fn waiting(&self) -> impl DoubleEndedIterator<Item = &Card> {
-        self.future.iter().filter(|card| card.state != State::Cancelled)
+        self.future.iter().filter(|card| card.state != TaskState::Cancelled)
     }
 }
 
@@ -98,17 +98,17 @@ const AFTER_ALL_OTHERS: u64 = u64::MAX;
 /// Reads the lanes of one executor mode.
 pub struct LaneReader<'a> {
     session: &'a Session,
-    mode: &'a Mode,
-    namer: Namer,
+    snapshot: &'a ExecutorSnapshot,
+    namer: MessageNamer,
 }
 
 impl<'a> LaneReader<'a> {
-    pub fn new(session: &'a Session, mode: &'a Mode) -> Self {
-        Self { session, mode, namer: Namer::without_history(session) }
+    pub fn new(session: &'a Session, snapshot: &'a ExecutorSnapshot) -> Self {
+        Self { session, snapshot, namer: MessageNamer::without_history(session) }
     }
 
     fn message(&self, id: MessageId, summary: &MessageSummary<AnyKind>, is_received: bool) -> Message {
-        let rpc = self.namer.summary(id, summary);
+        let rpc = self.namer.name_summary(id, summary);
         let is_response = rpc.outcome.is_some();
         let name = match summary.kind.rpc() {
             Some(_) if is_response => label!("executor-response", rpc = rpc.name),
@@ -128,12 +128,12 @@ impl<'a> LaneReader<'a> {
         let message = |id, summary| self.message(id, &summary, true);
         flights
             .iter()
-            .map(|(it, flight)| (it.at_us, message((it.from, it.to, it.number), flight.message.summary())))
+            .map(|(key, flight)| (key.at_us, message((key.from, key.to, key.number), flight.message.summary())))
             .collect()
     }
 
     /// The tasks that a node ran in these events, and a message that was delivered but has not been handled.
-    fn past(&self, id: ReplicaId, traces: &[&[TraceEvent]]) -> (Vec<Card>, Option<Message>) {
+    fn past_cards(&self, id: ReplicaId, traces: &[&[TraceEvent]]) -> (Vec<Card>, Option<Message>) {
         let (mut cards, mut delivered) = (Vec::<Card>::new(), None);
         let events = traces.iter().flat_map(|&trace| trace.iter().map(move |event| (trace, event)));
         for (order, (trace, event)) in (0..).zip(events).filter(|(_, (_, event))| event.replica == id) {
@@ -144,9 +144,9 @@ impl<'a> LaneReader<'a> {
                 TraceEventKind::Task { kind, .. } => {
                     let name = task_name(self.session, kind, trace);
                     let detail = purpose(kind).unwrap_or_else(|| language().time(event.at_us));
-                    let mut card = Card::new(name, detail, State::Ran, order);
+                    let mut card = Card::new(name, detail, TaskState::Ran, order);
                     card.received =
-                        delivered.take_if(|it| kind == TaskKind::Poll || kind == TaskKind::Message(it.id.0));
+                        delivered.take_if(|message| kind == TaskKind::Poll || kind == TaskKind::Message(message.id.0));
                     if let Some(message) = card.received.as_ref().filter(|_| kind != TaskKind::Poll) {
                         card.name.clone_from(&message.name);
                     }
@@ -154,7 +154,7 @@ impl<'a> LaneReader<'a> {
                 }
                 TraceEventKind::Failed(..) => {
                     if let Some(card) = cards.last_mut() {
-                        (card.state, card.detail) = (State::Failed, label!("executor-failed"));
+                        (card.state, card.detail) = (TaskState::Failed, label!("executor-failed"));
                     }
                 }
                 TraceEventKind::Sent { to, number, summary, .. } => {
@@ -168,25 +168,26 @@ impl<'a> LaneReader<'a> {
         (cards, delivered)
     }
 
-    fn waiting(&self, node: &NodeExecutor, task: &Task) -> Card {
-        let (now_us, time) = (self.mode.now_us, language().time(task.due_us));
+    fn waiting_card(&self, node: &NodeExecutor, task: &Task) -> Card {
+        let (now_us, time) = (self.snapshot.now_us, language().time(task.due_us));
         let (state, detail) = if task.due_us < now_us {
-            (State::Due, label!("executor-waited", time = duration(now_us - task.due_us)))
+            (TaskState::Due, label!("executor-waited", time = duration(now_us - task.due_us)))
         } else if task.due_us == now_us {
-            (State::Due, label!("executor-due"))
-        } else if self.mode.form == ExecutorMode::OnePoll {
-            (State::Scheduled, label!("executor-waits-until", time = time))
+            (TaskState::Due, label!("executor-due"))
+        } else if self.snapshot.mode == ExecutorMode::OnePoll {
+            (TaskState::Scheduled, label!("executor-waits-until", time = time))
         } else if node.queues.cancelled.iter().any(|it| it.name == task.name) {
-            (State::Rescheduled, label!("executor-moved", time = time))
+            (TaskState::Rescheduled, label!("executor-moved", time = time))
         } else {
-            (State::Scheduled, time)
+            (TaskState::Scheduled, time)
         };
         Card { number: Some(task.number), ..Card::new(task.name.clone(), detail, state, task.due_us) }
     }
 
-    fn future(&self, node: &NodeExecutor, delivered: Option<Message>) -> Vec<Card> {
+    fn future_cards(&self, node: &NodeExecutor, delivered: Option<Message>) -> Vec<Card> {
         let queues = &node.queues;
-        let mut cards: Vec<_> = queues.ready.iter().chain(&queues.scheduled).map(|it| self.waiting(node, it)).collect();
+        let mut cards: Vec<_> =
+            queues.ready.iter().chain(&queues.scheduled).map(|task| self.waiting_card(node, task)).collect();
         if let Some(message) = delivered {
             let name = task_name(self.session, TaskKind::Message(message.id.0), &[]);
             if let Some(card) = cards.iter_mut().rfind(|card| card.name == name) {
@@ -194,9 +195,9 @@ impl<'a> LaneReader<'a> {
             }
         }
         // The end of a poll's wait is a task only in virtual time, so moving it is not shown as a cancellation.
-        if node.is_stopped || self.mode.form == ExecutorMode::SeparateEvents {
+        if node.is_stopped || self.snapshot.mode == ExecutorMode::SeparateEvents {
             let detail = label!(if node.is_stopped { "executor-dropped" } else { "executor-cancelled" });
-            let card = |task: &Task| Card::new(task.name.clone(), detail.clone(), State::Cancelled, task.due_us);
+            let card = |task: &Task| Card::new(task.name.clone(), detail.clone(), TaskState::Cancelled, task.due_us);
             cards.extend(queues.cancelled.iter().map(card));
         }
         cards
@@ -204,29 +205,34 @@ impl<'a> LaneReader<'a> {
 
     fn notes(&self, node: &NodeExecutor) -> Vec<String> {
         let sim = self.session.sim();
-        let end = match sim.ended(node.id) {
+        let stop_reason = match sim.ended(node.id) {
             Some(ShutdownOutcome::Completed) => Some(label!("executor-shutdown-completed")),
             Some(ShutdownOutcome::TimedOut) => Some(label!("executor-shutdown-timed-out")),
             None => sim.fault(node.id).map(|failure| {
                 label!(if failure.fault == Fault::ExecutorFull { "executor-fault-full" } else { "executor-fault" })
             }),
         };
-        let has_message_queue = self.mode.form == ExecutorMode::OnePoll && !node.is_stopped;
+        let has_message_queue = self.snapshot.mode == ExecutorMode::OnePoll && !node.is_stopped;
         let notes = [
-            end,
+            stop_reason,
             has_message_queue.then(|| label!("executor-messages", count = node.queued_messages)),
-            node.background_sync.as_ref().map(|it| label!("executor-background", work = it.text.clone())),
-            (node.withheld > 0).then(|| label!("executor-withheld", count = node.withheld)),
+            node.background_sync.as_ref().map(|progress| label!("executor-background", work = progress.text.clone())),
+            (node.withheld_messages > 0).then(|| label!("executor-withheld", count = node.withheld_messages)),
         ];
         notes.into_iter().flatten().collect()
     }
 
     /// A node's lane, whose past consists of the events that left `traces`.
     pub fn lane(&self, node: &NodeExecutor, traces: &[&[TraceEvent]]) -> Lane {
-        let (mut past, delivered) = self.past(node.id, traces);
+        let (mut past, delivered) = self.past_cards(node.id, traces);
         if let Some((name, progress)) = &node.busy {
-            let last = past.pop().unwrap_or_else(|| Card::new(name.clone(), String::new(), State::Running, 0));
-            past.push(Card { detail: progress.text.clone(), state: State::Running, order: AFTER_ALL_OTHERS, ..last });
+            let last = past.pop().unwrap_or_else(|| Card::new(name.clone(), String::new(), TaskState::Running, 0));
+            past.push(Card {
+                detail: progress.text.clone(),
+                state: TaskState::Running,
+                order: AFTER_ALL_OTHERS,
+                ..last
+            });
         }
         let status = self.session.sim().status(node.id).filter(|_| !node.is_stopped);
         let role = |role| wording::words(self.session).role(role).to_owned();
@@ -237,7 +243,7 @@ impl<'a> LaneReader<'a> {
             subtitle: status.map_or_else(|| label!("executor-down"), |it| role(it.role)),
             notes: self.notes(node),
             past,
-            future: self.future(node, delivered),
+            future: self.future_cards(node, delivered),
             can_cancel: node.can_cancel,
         }
     }

@@ -4,7 +4,7 @@
 //! The modes do not take the same number of steps: a self-rescheduling poll can wake up with nothing to do. The mirror
 //! therefore follows the run's events by time, node and name, not by position.
 
-use super::queues::{Executors, Mode};
+use super::queues::{ExecutorSnapshot, Executors};
 use crate::raft::ExecutorMode;
 use crate::session::Session;
 use crate::sim::{Action, Command, Digests, EventName, NextEvent, Placed, Sim, StepTrace, TraceEvent, TraceEventKind};
@@ -16,7 +16,7 @@ pub const EVENTS_MAX: u64 = 100_000;
 pub struct Mirror {
     sim: Sim,
     /// The position and the digests of the original run to which `sim` corresponds.
-    origin: (u64, Option<Digests>),
+    synced_to: (u64, Option<Digests>),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ pub struct Comparison {
 
 /// Advances the mirror through the event that starts with `cause` in the original run, and appends to `trace`. A
 /// `task_limit` above 0 stops after that many of the event's tasks.
-fn follow(sim: &mut Sim, cause: &TraceEvent, tasks: u32, trace: &mut Vec<TraceEvent>) {
+fn mirror_event(sim: &mut Sim, cause: &TraceEvent, task_limit: u32, trace: &mut Vec<TraceEvent>) {
     let is_delivery = |next: &NextEvent| matches!(next.name, EventName::Delivery { .. });
     let is_due = |next: &NextEvent| match cause.what {
         _ if next.at_us != cause.at_us => next.at_us < cause.at_us,
@@ -39,9 +39,9 @@ fn follow(sim: &mut Sim, cause: &TraceEvent, tasks: u32, trace: &mut Vec<TraceEv
     while let Some(next) = sim.next_event().filter(is_due) {
         let is_counterpart = (next.at_us, next.replica) == (cause.at_us, cause.replica)
             && is_delivery(&next) == matches!(cause.what, TraceEventKind::Delivered { .. });
-        if is_counterpart && tasks > 0 {
+        if is_counterpart && task_limit > 0 {
             let step = sim.steps();
-            while sim.steps() == step && sim.tasks_into() < tasks && sim.step_task() {}
+            while sim.steps() == step && sim.tasks_into() < task_limit && sim.step_task() {}
         } else {
             sim.step();
         }
@@ -60,24 +60,26 @@ fn follow(sim: &mut Sim, cause: &TraceEvent, tasks: u32, trace: &mut Vec<TraceEv
 }
 
 /// The same action for the mirror. Task numbers differ there, so failing a task fails the node's next one.
-fn counterpart(sim: &Sim, action: Action) -> Option<Action> {
+fn mirrored_action(sim: &Sim, action: Action) -> Option<Action> {
     let Action::FailTask { replica, .. } = action else { return Some(action) };
     let &(_, number, _) = sim.raft_client(replica)?.queue().first()?;
     Some(Action::FailTask { replica, number: number.try_into().ok()? })
 }
 
 /// Runs the counterpart of a step.
-fn follow_step(sim: &mut Sim, step: StepTrace<'_>, tasks: u32, trace: &mut Vec<TraceEvent>) {
+fn mirror_step(sim: &mut Sim, step: StepTrace<'_>, task_limit: u32, trace: &mut Vec<TraceEvent>) {
     if let Some((action, at_us)) = step.action().zip(step.at_us()) {
         while sim.next_due_us() < at_us && sim.step() {}
-        let counterpart = counterpart(sim, action);
+        let counterpart = mirrored_action(sim, action);
         if counterpart.is_some_and(|action| sim.perform(Placed::manual(sim.steps(), at_us, action)).is_ok()) {
             trace.extend_from_slice(sim.last_step());
         }
     } else if let Some(cause) = step.events.first() {
-        follow(sim, cause, tasks, trace);
+        mirror_event(sim, cause, task_limit, trace);
     } else if let Some(end_of_work) = step.extended.first().map(|event| (event.at_us, event.replica)) {
-        while let Some(next) = sim.next_event().map(|it| (it.at_us, it.replica)).filter(|&it| it <= end_of_work) {
+        while let Some(next) =
+            sim.next_event().map(|event| (event.at_us, event.replica)).filter(|&it| it <= end_of_work)
+        {
             sim.step();
             trace.extend_from_slice(sim.last_step());
             if next == end_of_work {
@@ -96,37 +98,38 @@ impl Mirror {
             ExecutorMode::SeparateEvents => ExecutorMode::OnePoll,
             ExecutorMode::OnePoll => ExecutorMode::SeparateEvents,
         };
-        Self { sim: Sim::with_extensions(settings, session.sim().extensions().clone()), origin: (0, None) }
+        Self { sim: Sim::with_extensions(settings, session.sim().extensions().clone()), synced_to: (0, None) }
     }
 
     /// The other mode at the session's current event; `None` beyond [`EVENTS_MAX`].
     pub fn compare(&mut self, session: &Session) -> Option<Comparison> {
-        self.other_mode(session).map(|(mode, has_diverged)| Comparison { executors: Executors::of(mode), has_diverged })
+        self.other_mode(session)
+            .map(|(snapshot, has_diverged)| Comparison { executors: Executors::of(snapshot), has_diverged })
     }
 
     /// Advances the mirror to the session's current event. Returns its executors in full, and whether it has diverged.
-    pub(crate) fn other_mode(&mut self, session: &Session) -> Option<(Mode, bool)> {
+    pub(crate) fn other_mode(&mut self, session: &Session) -> Option<(ExecutorSnapshot, bool)> {
         if session.begun() > EVENTS_MAX {
             return None;
         }
         let start = session.begun().saturating_sub(1);
         let digests = |step: u64| session.after_step(step).map(|sim| sim.digests());
-        let (synced_step, synced_digests) = self.origin;
+        let (synced_step, synced_digests) = self.synced_to;
         if synced_step > start || digests(synced_step) != synced_digests {
             *self = Self::new(session);
         }
         let mut trace = Vec::new();
-        session.visit_traces(self.origin.0 + 1, start, &mut |_, original| {
-            follow_step(&mut self.sim, original, 0, &mut trace);
+        session.visit_traces(self.synced_to.0 + 1, start, &mut |_, original| {
+            mirror_step(&mut self.sim, original, 0, &mut trace);
             trace.clear();
         });
-        self.origin = (start, digests(start));
+        self.synced_to = (start, digests(start));
 
         let (mut other, own) = (self.sim.clone(), session.sim());
         if session.begun() > 0 {
-            follow_step(&mut other, session.last_trace(), own.tasks_into(), &mut trace);
+            mirror_step(&mut other, session.last_trace(), own.tasks_into(), &mut trace);
         }
         let is_same = own.sent() == other.sent() && own.ids().all(|id| own.status(id) == other.status(id));
-        Some((Mode::new(session, &other, Some(&self.sim), &trace), !is_same && !session.is_open()))
+        Some((ExecutorSnapshot::new(session, &other, Some(&self.sim), &trace), !is_same && !session.is_open()))
     }
 }

@@ -3,8 +3,8 @@
 //! task, and separate tasks.
 
 use super::lanes::{Card, Lane, LaneReader, Message};
-use super::polling_thread::illustrate;
-use super::queues::{Mode, NodeExecutor, task_name};
+use super::polling_thread::polling_thread_lane;
+use super::queues::{ExecutorSnapshot, NodeExecutor, task_name};
 use crate::executor::NEVER;
 use crate::label;
 use crate::lesson::beat::TaskMark;
@@ -45,8 +45,8 @@ pub struct Picture {
     pub warning: Option<String>,
 }
 
-fn design_name(form: ExecutorMode) -> String {
-    label!(if form == ExecutorMode::OnePoll { "executor-poll" } else { "executor-separate" })
+fn design_name(mode: ExecutorMode) -> String {
+    label!(if mode == ExecutorMode::OnePoll { "executor-poll" } else { "executor-separate" })
 }
 
 /// The nodes and the task that a lesson's text or the selection refers to.
@@ -58,26 +58,26 @@ pub struct Focus {
 
 /// The index of a node in focus, or else of one whose task has just failed, that is blocked by work, or that has just
 /// run a task.
-fn followed(mode: &Mode, focus: Focus) -> usize {
+fn followed_node(snapshot: &ExecutorSnapshot, focus: Focus) -> usize {
     let has_failed =
-        |id| mode.trace.iter().any(|event| event.replica == id && matches!(event.what, TraceEventKind::Failed(..)));
+        |id| snapshot.trace.iter().any(|event| event.replica == id && matches!(event.what, TraceEventKind::Failed(..)));
     let rank = |node: &NodeExecutor| {
         let is_in_focus = focus.nodes.contains(node.id);
         (!is_in_focus, !has_failed(node.id), node.busy.is_none(), node.is_stopped, node.queues.ran.is_empty())
     };
-    (0..mode.nodes.len()).min_by_key(|&index| rank(&mode.nodes[index])).unwrap_or(0)
+    (0..snapshot.nodes.len()).min_by_key(|&index| rank(&snapshot.nodes[index])).unwrap_or(0)
 }
 
 /// Marks the card that a lesson's sentence names.
-fn mark(session: &Session, lane: &mut Lane, task: TaskMark) {
-    let is_of = |kind| move |card: &&mut Card| card.name == task_name(session, kind, &[]);
-    let timer = |kind| is_of(TaskKind::Timer(Timer::new(kind)));
+fn mark_card(session: &Session, lane: &mut Lane, task: TaskMark) {
+    let is_of_kind = |kind| move |card: &&mut Card| card.name == task_name(session, kind, &[]);
+    let timer = |kind| is_of_kind(TaskKind::Timer(Timer::new(kind)));
     let (mut latest_first, mut waiting) = (lane.past.iter_mut().rev(), lane.future.iter_mut());
     let card = match task {
         TaskMark::WaitingPoll => waiting.next(),
         TaskMark::Message => latest_first.find(|card| card.received.is_some()),
-        TaskMark::PollState => latest_first.find(is_of(TaskKind::PollState)),
-        TaskMark::PollListeners => latest_first.find(is_of(TaskKind::PollListeners)),
+        TaskMark::PollState => latest_first.find(is_of_kind(TaskKind::PollState)),
+        TaskMark::PollListeners => latest_first.find(is_of_kind(TaskKind::PollListeners)),
         TaskMark::FetchTimeout => waiting.chain(latest_first).find(timer(TimerKind::Fetch)),
         TaskMark::ShutdownTimeout => latest_first.chain(waiting).find(timer(TimerKind::Shutdown)),
     };
@@ -87,60 +87,64 @@ fn mark(session: &Session, lane: &mut Lane, task: TaskMark) {
 }
 
 /// The lanes of one node under the designs, in the order in which each would replace the previous one.
-fn designs(session: &Session, modes: &[Mode], index: usize) -> Vec<Lane> {
+fn design_lanes(session: &Session, snapshots: &[ExecutorSnapshot], index: usize) -> Vec<Lane> {
     let mut lanes = Vec::new();
-    for mode in [ExecutorMode::OnePoll, ExecutorMode::SeparateEvents]
+    for snapshot in [ExecutorMode::OnePoll, ExecutorMode::SeparateEvents]
         .iter()
-        .filter_map(|&form| modes.iter().find(|it| it.form == form))
+        .filter_map(|&mode| snapshots.iter().find(|snapshot| snapshot.mode == mode))
     {
-        let (node, is_own) = (&mode.nodes[index], mode.form == modes[0].form);
-        let lane = LaneReader::new(session, mode).lane(node, &[&mode.trace]);
-        if mode.form == ExecutorMode::OnePoll {
+        let (node, is_own) = (&snapshot.nodes[index], snapshot.mode == snapshots[0].mode);
+        let lane = LaneReader::new(session, snapshot).lane(node, &[&snapshot.trace]);
+        if snapshot.mode == ExecutorMode::OnePoll {
             lanes.push(Lane {
                 name: label!("executor-thread"),
                 subtitle: label!("executor-no-tasks"),
-                ..illustrate(&lane)
+                ..polling_thread_lane(&lane)
             });
         }
         let subtitle = label!("executor-count", count = node.queues.count);
         // Task numbers belong to the run's own mode.
-        lanes.push(Lane { name: design_name(mode.form), subtitle, can_cancel: lane.can_cancel && is_own, ..lane });
+        lanes.push(Lane { name: design_name(snapshot.mode), subtitle, can_cancel: lane.can_cancel && is_own, ..lane });
     }
     lanes
 }
 
 impl Picture {
     /// `snapshots` starts with the run's own mode.
-    pub fn new(session: &Session, modes: &[Mode], subject: Subject, focus: Focus) -> Self {
-        let (own, here) = (&modes[0], session.begun());
-        let recent = session.recent().rev().skip_while(|&(step, _)| step > here);
+    pub fn new(session: &Session, snapshots: &[ExecutorSnapshot], subject: Subject, focus: Focus) -> Self {
+        let (own_snapshot, position) = (&snapshots[0], session.begun());
+        let recent = session.recent().rev().skip_while(|&(step, _)| step > position);
         let mut traces: Vec<&[TraceEvent]> = recent.take(PAST_EVENTS).map(|(_, trace)| trace).collect();
         traces.reverse();
-        let reader = LaneReader::new(session, own);
+        let reader = LaneReader::new(session, own_snapshot);
         let lane = |node: &NodeExecutor, traces: &[&[TraceEvent]]| {
             let lane = reader.lane(node, traces);
-            let mut lane = if subject == Subject::Threads { illustrate(&lane) } else { lane };
+            let mut lane = if subject == Subject::Threads { polling_thread_lane(&lane) } else { lane };
             if let Some(task) = focus.task.filter(|_| focus.nodes.contains(node.id)) {
-                mark(session, &mut lane, task);
+                mark_card(session, &mut lane, task);
             }
             lane
         };
         let detail = |(index, node): (usize, &NodeExecutor)| {
             if subject == Subject::Designs {
-                return designs(session, modes, index);
+                return design_lanes(session, snapshots, index);
             }
             let last = traces.iter().rev().find(|trace| trace.iter().any(|event| event.replica == node.id));
             vec![lane(node, last.copied().as_slice())]
         };
         Self {
             subject,
-            design: if subject == Subject::Threads { label!("executor-thread") } else { design_name(own.form) },
-            now_us: own.now_us,
+            design: if subject == Subject::Threads {
+                label!("executor-thread")
+            } else {
+                design_name(own_snapshot.mode)
+            },
+            now_us: own_snapshot.now_us,
             next_us: Some(session.next_due_us()).filter(|&at_us| at_us != NEVER),
-            nodes: own.nodes.iter().map(|node| lane(node, &traces)).collect(),
-            details: own.nodes.iter().enumerate().map(detail).collect(),
+            nodes: own_snapshot.nodes.iter().map(|node| lane(node, &traces)).collect(),
+            details: own_snapshot.nodes.iter().enumerate().map(detail).collect(),
             flights: reader.flights(),
-            followed: followed(own, focus),
+            followed: followed_node(own_snapshot, focus),
             warning: None,
         }
     }

@@ -4,12 +4,12 @@
 //! The thread is not simulated. It makes the same calls to `poll()` as the executor mode with one poll task, so its
 //! [`Lane`] (a node's row of task cards) is derived from that mode's lane.
 
-use super::lanes::{Card, Lane, State};
+use super::lanes::{Card, Lane, TaskState};
 use crate::label;
 
 /// Splits one poll task into a card for each phase of the thread's loop, between two waits.
 fn phases(poll: &Card) -> Vec<Card> {
-    let phase = |name| Card::new(name, poll.detail.clone(), State::Ran, poll.order);
+    let phase = |name| Card::new(name, poll.detail.clone(), TaskState::Ran, poll.order);
     let Some(message) = poll.received.clone() else {
         return vec![Card { sent: poll.sent.clone(), ..phase(label!("executor-phase-state")) }];
     };
@@ -22,16 +22,17 @@ fn phases(poll: &Card) -> Vec<Card> {
 }
 
 /// Redraws a lane of poll tasks as the phases of the thread.
-pub fn illustrate(polls: &Lane) -> Lane {
+pub fn polling_thread_lane(poll_lane: &Lane) -> Lane {
     let mut past: Vec<Card> = Vec::new();
-    for card in polls.past.iter().flat_map(phases) {
+    for card in poll_lane.past.iter().flat_map(phases) {
         match past.last_mut() {
             // A poll that follows a message at once is the state check that ends the message's phases.
             Some(last) if last.name == card.name && last.detail == card.detail => last.sent.extend(card.sent),
             _ => past.push(card),
         }
     }
-    let wait = |it: &Card| Card::new(label!("executor-phase-wait"), it.detail.clone(), State::Scheduled, it.order);
-    let future = polls.waiting().next_back().map(wait).into_iter().collect();
-    Lane { past, future, can_cancel: false, ..polls.clone() }
+    let wait =
+        |card: &Card| Card::new(label!("executor-phase-wait"), card.detail.clone(), TaskState::Scheduled, card.order);
+    let future = poll_lane.waiting().next_back().map(wait).into_iter().collect();
+    Lane { past, future, can_cancel: false, ..poll_lane.clone() }
 }

@@ -43,13 +43,13 @@ pub(crate) struct NodeExecutor {
     pub busy: Option<(String, Progress)>,
     pub background_sync: Option<Progress>,
     /// The number of outgoing messages that wait for that work.
-    pub withheld: usize,
+    pub withheld_messages: usize,
 }
 
 /// The executors of all nodes at one moment, in one executor mode.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Mode {
-    pub form: ExecutorMode,
+pub(crate) struct ExecutorSnapshot {
+    pub mode: ExecutorMode,
     /// The time of the picture, in global microseconds.
     pub now_us: u64,
     pub nodes: Vec<NodeExecutor>,
@@ -58,7 +58,7 @@ pub(crate) struct Mode {
 }
 
 /// Reads the queues after one event. `before` is the state before it, which reveals the cancelled tasks.
-struct Reader<'a> {
+struct QueueReader<'a> {
     session: &'a Session,
     sim: &'a Sim,
     before: Option<&'a Sim>,
@@ -84,12 +84,12 @@ pub(super) fn task_name(session: &Session, kind: TaskKind, trace: &[TraceEvent])
     wording::plain(session, &name)
 }
 
-impl Reader<'_> {
+impl QueueReader<'_> {
     fn task(&self, (due_us, number, kind): (u64, u64, TaskKind)) -> Task {
         Task { number, name: task_name(self.session, kind, self.trace), due_us }
     }
 
-    fn ran(&self, id: ReplicaId) -> Vec<Task> {
+    fn tasks_run(&self, id: ReplicaId) -> Vec<Task> {
         let task = |event: &TraceEvent| match event.what {
             TraceEventKind::Task { number, kind, .. } if event.replica == id => {
                 Some(self.task((event.at_us, number, kind)))
@@ -105,35 +105,31 @@ impl Reader<'_> {
         if self.sim.node_work(id, self.now_us).busy.is_some() { self.now_us } else { self.sim.now_us() }
     }
 
-    fn running(&self, id: ReplicaId) -> Option<Queues> {
-        let (client, ran) = (self.sim.raft_client(id)?, self.ran(id));
+    fn running_queues(&self, id: ReplicaId) -> Option<Queues> {
+        let (client, ran) = (self.sim.raft_client(id)?, self.tasks_run(id));
         let (ready, scheduled): (Vec<Task>, Vec<Task>) =
-            client.queue().into_iter().map(|it| self.task(it)).partition(|it| it.due_us <= self.ready_until_us(id));
-        let waiting = self.before.and_then(|sim| sim.raft_client(id)).map(|client| client.queue()).unwrap_or_default();
-        let is_gone = |number: u64| ran.iter().chain(&ready).chain(&scheduled).all(|it| it.number != number);
-        let cancelled = waiting.into_iter().filter(|&(_, number, _)| is_gone(number)).map(|it| self.task(it)).collect();
+            client.queue().into_iter().map(|it| self.task(it)).partition(|task| task.due_us <= self.ready_until_us(id));
+        let queued_before =
+            self.before.and_then(|sim| sim.raft_client(id)).map(|client| client.queue()).unwrap_or_default();
+        let is_gone = |number: u64| ran.iter().chain(&ready).chain(&scheduled).all(|task| task.number != number);
+        let cancelled =
+            queued_before.into_iter().filter(|&(_, number, _)| is_gone(number)).map(|it| self.task(it)).collect();
         let (_, count) = client.executor().counters();
-        Some(Queues {
-            ran,
-            ready,
-            scheduled,
-            cancelled,
-            count,
-            idle: client.empty_polls(),
-        })
+        Some(Queues { ran, ready, scheduled, cancelled, count, idle: client.empty_polls() })
     }
 
-    fn stopped(&self, id: ReplicaId) -> Option<Queues> {
-        let (history, mut ran) = (self.sim.stopped_executor(id)?, self.ran(id));
+    fn stopped_queues(&self, id: ReplicaId) -> Option<Queues> {
+        let (history, mut ran) = (self.sim.stopped_executor(id)?, self.tasks_run(id));
         if ran.is_empty() {
             ran.extend(history.last.map(|task| self.task((0, task.number, task.kind))));
         }
         // A shutdown that completes cancels its timers before the executor stops.
-        let waiting = self.before.and_then(|sim| sim.raft_client(id)).map(|client| client.queue()).unwrap_or_default();
+        let queued_before =
+            self.before.and_then(|sim| sim.raft_client(id)).map(|client| client.queue()).unwrap_or_default();
         let is_unlisted = |&(_, number, kind): &(u64, u64, TaskKind)| {
-            ran.iter().all(|it| it.number != number) && history.dropped.iter().all(|&(.., dropped)| dropped != kind)
+            ran.iter().all(|task| task.number != number) && history.dropped.iter().all(|&(.., dropped)| dropped != kind)
         };
-        let unlisted = waiting.into_iter().filter(is_unlisted);
+        let unlisted = queued_before.into_iter().filter(is_unlisted);
         let cancelled = unlisted.chain(history.dropped.iter().copied()).map(|task| self.task(task)).collect();
         Some(Queues { ran, cancelled, count: history.count, idle: history.idle, ..Queues::default() })
     }
@@ -145,24 +141,24 @@ impl Reader<'_> {
         NodeExecutor {
             id,
             name: wording::node(self.session, id),
-            queues: self.running(id).or_else(|| self.stopped(id)).unwrap_or_default(),
+            queues: self.running_queues(id).or_else(|| self.stopped_queues(id)).unwrap_or_default(),
             is_stopped: client.is_none(),
             can_cancel: client.is_some() && !self.sim.is_paused(id),
             queued_messages: client.map_or(0, |client| client.inbox_len()),
             busy: work.busy.map(|it| (self.task((it.start_us, it.task, it.task_kind)).name, progress(it))),
             background_sync: work.background_sync.map(progress),
-            withheld: work.withheld,
+            withheld_messages: work.withheld,
         }
     }
 }
 
-impl Mode {
+impl ExecutorSnapshot {
     /// The executors of `sim`, whose last event started from `before` and left `trace`.
     pub(crate) fn new(session: &Session, sim: &Sim, before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
         let now_us = session.playhead_us().max(sim.now_us());
-        let reader = Reader { session, sim, before, trace, now_us };
+        let reader = QueueReader { session, sim, before, trace, now_us };
         let nodes = sim.ids().map(|id| reader.node(id)).collect();
-        Self { form: sim.settings().client.form, now_us, nodes, trace: trace.to_vec() }
+        Self { mode: sim.settings().client.form, now_us, nodes, trace: trace.to_vec() }
     }
 }
 
@@ -178,12 +174,13 @@ impl Executors {
     /// The executors of `sim`, whose last event started from `before` and left `trace`.
     #[must_use]
     pub fn new(session: &Session, sim: &Sim, before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
-        Self::of(Mode::new(session, sim, before, trace))
+        Self::of(ExecutorSnapshot::new(session, sim, before, trace))
     }
 
-    pub(crate) fn of(mode: Mode) -> Self {
-        let node = |it: NodeExecutor| (it.id, it.name, (!it.is_stopped).then_some(it.queues));
-        Self { form: mode.form, nodes: mode.nodes.into_iter().map(node).collect() }
+    pub(crate) fn of(snapshot: ExecutorSnapshot) -> Self {
+        let node =
+            |executor: NodeExecutor| (executor.id, executor.name, (!executor.is_stopped).then_some(executor.queues));
+        Self { form: snapshot.mode, nodes: snapshot.nodes.into_iter().map(node).collect() }
     }
 
     /// The number of tasks that the running nodes have run.

@@ -1,8 +1,8 @@
 use super::geometry::Layout;
-use super::lanes::{Card, State};
+use super::lanes::{Card, TaskState};
 use super::other_mode::Mirror;
 use super::picture::{Focus, Picture, Subject};
-use super::queues::Mode;
+use super::queues::ExecutorSnapshot;
 use crate::app::common::view::replay::Transition;
 use crate::raft::{ExecutorMode, Family, ProtocolSettings, ReplicaId, ReplicaSet};
 use crate::scenario::Run;
@@ -12,19 +12,19 @@ use crate::sim::{Action, Command, Stream, TraceEventKind, scale};
 
 const STAGE: (f64, f64) = (60.0, 24.0);
 
-fn cluster(family: Family, form: ExecutorMode, seed: u8) -> Session {
+fn cluster(family: Family, mode: ExecutorMode, seed: u8) -> Session {
     let mut run = Run::new(ProtocolSettings::of(family), 3 + seed % 3, seed.into());
-    run.client.form = form;
+    run.client.form = mode;
     Session::from_run(run).unwrap()
 }
 
 fn picture(session: &Session, subject: Subject) -> Picture {
     let before = Transition::last(session).map(|last| last.before);
-    let mut modes = vec![Mode::new(session, session.sim(), before.as_ref(), session.last_step())];
+    let mut snapshots = vec![ExecutorSnapshot::new(session, session.sim(), before.as_ref(), session.last_step())];
     if subject == Subject::Designs {
-        modes.push(Mirror::new(session).other_mode(session).unwrap().0);
+        snapshots.push(Mirror::new(session).other_mode(session).unwrap().0);
     }
-    Picture::new(session, &modes, subject, Focus::default())
+    Picture::new(session, &snapshots, subject, Focus::default())
 }
 
 /// Calls `check` after each action of seeded random runs, in both protocols and both executor modes.
@@ -57,7 +57,8 @@ fn the_lanes_equal_the_queues_of_the_executors() {
         for lane in picture.nodes.iter().chain(picture.details.iter().flatten()) {
             let queue = session.sim().raft_client(lane.id).map(|client| client.queue()).unwrap_or_default();
             let queued: Vec<_> = queue.iter().map(|it| (it.0, it.1, it.0 <= session.playhead_us())).collect();
-            let shown = lane.future.iter().filter_map(|it| Some((it.order, it.number?, it.state == State::Due)));
+            let shown =
+                lane.future.iter().filter_map(|card| Some((card.order, card.number?, card.state == TaskState::Due)));
             assert_eq!(shown.collect::<Vec<_>>(), queued, "{context}");
         }
     });
@@ -68,16 +69,20 @@ fn every_waiting_task_is_drawn_or_counted_and_no_cards_overlap() {
     random_runs(|_, picture, context| {
         let layout = Layout::of_cluster(&picture.nodes, &picture.flights, STAGE, true);
         for (index, lane) in picture.nodes.iter().enumerate() {
-            let mut cards: Vec<_> =
-                layout.cards.iter().filter(|it| it.lane == index && it.card.state != State::Cancelled).collect();
-            let drawn = cards.iter().filter(|it| it.card.number.is_some()).count();
+            let mut cards: Vec<_> = layout
+                .cards
+                .iter()
+                .filter(|card| card.lane == index && card.card.state != TaskState::Cancelled)
+                .collect();
+            let drawn = cards.iter().filter(|card| card.card.number.is_some()).count();
             assert_eq!(
                 drawn + layout.omitted[index],
-                lane.future.iter().filter_map(|it| it.number).count(),
+                lane.future.iter().filter_map(|card| card.number).count(),
                 "{context}"
             );
             cards.sort_by(|a, b| a.centre.0.total_cmp(&b.centre.0));
-            let sides = cards.iter().flat_map(|it| [it.centre.0 - it.width / 2.0, it.centre.0 + it.width / 2.0]);
+            let sides =
+                cards.iter().flat_map(|card| [card.centre.0 - card.width / 2.0, card.centre.0 + card.width / 2.0]);
             assert!([layout.left].into_iter().chain(sides).chain([STAGE.0]).is_sorted(), "{context}");
         }
     });
@@ -102,11 +107,12 @@ fn a_message_becomes_a_task_that_replaces_the_election_timeout() {
     let picture = picture(&session, Subject::Executors);
     assert_eq!(picture.followed, follower);
     let layout = Layout::of_cluster(&picture.nodes, &picture.flights, STAGE, false);
-    let cards = || layout.cards.iter().filter(|it| it.lane == follower);
-    let task = cards().find(|it| it.card.name == "AppendEntries").unwrap();
-    assert!(layout.arrows.iter().any(|it| Some(it.message) == task.card.received.as_ref()));
-    let timeouts: Vec<_> = cards().filter(|it| it.card.name == "election timeout").map(|it| it.card.state).collect();
-    assert_eq!(timeouts, [State::Cancelled, State::Rescheduled]);
+    let cards = || layout.cards.iter().filter(|card| card.lane == follower);
+    let task = cards().find(|card| card.card.name == "AppendEntries").unwrap();
+    assert!(layout.arrows.iter().any(|arrow| Some(arrow.message) == task.card.received.as_ref()));
+    let timeouts: Vec<_> =
+        cards().filter(|card| card.card.name == "election timeout").map(|card| card.card.state).collect();
+    assert_eq!(timeouts, [TaskState::Cancelled, TaskState::Rescheduled]);
 }
 
 #[test]
@@ -118,23 +124,25 @@ fn a_completed_shutdown_shows_that_its_timeout_never_ran() {
         let session = variant.at(&lesson.chapters[0], variant.places[0].1.unwrap()).unwrap();
         let picture = picture(&session, Subject::Executors);
         let layout = Layout::of_cluster(&picture.nodes, &picture.flights, STAGE, false);
-        assert!(layout.cards.iter().any(|it| it.card.name == "shutdown timeout" && it.card.detail == "never ran"));
+        assert!(
+            layout.cards.iter().any(|card| card.card.name == "shutdown timeout" && card.card.detail == "never ran")
+        );
         assert_eq!(picture.nodes[0].notes, ["The graceful shutdown completed."]);
     }
 }
 
 #[test]
 fn the_comparison_shows_one_message_under_all_three_designs() {
-    for form in [ExecutorMode::OnePoll, ExecutorMode::SeparateEvents] {
-        let mut session = cluster(Family::PAPER, form, 0);
+    for mode in [ExecutorMode::OnePoll, ExecutorMode::SeparateEvents] {
+        let mut session = cluster(Family::PAPER, mode, 0);
         let follower = replicate(&mut session);
         let lanes = picture(&session, Subject::Designs).details.remove(follower);
-        let receiver = |cards: &[Card]| cards.iter().find(|it| it.received.is_some()).unwrap().name.clone();
+        let receiver = |cards: &[Card]| cards.iter().find(|card| card.received.is_some()).unwrap().name.clone();
         let receivers: Vec<_> = lanes.iter().map(|lane| receiver(&lane.past)).collect();
         assert_eq!(receivers, ["handle message", "poll", "AppendEntries"]);
         assert!(lanes[0].name.contains("illustration"));
         let can_cancel: Vec<_> = lanes.iter().map(|lane| lane.can_cancel).collect();
-        assert_eq!(can_cancel, [false, form == ExecutorMode::OnePoll, form == ExecutorMode::SeparateEvents]);
+        assert_eq!(can_cancel, [false, mode == ExecutorMode::OnePoll, mode == ExecutorMode::SeparateEvents]);
     }
 }
 
@@ -147,13 +155,13 @@ fn any_waiting_task_can_fail_and_its_link_shows_the_stopped_driver() {
             return;
         };
         for number in lane.waiting().filter_map(|card| card.number) {
-            let mut run = session.detached();
-            run.perform(Action::FailTask { replica: lane.id, number: number.try_into().unwrap() }).expect(context);
-            let reopened = Session::from_run(Run::from_link(&run.run().to_link()).unwrap().unwrap()).unwrap();
+            let mut session = session.detached();
+            session.perform(Action::FailTask { replica: lane.id, number: number.try_into().unwrap() }).expect(context);
+            let reopened = Session::from_run(Run::from_link(&session.run().to_link()).unwrap().unwrap()).unwrap();
             assert!(reopened.sim().fault(lane.id).is_some() && reopened.sim().replica(lane.id).is_none(), "{context}");
             let after = picture(&reopened, Subject::Executors);
             let failed = &after.nodes[after.followed];
-            assert_eq!((failed.id, failed.past.last().unwrap().state), (lane.id, State::Failed), "{context}");
+            assert_eq!((failed.id, failed.past.last().unwrap().state), (lane.id, TaskState::Failed), "{context}");
             assert_eq!(failed.waiting().count(), 0, "{context}");
             count.set(count.get() + 1);
         }
@@ -171,9 +179,10 @@ fn every_card_that_a_lesson_names_is_in_the_picture() {
                 for beat in beats.opening.iter().chain(&beats.answer).filter(|beat| beat.task.is_some()) {
                     let session = variant.at(chapter, beat.position).unwrap();
                     let before = Transition::last(&session).map(|last| last.before);
-                    let modes = [Mode::new(&session, session.sim(), before.as_ref(), session.last_step())];
+                    let snapshots =
+                        [ExecutorSnapshot::new(&session, session.sim(), before.as_ref(), session.last_step())];
                     let focus = Focus { nodes: ReplicaSet::only(ReplicaId(beat.nodes[0] - 1)), task: beat.task };
-                    let picture = Picture::new(&session, &modes, Subject::Executors, focus);
+                    let picture = Picture::new(&session, &snapshots, Subject::Executors, focus);
                     let layout = Layout::of_cluster(&picture.nodes, &picture.flights, STAGE, false);
                     let context = format!("{}, seed {}: {beat:?}", unit.lesson.name, variant.seed);
                     assert_eq!(layout.cards.iter().filter(|placed| placed.card.is_marked).count(), 1, "{context}");

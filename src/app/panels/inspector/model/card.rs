@@ -2,20 +2,20 @@
 //! the actions on it. Each action is an [`Offer`]: a button's label with its effect.
 
 use super::details::{ButtonAction, Details, details};
-use crate::app::common::view::flights::{find, message_of};
+use crate::app::common::view::flights::{find_flight, message_of};
 use crate::app::common::view::replay::Transition;
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::common::view::table_parts::{TERM_KEYS, VOTE_KEYS};
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::rows::timer_actions;
 use crate::app::panels::inspector::view::comparison::Topic;
-use crate::app::panels::inspector::view::event::{EventView, When, event_view};
+use crate::app::panels::inspector::view::event::{EventStatus, EventView, event_view};
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Overlay, ViewMsg, Viewpoint};
 use crate::app::stage::run::model::offer::Offer;
+use crate::app::stage::run::model::view_state::{Overlay, ViewMsg, Viewpoint};
 use crate::executor::NEVER;
 use crate::raft::{ReplicaId, RoleKind, Traffic, Verdict};
 use crate::session::Session;
@@ -63,65 +63,66 @@ fn messages(sim: &Sim) -> Vec<FlightName> {
 }
 
 fn pager(sim: &Sim, name: FlightName) -> Option<Pager> {
-    let all = messages(sim);
-    let (index, count) = (all.iter().position(|&other| other == name)?, all.len());
+    let in_flight = messages(sim);
+    let (index, count) = (in_flight.iter().position(|&other| other == name)?, in_flight.len());
     (count > 1).then(|| Pager {
         number: index + 1,
         count,
-        previous: all[(index + count - 1) % count],
-        next: all[(index + 1) % count],
+        previous: in_flight[(index + count - 1) % count],
+        next: in_flight[(index + 1) % count],
     })
 }
 
 /// Selects the response to a delivered message, or else another message, so that Enter steps through an exchange.
-fn continuation(sim: &Sim, event: &EventView) -> Option<Offer> {
-    let (all, sender) = (messages(sim), message_of(event.name).map(|(from, ..)| from));
-    let summary = |name: FlightName| find(sim, name).map(|flight| flight.message.summary());
+fn next_message_offer(sim: &Sim, event: &EventView) -> Option<Offer> {
+    let (in_flight, sender) = (messages(sim), message_of(event.name).map(|(from, ..)| from));
+    let summary = |name: FlightName| find_flight(sim, name).map(|flight| flight.message.summary());
     let is_response = |name @ (_, to, ..): FlightName| {
-        event.reaction.as_ref().is_some_and(|it| it.sent.contains(&name))
+        event.reaction.as_ref().is_some_and(|reaction| reaction.sent.contains(&name))
             && Some(to) == sender
             && summary(name).is_some_and(|it| it.verdict != Verdict::REQUEST)
     };
     let is_routine = |name| summary(name).is_some_and(|it| it.traffic() == Traffic::HEARTBEATS);
     let is_obsolete = |name @ (from, to, ..): FlightName| {
-        let [sender, receiver] =
-            [from, to].map(|id| sim.ids().find(|&it| it == id).and_then(|id| sim.status(id)));
+        let [sender, receiver] = [from, to].map(|id| sim.ids().find(|&node| node == id).and_then(|id| sim.status(id)));
         summary(name).is_some_and(|message| {
-            let has_moved_on =
-                message.kind.rpc() == Some("PreVote") && sender.is_some_and(|it| it.role != RoleKind::Prospective);
+            let has_moved_on = message.kind.rpc() == Some("PreVote")
+                && sender.is_some_and(|status| status.role != RoleKind::Prospective);
             has_moved_on
                 || message.kind.has_term()
-                    && [sender, receiver].into_iter().flatten().any(|it| it.epoch > message.epoch)
+                    && [sender, receiver].into_iter().flatten().any(|status| status.epoch > message.epoch)
         })
     };
-    let next = all.into_iter().min_by_key(|&name| (!is_response(name), is_obsolete(name), is_routine(name)))?;
+    let next = in_flight.into_iter().min_by_key(|&name| (!is_response(name), is_obsolete(name), is_routine(name)))?;
     let text = if is_response(next) { label!("inspector-show-response") } else { label!("inspector-next-message") };
     Some(Offer::new(text, Effect::Inspect(next.into())))
 }
 
 fn holds_or_duplicates(offer: &Offer) -> bool {
     let Effect::Perform(actions) = &offer.effect else { return false };
-    actions.iter().any(|it| matches!(it.as_command(), Some(Command::SetHeld { .. } | Command::Duplicate { .. })))
+    actions
+        .iter()
+        .any(|action| matches!(action.as_command(), Some(Command::SetHeld { .. } | Command::Duplicate { .. })))
 }
 
 fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspection {
     let (sim, name) = (session.sim(), event.name);
     let mut card = Inspection { title: event.title.clone(), ..Inspection::default() };
     match (event.when, message_of(name)) {
-        (When::Past(number) | When::Dropped(number), _) => {
-            card.primary = continuation(sim, &event);
+        (EventStatus::Past(number) | EventStatus::Dropped(number), _) => {
+            card.primary = next_message_offer(sim, &event);
             card.actions.push(Offer::new(label!("inspector-change"), Effect::InspectAt(number - 1, name)));
         }
-        (When::Pending, Some(message @ (_, receiver, ..))) => {
+        (EventStatus::Pending, Some(message @ (_, receiver, ..))) => {
             // Outside a challenge, holding and duplicating are under *More*.
-            let is_shown = |offer: &Offer| run.attempt().is_some() || !holds_or_duplicates(offer);
+            let is_shown = |offer: &Offer| run.challenge_attempt().is_some() || !holds_or_duplicates(offer);
             let mut offers = run.actions_on(Selected::Message(message)).into_iter().filter(is_shown);
             (card.primary, card.actions, card.pager) = (offers.next(), offers.collect(), pager(sim, message));
             if sim.is_paused(receiver) {
                 (card.primary, card.text) = (None, tr!("inspector-receiver-paused"));
             }
         }
-        (When::Pending, None) => {
+        (EventStatus::Pending, None) => {
             let offer = |(id, command): (&str, Option<Command>)| {
                 command.filter(|&it| run.allows(&[it])).map(|it| Offer::new(label!(id), Effect::perform([it])))
             };
@@ -129,19 +130,19 @@ fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspe
             (card.primary, card.actions) = (offers.next(), offers.collect());
         }
     }
-    if run.look.is_close || matches!(run.look.overlay(), Overlay::Details(_)) {
-        card.rules = event.reaction.iter().flat_map(|it| it.rules.clone()).collect();
+    if run.view_state.is_close || matches!(run.view_state.overlay(), Overlay::Details(_)) {
+        card.rules = event.reaction.iter().flat_map(|reaction| reaction.rules.clone()).collect();
     }
     Inspection { event: Some(event), ..card }
 }
 
-pub fn see_as(node: ReplicaId) -> Offer {
-    Offer::new(label!("viewpoint-enter"), Effect::SeeAs(Some(Viewpoint::of(node))))
+pub fn node_view_offer(node: ReplicaId) -> Offer {
+    Offer::new(label!("viewpoint-enter"), Effect::SetViewpoint(Some(Viewpoint::of(node))))
 }
 
-fn election_timer(run: RunContext<'_>, sim: &Sim, subject: Selected) -> Option<Offer> {
+fn election_timer_offer(run: RunContext<'_>, sim: &Sim, subject: Selected) -> Option<Offer> {
     let Selected::Node(id) = subject else { return None };
-    let name = sim.campaign(id).filter(|_| !run.is_asking())?;
+    let name = sim.campaign(id).filter(|_| !run.has_open_question())?;
     let due = sim.pending().into_iter().find(|event| event.name == name && event.at_us != NEVER)?;
     Some(Offer::new(label!("inspector-times-out", time = language().time(due.at_us)), Effect::Inspect(name)))
 }
@@ -156,10 +157,10 @@ fn covers(offer: &Offer, commands: &[Command]) -> bool {
 impl Inspection {
     /// Adds *More*, and the details if they are unfolded. They omit the card's own actions, and forbidden ones.
     fn with_details(mut self, run: RunContext<'_>, subject: Selected, mut details: Details) -> Self {
-        let is_unfolded = run.look.overlay() == Overlay::Details(subject);
-        let is_whole = matches!(subject, Selected::Link(..) | Selected::PARTITION);
+        let is_unfolded = run.view_state.overlay() == Overlay::Details(subject);
+        let is_always_unfolded = matches!(subject, Selected::Link(..) | Selected::PARTITION);
         let toggle = if is_unfolded {
-            Effect::Look(ViewMsg::Choose(Some(subject)))
+            Effect::View(ViewMsg::Choose(Some(subject)))
         } else {
             Effect::Toggle(Overlay::Details(subject))
         };
@@ -168,16 +169,18 @@ impl Inspection {
             run.allows(commands) && !self.primary.iter().chain(&self.actions).any(|offer| covers(offer, commands))
         });
         details.numbers.retain(|purpose| run.allows(&[purpose.command(0)]));
-        details.conditions.take_if(|_| run.attempt().is_some());
-        self.more = (!is_whole).then_some(toggle);
-        self.details = (is_unfolded || is_whole).then_some(details);
+        details.conditions.take_if(|_| run.challenge_attempt().is_some());
+        self.more = (!is_always_unfolded).then_some(toggle);
+        self.details = (is_unfolded || is_always_unfolded).then_some(details);
         self
     }
 
     fn of_selection(run: RunContext<'_>, session: &Session) -> Option<Self> {
-        let event = run.look.event().and_then(|name| event_view(session, name, run.is_asking()));
+        let event = run.view_state.event().and_then(|name| event_view(session, name, run.has_open_question()));
         let card = event.map(|event| event_card(run, session, event));
-        let Some((subject, details)) = run.look.subject().and_then(|it| Some((it, details(session, it)?))) else {
+        let Some((subject, details)) =
+            run.view_state.subject().and_then(|selected| Some((selected, details(session, selected)?)))
+        else {
             return card;
         };
         // The card of an entry says whether it is committed, and whether it can survive.
@@ -188,9 +191,9 @@ impl Inspection {
             title: if subject == Selected::PARTITION { label!("toolbar-partition") } else { details.title.clone() },
             text: details.reason.clone(),
             actions: run.actions_on(subject),
-            timer: election_timer(run, session.sim(), subject),
+            timer: election_timer_offer(run, session.sim(), subject),
             view: match subject {
-                Selected::Node(id) if !run.school.has_task() => Some(see_as(id)),
+                Selected::Node(id) if !run.lesson_player.has_task() => Some(node_view_offer(id)),
                 _ => None,
             },
             ..Self::default()
@@ -200,7 +203,7 @@ impl Inspection {
 
     /// `last` is the last event, if its rules are to be shown while nothing is selected.
     pub fn of(run: RunContext<'_>, last: Option<&Transition>) -> Option<Self> {
-        let session = run.session.filter(|_| !run.look.is_setting_up())?;
+        let session = run.session.filter(|_| !run.view_state.is_setting_up())?;
         if let Some(card) = Self::of_selection(run, session) {
             return Some(Self { is_selected: true, ..card });
         }
@@ -211,7 +214,7 @@ impl Inspection {
 
     /// The receiver and the keys of its variable in the node table, if that variable decides a pending delivery.
     pub fn deciding_variable(&self) -> Option<(ReplicaId, &'static [&'static str])> {
-        let event = self.event.as_ref().filter(|event| event.when == When::Pending)?;
+        let event = self.event.as_ref().filter(|event| event.when == EventStatus::Pending)?;
         let keys: &[&str] = match event.rows.iter().find(|row| row.is_deciding)?.topic {
             Topic::Term => &TERM_KEYS,
             Topic::Vote => &VOTE_KEYS,

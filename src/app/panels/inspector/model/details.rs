@@ -131,14 +131,14 @@ fn button(text: String, command: Command) -> Button {
 
 /// The details of a subject; `None` if it does not exist.
 #[must_use]
-pub fn details(session: &Session, chosen: Selected) -> Option<Details> {
-    match chosen {
-        Selected::Node(id) => node(session, id),
-        Selected::Message(name) => message(session, name),
-        Selected::Link(from, to) => session.sim().has_link(from, to).then(|| link(session, from, to)),
-        Selected::Client(number) => client(session, number),
-        Selected::Entry(offset) => Some(entry(session, None, offset)),
-        Selected::EntryOn(id, offset) => Some(entry(session, Some(id), offset)),
+pub fn details(session: &Session, selected: Selected) -> Option<Details> {
+    match selected {
+        Selected::Node(id) => node_details(session, id),
+        Selected::Message(name) => message_details(session, name),
+        Selected::Link(from, to) => session.sim().has_link(from, to).then(|| link_details(session, from, to)),
+        Selected::Client(number) => client_details(session, number),
+        Selected::Entry(offset) => Some(entry_details(session, None, offset)),
+        Selected::EntryOn(id, offset) => Some(entry_details(session, Some(id), offset)),
         Selected::PARTITION => {
             let description = describe(session, Selected::PARTITION)?;
             Some(Details { title: description.name, reason: description.reason, ..Details::default() })
@@ -146,13 +146,13 @@ pub fn details(session: &Session, chosen: Selected) -> Option<Details> {
     }
 }
 
-fn node(session: &Session, id: ReplicaId) -> Option<Details> {
+fn node_details(session: &Session, id: ReplicaId) -> Option<Details> {
     let sim = session.sim();
     let description = describe(session, Selected::Node(id))?;
-    let now = fields::replica(session, sim, id);
+    let current_rows = fields::replica(session, sim, id);
     let rows = match session.before() {
-        Some(before) => fields::mark_changes(now, &fields::replica(session, before, id)),
-        None => now,
+        Some(before) => fields::mark_changes(current_rows, &fields::replica(session, before, id)),
+        None => current_rows,
     };
     let others = sim.ids().filter(|&other| other != id);
     let links = others.map(|to| Button {
@@ -163,10 +163,10 @@ fn node(session: &Session, id: ReplicaId) -> Option<Details> {
         title: description.name,
         reason: description.reason,
         rows,
-        tables: peers(session, id).into_iter().collect(),
+        tables: replication_table(session, id).into_iter().collect(),
         acts: node_actions(session, id),
         numbers: vec![Purpose::Clock(id)],
-        list: executor(session, id),
+        list: task_list(session, id),
         links: links.collect(),
         conditions: None,
     })
@@ -181,43 +181,44 @@ fn node_actions(session: &Session, id: ReplicaId) -> Vec<Button> {
             button(label!("action-restart-with-an-empty-disk"), Command::Restart { replica, is_wiped: true }),
         ];
     };
-    let mut acts = vec![
+    let mut buttons = vec![
         button(label!("action-crash"), Command::Crash { replica, keep_unflushed: false }),
         button(label!("details-flush-and-crash"), Command::Crash { replica, keep_unflushed: true }),
     ];
     if sim.is_paused(id) {
-        acts.push(button(label!("action-resume"), Command::Resume { replica }));
-        return acts;
+        buttons.push(button(label!("action-resume"), Command::Resume { replica }));
+        return buttons;
     }
-    acts.push(button(label!("details-pause"), Command::Pause { replica }));
+    buttons.push(button(label!("details-pause"), Command::Pause { replica }));
     if let Some(vote) = last_vote(session, id) {
-        acts.push(Button { text: label!("details-explain-vote"), does: ButtonAction::Look(Selected::Message(vote)) });
+        buttons
+            .push(Button { text: label!("details-explain-vote"), does: ButtonAction::Look(Selected::Message(vote)) });
     }
-    acts.push(button(label!("details-shut-down"), shutdown(replica)));
+    buttons.push(button(label!("details-shut-down"), shutdown(replica)));
     if running.status().role == RoleKind::Leader && sim.settings().protocol.has_resignation() {
-        acts.push(button(label!("details-resign"), Command::Resign { replica }));
+        buttons.push(button(label!("details-resign"), Command::Resign { replica }));
     }
-    acts.extend(log_actions(session, id));
+    buttons.extend(log_actions(session, id));
     if sim.next_event().is_some_and(|event| event.replica == id) || sim.open_on() == Some(id) {
-        acts.push(Button { text: label!("details-run-one-task"), does: ButtonAction::Time(TimeMsg::Task) });
+        buttons.push(Button { text: label!("details-run-one-task"), does: ButtonAction::Time(TimeMsg::Task) });
     }
-    acts
+    buttons
 }
 
 /// The actions that take a snapshot and upgrade to a dynamic quorum.
 fn log_actions(session: &Session, id: ReplicaId) -> Vec<Button> {
     let sim = session.sim();
     let settings = &sim.settings().protocol;
-    let mut acts = vec![button(label!("details-take-a-snapshot"), Command::TakeSnapshot { replica: id })];
+    let mut buttons = vec![button(label!("details-take-a-snapshot"), Command::TakeSnapshot { replica: id })];
     if settings.is_upgradable() && sim.leader().is_some_and(|(leader, _)| leader == id) {
-        acts.push(button(label!("details-upgrade-to-dynamic-quorum"), Command::Upgrade { replica: id }));
+        buttons.push(button(label!("details-upgrade-to-dynamic-quorum"), Command::Upgrade { replica: id }));
     }
-    acts
+    buttons
 }
 
 /// The last response in which a node granted or rejected a vote.
 fn last_vote(session: &Session, id: ReplicaId) -> Option<FlightName> {
-    let answers = session.sent().filter_map(|event| match event.what {
+    let responses = session.sent().filter_map(|event| match event.what {
         TraceEventKind::Sent { to, number, summary, .. }
             if event.replica == id && summary.traffic() == Traffic::Votes && summary.verdict != Verdict::REQUEST =>
         {
@@ -225,19 +226,19 @@ fn last_vote(session: &Session, id: ReplicaId) -> Option<FlightName> {
         }
         _ => None,
     });
-    answers.last()
+    responses.last()
 }
 
 /// A leader's replication state for each other replica.
-fn peers(session: &Session, id: ReplicaId) -> Option<Table> {
+fn replication_table(session: &Session, id: ReplicaId) -> Option<Table> {
     let lines = fields::peers(session.sim(), id);
-    let pushes = lines.iter().any(|line| line.next.is_some());
+    let has_next_index = lines.iter().any(|line| line.next.is_some());
     let [matched, next, heard, _] = wording::words(session).peers;
     let node = label!("details-node");
-    let heads = [node.as_str(), matched].into_iter().chain(pushes.then_some(next)).chain([heard]);
+    let heads = [node.as_str(), matched].into_iter().chain(has_next_index.then_some(next)).chain([heard]);
     let row = |line: &fields::PeerLine| {
         let first = [wording::short_node_name(session, line.id), line.matched.clone()];
-        let next = line.next.clone().filter(|_| pushes);
+        let next = line.next.clone().filter(|_| has_next_index);
         first.into_iter().chain(next).chain([line.heard.clone()]).collect()
     };
     let caption = label!("details-replication-state");
@@ -246,12 +247,12 @@ fn peers(session: &Session, id: ReplicaId) -> Option<Table> {
 }
 
 /// The tasks that are queued on a node's executor, each with a button that runs it now.
-fn executor(session: &Session, id: ReplicaId) -> Option<List> {
+fn task_list(session: &Session, id: ReplicaId) -> Option<List> {
     let sim = session.sim();
     let client = sim.raft_client(id)?;
-    let (_, ran) = client.executor().counters();
+    let (_, tasks_run) = client.executor().counters();
     let last = sim.last_ran(id).map(|last| wording::plain(session, &language().last_task(last)));
-    let says = [Some(language().task_counters(ran, client.empty_polls())), last].into_iter().flatten();
+    let notes = [Some(language().task_counters(tasks_run, client.empty_polls())), last].into_iter().flatten();
     let task = |task: crate::app::panels::events::view::pending::QueuedTask| {
         let number = u32::try_from(task.number).ok()?;
         let event = EventName::Task { replica: id, number };
@@ -259,40 +260,40 @@ fn executor(session: &Session, id: ReplicaId) -> Option<List> {
         Some(Button { text, does: ButtonAction::Do(vec![Command::RunNow { event }]) })
     };
     let buttons = tasks(sim, id).into_iter().filter_map(task).collect();
-    let all: Vec<String> = says.collect();
+    let all: Vec<String> = notes.collect();
     Some(List { heading: constant(language().code(), "details-executor"), note: all.join(" "), buttons })
 }
 
-fn message(session: &Session, name: FlightName) -> Option<Details> {
+fn message_details(session: &Session, name: FlightName) -> Option<Details> {
     let (from, to, number, is_copy) = name;
     let event = EventName::Delivery { from, to, number, is_copy };
     let view = fields::message(session, &event)?;
-    let thread = Thread::of(session, (from, to, number));
+    let causal_chain = Thread::of(session, (from, to, number));
     let cause = |&step: &u64| {
         let text = wording::plain(session, &wording::describe(session, session.trace_at(step)?, false));
         let does = ButtonAction::Time(TimeMsg::GoToStep(step));
         Some(Button { text, does })
     };
-    let causes = thread.cause_steps.iter().take(6).filter_map(cause).collect();
-    let flies = describe(session, Selected::Message(name));
-    let (mut acts, mut numbers) = (Vec::new(), Vec::new());
-    if flies.is_some() {
+    let causes = causal_chain.cause_steps.iter().take(6).filter_map(cause).collect();
+    let in_flight_description = describe(session, Selected::Message(name));
+    let (mut buttons, mut numbers) = (Vec::new(), Vec::new());
+    if in_flight_description.is_some() {
         numbers = vec![Purpose::Delay(name), Purpose::Again(from, to, number)];
-        acts.extend(session.sim().flights().filter_map(|(key, flight)| {
+        buttons.extend(session.sim().flights().filter_map(|(key, flight)| {
             let other = (key.from, key.to, key.number, key.is_copy);
-            let is_flying = other != name && flight.held.is_none() && flight.door_us.is_none();
+            let can_swap = other != name && flight.held.is_none() && flight.door_us.is_none();
             let label = EventName::from(other).to_string();
-            is_flying.then(|| button(language().swap(&label), Command::Swap { one: name, other }))
+            can_swap.then(|| button(language().swap(&label), Command::Swap { one: name, other }))
         }));
-        acts.truncate(4);
+        buttons.truncate(4);
         let actions = message_actions(session.sim(), name).into_iter();
-        acts.splice(0..0, actions.filter_map(|(id, command)| Some(button(label!(id), command?))));
+        buttons.splice(0..0, actions.filter_map(|(id, command)| Some(button(label!(id), command?))));
     }
     Some(Details {
         title: view.line,
-        reason: flies.map(|description| description.reason).unwrap_or_default(),
+        reason: in_flight_description.map(|description| description.reason).unwrap_or_default(),
         rows: view.rows,
-        acts,
+        acts: buttons,
         numbers,
         list: Some(List {
             heading: constant(language().code(), "details-caused-by"),
@@ -303,11 +304,11 @@ fn message(session: &Session, name: FlightName) -> Option<Details> {
     })
 }
 
-fn link(session: &Session, from: ReplicaId, to: ReplicaId) -> Details {
+fn link_details(session: &Session, from: ReplicaId, to: ReplicaId) -> Details {
     let sim = session.sim();
     let is_cut = sim.is_cut(from, to);
 
-    let both = |is_cut: bool| {
+    let set_both_directions = |is_cut: bool| {
         let command = |(from, to)| Command::SetCut { from, to, is_cut };
         ButtonAction::Do([(from, to), (to, from)].map(command).to_vec())
     };
@@ -319,7 +320,7 @@ fn link(session: &Session, from: ReplicaId, to: ReplicaId) -> Details {
             button(text, Command::SetCut { from, to, is_cut: !is_cut }),
             Button {
                 text: if is_cut { label!("details-restore-both-ways") } else { label!("details-block-both-ways") },
-                does: both(!is_cut),
+                does: set_both_directions(!is_cut),
             },
         ],
         conditions: Some((from, to, sim.link(from, to))),
@@ -336,38 +337,38 @@ fn field((name, value): (&'static str, String)) -> Row {
 }
 
 /// How many requests of a client are listed.
-const REQUESTS: usize = 12;
+const REQUESTS_MAX: usize = 12;
 
-fn client(session: &Session, client: u8) -> Option<Details> {
-    let (sim, words) = (session.sim(), wording::words(session));
+fn client_details(session: &Session, client: u8) -> Option<Details> {
+    let (sim, terminology) = (session.sim(), wording::words(session));
     let description = describe(session, Selected::Client(client))?;
     let state = sim.clients().get(usize::from(client));
     let request = |request: &crate::sim::ClientRequest| {
-        let truth = request
+        let actual_outcomes = request
             .taken
             .iter()
-            .map(|&taken| language().truth(words, fate(sim, client, request.number, taken), taken.offset));
-        let truth: Vec<String> = truth.collect();
+            .map(|&taken| language().truth(terminology, fate(sim, client, request.number, taken), taken.offset));
+        let actual_outcomes: Vec<String> = actual_outcomes.collect();
         vec![
             request_name(request.want, request.key, request.value),
-            language().outcome(words, request.outcome),
-            if truth.is_empty() && request.want == ClientOperation::Set {
+            language().outcome(terminology, request.outcome),
+            if actual_outcomes.is_empty() && request.want == ClientOperation::Set {
                 label!("details-not-accepted")
             } else {
-                truth.join(", ")
+                actual_outcomes.join(", ")
             },
         ]
     };
     let requests: Vec<Vec<String>> =
-        state.into_iter().flat_map(|state| state.requests().rev().take(REQUESTS).map(request)).collect();
+        state.into_iter().flat_map(|state| state.requests().rev().take(REQUESTS_MAX).map(request)).collect();
     let heads = vec![label!("rpc-client"), label!("details-clients-view"), label!("details-actual-outcome")];
     let table = Table { caption: label!("details-requests-newest-first"), heads, rows: requests };
     let write = state.map(|_| {
         let write = Command::ClientRequest { client, key: 0, value: next_value(sim) };
         button(label!("action-write"), write)
     });
-    let steady = state.filter(|state| state.every_us() > 0);
-    let stop = steady.map(|_| button(label!("action-stop-writing"), Command::SetRate { client, every_us: 0 }));
+    let periodic_writer = state.filter(|state| state.every_us() > 0);
+    let stop = periodic_writer.map(|_| button(label!("action-stop-writing"), Command::SetRate { client, every_us: 0 }));
     let links = state.into_iter().flat_map(|_| sim.ids()).map(|to| Button {
         text: wording::plain(session, &language().to(to)),
         does: ButtonAction::Look(Selected::Link(client_id(client), to)),
@@ -386,21 +387,21 @@ fn client(session: &Session, client: u8) -> Option<Details> {
 
 /// Describes the entry that `holder` has. Without a node, or once that node has deleted the entry, the offset
 /// alone identifies it.
-fn entry(session: &Session, on: Option<ReplicaId>, offset: u64) -> Details {
-    let (sim, words) = (session.sim(), wording::words(session));
+fn entry_details(session: &Session, holder: Option<ReplicaId>, offset: u64) -> Details {
+    let (sim, terminology) = (session.sim(), wording::words(session));
     let log = |id: ReplicaId| sim.log(id).or_else(|| sim.disk_log(id));
     let row = |id: ReplicaId| {
         let entry = log(id).and_then(|log| log.get(offset));
-        let says = entry.map(|entry| wording::plain(session, &language().payload(entry.payload)));
+        let content = entry.map(|entry| wording::plain(session, &language().payload(entry.payload)));
         let term = entry.map_or_else(String::new, |entry| entry.epoch.to_string());
-        vec![wording::short_node_name(session, id), term, says.unwrap_or_else(|| label!("details-none"))]
+        vec![wording::short_node_name(session, id), term, content.unwrap_or_else(|| label!("details-none"))]
     };
-    let heads = vec![label!("details-node"), words.epoch.to_owned(), label!("details-content")];
-    let meant = on.and_then(|id| entry_on(sim, id, offset)).or_else(|| entry_at(sim, offset));
-    let caption = language().on_nodes(meant.map_or(0, |entry| holders(sim, offset, entry).len()));
+    let heads = vec![label!("details-node"), terminology.epoch.to_owned(), label!("details-content")];
+    let selected_entry = holder.and_then(|id| entry_on(sim, id, offset)).or_else(|| entry_at(sim, offset));
+    let caption = language().on_nodes(selected_entry.map_or(0, |entry| holders(sim, offset, entry).len()));
     Details {
-        title: format!("{} {}", capital(words.entry), words.number(offset)),
-        reason: on
+        title: format!("{} {}", capital(terminology.entry), terminology.number(offset)),
+        reason: holder
             .and_then(|id| wording::entry(session, id, offset))
             .unwrap_or_else(|| wording::answer(session, Question::WhyNotCommitted { offset })),
         tables: vec![Table { caption, heads, rows: sim.ids().map(row).collect() }],

@@ -1,7 +1,7 @@
 //! The inspector's content while the user sees the run from one node's point of view. It shows only what that node can
 //! know.
 
-use super::card::{Inspection, see_as};
+use super::card::{Inspection, node_view_offer};
 use crate::app::common::view::wording;
 use crate::app::panels::inspector::view::event::{EventView, past_event};
 use crate::app::stage::cluster::model::actions::Selected;
@@ -9,11 +9,11 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::viewpoint::model::NodeView;
 
 /// What the viewing node knows of the selected node, or else the message that it has just handled.
-pub fn known_card(run: RunContext<'_>, view: &NodeView) -> Option<Inspection> {
+pub fn node_view_card(run: RunContext<'_>, view: &NodeView) -> Option<Inspection> {
     let session = run.session?;
-    if let Some(Selected::Node(id)) = run.look.subject() {
+    if let Some(Selected::Node(id)) = run.view_state.subject() {
         let text = view.picture.scene.nodes.get(id.index())?.name.clone().into();
-        let view = (id != view.seen.node).then(|| see_as(id));
+        let view = (id != view.observations.node).then(|| node_view_offer(id));
         return Some(Inspection {
             title: wording::node(session, id),
             is_selected: true,
@@ -22,9 +22,12 @@ pub fn known_card(run: RunContext<'_>, view: &NodeView) -> Option<Inspection> {
             ..Inspection::default()
         });
     }
-    let last =
-        view.seen.events().last().filter(|event| event.received.is_some() && run.is_sandbox() && !run.is_moving)?;
-    let event = past_event(session, last.step).filter(|event| !event.rows.is_empty())?;
+    let last_delivery = view
+        .observations
+        .events()
+        .last()
+        .filter(|event| event.received.is_some() && run.is_sandbox() && !run.is_moving)?;
+    let event = past_event(session, last_delivery.step).filter(|event| !event.rows.is_empty())?;
     Some(Inspection {
         title: event.title.clone(),
         event: Some(EventView { reaction: None, ..event }),

@@ -1,12 +1,12 @@
 //! Draws the [`Details`] that the inspector's *More* button unfolds: further actions on the selected node, message,
 //! link or client, followed by its fields and tables.
 
-use super::link_conditions::conditions;
+use super::link_conditions::link_conditions_form;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::Number;
 use crate::app::panels::inspector::model::details::{self, ButtonAction, Details, Purpose, Table};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 use yew::prelude::*;
 
@@ -23,25 +23,25 @@ fn caption(purpose: Purpose) -> (String, &'static str) {
 }
 
 /// A numeric field that applies its value as a command.
-pub fn number(purpose: Purpose, send: &Callback<Effect>) -> Html {
-    let ((label, unit), (first, scale)) = (caption(purpose), purpose.first());
-    let on_set = send.reform(move |number: u32| Effect::perform([purpose.command(number)]));
-    html! { <Number {label} {unit} {first} {scale} {on_set} /> }
+pub fn command_field(purpose: Purpose, on_effect: &Callback<Effect>) -> Html {
+    let ((label, unit), (initial, scale)) = (caption(purpose), purpose.first());
+    let on_set = on_effect.reform(move |number: u32| Effect::perform([purpose.command(number)]));
+    html! { <Number {label} {unit} {initial} {scale} {on_set} /> }
 }
 
-fn show_action(button: &details::Button, kind: ButtonKind, send: &Callback<Effect>) -> Html {
+fn show_action(button: &details::Button, kind: ButtonKind, on_effect: &Callback<Effect>) -> Html {
     let msg = match button.does.clone() {
         ButtonAction::Do(commands) => Effect::perform(commands),
-        ButtonAction::Time(msg) => Effect::Time(msg),
+        ButtonAction::Time(msg) => Effect::Playback(msg),
         ButtonAction::Look(subject) => Effect::Toggle(Overlay::Details(subject)),
     };
-    let press = send.reform(move |_| msg.clone());
+    let press = on_effect.reform(move |_| msg.clone());
     html! { <Button {kind} onclick={press}>{ button.text.clone() }</Button> }
 }
 
 fn table(table: &Table) -> Html {
-    let cell = |(place, text): (usize, &String)| {
-        if place == 0 {
+    let cell = |(column, text): (usize, &String)| {
+        if column == 0 {
             html! { <th scope="row">{ text.clone() }</th> }
         } else {
             html! { <td>{ text.clone() }</td> }
@@ -56,28 +56,28 @@ fn table(table: &Table) -> Html {
     }
 }
 
-pub fn details(details: &Details, send: &Callback<Effect>) -> Html {
+pub fn details(details: &Details, on_effect: &Callback<Effect>) -> Html {
     let rows = details.rows.iter().map(|row| {
         html! { <><dt>{ row.name }</dt><dd class={row.is_changed.then_some("changed")}>{ row.value.clone() }</dd></> }
     });
-    let buttons = |all: &[details::Button]| html! { <p class="buttons">{ for all.iter().map(|it| show_action(it, ButtonKind::Secondary, send)) }</p> };
+    let buttons = |all: &[details::Button]| html! { <p class="buttons">{ for all.iter().map(|button| show_action(button, ButtonKind::Secondary, on_effect)) }</p> };
     html! {
         <div class="details">
             { buttons(&details.acts) }
-            { for details.numbers.iter().map(|&purpose| number(purpose, send)) }
+            { for details.numbers.iter().map(|&purpose| command_field(purpose, on_effect)) }
             if !details.rows.is_empty() {
                 <dl class="detail-rows">{ for rows }</dl>
             }
             if let Some(list) = &details.list {
                 <h3>{ list.heading }</h3>
-                <ol class="queue">{ for list.buttons.iter().map(|it| html! { <li>{ show_action(it, ButtonKind::Text, send) }</li> }) }</ol>
+                <ol class="queue">{ for list.buttons.iter().map(|button| html! { <li>{ show_action(button, ButtonKind::Text, on_effect) }</li> }) }</ol>
                 if !list.note.is_empty() {
                     <p class="note">{ list.note.clone() }</p>
                 }
             }
             { for details.tables.iter().map(table) }
-            if let Some((from, to, now)) = details.conditions {
-                { conditions(Some((from, to)), &now, &send.reform(Effect::perform)) }
+            if let Some((from, to, current)) = details.conditions {
+                { link_conditions_form(Some((from, to)), &current, &on_effect.reform(Effect::perform)) }
             }
             if !details.links.is_empty() {
                 <h3>{ label!("details-links") }</h3>

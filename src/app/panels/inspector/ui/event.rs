@@ -3,7 +3,7 @@
 
 use crate::app::common::view::flights::message_of;
 use crate::app::panels::inspector::view::comparison::Comparison;
-use crate::app::panels::inspector::view::event::{EventView, When};
+use crate::app::panels::inspector::view::event::{EventStatus, EventView};
 use crate::app::panels::rules::view::{AppliedRule, wording};
 use crate::label;
 use yew::prelude::*;
@@ -13,11 +13,11 @@ fn row(row: &Comparison) -> Html {
     html! {
         <tr class={classes!(row.is_deciding.then_some("deciding"))}>
             <th scope="row">{ row.name.clone() }</th>
-            if row.own.is_empty() {
-                <td colspan="2">{ row.sent.clone() }</td>
+            if row.receiver_value.is_empty() {
+                <td colspan="2">{ row.message_value.clone() }</td>
             } else {
-                <td>{ row.sent.clone() }</td>
-                <td>{ row.own.clone() }</td>
+                <td>{ row.message_value.clone() }</td>
+                <td>{ row.receiver_value.clone() }</td>
             }
             <td>
                 if let Some((sign, name)) = verdict {
@@ -31,59 +31,63 @@ fn row(row: &Comparison) -> Html {
     }
 }
 
-pub fn comparison(event: &EventView) -> Html {
-    let [sent, own] = event.headings.clone();
-    let own = if event.when == When::Pending { own } else { label!("inspector-before", node = own) };
+pub fn comparison_table(event: &EventView) -> Html {
+    let [message_heading, receiver_heading] = event.headings.clone();
+    let receiver_heading = if event.when == EventStatus::Pending {
+        receiver_heading
+    } else {
+        label!("inspector-before", node = receiver_heading)
+    };
     html! {
         if !event.rows.is_empty() {
             <table class="comparison">
-                <thead><tr><td /><th scope="col">{ sent }</th><th scope="col">{ own }</th><td /></tr></thead>
+                <thead><tr><td /><th scope="col">{ message_heading }</th><th scope="col">{ receiver_heading }</th><td /></tr></thead>
                 <tbody>{ for event.rows.iter().map(row) }</tbody>
             </table>
         }
     }
 }
 
-fn reason(reason: &AppliedRule) -> Html {
-    let definition = match reason.rule.id {
+fn deciding_rule_text(applied: &AppliedRule) -> Html {
+    let definition = match applied.rule.id {
         "raft-up-to-date" => Some(label!("inspector-raft-up-to-date")),
         "kraft-up-to-date" => Some(label!("inspector-kraft-up-to-date")),
         _ => None,
     };
     html! {
         <>
-            { " " }{ wording(reason.rule) }{ " " }
+            { " " }{ wording(applied.rule) }{ " " }
             if let Some(definition) = definition {
                 { definition }{ " " }
             }
-            if !reason.values.is_empty() {
-                { label!("inspector-values", values = reason.values.join("; ")) }{ " " }
+            if !applied.values.is_empty() {
+                { label!("inspector-values", values = applied.values.join("; ")) }{ " " }
             }
-            <cite>{ reason.rule.source }</cite>
+            <cite>{ applied.rule.source }</cite>
         </>
     }
 }
 
-pub fn effect(event: &EventView, names: &[String]) -> Html {
+pub fn reaction_text(event: &EventView, node_names: &[String]) -> Html {
     let when = match (event.when, message_of(event.name)) {
-        (When::Pending, _) if event.reaction.is_none() => return Html::default(),
-        (When::Pending, Some(_)) => label!("inspector-if-delivered"),
-        (When::Pending, None) => label!("inspector-if-run"),
-        (When::Past(_), Some(_)) => label!("inspector-delivered"),
-        (When::Past(number), None) => label!("inspector-event", event = number),
-        (When::Dropped(_), _) => label!("inspector-dropped"),
+        (EventStatus::Pending, _) if event.reaction.is_none() => return Html::default(),
+        (EventStatus::Pending, Some(_)) => label!("inspector-if-delivered"),
+        (EventStatus::Pending, None) => label!("inspector-if-run"),
+        (EventStatus::Past(_), Some(_)) => label!("inspector-delivered"),
+        (EventStatus::Past(number), None) => label!("inspector-event", event = number),
+        (EventStatus::Dropped(_), _) => label!("inspector-dropped"),
     };
     html! {
         <>
-            <span class={classes!("when", (event.when != When::Pending).then_some("past"))}>{ when }</span>{ " " }
+            <span class={classes!("when", (event.when != EventStatus::Pending).then_some("past"))}>{ when }</span>{ " " }
             if let Some(reaction) = &event.reaction {
-                <b>{ reaction.effect.plain(names) }</b>
-                { for reaction.reason.iter().map(reason) }
-                if let Some(departure) = &reaction.departure {
+                <b>{ reaction.effect.plain(node_names) }</b>
+                { for reaction.deciding_rule.iter().map(deciding_rule_text) }
+                if let Some(departure) = &reaction.standard_behaviour {
                     { " " }<b>{ departure.clone() }</b>
                 }
-                if let Some(evidence) = &reaction.evidence {
-                    { " " }{ evidence.plain(names) }
+                if let Some(evidence) = &reaction.commit_evidence {
+                    { " " }{ evidence.plain(node_names) }
                 }
                 if !reaction.changes.is_empty() {
                     { " " }<span class="changes">{ label!("inspector-changes", changes = reaction.changes.join(&label!("cause-semicolon"))) }</span>

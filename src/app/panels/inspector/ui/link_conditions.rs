@@ -8,20 +8,25 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The form for the conditions of one direction of a link, or of all links if `link` is `None`.
-pub fn conditions(link: Option<(ReplicaId, ReplicaId)>, now: &LinkConditions, on_set: &Callback<Vec<Command>>) -> Html {
-    let latency = |label, first| Field { label, unit: "ms", first, scale: 1_000 };
-    let probability = |label, first| Field { label, unit: "%", first, scale: 10_000 };
+pub fn link_conditions_form(
+    link: Option<(ReplicaId, ReplicaId)>,
+    current: &LinkConditions,
+    on_set: &Callback<Vec<Command>>,
+) -> Html {
+    let latency = |label, initial| Field { label, unit: "ms", initial, scale: 1_000 };
+    let probability = |label, initial| Field { label, unit: "%", initial, scale: 10_000 };
     let fields: Rc<[Field]> = Rc::new([
-        latency(label!("setting-min-latency"), now.latency_min_us),
-        latency(label!("setting-max-latency"), now.latency_max_us),
-        probability(label!("details-loss"), now.loss_ppm),
-        probability(label!("details-duplication"), now.duplicate_ppm),
-        probability(label!("details-reordering"), now.reorder_ppm),
+        latency(label!("setting-min-latency"), current.latency_min_us),
+        latency(label!("setting-max-latency"), current.latency_max_us),
+        probability(label!("details-loss"), current.loss_ppm),
+        probability(label!("details-duplication"), current.duplicate_ppm),
+        probability(label!("details-reordering"), current.reorder_ppm),
     ]);
-    let (this, both) = (label!("details-apply-one-way"), label!("details-apply-both-ways"));
-    let every = label!("details-apply-to-all-links");
-    let buttons: Rc<[String]> = if link.is_some() { [this, both, every].into() } else { [every].into() };
-    let on_set = on_set.reform(move |(button, numbers): (usize, Rc<[u32]>)| {
+    let (one_way, both_ways) = (label!("details-apply-one-way"), label!("details-apply-both-ways"));
+    let all_links = label!("details-apply-to-all-links");
+    let buttons: Rc<[String]> =
+        if link.is_some() { [one_way, both_ways, all_links].into() } else { [all_links].into() };
+    let on_set = on_set.reform(move |(button_index, numbers): (usize, Rc<[u32]>)| {
         let conditions = LinkConditions {
             latency_min_us: numbers[0],
             latency_max_us: numbers[1],
@@ -29,7 +34,7 @@ pub fn conditions(link: Option<(ReplicaId, ReplicaId)>, now: &LinkConditions, on
             duplicate_ppm: numbers[3],
             reorder_ppm: numbers[4],
         };
-        let links = match (link, button) {
+        let links = match (link, button_index) {
             (Some(link), 0) => vec![Some(link)],
             (Some((from, to)), 1) => vec![Some((from, to)), Some((to, from))],
             _ => vec![None],

@@ -54,31 +54,31 @@ impl Thread {
     /// The causal chain of a message, within the retained traces.
     #[must_use]
     pub fn of(session: &Session, pinned: MessageId) -> Self {
-        let here = session.begun();
-        let mut thread = Self { pinned: Some(pinned), ..Self::default() };
+        let position = session.begun();
+        let mut chain = Self { pinned: Some(pinned), ..Self::default() };
         let mut wanted = pinned;
-        for (step, trace) in session.recent().rev().filter(|&(step, _)| step <= here) {
+        for (step, trace) in session.recent().rev().filter(|&(step, _)| step <= position) {
             if sent(trace).any(|id| id == wanted) {
-                thread.cause_steps.push(step);
+                chain.cause_steps.push(step);
                 match trigger(trace) {
                     Some(id) => {
-                        thread.causes.push(id);
+                        chain.causes.push(id);
                         wanted = id;
                     }
                     None => break,
                 }
             }
         }
-        for (step, trace) in session.recent().take_while(|&(step, _)| step <= here) {
+        for (step, trace) in session.recent().take_while(|&(step, _)| step <= position) {
             let Some(id) = trigger(trace) else { continue };
             if id == pinned {
-                thread.arrived = Some(step);
+                chain.arrived = Some(step);
             }
-            if (id == pinned || thread.consequences.contains(&id)) && thread.consequences.len() < CONSEQUENCES_MAX {
-                thread.consequences.extend(sent(trace));
+            if (id == pinned || chain.consequences.contains(&id)) && chain.consequences.len() < CONSEQUENCES_MAX {
+                chain.consequences.extend(sent(trace));
             }
         }
-        thread
+        chain
     }
 
     /// The role of a message in this chain; `None` if it is not part of it.

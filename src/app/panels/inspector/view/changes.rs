@@ -12,11 +12,11 @@ use std::ops::Range;
 
 /// The names and the values of a node's variables.
 fn variables(session: &Session, id: ReplicaId, replica: &AnyReplica) -> Vec<(String, String)> {
-    let (words, status) = (wording::words(session), replica.status());
-    let commit = if words.pulls { label!("inspector-high-watermark") } else { label!("inspector-commit") };
-    let mut all = vec![
-        (words.epoch.to_owned(), status.epoch.to_string()),
-        (label!("state-role"), language().condition(words, Some(status.role), None).to_owned()),
+    let (terminology, status) = (wording::words(session), replica.status());
+    let commit = if terminology.pulls { label!("inspector-high-watermark") } else { label!("inspector-commit") };
+    let mut pairs = vec![
+        (terminology.epoch.to_owned(), status.epoch.to_string()),
+        (label!("state-role"), language().condition(terminology, Some(status.role), None).to_owned()),
         (label!("inspector-vote"), value(session, Value::Node(status.voted))),
         (label!("inspector-leader"), value(session, Value::Node(status.leader))),
         (label!("table-configuration"), value(session, Value::Nodes(replica.votes().voters.all()))),
@@ -24,30 +24,30 @@ fn variables(session: &Session, id: ReplicaId, replica: &AnyReplica) -> Vec<(Str
     ];
     for peer in replica.peers().into_iter().flatten().filter(|peer| peer.id != id) {
         let name = |variable| format!("{variable}[{}]", wording::short_node_name(session, peer.id));
-        all.push((name(words.peers[0]), language().offset(peer.matched)));
-        all.extend(peer.next.map(|next| (name("nextIndex"), words.number(next).to_string())));
+        pairs.push((name(terminology.peers[0]), language().offset(peer.matched)));
+        pairs.extend(peer.next.map(|next| (name("nextIndex"), terminology.number(next).to_string())));
     }
-    all
+    pairs
 }
 
 fn log_changes(session: &Session, old: &Log, new: &Log) -> impl Iterator<Item = String> {
-    let (words, start) = (wording::words(session), new.start().end_offset);
+    let (terminology, start) = (wording::words(session), new.start().end_offset);
     let term = |log: &Log, offset| log.get(offset).map(|entry| entry.epoch);
     let last_kept = (start..old.end_offset()).rfind(|&offset| term(old, offset) == term(new, offset));
-    let kept = last_kept.map_or(start, |offset| offset + 1);
-    let describe = move |(message, offsets): (&str, Range<u64>)| {
-        let (first, last) = (words.number(offsets.start), words.number(offsets.last()?));
+    let kept_end = last_kept.map_or(start, |offset| offset + 1);
+    let describe = move |(message_id, offsets): (&str, Range<u64>)| {
+        let (first, last) = (terminology.number(offsets.start), terminology.number(offsets.last()?));
         let entries = if first == last {
-            format!("{} {first}", words.entry)
+            format!("{} {first}", terminology.entry)
         } else {
-            format!("{} {first}–{last}", words.entries)
+            format!("{} {first}–{last}", terminology.entries)
         };
-        Some(label!(message, entries = entries))
+        Some(label!(message_id, entries = entries))
     };
     let ranges = [
         ("inspector-compacted", old.start().end_offset..start),
-        ("inspector-deleted", kept..old.end_offset()),
-        ("inspector-appended", kept..new.end_offset()),
+        ("inspector-deleted", kept_end..old.end_offset()),
+        ("inspector-appended", kept_end..new.end_offset()),
     ];
     ranges.into_iter().filter_map(describe)
 }

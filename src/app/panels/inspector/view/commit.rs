@@ -12,7 +12,7 @@ use crate::text::Sentence;
 use crate::tr;
 
 /// The voters that a leader counts for an entry. `None` if the event has also changed its role or its voters.
-fn replicas(
+fn counted_voters_sentence(
     session: &Session,
     Replay { before, after, .. }: &Replay,
     leader: ReplicaId,
@@ -22,25 +22,27 @@ fn replicas(
     if voters != before.votes(leader)?.voters || after.status(leader)?.role != RoleKind::Leader {
         return None;
     }
-    let (say, counted) = (wording::phrases(session), acknowledged(after, leader, offset).intersection(voters.all()));
-    let share = |set: ReplicaSet| tr!("inspector-share", count = counted.intersection(set).len(), all = set.len());
+    let (phrases, counted) =
+        (wording::phrases(session), acknowledged(after, leader, offset).intersection(voters.all()));
+    let count_among =
+        |set: ReplicaSet| tr!("inspector-share", count = counted.intersection(set).len(), all = set.len());
     let tally = match voters.both() {
-        Some([old, new]) => tr!("inspector-joint-voters", old = share(old), new = share(new)),
-        None => tr!("inspector-voters", share = share(voters.all())),
+        Some([old, new]) => tr!("inspector-joint-voters", old = count_among(old), new = count_among(new)),
+        None => tr!("inspector-voters", share = count_among(voters.all())),
     };
-    let (entry, term) = (say.entry(offset), say.term(after.log(leader)?.get(offset)?.epoch));
-    Some(tr!("inspector-replicas", tally = tally, nodes = say.nodes(counted), entry = entry, term = term))
+    let (entry, term) = (phrases.entry(offset), phrases.term(after.log(leader)?.get(offset)?.epoch));
+    Some(tr!("inspector-replicas", tally = tally, nodes = phrases.nodes(counted), entry = entry, term = term))
 }
 
 /// `None` unless the leader commits, or refuses to although a majority has the entry.
-pub(super) fn evidence(session: &Session, replay: &Replay, leader: ReplicaId) -> Option<Sentence> {
+pub(super) fn commit_evidence(session: &Session, replay: &Replay, leader: ReplicaId) -> Option<Sentence> {
     let decision = replay.decision()?;
     let end = match decision.outcome {
         Outcome::Commit => replay.after.status(leader)?.committed?,
         Outcome::RefuseCommit => decision.checks.last(&[RuleName::MajorityMatch])?.number(&["N"])?,
         _ => return None,
     };
-    let message = if wording::words(session).pulls { "inspector-commit-offset" } else { "inspector-commit-index" };
-    let counted = end.checked_sub(1).and_then(|offset| replicas(session, replay, leader, offset));
-    Some(wording::phrases(session).join([tr!(message, end = end), counted.unwrap_or_default()]))
+    let message_id = if wording::words(session).pulls { "inspector-commit-offset" } else { "inspector-commit-index" };
+    let counted = end.checked_sub(1).and_then(|offset| counted_voters_sentence(session, replay, leader, offset));
+    Some(wording::phrases(session).join([tr!(message_id, end = end), counted.unwrap_or_default()]))
 }

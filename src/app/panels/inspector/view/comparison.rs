@@ -1,7 +1,7 @@
 //! The inspector's table for a message. Each row sets an argument of the message beside the value that its receiver has
 //! before it arrives: for example, a candidate's last log entry beside the voter's own.
 
-use crate::app::common::view::flights::find;
+use crate::app::common::view::flights::find_flight;
 use crate::app::common::view::values::value;
 use crate::app::common::view::wording::{self, language};
 use crate::label;
@@ -77,8 +77,8 @@ impl Topic {
 pub struct Comparison {
     pub topic: Topic,
     pub name: String,
-    pub sent: String,
-    pub own: String,
+    pub message_value: String,
+    pub receiver_value: String,
     /// The result of the receiver's check, if it makes one.
     pub passed: Option<bool>,
     /// Whether these values decide what the receiver does.
@@ -86,7 +86,7 @@ pub struct Comparison {
 }
 
 /// Arguments that are part of another row, or that only *More* lists.
-const OMITTED: [&str; 15] = [
+const OMITTED_ARGUMENTS: [&str; 15] = [
     "lastLogTerm",
     "lastOffsetEpoch",
     "prevLogTerm",
@@ -115,7 +115,14 @@ struct Arrival<'a> {
 }
 
 fn row(topic: Topic, name: impl Into<String>, sent: String, own: Option<String>) -> Comparison {
-    Comparison { topic, name: name.into(), sent, own: own.unwrap_or_default(), passed: None, is_deciding: false }
+    Comparison {
+        topic,
+        name: name.into(),
+        message_value: sent,
+        receiver_value: own.unwrap_or_default(),
+        passed: None,
+        is_deciding: false,
+    }
 }
 
 /// Kafka sends -1 for an unknown value.
@@ -128,42 +135,45 @@ fn number(value: &Value) -> Option<u64> {
 }
 
 impl Arrival<'_> {
-    fn status(&self) -> Option<Status> {
+    fn receiver_status(&self) -> Option<Status> {
         self.sim.replica(self.to).map(Replica::status)
     }
 
     /// The index or offset of the last entry before `end_offset`, such as "index 3". `None` if that is 0.
-    fn position(&self, end: u64) -> Option<String> {
-        let words = wording::words(self.session);
-        Some(format!("{}\u{a0}{}", words.place, words.number(end.checked_sub(1)?)))
+    fn position_text(&self, end_offset: u64) -> Option<String> {
+        let terminology = wording::words(self.session);
+        Some(format!("{}\u{a0}{}", terminology.place, terminology.number(end_offset.checked_sub(1)?)))
     }
 
-    fn entry(&self, term: u64, end: u64) -> String {
+    fn entry_text(&self, term: u64, end_offset: u64) -> String {
         // A KRaft log has its leader's epoch before the first record of that epoch is written.
-        let position = self.position(end).or_else(|| (term > 0).then(|| label!("inspector-empty-log")));
+        let position = self.position_text(end_offset).or_else(|| (term > 0).then(|| label!("inspector-empty-log")));
         let term = format!("{}\u{a0}{term}", wording::words(self.session).epoch);
         position.map_or_else(|| label!("value-none"), |at| label!("inspector-entry", term = term, position = at))
     }
 
     /// Names the entry that the message refers to, taking its term from an argument such as `prevLogTerm`.
-    fn named_entry(&self, end: u64) -> String {
+    fn message_entry_text(&self, end_offset: u64) -> String {
         let is_term = |name: &str| name.ends_with("Term") || name.starts_with("last") && name.ends_with("Epoch");
-        self.entry(self.fields.iter().find(|(name, _)| is_term(name)).and_then(|(_, it)| number(it)).unwrap_or(0), end)
+        self.entry_text(
+            self.fields.iter().find(|(name, _)| is_term(name)).and_then(|(_, value)| number(value)).unwrap_or(0),
+            end_offset,
+        )
     }
 
-    fn own_entry(&self, end: u64) -> Option<String> {
+    fn receiver_entry_text(&self, end_offset: u64) -> Option<String> {
         let log = self.sim.log(self.to)?;
-        Some(match end.checked_sub(1).and_then(|offset| log.get(offset)) {
-            Some(entry) => self.entry(entry.epoch.into(), end),
-            None if end == log.start().end_offset => self.entry(log.start().epoch.into(), end),
-            None if end < log.start().end_offset => label!("table-compacted"),
-            None => label!("inspector-no-entry", position = self.position(end)?),
+        Some(match end_offset.checked_sub(1).and_then(|offset| log.get(offset)) {
+            Some(entry) => self.entry_text(entry.epoch.into(), end_offset),
+            None if end_offset == log.start().end_offset => self.entry_text(log.start().epoch.into(), end_offset),
+            None if end_offset < log.start().end_offset => label!("table-compacted"),
+            None => label!("inspector-no-entry", position = self.position_text(end_offset)?),
         })
     }
 
-    fn vote(&self) -> Comparison {
+    fn vote_row(&self) -> Comparison {
         let name = |id| wording::short_node_name(self.session, id);
-        let own = self.status().map(|status| match status.voted {
+        let own = self.receiver_status().map(|status| match status.voted {
             None => label!("inspector-no-vote"),
             Some(_) if status.epoch < self.summary.epoch => {
                 let term = wording::phrases(self.session).term(self.summary.epoch);
@@ -175,7 +185,7 @@ impl Arrival<'_> {
     }
 
     fn tally(&self) -> Option<String> {
-        let (role, tally) = (self.status()?.role, self.sim.votes(self.to)?);
+        let (role, tally) = (self.receiver_status()?.role, self.sim.votes(self.to)?);
         let granted = tally.granted.intersection(tally.voters.all());
         Some(if matches!(role, RoleKind::Candidate | RoleKind::Prospective) {
             label!("inspector-tally", votes = granted.len(), need = tally.voters.needed_with(granted))
@@ -184,38 +194,49 @@ impl Arrival<'_> {
         })
     }
 
-    fn entries(&self, records: Option<&Records>) -> Comparison {
-        let words = wording::words(self.session);
+    fn entries_row(&self, records: Option<&Records>) -> Comparison {
+        let terminology = wording::words(self.session);
         let sent = match records.map_or(&[][..], Records::entries) {
             [] => label!("value-none"),
             [entry] if matches!(entry.payload, Payload::Set { .. } | Payload::NoOp) => {
                 language().short_payload(entry.payload)
             }
-            all => label!("arrow-entries", count = all.len(), entry_word = words.entry, entries_word = words.entries),
+            all => label!(
+                "arrow-entries",
+                count = all.len(),
+                entry_word = terminology.entry,
+                entries_word = terminology.entries
+            ),
         };
-        let own = self.status().map(|status| {
-            self.position(status.end_offset)
+        let own = self.receiver_status().map(|status| {
+            self.position_text(status.end_offset)
                 .map_or_else(|| label!("inspector-empty-log"), |at| label!("inspector-log-end", position = at))
         });
-        row(Topic::Entries, words.entries, sent, own)
+        row(Topic::Entries, terminology.entries, sent, own)
     }
 
     /// The first carried entry whose term differs from that of the receiver's entry at its position.
-    fn conflict(&self, records: &Records) -> Option<Comparison> {
+    fn conflict_row(&self, records: &Records) -> Option<Comparison> {
         let (log, word) = (self.sim.log(self.to)?, wording::words(self.session).epoch);
         (records.base()..).zip(records.entries()).find_map(|(offset, sent)| {
             let own = log.get(offset).filter(|own| own.epoch != sent.epoch)?;
             let [sent, own] = [sent.epoch, own.epoch].map(|term| format!("{word}\u{a0}{term}"));
-            Some(row(Topic::Conflict, label!("inspector-at", position = self.position(offset + 1)?), sent, Some(own)))
+            Some(row(
+                Topic::Conflict,
+                label!("inspector-at", position = self.position_text(offset + 1)?),
+                sent,
+                Some(own),
+            ))
         })
     }
 
     /// The second row of an argument that the receiver compares with two of its values.
-    fn compare_again(&self, name: &str, sent: &Value) -> Option<Comparison> {
+    fn second_row(&self, name: &str, sent: &Value) -> Option<Comparison> {
         match (name, sent) {
-            (_, Value::Records(records)) => self.conflict(records.as_ref()?),
+            (_, Value::Records(records)) => self.conflict_row(records.as_ref()?),
             ("fetchOffset", _) => {
-                let own = self.status().map(|status| label!("inspector-end-offset", offset = status.end_offset));
+                let own =
+                    self.receiver_status().map(|status| label!("inspector-end-offset", offset = status.end_offset));
                 Some(row(Topic::FetchOffset, label!("inspector-fetch-offset"), number(sent)?.to_string(), own))
             }
             _ => None,
@@ -223,23 +244,28 @@ impl Arrival<'_> {
     }
 
     /// The row for the argument `name`; `None` if it gets no row of its own.
-    fn compare(&self, name: &'static str, sent: &Value) -> Option<Comparison> {
-        let (words, status) = (wording::words(self.session), self.status());
-        let (text, end) = (value(self.session, sent.clone()), number(sent).unwrap_or(0));
+    fn first_row(&self, name: &'static str, sent: &Value) -> Option<Comparison> {
+        let (terminology, status) = (wording::words(self.session), self.receiver_status());
+        let (text, end_offset) = (value(self.session, sent.clone()), number(sent).unwrap_or(0));
         let peer = || self.sim.replica(self.to)?.peers()?.into_iter().find(|peer| peer.id == self.from);
         let consistency = |id| {
-            row(Topic::Consistency, label!(id, entry_word = words.entry), self.named_entry(end), self.own_entry(end))
+            row(
+                Topic::Consistency,
+                label!(id, entry_word = terminology.entry),
+                self.message_entry_text(end_offset),
+                self.receiver_entry_text(end_offset),
+            )
         };
         Some(match (name, sent) {
             ("term" | "replicaEpoch" | "leaderEpoch" | "currentLeaderEpoch", _) => {
-                row(Topic::Term, words.epoch, text, status.map(|it| it.epoch.to_string()))
+                row(Topic::Term, terminology.epoch, text, status.map(|it| it.epoch.to_string()))
             }
             ("lastLogIndex" | "lastOffset", _) => {
-                let own = self.sim.log(self.to).map(|log| self.entry(log.last_epoch().into(), log.end_offset()));
+                let own = self.sim.log(self.to).map(|log| self.entry_text(log.last_epoch().into(), log.end_offset()));
                 row(
                     Topic::LastEntry,
-                    label!("inspector-last-entry", entry_word = words.entry),
-                    self.named_entry(end),
+                    label!("inspector-last-entry", entry_word = terminology.entry),
+                    self.message_entry_text(end_offset),
                     own,
                 )
             }
@@ -249,11 +275,17 @@ impl Arrival<'_> {
             }
             ("divergingEpoch", Value::EpochEnd(theirs)) => {
                 let own = self.sim.log(self.to).map(|log| Value::EpochEnd(log.end_offset_for_epoch(theirs.epoch)));
-                row(Topic::Conflict, label!("inspector-diverging-epoch"), text, own.map(|end| value(self.session, end)))
+                row(
+                    Topic::Conflict,
+                    label!("inspector-diverging-epoch"),
+                    text,
+                    own.map(|end_offset| value(self.session, end_offset)),
+                )
             }
-            (_, Value::Records(records)) => self.entries(records.as_ref()),
+            (_, Value::Records(records)) => self.entries_row(records.as_ref()),
             ("leaderCommit" | "highWatermark", _) => {
-                let name = if words.pulls { label!("inspector-high-watermark") } else { label!("inspector-commit") };
+                let name =
+                    if terminology.pulls { label!("inspector-high-watermark") } else { label!("inspector-commit") };
                 row(
                     Topic::Commit,
                     name,
@@ -269,8 +301,8 @@ impl Arrival<'_> {
                 row(Topic::Progress, "matchIndex", text, peer().map(|it| language().offset(it.matched)))
             }
             ("of prevLogIndex", _) => {
-                let own = peer().and_then(|it| it.next).map(|next| format!("nextIndex {}", words.number(next)));
-                row(Topic::Progress, label!("inspector-no-match"), self.position(end)?, own)
+                let own = peer().and_then(|it| it.next).map(|next| format!("nextIndex {}", terminology.number(next)));
+                row(Topic::Progress, label!("inspector-no-match"), self.position_text(end_offset)?, own)
             }
             ("leaderId", _) => row(
                 Topic::Leader,
@@ -279,7 +311,7 @@ impl Arrival<'_> {
                 status.map(|it| value(self.session, Value::Node(it.leader))),
             ),
             ("errorCode", Value::Word("NONE")) => return None,
-            _ if OMITTED.contains(&name) => return None,
+            _ if OMITTED_ARGUMENTS.contains(&name) => return None,
             _ => row(Topic::Other, language().protocol_field(name), text, None),
         })
     }
@@ -287,14 +319,16 @@ impl Arrival<'_> {
 
 /// The rows for a message that is in flight in `sim`, without the results of any checks.
 pub fn comparisons(session: &Session, sim: &Sim, name @ (from, to, ..): FlightName) -> Vec<Comparison> {
-    let Some(NetworkMessage::Peer(message)) = find(sim, name).map(|flight| &flight.message) else { return Vec::new() };
+    let Some(NetworkMessage::Peer(message)) = find_flight(sim, name).map(|flight| &flight.message) else {
+        return Vec::new();
+    };
     let mut arrival = Arrival { session, sim, from, to, summary: message.summary(), fields: Vec::new() };
     message.fields(from, &mut |name, value| arrival.fields.push((name, value)));
-    let mut rows: Vec<_> = arrival.fields.iter().filter_map(|(name, value)| arrival.compare(name, value)).collect();
-    rows.extend(arrival.fields.iter().filter_map(|(name, value)| arrival.compare_again(name, value)));
+    let mut rows: Vec<_> = arrival.fields.iter().filter_map(|(name, value)| arrival.first_row(name, value)).collect();
+    rows.extend(arrival.fields.iter().filter_map(|(name, value)| arrival.second_row(name, value)));
     if arrival.summary.verdict == Verdict::REQUEST && matches!(arrival.summary.kind.rpc(), Some("RequestVote" | "Vote"))
     {
-        rows.push(arrival.vote());
+        rows.push(arrival.vote_row());
     }
     rows.sort_by_key(|row| row.topic as u8);
     rows

@@ -3,14 +3,14 @@
 //! [`Replay`] of it on a copy of the cluster.
 
 use super::changes::changes;
-use super::commit::evidence;
+use super::commit::commit_evidence;
 use super::comparison::{Comparison, Topic, comparisons};
-use crate::app::common::view::flights::{find, message_of, subject_of};
+use crate::app::common::view::flights::{find_flight, message_of, subject_of};
 use crate::app::common::view::replay::Replay;
-use crate::app::common::view::rpc::Namer;
+use crate::app::common::view::rpc::MessageNamer;
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::pending::event_text;
-use crate::app::panels::events::view::preview::effect;
+use crate::app::panels::events::view::preview::preview_sentence;
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
 use crate::decision::{deciding_check, verdict};
 use crate::raft::checks::{Check, RuleName};
@@ -20,7 +20,7 @@ use crate::text::Sentence;
 use crate::{label, tr};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum When {
+pub enum EventStatus {
     Pending,
     /// It was the event with this number.
     Past(u64),
@@ -33,11 +33,11 @@ pub enum When {
 pub struct Reaction {
     pub effect: Sentence,
     /// The deciding rule. It has its values only if no row shows them.
-    pub reason: Option<AppliedRule>,
+    pub deciding_rule: Option<AppliedRule>,
     /// What the standard rules would do instead.
-    pub departure: Option<String>,
+    pub standard_behaviour: Option<String>,
     /// For a leader's decision on a commit: the replicas that it has counted.
-    pub evidence: Option<Sentence>,
+    pub commit_evidence: Option<Sentence>,
     /// What changes at the node.
     pub changes: Vec<String>,
     pub rules: Vec<AppliedRule>,
@@ -49,7 +49,7 @@ pub struct Reaction {
 pub struct EventView {
     pub name: EventName,
     pub title: String,
-    pub when: When,
+    pub when: EventStatus,
     /// The headings of the message's column and of the receiver's.
     pub headings: [String; 2],
     pub rows: Vec<Comparison>,
@@ -58,23 +58,24 @@ pub struct EventView {
 }
 
 impl EventView {
-    fn new(session: &Session, sim: &Sim, name: EventName, when: When) -> Self {
+    fn new(session: &Session, sim: &Sim, name: EventName, when: EventStatus) -> Self {
         let text = |sentence: Sentence| wording::plain(session, &sentence);
         let mut view =
             Self { name, title: String::new(), when, headings: Default::default(), rows: Vec::new(), reaction: None };
         let Some((message @ (from, to, number, _), flight)) =
-            message_of(name).and_then(|it| Some((it, find(sim, it)?)))
+            message_of(name).and_then(|it| Some((it, find_flight(sim, it)?)))
         else {
             return Self { title: event_text(session, sim, &name, None), ..view };
         };
-        let rpc = Namer::since(session, flight.sent_us).name_message((from, to, number), &flight.message);
+        let rpc = MessageNamer::since(session, flight.sent_us).name_message((from, to, number), &flight.message);
         let (title, heading) = match rpc.outcome {
             Some(_) if client_number(to).is_some() => ("inspector-client-response-title", "inspector-response"),
             Some(_) => ("inspector-response-title", "inspector-response"),
             None => ("inspector-request-title", "inspector-request"),
         };
-        let end = |id| if client_number(from.max(to)).is_some() { language().who(id) } else { language().mark(id) };
-        view.title = text(tr!(title, rpc = rpc.name, from = end(from), to = end(to)));
+        let endpoint_name =
+            |id| if client_number(from.max(to)).is_some() { language().who(id) } else { language().mark(id) };
+        view.title = text(tr!(title, rpc = rpc.name, from = endpoint_name(from), to = endpoint_name(to)));
         view.headings = [label!(heading), text(language().who(to))];
         view.rows = comparisons(session, sim, message);
         view
@@ -87,16 +88,18 @@ impl EventView {
         let (node, rule) = (self.name.place(), deciding.as_ref().map(|check| check.rule.name));
         // If a task that was already due makes the voter a candidate first, its checks are not about the values shown.
         let is_outdated = self.rows.iter().any(|row| row.topic == Topic::Vote)
-            && checks.iter().any(|it| it.rule.name == RuleName::StartElection);
+            && checks.iter().any(|check| check.rule.name == RuleName::StartElection);
         for row in self.rows.iter_mut().filter(|_| !is_outdated) {
-            let is_own = |check: &Check| row.topic.rules().contains(&check.rule.name);
-            row.passed = checks.iter().filter(|it| is_own(it)).filter_map(|it| verdict(protocol, it)).min();
+            let concerns_row = |check: &Check| row.topic.rules().contains(&check.rule.name);
+            row.passed =
+                checks.iter().filter(|check| concerns_row(check)).filter_map(|check| verdict(protocol, check)).min();
             row.is_deciding = rule.is_some_and(|rule| row.topic.explains(rule));
         }
-        let mut reason = deciding.and_then(|check| applied_rules(session, &[check]).pop());
-        let (evidence, changes) = (evidence(session, replay, node), changes(session, replay, node).unwrap_or_default());
+        let mut deciding_rule = deciding.and_then(|check| applied_rules(session, &[check]).pop());
+        let (evidence, changes) =
+            (commit_evidence(session, replay, node), changes(session, replay, node).unwrap_or_default());
         let refers_to_index = matches!(rule, Some(RuleName::Acknowledge | RuleName::Respond | RuleName::SendReadIndex));
-        if let Some(rule) = reason
+        if let Some(rule) = deciding_rule
             .as_mut()
             .filter(|it| it.passed.is_none() && !refers_to_index || self.rows.iter().any(|row| row.is_deciding))
         {
@@ -107,9 +110,17 @@ impl EventView {
             _ => None,
         });
         let (effect, rules) = (effect_sentence(session, replay, self.name), applied_rules(session, checks));
-        let departure = replay.departure(session, node);
+        let standard_behaviour = replay.departure(session, node);
         Self {
-            reaction: Some(Reaction { effect, reason, departure, evidence, changes, rules, sent: sent.collect() }),
+            reaction: Some(Reaction {
+                effect,
+                deciding_rule,
+                standard_behaviour,
+                commit_evidence: evidence,
+                changes,
+                rules,
+                sent: sent.collect(),
+            }),
             ..self
         }
     }
@@ -119,10 +130,12 @@ impl EventView {
 fn effect_sentence(session: &Session, Replay { before, after, .. }: &Replay, name: EventName) -> Sentence {
     let (id, trace) = (name.place(), after.last_trace());
     // The preview of a fatal error lacks its reason.
-    let preview = effect(wording::phrases(session), before, after, name).filter(|_| after.fault(id).is_none());
+    let preview =
+        preview_sentence(wording::phrases(session), before, after, name).filter(|_| after.fault(id).is_none());
     let Some(mut effect) = preview else {
-        let commands = trace.events.iter().take_while(|event| matches!(event.what, TraceEventKind::Command(_))).count();
-        return wording::describe(session, StepTrace::new(&trace.events[commands..], trace.extended), false);
+        let leading_commands =
+            trace.events.iter().take_while(|event| matches!(event.what, TraceEventKind::Command(_))).count();
+        return wording::describe(session, StepTrace::new(&trace.events[leading_commands..], trace.extended), false);
     };
     let bare_name = language().mark(id).parts;
     if effect.parts.starts_with(&bare_name) {
@@ -133,7 +146,7 @@ fn effect_sentence(session: &Session, Replay { before, after, .. }: &Replay, nam
 
 fn is_pending(sim: &Sim, name: EventName) -> bool {
     match message_of(name) {
-        Some(message) => find(sim, message).is_some(),
+        Some(message) => find_flight(sim, message).is_some(),
         None => sim.campaign(name.place()) == Some(name) || sim.pending().iter().any(|event| event.name == name),
     }
 }
@@ -147,14 +160,14 @@ pub fn past_event(session: &Session, number: u64) -> Option<EventView> {
     // A trace does not distinguish a message from its duplicate.
     if let EventName::Delivery { from, to, number, ref mut is_copy } = name {
         let duplicate = (from, to, number, true);
-        *is_copy = find(before, duplicate).is_some() && find(after, duplicate).is_none();
+        *is_copy = find_flight(before, duplicate).is_some() && find_flight(after, duplicate).is_none();
     }
     let is_dropped =
         after.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Command(Command::Drop { .. })));
     Some(if is_dropped {
-        EventView::new(session, before, name, When::Dropped(number))
+        EventView::new(session, before, name, EventStatus::Dropped(number))
     } else {
-        EventView::new(session, before, name, When::Past(number)).with_reaction(session, &replay)
+        EventView::new(session, before, name, EventStatus::Past(number)).with_reaction(session, &replay)
     })
 }
 
@@ -162,15 +175,16 @@ pub fn past_event(session: &Session, number: u64) -> Option<EventView> {
 #[must_use]
 pub fn event_view(session: &Session, name: EventName, hides_effect: bool) -> Option<EventView> {
     if is_pending(session.sim(), name) {
-        let view = EventView::new(session, session.sim(), name, When::Pending);
+        let view = EventView::new(session, session.sim(), name, EventStatus::Pending);
         return Some(match (!hides_effect).then(|| Replay::of_pending_event(session, name)).flatten() {
             Some(replay) => view.with_reaction(session, &replay),
             None => view,
         });
     }
-    let original = |name| message_of(name).map_or(name, |(from, to, number, _)| (from, to, number, false).into());
+    let without_copy_flag =
+        |name| message_of(name).map_or(name, |(from, to, number, _)| (from, to, number, false).into());
     let past = session.recent().rev().skip_while(|&(step, _)| step > session.begun());
-    past.filter(|(_, trace)| subject_of(trace).map(original) == Some(original(name)))
+    past.filter(|(_, trace)| subject_of(trace).map(without_copy_flag) == Some(without_copy_flag(name)))
         .filter_map(|(step, _)| past_event(session, step))
         .find(|view| view.name == name)
 }

@@ -29,60 +29,60 @@ fn simulator_row(field: Field, value: impl Into<String>) -> Row {
 
 /// Marks the fields whose values have changed.
 #[must_use]
-pub fn mark_changes(mut now: Vec<Row>, before: &[Row]) -> Vec<Row> {
-    for row in &mut now {
+pub fn mark_changes(mut rows: Vec<Row>, before: &[Row]) -> Vec<Row> {
+    for row in &mut rows {
         row.is_changed = !before.iter().any(|old| old.name == row.name && old.value == row.value);
     }
-    now
+    rows
 }
 
 /// The fields of a link, in one direction.
 #[must_use]
 pub fn link(session: &Session, from: ReplicaId, to: ReplicaId) -> Vec<Row> {
     let sim = session.sim();
-    let c = sim.link(from, to);
+    let conditions = sim.link(from, to);
     let ms = |us: u32| format!("{}.{} ms", us / 1_000, us % 1_000 / 100);
     let percent = |ppm: u32| format!("{}.{:02} %", ppm / 10_000, ppm % 10_000 / 100);
-    let flying = sim.flights().filter(|(key, _)| (key.from, key.to) == (from, to)).count();
+    let in_flight_count = sim.flights().filter(|(key, _)| (key.from, key.to) == (from, to)).count();
     vec![
         simulator_row(Field::State, language().link_state(sim.is_cut(from, to), sim.is_blocked(from, to))),
-        simulator_row(Field::InFlight, flying.to_string()),
-        simulator_row(Field::ShortestLatency, ms(c.latency_min_us)),
-        simulator_row(Field::LongestLatency, ms(c.latency_max_us)),
-        simulator_row(Field::Lost, percent(c.loss_ppm)),
-        simulator_row(Field::Doubled, percent(c.duplicate_ppm)),
-        simulator_row(Field::Reordered, percent(c.reorder_ppm)),
+        simulator_row(Field::InFlight, in_flight_count.to_string()),
+        simulator_row(Field::ShortestLatency, ms(conditions.latency_min_us)),
+        simulator_row(Field::LongestLatency, ms(conditions.latency_max_us)),
+        simulator_row(Field::Lost, percent(conditions.loss_ppm)),
+        simulator_row(Field::Doubled, percent(conditions.duplicate_ppm)),
+        simulator_row(Field::Reordered, percent(conditions.reorder_ppm)),
     ]
 }
 
 /// The fields of a replica, running or not.
 #[must_use]
-pub fn replica(session: &Session, sim: &Sim, which: ReplicaId) -> Vec<Row> {
-    replica_in(language(), session, sim, which)
+pub fn replica(session: &Session, sim: &Sim, id: ReplicaId) -> Vec<Row> {
+    replica_in(language(), session, sim, id)
 }
 
 /// Like [`replica`], in the given language.
 #[doc(hidden)]
 #[must_use]
-pub fn replica_in(language: &dyn Language, session: &Session, sim: &Sim, which: ReplicaId) -> Vec<Row> {
-    let Some(status) = sim.status(which) else {
+pub fn replica_in(language: &dyn Language, session: &Session, sim: &Sim, id: ReplicaId) -> Vec<Row> {
+    let Some(status) = sim.status(id) else {
         return Vec::new();
     };
-    let running = sim.replica(which);
-    let words = language.words_of(sim);
-    let [state, epoch, leader, voted, end, committed] = words.fields;
+    let running = sim.replica(id);
+    let terminology = language.words_of(sim);
+    let [state, epoch, leader, voted, end, committed] = terminology.fields;
     let mut rows = vec![
-        row(state, language.condition(words, running.map(|_| status.role), sim.ended(which))),
+        row(state, language.condition(terminology, running.map(|_| status.role), sim.ended(id))),
         row(epoch, status.epoch.to_string()),
         row(leader, value(language, session, Value::Node(status.leader))),
         row(voted, value(language, session, Value::Node(status.voted))),
         row(end, status.end_offset.to_string()),
         row(committed, language.offset(status.committed)),
     ];
-    if sim.is_paused(which) {
+    if sim.is_paused(id) {
         rows.push(row(language.field(Field::Paused), language.is_paused()));
     }
-    let rate_ppm = sim.clock(which).rate_ppm;
+    let rate_ppm = sim.clock(id).rate_ppm;
     if rate_ppm != 1_000_000 {
         rows.push(row(language.field(Field::Clock), language.clock(rate_ppm)));
     }
@@ -116,7 +116,7 @@ pub struct PeerLine {
 /// A leader's replication state for each other replica; empty if the replica is not a leader.
 #[must_use]
 pub fn peers(sim: &Sim, leader: ReplicaId) -> Vec<PeerLine> {
-    let words = language().words_of(sim);
+    let terminology = language().words_of(sim);
     let peers = sim.replica(leader).and_then(Replica::peers).unwrap_or_default();
     let now_us = sim.timers(leader).map_or(0, |(_, clock)| clock.local_us(sim.now_us()));
     let others = peers.into_iter().filter(|peer| peer.id != leader);
@@ -125,7 +125,7 @@ pub fn peers(sim: &Sim, leader: ReplicaId) -> Vec<PeerLine> {
             id: peer.id,
             is_voter: peer.is_voter,
             matched: language().offset(peer.matched),
-            next: peer.next.map(|offset| words.number(offset).to_string()),
+            next: peer.next.map(|offset| terminology.number(offset).to_string()),
             heard: language().heard(peer.heard_us.map(|at_us| now_us.saturating_sub(at_us) / MICROS_PER_MILLI)),
             is_counted: peer.is_counted,
         })
@@ -149,15 +149,15 @@ pub fn message(session: &Session, name: &EventName) -> Option<MessageView> {
         let EventName::Delivery { from, to, number, .. } = *name else {
             return None;
         };
-        let sent = |event: &TraceEvent| {
+        let is_its_send = |event: &TraceEvent| {
             event.replica == from
-                && matches!(event.what, TraceEventKind::Sent { to: whom, number: n, .. } if (whom, n) == (to, number))
+                && matches!(event.what, TraceEventKind::Sent { to: receiver, number: n, .. } if (receiver, n) == (to, number))
         };
-        let (step, trace) = session.recent().find(|(_, trace)| trace.iter().any(sent))?;
-        let then = session.after_step(step)?;
-        in_flight(session, &then, name).or_else(|| {
+        let (step, trace) = session.recent().find(|(_, trace)| trace.iter().any(is_its_send))?;
+        let sim_after_send = session.after_step(step)?;
+        in_flight(session, &sim_after_send, name).or_else(|| {
             // The network lost the message at once, so it was never in flight.
-            trace.iter().find(|event| sent(event)).and_then(|event| match event.what {
+            trace.iter().find(|event| is_its_send(event)).and_then(|event| match event.what {
                 TraceEventKind::Sent { summary, .. } => Some(MessageView {
                     line: wording::plain(session, &language().pending(name, Some(&summary))),
                     is_refusal: summary.verdict == Verdict::Refused,
@@ -189,7 +189,7 @@ pub fn in_flight_in(language: &dyn Language, session: &Session, sim: &Sim, name:
     let wanted = (from, to, number, is_copy);
     let (_, flight) = flights.find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == wanted)?;
     let summary = flight.message.summary();
-    let words = language.words_of(sim);
+    let terminology = language.words_of(sim);
     let mut rows = match &flight.message {
         NetworkMessage::Peer(message) => {
             let mut rows = Vec::new();
@@ -201,17 +201,17 @@ pub fn in_flight_in(language: &dyn Language, session: &Session, sim: &Sim, name:
             );
             rows
         }
-        NetworkMessage::Ask(ask) => vec![
-            row(language.field(Field::Request), ask.number.to_string()),
-            row(language.field(Field::Attempt), (u16::from(ask.attempt) + 1).to_string()),
+        NetworkMessage::Ask(request) => vec![
+            row(language.field(Field::Request), request.number.to_string()),
+            row(language.field(Field::Attempt), (u16::from(request.attempt) + 1).to_string()),
             row(
                 language.field(Field::Sets),
-                wording::plain(session, &language.payload(Payload::Set { key: ask.key, value: ask.value })),
+                wording::plain(session, &language.payload(Payload::Set { key: request.key, value: request.value })),
             ),
         ],
         NetworkMessage::Reply(reply) => vec![
             row(language.field(Field::Request), reply.number.to_string()),
-            row(language.field(Field::Says), wording::plain(session, &language.reply(words, reply.says))),
+            row(language.field(Field::Says), wording::plain(session, &language.reply(terminology, reply.says))),
         ],
     };
     rows.push(row(language.field(Field::Name), name.to_string()));

@@ -12,36 +12,36 @@ use crate::sim::{Action, CommandError, Plan};
 use crate::text::Sentence;
 use yew::prelude::*;
 
-pub fn schedule(run: RunContext<'_>, session: &Session, send: &Callback<Effect>) -> Html {
+pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Callback<Effect>) -> Html {
     let describe = |plan: &Plan<Action>, error: Option<&CommandError>| {
         wording::phrases(session).scheduled(plan.at_us, wording::action_sentence(session, &plan.command), error)
     };
     let pending = session.scheduled().iter().map(|plan| (describe(plan, None), Some(*plan)));
-    let missed = session.skipped().map(|(plan, why)| (describe(&plan, Some(&why)), None));
-    let plan = |(says, plan): (Sentence, Option<Plan<Action>>)| {
+    let skipped = session.skipped().map(|(plan, error)| (describe(&plan, Some(&error)), None));
+    let plan = |(description, plan): (Sentence, Option<Plan<Action>>)| {
         html! {
             <li>
-                { wording::plain(session, &says) }
+                { wording::plain(session, &description) }
                 if let Some(plan) = plan {
                     { " " }
-                    <Button onclick={send.reform(move |_| Effect::Unschedule(plan))}>{ label!("page-cancel") }</Button>
+                    <Button onclick={on_effect.reform(move |_| Effect::Unschedule(plan))}>{ label!("page-cancel") }</Button>
                 }
             </li>
         }
     };
-    let schedule = send.reform(|us: u32| Effect::Schedule(Some(us.into())));
+    let schedule = on_effect.reform(|us: u32| Effect::Schedule(Some(us.into())));
     html! {
         <>
             <h2>{ label!("panel-scheduled") }</h2>
-            <Number label={label!("panel-schedule-next-action-at")} unit="s" first={10_000_000} scale={1_000_000} on_set={schedule} />
+            <Number label={label!("panel-schedule-next-action-at")} unit="s" initial={10_000_000} scale={1_000_000} on_set={schedule} />
             <p class="note" role="status">
-                if let Some(at_us) = run.later_us {
+                if let Some(at_us) = run.schedule_at_us {
                     { label!("panel-next-action-is-scheduled", time = language().time(at_us)) }
                     { " " }
-                    <Button onclick={send.reform(|_| Effect::Schedule(None))}>{ label!("page-cancel") }</Button>
+                    <Button onclick={on_effect.reform(|_| Effect::Schedule(None))}>{ label!("page-cancel") }</Button>
                 }
             </p>
-            <ol class="queue">{ for pending.chain(missed).map(plan) }</ol>
+            <ol class="queue">{ for pending.chain(skipped).map(plan) }</ol>
         </>
     }
 }

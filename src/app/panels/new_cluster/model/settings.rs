@@ -111,17 +111,17 @@ const TRAILING_FIELDS: [Field; 5] = [
     Field {
         path: "raft_client.form",
         kind: Kind::Choice(
-            |record| FORMS.iter().position(|form| *form == record.client.form),
-            |record, index| record.client.form = FORMS[index.min(1)],
+            |record| EXECUTOR_MODES.iter().position(|mode| *mode == record.client.form),
+            |record, index| record.client.form = EXECUTOR_MODES[index.min(1)],
         ),
     },
 ];
 
 /// In the order of the field's options.
-const VOTERS_FROM: [VoterSource; 3] = [VoterSource::Configured, VoterSource::Upgradable, VoterSource::Log];
+const VOTER_SOURCES: [VoterSource; 3] = [VoterSource::Configured, VoterSource::Upgradable, VoterSource::Log];
 
 #[expect(deprecated, reason = "the released accessors take a `Record`")]
-const KRAFT: [Field; 8] = [
+const KRAFT_FIELDS: [Field; 8] = [
     Field {
         path: "protocol.kraft.observers",
         kind: Kind::Number(
@@ -148,9 +148,9 @@ const KRAFT: [Field; 8] = [
                 ProtocolSettings::KRaft(kraft) => Some(kraft.bootstrap == Bootstrap::Voters),
                 ProtocolSettings::Classic(_) => None,
             },
-            |record, asks| {
+            |record, has_bootstrap_servers| {
                 if let ProtocolSettings::KRaft(kraft) = &mut record.protocol {
-                    kraft.bootstrap = if asks { Bootstrap::Voters } else { Bootstrap::Nobody };
+                    kraft.bootstrap = if has_bootstrap_servers { Bootstrap::Voters } else { Bootstrap::Nobody };
                 }
             },
         ),
@@ -159,12 +159,12 @@ const KRAFT: [Field; 8] = [
         path: "protocol.kraft.voters_from",
         kind: Kind::Choice(
             |record| match &record.protocol {
-                ProtocolSettings::KRaft(kraft) => VOTERS_FROM.iter().position(|&from| from == kraft.voters_from),
+                ProtocolSettings::KRaft(kraft) => VOTER_SOURCES.iter().position(|&from| from == kraft.voters_from),
                 ProtocolSettings::Classic(_) => None,
             },
             |record, index| {
                 if let ProtocolSettings::KRaft(kraft) = &mut record.protocol {
-                    kraft.voters_from = VOTERS_FROM[index.min(2)];
+                    kraft.voters_from = VOTER_SOURCES[index.min(2)];
                 }
             },
         ),
@@ -174,7 +174,7 @@ const KRAFT: [Field; 8] = [
 ];
 
 #[expect(deprecated, reason = "the released accessors take a `Record`")]
-const CLASSIC: [Field; 13] = [
+const RAFT_FIELDS: [Field; 13] = [
     number("protocol.classic.election_min_ms", part!(Classic, raft => raft.election_min_ms)),
     number("protocol.classic.election_max_ms", part!(Classic, raft => raft.election_max_ms)),
     number("protocol.classic.heartbeat_ms", part!(Classic, raft => raft.heartbeat_ms)),
@@ -197,7 +197,7 @@ const CLASSIC: [Field; 13] = [
         path: "protocol.classic.backtracking",
         kind: Kind::Choice(
             |record| match &record.protocol {
-                ProtocolSettings::Classic(raft) => BACKTRACKING.iter().position(|&how| how == raft.backtracking),
+                ProtocolSettings::Classic(raft) => BACKTRACKING.iter().position(|&option| option == raft.backtracking),
                 ProtocolSettings::KRaft(_) => None,
             },
             |record, index| {
@@ -242,7 +242,7 @@ const CLASSIC: [Field; 13] = [
         path: "protocol.classic.reads",
         kind: Kind::Choice(
             |record| match &record.protocol {
-                ProtocolSettings::Classic(raft) => READS.iter().position(|&how| how == raft.reads),
+                ProtocolSettings::Classic(raft) => READS.iter().position(|&option| option == raft.reads),
                 ProtocolSettings::KRaft(_) => None,
             },
             |record, index| {
@@ -271,7 +271,7 @@ const CLASSIC: [Field; 13] = [
     },
 ];
 
-const FORMS: [ExecutorMode; 2] = [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll];
+const EXECUTOR_MODES: [ExecutorMode; 2] = [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll];
 const BACKTRACKING: [Backtracking; 3] = [Backtracking::OneByOne, Backtracking::TermHint, Backtracking::TwoSidedHint];
 
 const READS: [Reads; 4] = [Reads::Log, Reads::Index, Reads::Lease, Reads::Local];
@@ -314,11 +314,11 @@ const NODES_MAX: u8 = 25;
 
 /// The fields for a protocol, in order.
 pub fn fields(family: Family) -> impl Iterator<Item = &'static Field> {
-    let own: &'static [Field] = match family {
-        Family::KRaft => &KRAFT,
-        Family::Classic => &CLASSIC,
+    let protocol_fields: &'static [Field] = match family {
+        Family::KRaft => &KRAFT_FIELDS,
+        Family::Classic => &RAFT_FIELDS,
     };
-    LEADING_FIELDS.iter().chain(own).chain(&TRAILING_FIELDS)
+    LEADING_FIELDS.iter().chain(protocol_fields).chain(&TRAILING_FIELDS)
 }
 
 /// The unvalidated content of the form.
@@ -375,7 +375,7 @@ impl Draft {
         for (field, text) in fields(self.family).zip(&self.texts) {
             match field.kind {
                 Kind::Number(scale, _, set) => set(&mut record, read(field.path, text, scale)?),
-                Kind::Seed => record.seed = seed(text)?,
+                Kind::Seed => record.seed = parse_seed(text)?,
                 Kind::Tick(_, set) => set(&mut record, text == "true"),
                 Kind::Choice(_, set) => set(&mut record, text.parse().unwrap_or(0)),
             }
@@ -392,7 +392,7 @@ impl Draft {
     }
 }
 
-fn seed(text: &str) -> Result<u64, InputError> {
+fn parse_seed(text: &str) -> Result<u64, InputError> {
     let text = crate::scenario::number::ascii_number(text.trim());
     let is_plain =
         !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit()) && (text == "0" || !text.starts_with('0'));
@@ -437,9 +437,10 @@ impl Network {
 #[must_use]
 #[expect(deprecated, reason = "a released signature")]
 pub fn cluster(family: Family, nodes: u8, network: Network, seed: u64) -> Record {
-    let newcomer = Record::newcomer();
-    let usual = if newcomer.protocol.family() == family { newcomer } else { Record::of(family) };
-    let mut record = Record { title: String::new(), replicas: nodes, links: network.links(), seed, ..usual };
+    let first_visit_cluster = Record::newcomer();
+    let defaults =
+        if first_visit_cluster.protocol.family() == family { first_visit_cluster } else { Record::of(family) };
+    let mut record = Record { title: String::new(), replicas: nodes, links: network.links(), seed, ..defaults };
     if let ProtocolSettings::KRaft(kraft) = &mut record.protocol {
         // A dynamic quorum allows voters to be added and removed, as in current Kafka clusters.
         kraft.voters_from = VoterSource::Log;

@@ -1,6 +1,6 @@
 //! The *New cluster* panel: protocol, size and network, with all other settings on request.
 
-use super::settings::settings;
+use super::settings::settings_fields;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::switch;
 use crate::app::common::ui::number_field::input_value;
@@ -8,28 +8,33 @@ use crate::app::common::view::wording::language;
 use crate::app::panels::new_cluster::model::form::{NewCluster, NewClusterMsg};
 use crate::app::panels::new_cluster::model::settings::{Draft, Network, cluster};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
-use crate::app::stage::run::ui::back;
+use crate::app::stage::run::model::view_state::Overlay;
+use crate::app::stage::run::ui::close_panel_button;
 use crate::label;
 use crate::raft::Family;
 use crate::scenario::Run;
 use yew::prelude::*;
 
 /// The numbers of nodes that have a button of their own.
-const COUNTS: [u8; 5] = [3, 4, 5, 6, 7];
+const NODE_COUNTS: [u8; 5] = [3, 4, 5, 6, 7];
 
-fn pick<T: Copy + PartialEq + 'static>(name: String, all: &[(T, String)], now: Option<T>, on: &Callback<T>) -> Html {
-    let choice = |(value, says): &(T, String)| {
-        let (value, is_on) = (*value, now == Some(*value));
+fn option_group<T: Copy + PartialEq + 'static>(
+    name: String,
+    options: &[(T, String)],
+    selected: Option<T>,
+    send: &Callback<T>,
+) -> Html {
+    let choice = |(value, text): &(T, String)| {
+        let (value, is_on) = (*value, selected == Some(*value));
         html! {
-            <Button kind={ButtonKind::Segment} pressed={is_on} onclick={on.reform(move |_: MouseEvent| value)}>{ says.clone() }</Button>
+            <Button kind={ButtonKind::Segment} pressed={is_on} onclick={send.reform(move |_: MouseEvent| value)}>{ text.clone() }</Button>
         }
     };
-    html! { <fieldset class="field"><legend>{ name }</legend><div class="switch">{ for all.iter().map(choice) }</div></fieldset> }
+    html! { <fieldset class="field"><legend>{ name }</legend><div class="switch">{ for options.iter().map(choice) }</div></fieldset> }
 }
 
 /// The heading of both forms that start a cluster, with the switch between them.
-pub fn heading(is_custom: bool, on: &Callback<Effect>) -> Html {
+pub fn heading(is_custom: bool, on_effect: &Callback<Effect>) -> Html {
     let forms = [
         (label!("new-cluster-empty"), !is_custom, Overlay::NewCluster),
         (label!("panel-custom-initial-state"), is_custom, Overlay::STATE_EDITOR),
@@ -37,36 +42,36 @@ pub fn heading(is_custom: bool, on: &Callback<Effect>) -> Html {
     html! {
         <>
             <h1 class="headline" tabindex="-1">{ label!("page-new-cluster") }</h1>
-            <div class="field">{ switch(label!("new-cluster-state"), forms, &on.reform(Effect::Show)) }</div>
+            <div class="field">{ switch(label!("new-cluster-state"), forms, &on_effect.reform(Effect::Show)) }</div>
         </>
     }
 }
 
 /// The basic settings: the protocol, the number of nodes and the network.
-fn basic_settings(record: &Run, on: &Callback<Run>) -> Html {
-    let family = record.protocol.family();
-    let network = Network::ALL.into_iter().find(|network| network.links() == record.links);
+fn basic_settings(run: &Run, send: &Callback<Run>) -> Html {
+    let family = run.protocol.family();
+    let network = Network::ALL.into_iter().find(|network| network.links() == run.links);
     let on_family = {
-        let (replicas, seed, extensions) = (record.replicas, record.seed, record.extensions.clone());
-        on.reform(move |family| {
+        let (replicas, seed, extensions) = (run.replicas, run.seed, run.extensions.clone());
+        send.reform(move |family| {
             let mut run = Run::from(cluster(family, replicas, network.unwrap_or_default(), seed));
             run.extensions = extensions.clone();
             run
         })
     };
     let on_nodes = {
-        let record = record.clone();
-        on.reform(move |replicas| record.clone().resized(replicas))
+        let run = run.clone();
+        send.reform(move |replicas| run.clone().resized(replicas))
     };
     let on_network = {
-        let record = record.clone();
-        on.reform(move |network: Network| {
-            let mut run = record.clone();
+        let run = run.clone();
+        send.reform(move |network: Network| {
+            let mut run = run.clone();
             run.links = network.links();
             run
         })
     };
-    let other_nodes = {
+    let on_typed_node_count = {
         let on_nodes = on_nodes.clone();
         Callback::from(move |event: InputEvent| {
             if let Some(nodes) = input_value(&event).parse::<u8>().ok().filter(|nodes| (1..=25).contains(nodes)) {
@@ -75,7 +80,7 @@ fn basic_settings(record: &Run, on: &Callback<Run>) -> Html {
         })
     };
     let families = Family::ALL.map(|family| (family, language().words(family).protocol.to_owned()));
-    let counts = COUNTS.map(|count| (count, count.to_string()));
+    let counts = NODE_COUNTS.map(|count| (count, count.to_string()));
     let networks = [
         (Network::Good, label!("panel-good")),
         (Network::Slow, label!("panel-slow")),
@@ -83,38 +88,38 @@ fn basic_settings(record: &Run, on: &Callback<Run>) -> Html {
     ];
     html! {
         <>
-            { pick(label!("panel-protocol"), &families, Some(family), &on_family) }
-            { pick(label!("setting-nodes"), &counts, Some(record.replicas), &on_nodes) }
+            { option_group(label!("panel-protocol"), &families, Some(family), &on_family) }
+            { option_group(label!("setting-nodes"), &counts, Some(run.replicas), &on_nodes) }
             <label class="number">
                 <span>{ label!("setting-node-range") }</span>
-                <input type="text" inputmode="numeric" autocomplete="off" value={record.replicas.to_string()} oninput={other_nodes} />
+                <input type="text" inputmode="numeric" autocomplete="off" value={run.replicas.to_string()} oninput={on_typed_node_count} />
             </label>
-            { pick(label!("panel-network"), &networks, network, &on_network) }
+            { option_group(label!("panel-network"), &networks, network, &on_network) }
         </>
     }
 }
 
-pub fn panel(form: &NewCluster, send: &Callback<Effect>, on: &Callback<NewClusterMsg>) -> Html {
+pub fn panel(form: &NewCluster, on_effect: &Callback<Effect>, send: &Callback<NewClusterMsg>) -> Html {
     let Some(chosen) = &form.chosen else { return Html::default() };
-    let on_settings = on.reform(|draft| NewClusterMsg::Settings(Box::new(draft)));
+    let on_settings = send.reform(|draft| NewClusterMsg::Settings(Box::new(draft)));
     let base = chosen.clone();
-    let onsubmit = on.reform(|event: SubmitEvent| {
+    let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
         NewClusterMsg::Start
     });
     html! {
         <section aria-label={label!("page-new-cluster")}>
-            { back(send) }
-            { heading(false, send) }
+            { close_panel_button(on_effect) }
+            { heading(false, on_effect) }
             if let Some(draft) = &form.settings {
                 <form aria-label={label!("page-all-settings")} {onsubmit}>
-                    { settings(draft, true, &on_settings) }
+                    { settings_fields(draft, true, &on_settings) }
                     <p class="do"><Button kind={ButtonKind::Primary} submit=true>{ label!("panel-start") }</Button></p>
                 </form>
             } else {
-                { basic_settings(chosen, &on.reform(|run| NewClusterMsg::Choose(Some(Box::new(run))))) }
+                { basic_settings(chosen, &send.reform(|run| NewClusterMsg::Choose(Some(Box::new(run))))) }
                 <p class="do">
-                    <Button kind={ButtonKind::Primary} onclick={on.reform(|_| NewClusterMsg::Start)}>{ label!("panel-start") }</Button>
+                    <Button kind={ButtonKind::Primary} onclick={send.reform(|_| NewClusterMsg::Start)}>{ label!("panel-start") }</Button>
                     <Button onclick={on_settings.reform(move |_| Draft::of_run(&base))}>{ label!("page-all-settings") }</Button>
                 </p>
             }

@@ -7,15 +7,15 @@ use crate::app::panels::new_cluster::model::settings::{Draft, Kind, fields};
 use yew::prelude::*;
 
 /// One input for each setting, with its validation error. `with_nodes` includes the numbers of nodes and non-voters.
-pub fn settings(draft: &Draft, with_nodes: bool, on_change: &Callback<Draft>) -> Html {
-    let field = |(place, field): (usize, &'static crate::app::panels::new_cluster::model::settings::Field)| {
+pub fn settings_fields(draft: &Draft, with_nodes: bool, on_change: &Callback<Draft>) -> Html {
+    let field = |(index, field): (usize, &'static crate::app::panels::new_cluster::model::settings::Field)| {
         let (label, unit) = language().setting(field.path);
-        let text = &draft.texts[place];
-        let put = {
+        let text = &draft.texts[index];
+        let on_text = {
             let draft = draft.clone();
             on_change.reform(move |text: String| {
                 let mut next = draft.clone();
-                next.texts[place] = text;
+                next.texts[index] = text;
                 next
             })
         };
@@ -23,17 +23,17 @@ pub fn settings(draft: &Draft, with_nodes: bool, on_change: &Callback<Draft>) ->
         let is_number = matches!(field.kind, Kind::Number(..));
         let input = match field.kind {
             Kind::Number(..) | Kind::Seed => html! {
-                <input type="text" inputmode="decimal" autocomplete="off" value={text.clone()} oninput={put.reform(|event| input_value(&event))}
+                <input type="text" inputmode="decimal" autocomplete="off" value={text.clone()} oninput={on_text.reform(|event| input_value(&event))}
                     aria-invalid={error.is_some().to_string()} />
             },
             Kind::Tick(..) => {
                 let is_on = text == "true";
-                html! { <input type="checkbox" checked={is_on} onchange={put.reform(move |_| (!is_on).to_string())} /> }
+                html! { <input type="checkbox" checked={is_on} onchange={on_text.reform(move |_| (!is_on).to_string())} /> }
             }
             Kind::Choice(..) => {
                 let options: std::rc::Rc<[String]> =
                     language().setting_choices(field.path).iter().map(|&it| it.to_owned()).collect();
-                html! { <Select {options} selected={text.parse::<usize>().unwrap_or(0)} on_change={put.reform(|it: usize| it.to_string())} /> }
+                html! { <Select {options} selected={text.parse::<usize>().unwrap_or(0)} on_change={on_text.reform(|it: usize| it.to_string())} /> }
             }
         };
         html! {
@@ -47,14 +47,14 @@ pub fn settings(draft: &Draft, with_nodes: bool, on_change: &Callback<Draft>) ->
             </label>
         }
     };
-    let is_elsewhere = |path: &str| !fields(draft.family).any(|field| field.path == path);
-    let other = draft.error.as_ref().filter(|error| is_elsewhere(&error.path));
+    let has_no_field = |path: &str| !fields(draft.family).any(|field| field.path == path);
+    let general_error = draft.error.as_ref().filter(|error| has_no_field(&error.path));
     let is_shown =
         |path: &str| with_nodes || !["replicas", "observers", "newcomers"].iter().any(|name| path.ends_with(name));
     html! {
         <>
             { for fields(draft.family).enumerate().filter(|(_, it)| is_shown(it.path)).map(field) }
-            if let Some(error) = other {
+            if let Some(error) = general_error {
                 <p class="wrong" role="alert">{ error.to_string() }</p>
             }
         </>

@@ -3,7 +3,7 @@
 //! Uncommitted entries are judged by [`Segment`]: consecutive entries of one term on the same nodes. A claim that
 //! something can happen comes with a [`Demonstration`], which the user can play.
 
-pub mod outcomes;
+pub mod cards;
 mod percent;
 mod reasons;
 pub mod report;
@@ -60,14 +60,14 @@ pub struct EntryOutlook {
 #[must_use]
 pub fn elections(session: &Session) -> Vec<Forecast> {
     let forecast = |Candidacy { id, can_win, says }| {
-        let because = prospect(session.sim(), session.playhead_us(), id).because;
+        let answer = prospect(session.sim(), session.playhead_us(), id).because;
         // `QuestionAnswer::Nothing` means that nothing keeps the node from winning.
-        let can_run = (session.sim().campaign(id).is_some() || because == QuestionAnswer::Nothing)
+        let can_run = (session.sim().campaign(id).is_some() || answer == QuestionAnswer::Nothing)
             && !is_timer_cancelled(session.sim(), id)
-            && !matches!(because, QuestionAnswer::IsPaused | QuestionAnswer::VotesAreGone { .. });
+            && !matches!(answer, QuestionAnswer::IsPaused | QuestionAnswer::VotesAreGone { .. });
         // After a violation, nodes can be in states that the prediction does not cover. A win must then be played, and
         // votes from before a node lost its term can still be in flight.
-        let is_unproven = || match because {
+        let is_unproven = || match answer {
             QuestionAnswer::Nothing => can_win && session.demonstrate(Demonstration::Election(id)).is_none(),
             QuestionAnswer::TooFewInReach { .. } => session.sim().flights().any(|(key, _)| key.to == id),
             _ => false,
@@ -78,7 +78,7 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
         }
         // Nor does it cover the messages that wait for a node's work.
         let has_work = session.sim().ids().any(|id| session.sim().has_unfinished_work(id));
-        if has_work && because == QuestionAnswer::Nothing && is_unproven() {
+        if has_work && answer == QuestionAnswer::Nothing && is_unproven() {
             let subject = format!("? {}", wording::node(session, id));
             return Forecast { subject, reason: label!("outlook-unproven-during-work"), demonstration: None };
         }
@@ -95,12 +95,13 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
 /// of the run, to see whether one overwrites it.
 #[must_use]
 pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
-    let (sim, all) = (session.sim(), segments(session.sim()));
-    let running = is_provable(sim).then(|| restarted(sim));
-    let is_safe = |it: &&Segment| {
-        !is_superseded(sim, it.last, it.entry) && running.as_ref().is_some_and(|sim| is_protected(sim, it))
+    let (sim, uncommitted_segments) = (session.sim(), segments(session.sim()));
+    let with_all_restarted = is_provable(sim).then(|| restarted(sim));
+    let is_safe = |segment: &&Segment| {
+        !is_superseded(sim, segment.last, segment.entry)
+            && with_all_restarted.as_ref().is_some_and(|sim| is_protected(sim, segment))
     };
-    let protected = all.iter().rev().find(is_safe);
+    let last_safe_segment = uncommitted_segments.iter().rev().find(is_safe);
     let mut rivals: Vec<_> = sim.ids().map(|id| (id, OnceCell::new())).collect();
     let is_leader = |id| sim.leader().is_some_and(|(leader, _)| leader == id);
     rivals.sort_by_key(|&(id, _)| std::cmp::Reverse((is_leader(id), stored_log(sim, id).map(Log::last))));
@@ -108,25 +109,28 @@ pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
         if is_superseded(sim, offset, entry) {
             return Outlook::Superseded;
         }
-        if protected.is_some_and(|it| offset <= it.last && !it.holders.intersection(holders).is_empty()) {
+        if last_safe_segment
+            .is_some_and(|segment| offset <= segment.last && !segment.holders.intersection(holders).is_empty())
+        {
             return Outlook::Safe;
         }
         let entry = holders.iter().find_map(|id| stored_log(sim, id)?.get(first)).unwrap_or(entry);
         let rival = rivals.iter().filter(|(id, _)| !holders.contains(*id)).find(|(id, run)| {
             run.get_or_init(|| session.takeover(*id, |_| false))
                 .as_ref()
-                .is_some_and(|run| Session::is_overwritten(run.sim(), first, entry))
+                .is_some_and(|session| Session::is_overwritten(session.sim(), first, entry))
         });
         rival.map_or(Outlook::Undetermined, |&(by, _)| {
             Outlook::Overwritable(Demonstration::Overwrite { by, offset: first, entry })
         })
     };
-    all.iter()
-        .map(|it| EntryOutlook {
-            offsets: it.first..=it.last,
-            term: it.entry.epoch,
-            holders: it.holders,
-            outlook: outlook(it),
+    uncommitted_segments
+        .iter()
+        .map(|segment| EntryOutlook {
+            offsets: segment.first..=segment.last,
+            term: segment.entry.epoch,
+            holders: segment.holders,
+            outlook: outlook(segment),
         })
         .collect()
 }
@@ -134,11 +138,14 @@ pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
 /// The rows of *Safe entries*: one for all committed entries, and one for each uncommitted segment.
 #[must_use]
 pub fn entries(session: &Session) -> Vec<Forecast> {
-    let (sim, words) = (session.sim(), wording::words(session));
+    let (sim, terminology) = (session.sim(), wording::words(session));
     let phrases = wording::phrases(session);
-    let range = |offsets: &RangeInclusive<u64>| match (words.number(*offsets.start()), words.number(*offsets.end())) {
-        (first, last) if first == last => capital(&format!("{} {first}", words.entry)),
-        (first, last) => capital(&format!("{} {first}–{last}", words.entries)),
+    let range_name = |offsets: &RangeInclusive<u64>| match (
+        terminology.number(*offsets.start()),
+        terminology.number(*offsets.end()),
+    ) {
+        (first, last) if first == last => capital(&format!("{} {first}", terminology.entry)),
+        (first, last) => capital(&format!("{} {first}–{last}", terminology.entries)),
     };
     let row = |subject, reason: Sentence, demonstration| Forecast {
         subject,
@@ -146,11 +153,12 @@ pub fn entries(session: &Session) -> Vec<Forecast> {
         demonstration,
     };
     let chances = Chances::new(session);
-    let uncommitted = |it: &EntryOutlook| {
-        let last = *it.offsets.end();
-        let chance = it.holders.iter().find_map(|id| entry_on(sim, id, last)).and_then(|entry| chances.of(last, entry));
-        let count = it.offsets.end() - it.offsets.start() + 1;
-        let (verdict, reason, demonstration) = match it.outlook {
+    let uncommitted_row = |outlook: &EntryOutlook| {
+        let last = *outlook.offsets.end();
+        let chance =
+            outlook.holders.iter().find_map(|id| entry_on(sim, id, last)).and_then(|entry| chances.of(last, entry));
+        let count = outlook.offsets.end() - outlook.offsets.start() + 1;
+        let (verdict, reason, demonstration) = match outlook.outlook {
             Outlook::Safe => (label!("outlook-safe"), tr!("outlook-safe-reason", count = count), None),
             Outlook::Superseded if !has_guarantees(sim) => {
                 (label!("outlook-conflicting"), tr!("outlook-conflicting-reason"), None)
@@ -169,16 +177,24 @@ pub fn entries(session: &Session) -> Vec<Forecast> {
         };
         let (verdict, reason) = match chance {
             Some(never @ Chance::Never(_)) => (label!("outlook-superseded"), never.describe(phrases, count)),
-            Some(chance) if it.outlook != Outlook::Safe => {
+            Some(chance) if outlook.outlook != Outlook::Safe => {
                 (verdict, phrases.join([reason, chance.describe(phrases, count)]))
             }
             _ => (verdict, reason),
         };
-        let subject =
-            label!("outlook-subject", entries = range(&it.offsets), term = phrases.term(it.term), verdict = verdict);
-        row(subject, phrases.join([tr!("outlook-holders", nodes = phrases.nodes(it.holders)), reason]), demonstration)
+        let subject = label!(
+            "outlook-subject",
+            entries = range_name(&outlook.offsets),
+            term = phrases.term(outlook.term),
+            verdict = verdict
+        );
+        row(
+            subject,
+            phrases.join([tr!("outlook-holders", nodes = phrases.nodes(outlook.holders)), reason]),
+            demonstration,
+        )
     };
-    let committed = committed_end(sim).checked_sub(1).map(|last| {
+    let committed_row = committed_end(sim).checked_sub(1).map(|last| {
         let reason = if committed_entry(sim, last).is_some_and(|entry| holders(sim, last, entry).is_empty()) {
             tr!("outlook-lost", entry = phrases.entry(last))
         } else if has_guarantees(sim) {
@@ -186,9 +202,14 @@ pub fn entries(session: &Session) -> Vec<Forecast> {
         } else {
             tr!("outlook-no-guarantee")
         };
-        row(label!("outlook-committed", entries = range(&(0..=last))), reason, None)
+        row(label!("outlook-committed", entries = range_name(&(0..=last))), reason, None)
     });
-    let all = outlooks(session);
-    let more = (all.len() > SEGMENTS_MAX).then(|| row("…".to_owned(), tr!("outlook-more", limit = SEGMENTS_MAX), None));
-    committed.into_iter().chain(all.iter().take(SEGMENTS_MAX).map(uncommitted)).chain(more).collect()
+    let entry_outlooks = outlooks(session);
+    let truncation_row = (entry_outlooks.len() > SEGMENTS_MAX)
+        .then(|| row("…".to_owned(), tr!("outlook-more", limit = SEGMENTS_MAX), None));
+    committed_row
+        .into_iter()
+        .chain(entry_outlooks.iter().take(SEGMENTS_MAX).map(uncommitted_row))
+        .chain(truncation_row)
+        .collect()
 }

@@ -12,23 +12,23 @@ use crate::text::{Phrases, Sentence};
 use crate::tr;
 use std::cmp::Reverse;
 
-fn obstacle(say: Phrases<'_>, obstacle: Obstacle) -> Sentence {
+fn obstacle_sentence(phrases: Phrases<'_>, obstacle: Obstacle) -> Sentence {
     match obstacle {
         Obstacle::Down => tr!("outcome-down"),
         Obstacle::Paused => tr!("outcome-paused"),
         Obstacle::NotAVoter => tr!("outcome-not-a-voter"),
         Obstacle::Voted { candidate } => tr!("outcome-voted", node = language().who(candidate)),
-        Obstacle::PastTerm => tr!("outcome-past-term", term_word = say.terminology.epoch),
+        Obstacle::PastTerm => tr!("outcome-past-term", term_word = phrases.terminology.epoch),
         Obstacle::TooFewVotes { unavailable, left, need } => {
-            tr!("outcome-too-few", nodes = say.nodes(unavailable), left = left, need = need)
+            tr!("outcome-too-few", nodes = phrases.nodes(unavailable), left = left, need = need)
         }
-        Obstacle::LogBehind { ahead } => say.about("outcome-log-behind", ahead),
+        Obstacle::LogBehind { ahead } => phrases.about_nodes("outcome-log-behind", ahead),
         Obstacle::Now(_) | Obstacle::NotFound => tr!("outcome-not-found"),
     }
 }
 
 /// Says why nobody wins. `candidates` is `None` if they differ between the random runs.
-fn defeat(say: Phrases<'_>, defeat: Defeat, candidates: Option<ReplicaSet>) -> Sentence {
+fn no_winner_sentence(phrases: Phrases<'_>, defeat: Defeat, candidates: Option<ReplicaSet>) -> Sentence {
     let (named, general) = match defeat {
         Defeat::Unreachable => ("outcome-unreachable", "outcome-any-unreachable"),
         Defeat::LogRejected => ("outcome-log-rejected", "outcome-any-log-rejected"),
@@ -36,19 +36,20 @@ fn defeat(say: Phrases<'_>, defeat: Defeat, candidates: Option<ReplicaSet>) -> S
         Defeat::SplitVote => ("outcome-votes-divided", "outcome-any-votes-divided"),
         Defeat::VotesMissing => return tr!("outcome-votes-late"),
     };
-    candidates.map_or_else(|| tr!(general), |nodes| say.about(named, nodes))
+    candidates.map_or_else(|| tr!(general), |nodes| phrases.about_nodes(named, nodes))
 }
 
 /// The nodes that are elected after a term without a winner, the most frequent first.
 pub(super) fn next_leaders(share: &Share) -> Vec<(ReplicaId, u32)> {
-    let mut all: Vec<_> = (0..).map(ReplicaId).zip(share.next.iter().copied()).filter(|&(_, count)| count > 0).collect();
-    all.sort_by_key(|&(_, count)| Reverse(count));
-    all
+    let mut leaders: Vec<_> =
+        (0..).map(ReplicaId).zip(share.next.iter().copied()).filter(|&(_, count)| count > 0).collect();
+    leaders.sort_by_key(|&(_, count)| Reverse(count));
+    leaders
 }
 
 pub(super) struct Reasons<'a> {
     session: &'a Session,
-    say: Phrases<'a>,
+    phrases: Phrases<'a>,
     /// For each node, whether it would win an election that it started now. Empty while an election is in progress.
     prospects: Vec<Forecast>,
 }
@@ -56,41 +57,43 @@ pub(super) struct Reasons<'a> {
 impl<'a> Reasons<'a> {
     pub fn new(session: &'a Session, outcomes: &Outcomes) -> Self {
         let prospects = if outcomes.term.is_none() { elections(session) } else { Vec::new() };
-        Self { session, say: wording::phrases(session), prospects }
+        Self { session, phrases: wording::phrases(session), prospects }
     }
 
-    fn next_leader(&self, share: &Share) -> Sentence {
-        let (leaders, duration) = (next_leaders(share), self.say.duration(wait_us(self.session)));
+    fn next_leader_sentence(&self, share: &Share) -> Sentence {
+        let (leaders, duration) = (next_leaders(share), self.phrases.duration(wait_us(self.session)));
         if leaders.is_empty() {
             return tr!("outcome-no-next-leader", duration = duration);
         }
         let mut items: Vec<_> = leaders.into_iter().map(|(id, count)| (language().who(id), count)).collect();
-        let none = share.count - share.next.iter().sum::<u32>();
-        items.extend((none > 0).then(|| (tr!("outcome-next-none", duration = duration), none)));
+        let leaderless_count = share.count - share.next.iter().sum::<u32>();
+        items.extend((leaderless_count > 0).then(|| (tr!("outcome-next-none", duration = duration), leaderless_count)));
         let percents = percentages(&items.iter().map(|&(_, count)| count).collect::<Vec<_>>());
-        let items =
-            items.into_iter().zip(percents).map(|((node, _), it)| tr!("outcome-next-share", node = node, share = it));
+        let items = items
+            .into_iter()
+            .zip(percents)
+            .map(|((node, _), text)| tr!("outcome-next-share", node = node, share = text));
         let list = items.reduce(|list, next| tr!("answer-list", list = list, next = next));
         tr!("outcome-next-leader", list = list.unwrap_or_default())
     }
 
-    pub fn possible(&self, Possibility { outcome, nodes, example }: Possibility, share: Option<&Share>) -> String {
-        let say = self.say;
+    pub fn of_outcome(&self, Possibility { outcome, nodes, example }: Possibility, share: Option<&Share>) -> String {
+        let phrases = self.phrases;
         let text = match (outcome, example) {
-            (Outcome::NoWinner(reason), _) => say.join([
-                defeat(say, reason, share.is_none_or(|it| it.has_same_nodes).then_some(nodes)),
-                share.map(|it| self.next_leader(it)).unwrap_or_default(),
+            (Outcome::NoWinner(reason), _) => phrases.join([
+                no_winner_sentence(phrases, reason, share.is_none_or(|it| it.has_same_nodes).then_some(nodes)),
+                share.map(|it| self.next_leader_sentence(it)).unwrap_or_default(),
             ]),
             (_, Example::Campaign(id)) => return self.prospects[id.index()].reason.clone(),
             (_, Example::Sample(_)) => tr!("outcome-sampled"),
-            _ if self.prospects.is_empty() => say.about("outcome-votes", nodes),
-            (Outcome::Winner(id), _) => say.about(self.precondition(id), nodes),
+            _ if self.prospects.is_empty() => phrases.about_nodes("outcome-votes", nodes),
+            (Outcome::Winner(id), _) => phrases.about_nodes(self.precondition_id(id), nodes),
         };
         wording::plain(self.session, &text)
     }
 
     /// The message for a node that would lose an election now, but can win one.
-    fn precondition(&self, id: ReplicaId) -> &'static str {
+    fn precondition_id(&self, id: ReplicaId) -> &'static str {
         match prospect(self.session.sim(), self.session.playhead_us(), id).because {
             QuestionAnswer::OthersFollow { .. } | QuestionAnswer::LeaseActive { .. } => "outcome-votes-after-timeouts",
             QuestionAnswer::LogBehind { .. } => "outcome-votes-after-catching-up",
@@ -99,10 +102,10 @@ impl<'a> Reasons<'a> {
     }
 
     /// Says why a node cannot win. If no election is in progress, this can also return one that shows the node losing.
-    pub fn excluded(&self, id: ReplicaId, why: Obstacle) -> (String, Option<Demonstration>) {
+    pub fn of_excluded_node(&self, id: ReplicaId, obstacle: Obstacle) -> (String, Option<Demonstration>) {
         match self.prospects.get(id.index()) {
-            Some(row) if why != Obstacle::NotFound => (row.reason.clone(), row.demonstration),
-            _ => (wording::plain(self.session, &obstacle(self.say, why)), None),
+            Some(row) if obstacle != Obstacle::NotFound => (row.reason.clone(), row.demonstration),
+            _ => (wording::plain(self.session, &obstacle_sentence(self.phrases, obstacle)), None),
         }
     }
 }

@@ -12,9 +12,9 @@ use serde_json::{Value, json};
 #[must_use]
 pub fn outcomes(session: &Session, runs: u32) -> Value {
     let shares = shares(session, runs);
-    let found = outcome::outcomes(session).with(&shares);
+    let found = outcome::outcomes(session).with_samples(&shares);
     let reasons = Reasons::new(session, &found);
-    let possible = found.possible.iter().map(|&it @ Possibility { outcome, nodes, example }| {
+    let possible = found.possible.iter().map(|&possibility @ Possibility { outcome, nodes, example }| {
         let (code, node, nodes, reason) = match outcome {
             Outcome::Winner(id) => ("wins", Some(id), nodes, None),
             Outcome::NoWinner(Defeat::SplitVote) => ("split_vote", None, nodes, None),
@@ -28,17 +28,20 @@ pub fn outcomes(session: &Session, runs: u32) -> Value {
             "node": node,
             "nodes": nodes,
             "reason": reason,
-            "text": reasons.possible(it, share),
+            "text": reasons.of_outcome(possibility, share),
             "count": share.map_or(0, |it| it.count),
             "next_leaders": next.collect::<Value>(),
-            "fragment": example.play(session).map(|run| run.run().to_link()),
+            "fragment": example.play(session).map(|session| session.run().to_link()),
         })
     });
     // A node that has won a random run is among the outcomes, so the count of the others is 0.
     let excluded = found.excluded.iter().map(|&(id, obstacle)| {
-        let (code, args) =
-            if let Obstacle::Now(because) = obstacle { codes::reason(&because) } else { codes::reason(&obstacle) };
-        json!({ "node": id, "code": code, "args": args, "text": reasons.excluded(id, obstacle).0, "count": 0 })
+        let (code, args) = if let Obstacle::Now(answer) = obstacle {
+            codes::code_and_args(&answer)
+        } else {
+            codes::code_and_args(&obstacle)
+        };
+        json!({ "node": id, "code": code, "args": args, "text": reasons.of_excluded_node(id, obstacle).0, "count": 0 })
     });
     json!({
         "term": found.term,

@@ -1,5 +1,5 @@
 //! The state and update logic of the *Protocol* view.
 
-pub mod panels;
+pub mod contents;
 pub mod url;
 pub mod workspace;

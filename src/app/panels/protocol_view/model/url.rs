@@ -7,51 +7,51 @@ use crate::app::panels::inspector::model::details::details;
 use crate::app::panels::why::model::parse_question;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::look::{Overlay, Tab, ViewMsg, ViewState};
-use crate::app::stage::run::model::panes::{PANE_NAMES, ProtocolView};
-use crate::app::stage::run::model::passage::BeatLink;
+use crate::app::stage::run::model::passage::BeatParameter;
+use crate::app::stage::run::model::protocol_view::{PANE_NAMES, ProtocolView};
+use crate::app::stage::run::model::view_state::{Overlay, Tab, ViewMsg, ViewState};
 use crate::raft::ReplicaId;
 use crate::session::Session;
 use crate::sim::client_id;
 
 /// Ends the value of `select` if the inspector's details are unfolded.
-const DETAILS: &str = "-details";
+const DETAILS_SUFFIX: &str = "-details";
 
-fn write(session: &Session, chosen: Selected) -> String {
-    let words = wording::words(session);
-    match chosen {
+fn format_selection(session: &Session, selected: Selected) -> String {
+    let terminology = wording::words(session);
+    match selected {
         Selected::Node(id) => format!("node-{id}"),
         Selected::Message((from, to, number, false)) => format!("message-{from}-{to}-{number}"),
         Selected::Message((from, to, number, true)) => format!("duplicate-{from}-{to}-{number}"),
-        Selected::Entry(offset) => format!("entry-{}", words.number(offset)),
-        Selected::EntryOn(id, offset) => format!("entry-{}-on-{id}", words.number(offset)),
+        Selected::Entry(offset) => format!("entry-{}", terminology.number(offset)),
+        Selected::EntryOn(id, offset) => format!("entry-{}-on-{id}", terminology.number(offset)),
         Selected::Link(from, to) => format!("link-{from}-{to}"),
         Selected::Client(client) => format!("client-{}", client + 1),
         Selected::PARTITION => "partition".to_owned(),
     }
 }
 
-fn read(session: &Session, text: &str) -> Option<Selected> {
+fn parse_selection(session: &Session, text: &str) -> Option<Selected> {
     let sim = session.sim();
     let node = |text: &str| sim.ids().find(|id| id.to_string() == text);
     let clients = || (0..).take(sim.clients().len().max(1));
-    let end = |text: &str| -> Option<ReplicaId> {
+    let node_or_client = |text: &str| -> Option<ReplicaId> {
         node(text).or_else(|| clients().map(client_id).find(|id| id.to_string() == text))
     };
     let offset = |text: &str| u64::from(text.parse::<u32>().ok()?).checked_sub(wording::words(session).first);
-    let chosen = match *text.split('-').collect::<Vec<_>>() {
+    let selected = match *text.split('-').collect::<Vec<_>>() {
         ["node", id] => Selected::Node(node(id)?),
         [kind @ ("message" | "duplicate"), from, to, number] => {
-            Selected::Message((end(from)?, end(to)?, number.parse().ok()?, kind == "duplicate"))
+            Selected::Message((node_or_client(from)?, node_or_client(to)?, number.parse().ok()?, kind == "duplicate"))
         }
         ["entry", index] => Selected::Entry(offset(index)?),
         ["entry", index, "on", id] => Selected::EntryOn(node(id)?, offset(index)?),
-        ["link", from, to] => Selected::Link(end(from)?, end(to)?),
+        ["link", from, to] => Selected::Link(node_or_client(from)?, node_or_client(to)?),
         ["client", number] => Selected::Client(clients().find(|client| (client + 1).to_string() == number)?),
         ["partition"] => Selected::PARTITION,
         _ => return None,
     };
-    details(session, chosen).map(|_| chosen)
+    details(session, selected).map(|_| selected)
 }
 
 /// The page's own parameters that have an unknown value or lack the parameter that they belong to, as `name=value`.
@@ -64,7 +64,7 @@ pub(crate) fn ignored_parameters(parameter: impl Fn(&str) -> Option<String>) -> 
         "spacing" => value == "time",
         "why" => parse_question(value).is_some(),
         "step" | "until" => value.parse::<u64>().is_ok(),
-        "beat" => BeatLink::parse(value).is_some(),
+        "beat" => BeatParameter::parse(value).is_some(),
         "seed" => parameter("practice").is_some(),
         "answers" => value == "off" && parameter("lesson").is_some(),
         _ => parameter("lesson").is_some(),
@@ -79,11 +79,11 @@ pub(crate) fn ignored_parameters(parameter: impl Fn(&str) -> Option<String>) -> 
 pub fn view_parameters(run: RunContext<'_>) -> Vec<(&'static str, &'static str)> {
     let all = [
         Some(("view", "protocol")),
-        PANE_NAMES.iter().find(|(pane, _)| *pane == run.protocol.pane).map(|&(_, name)| ("tab", name)),
-        (run.look.tab == Tab::Events).then_some(("list", "history")),
-        (run.protocol.spacing == Spacing::ByTime).then_some(("spacing", "time")),
+        PANE_NAMES.iter().find(|(pane, _)| *pane == run.protocol_view.pane).map(|&(_, name)| ("tab", name)),
+        (run.view_state.tab == Tab::Events).then_some(("list", "history")),
+        (run.protocol_view.spacing == Spacing::ByTime).then_some(("spacing", "time")),
     ];
-    all.into_iter().flatten().filter(|_| run.look.is_close).collect()
+    all.into_iter().flatten().filter(|_| run.view_state.is_close).collect()
 }
 
 /// The current view as a walkthrough stores it: `simple`, `protocol`, or the name of a tab.
@@ -96,30 +96,32 @@ pub fn view_name(run: RunContext<'_>) -> &'static str {
 
 /// The value of the parameter `select`.
 pub fn selection_parameter(run: RunContext<'_>) -> Option<String> {
-    let (chosen, has_details) = run.protocol.selection?;
-    Some(format!("{}{}", write(run.session?, chosen), if has_details { DETAILS } else { "" }))
+    let (selected, has_details) = run.protocol_view.selection?;
+    Some(format!("{}{}", format_selection(run.session?, selected), if has_details { DETAILS_SUFFIX } else { "" }))
 }
 
 /// Selects the subject that a value of `select` names.
-pub fn read_selection(look: &mut ViewState, session: &Session, text: &str) {
-    match read(session, text.trim_end_matches(DETAILS)) {
-        Some(chosen) if text.ends_with(DETAILS) => look.toggle(Overlay::Details(chosen)),
-        chosen => look.update(ViewMsg::Choose(chosen)),
+pub fn restore_selection(view_state: &mut ViewState, session: &Session, text: &str) {
+    match parse_selection(session, text.trim_end_matches(DETAILS_SUFFIX)) {
+        Some(selected) if text.ends_with(DETAILS_SUFFIX) => view_state.toggle(Overlay::Details(selected)),
+        selected => view_state.update(ViewMsg::Choose(selected)),
     }
 }
 
 /// Applies the URL's parameters to the view; `is_close` selects the protocol view. A shared run that names no view was
 /// shared from the simple view, so it overrides the stored preference.
-pub fn read_view(
-    look: &mut ViewState,
-    protocol: &mut ProtocolView,
+pub fn restore_view(
+    view_state: &mut ViewState,
+    protocol_view: &mut ProtocolView,
     is_shared_run: bool,
     parameter: impl Fn(&str) -> Option<String>,
 ) {
-    let is = |name: &str, value: &str| parameter(name).is_some_and(|given| given == value);
-    look.is_close = is("view", "protocol") || look.is_close && !is("view", "simple") && !is_shared_run;
-    look.tab = if is("list", "history") { Tab::Events } else { Tab::Next };
-    protocol.pane = PANE_NAMES.iter().find(|(_, name)| is("tab", name)).map(|&(pane, _)| pane).unwrap_or_default();
-    protocol.spacing = if is("spacing", "time") { Spacing::ByTime } else { Spacing::ByEvent };
-    protocol.requested = parameter("select");
+    let has_value = |name: &str, value: &str| parameter(name).is_some_and(|given| given == value);
+    view_state.is_close =
+        has_value("view", "protocol") || view_state.is_close && !has_value("view", "simple") && !is_shared_run;
+    view_state.tab = if has_value("list", "history") { Tab::Events } else { Tab::Next };
+    protocol_view.pane =
+        PANE_NAMES.iter().find(|(_, name)| has_value("tab", name)).map(|&(pane, _)| pane).unwrap_or_default();
+    protocol_view.spacing = if has_value("spacing", "time") { Spacing::ByTime } else { Spacing::ByEvent };
+    protocol_view.requested_selection = parameter("select");
 }

@@ -2,8 +2,8 @@
 //! [`Pane::State`] is the node table. Only the visible panels are computed.
 
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::look::Overlay;
-use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::run::model::protocol_view::Pane;
+use crate::app::stage::run::model::view_state::Overlay;
 
 /// The smallest screen that shows the table and another panel together.
 const WORKSPACE_REM: (f64, f64) = (56.0, 30.0);
@@ -31,20 +31,20 @@ impl Arrangement {
 
 /// The arrangement of a run's panels on a screen of this size, in rem.
 pub fn arrange_run(run: RunContext<'_>, screen: (f64, f64)) -> Arrangement {
-    if run.look.is_setting_up() || run.look.overlay() == Overlay::Why {
+    if run.view_state.is_setting_up() || run.view_state.overlay() == Overlay::Why {
         return Arrangement::Simple(None);
     }
-    let is_protocol_view = run.look.is_close;
+    let is_protocol_view = run.view_state.is_close;
     if !is_protocol_view {
         // A lesson chooses its own panel, or none.
         return Arrangement::Simple(run.references().map_or(Some(Pane::State), |references| references.pane));
     }
     // An exported picture has the table, whichever tab was open.
-    let pane = run.protocol.pane;
-    if fits_workspace(screen) && run.beside.is_none() && pane != Pane::State {
+    let pane = run.protocol_view.pane;
+    if fits_workspace(screen) && run.compared_run.is_none() && pane != Pane::State {
         Arrangement::Workspace(pane)
     } else {
-        Arrangement::Tabs(if run.look.overlay() == Overlay::Share { Pane::State } else { pane })
+        Arrangement::Tabs(if run.view_state.overlay() == Overlay::Share { Pane::State } else { pane })
     }
 }
 

@@ -3,7 +3,7 @@
 
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
-use crate::app::common::ui::controls::send;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::events::model::Bulk;
@@ -11,7 +11,7 @@ use crate::app::panels::events::ui::list::event_list;
 use crate::app::panels::events::ui::next_events::{BulkActions, NextEvents};
 use crate::app::panels::executor::ui::panel::ExecutorPanel;
 use crate::app::panels::outcomes::model::ShowMe;
-use crate::app::panels::protocol_view::model::panels::Contents;
+use crate::app::panels::protocol_view::model::contents::Contents;
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::panels::rules::ui::RuleList;
 use crate::app::panels::rules::ui::states::diagram;
@@ -24,8 +24,8 @@ use crate::app::stage::playback::ui::transport::button_icon;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
-use crate::app::stage::run::model::panes::{Pane, ProtocolMsg};
+use crate::app::stage::run::model::protocol_view::{Pane, ProtocolMsg};
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 use crate::raft::{ReplicaSet, Variant};
 use crate::sim::FlightName;
@@ -54,7 +54,7 @@ fn tab_name(pane: Pane) -> &'static str {
 }
 
 /// The callbacks for the requests that an [`Effect`] cannot express.
-pub struct PanelRequests {
+pub struct PanelCallbacks {
     /// Delivers or drops many messages at once.
     pub bulk: Callback<Bulk>,
     pub show_me: Callback<ShowMe>,
@@ -63,7 +63,7 @@ pub struct PanelRequests {
     /// Opens a rule's variant in *What if?*.
     pub variant: Callback<Variant>,
     /// The pointer is on the row of this message, or has left it.
-    pub point: Callback<Option<FlightName>>,
+    pub hover_message: Callback<Option<FlightName>>,
 }
 
 #[derive(Clone, Copy)]
@@ -80,8 +80,8 @@ pub struct Panels<'a> {
     pub is_slide: bool,
     /// Whether the table has a place of its own on this screen, and so needs no tab.
     pub has_table_room: bool,
-    pub on: &'a PanelRequests,
-    pub send: &'a Callback<Effect>,
+    pub on: &'a PanelCallbacks,
+    pub on_effect: &'a Callback<Effect>,
 }
 
 impl Panels<'_> {
@@ -104,7 +104,7 @@ impl Panels<'_> {
                 <div class="dock-bodies">
                     if self.arrangement.shows(Pane::State) { { table() } }
                     if pane != Pane::State {
-                        <div class="panel-body">{ self.body(pane) }</div>
+                        <div class="panel-body">{ self.pane_body(pane) }</div>
                     }
                 </div>
             </section>
@@ -114,8 +114,8 @@ impl Panels<'_> {
     /// The layout for large screens: a panel with tabs, which can be maximised, and a second one for the node table.
     fn workspace(self, pane: Pane) -> Html {
         // An action that waits for its target needs the cluster view.
-        let is_maximised = self.run.protocol.fills_stage() && self.run.toolbar.tool().is_none();
-        let (name, shape) = if is_maximised {
+        let is_maximised = self.run.protocol_view.fills_stage() && self.run.toolbar.tool().is_none();
+        let (name, icon_path) = if is_maximised {
             (label!("frame-restore"), "M14 7H9V2M2 9H7V14")
         } else {
             (label!("frame-maximise"), "M9 3H13V7M7 13H3V9")
@@ -126,9 +126,9 @@ impl Panels<'_> {
                     <div class="panel-bar">
                         { self.tabs(pane) }
                         <Button kind={ButtonKind::Quiet} size={ButtonSize::Small} class="maximise" label={name.clone()} title={name}
-                            onclick={send(Effect::Maximise(!is_maximised), self.send)}>{ button_icon(shape) }</Button>
+                            onclick={click_handler(Effect::Maximise(!is_maximised), self.on_effect)}>{ button_icon(icon_path) }</Button>
                     </div>
-                    <div class="panel-body">{ self.body(pane) }</div>
+                    <div class="panel-body">{ self.pane_body(pane) }</div>
                 </section>
                 { self.dock(Pane::State, Html::default()) }
             </>
@@ -146,7 +146,7 @@ impl Panels<'_> {
             <p class="tabs panel-tabs" role="group" aria-label={label!("panels")}>
                 for (name, panes) in tabs {
                     <Button kind={ButtonKind::Tab} pressed={panes.contains(&current)}
-                        onclick={send(Effect::Protocol(ProtocolMsg::Show(panes[0])), self.send)}>{ label!(name) }</Button>
+                        onclick={click_handler(Effect::Protocol(ProtocolMsg::Show(panes[0])), self.on_effect)}>{ label!(name) }</Button>
                 }
             </p>
         }
@@ -168,32 +168,32 @@ impl Panels<'_> {
             .session
             .filter(|_| self.controls.has_selectable_entries)
             .into_iter()
-            .flat_map(|it| it.sim().ids())
+            .flat_map(|session| session.sim().ids())
             .collect();
-        html! { <Table table={table.clone()} {highlights} on={self.send.clone()} {selectable} is_playing={self.run.is_moving} /> }
+        html! { <Table table={table.clone()} {highlights} send={self.on_effect.clone()} {selectable} is_playing={self.run.is_moving} /> }
     }
 
     /// The legend, or while the user pages through a long log, the controls for that.
     fn legend(self) -> Html {
         let Some(table) = &self.contents.table else { return Html::default() };
-        let Some(offset) = self.run.protocol.first_entry else { return legend(table) };
-        let browse = |first| Effect::Protocol(ProtocolMsg::FirstEntry(first));
-        let oninput = self.send.reform(move |event: InputEvent| {
-            browse(event.target_unchecked_into::<web_sys::HtmlInputElement>().value().parse().ok())
+        let Some(offset) = self.run.protocol_view.first_entry else { return legend(table) };
+        let scroll_log_to = |first| Effect::Protocol(ProtocolMsg::FirstEntry(first));
+        let oninput = self.on_effect.reform(move |event: InputEvent| {
+            scroll_log_to(event.target_unchecked_into::<web_sys::HtmlInputElement>().value().parse().ok())
         });
         html! {
             <p class="legend browsing">
                 <input type="range" aria-label={label!("table-position")} min="0"
                     max={table.columns.last().map_or(0, |column| column.last).to_string()} value={offset.to_string()} {oninput} />
-                <Button kind={ButtonKind::Text} onclick={send(browse(None), self.send)}>{ label!("table-follow") }</Button>
+                <Button kind={ButtonKind::Text} onclick={click_handler(scroll_log_to(None), self.on_effect)}>{ label!("table-follow") }</Button>
             </p>
         }
     }
 
     fn edit_button(self) -> Html {
         html! {
-            if self.run.look.is_close && self.run.is_sandbox() && !browser::is_embedded() {
-                <Button kind={ButtonKind::Text} size={ButtonSize::Small} onclick={send(Effect::Toggle(Overlay::STATE_EDITOR), self.send)}>
+            if self.run.view_state.is_close && self.run.is_sandbox() && !browser::is_embedded() {
+                <Button kind={ButtonKind::Text} size={ButtonSize::Small} onclick={click_handler(Effect::Toggle(Overlay::STATE_EDITOR), self.on_effect)}>
                     { label!("editor-open") }
                 </Button>
             }
@@ -207,33 +207,33 @@ impl Panels<'_> {
         let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::short_node_name(session, id))).collect();
         let next = html! {
             <>
-                <BulkActions {nodes} on={self.on.bulk.clone()} />
-                <NextEvents events={events.clone()} previews={self.contents.previews.clone()} selected={run.look.event()}
-                    pointed={self.pointed} on_point={self.on.point.clone()} on={self.send.clone()} />
+                <BulkActions {nodes} send={self.on.bulk.clone()} />
+                <NextEvents events={events.clone()} previews={self.contents.previews.clone()} selected={run.view_state.event()}
+                    pointed={self.pointed} on_point={self.on.hover_message.clone()} on_effect={self.on_effect.clone()} />
             </>
         };
-        event_list(run, session, next, self.send)
+        event_list(run, session, next, self.on_effect)
     }
 
     fn analysis(self, pane: Pane) -> Option<Html> {
-        let Self { run, contents, on, send, .. } = self;
+        let Self { run, contents, on, on_effect, .. } = self;
         Some(match pane {
             Pane::Election => outcomes::ui::outcomes(contents.outcomes.as_ref(), &on.show_me),
             Pane::Entries => outcomes::ui::entries(run, contents.forecasts.as_deref(), &on.show_me),
-            Pane::Safety => analysis::ui::safety::properties(run.session?, send, &on.shrink),
-            _ => analysis::ui::statistics::tables(run, run.session?, send),
+            Pane::Safety => analysis::ui::safety::properties(run.session?, on_effect, &on.shrink),
+            _ => analysis::ui::statistics::tables(run, run.session?, on_effect),
         })
     }
 
     /// The content of a pane.
-    fn body(self, pane: Pane) -> Html {
-        let (run, contents, on) = (self.run, self.contents, self.send);
-        let choice = |options: &[(&str, Pane)]| {
+    fn pane_body(self, pane: Pane) -> Html {
+        let (run, contents, on_effect) = (self.run, self.contents, self.on_effect);
+        let pane_switch = |options: &[(&str, Pane)]| {
             html! {
                 <p class="switch small">
                     for &(name, it) in options {
                         <Button kind={ButtonKind::Segment} size={ButtonSize::Small} pressed={it == pane}
-                            onclick={send(Effect::Protocol(ProtocolMsg::Show(it)), on)}>{ label!(name) }</Button>
+                            onclick={click_handler(Effect::Protocol(ProtocolMsg::Show(it)), on_effect)}>{ label!(name) }</Button>
                     }
                 </p>
             }
@@ -243,34 +243,34 @@ impl Panels<'_> {
             (Pane::Next, _) => self.events(),
             (Pane::Rules | Pane::AllRules, Contents { rules: Some(rules), .. }) => html! {
                 <>
-                    { choice(&[("states-list", pane), ("states-diagram", Pane::States)]) }
-                    <RuleList rules={rules.clone()} is_playing={run.is_moving} found={run.protocol.found_rule} on={on.clone()}
+                    { pane_switch(&[("states-list", pane), ("states-diagram", Pane::States)]) }
+                    <RuleList rules={rules.clone()} is_playing={run.is_moving} found={run.protocol_view.found_rule} on_effect={on_effect.clone()}
                         protocol={run.session.map(|session| session.base().protocol.clone())} on_variant={self.on.variant.clone()} />
                 </>
             },
             (Pane::States, Contents { states: Some(states), .. }) => html! {
                 <>
-                    if !is_lesson { { choice(&[("states-list", Pane::Rules), ("states-diagram", pane)]) } }
+                    if !is_lesson { { pane_switch(&[("states-list", Pane::Rules), ("states-diagram", pane)]) } }
                     { diagram(states, !is_lesson) }
                 </>
             },
             (Pane::Election | Pane::Entries | Pane::Safety | Pane::Statistics, _) => {
                 // The key gives each part its own scroll position.
-                html! { <key={format!("{pane:?}")}>{ choice(&ANALYSES) }{ self.analysis(pane) }</> }
+                html! { <key={format!("{pane:?}")}>{ pane_switch(&ANALYSES) }{ self.analysis(pane) }</> }
             }
             (Pane::Executor | Pane::Modes, Contents { executor_picture: Some(picture), .. }) => html! {
-                <ExecutorPanel picture={picture.clone()} {is_lesson} can_run={!run.is_asking() && run.references().is_none_or(|it| !it.is_challenge)}
+                <ExecutorPanel picture={picture.clone()} {is_lesson} can_run={!run.has_open_question() && run.references().is_none_or(|references| !references.is_challenge)}
                     referenced={run.references().unwrap_or_default().nodes} size={self.diagram} rem={self.rem} is_slide={self.is_slide}
-                    on={on.clone()} />
+                    on_effect={on_effect.clone()} />
             },
             (Pane::Sequence, Contents { sequence: Some(sequence), .. }) => html! {
                 <>
                     // The lessons use the diagram to show delays.
                     <SequenceDiagram sequence={sequence.clone()} activity={contents.activity.clone()}
-                        spacing={if is_lesson { Spacing::ByTime } else { run.protocol.spacing }}
-                        size={self.diagram} rem={self.rem} on={on.clone()} />
+                        spacing={if is_lesson { Spacing::ByTime } else { run.protocol_view.spacing }}
+                        size={self.diagram} rem={self.rem} on_effect={on_effect.clone()} />
                     if let Some(session) = run.session.filter(|_| !is_lesson) {
-                        { sequence::ui::tools(run, sequence, session.length(), on) }
+                        { sequence::ui::diagram_controls(run, sequence, session.length(), on_effect) }
                     }
                 </>
             },

@@ -4,9 +4,9 @@
 pub mod states;
 
 use crate::app::common::ui::button::{Button, ButtonSize};
-use crate::app::common::ui::controls::{reveal, send};
-use crate::app::common::view::counterexample::example;
-use crate::app::common::view::wording::{change, language};
+use crate::app::common::ui::controls::{click_handler, reveal};
+use crate::app::common::view::counterexample::counterexample_link;
+use crate::app::common::view::wording::{language, rule_change_name};
 use crate::app::panels::rules::view::{AppliedRule, Rules, wording};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -26,7 +26,7 @@ pub struct RuleListProps {
     pub protocol: Option<ProtocolSettings>,
     /// The rule that a search has led to. The panel then lists its protocol, which may not be the run's.
     pub found: Option<(Family, &'static ProtocolRule)>,
-    pub on: Callback<Effect>,
+    pub on_effect: Callback<Effect>,
     pub on_variant: Callback<Variant>,
 }
 
@@ -40,7 +40,7 @@ fn outcome(applied: &AppliedRule) -> (&'static str, &'static str, String) {
 }
 
 /// A rule with its source and, if it was applied, its outcome and the values compared.
-pub fn statement(rule: &ProtocolRule, applied: Option<&AppliedRule>, is_disabled: bool) -> Html {
+pub fn rule_statement(rule: &ProtocolRule, applied: Option<&AppliedRule>, is_disabled: bool) -> Html {
     html! {
         <>
             if let Some((_, sign, name)) = applied.map(outcome) {
@@ -55,31 +55,32 @@ pub fn statement(rule: &ProtocolRule, applied: Option<&AppliedRule>, is_disabled
 }
 
 fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &RuleListProps) -> Html {
-    let RuleListProps { rules, on, found, .. } = props;
-    let is_found = found.is_some_and(|(_, found)| found == rule);
-    let class = classes!(applied.map(outcome).map(|(class, ..)| class), is_found.then_some("search-target"));
+    let RuleListProps { rules, on_effect, found, .. } = props;
+    let is_search_result = found.is_some_and(|(_, found)| found == rule);
+    let class = classes!(applied.map(outcome).map(|(class, ..)| class), is_search_result.then_some("search-target"));
     if found.is_some_and(|(family, _)| family != rules.family) {
-        return html! { <li {class} tabindex={is_found.then_some("-1")}>{ statement(rule, None, false) }</li> };
+        return html! { <li {class} tabindex={is_search_result.then_some("-1")}>{ rule_statement(rule, None, false) }</li> };
     }
     let is_disabled = rule.switch.is_some_and(|switch| rules.disabled.contains(&switch));
-    let open_without = rule.switch.map(|switch| {
+    let open_counterexample = rule.switch.map(|switch| {
         let family = rules.family;
-        on.reform(move |_: MouseEvent| Effect::Runs(RunsMsg::Given(example(family, switch).to_owned())))
+        on_effect
+            .reform(move |_: MouseEvent| Effect::Runs(RunsMsg::Given(counterexample_link(family, switch).to_owned())))
     });
     let variant = |&variant: &Variant| {
-        let name = label!("rules-what-if", change = change(variant.name()));
+        let name = label!("rules-what-if", change = rule_change_name(variant.name()));
         html! { <Button onclick={props.on_variant.reform(move |_| variant)}>{ name }</Button> }
     };
     let variants = Variant::ALL.iter().filter(|variant| variant.standard_rule() == rule).map(variant);
     // The actions of the deciding rule are in view; those of the others are one click away.
     let is_deciding = applied.zip(rules.applied.last()).is_some_and(|(this, last)| std::ptr::eq(this, last));
     html! {
-        <li {class} tabindex={is_found.then_some("-1")} aria-current={applied.is_some().then_some("true")}>
-            <details open={is_deciding || is_found}>
-                <summary>{ statement(rule, applied, is_disabled) }</summary>
+        <li {class} tabindex={is_search_result.then_some("-1")} aria-current={applied.is_some().then_some("true")}>
+            <details open={is_deciding || is_search_result}>
+                <summary>{ rule_statement(rule, applied, is_disabled) }</summary>
                 <p class="buttons small">
-                    <Button size={ButtonSize::Small} onclick={send(Effect::Time(TimeMsg::UntilRule(rule)), on)}>{ label!("rules-breakpoint") }</Button>
-                    if let Some(onclick) = open_without {
+                    <Button size={ButtonSize::Small} onclick={click_handler(Effect::Playback(TimeMsg::UntilRule(rule)), on_effect)}>{ label!("rules-breakpoint") }</Button>
+                    if let Some(onclick) = open_counterexample {
                         <Button size={ButtonSize::Small} {onclick}>{ label!("rules-without") }</Button>
                     }
                     { for variants }
@@ -101,11 +102,11 @@ pub fn RuleList(props: &RuleListProps) -> Html {
             }
         }
     });
-    let topic = |(topic, all): &(&str, &[&'static ProtocolRule])| {
+    let topic = |(topic, topic_rules): &(&str, &[&'static ProtocolRule])| {
         let applied = |rule: &ProtocolRule| rules.applied.iter().rfind(|applied| applied.rule == rule);
-        let listed = all
-            .iter()
-            .flat_map(|&rule| [rule].into_iter().chain(props.protocol.as_ref().and_then(|it| it.changed_rule(rule))));
+        let listed = topic_rules.iter().flat_map(|&rule| {
+            [rule].into_iter().chain(props.protocol.as_ref().and_then(|settings| settings.changed_rule(rule)))
+        });
         html! {
             <>
                 <h2>{ label!(&format!("topic-{topic}")) }</h2>

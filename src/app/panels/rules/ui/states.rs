@@ -11,16 +11,16 @@ use yew::prelude::*;
 const HALF_BOX: Point = (54.0, 25.0);
 const HALF_LABEL: Point = (36.0, 7.0);
 /// The distance of an arrow from the line between two states, so that opposite arrows stay apart.
-const ASIDE: f64 = 7.0;
-const HEAD: f64 = 10.0;
+const ARROW_OFFSET: f64 = 7.0;
+const ARROWHEAD_LENGTH: f64 = 10.0;
 
 /// The distance from the centre of a box to just beyond its edge, in a direction.
-fn rim((width, height): Point, (x, y): Point) -> f64 {
+fn distance_to_edge((width, height): Point, (x, y): Point) -> f64 {
     (width / x.abs()).min(height / y.abs()) + 4.0
 }
 
 /// The SVG paths of an arrow's line and head, between the centres of two states. An arrow to the same state is a loop.
-fn arrow(from: Point, half: Point, to: Point) -> [String; 2] {
+fn arrow(from: Point, source_half_size: Point, to: Point) -> [String; 2] {
     if from == to {
         let (x, y) = (to.0, to.1 - HALF_BOX.1 - 2.0);
         return [
@@ -30,13 +30,25 @@ fn arrow(from: Point, half: Point, to: Point) -> [String; 2] {
     }
     let length = distance(from, to);
     let (x, y) = ((to.0 - from.0) / length, (to.1 - from.1) / length);
-    let at = |along: f64, aside: f64| point((from.0 + x * along - y * aside, from.1 + y * along + x * aside));
-    let tip = length - rim(HALF_BOX, (x, y));
-    let head = format!("M{}L{}L{}z", at(tip, ASIDE), at(tip - HEAD, ASIDE - 5.0), at(tip - HEAD, ASIDE + 5.0));
-    [format!("M{}L{}", at(rim(half, (x, y)), ASIDE), at(tip - HEAD, ASIDE)), head]
+    let at = |along: f64, sideways: f64| point((from.0 + x * along - y * sideways, from.1 + y * along + x * sideways));
+    let tip = length - distance_to_edge(HALF_BOX, (x, y));
+    let head = format!(
+        "M{}L{}L{}z",
+        at(tip, ARROW_OFFSET),
+        at(tip - ARROWHEAD_LENGTH, ARROW_OFFSET - 5.0),
+        at(tip - ARROWHEAD_LENGTH, ARROW_OFFSET + 5.0)
+    );
+    [
+        format!(
+            "M{}L{}",
+            at(distance_to_edge(source_half_size, (x, y)), ARROW_OFFSET),
+            at(tip - ARROWHEAD_LENGTH, ARROW_OFFSET)
+        ),
+        head,
+    ]
 }
 
-fn state(State { name, at, nodes, .. }: &State) -> Html {
+fn state_box(State { name, centre: at, nodes, .. }: &State) -> Html {
     let (width, height) = HALF_BOX;
     let class = classes!("state", (!nodes.is_empty()).then_some("occupied"));
     let separator = if nodes.len() > 4 { "" } else { " " };
@@ -61,10 +73,11 @@ fn conditions(StateDiagram { states, edges, .. }: &StateDiagram) -> Html {
 
 pub fn diagram(content: &StateDiagram, lists_conditions: bool) -> Html {
     let StateDiagram { states, edges, taken, caption } = content;
-    let place = |role| states.iter().find(|state| state.role == role).map(|state| state.at);
+    let centre_of = |role| states.iter().find(|state| state.role == role).map(|state| state.centre);
     let edge = |edge: &Edge| {
-        let (from, half) = edge.from.and_then(place).map_or((ANY_STATE, HALF_LABEL), |at| (at, HALF_BOX));
-        let [line, head] = arrow(from, half, place(edge.to)?);
+        let (from, source_half_size) =
+            edge.from.and_then(centre_of).map_or((ANY_STATE, HALF_LABEL), |at| (at, HALF_BOX));
+        let [line, head] = arrow(from, source_half_size, centre_of(edge.to)?);
         Some(html! {
             <g class={classes!("edge", taken.contains(edge).then_some("taken"))}>
                 <title>{ label!(edge.condition) }</title>
@@ -79,7 +92,7 @@ pub fn diagram(content: &StateDiagram, lists_conditions: bool) -> Html {
                 if edges.iter().any(|edge| edge.from.is_none()) {
                     <text transform={translation(ANY_STATE)} y="5">{ label!("states-any") }</text>
                 }
-                { for states.iter().map(state) }
+                { for states.iter().map(state_box) }
             </svg>
             <p>{ caption.clone() }</p>
             if lists_conditions { { conditions(content) } }

@@ -29,7 +29,7 @@ pub fn wording(rule: &ProtocolRule) -> String {
     label!(&message_id(rule))
 }
 
-fn relation(left: &Value, right: &Value) -> &'static str {
+fn comparison_sign(left: &Value, right: &Value) -> &'static str {
     let number = |value: &Value| match *value {
         Value::Number(number) => Some(i128::from(number)),
         Value::Signed(number) => Some(number.into()),
@@ -59,7 +59,8 @@ pub fn applied_rules(session: &Session, checks: &[Check]) -> Vec<AppliedRule> {
         format!("{name} {}", value(session, it.clone()))
     };
     let group = |group: &Vec<(&str, Value)>| {
-        let separator = if let [(_, left), (_, right)] = group.as_slice() { relation(left, right) } else { ", " };
+        let separator =
+            if let [(_, left), (_, right)] = group.as_slice() { comparison_sign(left, right) } else { ", " };
         group.iter().map(operand).collect::<Vec<_>>().join(separator)
     };
     let mut rows: Vec<AppliedRule> = Vec::new();

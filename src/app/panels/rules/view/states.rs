@@ -64,8 +64,8 @@ fn edges(session: &Session) -> Vec<Edge> {
         .collect()
 }
 
-const fn place(role: RoleKind, pulls: bool) -> Point {
-    match (role, pulls) {
+const fn box_centre(role: RoleKind, is_kraft: bool) -> Point {
+    match (role, is_kraft) {
         (Follower, true) => (58.0, 28.0),
         (Candidate, true) => (362.0, 28.0),
         (Leader, true) => (362.0, 152.0),
@@ -81,7 +81,7 @@ const fn place(role: RoleKind, pulls: bool) -> Point {
 pub struct State {
     pub role: RoleKind,
     pub name: &'static str,
-    pub at: Point,
+    pub centre: Point,
     /// The names of the running nodes that are in it.
     pub nodes: Vec<String>,
 }
@@ -106,32 +106,32 @@ fn transitions(session: &Session) -> impl Iterator<Item = (ReplicaId, RoleKind, 
     })
 }
 
-fn find(edges: &[Edge], from: RoleKind, to: RoleKind) -> Option<Edge> {
+fn find_edge(edges: &[Edge], from: RoleKind, to: RoleKind) -> Option<Edge> {
     [Some(from), None]
         .into_iter()
         .find_map(|from| edges.iter().copied().find(|edge| (edge.from, edge.to) == (from, to)))
 }
 
 pub fn state_diagram(session: &Session) -> StateDiagram {
-    let (sim, words, edges) = (session.sim(), wording::words(session), edges(session));
+    let (sim, terminology, edges) = (session.sim(), wording::words(session), edges(session));
     let state = |role| {
         let nodes = sim.ids().filter(|&id| sim.replica(id).is_some_and(|node| node.status().role == role));
         let nodes = nodes.map(|id| wording::short_node_name(session, id)).collect();
-        State { role, name: words.role(role), at: place(role, words.pulls), nodes }
+        State { role, name: terminology.role(role), centre: box_centre(role, terminology.pulls), nodes }
     };
     let roles = [Unattached, Follower, Prospective, Candidate, Leader, Resigned];
     let states = roles.into_iter().filter(|&role| edges.iter().any(|edge| edge.to == role)).map(state).collect();
     let caption = transitions(session).last().and_then(|(id, from, to)| {
-        let (node, condition) = (wording::node(session, id), label!(find(&edges, from, to)?.condition));
+        let (node, condition) = (wording::node(session, id), label!(find_edge(&edges, from, to)?.condition));
         Some(label!(
             "states-transition",
             node = node,
-            from = words.role(from),
-            to = words.role(to),
+            from = terminology.role(from),
+            to = terminology.role(to),
             condition = condition
         ))
     });
-    let taken = transitions(session).filter_map(|(_, from, to)| find(&edges, from, to)).collect();
+    let taken = transitions(session).filter_map(|(_, from, to)| find_edge(&edges, from, to)).collect();
     StateDiagram { states, edges, taken, caption: caption.unwrap_or_else(|| label!("states-none")) }
 }
 

@@ -11,7 +11,7 @@ use crate::sim::{ExtendedNote, MarkKind, WorkKind};
 
 /// A sync, an apply or a snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Span {
+pub struct WorkSpan {
     pub node: ReplicaId,
     kind: WorkKind,
     /// Whether the node can run no other task meanwhile.
@@ -22,7 +22,7 @@ pub struct Span {
     pub text: String,
 }
 
-impl Span {
+impl WorkSpan {
     pub fn covers(&self, step: u64) -> bool {
         self.start.is_none_or(|start| start <= step) && self.end.is_none_or(|end| step < end)
     }
@@ -38,32 +38,35 @@ pub struct WaitingTimer {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Activity {
-    pub spans: Vec<Span>,
+    pub spans: Vec<WorkSpan>,
     pub timers: Vec<WaitingTimer>,
 }
 
 /// The work that begins or ends within some steps.
-fn spans(session: &Session, first: u64, last: u64) -> Vec<Span> {
-    let mut spans: Vec<Span> = Vec::new();
+fn spans(session: &Session, first: u64, last: u64) -> Vec<WorkSpan> {
+    let mut spans: Vec<WorkSpan> = Vec::new();
     for (step, trace) in session.traces().filter(|(step, _)| (first..=last).contains(step)) {
         for (node, note) in trace.notes() {
             if let ExtendedNote::WorkStarted { work: kind, is_blocking, .. } = note {
-                spans.push(Span { node, kind, is_blocking, start: Some(step), end: None, text: work_name(kind) });
+                spans.push(WorkSpan { node, kind, is_blocking, start: Some(step), end: None, text: work_name(kind) });
             } else if let ExtendedNote::WorkFinished { work: kind, duration_us } = note {
                 let text = format!("{} {}", work_name(kind), duration(duration_us));
-                match spans.iter_mut().find(|it| (it.node, it.kind, it.end) == (node, kind, None)) {
+                match spans.iter_mut().find(|span| (span.node, span.kind, span.end) == (node, kind, None)) {
                     Some(span) => (span.end, span.text) = (Some(step), text),
                     None => {
                         let before = session.after_step(step - 1).map(|sim| sim.node_work(node, sim.now_us()));
-                        let is_blocking = before.and_then(|it| it.busy).is_some_and(|it| it.kind == kind);
-                        spans.push(Span { node, kind, is_blocking, start: None, end: Some(step), text });
+                        let is_blocking = before.and_then(|work| work.busy).is_some_and(|work| work.kind == kind);
+                        spans.push(WorkSpan { node, kind, is_blocking, start: None, end: Some(step), text });
                     }
                 }
             }
         }
         let marks = &session.marks()[session.marks().partition_point(|mark| mark.step < step)..];
         for stop in marks.iter().take_while(|mark| mark.step == step).filter(|mark| mark.what == MarkKind::Stopped) {
-            spans.iter_mut().filter(|it| it.node == stop.replica).for_each(|it| it.end = it.end.or(Some(step)));
+            spans
+                .iter_mut()
+                .filter(|span| span.node == stop.replica)
+                .for_each(|span| span.end = span.end.or(Some(step)));
         }
     }
     spans
@@ -78,21 +81,21 @@ impl Activity {
         let (sim, now_us) = (session.sim(), session.playhead_us());
         let mut activity = Self { spans: spans(session, first.step, last.step), timers: Vec::new() };
         for node in sim.ids() {
-            let state = sim.node_work(node, now_us);
-            for (work, is_blocking) in [(state.busy, true), (state.background_sync, false)] {
+            let node_work = sim.node_work(node, now_us);
+            for (work, is_blocking) in [(node_work.busy, true), (node_work.background_sync, false)] {
                 let Some(work) = work else { continue };
                 let (kind, text) = (work.kind, Progress::of(work, now_us).text);
                 match activity
                     .spans
                     .iter_mut()
-                    .find(|it| (it.node, it.kind) == (node, kind) && it.covers(sequence.here))
+                    .find(|span| (span.node, span.kind) == (node, kind) && span.covers(sequence.here))
                 {
                     Some(span) => span.text = text,
-                    None => activity.spans.push(Span { node, kind, is_blocking, start: None, end: None, text }),
+                    None => activity.spans.push(WorkSpan { node, kind, is_blocking, start: None, end: None, text }),
                 }
             }
-            let timer = state.ready.iter().find(|task| matches!(task.kind, TaskKind::Timer(_)));
-            activity.timers.extend(timer.filter(|_| state.busy.is_some()).map(|task| {
+            let timer = node_work.ready.iter().find(|task| matches!(task.kind, TaskKind::Timer(_)));
+            activity.timers.extend(timer.filter(|_| node_work.busy.is_some()).map(|task| {
                 let name = wording::plain(session, &language().task(task.kind));
                 WaitingTimer { node, due_us: task.due_us, text: label!("sequence-waiting", timer = name) }
             }));

@@ -3,7 +3,7 @@
 
 use crate::app::common::view::message_filter::{TrafficKinds, is_routine_traffic, kind};
 use crate::app::common::view::rpc::MessageId;
-use crate::app::common::view::rpc::{Namer, Rpc, describe};
+use crate::app::common::view::rpc::{MessageNamer, Rpc, describe};
 use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, TaskKind};
@@ -67,7 +67,7 @@ pub struct Sequence {
     pub here: u64,
 }
 
-fn note(session: &Session, trace: &[TraceEvent]) -> Option<(ReplicaId, String)> {
+fn timer_or_command(session: &Session, trace: &[TraceEvent]) -> Option<(ReplicaId, String)> {
     let (id, message) = match trace.first()?.what {
         TraceEventKind::Fired { event: EventName::Timer { replica, timer, .. } }
         | TraceEventKind::Command(Command::RunNow { event: EventName::Timer { replica, timer, .. } }) => {
@@ -113,7 +113,7 @@ pub(crate) fn lifelines(session: &Session, first: u64, last: u64) -> Vec<Lifelin
 }
 
 /// Up to `count` events around the current one. Events that involve only hidden kinds of messages are skipped.
-fn window(session: &Session, count: usize, hidden: TrafficKinds) -> Vec<(u64, &[TraceEvent])> {
+fn visible_events(session: &Session, count: usize, hidden: TrafficKinds) -> Vec<(u64, &[TraceEvent])> {
     let here = session.begun();
     let is_shown = |&(step, trace): &(u64, &[TraceEvent])| {
         let mut kinds = trace.iter().filter_map(|event| match &event.what {
@@ -134,14 +134,14 @@ fn window(session: &Session, count: usize, hidden: TrafficKinds) -> Vec<(u64, &[
 /// The diagram of up to `count` events.
 #[must_use]
 pub fn sequence(session: &Session, count: usize, hidden: TrafficKinds) -> Sequence {
-    let (here, window) = (session.begun(), window(session, count, hidden));
+    let (here, window) = (session.begun(), visible_events(session, count, hidden));
     let mut sent: BTreeMap<MessageId, u64> = BTreeMap::new();
     let mut ends: Vec<(MessageId, MessageSummary<AnyKind>, End)> = Vec::new();
     for (step, event) in window.iter().flat_map(|&(step, trace)| trace.iter().map(move |event| (step, event))) {
         match event.what {
-            TraceEventKind::Sent { to, number, fate, summary, .. } => {
+            TraceEventKind::Sent { to, number, fate: outcome, summary, .. } => {
                 sent.insert((event.replica, to, number), step);
-                if matches!(fate, SendOutcome::Lost | SendOutcome::Cut) {
+                if matches!(outcome, SendOutcome::Lost | SendOutcome::Cut) {
                     ends.push(((event.replica, to, number), summary, End::Lost(step)));
                 }
             }
@@ -160,21 +160,22 @@ pub fn sequence(session: &Session, count: usize, hidden: TrafficKinds) -> Sequen
         }
     }
     let ends_later = |id: MessageId| {
-        ends.iter().any(|&(other, _, end)| other == id && matches!(end, End::Delivered(step) | End::Lost(step) if step > here))
+        ends.iter()
+            .any(|&(other, _, end)| other == id && matches!(end, End::Delivered(step) | End::Lost(step) if step > here))
     };
-    let mut flights: Vec<_> = session
+    let mut in_flight: Vec<_> = session
         .sim()
         .flights()
-        .map(|(key, it)| (key.at_us, (key.from, key.to, key.number), it.message.summary()))
+        .map(|(key, flight)| (key.at_us, (key.from, key.to, key.number), flight.message.summary()))
         .collect();
-    flights.retain(|(_, id, summary)| !ends_later(*id) && !hidden.has(kind(summary)));
-    flights.sort_by_key(|&(at_us, id, _)| (at_us, id));
-    let omitted = flights.len().saturating_sub(IN_FLIGHT_MAX);
-    ends.extend(flights.into_iter().take(IN_FLIGHT_MAX).map(|(_, id, summary)| (id, summary, End::InFlight)));
+    in_flight.retain(|(_, id, summary)| !ends_later(*id) && !hidden.has(kind(summary)));
+    in_flight.sort_by_key(|&(at_us, id, _)| (at_us, id));
+    let omitted = in_flight.len().saturating_sub(IN_FLIGHT_MAX);
+    ends.extend(in_flight.into_iter().take(IN_FLIGHT_MAX).map(|(_, id, summary)| (id, summary, End::InFlight)));
 
-    let namer = Namer::since(session, 0);
+    let namer = MessageNamer::since(session, 0);
     let message = |(id, summary, end): (MessageId, MessageSummary<AnyKind>, End)| {
-        let rpc = namer.summary(id, &summary);
+        let rpc = namer.name_summary(id, &summary);
         let description = describe(session, &rpc, id.0, id.1);
         Message {
             id,
@@ -187,10 +188,14 @@ pub fn sequence(session: &Session, count: usize, hidden: TrafficKinds) -> Sequen
         }
     };
     let event = |&(step, trace): &(u64, &[TraceEvent])| {
-        Some(Event { step, at_us: session.trace_at(step)?.at_us()?, note: note(session, trace) })
+        Some(Event { step, at_us: session.trace_at(step)?.at_us()?, note: timer_or_command(session, trace) })
     };
     Sequence {
-        lifelines: lifelines(session, window.first().map_or(0, |&(step, _)| step), window.last().map_or(0, |&(step, _)| step)),
+        lifelines: lifelines(
+            session,
+            window.first().map_or(0, |&(step, _)| step),
+            window.last().map_or(0, |&(step, _)| step),
+        ),
         events: window.iter().filter_map(event).collect(),
         messages: ends.into_iter().filter(|(_, summary, _)| !hidden.has(kind(summary))).map(message).collect(),
         omitted,

@@ -49,7 +49,7 @@ pub struct Diagram<'a> {
     /// The centre of each marker.
     pub(crate) markers: Vec<Point>,
     row_height: f64,
-    taken: Vec<Rect>,
+    occupied: Vec<Rect>,
 }
 
 #[expect(clippy::cast_precision_loss, reason = "pixel positions need few digits")]
@@ -59,7 +59,7 @@ const fn float(number: u64) -> f64 {
 
 /// The x of each event. When spacing by time, 15% of the width is still divided evenly, to keep simultaneous events
 /// apart.
-fn columns(sequence: &Sequence, spacing: Spacing, first: f64, width: f64, gap_max: f64) -> Vec<f64> {
+fn columns(sequence: &Sequence, spacing: Spacing, first_x: f64, width: f64, gap_max: f64) -> Vec<f64> {
     let (Some(start), Some(end)) = (sequence.events.first(), sequence.events.last()) else { return Vec::new() };
     let gaps = float(sequence.events.len() as u64 - 1).max(1.0);
     let (gap, per_us) = match spacing {
@@ -70,7 +70,7 @@ fn columns(sequence: &Sequence, spacing: Spacing, first: f64, width: f64, gap_ma
     };
     (0..)
         .zip(&sequence.events)
-        .map(|(index, event)| first + float(index) * gap + float(event.at_us - start.at_us) * per_us)
+        .map(|(index, event)| first_x + float(index) * gap + float(event.at_us - start.at_us) * per_us)
         .collect()
 }
 
@@ -94,24 +94,25 @@ impl<'a> Diagram<'a> {
             if markers.is_empty() { ([2.6 * rem, 4.0 * rem], 6.5 * rem) } else { ([width / 12.0; 2], 14.0 * rem) };
         let rows = float(sequence.lifelines.len() as u64).max(1.0);
         let row_height = ((height - 1.5 * rem) / rows).clamp(1.1 * rem, 8.0 * rem);
-        let name_width = sequence.lifelines.iter().map(|line| text_width(&line.name)).fold(1.0, f64::max);
+        let name_width = sequence.lifelines.iter().map(|lifeline| text_width(&lifeline.name)).fold(1.0, f64::max);
         let left = (name_width.min(8.0) + 0.8) * font_size;
-        let first = left + margins[0];
+        let first_x = left + margins[0];
         let mut diagram = Self {
             sequence,
             size: (width, rows * row_height + 1.5 * rem),
             font_size,
             left,
-            columns: columns(sequence, spacing, first, (width - first - margins[1]).max(rem), gap_max),
+            columns: columns(sequence, spacing, first_x, (width - first_x - margins[1]).max(rem), gap_max),
             arrows: Vec::new(),
             notes: Vec::new(),
             ticks: Vec::new(),
             markers: Vec::new(),
             row_height,
-            taken: Vec::new(),
+            occupied: Vec::new(),
         };
         diagram.place_markers(markers);
-        diagram.arrows = sequence.messages.iter().map(|message| (diagram.detour(message, markers), None)).collect();
+        diagram.arrows =
+            sequence.messages.iter().map(|message| (diagram.route_around_events(message, markers), None)).collect();
         diagram.place_texts(spacing);
         diagram
     }
@@ -129,29 +130,30 @@ impl<'a> Diagram<'a> {
         let next = events.partition_point(|event| event.at_us <= at_us);
         let Some(last) = next.checked_sub(1) else { return self.left };
         let Some(after) = events.get(next) else { return self.columns[last] };
-        let part = float(at_us - events[last].at_us) / float(after.at_us - events[last].at_us);
-        self.columns[last] + part * (self.columns[next] - self.columns[last])
+        let fraction = float(at_us - events[last].at_us) / float(after.at_us - events[last].at_us);
+        self.columns[last] + fraction * (self.columns[next] - self.columns[last])
     }
 
     #[must_use]
     pub fn y(&self, id: ReplicaId) -> f64 {
         let lifelines = &self.sequence.lifelines;
-        let row = lifelines.iter().position(|line| line.id == id).unwrap_or(lifelines.len());
+        let row = lifelines.iter().position(|lifeline| lifeline.id == id).unwrap_or(lifelines.len());
         0.6 * self.font_size + (float(row as u64) + 0.5) * self.row_height
     }
 
     /// The distance between the messages in flight to a node. They end right of all events, in the order they are due.
-    fn gap_ahead(&self, to: ReplicaId) -> f64 {
-        let count = self.sequence.messages.iter().filter(|it| it.end == End::InFlight && it.id.1 == to).count();
+    fn in_flight_gap(&self, to: ReplicaId) -> f64 {
+        let count =
+            self.sequence.messages.iter().filter(|message| message.end == End::InFlight && message.id.1 == to).count();
         ((self.size.0 - 4.0 - self.x(LAST_STEP)) / float(count as u64)).min(10.0 * self.font_size)
     }
 
     /// Moves the end of an arrow to the edge of the marker that it points at, if there is one.
     fn before_marker(&self, start: Point, end: Point) -> Point {
         let (dx, dy) = (end.0 - start.0, end.1 - start.1);
-        let share =
+        let fraction =
             if self.markers.contains(&end) { MARKER_RADIUS * self.font_size / dx.hypot(dy).max(1.0) } else { 0.0 };
-        (end.0 - share * dx, end.1 - share * dy)
+        (end.0 - fraction * dx, end.1 - fraction * dy)
     }
 
     fn place_markers(&mut self, markers: &[Marker]) {
@@ -162,21 +164,22 @@ impl<'a> Diagram<'a> {
                 centre.0 += 2.0 * radius;
             }
             self.markers.push(centre);
-            self.taken.push(Rect { centre, half: (radius, radius) });
+            self.occupied.push(Rect { centre, half: (radius, radius) });
         }
         let middle = self.size.1 / 2.0;
-        for (marker, (x, y)) in markers.iter().zip(self.markers.clone()).rev().filter(|(it, _)| !it.caption.is_empty())
+        for (marker, (x, y)) in
+            markers.iter().zip(self.markers.clone()).rev().filter(|(marker, _)| !marker.caption.is_empty())
         {
             // Most arrows run through the middle.
-            let aside = (radius + 0.8 * self.font_size)
+            let offset = (radius + 0.8 * self.font_size)
                 * if y < middle - 2.0 * radius && y > 3.0 * radius { -1.0 } else { 1.0 };
-            let places = [(x, y + aside), (x, y - aside)];
-            let note = self.place(marker.caption.clone(), &places[..if y > 3.0 * radius { 2 } else { 1 }]);
+            let candidates = [(x, y + offset), (x, y - offset)];
+            let note = self.place_text(marker.caption.clone(), &candidates[..if y > 3.0 * radius { 2 } else { 1 }]);
             self.notes.extend(note);
         }
     }
 
-    fn route(&self, message: &Message) -> Route {
+    fn straight_route(&self, message: &Message) -> Route {
         let (from, to, _) = message.id;
         // A message to the sender itself starts above the lifeline, which would otherwise hide it.
         let lift = if from == to { 0.4 * self.row_height } else { 0.0 };
@@ -184,41 +187,45 @@ impl<'a> Diagram<'a> {
         let end = match message.end {
             End::Delivered(step) => self.before_marker(start, (self.x(step), self.y(to))),
             End::Lost(step) => {
-                let short = 0.3 * self.row_height * (self.y(to) - start.1).signum();
-                (self.x(step).max(start.0 + 2.0 * self.font_size), self.y(to) - short)
+                let shortfall = 0.3 * self.row_height * (self.y(to) - start.1).signum();
+                (self.x(step).max(start.0 + 2.0 * self.font_size), self.y(to) - shortfall)
             }
             End::InFlight => {
                 let queue = || self.sequence.messages.iter().filter(|it| it.end == End::InFlight && it.id.1 == to);
                 let rank = queue().take_while(|&it| !std::ptr::eq(it, message)).count() + 1;
-                (self.x(LAST_STEP) + float(rank as u64) * self.gap_ahead(to), self.y(to))
+                (self.x(LAST_STEP) + float(rank as u64) * self.in_flight_gap(to), self.y(to))
             }
         };
         Route::straight(start, end)
     }
 
     /// Bends an arrow around the events of other nodes in an explanation, which would otherwise seem to forward it.
-    fn detour(&self, message: &Message, markers: &[Marker]) -> Route {
-        let straight = self.route(message);
+    fn route_around_events(&self, message: &Message, markers: &[Marker]) -> Route {
+        let straight = self.straight_route(message);
         if markers.is_empty() {
             return straight;
         }
         let is_other = |id| id != message.id.0 && id != message.id.1;
-        let marked = markers.iter().zip(&self.markers).filter(|(it, _)| it.node.is_none_or(is_other));
-        let mut events: Vec<(Point, f64)> =
+        let marked = markers.iter().zip(&self.markers).filter(|(marker, _)| marker.node.is_none_or(is_other));
+        let mut obstacles: Vec<(Point, f64)> =
             marked.map(|(_, &centre)| (centre, MARKER_RADIUS * self.font_size)).collect();
         for other in &self.sequence.messages {
-            let Route { from, to, .. } = self.route(other);
-            events.extend(
-                [(other.id.0, from), (other.id.1, to)].into_iter().filter(|&(id, _)| is_other(id)).map(|(_, at)| (at, 0.0)),
+            let Route { from, to, .. } = self.straight_route(other);
+            obstacles.extend(
+                [(other.id.0, from), (other.id.1, to)]
+                    .into_iter()
+                    .filter(|&(id, _)| is_other(id))
+                    .map(|(_, at)| (at, 0.0)),
             );
         }
-        let wanted = 0.6 * self.font_size;
-        let clearance =
-            |route: &Route| events.iter().map(|&(at, radius)| route.distance(at) - radius).fold(wanted, f64::min);
+        let min_clearance = 0.6 * self.font_size;
+        let clearance = |route: &Route| {
+            obstacles.iter().map(|&(at, radius)| route.distance(at) - radius).fold(min_clearance, f64::min)
+        };
         let mut best = straight;
-        for distance in (1..=24).flat_map(|it| [it, -it]).map(|it| f64::from(it) * wanted) {
+        for distance in (1..=24).flat_map(|it| [it, -it]).map(|it| f64::from(it) * min_clearance) {
             let route = straight.bowed(distance);
-            if clearance(&best) >= wanted {
+            if clearance(&best) >= min_clearance {
                 break;
             }
             if (0.0..self.size.0).contains(&route.at(0.5).0) && clearance(&route) > clearance(&best) {
@@ -229,29 +236,31 @@ impl<'a> Diagram<'a> {
     }
 
     /// Places a text at the first of the given positions that is free.
-    pub(crate) fn place(&mut self, text: String, places: &[Point]) -> Option<Text> {
+    pub(crate) fn place_text(&mut self, text: String, candidates: &[Point]) -> Option<Text> {
         let half = (text_width(&text) * self.font_size / 2.0, 0.5 * self.font_size);
         let inside = |&(x, y): &Point| Rect { centre: (x.min(self.size.0 - half.0).max(self.left + half.0), y), half };
-        let rect = places.iter().map(inside).find(|rect| !self.taken.iter().any(|other| other.overlaps(rect)))?;
-        self.taken.push(rect);
+        let rect =
+            candidates.iter().map(inside).find(|rect| !self.occupied.iter().any(|other| other.overlaps(rect)))?;
+        self.occupied.push(rect);
         Some(Text { text, rect })
     }
 
     fn place_texts(&mut self, spacing: Spacing) {
-        let (sequence, aside) = (self.sequence, 0.85 * self.font_size);
+        let (sequence, offset) = (self.sequence, 0.85 * self.font_size);
         for event in sequence.events.iter().rev() {
             let x = self.x(event.step);
             let tick = if spacing == Spacing::ByTime { language().time(event.at_us) } else { event.step.to_string() };
-            let tick = self.place(tick, &[(x, self.size.1 - 0.6 * self.font_size)]);
+            let tick = self.place_text(tick, &[(x, self.size.1 - 0.6 * self.font_size)]);
             self.ticks.extend(tick);
             if let Some((id, note)) = &event.note {
-                let note = self.place(note.clone(), &[(x, self.y(*id) - aside), (x, self.y(*id) + aside)]);
+                let note = self.place_text(note.clone(), &[(x, self.y(*id) - offset), (x, self.y(*id) + offset)]);
                 self.notes.extend(note);
             }
         }
         let mut order: Vec<(usize, &Message)> = sequence.messages.iter().enumerate().collect();
-        order
-            .sort_by_key(|(_, it)| (it.end != End::Delivered(sequence.here), it.end == End::InFlight, it.is_heartbeat));
+        order.sort_by_key(|(_, message)| {
+            (message.end != End::Delivered(sequence.here), message.end == End::InFlight, message.is_heartbeat)
+        });
         let mut labelled_losses = Vec::new();
         for (index, message) in order {
             // A broadcast that is lost on several links needs one label.
@@ -263,20 +272,20 @@ impl<'a> Diagram<'a> {
             }
             let route = self.arrows[index].0;
             // Beyond the arrowhead, a label covers no part of its own arrow.
-            let beyond = aside * (route.to.1 - route.from.1).signum();
-            let mut places = [
+            let beyond = offset * (route.to.1 - route.from.1).signum();
+            let mut candidates = [
                 (route.to.0, route.to.1 + beyond),
                 (route.to.0, route.to.1 - 1.5 * beyond),
                 route.at(0.6),
                 route.at(0.35),
             ];
             // Markers and their captions occupy the arrowheads.
-            places.rotate_left(if self.markers.is_empty() { 0 } else { 2 });
+            candidates.rotate_left(if self.markers.is_empty() { 0 } else { 2 });
             let text = message.rpc.outcome.as_ref().unwrap_or(&message.rpc.title);
-            let choices = if message.end == End::InFlight { 1 } else { places.len() };
+            let candidate_count = if message.end == End::InFlight { 1 } else { candidates.len() };
             // A label of a message in flight must not seem to belong to its neighbour.
-            if message.end != End::InFlight || self.gap_ahead(message.id.1) > 8.0 * self.font_size {
-                self.arrows[index].1 = self.place(text.clone(), &places[..choices]);
+            if message.end != End::InFlight || self.in_flight_gap(message.id.1) > 8.0 * self.font_size {
+                self.arrows[index].1 = self.place_text(text.clone(), &candidates[..candidate_count]);
             }
         }
     }

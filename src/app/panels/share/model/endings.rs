@@ -24,15 +24,16 @@ pub struct EndingOption {
 /// The possible endings after the question, including `extra_positions`, in the order of the run.
 pub fn ending_options(
     session: &Session,
-    asked: u64,
+    question_position: u64,
     outcomes: &Outcomes,
-    others: impl IntoIterator<Item = u64>,
+    extra_positions: impl IntoIterator<Item = u64>,
 ) -> Vec<EndingOption> {
     let mut future = session.clone();
-    future.seek(asked);
+    future.seek(question_position);
     let milestones = std::iter::from_fn(|| Milestone::advance_to_next(&mut future).map(|_| future.position()));
-    let fates = outcomes.fates.iter().map(|fate| fate.position).take(MILESTONES_MAX);
-    let positions: BTreeSet<u64> = milestones.take(MILESTONES_MAX).chain(fates).chain(others).collect();
+    let decided_writes = outcomes.fates.iter().map(|fate| fate.position).take(MILESTONES_MAX);
+    let positions: BTreeSet<u64> =
+        milestones.take(MILESTONES_MAX).chain(decided_writes).chain(extra_positions).collect();
     let describe = |position| {
         future.seek(position);
         let answer = Answer::at(&future, outcomes.fate_at(position));
@@ -41,5 +42,5 @@ pub fn ending_options(
         let text = label!("share-ending-option", time = language().time(future.playhead_us()), headline = headline);
         EndingOption { position, text }
     };
-    positions.into_iter().filter(|&position| position > asked).map(describe).collect()
+    positions.into_iter().filter(|&position| position > question_position).map(describe).collect()
 }

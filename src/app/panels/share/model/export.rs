@@ -20,48 +20,49 @@ pub fn range(session: &Session, from: &str, to: &str) -> Result<(Session, u64, u
         read(label, text, 1_000).map(|ms| u64::from(ms) * 1_000).map_err(|_| Failure::ExportTime(label.to_owned()))
     };
     let (from_us, to_us) = (time_us(from_label, from)?, time_us(to_label, to)?);
-    let mut run = session.clone();
+    let mut copy = session.clone();
     match from_us.checked_sub(1) {
         Some(before_us) => {
-            run.seek_time(before_us);
-            if !advance(&mut run, before_us) {
+            copy.seek_time(before_us);
+            if !advance(&mut copy, before_us) {
                 return Err(Failure::ExportTooFar);
             }
         }
-        None => run.seek(0),
+        None => copy.seek(0),
     }
-    let first = run.position() + 1;
-    if !advance(&mut run, to_us) {
-        let fitting_ms = u32::try_from(run.next_due_us().saturating_sub(1) / 1_000).unwrap_or(u32::MAX);
+    let first = copy.position() + 1;
+    if !advance(&mut copy, to_us) {
+        let fitting_ms = u32::try_from(copy.next_due_us().saturating_sub(1) / 1_000).unwrap_or(u32::MAX);
         return Err(Failure::ExportTooLong(format_number(fitting_ms, 1_000)));
     }
-    let last = run.position();
-    if last < first { Err(Failure::ExportEmpty) } else { Ok((run, first, last)) }
+    let last = copy.position();
+    if last < first { Err(Failure::ExportEmpty) } else { Ok((copy, first, last)) }
 }
 
 /// Checks that Mermaid renders the diagram of a range.
 ///
 /// # Errors
 /// [`Failure::DiagramTooLong`], with the last end time that fits.
-pub(crate) fn check_diagram(diagram: &str, run: &Session, from: &str, to: &str) -> Result<(), Failure> {
+pub(crate) fn check_diagram(diagram: &str, session: &Session, from: &str, to: &str) -> Result<(), Failure> {
     if mermaid_length(diagram) <= MERMAID_MAX {
         return Ok(());
     }
     let seconds = |ms| format_number(u32::try_from(ms).unwrap_or(u32::MAX), 1_000);
-    let until = |ms| range(run, from, &seconds(ms)).map(|(run, first, last)| mermaid(&run, first, last)).ok();
+    let diagram_until =
+        |ms| range(session, from, &seconds(ms)).map(|(session, first, last)| mermaid(&session, first, last)).ok();
     let [from_ms, to_ms] = [from, to].map(|text| read("", text, 1_000).map_or(0, u64::from));
-    let end = last_fitting_end(from_ms, to_ms, |ms| until(ms).unwrap_or_default());
-    Err(Failure::DiagramTooLong(end.filter(|&ms| until(ms).is_some()).map(seconds)))
+    let end = last_fitting_end(from_ms, to_ms, |ms| diagram_until(ms).unwrap_or_default());
+    Err(Failure::DiagramTooLong(end.filter(|&ms| diagram_until(ms).is_some()).map(seconds)))
 }
 
 /// Runs the events up to a time. Returns false if there are too many.
-fn advance(run: &mut Session, until_us: u64) -> bool {
-    let limit = run.position() + EVENTS_MAX;
-    while run.next_due_us() <= until_us {
-        if run.position() >= limit {
+fn advance(session: &mut Session, until_us: u64) -> bool {
+    let limit = session.position() + EVENTS_MAX;
+    while session.next_due_us() <= until_us {
+        if session.position() >= limit {
             return false;
         }
-        if !run.step_unseen() {
+        if !session.step_unseen() {
             break;
         }
     }

@@ -2,7 +2,7 @@
 
 use crate::app::common::model::route::{BEAT, LessonLink, Route, Subject, UNTIL};
 use crate::app::common::view::wording::{self, PRODUCT, language};
-use crate::app::stage::run::model::look::QuestionDraft;
+use crate::app::stage::run::model::view_state::QuestionDraft;
 use crate::label;
 use crate::lesson::{Course, LessonStart};
 use crate::scenario::{Chapter, Run, plain};
@@ -11,39 +11,40 @@ use crate::session::Session;
 /// The maximum number of choices in a question.
 const CHOICES_MAX: usize = 4;
 /// The width and the height of an embedded run and of an embedded lesson, in pixels.
-pub(crate) const FIGURE_SIZE: (u32, u32) = (640, 460);
-pub(crate) const LESSON_SIZE: (u32, u32) = (900, 560);
+pub(crate) const RUN_EMBED_SIZE: (u32, u32) = (640, 460);
+pub(crate) const LESSON_EMBED_SIZE: (u32, u32) = (900, 560);
 
 /// The question for the recipient of a link, as a chapter at `position`. The choices are sorted, so that their order
 /// does not reveal the correct one.
-fn chapter(position: u64, asks: &QuestionDraft) -> Option<Chapter> {
-    let right = asks.right.trim();
-    let answers = [right].into_iter().chain(asks.others.lines()).map(str::trim).filter(|answer| !answer.is_empty());
+fn question_chapter(position: u64, question_draft: &QuestionDraft) -> Option<Chapter> {
+    let right = question_draft.right.trim();
+    let answers =
+        [right].into_iter().chain(question_draft.others.lines()).map(str::trim).filter(|answer| !answer.is_empty());
     let mut choices: Vec<String> = Vec::new();
     for answer in answers.take(CHOICES_MAX) {
-        if let Err(place) = choices.binary_search_by(|choice| choice.as_str().cmp(answer)) {
-            choices.insert(place, answer.to_owned());
+        if let Err(index) = choices.binary_search_by(|choice| choice.as_str().cmp(answer)) {
+            choices.insert(index, answer.to_owned());
         }
     }
     if choices.len() == 1 {
         choices.clear();
     }
-    let text = match asks.text.trim() {
+    let text = match question_draft.text.trim() {
         "" if choices.is_empty() => return None,
         "" => label!("share-what-happens-next"),
         text => text.to_owned(),
     };
-    let right = choices.iter().position(|choice| choice == right).and_then(|place| u8::try_from(place).ok());
+    let right = choices.iter().position(|choice| choice == right).and_then(|index| u8::try_from(index).ok());
     Some(Chapter { position, text, choices, right })
 }
 
 /// Adds the question that the sender has typed to a run. If the run came with a question at another position, that one
 /// is dropped, unless `is_answering` says that its answer is being played.
-pub(super) fn with_question(mut run: Run, asks: &QuestionDraft, is_answering: bool) -> Run {
+pub(super) fn with_question(mut run: Run, question_draft: &QuestionDraft, is_answering: bool) -> Run {
     if matches!(run.chapters.as_slice(), [received] if received.position != run.position && !is_answering) {
         run.chapters.clear();
     }
-    if let Some(question) = chapter(run.position, asks) {
+    if let Some(question) = question_chapter(run.position, question_draft) {
         run.chapters = vec![question];
     }
     run
@@ -52,9 +53,9 @@ pub(super) fn with_question(mut run: Run, asks: &QuestionDraft, is_answering: bo
 /// The links to this moment of a run and to its start, with a question for the recipient. `address` is that of the
 /// page.
 #[must_use]
-pub fn links(session: &Session, address: &str, asks: &QuestionDraft) -> [String; 2] {
+pub fn links(session: &Session, address: &str, question_draft: &QuestionDraft) -> [String; 2] {
     [session.run(), session.run().rewound()]
-        .map(|run| url(address, |route| route.fragment = with_question(run, asks, false).to_link()))
+        .map(|run| changed_url(address, |route| route.fragment = with_question(run, question_draft, false).to_link()))
 }
 
 /// The texts that can be copied for a lesson: the link to its chapter, the same link with hidden answers for a class,
@@ -64,9 +65,9 @@ pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] 
     let variant = course.variant() + 1;
     let given: Vec<(usize, String)> = course
         .all_questions()
-        .filter_map(|(place, words, given)| {
-            let said = language().guess(given?, &words.choices);
-            Some((place + 1, wording::plain(session, &said)))
+        .filter_map(|(index, wording, given)| {
+            let answer_text = language().guess(given?, &wording.choices);
+            Some((index + 1, wording::plain(session, &answer_text)))
         })
         .collect();
     let [run, _] = links(session, address, &QuestionDraft::default());
@@ -75,18 +76,20 @@ pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] 
         result = format!("{result}\n{}", crate::label!("challenge-help", hints = hints, solutions = solutions));
     }
     let missed = course.questions().filter(|&(chapter, ..)| course.is_missed(chapter));
-    for (chapter, words, _) in missed.chain(course.follow_ups().filter(|&(index, ..)| course.is_follow_up_missed(index))) {
-        let link = url(address, |route| {
+    for (chapter, wording, _) in
+        missed.chain(course.follow_ups().filter(|&(index, ..)| course.is_follow_up_missed(index)))
+    {
+        let link = changed_url(address, |route| {
             route.subject = Subject::chapter(course.name(), LessonStart { chapter, ..LessonStart::default() });
         });
-        result = format!("{result}\n{} {link}", crate::label!("lessons-to-review", question = words.asks.clone()));
+        result = format!("{result}\n{} {link}", crate::label!("lessons-to-review", question = wording.asks.clone()));
     }
     let [link, class_link] = [false, true].map(|hides_answers| chapter_link(course, address, hides_answers));
     [link, class_link, result]
 }
 
 /// The page's URL after a change to its route.
-fn url(address: &str, change: impl FnOnce(&mut Route)) -> String {
+fn changed_url(address: &str, change: impl FnOnce(&mut Route)) -> String {
     // A route keeps a goal only beside a fragment, which `change` may be about to add.
     let subject = Route::parse(&[address, "#run"].concat()).subject;
     let mut route = Route { subject, ..Route::parse(address) };
@@ -102,14 +105,14 @@ fn escape_attribute(text: &str) -> String {
 /// The HTML that embeds the run, at its current position, in another page.
 #[must_use]
 pub fn embed_run(session: &Session, address: &str) -> String {
-    embed_code(&session.base().title, &session.run().to_link(), address, FIGURE_SIZE)
+    embed_code(&session.base().title, &session.run().to_link(), address, RUN_EMBED_SIZE)
 }
 
 /// The `iframe` for a URL fragment.
 #[doc(hidden)]
 #[must_use]
 pub fn embed_code(title: &str, fragment: &str, address: &str, (width, height): (u32, u32)) -> String {
-    iframe(title, &url(address, |route| fragment.clone_into(&mut route.fragment)), (width, height))
+    iframe(title, &changed_url(address, |route| fragment.clone_into(&mut route.fragment)), (width, height))
 }
 
 /// The HTML that embeds a shared route in another page. An embed is too small for the protocol view.
@@ -121,11 +124,11 @@ pub(crate) fn embed_route(title: &str, route: &Route, address: &str, size: (u32,
 fn chapter_link(course: &Course, address: &str, hides_answers: bool) -> String {
     let [chapter, variant] = [course.chapter_index(), course.variant()].map(|index| Some((index + 1).to_string()));
     let lesson = LessonLink { name: course.name().to_owned(), chapter, variant, hides_answers };
-    url(address, |route| route.subject = Subject::Lesson(lesson))
+    changed_url(address, |route| route.subject = Subject::Lesson(lesson))
 }
 
 fn iframe(title: &str, link: &str, (width, height): (u32, u32)) -> String {
-    let (title, url) = (plain(title, 80), url(link, |route| route.other.set("embed", Some(""))));
+    let (title, url) = (plain(title, 80), changed_url(link, |route| route.other.set("embed", Some(""))));
     let (title, url) = (escape_attribute(if title.is_empty() { PRODUCT } else { &title }), escape_attribute(&url));
     format!(
         "<iframe src=\"{url}\" title=\"{title}\" width=\"{width}\" height=\"{height}\" loading=\"lazy\" \
@@ -140,8 +143,8 @@ mod tests {
     #[test]
     fn answers_are_sorted_and_the_right_one_is_known() {
         let ask = |text: &str, right: &str, others: &str| {
-            let asks = QuestionDraft { text: text.into(), right: right.into(), others: others.into() };
-            chapter(7, &asks).map(|it| (it.text, it.choices.join("|"), it.right))
+            let question_draft = QuestionDraft { text: text.into(), right: right.into(), others: others.into() };
+            question_chapter(7, &question_draft).map(|chapter| (chapter.text, chapter.choices.join("|"), chapter.right))
         };
         let text = || "What happens to x = 1?".to_owned();
         let (lost, rest) = ("lost, as it must be", " it stays \n\nit is copied\n");

@@ -94,7 +94,7 @@ impl Sharing {
     /// Makes a link to a run open on the screen on which the user holds an election by hand. The start of that election
     /// needs no fragment. A run with a question still opens in the sandbox.
     #[must_use]
-    pub fn of_election(mut self, session: &Session) -> Self {
+    pub fn for_manual_election(mut self, session: &Session) -> Self {
         if self.target().is_run()
             && Run::from_link(&self.route.fragment).is_ok_and(|run| run.as_ref().is_some_and(is_by_hand))
         {
@@ -115,20 +115,20 @@ fn lesson_route(course: &Course, chapter: Option<usize>) -> Route {
 impl Shareable<'_> {
     fn targets(&self) -> Vec<Target> {
         use Target::{Attempt, Chapter, Goal, Lesson, Moment, Start, Step, Walkthrough};
-        let school = self.run.school;
+        let lesson_player = self.run.lesson_player;
         let is_played = self.walkthrough.is_some() && self.walkthrough == self.run.walkthrough();
-        let is_later_step = school.course().is_some_and(|course| course.chapter_index() > 0);
-        let is_past_start = is_played && (is_later_step || school.beat_parameter().is_some());
+        let is_later_step = lesson_player.course().is_some_and(|course| course.chapter_index() > 0);
+        let is_past_start = is_played && (is_later_step || lesson_player.beat_parameter().is_some());
         let attempt = self.has_attempt.then_some(Attempt);
         let (step, walkthrough) = (is_past_start.then_some(Step), self.walkthrough.map(|_| Walkthrough));
         let all = if self.is_walkthrough_on_screen {
             [step, walkthrough, attempt.or(Some(Moment)), (!is_past_start).then_some(Start)]
-        } else if school.lesson().is_some() {
+        } else if lesson_player.lesson().is_some() {
             [Some(Chapter), Some(Lesson), attempt, walkthrough]
         } else if self.goal.is_some() {
             [Some(Goal), attempt, walkthrough, None]
         } else {
-            let paused_lesson = school.latest().filter(|course| course.is_lesson());
+            let paused_lesson = lesson_player.latest().filter(|course| course.is_lesson());
             [Some(Moment), Some(Start), paused_lesson.map(|_| Chapter), walkthrough]
         };
         all.into_iter().flatten().collect()
@@ -136,38 +136,42 @@ impl Shareable<'_> {
 
     /// The URL parameters that restore the view of the chapter or the step on screen. Empty if the user has left the
     /// lesson, which then opens in its default view.
-    fn course_view(&self) -> Parameters {
-        let Some(course) = self.run.school.course() else { return Parameters::default() };
+    fn course_view_parameters(&self) -> Parameters {
+        let Some(course) = self.run.lesson_player.course() else { return Parameters::default() };
         let mut view = self.view.clone();
         view.take(WHY);
         if self.run.chapter_selects_node() {
             view.take(NODE);
         }
         view.set("step", course.walkthrough().map(|_| course.chapter_index() + 1));
-        view.set(BEAT, self.run.school.beat_parameter());
+        view.set(BEAT, self.run.lesson_player.beat_parameter());
         view
     }
 
     /// Sets the route of `sharing` to the run. If the run carries one question, this also lists and selects its
     /// endings.
-    fn share_run(&self, sharing: &mut Sharing, fields: &Fields) {
-        let (session, look) = (self.session, self.run.look);
+    fn set_run_link(&self, sharing: &mut Sharing, fields: &Fields) {
+        let (session, view_state) = (self.session, self.run.view_state);
         let is_start = sharing.target() == Target::Start;
         let moment = if is_start { session.run().rewound() } else { session.run() };
         let is_answering = !is_start && (self.run.ending_ahead().is_some() || self.run.is_at_ending());
-        let run = with_question(moment, &look.asks, is_answering);
+        let run = with_question(moment, &view_state.asks, is_answering);
         sharing.route = Route { fragment: run.to_link(), view: self.view.clone(), ..Route::default() };
         let [question] = run.chapters.as_slice() else { return };
         let outcomes = Outcomes::of(session, question.position);
-        let default = outcomes.default_ending;
-        let received = look.ending.filter(|_| run.chapters == session.base().chapters).map(|ending| ending.position);
-        let proposed = received.unwrap_or(default);
-        let endings = ending_options(session, question.position, &outcomes, [proposed, default, session.length()]);
+        let default_ending = outcomes.default_ending;
+        let received_ending = view_state
+            .question_ending
+            .filter(|_| run.chapters == session.base().chapters)
+            .map(|ending| ending.position);
+        let proposed_ending = received_ending.unwrap_or(default_ending);
+        let endings =
+            ending_options(session, question.position, &outcomes, [proposed_ending, default_ending, session.length()]);
         let index_of = |position| endings.iter().position(|ending| ending.position == position);
         let chosen = fields.get(ENDING_FIELD).and_then(|text| index_of(text.parse().ok()?));
-        sharing.ending = chosen.or_else(|| index_of(proposed)).unwrap_or(0);
+        sharing.ending = chosen.or_else(|| index_of(proposed_ending)).unwrap_or(0);
         let position = endings.get(sharing.ending).map(|ending| ending.position);
-        sharing.route.view.set(UNTIL, position.filter(|&position| position != default));
+        sharing.route.view.set(UNTIL, position.filter(|&position| position != default_ending));
         sharing.endings = endings;
     }
 
@@ -184,19 +188,21 @@ impl Shareable<'_> {
             ending: 0,
         };
         let walkthrough = || self.walkthrough.and_then(|walkthrough| walkthrough.link().ok()).unwrap_or_default();
-        match (sharing.target(), self.run.school.latest()) {
+        match (sharing.target(), self.run.lesson_player.latest()) {
             (Target::Chapter, Some(course)) => {
-                sharing.route = Route { view: self.course_view(), ..lesson_route(course, Some(course.chapter_index())) };
+                sharing.route =
+                    Route { view: self.course_view_parameters(), ..lesson_route(course, Some(course.chapter_index())) };
             }
             (Target::Lesson, Some(course)) => sharing.route = lesson_route(course, None),
             (Target::Goal, _) => {
                 sharing.route = Route { view: self.view.clone(), ..self.goal.clone().unwrap_or_default() }
             }
             (Target::Step, _) => {
-                sharing.route = Route { fragment: walkthrough(), view: self.course_view(), ..Route::default() }
+                sharing.route =
+                    Route { fragment: walkthrough(), view: self.course_view_parameters(), ..Route::default() }
             }
             (Target::Walkthrough, _) => sharing.route.fragment = walkthrough(),
-            _ => self.share_run(&mut sharing, fields),
+            _ => self.set_run_link(&mut sharing, fields),
         }
         sharing
     }

@@ -10,21 +10,25 @@ use crate::text::Notice;
 pub struct Recording {
     pub is_active: bool,
     /// The position to return to afterwards.
-    origin: u64,
+    return_position: u64,
 }
 
 impl Recording {
-    pub fn start(&mut self, first: u64, last: u64, session: &mut Session) -> [Effect; 3] {
-        *self = Self { is_active: true, origin: session.position() };
+    pub fn start(&mut self, first_event: u64, last_event: u64, session: &mut Session) -> [Effect; 3] {
+        *self = Self { is_active: true, return_position: session.position() };
         // The start may be later than anything played so far.
-        let start = first.saturating_sub(1);
+        let start = first_event.saturating_sub(1);
         session.seek(start);
-        [Effect::Time(TimeMsg::GoToStep(start)), Effect::Time(TimeMsg::PlayTo(last)), Effect::Notify(Notice::Filming)]
+        [
+            Effect::Playback(TimeMsg::GoToStep(start)),
+            Effect::Playback(TimeMsg::PlayTo(last_event)),
+            Effect::Notify(Notice::Filming),
+        ]
     }
 
     /// Returns to the earlier position. If `notice` no longer says that a video is being recorded, the user has moved
     /// on, and the run stays where it is.
     pub fn finish(self, notice: Option<&Notice>) -> Option<Effect> {
-        (notice == Some(&Notice::Filming)).then_some(Effect::Time(TimeMsg::GoToStep(self.origin)))
+        (notice == Some(&Notice::Filming)).then_some(Effect::Playback(TimeMsg::GoToStep(self.return_position)))
     }
 }

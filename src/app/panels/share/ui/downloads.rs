@@ -42,7 +42,7 @@ pub fn walkthrough(walkthrough: &crate::lesson::walkthrough::Walkthrough) {
 
 /// Offers the answers of the current lesson for download.
 pub fn answers(run: RunContext<'_>) {
-    if let (Some(course), Some(session)) = (run.school.latest(), run.session) {
+    if let (Some(course), Some(session)) = (run.lesson_player.latest(), run.session) {
         let [.., result] = links::lesson(course, session, &crate::app::common::ui::browser::shared_address());
         download(&format!("{}.txt", course.name()), "text/plain", &result);
     }
@@ -53,39 +53,39 @@ pub fn answers(run: RunContext<'_>) {
 ///
 /// # Errors
 /// [`Failure`] if the range cannot be exported, or if Mermaid will not render the exported diagram.
-pub fn start_export(session: &Session, take: Format, from: &str, to: &str) -> Result<Option<(u64, u64)>, Failure> {
+pub fn start_export(session: &Session, format: Format, from: &str, to: &str) -> Result<Option<(u64, u64)>, Failure> {
     let title = plain(&session.base().title, 80);
     let name = file_name(&title);
-    let save = |ending: &str, kind: &str, text: String| {
-        download(&format!("{name}.{ending}"), kind, &text);
+    let save = |extension: &str, kind: &str, text: String| {
+        download(&format!("{name}.{extension}"), kind, &text);
     };
-    match take {
+    match format {
         Format::Svg | Format::Png => {
-            let kind = if matches!(take, Format::Svg) { "svg" } else { "png" };
-            let says = narration(session, true).headline.plain(session.names());
-            Bridge::Picture.send(
-                &serde_json::json!({ "name": name, "format": kind, "title": title, "caption": says }).to_string(),
+            let kind = if matches!(format, Format::Svg) { "svg" } else { "png" };
+            let caption = narration(session, true).headline.plain(session.names());
+            Bridge::SaveImage.send(
+                &serde_json::json!({ "name": name, "format": kind, "title": title, "caption": caption }).to_string(),
             );
         }
         Format::Video => {
             let (_, first, last) = range(session, from, to)?;
-            Bridge::Film.send(&serde_json::json!({ "name": name, "title": title }).to_string());
+            Bridge::StartVideo.send(&serde_json::json!({ "name": name, "title": title }).to_string());
             return Ok(Some((first, last)));
         }
         Format::Scenario => save("json", "application/json", session.run().to_json() + "\n"),
         Format::Mermaid => {
-            let (run, first, last) = range(session, from, to)?;
-            let diagram = share::view::mermaid(&run, first, last);
+            let (session, first, last) = range(session, from, to)?;
+            let diagram = share::view::mermaid(&session, first, last);
             save("mmd", "text/plain", diagram.clone());
-            check_diagram(&diagram, &run, from, to)?;
+            check_diagram(&diagram, &session, from, to)?;
         }
         Format::JsonLines => {
-            let (run, from, to) = range(session, from, to)?;
-            save("jsonl", "application/jsonl", share::view::as_json_lines(&share::view::lines(&run, from, to)));
+            let (session, from, to) = range(session, from, to)?;
+            save("jsonl", "application/jsonl", share::view::as_json_lines(&share::view::lines(&session, from, to)));
         }
         Format::Text => {
-            let (run, from, to) = range(session, from, to)?;
-            save("txt", "text/plain", share::view::as_text(&share::view::lines(&run, from, to)));
+            let (session, from, to) = range(session, from, to)?;
+            save("txt", "text/plain", share::view::as_text(&share::view::lines(&session, from, to)));
         }
     }
     Ok(None)

@@ -20,17 +20,17 @@ use crate::app::panels::share::model::links;
 use crate::app::panels::share::model::targets::{ENDING_FIELD, Sharing, TARGET_FIELD, Target};
 use crate::app::panels::state_editor::view::summary;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Overlay, QuestionDraft, ViewMsg};
-use crate::app::stage::run::ui::{PanelContext, back};
+use crate::app::stage::run::model::view_state::{Overlay, QuestionDraft, ViewMsg};
+use crate::app::stage::run::ui::{PanelContext, close_panel_button};
 use crate::label;
 use crate::lesson::walkthrough::Walkthrough;
 use std::rc::Rc;
 use web_sys::{Element, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 
-fn link_to(route: &Route, presents: bool) -> String {
+fn link_to(route: &Route, is_presentation: bool) -> String {
     let mut route = route.clone();
-    route.other.set("projector", presents.then_some(""));
+    route.other.set("projector", is_presentation.then_some(""));
     address::shared(&route)
 }
 
@@ -40,7 +40,7 @@ pub struct SharedWalkthrough {
     pub content: Walkthrough,
     pub step_count: usize,
     /// Whether the link starts in presentation mode, unless the user changes that.
-    pub presents: bool,
+    pub is_presentation: bool,
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -50,20 +50,20 @@ pub struct ShareProps {
     /// Opens the walkthrough editor.
     pub on_author: Callback<()>,
     /// The embed code of the selected link.
-    pub code: String,
+    pub embed_code: String,
     pub title: String,
     /// The note or the question in the link.
     pub note: String,
     /// In a lesson, its link for a class and the student's result.
     pub class: Option<[String; 2]>,
     /// The current virtual time, in microseconds.
-    pub here_us: u64,
+    pub now_us: u64,
     pub on_title: Callback<String>,
     pub on_note: Callback<String>,
     /// Requests an export, with the start and end times as typed.
-    pub on_take: Callback<(Format, String, String)>,
-    pub on_open: Callback<()>,
-    pub on: Callback<Effect>,
+    pub on_export: Callback<(Format, String, String)>,
+    pub on_open_file: Callback<()>,
+    pub on_effect: Callback<Effect>,
 }
 
 fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
@@ -99,16 +99,16 @@ pub fn Share(props: &ShareProps) -> Html {
         sharing,
         walkthrough,
         on_author,
-        code,
+        embed_code,
         title,
         note,
         class,
-        here_us,
+        now_us,
         on_title,
         on_note,
-        on_take,
-        on_open,
-        on,
+        on_export,
+        on_open_file,
+        on_effect,
     } = props;
     let form = use_form();
     // The text that was copied last, so that a changed link is not marked as copied.
@@ -117,10 +117,10 @@ pub fn Share(props: &ShareProps) -> Html {
     if let Some(walkthrough) = walkthrough.as_ref().filter(|_| target.is_walkthrough()) {
         return html! {
             <section aria-label={label!("page-share")}>
-                { back(on) }
+                { close_panel_button(on_effect) }
                 <h1 class="headline" tabindex="-1">{ label!("author-share") }</h1>
                 { picker }
-                { share_walkthrough(walkthrough, &sharing.route, form.field("presents", walkthrough.presents), on_author, &copied) }
+                { share_walkthrough(walkthrough, &sharing.route, form.field("presents", walkthrough.is_presentation), on_author, &copied) }
             </section>
         };
     }
@@ -131,7 +131,7 @@ pub fn Share(props: &ShareProps) -> Html {
     };
     html! {
         <section aria-label={label!("page-share")}>
-            { back(on) }
+            { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ heading }</h1>
             { picker }
             if target.is_run() {
@@ -148,9 +148,9 @@ pub fn Share(props: &ShareProps) -> Html {
                 </p>
             }
             if let Some(class) = class {
-                { for_class(class, &copied) }
+                { classroom_section(class, &copied) }
             }
-            <Takes here_us={*here_us} title={title.clone()} on_title={on_title.clone()} on_take={on_take.clone()} on_open={on_open.clone()} code={code.clone()} copied={copied.clone()} />
+            <ExportSections now_us={*now_us} title={title.clone()} on_title={on_title.clone()} on_export={on_export.clone()} on_open_file={on_open_file.clone()} embed_code={embed_code.clone()} copied={copied.clone()} />
             { manual::links(&[manual::SANDBOX, manual::SHARING]) }
         </section>
     }
@@ -159,7 +159,7 @@ pub fn Share(props: &ShareProps) -> Html {
 fn share_walkthrough(
     shared: &SharedWalkthrough,
     route: &Route,
-    (presents, on_presents): (bool, Callback<bool>),
+    (is_presentation, on_presentation): (bool, Callback<bool>),
     on_author: &Callback<()>,
     copied: &UseStateHandle<String>,
 ) -> Html {
@@ -167,20 +167,20 @@ fn share_walkthrough(
     let error = route.fragment.is_empty().then(|| file.link().err()).flatten();
     let has_panels = file.steps.iter().any(|step| step.is_lesson() || !["", "simple"].contains(&step.view.as_str()));
     let size = if has_panels { (1100, 680) } else { (640, 560) };
-    let code = links::embed_route(&file.title, route, &browser::shared_address(), size);
+    let embed_code = links::embed_route(&file.title, route, &browser::shared_address(), size);
     html! {
         <>
             <label class="presentation-option">
-                <input type="checkbox" checked={presents} onchange={on_presents.reform(move |_| !presents)} />
+                <input type="checkbox" checked={is_presentation} onchange={on_presentation.reform(move |_| !is_presentation)} />
                 { label!("author-presents") }
             </label>
             { match &error {
-                None => link_controls(&link_to(route, presents), &label!("walkthrough-link"), copied),
+                None => link_controls(&link_to(route, is_presentation), &label!("walkthrough-link"), copied),
                 Some(error) => html! { <p class="wrong" role="alert">{ language().bad_link(error).1 }</p> },
             } }
             <p class="buttons">
                 if error.is_none() {
-                    <CopyButton label={label!("share-copy-embed-code")} text={code} copied={copied.clone()} />
+                    <CopyButton label={label!("share-copy-embed-code")} text={embed_code} copied={copied.clone()} />
                 }
                 <Button onclick={move |_| downloads::walkthrough(&file)}>{ label!("author-download") }</Button>
                 <Button onclick={on_author.reform(|_| ())}>{ label!("author-edit", count = shared.step_count) }</Button>
@@ -194,15 +194,15 @@ struct ShareTableProps {
     name: String,
     /// The URL fragment, or why there is none.
     link: Result<String, String>,
-    on: Callback<Effect>,
+    on_effect: Callback<Effect>,
 }
 
 #[component]
-fn ShareTable(ShareTableProps { name, link, on }: &ShareTableProps) -> Html {
+fn ShareTable(ShareTableProps { name, link, on_effect }: &ShareTableProps) -> Html {
     let copied = use_state_eq(String::new);
     html! {
         <section aria-label={label!("page-share")}>
-            { back(on) }
+            { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ label!("editor-share") }</h1>
             <p class="note drafts">{ name.clone() }</p>
             { match link {
@@ -210,15 +210,15 @@ fn ShareTable(ShareTableProps { name, link, on }: &ShareTableProps) -> Html {
                 Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
             } }
             <p class="buttons">
-                <Button onclick={on.reform(|_| Effect::Show(Overlay::STATE_EDITOR))}>{ label!("editor-return") }</Button>
+                <Button onclick={on_effect.reform(|_| Effect::Show(Overlay::STATE_EDITOR))}>{ label!("editor-return") }</Button>
             </p>
         </section>
     }
 }
 
 /// A collapsible section. It scrolls into view when it opens, because its content may be off screen.
-fn collapsible_section(says: String, what: String, inside: Html) -> Html {
-    let show = Callback::from(|event: Event| {
+fn collapsible_section(caption: String, hint: String, content: Html) -> Html {
+    let scroll_into_view = Callback::from(|event: Event| {
         let opened = event.target_dyn_into::<Element>().filter(|row| row.has_attribute("open"));
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Nearest);
@@ -226,11 +226,11 @@ fn collapsible_section(says: String, what: String, inside: Html) -> Html {
             row.scroll_into_view_with_scroll_into_view_options(&options);
         }
     });
-    html! { <details ontoggle={show}><summary>{ says }<span>{ what }</span></summary>{ inside }</details> }
+    html! { <details ontoggle={scroll_into_view}><summary>{ caption }<span>{ hint }</span></summary>{ content }</details> }
 }
 
 /// The link for a class that votes first, the student's result, and the lesson to print or read.
-fn for_class([hidden, result]: &[String; 2], copied: &UseStateHandle<String>) -> Html {
+fn classroom_section([link_without_answers, result]: &[String; 2], copied: &UseStateHandle<String>) -> Html {
     let copy =
         |label: String, text: &String| html! { <CopyButton {label} text={text.clone()} copied={copied.clone()} /> };
     let print = Callback::from(|_: MouseEvent| {
@@ -244,7 +244,7 @@ fn for_class([hidden, result]: &[String; 2], copied: &UseStateHandle<String>) ->
         <div class="takes">
             { collapsible_section(label!("lessons-for-a-class"), label!("lessons-lesson"), html! {
                 <p class="buttons">
-                    { copy(label!("lessons-copy-link-answers-hidden"), hidden) }
+                    { copy(label!("lessons-copy-link-answers-hidden"), link_without_answers) }
                     { copy(label!("lessons-copy-my-result"), result) }
                     <Button onclick={print}>{ label!("lessons-print-questions-and-answers") }</Button>
                     if let Some(href) = article {
@@ -257,34 +257,34 @@ fn for_class([hidden, result]: &[String; 2], copied: &UseStateHandle<String>) ->
 }
 
 #[derive(Clone, PartialEq, Properties)]
-struct TakesProps {
-    here_us: u64,
+struct ExportSectionsProps {
+    now_us: u64,
     title: String,
     on_title: Callback<String>,
-    on_take: Callback<(Format, String, String)>,
-    on_open: Callback<()>,
-    code: String,
+    on_export: Callback<(Format, String, String)>,
+    on_open_file: Callback<()>,
+    embed_code: String,
     copied: UseStateHandle<String>,
 }
 
 /// The three collapsible sections with the export options.
 #[component]
-fn Takes(props: &TakesProps) -> Html {
-    let TakesProps { here_us, title, on_title, on_take, on_open, code, copied } = props;
+fn ExportSections(props: &ExportSectionsProps) -> Html {
+    let ExportSectionsProps { now_us, title, on_title, on_export, on_open_file, embed_code, copied } = props;
     // The default range is the last five seconds of virtual time.
-    let now_ms = u32::try_from(here_us.div_ceil(1_000)).unwrap_or(u32::MAX);
+    let now_ms = u32::try_from(now_us.div_ceil(1_000)).unwrap_or(u32::MAX);
     let form = use_form();
     let from = form.field("from", format_number(now_ms.saturating_sub(5_000), 1_000));
     let to = form.field("to", format_number(now_ms, 1_000));
-    let button = |says: String, take: Format| {
+    let button = |caption: String, format: Format| {
         let (from, to) = (from.0.clone(), to.0.clone());
-        let press = on_take.reform(move |_: MouseEvent| (take, from.clone(), to.clone()));
-        html! { <Button onclick={press}>{ says }</Button> }
+        let press = on_export.reform(move |_: MouseEvent| (format, from.clone(), to.clone()));
+        html! { <Button onclick={press}>{ caption }</Button> }
     };
-    let time_field = |says: String, (text, on_text): &(String, Callback<String>)| {
+    let time_field = |caption: String, (text, on_text): &(String, Callback<String>)| {
         html! {
             <label class="number">
-                <span>{ says }</span>
+                <span>{ caption }</span>
                 <input type="text" inputmode="decimal" autocomplete="off" value={text.clone()}
                     oninput={on_text.reform(|event| input_value(&event))} />
             </label>
@@ -302,19 +302,19 @@ fn Takes(props: &TakesProps) -> Html {
                 </>
             }) }
             { collapsible_section(label!("share-embed"), label!("share-for-web-pages"), html! {
-                <p class="buttons"><CopyButton label={label!("share-copy-embed-code")} text={code.clone()} copied={copied.clone()} /></p>
+                <p class="buttons"><CopyButton label={label!("share-copy-embed-code")} text={embed_code.clone()} copied={copied.clone()} /></p>
             }) }
             { collapsible_section(label!("share-download"), label!("share-file"), html! {
                 <>
                     <p class="field">
                         <label for="title">{ label!("share-title") }</label>
-                        <Text id="title" most=200 text={title.clone()} on_change={on_title.clone()} />
+                        <Text id="title" max_length=200 text={title.clone()} on_change={on_title.clone()} />
                     </p>
                     <p class="buttons">{ button(label!("share-scenario"), Format::Scenario) }</p>
                     { time_field(label!("share-start-time"), &from) }
                     { time_field(label!("share-end-time"), &to) }
                     <p class="buttons">{ button(label!("share-events-as-text"), Format::Text) }{ button(label!("share-events-as-json-lines"), Format::JsonLines) }{ button(label!("share-events-as-a-sequence-diagram"), Format::Mermaid) }</p>
-                    <p class="buttons"><Button onclick={on_open.reform(|_| ())}>{ label!("share-open-a-file") }</Button></p>
+                    <p class="buttons"><Button onclick={on_open_file.reform(|_| ())}>{ label!("share-open-a-file") }</Button></p>
                 </>
             }) }
         </div>
@@ -322,37 +322,37 @@ fn Takes(props: &TakesProps) -> Html {
 }
 
 /// *Share* for a state table. `is_confirmed` is false while pasted logs wait for confirmation.
-pub fn table_panel(table: &crate::setup::Table, is_confirmed: bool, send: &Callback<Effect>) -> Html {
+pub fn table_panel(table: &crate::setup::Table, is_confirmed: bool, on_effect: &Callback<Effect>) -> Html {
     let link = if is_confirmed {
         table.link().map_err(|error| language().bad_link(&error).1)
     } else {
         Err(label!("paste-not-shared"))
     };
-    html! { <ShareTable name={summary(table)} {link} on={send.clone()} /> }
+    html! { <ShareTable name={summary(table)} {link} on_effect={on_effect.clone()} /> }
 }
 
 pub fn panel(
-    &PanelContext { run, session, send, .. }: &PanelContext<'_>,
+    &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>,
     sharing: Sharing,
     walkthrough: Option<SharedWalkthrough>,
     on_author: Callback<()>,
-    on_take: Callback<(Format, String, String)>,
+    on_export: Callback<(Format, String, String)>,
 ) -> Html {
-    let (address, lesson) = (browser::shared_address(), run.school.latest().filter(|course| course.is_lesson()));
+    let (address, lesson) = (browser::shared_address(), run.lesson_player.latest().filter(|course| course.is_lesson()));
     let class = lesson.map(|course| {
-        let [_, hidden, result] = links::lesson(course, session, &address);
-        [hidden, result]
+        let [_, link_without_answers, result] = links::lesson(course, session, &address);
+        [link_without_answers, result]
     });
-    let code = match run.school.latest().filter(|_| !sharing.target().is_run()) {
-        Some(course) => links::embed_route(course.title(), &sharing.route, &address, links::LESSON_SIZE),
-        None => links::embed_route(&session.base().title, &sharing.route, &address, links::FIGURE_SIZE),
+    let embed_code = match run.lesson_player.latest().filter(|_| !sharing.target().is_run()) {
+        Some(course) => links::embed_route(course.title(), &sharing.route, &address, links::LESSON_EMBED_SIZE),
+        None => links::embed_route(&session.base().title, &sharing.route, &address, links::RUN_EMBED_SIZE),
     };
     html! {
-        <Share {sharing} {walkthrough} {class} {code} note={run.look.asks.text.clone()}
-            title={session.base().title.clone()} here_us={session.playhead_us()}
-            {on_author} on_title={send.reform(Effect::Rename)}
-            on_note={send.reform(|text| Effect::Look(ViewMsg::Ask(QuestionDraft { text, ..QuestionDraft::default() })))}
-            {on_take}
-            on_open={Callback::from(|()| Bridge::Choose.send(""))} on={send.clone()} />
+        <Share {sharing} {walkthrough} {class} {embed_code} note={run.view_state.asks.text.clone()}
+            title={session.base().title.clone()} now_us={session.playhead_us()}
+            {on_author} on_title={on_effect.reform(Effect::Rename)}
+            on_note={on_effect.reform(|text| Effect::View(ViewMsg::Ask(QuestionDraft { text, ..QuestionDraft::default() })))}
+            {on_export}
+            on_open_file={Callback::from(|()| Bridge::ChooseFile.send(""))} on_effect={on_effect.clone()} />
     }
 }

@@ -4,7 +4,7 @@
 use crate::app::common::model::files::file_name;
 use crate::app::common::model::route::Route;
 use crate::app::common::ui::button::Button;
-use crate::app::common::ui::local_link::limitation;
+use crate::app::common::ui::local_link::sharing_limitation;
 use crate::label;
 use crate::lesson::walkthrough::Walkthrough;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -22,7 +22,7 @@ extern "C" {
 /// title while it is being edited.
 fn title(link: &str) -> String {
     let walkthrough = Walkthrough::from_link(&Route::parse(link).fragment).ok().flatten();
-    walkthrough.map(|it| it.title).filter(|it| !it.is_empty()).unwrap_or_else(|| gloo_utils::document().title())
+    walkthrough.map(|it| it.title).filter(|text| !text.is_empty()).unwrap_or_else(|| gloo_utils::document().title())
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -47,7 +47,8 @@ pub fn SingleFile(SingleFileProps { link }: &SingleFileProps) -> Html {
         }
         state.set(Download::Running);
         let name = format!("{}.html", file_name(&gloo_utils::document().title()));
-        let saved = JsFuture::from(save_single_file(&name, &target, &title(&target), limitation(&target).is_none()));
+        let saved =
+            JsFuture::from(save_single_file(&name, &target, &title(&target), sharing_limitation(&target).is_none()));
         let state = state.clone();
         spawn_local(async move { state.set(if saved.await.is_ok() { Download::Idle } else { Download::Failed }) });
     };
@@ -56,7 +57,7 @@ pub fn SingleFile(SingleFileProps { link }: &SingleFileProps) -> Html {
             <Button title={label!("single-file-about")} {onclick}>
                 { if *download == Download::Running { label!("single-file-running") } else { label!("single-file-download") } }
             </Button>
-            if let Some(note) = limitation(link) {
+            if let Some(note) = sharing_limitation(link) {
                 <small class="local-link">{ note }{ " " }{ label!("single-file-suggestion") }</small>
             }
             if *download == Download::Failed {

@@ -6,7 +6,7 @@ use crate::raft::REPLICAS_MAX;
 use crate::setup::{Column, Row, Table};
 
 /// The cells of each line, without a line of headings.
-fn lines<'a>(text: &'a str, heading: &str) -> Vec<Vec<&'a str>> {
+fn split_cells<'a>(text: &'a str, heading: &str) -> Vec<Vec<&'a str>> {
     let lines = text.trim_start_matches('\u{feff}').trim_end().split('\n').flat_map(|line| line.trim_end().split('\r'));
     let cells = |line: &'a str| line.split('\t').map(|cell| cell.trim().trim_matches('"')).collect();
     let mut lines: Vec<Vec<&str>> = lines.map(cells).collect();
@@ -23,7 +23,7 @@ pub fn is_cells(text: &str, column: Column, heading: &str) -> bool {
     let is_value = |cell: &str| {
         !cell.contains([':', '：', '=', '|', ',', '，', ';']) && cell.split_whitespace().filter(is_number).count() <= 1
     };
-    let is_log = |cell: &str| cell.chars().all(|it| it.is_ascii_digit() || " ,_-[]".contains(it));
+    let is_log = |cell: &str| cell.chars().all(|character| character.is_ascii_digit() || " ,_-[]".contains(character));
     let fits = |cells: &Vec<&str>| match (column, &cells[..]) {
         (Column::Log, [cell]) => is_log(cell),
         (Column::Log | Column::Name, [_, _, ..]) => false,
@@ -31,7 +31,7 @@ pub fn is_cells(text: &str, column: Column, heading: &str) -> bool {
         (_, [first, _, ..]) if column != Column::Vote && first.starts_with(char::is_alphabetic) => false,
         _ => cells.iter().all(|cell| is_value(cell)),
     };
-    text.trim_end().contains(['\n', '\r', '\t']) && lines(text, heading).iter().all(fits)
+    text.trim_end().contains(['\n', '\r', '\t']) && split_cells(text, heading).iter().all(fits)
 }
 
 /// The table with the cells filled from `first_row` down. Rows are added as needed. Names or logs that start an empty
@@ -40,7 +40,7 @@ pub fn is_cells(text: &str, column: Column, heading: &str) -> bool {
 /// # Errors
 /// Why the cells do not fit.
 pub(super) fn fill(table: &Table, first_row: usize, columns: &[(Column, String)], text: &str) -> Result<Table, String> {
-    let lines = lines(text, columns.first().map_or("", |(_, heading)| heading));
+    let lines = split_cells(text, columns.first().map_or("", |(_, heading)| heading));
     let (height, width) = (first_row + lines.len(), lines.iter().map(Vec::len).max().unwrap_or(0));
     if height > REPLICAS_MAX.into() {
         return Err(label!("editor-cells-too-long", count = height, limit = REPLICAS_MAX));
@@ -54,8 +54,8 @@ pub(super) fn fill(table: &Table, first_row: usize, columns: &[(Column, String)]
         && table.rows.iter().all(|row| row.starts_like(&Row::default()));
     table.rows.resize(height.max(if starts_table { 1 } else { table.rows.len() }), Row::default());
     for (row, cells) in table.rows[first_row..].iter_mut().zip(lines) {
-        for (at, (column, _)) in columns[..width].iter().enumerate() {
-            row.set(*column, cells.get(at).copied().unwrap_or(""));
+        for (index, (column, _)) in columns[..width].iter().enumerate() {
+            row.set(*column, cells.get(index).copied().unwrap_or(""));
         }
     }
     Ok(table)

@@ -35,81 +35,91 @@ pub(super) struct Origins {
 ///
 /// `old_rows` holds pairs of an origin and a typed row: those from the text up to `pasted_count`, those added by hand
 /// up to `table_count`, and then the detached ones.
-fn pair(before: &[(Row, Row)], lines: usize, count: usize, read: &[Row]) -> Vec<Option<usize>> {
-    let is_same = |old: usize, new: usize| before[old].0.starts_like(&read[new]);
-    let shorter = lines.min(read.len());
-    let start = (0..shorter).take_while(|&at| is_same(at, at)).count();
-    let end = (1..=shorter - start).take_while(|back| is_same(lines - back, read.len() - back)).count();
-    let name = |new: usize| Some(read[new].get(Column::Name)).filter(|name| !name.is_empty());
+fn match_rows(old_rows: &[(Row, Row)], pasted_count: usize, table_count: usize, parsed: &[Row]) -> Vec<Option<usize>> {
+    let is_same = |old: usize, new: usize| old_rows[old].0.starts_like(&parsed[new]);
+    let shorter = pasted_count.min(parsed.len());
+    let common_prefix = (0..shorter).take_while(|&at| is_same(at, at)).count();
+    let common_suffix =
+        (1..=shorter - common_prefix).take_while(|back| is_same(pasted_count - back, parsed.len() - back)).count();
+    let name = |new: usize| Some(parsed[new].get(Column::Name)).filter(|name| !name.is_empty());
     // In order of preference: in the unchanged start or end of the text, same name, same content, any row left.
-    let tests: [&dyn Fn(usize, usize) -> bool; 4] = [
-        &|old, new| if new < start { old == new } else { new + end >= read.len() && old + read.len() == new + lines },
-        &|old, new| Some(before[old].0.get(Column::Name)) == name(new),
-        &|old, new| !(lines..count).contains(&old) && is_same(old, new),
-        &|old, _| old < count,
+    let criteria: [&dyn Fn(usize, usize) -> bool; 4] = [
+        &|old, new| {
+            if new < common_prefix {
+                old == new
+            } else {
+                new + common_suffix >= parsed.len() && old + parsed.len() == new + pasted_count
+            }
+        },
+        &|old, new| Some(old_rows[old].0.get(Column::Name)) == name(new),
+        &|old, new| !(pasted_count..table_count).contains(&old) && is_same(old, new),
+        &|old, _| old < table_count,
     ];
-    let mut pairs = vec![None; read.len()];
-    for test in tests {
-        for new in 0..read.len() {
-            if pairs[new].is_none() {
-                pairs[new] = (0..before.len()).find(|&old| !pairs.contains(&Some(old)) && test(old, new));
+    let mut old_indexes = vec![None; parsed.len()];
+    for criterion in criteria {
+        for new in 0..parsed.len() {
+            if old_indexes[new].is_none() {
+                old_indexes[new] =
+                    (0..old_rows.len()).find(|&old| !old_indexes.contains(&Some(old)) && criterion(old, new));
             }
         }
     }
-    pairs
+    old_indexes
 }
 
-fn merge_row((origin, typed): &(Row, Row), read: &Row) -> Row {
+fn merge_row((origin, typed): &(Row, Row), parsed: &Row) -> Row {
     let mut row = typed.clone();
-    for column in COLUMNS.into_iter().filter(|&column| read.get(column) != origin.get(column)) {
-        row.set(column, read.get(column));
+    for column in COLUMNS.into_iter().filter(|&column| parsed.get(column) != origin.get(column)) {
+        row.set(column, parsed.get(column));
     }
-    if read.role != origin.role || typed.chosen_role() == origin.chosen_role() {
-        row.choose_role(read.chosen_role());
+    if parsed.role != origin.role || typed.chosen_role() == origin.chosen_role() {
+        row.choose_role(parsed.chosen_role());
     }
     row
 }
 
 impl Origins {
     /// Whether these are the rows that the text last gave.
-    pub fn matches_rows(&self, read: &[Row]) -> bool {
-        (1..=read.len()).contains(&self.rows.len()) && self.rows.iter().zip(read).all(|(old, new)| old.starts_like(new))
+    pub fn matches_rows(&self, parsed: &[Row]) -> bool {
+        (1..=parsed.len()).contains(&self.rows.len())
+            && self.rows.iter().zip(parsed).all(|(old, new)| old.starts_like(new))
     }
 
     /// Forgets the origins of rows that were removed.
-    pub fn truncate(&mut self, count: usize) {
-        self.rows.truncate(count);
+    pub fn truncate(&mut self, table_count: usize) {
+        self.rows.truncate(table_count);
     }
 
     /// The rows that were `parsed` from the text, with the typed cells of `rows`. The first text replaces all rows.
-    pub fn merge(&mut self, rows: &[Row], read: Vec<Row>) -> Vec<Row> {
-        let mut origins = std::mem::replace(&mut self.rows, read.clone());
-        let (lines, count) = (origins.len().min(rows.len()), rows.len());
-        if lines == 0 {
-            return read;
+    pub fn merge(&mut self, rows: &[Row], parsed: Vec<Row>) -> Vec<Row> {
+        let mut origins = std::mem::replace(&mut self.rows, parsed.clone());
+        let (pasted_count, table_count) = (origins.len().min(rows.len()), rows.len());
+        if pasted_count == 0 {
+            return parsed;
         }
-        origins.resize(count, Row::default());
-        let before: Vec<_> = origins.into_iter().zip(rows.iter().cloned()).chain(self.detached.drain(..)).collect();
-        let mut pairs = pair(&before, lines, count, &read);
+        origins.resize(table_count, Row::default());
+        let old_rows: Vec<_> = origins.into_iter().zip(rows.iter().cloned()).chain(self.detached.drain(..)).collect();
+        let mut old_indexes = match_rows(&old_rows, pasted_count, table_count, &parsed);
         let row =
-            |(new, old): (&Row, &Option<usize>)| old.map_or_else(|| new.clone(), |old| merge_row(&before[old], new));
-        let mut merged: Vec<Row> = read.iter().zip(&pairs).map(row).collect();
-        for (old, (origin, mut typed)) in before.into_iter().enumerate() {
-            if pairs.contains(&Some(old)) {
+            |(new, old): (&Row, &Option<usize>)| old.map_or_else(|| new.clone(), |old| merge_row(&old_rows[old], new));
+        let mut merged: Vec<Row> = parsed.iter().zip(&old_indexes).map(row).collect();
+        for (old, (origin, mut typed)) in old_rows.into_iter().enumerate() {
+            if old_indexes.contains(&Some(old)) {
                 continue;
             }
-            if (lines..count).contains(&old) && merged.len() < REPLICAS_MAX.into() {
+            if (pasted_count..table_count).contains(&old) && merged.len() < REPLICAS_MAX.into() {
                 merged.push(typed);
-                pairs.push(Some(old));
+                old_indexes.push(Some(old));
             } else if origin != typed && self.detached.len() < REPLICAS_MAX.into() {
                 typed.delays.clear();
                 self.detached.push((origin, typed));
             }
         }
         // Delays refer to rows by their position.
-        let moved = |(to, delay)| Some((pairs.iter().position(|&old| old == Some(to) && to < count)?, delay));
+        let renumber_delay =
+            |(to, delay)| Some((old_indexes.iter().position(|&old| old == Some(to) && to < table_count)?, delay));
         for row in &mut merged {
-            row.delays = std::mem::take(&mut row.delays).into_iter().filter_map(moved).collect();
+            row.delays = std::mem::take(&mut row.delays).into_iter().filter_map(renumber_delay).collect();
         }
         merged
     }

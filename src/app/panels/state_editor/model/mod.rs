@@ -1,10 +1,10 @@
 //! The state and update logic of the state editor.
 
 pub mod cells;
-pub mod draft;
+pub mod document;
+pub mod form;
 pub mod merge;
 pub mod paste;
-pub mod pasted;
-pub mod sheet;
+pub mod paste_status;
 pub mod state;
 pub mod update;

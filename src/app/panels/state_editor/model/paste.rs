@@ -1,7 +1,7 @@
 //! Fills the table of the [state editor](crate::app::panels::state_editor) from the text in *Paste logs*. The text is
 //! parsed again whenever it changes, or the user corrects its interpretation with an [`Answer`].
 
-use super::sheet::Sheet;
+use super::document::TableDocument;
 use super::state::StateEditor;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::log_import::embedded_scenario;
@@ -12,9 +12,9 @@ use crate::setup::paste::{Answer, BYTES_MAX, PasteError};
 
 /// Whether a pasted text is a Raftwerk link or scenario file, even a damaged one, rather than logs.
 pub fn is_link_or_file(text: &str) -> bool {
-    let is_payload =
+    let looks_like_base64 =
         |word: &str| word.len() >= 24 && word.contains(char::is_uppercase) && word.contains(char::is_lowercase);
-    text.split(|it: char| !it.is_ascii_alphanumeric() && !"-_".contains(it)).any(is_payload)
+    text.split(|character: char| !character.is_ascii_alphanumeric() && !"-_".contains(character)).any(looks_like_base64)
         || text.contains("\"format\"")
         || embedded_scenario(text).is_some()
         || current::is_run(text)
@@ -22,61 +22,67 @@ pub fn is_link_or_file(text: &str) -> bool {
 }
 
 impl StateEditor {
-    pub(super) fn paste_logs(&mut self, text: String, outside: &mut dyn PageEnvironment) -> Result<(), String> {
+    pub(super) fn paste_logs(&mut self, text: String, environment: &mut dyn PageEnvironment) -> Result<(), String> {
         if text.len() > BYTES_MAX {
             return Err(error_text(PasteError::TooLong));
         }
-        let answers = self.sheet.as_ref().map(|draft| kept_answers(draft.content(), &text)).unwrap_or_default();
-        self.read_paste(text, answers, outside);
+        let answers = self.draft.as_ref().map(|draft| kept_answers(draft.content(), &text)).unwrap_or_default();
+        self.parse_into_table(text, answers, environment);
         Ok(())
     }
 
-    pub(super) fn answer_paste(&mut self, answer: Answer, outside: &mut dyn PageEnvironment) {
-        let Some(sheet) = self.sheet.as_ref().map(|draft| draft.content()) else { return };
-        let mut answers = sheet.answers.clone();
+    pub(super) fn correct_paste(&mut self, answer: Answer, environment: &mut dyn PageEnvironment) {
+        let Some(document) = self.draft.as_ref().map(|draft| draft.content()) else { return };
+        let mut answers = document.answers.clone();
         // Another answer about the same token replaces the last one, which may have covered more tokens.
         answers.pop_if(|last| matches!((*last, answer), (Answer::Mark(old, ..), Answer::Mark(new, ..)) if old == new));
-        answers.retain(|it| *it != answer);
+        answers.retain(|response| *response != answer);
         answers.push(answer);
-        self.read_paste(sheet.pasted.clone(), answers, outside);
+        self.parse_into_table(document.pasted.clone(), answers, environment);
     }
 
-    pub(super) fn read_paste(&mut self, text: String, answers: Vec<Answer>, outside: &mut dyn PageEnvironment) {
-        let reading = self.last_read.of(&text, &answers);
+    pub(super) fn parse_into_table(
+        &mut self,
+        text: String,
+        answers: Vec<Answer>,
+        environment: &mut dyn PageEnvironment,
+    ) {
+        let reading = self.reading_cache.get_or_parse(&text, &answers);
         // A draft of version 1.2 does not record that its rows were inferred.
-        let pasted = &self.pasted;
-        let was_inferred = pasted.is_pending() && pasted.reading.as_ref().is_some_and(|it| it.rows.is_ok());
-        let change = |sheet: &mut Sheet| {
-            sheet.is_inferred |= was_inferred;
-            sheet.set_pasted(text, answers, &reading)
+        let paste_status = &self.paste_status;
+        let was_inferred =
+            paste_status.awaits_confirmation() && paste_status.reading.as_ref().is_some_and(|it| it.rows.is_ok());
+        let change = |document: &mut TableDocument| {
+            document.is_inferred |= was_inferred;
+            document.set_pasted(text, answers, &reading)
         };
-        self.change_sheet(change, outside);
+        self.change_document(change, environment);
     }
 
-    pub(super) fn confirm_paste(&mut self, is_confirmed: bool, outside: &mut dyn PageEnvironment) {
-        let change = |sheet: &mut Sheet| {
-            sheet.is_confirmed = is_confirmed;
+    pub(super) fn confirm_paste(&mut self, is_confirmed: bool, environment: &mut dyn PageEnvironment) {
+        let change = |document: &mut TableDocument| {
+            document.is_confirmed = is_confirmed;
             None
         };
-        self.change_sheet(change, outside);
+        self.change_document(change, environment);
     }
 }
 
 /// The corrections that still apply once the text has become `text`, with their line numbers adjusted. They survive
 /// typing and appending. Any other change counts as a new paste, and drops them.
-fn kept_answers(sheet: &Sheet, text: &str) -> Vec<Answer> {
-    let (start, removed, inserted) = difference(&sheet.pasted, text);
+fn kept_answers(document: &TableDocument, text: &str) -> Vec<Answer> {
+    let (start, removed, inserted) = difference(&document.pasted, text);
     let is_typed = removed.chars().count() + inserted.chars().count() <= 2;
-    if text.trim().is_empty() || !is_typed && start < sheet.pasted.len() {
+    if text.trim().is_empty() || !is_typed && start < document.pasted.len() {
         return Vec::new();
     }
-    let breaks = |text: &str| text.matches('\n').count();
-    let (mut answers, lines_above) = (sheet.answers.clone(), text[..start].lines().count());
+    let line_breaks = |text: &str| text.matches('\n').count();
+    let (mut answers, lines_above) = (document.answers.clone(), text[..start].lines().count());
     for answer in &mut answers {
         if let Answer::Mark((line, _), ..) = answer
             && *line > lines_above
         {
-            *line = line.saturating_add(breaks(inserted)).saturating_sub(breaks(removed));
+            *line = line.saturating_add(line_breaks(inserted)).saturating_sub(line_breaks(removed));
         }
     }
     answers

@@ -1,8 +1,8 @@
 //! What the [state editor](crate::app::panels::state_editor) keeps between messages: the open draft, the status of
 //! pasted logs, and the search for a run that reaches the entered state.
 
-use super::pasted::{LastRead, Pasted};
-use super::sheet::Sheet;
+use super::document::TableDocument;
+use super::paste_status::{PasteStatus, ReadingCache};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::draft::Draft;
 
@@ -20,17 +20,17 @@ pub enum HistorySearch {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct StateEditor {
     /// The state table of this tab, from the first time that its editor opens.
-    pub sheet: Option<Draft<Sheet>>,
+    pub draft: Option<Draft<TableDocument>>,
     /// Whether the editor opened with an earlier table instead of the current moment.
     pub is_table_resumed: bool,
     /// What the editor has read from pasted logs.
-    pub pasted: Pasted,
-    pub last_read: LastRead,
-    pub history: HistorySearch,
+    pub paste_status: PasteStatus,
+    pub reading_cache: ReadingCache,
+    pub history_search: HistorySearch,
 }
 
 impl StateEditor {
-    pub fn restore(outside: &dyn PageEnvironment) -> Self {
-        Self { sheet: Sheet::restore(outside), ..Self::default() }
+    pub fn restore(environment: &dyn PageEnvironment) -> Self {
+        Self { draft: TableDocument::restore(environment), ..Self::default() }
     }
 }

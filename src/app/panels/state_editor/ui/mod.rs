@@ -2,8 +2,8 @@
 //! node, a matrix of link delays, and the settings. Each *finding*, a malformed or impossible value, appears below its
 //! row.
 
-mod marks;
 mod paste;
+mod tokens;
 
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
@@ -12,17 +12,17 @@ use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
 use crate::app::panels::documents::model::state::DocumentMsg;
-use crate::app::panels::documents::ui::{drafts, history};
+use crate::app::panels::documents::ui::{draft_list, undo_redo_buttons};
 use crate::app::panels::new_cluster::ui::form::heading;
-use crate::app::panels::new_cluster::ui::settings::settings;
+use crate::app::panels::new_cluster::ui::settings::settings_fields;
 use crate::app::panels::state_editor::model::cells::is_cells;
-use crate::app::panels::state_editor::model::draft::{Editor, EditorMsg};
-use crate::app::panels::state_editor::model::pasted::Pasted;
+use crate::app::panels::state_editor::model::form::{Editor, EditorMsg};
+use crate::app::panels::state_editor::model::paste_status::PasteStatus;
 use crate::app::panels::state_editor::model::state::{HistorySearch, StateEditor};
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::panels::state_editor::view::{finding, summary};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::ui::back;
+use crate::app::stage::run::ui::close_panel_button;
 use crate::label;
 use crate::raft::{Family, REPLICAS_MAX, ReplicaId, RoleKind};
 use crate::scenario::plain_names;
@@ -35,10 +35,10 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 struct TableFormProps {
     pub editor: Rc<Editor>,
-    pub pasted: Pasted,
+    pub paste_status: PasteStatus,
     pub on_edit: Callback<EditorMsg>,
-    pub on: Callback<StateEditorMsg>,
-    pub send: Callback<Effect>,
+    pub send: Callback<StateEditorMsg>,
+    pub on_effect: Callback<Effect>,
     /// The status of the draft, its undo and redo buttons, and the list of drafts.
     pub status: Html,
     pub history: Html,
@@ -50,14 +50,14 @@ struct TableFormProps {
 struct Grid<'a> {
     editor: &'a Rc<Editor>,
     on_edit: &'a Callback<EditorMsg>,
-    on: &'a Callback<StateEditorMsg>,
+    send: &'a Callback<StateEditorMsg>,
     family: Family,
     names: Vec<String>,
 }
 
 impl Grid<'_> {
     /// A callback that applies `change` to a copy of the table, and sends that copy to the model.
-    fn edit<E: 'static>(&self, change: impl Fn(&mut Table, E) + 'static) -> Callback<E> {
+    fn edit_callback<E: 'static>(&self, change: impl Fn(&mut Table, E) + 'static) -> Callback<E> {
         let editor = self.editor.clone();
         self.on_edit.reform(move |event| {
             let mut table = editor.table.clone();
@@ -66,7 +66,7 @@ impl Grid<'_> {
         })
     }
 
-    fn node(&self, row: usize) -> String {
+    fn node_name(&self, row: usize) -> String {
         language().who(ReplicaId(u8::try_from(row).unwrap_or(0))).capital().plain(&self.names)
     }
 
@@ -84,11 +84,16 @@ impl Grid<'_> {
 
     /// The id of the element that describes a cell's finding.
     fn finding_id(&self, cell: Cell) -> Option<String> {
-        self.editor.outcome.findings.iter().position(|it| it.cell == cell).map(|index| format!("finding-{index}"))
+        self.editor
+            .outcome
+            .findings
+            .iter()
+            .position(|finding| finding.cell == cell)
+            .map(|index| format!("finding-{index}"))
     }
 
-    fn findings(&self, is_here: impl Fn(Cell) -> bool) -> Vec<Html> {
-        let all = self.editor.outcome.findings.iter().enumerate().filter(|(_, it)| is_here(it.cell));
+    fn findings(&self, includes_cell: impl Fn(Cell) -> bool) -> Vec<Html> {
+        let all = self.editor.outcome.findings.iter().enumerate().filter(|(_, finding)| includes_cell(finding.cell));
         all.map(|(index, it)| {
             let text = finding(&it.problem, self.family).plain(&self.names);
             html! { <p id={format!("finding-{index}")} class="wrong" role="alert">{ text }</p> }
@@ -98,18 +103,18 @@ impl Grid<'_> {
 
     /// Takes the paste of a spreadsheet's cells. Any other paste is left to the field or to the table.
     fn paste_cells(&self, index: usize, column: Column, heading: &str) -> Callback<Event> {
-        let (on, mut columns) = (self.on.clone(), vec![(column, heading.to_owned())]);
+        let (send, mut columns) = (self.send.clone(), vec![(column, heading.to_owned())]);
         columns.extend(self.columns().into_iter().skip_while(|(other, _)| *other != column).skip(1));
         Callback::from(move |event: Event| {
             if let Some(text) = pasted_text(&event).filter(|text| is_cells(text, column, &columns[0].1)) {
                 event.prevent_default();
                 event.stop_propagation();
-                on.emit(StateEditorMsg::Document(DocumentMsg::PasteCells(index, columns.clone(), text)));
+                send.emit(StateEditorMsg::Document(DocumentMsg::PasteCells(index, columns.clone(), text)));
             }
         })
     }
 
-    fn input(&self, index: usize, column: Column, heading: &str) -> Html {
+    fn text_cell(&self, index: usize, column: Column, heading: &str) -> Html {
         let (row, finding) = (&self.editor.table.rows[index], self.finding_id(Cell::Text(index, column)));
         let default = self.editor.outcome.defaults.get(index).map(|row| row.get(column));
         let is_unused = match column {
@@ -123,21 +128,21 @@ impl Grid<'_> {
         html! {
             <td class={(column == Column::Log).then_some("log")} data-label={heading.to_owned()}>
                 <input type="text" {inputmode} autocomplete="off" spellcheck="false" {placeholder} disabled={is_unused}
-                    value={row.get(column).to_owned()} aria-label={format!("{}: {heading}", self.node(index))}
+                    value={row.get(column).to_owned()} aria-label={format!("{}: {heading}", self.node_name(index))}
                     aria-invalid={finding.is_some().to_string()} aria-describedby={finding}
                     onpaste={self.paste_cells(index, column, heading)}
-                    oninput={self.edit(move |table, event| table.rows[index].set(column, input_value(&event)))} />
+                    oninput={self.edit_callback(move |table, event| table.rows[index].set(column, input_value(&event)))} />
             </td>
         }
     }
 
-    fn role(&self, index: usize) -> Html {
-        let words = language().words(self.family);
+    fn role_cell(&self, index: usize) -> Html {
+        let terminology = language().words(self.family);
         let mut roles = vec![
             (None, label!("editor-any-role")),
-            (Some(Role::Follower), words.role(RoleKind::Follower).to_owned()),
-            (Some(Role::Candidate), words.role(RoleKind::Candidate).to_owned()),
-            (Some(Role::Leader), words.role(RoleKind::Leader).to_owned()),
+            (Some(Role::Follower), terminology.role(RoleKind::Follower).to_owned()),
+            (Some(Role::Candidate), terminology.role(RoleKind::Candidate).to_owned()),
+            (Some(Role::Leader), terminology.role(RoleKind::Leader).to_owned()),
             (Some(Role::Crashed), label!("editor-crashed")),
             (Some(Role::Spare), label!("editor-spare")),
         ];
@@ -147,23 +152,23 @@ impl Grid<'_> {
         let selected = roles.iter().position(|(role, _)| *role == current).unwrap_or(0);
         html! {
             <td data-label={label!("state-role")}>
-                <Select label={format!("{}: {}", self.node(index), label!("state-role"))} {options} {selected} error_id={finding}
-                    on_change={self.edit(move |table, choice: usize| table.rows[index].choose_role(roles[choice].0))} />
+                <Select label={format!("{}: {}", self.node_name(index), label!("state-role"))} {options} {selected} error_id={finding}
+                    on_change={self.edit_callback(move |table, choice: usize| table.rows[index].choose_role(roles[choice].0))} />
             </td>
         }
     }
 
-    fn nodes(&self) -> Html {
+    fn node_table(&self) -> Html {
         let (columns, name, log) = (self.columns(), label!("editor-node"), label!("editor-log"));
         let row = |index: usize| {
             let findings = self.findings(|cell| matches!(cell, Cell::Text(row, _) | Cell::Role(row) if row == index));
             html! {
                 <tbody key={index}>
                     <tr>
-                        { self.input(index, Column::Name, &name) }
-                        { self.input(index, Column::Log, &log) }
-                        { self.role(index) }
-                        { for columns.iter().map(|(column, heading)| self.input(index, *column, heading)) }
+                        { self.text_cell(index, Column::Name, &name) }
+                        { self.text_cell(index, Column::Log, &log) }
+                        { self.role_cell(index) }
+                        { for columns.iter().map(|(column, heading)| self.text_cell(index, *column, heading)) }
                     </tr>
                     if !findings.is_empty() {
                         <tr><td colspan={(columns.len() + 3).to_string()}>{ for findings }</td></tr>
@@ -171,14 +176,13 @@ impl Grid<'_> {
                 </tbody>
             }
         };
-        let headings =
-            [name.clone(), log.clone(), label!("state-role")].into_iter().chain(columns.iter().map(|(_, heading)| heading.clone()));
+        let headings = [name.clone(), log.clone(), label!("state-role")]
+            .into_iter()
+            .chain(columns.iter().map(|(_, heading)| heading.clone()));
         // A single-line field would join the lines of several logs.
         let on_edit = self.on_edit.clone();
         let onpaste = move |event: Event| {
-            if let Some(text) =
-                pasted_text(&event).filter(|it| it.trim().contains('\n'))
-            {
+            if let Some(text) = pasted_text(&event).filter(|text| text.trim().contains('\n')) {
                 event.prevent_default();
                 on_edit.emit(EditorMsg::Paste(text));
             }
@@ -191,25 +195,24 @@ impl Grid<'_> {
         }
     }
 
-    fn delays(&self) -> Html {
+    fn delay_matrix(&self) -> Html {
         let (table, rows) = (&self.editor.table, || 0..self.names.len());
-        let typed_at = |from: usize, to: usize| table.rows[from].delays.get(&to).cloned().unwrap_or_default();
+        let typed_delay = |from: usize, to: usize| table.rows[from].delays.get(&to).cloned().unwrap_or_default();
         let cell = |from: usize, to: usize| {
-            let value = typed_at(from, to);
+            let value = typed_delay(from, to);
             let finding = self.finding_id(Cell::Delay(from, to)).filter(|_| !value.is_empty());
             html! {
                 <td>
                     if from != to {
                         <input type="text" autocomplete="off" {value} placeholder={table.delay(from, to).map(str::to_owned)}
-                            aria-label={format!("{} → {}", self.node(from), self.node(to))}
+                            aria-label={format!("{} → {}", self.node_name(from), self.node_name(to))}
                             aria-invalid={finding.is_some().to_string()} aria-describedby={finding}
-                            oninput={self.edit(move |table, event| drop(table.rows[from].delays.insert(to, input_value(&event))))} />
+                            oninput={self.edit_callback(move |table, event| drop(table.rows[from].delays.insert(to, input_value(&event))))} />
                     }
                 </td>
             }
         };
-        let row =
-            |from| html! { <tr><th scope="row">{ self.node(from) }</th>{ for rows().map(|to| cell(from, to)) }</tr> };
+        let row = |from| html! { <tr><th scope="row">{ self.node_name(from) }</th>{ for rows().map(|to| cell(from, to)) }</tr> };
         html! {
             <>
                 <details>
@@ -217,12 +220,12 @@ impl Grid<'_> {
                     <p class="note">{ label!("editor-delays-help") }</p>
                     <div class="delay-grid">
                         <table>
-                            <tr><td />{ for rows().map(|to| html! { <th scope="col">{ "→ " }{ self.node(to) }</th> }) }</tr>
+                            <tr><td />{ for rows().map(|to| html! { <th scope="col">{ "→ " }{ self.node_name(to) }</th> }) }</tr>
                             { for rows().map(row) }
                         </table>
                     </div>
                 </details>
-                { for self.findings(|cell| matches!(cell, Cell::Delay(from, to) if !typed_at(from, to).is_empty())) }
+                { for self.findings(|cell| matches!(cell, Cell::Delay(from, to) if !typed_delay(from, to).is_empty())) }
             </>
         }
     }
@@ -230,24 +233,24 @@ impl Grid<'_> {
 
 #[component]
 fn TableForm(
-    TableFormProps { editor, pasted, on_edit, on, send: on_effect, status, history, drafts, search }: &TableFormProps,
+    TableFormProps { editor, paste_status, on_edit, send, on_effect, status, history, drafts, search }: &TableFormProps,
 ) -> Html {
     let copied = use_state_eq(String::new);
     let names: Vec<String> = editor.table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
-    let grid = Grid { editor, on_edit, on, family: editor.settings.family, names: plain_names(&names) };
+    let grid = Grid { editor, on_edit, send, family: editor.settings.family, names: plain_names(&names) };
     let outcome = &editor.outcome;
     let onsubmit = on_edit.reform(|event: SubmitEvent| {
         event.prevent_default();
         EditorMsg::Start
     });
-    let (is_pending, on_msg) = (pasted.is_pending(), on.reform(StateEditorMsg::Document));
+    let (is_pending, on_msg) = (paste_status.awaits_confirmation(), send.reform(StateEditorMsg::Document));
     let can_start = outcome.run.is_some() && editor.settings.error.is_none();
-    let start = if can_start && !outcome.findings.is_empty() {
+    let start_label = if can_start && !outcome.findings.is_empty() {
         label!("editor-start-anyway")
     } else {
         label!("panel-start-from-here")
     };
-    let verdict = if is_pending {
+    let status_text = if is_pending {
         label!("paste-pending")
     } else if let HistorySearch::Running(attempts) = *search {
         label!("history-progress", attempts = attempts, limit = ATTEMPTS_MAX)
@@ -258,55 +261,55 @@ fn TableForm(
     };
     html! {
         <form class="state-editor" aria-label={label!("panel-custom-initial-state")} {onsubmit}>
-            { back(on_effect) }
+            { close_panel_button(on_effect) }
             { heading(true, on_effect) }
             <p class="note">{ label!("panel-initial-state-help") }</p>
             { status.clone() }
-            <PasteField editor={editor.clone()} pasted={pasted.clone()} columns={grid.columns()}
+            <PasteField editor={editor.clone()} paste_status={paste_status.clone()} columns={grid.columns()}
                 on_text={on_edit.reform(EditorMsg::Paste)} on_msg={on_msg.clone()} />
-            { grid.nodes() }
+            { grid.node_table() }
             <div>{ for grid.findings(|cell| cell == Cell::All) }</div>
             if grid.family != Family::PAPER {
                 <p class="note">{ label!("editor-kraft") }</p>
             }
             <p class="buttons small">
                 <Button size={ButtonSize::Small} disabled={names.len() >= REPLICAS_MAX.into()}
-                    onclick={grid.edit(|table, _| table.rows.push(Row::default()))}>{ label!("editor-add") }</Button>
+                    onclick={grid.edit_callback(|table, _| table.rows.push(Row::default()))}>{ label!("editor-add") }</Button>
                 <Button size={ButtonSize::Small} disabled={names.len() == 1}
-                    onclick={grid.edit(|table, _| drop(table.rows.pop()))}>{ label!("editor-remove") }</Button>
+                    onclick={grid.edit_callback(|table, _| drop(table.rows.pop()))}>{ label!("editor-remove") }</Button>
                 <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::LoadMoment)}>{ label!("editor-load-moment") }</Button>
                 <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::LoadStart)}>{ label!("editor-load-start") }</Button>
                 <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::Clear)}>{ label!("editor-clear") }</Button>
                 { history.clone() }
             </p>
-            { grid.delays() }
+            { grid.delay_matrix() }
             <details class="editor-settings">
                 <summary>{ label!("editor-settings") }</summary>
-                { settings(&editor.settings, false, &on_edit.reform(EditorMsg::Settings)) }
+                { settings_fields(&editor.settings, false, &on_edit.reform(EditorMsg::Settings)) }
             </details>
             <details>
                 <summary>{ label!("draft-list") }</summary>
                 { drafts.clone() }
             </details>
             <p class="do">
-                if pasted.needs_confirmation {
+                if paste_status.needs_confirmation {
                     <label class="button paste-confirm">
                         <input type="checkbox" checked={!is_pending}
                             onchange={on_msg.reform(move |_| DocumentMsg::Confirm(is_pending))} />
                         { label!("paste-confirm") }
                     </label>
                 }
-                <Button kind={ButtonKind::Primary} submit=true disabled={!can_start}>{ start }</Button>
+                <Button kind={ButtonKind::Primary} submit=true disabled={!can_start}>{ start_label }</Button>
                 if grid.family == Family::PAPER {
                     <Button disabled={is_pending}
-                        onclick={on.reform(|_| StateEditorMsg::FindHistory)}>
+                        onclick={send.reform(|_| StateEditorMsg::FindHistory)}>
                         { if matches!(search, HistorySearch::Running(_)) { label!("search-stop") } else { label!("history-find") } }
                     </Button>
                 }
                 if let Some(fragment) = editor.table.link().ok().filter(|_| !is_pending) {
                     <CopyButton label={label!("editor-copy")} text={format!("{}#{fragment}", browser::shared_address())} {copied} />
                 }
-                <span class="note" role="status">{ verdict }</span>
+                <span class="note" role="status">{ status_text }</span>
                 if !editor.table.has_fixed_voters() {
                     <span class="note">{ label!("editor-status-changed-voters") }</span>
                 }
@@ -315,9 +318,14 @@ fn TableForm(
     }
 }
 
-pub fn panel(state: &StateEditor, editor: &Editor, send: &Callback<Effect>, on: &Callback<StateEditorMsg>) -> Html {
-    let Some(draft) = &state.sheet else { return Html::default() };
-    let on_document = &on.reform(StateEditorMsg::Document);
+pub fn panel(
+    state: &StateEditor,
+    editor: &Editor,
+    on_effect: &Callback<Effect>,
+    send: &Callback<StateEditorMsg>,
+) -> Html {
+    let Some(draft) = &state.draft else { return Html::default() };
+    let on_document = &send.reform(StateEditorMsg::Document);
     let status = html! {
         <>
             if state.is_table_resumed && !draft.content().follows_run {
@@ -325,14 +333,14 @@ pub fn panel(state: &StateEditor, editor: &Editor, send: &Callback<Effect>, on: 
             }
             if draft.is_unsaved() {
                 <p class="wrong" role="alert">
-                    { label!(if state.pasted.is_pending() { "editor-unsaved-paste" } else { "editor-unsaved" }) }
+                    { label!(if state.paste_status.awaits_confirmation() { "editor-unsaved-paste" } else { "editor-unsaved" }) }
                 </p>
             }
         </>
     };
     html! {
-        <TableForm editor={Rc::new(editor.clone())} on_edit={on.reform(StateEditorMsg::Edit)} send={send.clone()} on={on.clone()} {status}
-            pasted={state.pasted.clone()} search={state.history.clone()}
-            history={history(draft, ButtonSize::Small, on_document)} drafts={drafts(draft, |sheet| summary(&sheet.table), Html::default(), on_document)} />
+        <TableForm editor={Rc::new(editor.clone())} on_edit={send.reform(StateEditorMsg::Edit)} on_effect={on_effect.clone()} send={send.clone()} {status}
+            paste_status={state.paste_status.clone()} search={state.history_search.clone()}
+            history={undo_redo_buttons(draft, ButtonSize::Small, on_document)} drafts={draft_list(draft, |document| summary(&document.table), Html::default(), on_document)} />
     }
 }

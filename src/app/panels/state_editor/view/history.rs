@@ -9,18 +9,18 @@ use super::finding;
 use crate::app::common::view::wording::language;
 use crate::raft::Family;
 use crate::scenario::{Chapter, Run, plain_names};
-use crate::setup::history::{self, ATTEMPTS_MAX, Answer, ENTRIES_MAX, NODES_MAX, STATES_MAX, Stage, TERM_MAX};
+use crate::setup::history::{self, ATTEMPTS_MAX, Answer, ENTRIES_MAX, NODES_MAX, STATES_MAX, TERM_MAX, TermSummary};
 use crate::setup::{Cell, Column, Finding, Problem, Role, Table};
 use crate::text::Phrases;
 use crate::{label, tr};
 use serde_json::{Value, json};
 
-fn names(table: &Table) -> Vec<String> {
+fn node_names(table: &Table) -> Vec<String> {
     plain_names(&table.rows.iter().map(|row| row.get(Column::Name).trim().to_owned()).collect::<Vec<_>>())
 }
 
 /// The table row, and thus the node, in which a problem was found. `None` if it concerns the whole table.
-const fn row(finding: &Finding) -> Option<usize> {
+const fn row_of(finding: &Finding) -> Option<usize> {
     match finding.cell {
         Cell::Text(row, _) | Cell::Role(row) | Cell::Delay(row, _) => Some(row),
         Cell::All => None,
@@ -29,7 +29,7 @@ const fn row(finding: &Finding) -> Option<usize> {
 
 /// Whether a finding is about a leader whose term the user left blank. The search then tries several terms, and the
 /// finding names only one of them.
-fn has_open_term(table: &Table, finding: &Finding) -> bool {
+fn is_leader_without_term(table: &Table, finding: &Finding) -> bool {
     let Cell::Role(index) = finding.cell else { return false };
     table.rows[index].role == Role::Leader && table.rows[index].get(Column::Term).trim().is_empty()
 }
@@ -40,17 +40,17 @@ fn has_open_term(table: &Table, finding: &Finding) -> bool {
 /// # Errors
 ///
 /// A message for the user that says why there is no history.
-pub fn captioned(table: &Table, answer: Answer) -> Result<Run, String> {
-    let names = names(table);
-    let reason = |it: &Finding| {
-        let node = language().who(crate::raft::ReplicaId(row(it).and_then(|row| row.try_into().ok()).unwrap_or(0)));
+pub fn captioned_run(table: &Table, search_result: Answer) -> Result<Run, String> {
+    let names = node_names(table);
+    let describe_finding = |it: &Finding| {
+        let node = language().who(crate::raft::ReplicaId(row_of(it).and_then(|row| row.try_into().ok()).unwrap_or(0)));
         tr!("history-finding", node = node, reason = finding(&it.problem, Family::PAPER)).capital().plain(&names)
     };
-    match answer {
-        Answer::Found(found) => {
+    match search_result {
+        Answer::Found(found_history) => {
             let chapter = |position, text| Chapter { position, text, choices: Vec::new(), right: None };
             let mut chapters = vec![chapter(0, label!("history-start"))];
-            for episode in found.episodes() {
+            for episode in found_history.episodes() {
                 let text = caption(&episode).plain(&names);
                 match chapters.last_mut().filter(|last| last.position == episode.position) {
                     _ if text.is_empty() => {}
@@ -62,16 +62,16 @@ pub fn captioned(table: &Table, answer: Answer) -> Result<Run, String> {
             if chapters.len() == 1 {
                 chapters.clear();
             }
-            let mut run = found.run.rewound();
+            let mut run = found_history.run.rewound();
             run.title = label!("history-title");
             run.chapters = chapters;
             Ok(run)
         }
-        Answer::Unreachable(it) if has_open_term(table, &it) => {
-            Err(label!("history-unreachable-in-any-term", reason = reason(&it)))
+        Answer::Unreachable(finding) if is_leader_without_term(table, &finding) => {
+            Err(label!("history-unreachable-in-any-term", reason = describe_finding(&finding)))
         }
-        Answer::Unreachable(it) => Err(label!("history-unreachable", reason = reason(&it))),
-        Answer::Invalid(it) => Err(reason(&it)),
+        Answer::Unreachable(finding) => Err(label!("history-unreachable", reason = describe_finding(&finding))),
+        Answer::Invalid(finding) => Err(describe_finding(&finding)),
         Answer::Unsupported => {
             Err(label!("history-unsupported", nodes = NODES_MAX, term = TERM_MAX, entries = ENTRIES_MAX))
         }
@@ -80,7 +80,7 @@ pub fn captioned(table: &Table, answer: Answer) -> Result<Run, String> {
 }
 
 /// The identifier of a problem in the JSON report.
-const fn code(problem: &Problem) -> &'static str {
+const fn problem_code(problem: &Problem) -> &'static str {
     match problem {
         Problem::Gap { .. } => "gap",
         Problem::TermDecreases { .. } => "term_decreases",
@@ -102,33 +102,37 @@ const fn code(problem: &Problem) -> &'static str {
 
 /// Searches for a history, and returns the result as JSON for the JavaScript package and the `raftwerk` command. During
 /// the search, `on_progress` receives the number of failed attempts.
-pub fn report(table: &Table, progress: &mut dyn FnMut(u32)) -> Value {
-    let answer = history::find(table, progress);
-    let episodes = if let Answer::Found(found) = &answer { found.episodes() } else { Vec::new() };
+pub fn report(table: &Table, on_progress: &mut dyn FnMut(u32)) -> Value {
+    let search_result = history::find(table, on_progress);
+    let episodes =
+        if let Answer::Found(found_history) = &search_result { found_history.episodes() } else { Vec::new() };
     // A `Stage` is one term of the history. `None` selects what happens after the last term.
-    let told = |stage: Option<Stage>| {
-        let captions = episodes.iter().filter(|it| it.stage == stage).map(caption);
-        Phrases::standard(language(), language().words(Family::PAPER)).join(captions).plain(&names(table))
+    let captions_of_term = |stage: Option<TermSummary>| {
+        let captions = episodes.iter().filter(|episode| episode.term_summary == stage).map(caption);
+        Phrases::standard(language(), language().words(Family::PAPER)).join(captions).plain(&node_names(table))
     };
-    let term_json = |stage: &Stage| {
+    let term_json = |stage: &TermSummary| {
         let mut value = json!(stage);
-        (value["step"], value["text"]) = (stage.event.to_string().into(), told(Some(*stage)).into());
+        (value["step"], value["text"]) = (stage.event.to_string().into(), captions_of_term(Some(*stage)).into());
         value
     };
-    let (name, problem, terms, end) = match &answer {
-        Answer::Found(found) => ("found", None, found.stages.iter().map(term_json).collect(), found.run.position),
-        Answer::Unreachable(it) => ("unreachable", Some(it), Vec::new(), 0),
-        Answer::Invalid(it) => ("invalid", Some(it), Vec::new(), 0),
+    let (result_code, problem, terms, end_position) = match &search_result {
+        Answer::Found(found_history) => {
+            ("found", None, found_history.term_summaries.iter().map(term_json).collect(), found_history.run.position)
+        }
+        Answer::Unreachable(finding) => ("unreachable", Some(finding), Vec::new(), 0),
+        Answer::Invalid(finding) => ("invalid", Some(finding), Vec::new(), 0),
         Answer::Unsupported => ("unsupported", None, Vec::new(), 0),
         Answer::NotFound => ("not_found", None, Vec::new(), 0),
     };
-    let reason = problem.map(|it| json!({ "code": code(&it.problem), "node": row(it).map(|row| row + 1) }));
-    let (fragment, text) = match captioned(table, answer) {
+    let reason = problem
+        .map(|finding| json!({ "code": problem_code(&finding.problem), "node": row_of(finding).map(|row| row + 1) }));
+    let (fragment, text) = match captioned_run(table, search_result) {
         Ok(mut run) => {
-            run.position = end;
-            (Some(run.to_link()), told(None))
+            run.position = end_position;
+            (Some(run.to_link()), captions_of_term(None))
         }
         Err(text) => (None, text),
     };
-    json!({ "code": name, "text": text, "reason": reason, "terms": terms, "fragment": fragment })
+    json!({ "code": result_code, "text": text, "reason": reason, "terms": terms, "fragment": fragment })
 }

@@ -3,8 +3,8 @@
 
 mod episode;
 pub mod history;
-pub mod marks;
 pub mod paste;
+pub mod tokens;
 
 use crate::app::common::view::wording::language;
 use crate::raft::Family;
@@ -28,9 +28,9 @@ pub fn summary(table: &Table) -> String {
 /// The message for a problem in the table, such as two leaders in one term, with the values involved.
 #[must_use]
 pub fn finding(problem: &Problem, family: Family) -> Sentence {
-    let words = language().words(family);
-    let at = |index: usize| format!("{} {}", words.place, words.number(index as u64 - 1));
-    let of = |term: u32| format!("{} {term}", words.epoch);
+    let terminology = language().words(family);
+    let index_name = |index: usize| format!("{} {}", terminology.place, terminology.number(index as u64 - 1));
+    let term_name = |term: u32| format!("{} {term}", terminology.epoch);
     let node = |id| language().who(id);
     match *problem {
         Problem::NotANumber { ref text, min, max } => {
@@ -43,36 +43,51 @@ pub fn finding(problem: &Problem, family: Family) -> Sentence {
         Problem::TooManyNodes(limit) => tr!("finding-too-many-nodes", limit = limit),
         Problem::Invalid(ref error) => Sentence::from(language().wrong_input(error)).capital(),
         Problem::NotElected => tr!("finding-not-elected"),
-        Problem::Gap { index } => tr!("finding-gap", index = at(index)),
+        Problem::Gap { index } => tr!("finding-gap", index = index_name(index)),
         Problem::TermDecreases { index, term, previous } => {
-            tr!("finding-term-decreases", index = at(index), term = of(term), previous = of(previous))
+            tr!(
+                "finding-term-decreases",
+                index = index_name(index),
+                term = term_name(term),
+                previous = term_name(previous)
+            )
         }
-        Problem::TermBelowLog { term } => tr!("finding-term-below-log", term = of(term)),
+        Problem::TermBelowLog { term } => tr!("finding-term-below-log", term = term_name(term)),
         Problem::PrefixDiffers { first, other, index, term } => {
-            tr!("finding-prefix", first = at(first), other = node(other), index = at(index), term = of(term))
+            tr!(
+                "finding-prefix",
+                first = index_name(first),
+                other = node(other),
+                index = index_name(index),
+                term = term_name(term)
+            )
         }
         Problem::TermStartsTwice { other, index, other_index, term } => tr!(
             "finding-term-start",
             other = node(other),
-            index = at(index),
-            other_index = at(other_index),
-            term = of(term)
+            index = index_name(index),
+            other_index = index_name(other_index),
+            term = term_name(term)
         ),
-        Problem::TwoLeaders { other, term } => tr!("finding-two-leaders", other = node(other), term = of(term)),
+        Problem::TwoLeaders { other, term } => tr!("finding-two-leaders", other = node(other), term = term_name(term)),
         Problem::LeaderLacksOwnEntry { other, index, term } => {
-            tr!("finding-own-entry", other = node(other), index = at(index), term = of(term))
+            tr!("finding-own-entry", other = node(other), index = index_name(index), term = term_name(term))
         }
-        Problem::CandidateKnowsLeader { term } => tr!("finding-candidate", term = of(term)),
+        Problem::CandidateKnowsLeader { term } => tr!("finding-candidate", term = term_name(term)),
         Problem::NoOwnVote => tr!("finding-own-vote"),
-        Problem::VoteWithoutCandidate { other, term } => tr!("finding-vote", other = node(other), term = of(term)),
-        Problem::NoMajority { term } => tr!("finding-majority", term = of(term)),
-        Problem::ElectionRestriction { term } => tr!("finding-restriction", term = of(term)),
+        Problem::VoteWithoutCandidate { other, term } => {
+            tr!("finding-vote", other = node(other), term = term_name(term))
+        }
+        Problem::NoMajority { term } => tr!("finding-majority", term = term_name(term)),
+        Problem::ElectionRestriction { term } => tr!("finding-restriction", term = term_name(term)),
         Problem::CommitBeyondLog => tr!("finding-commit-beyond"),
         Problem::CommitsConflict { other, index } => {
-            tr!("finding-commit-conflict", other = node(other), index = at(index))
+            tr!("finding-commit-conflict", other = node(other), index = index_name(index))
         }
-        Problem::CommitOnMinority { index } => tr!("finding-commit-minority", index = at(index)),
-        Problem::CommitCanBeLost { other, index } => tr!("finding-commit-lost", other = node(other), index = at(index)),
-        Problem::MatchTooHigh { index } => tr!("finding-match", index = at(index)),
+        Problem::CommitOnMinority { index } => tr!("finding-commit-minority", index = index_name(index)),
+        Problem::CommitCanBeLost { other, index } => {
+            tr!("finding-commit-lost", other = node(other), index = index_name(index))
+        }
+        Problem::MatchTooHigh { index } => tr!("finding-match", index = index_name(index)),
     }
 }

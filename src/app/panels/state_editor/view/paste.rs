@@ -11,7 +11,7 @@ use crate::setup::paste::{BYTES_MAX, Choice, Meaning, Note, PasteError, Reading,
 use crate::setup::{Column, ENTRIES_MAX};
 
 /// A preview shows this many entries at each end of a log.
-const END_ENTRIES: usize = 8;
+const ENTRIES_AT_EACH_END: usize = 8;
 
 pub fn error_text(error: PasteError) -> String {
     match error {
@@ -58,19 +58,19 @@ pub fn scope_text(scope: Scope, count: usize) -> String {
 
 /// Each meaning with two labels: the caption below a token, and the option in the drop-down list. `columns` are the
 /// table's variables with their headings.
-pub fn meanings(columns: &[(Column, String)]) -> Vec<(Meaning, String, String)> {
-    let same = |meaning, text: String| (meaning, text.clone(), text);
-    let mut all = vec![
-        same(Meaning::Unused, label!("paste-mark-unused")),
-        same(Meaning::Name, label!("editor-node")),
-        same(Meaning::Role, label!("paste-mark-role")),
+pub fn meaning_labels(columns: &[(Column, String)]) -> Vec<(Meaning, String, String)> {
+    let with_one_label = |meaning, text: String| (meaning, text.clone(), text);
+    let mut labels = vec![
+        with_one_label(Meaning::Unused, label!("paste-mark-unused")),
+        with_one_label(Meaning::Name, label!("editor-node")),
+        with_one_label(Meaning::Role, label!("paste-mark-role")),
         (Meaning::Entry, label!("paste-mark-entry"), label!("paste-means-entry")),
         (Meaning::Index, label!("paste-mark-index"), label!("paste-means-index")),
         (Meaning::Length, label!("paste-mark-length"), label!("paste-means-length")),
-        same(Meaning::LastTerm, label!("paste-mark-last-term")),
+        with_one_label(Meaning::LastTerm, label!("paste-mark-last-term")),
     ];
-    all.extend(columns.iter().map(|(column, heading)| same(Meaning::Variable(*column), heading.clone())));
-    all.extend([
+    labels.extend(columns.iter().map(|(column, heading)| with_one_label(Meaning::Variable(*column), heading.clone())));
+    labels.extend([
         (Meaning::HighWatermark, label!("paste-mark-committed"), label!("paste-means-committed")),
         (Meaning::Repeat, label!("paste-mark-repeat"), label!("paste-means-repeat")),
         (Meaning::RangeEnd, label!("paste-mark-range-end"), label!("paste-means-range-end")),
@@ -79,13 +79,14 @@ pub fn meanings(columns: &[(Column, String)]) -> Vec<(Meaning, String, String)> 
         (Meaning::Command, label!("paste-mark-command"), label!("paste-means-command")),
         (Meaning::Label, String::new(), label!("paste-means-label")),
     ]);
-    all
+    labels
 }
 
 /// Says how many nodes were read, which values were ignored, and what the parser had to assume.
-pub fn report(reading: &Reading, nodes: usize) -> String {
-    let mut sentences = vec![label!("paste-read", count = nodes)];
-    let mut unused = reading.parts.iter().filter(|it| it.meaning == Meaning::Unused && (it.is_value || it.is_role));
+pub fn reading_summary(reading: &Reading, node_count: usize) -> String {
+    let mut sentences = vec![label!("paste-read", count = node_count)];
+    let mut unused =
+        reading.parts.iter().filter(|part| part.meaning == Meaning::Unused && (part.is_value || part.is_role));
     if let Some(first) = unused.next() {
         let text = plain(&reading.text[first.bytes.clone()], 20);
         sentences.push(label!("paste-unused", count = 1 + unused.count(), text = text));
@@ -100,10 +101,10 @@ pub fn report(reading: &Reading, nodes: usize) -> String {
 }
 
 /// The entries of a log for a preview. The middle of a long log is left out.
-pub fn preview(log: &str) -> Vec<String> {
+pub fn log_preview(log: &str) -> Vec<String> {
     let mut entries: Vec<&str> = log.split_whitespace().collect();
-    if entries.len() > 2 * END_ENTRIES + 1 {
-        entries.splice(END_ENTRIES..entries.len() - END_ENTRIES, ["…"]);
+    if entries.len() > 2 * ENTRIES_AT_EACH_END + 1 {
+        entries.splice(ENTRIES_AT_EACH_END..entries.len() - ENTRIES_AT_EACH_END, ["…"]);
     }
     entries.into_iter().map(|entry| plain(entry, 12)).collect()
 }

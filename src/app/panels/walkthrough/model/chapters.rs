@@ -3,7 +3,7 @@
 //! The draft stores them as one [`Step`], such as "chapters 2 to 4". When played they are three numbered steps, and the
 //! editor lists them that way too.
 
-use super::lessons::unit_of;
+use super::lessons::included_lesson;
 use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 
@@ -17,8 +17,8 @@ pub enum ChapterMsg {
 
 /// The numbers of the chapters that a step includes; empty unless it names a known lesson. If the range goes beyond the
 /// lesson's end, only the first missing number is listed.
-pub fn numbers(step: &Step, units: &[Unit]) -> Vec<u16> {
-    let Some(count) = unit_of(step, units).and_then(|unit| u16::try_from(unit.step_count()).ok()) else {
+pub fn chapter_numbers(step: &Step, lessons: &[Unit]) -> Vec<u16> {
+    let Some(count) = included_lesson(step, lessons).and_then(|unit| u16::try_from(unit.step_count()).ok()) else {
         return Vec::new();
     };
     let [first, last] = step.chapters.unwrap_or([1, count]);
@@ -26,17 +26,17 @@ pub fn numbers(step: &Step, units: &[Unit]) -> Vec<u16> {
 }
 
 /// How many steps are played for one step of the draft.
-pub fn length(step: &Step, units: &[Unit]) -> usize {
-    numbers(step, units).len().max(1)
+pub fn played_step_count(step: &Step, lessons: &[Unit]) -> usize {
+    chapter_numbers(step, lessons).len().max(1)
 }
 
 /// The number of steps that play for a whole walkthrough.
-pub fn step_count(walkthrough: &Walkthrough, units: &[Unit]) -> usize {
-    walkthrough.steps.iter().map(|step| length(step, units)).sum()
+pub fn step_count(walkthrough: &Walkthrough, lessons: &[Unit]) -> usize {
+    walkthrough.steps.iter().map(|step| played_step_count(step, lessons)).sum()
 }
 
 /// A copy of `step` with only the chapters that `is_kept` accepts, which must be consecutive. `None` if there are none.
-pub fn narrowed(step: &Step, units: &[Unit], is_kept: impl Fn(u16) -> bool) -> Option<Step> {
-    let kept: Vec<u16> = numbers(step, units).into_iter().filter(|&number| is_kept(number)).collect();
+pub fn with_chapters(step: &Step, lessons: &[Unit], is_kept: impl Fn(u16) -> bool) -> Option<Step> {
+    let kept: Vec<u16> = chapter_numbers(step, lessons).into_iter().filter(|&number| is_kept(number)).collect();
     Some(Step { chapters: Some([*kept.first()?, *kept.last()?]), ..step.clone() })
 }

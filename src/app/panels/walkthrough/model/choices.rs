@@ -26,30 +26,36 @@ impl ChoiceEdit {
     /// The step after this edit. `None` if it would have too many choices.
     #[must_use]
     pub fn apply(self, step: &Step) -> Option<Step> {
-        let text = |at: usize| step.choices.get(at).cloned().unwrap_or_default();
+        let text = |index: usize| step.choices.get(index).cloned().unwrap_or_default();
         // The text of each choice, and whether it is the correct one.
-        let mut all: Vec<_> = (0..field_count(step)).map(|at| (text(at), step.right == Some(at))).collect();
+        let mut choices: Vec<_> =
+            (0..field_count(step)).map(|index| (text(index), step.right == Some(index))).collect();
         match self {
-            Self::Write(at, text) => all.get_mut(at)?.0 = text,
-            Self::Paste(at, text) => {
+            Self::Write(index, text) => choices.get_mut(index)?.0 = text,
+            Self::Paste(index, text) => {
                 let lines = text.split(['\n', '\r']).map(str::trim).filter(|line| !line.is_empty());
                 let mut lines = lines.map(str::to_owned).take(CHOICES_MAX + 1);
-                if all.get(at)?.0.trim().is_empty() {
-                    all[at].0 = lines.next().unwrap_or_default();
+                if choices.get(index)?.0.trim().is_empty() {
+                    choices[index].0 = lines.next().unwrap_or_default();
                 }
-                let rest = all.split_off(at + 1).into_iter().filter(|(text, is_right)| *is_right || !text.is_empty());
-                all.extend(lines.map(|line| (line, false)).chain(rest));
-                if all.len() > CHOICES_MAX {
+                let rest = choices
+                    .split_off(index + 1)
+                    .into_iter()
+                    .filter(|(text, is_correct)| *is_correct || !text.is_empty());
+                choices.extend(lines.map(|line| (line, false)).chain(rest));
+                if choices.len() > CHOICES_MAX {
                     return None;
                 }
             }
-            Self::Remove(at) if at < all.len() => drop(all.remove(at)),
-            Self::Swap(from, to) if from.max(to) < all.len() => all.swap(from, to),
-            Self::Mark(right) => all.iter_mut().enumerate().for_each(|(at, (_, is_right))| *is_right = right == Some(at)),
+            Self::Remove(index) if index < choices.len() => drop(choices.remove(index)),
+            Self::Swap(from, to) if from.max(to) < choices.len() => choices.swap(from, to),
+            Self::Mark(right) => {
+                choices.iter_mut().enumerate().for_each(|(index, (_, is_correct))| *is_correct = right == Some(index))
+            }
             Self::Remove(_) | Self::Swap(..) => {}
         }
-        while all.pop_if(|(text, is_right)| text.is_empty() && !*is_right).is_some() {}
-        let right = all.iter().position(|(_, is_right)| *is_right);
-        Some(Step { choices: all.into_iter().map(|(text, _)| text).collect(), right, ..step.clone() })
+        while choices.pop_if(|(text, is_correct)| text.is_empty() && !*is_correct).is_some() {}
+        let right = choices.iter().position(|(_, is_correct)| *is_correct);
+        Some(Step { choices: choices.into_iter().map(|(text, _)| text).collect(), right, ..step.clone() })
     }
 }

@@ -9,7 +9,7 @@ use crate::app::panels::documents::model::typing::Keystroke;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 
 /// The per-tab item in which version 1.1 stored the id of the open draft.
-const RELEASED_TAB_DRAFT: &str = "draft";
+const LEGACY_DRAFT_KEY: &str = "draft";
 
 #[derive(Clone, Debug)]
 pub enum AuthorMsg {
@@ -76,11 +76,11 @@ impl Author {
     pub(super) const LAST_STEP: usize = usize::MAX;
 
     /// The draft that this tab had open before a reload, in this version or in version 1.1.
-    pub(crate) fn restore(outside: &dyn PageEnvironment) -> Self {
-        let released = || Draft::load(outside.tab_item(RELEASED_TAB_DRAFT)?.parse().ok()?, outside);
-        let Some(stored) = Draft::restore(outside).or_else(released) else { return Self::default() };
+    pub(crate) fn restore(environment: &dyn PageEnvironment) -> Self {
+        let legacy_draft = || Draft::load(environment.tab_item(LEGACY_DRAFT_KEY)?.parse().ok()?, environment);
+        let Some(stored) = Draft::restore(environment).or_else(legacy_draft) else { return Self::default() };
         let mut author = Self { stored, selected: Self::LAST_STEP, is_active: true, ..Self::default() };
-        author.refresh();
+        author.sync_from_stored();
         author
     }
 
@@ -91,8 +91,8 @@ impl Author {
 
     /// The other stored drafts, by id.
     #[must_use]
-    pub fn others(&self, outside: &dyn PageEnvironment) -> Vec<(u64, Walkthrough)> {
-        self.stored.others(outside)
+    pub fn others(&self, environment: &dyn PageEnvironment) -> Vec<(u64, Walkthrough)> {
+        self.stored.others(environment)
     }
 
     /// Selects a step. An index beyond the end selects the last one.
@@ -101,23 +101,23 @@ impl Author {
     }
 
     /// Undoes or redoes an edit, and selects the first step that this changes.
-    pub(super) fn travel(&mut self, direction: Direction, outside: &mut dyn PageEnvironment) {
-        self.stored.travel(direction, outside);
+    pub(super) fn undo_or_redo(&mut self, direction: Direction, environment: &mut dyn PageEnvironment) {
+        self.stored.undo_or_redo(direction, environment);
         let (before, after) = (&self.draft.steps, &self.stored.content().steps);
         if before != after {
             self.chapter = None;
             self.selected = before.iter().zip(after).take_while(|(old, new)| old == new).count();
         }
-        self.refresh();
+        self.sync_from_stored();
     }
 
-    pub(crate) fn save(&mut self, outside: &mut dyn PageEnvironment) {
-        self.stored.save(outside);
-        self.refresh();
+    pub(crate) fn save(&mut self, environment: &mut dyn PageEnvironment) {
+        self.stored.save(environment);
+        self.sync_from_stored();
     }
 
     /// Brings the public fields up to date.
-    pub(super) fn refresh(&mut self) {
+    pub(super) fn sync_from_stored(&mut self) {
         self.draft.clone_from(self.stored.content());
         self.is_unsaved = self.stored.is_unsaved();
         self.select(self.selected);

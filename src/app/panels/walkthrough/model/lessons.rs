@@ -5,31 +5,31 @@ use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 
 /// Those that have chapters: the lessons and the paper's figures, but not the other scenarios.
-pub fn includable(units: &[Unit]) -> impl Iterator<Item = &Unit> {
-    units.iter().filter(|unit| unit.step_count() > 0)
+pub fn includable(lessons: &[Unit]) -> impl Iterator<Item = &Unit> {
+    lessons.iter().filter(|unit| unit.step_count() > 0)
 }
 
-pub fn unit_of<'a>(step: &Step, units: &'a [Unit]) -> Option<&'a Unit> {
-    includable(units).find(|unit| unit.lesson.name == step.lesson)
+pub fn included_lesson<'a>(step: &Step, lessons: &'a [Unit]) -> Option<&'a Unit> {
+    includable(lessons).find(|unit| unit.lesson.name == step.lesson)
 }
 
 /// The lesson that *Add lesson* inserts: the successor of the draft's last lesson, or else the first one.
-pub fn suggestion(draft: &Walkthrough, units: &[Unit]) -> Option<String> {
-    let mut successors = draft.steps.iter().filter_map(|step| Some(&unit_of(step, units)?.lesson.next));
-    successors.rfind(|next| !next.is_empty()).or(units.first().map(|unit| &unit.lesson.name)).cloned()
+pub fn suggested_lesson(draft: &Walkthrough, lessons: &[Unit]) -> Option<String> {
+    let mut successors = draft.steps.iter().filter_map(|step| Some(&included_lesson(step, lessons)?.lesson.next));
+    successors.rfind(|next| !next.is_empty()).or(lessons.first().map(|unit| &unit.lesson.name)).cloned()
 }
 
 /// The numbers of the first and the last included chapter, limited to those that exist. A step without a range includes
 /// them all.
-pub fn range(step: &Step, unit: &Unit) -> [usize; 2] {
+pub fn chapter_range(step: &Step, unit: &Unit) -> [usize; 2] {
     step.chapters.unwrap_or([1, u16::MAX]).map(|number| usize::from(number).clamp(1, unit.step_count()))
 }
 
 /// The sum of the lessons' stated durations, each in proportion to its included chapters.
-pub fn minutes(draft: &Walkthrough, units: &[Unit]) -> usize {
+pub fn estimated_minutes(draft: &Walkthrough, lessons: &[Unit]) -> usize {
     let seconds = |step| {
-        let unit = unit_of(step, units)?;
-        let [first, last] = range(step, unit);
+        let unit = included_lesson(step, lessons)?;
+        let [first, last] = chapter_range(step, unit);
         Some(usize::from(unit.lesson.minutes) * 60 * (first..=last).count() / unit.step_count())
     };
     draft.steps.iter().filter_map(seconds).sum::<usize>().div_ceil(60)

@@ -3,7 +3,7 @@
 //!
 //! One step can include a range of a lesson's chapters. Inserting or deleting inside that range splits the step in two.
 
-use super::chapters::{ChapterMsg, narrowed, numbers};
+use super::chapters::{ChapterMsg, chapter_numbers, with_chapters};
 use super::editor::{Author, AuthorMsg, keystroke};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::draft::Target;
@@ -13,7 +13,7 @@ use crate::app::panels::documents::model::typing::{Field, Keystroke};
 use crate::app::panels::protocol_view::model::url::view_name;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::{EVENTS_MAX, STEPS_MAX, Step, Walkthrough};
@@ -28,46 +28,50 @@ impl Author {
         &mut self,
         msg: AuthorMsg,
         run: RunContext<'_>,
-        units: &[Unit],
-        outside: &mut dyn PageEnvironment,
+        lessons: &[Unit],
+        environment: &mut dyn PageEnvironment,
     ) -> Vec<Effect> {
-        let (mut draft, mut typed, mut effects) = (self.draft.clone(), None, Vec::new());
-        let count = draft.steps.len();
+        let (mut draft, mut last_keystroke, mut effects) = (self.draft.clone(), None, Vec::new());
+        let step_count = draft.steps.len();
         match msg {
             AuthorMsg::Open => match run.walkthrough().cloned() {
-                Some(played) => return self.switch(Target::Content(played), run, outside),
-                None => effects = self.show(run),
+                Some(playing_walkthrough) => {
+                    return self.switch_draft(Target::Content(playing_walkthrough), run, environment);
+                }
+                None => effects = self.open_editor(run),
             },
             AuthorMsg::Close => {
                 self.is_active = false;
                 effects.push(Effect::Show(Overlay::None));
             }
-            AuthorMsg::Switch(Some(id)) => return self.switch(Target::Stored(id), run, outside),
-            AuthorMsg::Switch(None) => return self.switch(Target::Content(Walkthrough::default()), run, outside),
+            AuthorMsg::Switch(Some(id)) => return self.switch_draft(Target::Stored(id), run, environment),
+            AuthorMsg::Switch(None) => {
+                return self.switch_draft(Target::Content(Walkthrough::default()), run, environment);
+            }
             AuthorMsg::Title(title) => {
-                typed = Keystroke::of(TITLE_FIELD, &draft.title, &title);
+                last_keystroke = Keystroke::of(TITLE_FIELD, &draft.title, &title);
                 draft.title = title;
             }
             AuthorMsg::Add => {
-                effects = self.show(run);
+                effects = self.open_editor(run);
                 // A question that was typed in *Share* becomes the first step's.
-                let note = if count == 0 { run.look.asks.text.clone() } else { String::new() };
+                let note = if step_count == 0 { run.view_state.asks.text.clone() } else { String::new() };
                 if let Some(step) = capture_step(run, &mut effects) {
-                    effects.extend(self.insert(Step { note, ..step }, &mut draft, units).err());
+                    effects.extend(self.insert_step(Step { note, ..step }, &mut draft, lessons).err());
                 }
             }
             AuthorMsg::Include(lesson) => {
-                effects.extend(self.insert(Step::of_lesson(&lesson), &mut draft, units).err());
+                effects.extend(self.insert_step(Step::of_lesson(&lesson), &mut draft, lessons).err());
             }
-            AuthorMsg::Select(index) if index < count => {
+            AuthorMsg::Select(index) if index < step_count => {
                 (self.selected, self.chapter) = (index, None);
-                effects.extend(self.show_selected());
+                effects.extend(self.effect_showing_selection());
             }
-            AuthorMsg::Edit(index, step) if index < count => {
-                typed = keystroke(index, &draft.steps[index], &step);
+            AuthorMsg::Edit(index, step) if index < step_count => {
+                last_keystroke = keystroke(index, &draft.steps[index], &step);
                 draft.steps[index] = step;
             }
-            AuthorMsg::Recapture(index) if index < count && !draft.steps[index].is_lesson() => {
+            AuthorMsg::Recapture(index) if index < step_count && !draft.steps[index].is_lesson() => {
                 if let Some(Step { link, view, .. }) = capture_step(run, &mut effects) {
                     let step = &mut draft.steps[index];
                     (step.link, step.view) = (link, view);
@@ -76,16 +80,18 @@ impl Author {
                     }
                 }
             }
-            AuthorMsg::Swap(from, to) if from.max(to) < count => {
+            AuthorMsg::Swap(from, to) if from.max(to) < step_count => {
                 draft.steps.swap(from, to);
                 (self.selected, self.chapter) = (to, None);
             }
-            AuthorMsg::Delete(index) if index < count => {
+            AuthorMsg::Delete(index) if index < step_count => {
                 draft.steps.remove(index);
                 self.chapter = None;
             }
             AuthorMsg::DeleteDraft => draft = Walkthrough::default(),
-            AuthorMsg::Undo => return self.edit_document(&DocumentMsg::Travel(Direction::Undo), run, units, outside),
+            AuthorMsg::Undo => {
+                return self.edit_document(&DocumentMsg::Travel(Direction::Undo), run, lessons, environment);
+            }
             AuthorMsg::Preview if draft.link().is_ok() => {
                 effects.push(Effect::PlayWalkthrough(Box::new(draft.clone())));
             }
@@ -93,31 +99,31 @@ impl Author {
         }
         if draft == self.draft {
             self.stored.end_typing();
-            self.stored.save(outside);
+            self.stored.save(environment);
         } else {
-            self.stored.edit(draft, typed, outside);
+            self.stored.edit(draft, last_keystroke, environment);
         }
-        self.refresh();
+        self.sync_from_stored();
         effects
     }
 
     /// The selected chapter, if the selected step includes it.
-    pub(crate) fn selected_chapter(&self, units: &[Unit]) -> Option<u16> {
-        let included = numbers(self.draft.steps.get(self.selected)?, units);
+    pub(crate) fn selected_chapter(&self, lessons: &[Unit]) -> Option<u16> {
+        let included = chapter_numbers(self.draft.steps.get(self.selected)?, lessons);
         self.chapter.filter(|number| included.contains(number))
     }
 
     /// Inserts a step after the selection, and selects it. After a chapter, that splits the reference to its lesson.
-    fn insert(&mut self, step: Step, draft: &mut Walkthrough, units: &[Unit]) -> Result<(), Effect> {
+    fn insert_step(&mut self, step: Step, draft: &mut Walkthrough, lessons: &[Unit]) -> Result<(), Effect> {
         let (mut steps, index) = (draft.steps.clone(), draft.steps.len().min(self.selected + 1));
-        if let Some((chapter, lesson)) = self.selected_chapter(units).zip(draft.steps.get(self.selected))
-            && let Some(before) = narrowed(lesson, units, |number| number <= chapter)
-            && let Some(after) = narrowed(lesson, units, |number| number > chapter)
+        if let Some((chapter, lesson)) = self.selected_chapter(lessons).zip(draft.steps.get(self.selected))
+            && let Some(before) = with_chapters(lesson, lessons, |number| number <= chapter)
+            && let Some(after) = with_chapters(lesson, lessons, |number| number > chapter)
         {
             steps.splice(self.selected..index, [before, after]);
         }
         steps.insert(index, step);
-        draft.steps = within_limit(steps)?;
+        draft.steps = check_step_limit(steps)?;
         (self.selected, self.chapter) = (index, None);
         Ok(())
     }
@@ -125,8 +131,8 @@ impl Author {
     pub(crate) fn update_chapter(
         &mut self,
         msg: ChapterMsg,
-        units: &[Unit],
-        outside: &mut dyn PageEnvironment,
+        lessons: &[Unit],
+        environment: &mut dyn PageEnvironment,
     ) -> Vec<Effect> {
         match msg {
             ChapterMsg::Select(index, number) => {
@@ -134,29 +140,29 @@ impl Author {
                 self.chapter = Some(number);
             }
             ChapterMsg::Delete => {
-                if let Err(rejection) = self.delete_chapter(units, outside) {
+                if let Err(rejection) = self.delete_chapter(lessons, environment) {
                     return vec![rejection];
                 }
             }
         }
-        self.show_selected().into_iter().collect()
+        self.effect_showing_selection().into_iter().collect()
     }
 
     /// Removes the selected chapter and selects what follows it, so that several can be deleted in a row.
-    fn delete_chapter(&mut self, units: &[Unit], outside: &mut dyn PageEnvironment) -> Result<(), Effect> {
-        let Some((chapter, lesson)) = self.selected_chapter(units).zip(self.draft.steps.get(self.selected)) else {
+    fn delete_chapter(&mut self, lessons: &[Unit], environment: &mut dyn PageEnvironment) -> Result<(), Effect> {
+        let Some((chapter, lesson)) = self.selected_chapter(lessons).zip(self.draft.steps.get(self.selected)) else {
             return Ok(());
         };
-        let before = narrowed(lesson, units, |number| number < chapter);
-        let after = narrowed(lesson, units, |number| number > chapter);
+        let before = with_chapters(lesson, lessons, |number| number < chapter);
+        let after = with_chapters(lesson, lessons, |number| number > chapter);
         let next = self.selected + usize::from(before.is_some());
         let mut draft = self.draft.clone();
         draft.steps.splice(self.selected..=self.selected, before.into_iter().chain(after));
-        draft.steps = within_limit(draft.steps)?;
-        self.chapter = draft.steps.get(next).and_then(|step| numbers(step, units).first().copied());
+        draft.steps = check_step_limit(draft.steps)?;
+        self.chapter = draft.steps.get(next).and_then(|step| chapter_numbers(step, lessons).first().copied());
         self.selected = next;
-        self.stored.edit(draft, None, outside);
-        self.refresh();
+        self.stored.edit(draft, None, environment);
+        self.sync_from_stored();
         Ok(())
     }
 
@@ -165,15 +171,15 @@ impl Author {
         &mut self,
         msg: &DocumentMsg,
         run: RunContext<'_>,
-        units: &[Unit],
-        outside: &mut dyn PageEnvironment,
+        lessons: &[Unit],
+        environment: &mut dyn PageEnvironment,
     ) -> Vec<Effect> {
         match *msg {
-            DocumentMsg::Travel(direction) => self.travel(direction, outside),
-            DocumentMsg::Open(id) => return self.switch(Target::Stored(id), run, outside),
-            DocumentMsg::Restore(index) => return self.switch(Target::Deleted(index), run, outside),
-            DocumentMsg::New => return self.update(AuthorMsg::Switch(None), run, units, outside),
-            DocumentMsg::Delete => return self.update(AuthorMsg::DeleteDraft, run, units, outside),
+            DocumentMsg::Travel(direction) => self.undo_or_redo(direction, environment),
+            DocumentMsg::Open(id) => return self.switch_draft(Target::Stored(id), run, environment),
+            DocumentMsg::Restore(index) => return self.switch_draft(Target::Deleted(index), run, environment),
+            DocumentMsg::New => return self.update(AuthorMsg::Switch(None), run, lessons, environment),
+            DocumentMsg::Delete => return self.update(AuthorMsg::DeleteDraft, run, lessons, environment),
             DocumentMsg::PasteCells(..)
             | DocumentMsg::Answer(_)
             | DocumentMsg::ResetAnswers
@@ -183,33 +189,33 @@ impl Author {
     }
 
     /// Opens the editor with another draft.
-    pub(crate) fn switch(
+    pub(crate) fn switch_draft(
         &mut self,
         target: Target<Walkthrough>,
         run: RunContext<'_>,
-        outside: &mut dyn PageEnvironment,
+        environment: &mut dyn PageEnvironment,
     ) -> Vec<Effect> {
-        let has_switched = self.stored.switch(target, outside);
+        let has_switched = self.stored.switch(target, environment);
         if *self.stored.content() != self.draft {
             (self.selected, self.chapter) = (Self::LAST_STEP, None);
         }
-        let mut effects = self.show(run);
+        let mut effects = self.open_editor(run);
         effects.extend((!has_switched).then(|| Effect::rejection(label!("draft-not-left"))));
-        self.refresh();
+        self.sync_from_stored();
         effects
     }
 
-    pub(crate) fn show_selected(&self) -> Option<Effect> {
+    pub(crate) fn effect_showing_selection(&self) -> Option<Effect> {
         let mut step = self.draft.steps.get(self.selected)?.clone();
         if let Some(number) = self.chapter.filter(|_| step.is_lesson()) {
             step.chapters = Some([number, number]);
         }
-        Some(Effect::ShowStep(Box::new(step)))
+        Some(Effect::ShowWalkthroughStep(Box::new(step)))
     }
 
     /// Ends any walkthrough that is playing, and shows the editor with its current step selected.
-    fn show(&mut self, run: RunContext<'_>) -> Vec<Effect> {
-        if let Some(course) = run.walkthrough().and(run.school.course()) {
+    fn open_editor(&mut self, run: RunContext<'_>) -> Vec<Effect> {
+        if let Some(course) = run.walkthrough().and(run.lesson_player.course()) {
             (self.selected, self.chapter) = (course.part(), playing_chapter(course));
         }
         self.is_active = true;
@@ -217,7 +223,7 @@ impl Author {
     }
 }
 
-fn within_limit(steps: Vec<Step>) -> Result<Vec<Step>, Effect> {
+fn check_step_limit(steps: Vec<Step>) -> Result<Vec<Step>, Effect> {
     if steps.len() > STEPS_MAX {
         return Err(Effect::rejection(label!("author-too-many-steps", limit = STEPS_MAX)));
     }
@@ -226,9 +232,9 @@ fn within_limit(steps: Vec<Step>) -> Result<Vec<Step>, Effect> {
 
 /// The number of the included chapter that a walkthrough is showing.
 fn playing_chapter(course: &Course) -> Option<u16> {
-    let reference = course.walkthrough()?.steps.get(course.part()).filter(|step| step.is_lesson())?;
+    let lesson_step = course.walkthrough()?.steps.get(course.part()).filter(|step| step.is_lesson())?;
     let (steps, _) = course.agenda().nth(course.part())?;
-    let first = reference.chapters.map_or(1, |[first, _]| first);
+    let first = lesson_step.chapters.map_or(1, |[first, _]| first);
     let current_step = course.chapter_index();
     first.checked_add(u16::try_from(current_step - steps.start).ok()?)
 }

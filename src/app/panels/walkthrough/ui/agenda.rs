@@ -2,23 +2,23 @@
 //! for each included lesson and each other step, and selecting a line goes there.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::send;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::ui::back;
+use crate::app::stage::run::ui::close_panel_button;
 use crate::label;
 use crate::lesson::Course;
 use crate::scenario::plain;
 use std::ops::Range;
 use yew::prelude::*;
 
-pub fn panel(course: &Course, on: &Callback<Effect>) -> Html {
+pub fn panel(course: &Course, on_effect: &Callback<Effect>) -> Html {
     let current_step = course.chapter_index();
     let item = |(steps, text): (Range<usize>, &str)| {
         let first = steps.start + 1;
         let text = text.lines().next().map_or_else(|| label!("author-step", number = first), |line| plain(line, 80));
         html! {
             <li>
-                <Button kind={ButtonKind::Row} current={steps.contains(&current_step).then_some("step")} onclick={send(Effect::GoToStep(first), on)}>
+                <Button kind={ButtonKind::Row} current={steps.contains(&current_step).then_some("step")} onclick={click_handler(Effect::GoToWalkthroughStep(first), on_effect)}>
                     <span dir="auto">{ text }</span>{ " " }
                     <small>{ first }if steps.len() > 1 { { "–" }{ steps.end } }</small>
                 </Button>
@@ -27,7 +27,7 @@ pub fn panel(course: &Course, on: &Callback<Effect>) -> Html {
     };
     html! {
         <section class="agenda" aria-label={label!("walkthrough-agenda")}>
-            { back(on) }
+            { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ label!("walkthrough-agenda") }</h1>
             if !course.title().is_empty() { <p class="note">{ course.title().to_owned() }</p> }
             <ol class="steps">{ for course.agenda().map(item) }</ol>

@@ -16,17 +16,17 @@ fn focus_choice(at: usize) {
     browser::focus_first(&format!("#choice-{at}"));
 }
 
-pub fn choices(index: usize, step: &Step, on: &Callback<AuthorMsg>, send: &Callback<Effect>) -> Html {
+pub fn choices(step_index: usize, step: &Step, send: &Callback<AuthorMsg>, on_effect: &Callback<Effect>) -> Html {
     let edited = step.clone();
-    let (on, send) = (on.clone(), send.clone());
+    let (send, on_effect) = (send.clone(), on_effect.clone());
     let on_edit = Callback::from(move |edit: ChoiceEdit| match edit.apply(&edited) {
-        Some(step) => on.emit(AuthorMsg::Edit(index, step)),
-        None => send.emit(Effect::rejection(label!("author-choice-count", limit = CHOICES_MAX))),
+        Some(step) => send.emit(AuthorMsg::Edit(step_index, step)),
+        None => on_effect.emit(Effect::rejection(label!("author-choice-count", limit = CHOICES_MAX))),
     });
-    let radio = |right: Option<usize>, label: Option<String>| {
+    let radio = |correct_index: Option<usize>, label: Option<String>| {
         html! {
-            <input type="radio" name="correct-choice" aria-label={label} checked={step.right == right}
-                onchange={on_edit.reform(move |_| ChoiceEdit::Mark(right))} />
+            <input type="radio" name="correct-choice" aria-label={label} checked={step.right == correct_index}
+                onchange={on_edit.reform(move |_| ChoiceEdit::Mark(correct_index))} />
         }
     };
     let row = |at: usize| {

@@ -1,20 +1,20 @@
 //! The panel in which a teacher edits a [walkthrough](crate::app::panels::walkthrough): its steps, its title and the
 //! other drafts. A small bar beside the run adds further steps.
 
-use super::step_form::error;
+use super::step_form::error_message;
 use super::step_list::StepList;
 use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::ui::controls;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::documents::model::state::DocumentMsg;
-use crate::app::panels::documents::ui::{drafts, history};
+use crate::app::panels::documents::ui::{draft_list, undo_redo_buttons};
 use crate::app::panels::share::ui::downloads;
 use crate::app::panels::walkthrough::model::chapters::{ChapterMsg, step_count};
 use crate::app::panels::walkthrough::model::editor::{Author, AuthorMsg};
-use crate::app::panels::walkthrough::model::lessons::{minutes, suggestion};
+use crate::app::panels::walkthrough::model::lessons::{estimated_minutes, suggested_lesson};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
-use crate::app::stage::run::ui::back;
+use crate::app::stage::run::model::view_state::Overlay;
+use crate::app::stage::run::ui::close_panel_button;
 use crate::label;
 use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::{NOTE_MAX, STEPS_MAX, Walkthrough};
@@ -22,28 +22,29 @@ use crate::scenario::plain;
 use yew::prelude::*;
 
 /// Names a draft in the list.
-fn name(draft: &Walkthrough, units: &[Unit]) -> String {
+fn draft_name(draft: &Walkthrough, lessons: &[Unit]) -> String {
     let mut texts = [&draft.title].into_iter().chain(draft.steps.iter().map(|step| &step.note));
-    let title = texts.find(|text| !text.trim().is_empty()).map_or_else(|| label!("walkthrough"), |it| plain(it, 60));
-    label!("author-draft-name", title = title, count = step_count(draft, units))
+    let title =
+        texts.find(|text| !text.trim().is_empty()).map_or_else(|| label!("walkthrough"), |text| plain(text, 60));
+    label!("author-draft-name", title = title, count = step_count(draft, lessons))
 }
 
 pub fn panel(
     author: &Author,
-    units: &[Unit],
-    send: &Callback<Effect>,
-    on: &Callback<AuthorMsg>,
+    lessons: &[Unit],
+    on_effect: &Callback<Effect>,
+    send: &Callback<AuthorMsg>,
     on_chapter: &Callback<ChapterMsg>,
     on_document: &Callback<DocumentMsg>,
 ) -> Html {
     let (draft, file) = (&author.draft, author.draft.clone());
-    let list = StepList { author, units, on_effect: send, on, on_chapter };
+    let list = StepList { author, lessons, on_effect, send, on_chapter };
     let is_valid = !draft.steps.is_empty()
         && draft.title_error().is_none()
         && draft.steps.iter().all(|step| step.error().is_none());
     html! {
         <section class="walkthrough-editor" aria-label={label!("walkthrough")}>
-            { back(send) }
+            { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ label!("walkthrough") }</h1>
             if draft.steps.is_empty() {
                 <p class="note">{ label!("author-help") }</p>
@@ -52,14 +53,14 @@ pub fn panel(
                 <p class="wrong" role="alert">{ label!("author-unsaved") }</p>
             }
             { list.view() }
-            if let count @ 1.. = minutes(draft, units) {
+            if let count @ 1.. = estimated_minutes(draft, lessons) {
                 <p class="note duration">{ label!("author-minutes", count = count) }</p>
             }
             <p class="buttons main-actions">
-                <Button onclick={on.reform(|_| AuthorMsg::Add)}>{ label!("author-add") }</Button>
-                <Button onclick={suggestion(draft, units).map(|it| controls::send(AuthorMsg::Include(it), on))}>{ label!("author-include") }</Button>
-                <Button onclick={is_valid.then(|| controls::send(AuthorMsg::Preview, on))}>{ label!("author-preview") }</Button>
-                <Button disabled={!is_valid} onclick={send.reform(|_| Effect::Toggle(Overlay::Share))}>
+                <Button onclick={send.reform(|_| AuthorMsg::Add)}>{ label!("author-add") }</Button>
+                <Button onclick={suggested_lesson(draft, lessons).map(|text| controls::click_handler(AuthorMsg::Include(text), send))}>{ label!("author-include") }</Button>
+                <Button onclick={is_valid.then(|| controls::click_handler(AuthorMsg::Preview, send))}>{ label!("author-preview") }</Button>
+                <Button disabled={!is_valid} onclick={on_effect.reform(|_| Effect::Toggle(Overlay::Share))}>
                     { label!("author-link") }
                 </Button>
             </p>
@@ -67,29 +68,29 @@ pub fn panel(
                 <Button disabled={draft.steps.is_empty()} onclick={move |_| downloads::walkthrough(&file)}>
                     { label!("author-download") }
                 </Button>
-                { history(&author.stored, ButtonSize::Medium, on_document) }
+                { undo_redo_buttons(&author.stored, ButtonSize::Medium, on_document) }
             </p>
             <label class="field">
                 { label!("share-title") }
                 <input type="text" autocomplete="off" value={draft.title.clone()}
-                    oninput={on.reform(|event| AuthorMsg::Title(input_value(&event)))} />
+                    oninput={send.reform(|event| AuthorMsg::Title(input_value(&event)))} />
             </label>
-            { error(draft.title_error()) }
+            { error_message(draft.title_error()) }
             <p class="note">{ label!("author-limits", steps = STEPS_MAX, characters = NOTE_MAX) }</p>
             <h2>{ label!("draft-list") }</h2>
-            { drafts(&author.stored, |draft| name(draft, units), html! { <Button size={ButtonSize::Small} onclick={on.reform(|_| AuthorMsg::Close)}>{ label!("author-close") }</Button> }, on_document) }
+            { draft_list(&author.stored, |draft| draft_name(draft, lessons), html! { <Button size={ButtonSize::Small} onclick={send.reform(|_| AuthorMsg::Close)}>{ label!("author-close") }</Button> }, on_document) }
         </section>
     }
 }
 
 /// The buttons that add the current moment as a step and reopen the editor. `can_add` is false during a preview.
-pub fn author_bar(author: &Author, units: &[Unit], can_add: bool, on: &Callback<AuthorMsg>) -> Html {
+pub fn author_bar(author: &Author, lessons: &[Unit], can_add: bool, send: &Callback<AuthorMsg>) -> Html {
     html! {
         <p class="buttons small author-bar" role="group" aria-label={label!("walkthrough")}>
             if can_add {
-                <Button size={ButtonSize::Small} onclick={on.reform(|_| AuthorMsg::Add)}>{ label!("author-add") }</Button>
+                <Button size={ButtonSize::Small} onclick={send.reform(|_| AuthorMsg::Add)}>{ label!("author-add") }</Button>
             }
-            <Button size={ButtonSize::Small} onclick={on.reform(|_| AuthorMsg::Open)}>{ label!("author-edit", count = step_count(&author.draft, units)) }</Button>
+            <Button size={ButtonSize::Small} onclick={send.reform(|_| AuthorMsg::Open)}>{ label!("author-edit", count = step_count(&author.draft, lessons)) }</Button>
         </p>
     }
 }

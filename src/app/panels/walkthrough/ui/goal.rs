@@ -18,11 +18,12 @@ pub struct GoalProps {
 #[component]
 pub fn GoalField(GoalProps { step, on_edit }: &GoalProps) -> Html {
     let goals = use_memo(step.link.clone(), |_| {
-        let mut all = vec![(String::new(), label!("goal-none"))];
+        let mut names_and_labels = vec![(String::new(), label!("goal-none"))];
         if let Ok(session) = step.open() {
-            all.extend(goal::unmet(&session).into_iter().map(|(name, goal)| (name, goal_text(goal, &session))));
+            names_and_labels
+                .extend(goal::unmet(&session).into_iter().map(|(name, goal)| (name, goal_text(goal, &session))));
         }
-        all
+        names_and_labels
     });
     let options: Rc<[String]> = goals.iter().map(|(_, text)| text.clone()).collect();
     let selected = goals.iter().position(|(name, _)| *name == step.goal).unwrap_or(0);

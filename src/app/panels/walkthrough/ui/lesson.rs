@@ -2,7 +2,7 @@
 //! which lesson, and its first and last chapter.
 
 use crate::app::common::ui::select::Select;
-use crate::app::panels::walkthrough::model::lessons::{includable, range, unit_of};
+use crate::app::panels::walkthrough::model::lessons::{chapter_range, includable, included_lesson};
 use crate::label;
 use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::Step;
@@ -13,14 +13,18 @@ use yew::prelude::*;
 /// A short name for each chapter: the start of its question, or else of its text. A final challenge counts as a
 /// chapter.
 pub fn chapter_names(unit: &Unit) -> Vec<String> {
-    let texts = unit.words.chapters.iter().map(|it| plain(if it.asks.is_empty() { &it.says } else { &it.asks }, 70));
+    let texts = unit
+        .wording
+        .chapters
+        .iter()
+        .map(|wording| plain(if wording.asks.is_empty() { &wording.says } else { &wording.asks }, 70));
     texts.chain(unit.challenge.as_ref().map(|_| label!("author-challenge"))).collect()
 }
 
 fn chapter_fields(step: &Step, unit: &Unit, on_edit: &Callback<Step>) -> Html {
     let options: Rc<[String]> =
         (1..).zip(chapter_names(unit)).map(|(number, text)| format!("{number}. {text}")).collect();
-    let [first, last] = range(step, unit);
+    let [first, last] = chapter_range(step, unit);
     let step = step.clone();
     let on_range = on_edit.reform(move |range: [usize; 2]| Step {
         chapters: Some(range.map(|number| u16::try_from(number).unwrap_or(u16::MAX))),
@@ -37,12 +41,12 @@ fn chapter_fields(step: &Step, unit: &Unit, on_edit: &Callback<Step>) -> Html {
 }
 
 /// The drop-down lists. If the step names a lesson that this version lacks, that name stays among the options.
-pub fn fields(step: &Step, units: &[Unit], on_edit: &Callback<Step>) -> Html {
-    let unit = unit_of(step, units);
+pub fn fields(step: &Step, lessons: &[Unit], on_edit: &Callback<Step>) -> Html {
+    let unit = included_lesson(step, lessons);
     let unknown = unit.is_none().then(|| (step.lesson.clone(), plain(&step.lesson, 60)));
-    let known = includable(units)
+    let known = includable(lessons)
         .filter(|unit| unit.is_listed() || unit.lesson.name == step.lesson)
-        .map(|unit| (unit.lesson.name.clone(), unit.words.title.clone()));
+        .map(|unit| (unit.lesson.name.clone(), unit.wording.title.clone()));
     let (names, titles): (Vec<_>, Vec<_>) = known.chain(unknown).unzip();
     let selected = names.iter().position(|name| *name == step.lesson).unwrap_or(0);
     let on_change = on_edit.reform(move |index: usize| Step::of_lesson(&names[index]));

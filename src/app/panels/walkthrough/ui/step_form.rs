@@ -14,7 +14,7 @@ use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::{CHOICES_MAX, Step, StepError};
 use yew::prelude::*;
 
-pub(super) fn error(error: Option<StepError>) -> Html {
+pub(super) fn error_message(error: Option<StepError>) -> Html {
     let text = match error {
         Some(StepError::TooLong { length, limit }) => label!("author-too-long", length = length, limit = limit),
         Some(StepError::ChoiceCount) => label!("author-choice-count", limit = CHOICES_MAX),
@@ -30,15 +30,15 @@ pub(super) fn error(error: Option<StepError>) -> Html {
 pub(super) fn step_form(
     (index, number): (usize, usize),
     step: &Step,
-    count: usize,
-    units: &[Unit],
-    on: &Callback<AuthorMsg>,
-    send: &Callback<Effect>,
+    step_count: usize,
+    lessons: &[Unit],
+    send: &Callback<AuthorMsg>,
+    on_effect: &Callback<Effect>,
 ) -> Html {
-    let on_edit = on.reform(move |step| AuthorMsg::Edit(index, step));
+    let on_edit = send.reform(move |step| AuthorMsg::Edit(index, step));
     let field = |label: String, value: String, set: fn(&mut Step, String)| {
         let step = step.clone();
-        let oninput = on.reform(move |event| {
+        let oninput = send.reform(move |event| {
             let mut step = step.clone();
             set(&mut step, input_value(&event));
             AuthorMsg::Edit(index, step)
@@ -49,21 +49,21 @@ pub(super) fn step_form(
     html! {
         <div class="step-form" role="group" aria-label={label!("author-step", number = number)}>
             if step.is_lesson() {
-                { lesson::fields(step, units, &on_edit) }
+                { lesson::fields(step, lessons, &on_edit) }
             } else {
                 { field(label!("author-note", number = number), step.note.clone(), |step, text| step.note = text) }
                 <GoalField step={step.clone()} {on_edit} />
                 <details>
                     <summary>{ label!("author-answers") }</summary>
-                    if step.goal.is_empty() || !step.choices.is_empty() { { choices(index, step, on, send) } }
+                    if step.goal.is_empty() || !step.choices.is_empty() { { choices(index, step, send, on_effect) } }
                     { field(label!("author-explanation"), step.explanation.clone(), |step, text| step.explanation = text) }
                 </details>
             }
             <p class="buttons small">
-                <Button size={ButtonSize::Small} onclick={index.checked_sub(1).map(|to| controls::send(AuthorMsg::Swap(index, to), on))}>{ label!("author-up") }</Button>
-                <Button size={ButtonSize::Small} onclick={(index + 1 < count).then(|| controls::send(AuthorMsg::Swap(index, index + 1), on))}>{ label!("author-down") }</Button>
-                <Button size={ButtonSize::Small} onclick={on.reform(move |_| AuthorMsg::Delete(index))}>{ delete }</Button>
-                if !step.is_lesson() { <Button size={ButtonSize::Small} onclick={on.reform(move |_| AuthorMsg::Recapture(index))}>{ label!("author-recapture") }</Button> }
+                <Button size={ButtonSize::Small} onclick={index.checked_sub(1).map(|to| controls::click_handler(AuthorMsg::Swap(index, to), send))}>{ label!("author-up") }</Button>
+                <Button size={ButtonSize::Small} onclick={(index + 1 < step_count).then(|| controls::click_handler(AuthorMsg::Swap(index, index + 1), send))}>{ label!("author-down") }</Button>
+                <Button size={ButtonSize::Small} onclick={send.reform(move |_| AuthorMsg::Delete(index))}>{ delete }</Button>
+                if !step.is_lesson() { <Button size={ButtonSize::Small} onclick={send.reform(move |_| AuthorMsg::Recapture(index))}>{ label!("author-recapture") }</Button> }
             </p>
         </div>
     }

@@ -1,8 +1,8 @@
 //! The sequence diagram of the *Why?* panel. It shows only the events of one [`Chain`] of causes, each as a numbered
 //! marker, and the messages ([`Hop`]s) that they depend on.
 
-use super::text::{action, name};
-use crate::app::common::view::rpc::{Namer, describe};
+use super::text::{action_at, entry_name};
+use crate::app::common::view::rpc::{MessageNamer, describe};
 use crate::app::common::view::wording;
 use crate::app::panels::sequence::view::content::{self, End, Message, Sequence, lifelines};
 use crate::app::panels::sequence::view::geometry::Marker;
@@ -13,14 +13,14 @@ use crate::text::Sentence;
 use crate::tr;
 
 /// The few words beside an event's marker; empty if it needs none.
-fn caption(session: &Session, link: &Link) -> Sentence {
-    let (say, name) = (wording::phrases(session), |entry| name(session, entry));
-    match link.event {
-        Event::StartedElection { term, .. } => tr!("caption-candidate", term = say.term(term)),
+fn caption(session: &Session, chain_link: &Link) -> Sentence {
+    let (phrases, name) = (wording::phrases(session), |entry| entry_name(session, entry));
+    match chain_link.event {
+        Event::StartedElection { term, .. } => tr!("caption-candidate", term = phrases.term(term)),
         Event::Voted { is_second: true, .. } => tr!("caption-voted-again"),
         Event::Voted { .. } => tr!("caption-voted"),
         Event::Elected { lacks: Some(entry), .. } => tr!("caption-leader-without", entry = name(entry)),
-        Event::Elected { term, .. } => tr!("caption-leader", term = say.term(term)),
+        Event::Elected { term, .. } => tr!("caption-leader", term = phrases.term(term)),
         Event::SteppedDown { .. } | Event::Resigned { .. } => tr!("caption-stepped-down"),
         Event::Appended { entry, .. } | Event::Stored { entry, .. } => tr!("caption-appended", entry = name(entry)),
         Event::Committed { entry, .. } | Event::LearnedCommit { entry, .. } => {
@@ -36,13 +36,13 @@ fn caption(session: &Session, link: &Link) -> Sentence {
         Event::Read { .. } => tr!("caption-read"),
         Event::Violated => tr!("caption-violated"),
         Event::Stalled => tr!("caption-stalled"),
-        Event::Fault { .. } | Event::Other => match action(session, link.step) {
+        Event::Fault { .. } | Event::Other => match action_at(session, chain_link.step) {
             Some(Action::Command(Command::Crash { .. })) => tr!("sequence-crash"),
             Some(Action::Command(Command::Restart { .. })) => tr!("sequence-restart"),
             Some(Action::Command(Command::Pause { .. })) => tr!("sequence-pause"),
             Some(Action::Command(Command::Resume { .. })) => tr!("sequence-resume"),
             Some(Action::Command(Command::Partition { .. })) => tr!("caption-partition"),
-            _ if link.is_cause => tr!("caption-fault"),
+            _ if chain_link.is_cause => tr!("caption-fault"),
             _ => Sentence::default(),
         },
     }
@@ -50,53 +50,55 @@ fn caption(session: &Session, link: &Link) -> Sentence {
 
 /// The diagram, and a marker for each event of the chain.
 #[must_use]
-pub fn diagram(session: &Session, chain: &Chain, here: u64) -> (Sequence, Vec<Marker>) {
+pub fn diagram(session: &Session, chain: &Chain, cursor_position: u64) -> (Sequence, Vec<Marker>) {
     let mut hops: Vec<Hop> = Vec::new();
-    for &hop in chain.links.iter().flat_map(|link| &link.hops) {
+    for &hop in chain.links.iter().flat_map(|chain_link| &chain_link.hops) {
         if !hops.contains(&hop) {
             hops.push(hop);
         }
     }
     // Of the messages that were lost between two nodes, only the last is drawn.
-    let delivered = hops.len();
-    for &hop in chain.links.iter().flat_map(|link| link.lost.iter().rev()) {
-        if hops[delivered..].iter().all(|it| (it.from, it.to) != (hop.from, hop.to)) {
+    let delivered_count = hops.len();
+    for &hop in chain.links.iter().flat_map(|chain_link| chain_link.lost.iter().rev()) {
+        if hops[delivered_count..].iter().all(|it| (it.from, it.to) != (hop.from, hop.to)) {
             hops.push(hop);
         }
     }
-    let ends = hops.iter().flat_map(|hop| [hop.sent, hop.delivered]);
-    let mut steps: Vec<u64> = chain.links.iter().map(|link| link.step).chain(ends).collect();
+    let message_steps = hops.iter().flat_map(|hop| [hop.sent, hop.delivered]);
+    let mut steps: Vec<u64> = chain.links.iter().map(|chain_link| chain_link.step).chain(message_steps).collect();
     steps.sort();
     steps.dedup();
 
     let mut lifelines = lifelines(session, steps[0], steps[steps.len() - 1]);
     let is_involved = |id| {
-        let names = |link: &Link| matches!(link.event, Event::Unheard { nodes, to, .. } if nodes.union(to).iter().any(|it| it == id));
-        chain.links.iter().any(|link| link.node == Some(id) || names(link))
+        let mentions_node = |chain_link: &Link| matches!(chain_link.event, Event::Unheard { nodes, to, .. } if nodes.union(to).iter().any(|node| node == id));
+        chain.links.iter().any(|chain_link| chain_link.node == Some(id) || mentions_node(chain_link))
             || hops.iter().any(|hop| hop.from == id || hop.to == id)
     };
     // A stall depends on how many nodes remain available, so its diagram keeps all lifelines.
     if lifelines.len() > 3
         && chain.topic != Topic::Stall
-        && lifelines.iter().filter(|line| is_involved(line.id)).count() > 1
+        && lifelines.iter().filter(|lifeline| is_involved(lifeline.id)).count() > 1
     {
-        lifelines.retain(|line| is_involved(line.id));
+        lifelines.retain(|lifeline| is_involved(lifeline.id));
     }
-    for line in &mut lifelines {
-        line.name = wording::node(session, line.id);
+    for lifeline in &mut lifelines {
+        lifeline.name = wording::node(session, lifeline.id);
         // A role that began between two events of the diagram is drawn from the later one.
-        for (step, _) in line.phases.iter_mut().filter(|(step, _)| *step >= steps[0]) {
+        for (step, _) in lifeline.phases.iter_mut().filter(|(step, _)| *step >= steps[0]) {
             *step = steps[steps.partition_point(|it| it < step)];
         }
     }
 
-    let namer = Namer::since(session, 0);
+    let namer = MessageNamer::since(session, 0);
     let message = |(index, hop): (usize, &Hop)| {
         let id = (hop.from, hop.to, hop.number);
-        let rpc = namer.summary(id, &hop.summary);
+        let rpc = namer.name_summary(id, &hop.summary);
         let description = describe(session, &rpc, hop.from, hop.to);
-        let (sent, end) =
-            (Some(hop.sent), if index < delivered { End::Delivered(hop.delivered) } else { End::Lost(hop.delivered) });
+        let (sent, end) = (
+            Some(hop.sent),
+            if index < delivered_count { End::Delivered(hop.delivered) } else { End::Lost(hop.delivered) },
+        );
         Message { id, rpc, description, term: hop.summary.epoch, is_heartbeat: false, sent, end }
     };
     let sequence = Sequence {
@@ -104,13 +106,13 @@ pub fn diagram(session: &Session, chain: &Chain, here: u64) -> (Sequence, Vec<Ma
         events: steps.iter().map(|&step| content::Event { step, at_us: 0, note: None }).collect(),
         messages: hops.iter().enumerate().map(message).collect(),
         omitted: 0,
-        here,
+        here: cursor_position,
     };
-    let marker = |link: &Link| Marker {
-        step: link.step,
-        node: link.node,
-        caption: wording::plain(session, &caption(session, link)),
-        is_cause: link.is_cause || link.remark.is_some(),
+    let marker = |chain_link: &Link| Marker {
+        step: chain_link.step,
+        node: chain_link.node,
+        caption: wording::plain(session, &caption(session, chain_link)),
+        is_cause: chain_link.is_cause || chain_link.remark.is_some(),
     };
     (sequence, chain.links.iter().map(marker).collect())
 }

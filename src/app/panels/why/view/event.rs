@@ -12,7 +12,7 @@ use crate::sim::{Command, EventName, StepTrace, TraceEvent, TraceEventKind};
 use crate::text::{Part, Sentence};
 
 /// Lowers the first letter, unless the first word is a name such as AppendEntries or Raft.
-fn lower(text: &str) -> String {
+fn lowercase_first_word(text: &str) -> String {
     let word = text.split(|letter: char| !letter.is_alphanumeric()).next().unwrap_or_default();
     let is_name = word.chars().skip(1).any(char::is_uppercase) || matches!(word, "Raft" | "Kafka" | "Fetch");
     if is_name { text.to_owned() } else { word.to_lowercase() + &text[word.len()..] }
@@ -21,23 +21,25 @@ fn lower(text: &str) -> String {
 /// The text of a note as a clause. A note states a decision and its reason in at most two sentences, which a semicolon
 /// then joins. Further sentences are detail, and are omitted.
 pub(super) fn clause(mut text: Sentence) -> Sentence {
-    let (stop, semicolon) = (label!("cause-full-stop"), label!("cause-semicolon"));
-    let (count, mut is_start, mut is_joined) = (text.parts.len(), true, false);
+    let (full_stop, semicolon) = (label!("cause-full-stop"), label!("cause-semicolon"));
+    let (count, mut starts_sentence, mut is_joined) = (text.parts.len(), true, false);
     for index in 0..count {
         let (Part::Words(words) | Part::Thing(_, words)) = &mut text.parts[index];
-        let mut own = if is_start { lower(words) } else { words.to_string() };
-        is_start = false;
+        let mut rewritten = if starts_sentence { lowercase_first_word(words) } else { words.to_string() };
+        starts_sentence = false;
         let is_last = index + 1 == count;
-        while let Some((before, after)) = own.split_once(&stop).filter(|(_, after)| !(is_last && after.is_empty())) {
+        while let Some((before, after)) =
+            rewritten.split_once(&full_stop).filter(|(_, after)| !(is_last && after.is_empty()))
+        {
             if is_joined {
-                *words = format!("{before}{}", stop.trim_end()).into();
+                *words = format!("{before}{}", full_stop.trim_end()).into();
                 text.parts.truncate(index + 1);
                 return text;
             }
-            (is_start, is_joined) = (after.is_empty(), true);
-            own = format!("{before}{semicolon}{}", lower(after));
+            (starts_sentence, is_joined) = (after.is_empty(), true);
+            rewritten = format!("{before}{semicolon}{}", lowercase_first_word(after));
         }
-        *words = own.into();
+        *words = rewritten.into();
     }
     text
 }
@@ -52,7 +54,7 @@ pub(super) fn rejection(session: &Session, event: &TraceEvent) -> Sentence {
 /// Describes the user's action in a step, or else the node's main decision. A delivery or a timeout is described in the
 /// same way whether it was due or the user ran it early.
 pub(super) fn describe(session: &Session, step: u64) -> Sentence {
-    let as_if_due = |event: &TraceEvent| match event.what {
+    let as_scheduled_event = |event: &TraceEvent| match event.what {
         TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } }) => None,
         TraceEventKind::Command(Command::RunNow { event: name }) => {
             Some(TraceEvent { what: TraceEventKind::Fired { event: name }, ..*event })
@@ -60,25 +62,25 @@ pub(super) fn describe(session: &Session, step: u64) -> Sentence {
         _ => Some(*event),
     };
     let mut sentence = Sentence::default();
-    session.visit_traces(step, step, &mut |_, whole| {
-        let events: Vec<TraceEvent> = whole.events.iter().filter_map(as_if_due).collect();
-        let trace = StepTrace::new(&events, whole.extended);
+    session.visit_traces(step, step, &mut |_, original_trace| {
+        let events: Vec<TraceEvent> = original_trace.events.iter().filter_map(as_scheduled_event).collect();
+        let trace = StepTrace::new(&events, original_trace.extended);
         let Explanation { trigger, why, then, fault, refused, .. } = explain_step(trace, false);
-        let resumed_role = events.iter().find_map(|event| {
+        let resumed_role_note = events.iter().find_map(|event| {
             let TraceEventKind::Note(note) = event.what else { return None };
-            let role = note.role_change().filter(|it| it.from.is_none())?;
+            let role = note.role_change().filter(|change| change.from.is_none())?;
             matches!(role.to, RoleKind::Resigned | RoleKind::Candidate).then_some(note)
         });
         sentence = match (trigger, then.or(why)) {
-            (Trigger::Command(Command::Restart { replica, .. }), _) if let Some(note) = resumed_role => {
+            (Trigger::Command(Command::Restart { replica, .. }), _) if let Some(note) = resumed_role_note => {
                 wording::phrases(session).note(replica, &note)
             }
-            (Trigger::Began, _) => wording::describe(session, whole, false),
+            (Trigger::Began, _) => wording::describe(session, original_trace, false),
             _ if fault.is_some() || refused.is_some() || trace.action().is_some() => {
                 wording::describe(session, trace, false)
             }
             (Trigger::Command(command), _) => wording::action_sentence(session, &command.into()),
-            (_, Some((node, note))) => wording::step_phrases(session, whole.events).note(node, &note),
+            (_, Some((node, note))) => wording::step_phrases(session, original_trace.events).note(node, &note),
             (_, None) => wording::describe(session, trace, false),
         };
     });

@@ -10,9 +10,9 @@ use crate::session::Session;
 use crate::text::{Part, Referent};
 
 /// The topic of the current headline, with the log entry and the candidate that it names.
-fn focus(session: &Session) -> Focus {
-    let shown = narration(session, /* is_single */ true);
-    let offset = shown.headline.parts.iter().find_map(|part| match part {
+fn focus_of_headline(session: &Session) -> Focus {
+    let current_narration = narration(session, /* is_single */ true);
+    let offset = current_narration.headline.parts.iter().find_map(|part| match part {
         Part::Thing(Referent::Entry(offset), _) => Some(*offset),
         _ => None,
     });
@@ -35,5 +35,5 @@ fn focus(session: &Session) -> Focus {
 /// Prepares the present moment of a run for questions about its causes.
 #[must_use]
 pub fn inquire(session: &Session) -> Inquiry {
-    Inquiry::new(session, focus(session))
+    Inquiry::new(session, focus_of_headline(session))
 }

@@ -9,7 +9,7 @@ use crate::text::Sentence;
 use crate::tr;
 
 /// Counts the lost messages: "3 heartbeats", or "3 messages" if they are of several kinds.
-fn messages(session: &Session, lost: &[Hop]) -> Sentence {
+fn lost_messages_phrase(session: &Session, lost: &[Hop]) -> Sentence {
     let is_kraft = wording::words(session).pulls;
     let noun = |hop: &Hop| match (hop.summary.traffic(), hop.summary.verdict, is_kraft) {
         (Traffic::HEARTBEATS, Verdict::REQUEST, false) => "unheard-heartbeats",
@@ -18,15 +18,15 @@ fn messages(session: &Session, lost: &[Hop]) -> Sentence {
         (_, Verdict::REQUEST, _) => "unheard-messages",
         _ => "unheard-responses",
     };
-    let common = lost.iter().map(noun).reduce(|one, next| if one == next { one } else { "unheard-messages" });
-    tr!(common.unwrap_or("unheard-any-message"), count = lost.len())
+    let shared_noun = lost.iter().map(noun).reduce(|one, next| if one == next { one } else { "unheard-messages" });
+    tr!(shared_noun.unwrap_or("unheard-any-message"), count = lost.len())
 }
 
 /// Says how `obstacle` kept the messages of `nodes` from reaching `to`. `lost` lists any that were lost.
 pub(super) fn sentence(session: &Session, obstacle: Obstacle, [nodes, to]: [ReplicaSet; 2], lost: &[Hop]) -> Sentence {
     let is_one_fetch = wording::words(session).pulls
         && matches!(lost, [hop] if matches!(hop.summary.traffic(), Traffic::HEARTBEATS | Traffic::Entries));
-    let message = match obstacle {
+    let message_id = match obstacle {
         Obstacle::Down => "unheard-down",
         Obstacle::Paused => "unheard-paused",
         Obstacle::Syncing => "unheard-syncing",
@@ -40,13 +40,13 @@ pub(super) fn sentence(session: &Session, obstacle: Obstacle, [nodes, to]: [Repl
         Obstacle::Unsent => "unheard-unsent",
         Obstacle::InFlight => "unheard-in-flight",
     };
-    let (say, count) = (wording::phrases(session), nodes.len().max(to.len()));
+    let (phrases, count) = (wording::phrases(session), nodes.len().max(to.len()));
     tr!(
-        message,
-        nodes = say.nodes(nodes),
-        to = say.nodes(to),
+        message_id,
+        nodes = phrases.nodes(nodes),
+        to = phrases.nodes(to),
         count = count,
-        messages = messages(session, lost),
-        entries_word = say.terminology.entries
+        messages = lost_messages_phrase(session, lost),
+        entries_word = phrases.terminology.entries
     )
 }

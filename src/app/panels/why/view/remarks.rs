@@ -5,8 +5,8 @@
 //! - The general reason gives the rule or the assumption of the protocol that explains the whole chain.
 
 use super::event::{clause, rejection};
-use super::factors::names;
-use super::text::{argument, distinct_name, rivals};
+use super::factors::factor_names;
+use super::text::{competing_candidates, rule_change_argument, unambiguous_entry_name};
 use crate::app::common::view::values::value;
 use crate::app::common::view::wording::{self, language};
 use crate::cause::{
@@ -19,11 +19,14 @@ use crate::text::{Phrases, Sentence};
 use crate::{label, tr};
 
 /// Says what a node would have done under the standard rules.
-fn difference(session: &Session, difference: &Difference) -> Sentence {
-    let words = wording::words(session);
+fn deviation_sentence(session: &Session, difference: &Difference) -> Sentence {
+    let terminology = wording::words(session);
     match difference {
         Difference::Decision(id, note) => {
-            tr!("cause-standard-decision", decision = clause(Phrases::standard(language(), words).note(*id, note)))
+            tr!(
+                "cause-standard-decision",
+                decision = clause(Phrases::standard(language(), terminology).note(*id, note))
+            )
         }
         Difference::Rejection(event) => tr!("cause-standard-decision", decision = rejection(session, event)),
         Difference::Joint(id) => tr!("cause-standard-joint", node = language().who(*id)),
@@ -31,14 +34,15 @@ fn difference(session: &Session, difference: &Difference) -> Sentence {
         Difference::State(id, variables) => {
             let [(name, standard), (_, actual)] = variables.map(|variable| {
                 let (name, it) = match variable {
-                    Variable::Term(term) => (words.fields[1].to_owned(), Value::Number(term.into())),
-                    Variable::Vote(vote) => (words.fields[3].to_owned(), Value::Node(vote)),
+                    Variable::Term(term) => (terminology.fields[1].to_owned(), Value::Number(term.into())),
+                    Variable::Vote(vote) => (terminology.fields[3].to_owned(), Value::Node(vote)),
                     Variable::Commit(end) => {
-                        (words.committed.0.to_owned(), end.map_or(Value::Node(None), Value::Number))
+                        (terminology.committed.0.to_owned(), end.map_or(Value::Node(None), Value::Number))
                     }
-                    Variable::Matched(peer, end) => {
-                        (format!("{}[{}]", words.peers[0], wording::short_node_name(session, peer)), Value::Number(end))
-                    }
+                    Variable::Matched(peer, end) => (
+                        format!("{}[{}]", terminology.peers[0], wording::short_node_name(session, peer)),
+                        Value::Number(end),
+                    ),
                     Variable::LogLength(length) => (label!("cause-log-length"), Value::Number(length)),
                     Variable::Sessions(count) => (label!("cause-sessions"), Value::Number(count)),
                     Variable::Voters(voters) => (label!("cause-voter-set"), Value::Nodes(voters)),
@@ -53,49 +57,51 @@ fn difference(session: &Session, difference: &Difference) -> Sentence {
 
 /// The verdict if there is only one cause. `result_without` says what happens in the replay without it. The sentence
 /// also says if the cause had replaced an earlier fault or setting, or began before the replay and had to be undone.
-fn sole_verdict(blame: &Blame, result: Sentence) -> Sentence {
+fn single_cause_verdict(blame: &Blame, result_without: Sentence) -> Sentence {
     let cause = &blame.causes[0];
     let event = blame.start.max(cause.step());
-    match cause.replaced(&[]) {
+    match cause.replaced_step(&[]) {
         // The initial settings count as actions at position 0.
-        Some(0) => tr!("cause-replaces-setting", event = event, result = result),
-        Some(earlier) => tr!("cause-replaces-fault", earlier = earlier, event = event, result = result),
-        None if blame.start > 0 && cause.step() <= blame.start => tr!("cause-undone", event = event, result = result),
-        None => tr!("cause-without", result = result),
+        Some(0) => tr!("cause-replaces-setting", event = event, result = result_without),
+        Some(earlier) => tr!("cause-replaces-fault", earlier = earlier, event = event, result = result_without),
+        None if blame.start > 0 && cause.step() <= blame.start => {
+            tr!("cause-undone", event = event, result = result_without)
+        }
+        None => tr!("cause-without", result = result_without),
     }
 }
 
 /// The second sentence of an event in the chain, if it has one: a deviation or the verdict.
 #[must_use]
-pub fn remark(session: &Session, chain: &Chain, link: &Link) -> Option<Sentence> {
-    if let Remark::Deviation(it) = link.remark.as_ref()? {
-        return Some(difference(session, it));
+pub fn remark(session: &Session, chain: &Chain, chain_link: &Link) -> Option<Sentence> {
+    if let Remark::Deviation(difference) = chain_link.remark.as_ref()? {
+        return Some(deviation_sentence(session, difference));
     }
     let blame = chain.blame.as_ref()?;
-    let result = match blame.effect {
+    let result_without = match blame.effect {
         Effect::Violation => tr!("cause-no-violation"),
         Effect::Stall => tr!("cause-no-stall"),
         Effect::NoQuorum => tr!("cause-has-quorum"),
-        Effect::Loss { entry } => tr!("cause-no-loss", entry = distinct_name(session, entry)),
-        Effect::Wait { entry } => tr!("cause-no-wait", entry = distinct_name(session, entry)),
+        Effect::Loss { entry } => tr!("cause-no-loss", entry = unambiguous_entry_name(session, entry)),
+        Effect::Wait { entry } => tr!("cause-no-wait", entry = unambiguous_entry_name(session, entry)),
         Effect::Election { node, term } => {
             tr!("cause-no-election", node = language().who(node), term = wording::phrases(session).term(term))
         }
         Effect::Timeout { node, .. } => tr!("cause-no-timeout", node = language().who(node)),
         Effect::StepDown { node, .. } => tr!("cause-no-step-down", node = language().who(node)),
     };
-    let (causes, count) = (names(session, &blame.causes, &blame.causes), blame.causes.len());
+    let (causes, count) = (factor_names(session, &blame.causes, &blame.causes), blame.causes.len());
     let verdict = match blame.claim {
         Claim::EachNeeded | Claim::Together if count == 1 => {
-            return Some(tr!("cause-verdict", verdict = sole_verdict(blame, result)).capital());
+            return Some(tr!("cause-verdict", verdict = single_cause_verdict(blame, result_without)).capital());
         }
-        Claim::EachNeeded => tr!("cause-without-any", causes = causes, result = result),
+        Claim::EachNeeded => tr!("cause-without-any", causes = causes, result = result_without),
         // The replays accept any election in the next few timeouts, not only the one in the chain.
         Claim::AnySufficient(size) if matches!(blame.effect, Effect::Timeout { .. }) => {
-            tr!("cause-any-suffice-election", size = size, causes = causes, result = result)
+            tr!("cause-any-suffice-election", size = size, causes = causes, result = result_without)
         }
-        Claim::AnySufficient(size) => tr!("cause-any-suffice", size = size, causes = causes, result = result),
-        Claim::Together => tr!("cause-without-all", causes = causes, result = result),
+        Claim::AnySufficient(size) => tr!("cause-any-suffice", size = size, causes = causes, result = result_without),
+        Claim::Together => tr!("cause-without-all", causes = causes, result = result_without),
         Claim::Sufficient if let Effect::Election { node, term } = blame.effect => {
             let (node, term) = (language().who(node), wording::phrases(session).term(term));
             tr!("cause-suffices-election", causes = causes, node = node, term = term)
@@ -103,16 +109,16 @@ pub fn remark(session: &Session, chain: &Chain, link: &Link) -> Option<Sentence>
         Claim::Sufficient => tr!("cause-suffices", causes = causes),
     };
     let remedies = blame.remedies().into_iter();
-    let replacing: Vec<Factor> =
-        remedies.flat_map(|set| set.iter().filter(|it| it.replaced(set).is_some())).cloned().collect();
-    let verdict = if replacing.is_empty() {
+    let replacing_faults: Vec<Factor> =
+        remedies.flat_map(|set| set.iter().filter(|factor| factor.replaced_step(set).is_some())).cloned().collect();
+    let verdict = if replacing_faults.is_empty() {
         verdict
     } else {
-        tr!("cause-not-restored", verdict = verdict, causes = names(session, &replacing, &blame.causes))
+        tr!("cause-not-restored", verdict = verdict, causes = factor_names(session, &replacing_faults, &blame.causes))
     };
-    let is_ended = blame.start > 0 && blame.causes[0].step() <= blame.start;
+    let precedes_replays = blame.start > 0 && blame.causes[0].step() <= blame.start;
     Some(
-        if is_ended {
+        if precedes_replays {
             tr!("cause-verdict-from", verdict = verdict, event = blame.start)
         } else {
             tr!("cause-verdict", verdict = verdict)
@@ -123,48 +129,49 @@ pub fn remark(session: &Session, chain: &Chain, link: &Link) -> Option<Sentence>
 
 /// The names of some of a verdict's causes.
 #[must_use]
-pub fn cause_names(session: &Session, blame: &Blame, some: &[Factor]) -> String {
-    wording::plain(session, &names(session, some, &blame.causes))
+pub fn cause_names(session: &Session, blame: &Blame, causes: &[Factor]) -> String {
+    wording::plain(session, &factor_names(session, causes, &blame.causes))
 }
 
 /// The protocol rule behind an event of the chain. One event can apply several, such as adopting a term and then
 /// granting a vote, so this prefers the rule that the event's sentence is about.
-fn rule(session: &Session, link: &Link) -> Option<&'static str> {
-    let is_meant = |note: &AnyNote| match link.event {
+fn applied_rule(session: &Session, chain_link: &Link) -> Option<&'static str> {
+    let describes_event = |note: &AnyNote| match chain_link.event {
         Event::SteppedDown { .. } | Event::Resigned { .. } => {
-            note.role_change().is_some_and(|it| it.from == Some(RoleKind::Leader))
+            note.role_change().is_some_and(|change| change.from == Some(RoleKind::Leader))
         }
         Event::StartedElection { .. } | Event::RequestedPreVotes { .. } => note.role_change().is_some(),
-        Event::Elected { .. } => note.role_change().is_some_and(|it| it.to == RoleKind::Leader),
+        Event::Elected { .. } => note.role_change().is_some_and(|change| change.to == RoleKind::Leader),
         Event::Committed { .. } => note.summary().theme == NoteCategory::Commit,
         _ => false,
     };
     let mut rule = None;
-    session.visit_traces(link.step, link.step, &mut |_, trace| {
-        let own = trace.events.iter().find_map(|event| match event.what {
-            TraceEventKind::Note(note) if is_meant(&note) => Some(language().rule_of(&note)),
+    session.visit_traces(chain_link.step, chain_link.step, &mut |_, trace| {
+        let rule_of_note = trace.events.iter().find_map(|event| match event.what {
+            TraceEventKind::Note(note) if describes_event(&note) => Some(language().rule_of(&note)),
             _ => None,
         });
-        rule = own.or_else(|| wording::rule(session, trace));
+        rule = rule_of_note.or_else(|| wording::rule(session, trace));
     });
     rule
 }
 
 /// The general reason behind a chain: what is wrong with a changed rule, or else the rule of the last event.
 #[must_use]
-pub fn reason(session: &Session, chain: &Chain) -> Option<String> {
+pub fn general_reason(session: &Session, chain: &Chain) -> Option<String> {
     let (protocol, last) = (&session.base().protocol, chain.links.last()?);
-    let is_deviation = |link: &Link| matches!(link.remark, Some(Remark::Deviation(_)));
-    let has = |kind| chain.links.iter().any(|link| link.event == Event::Premise { kind });
+    let is_deviation = |chain_link: &Link| matches!(chain_link.remark, Some(Remark::Deviation(_)));
+    let has_premise = |kind| chain.links.iter().any(|chain_link| chain_link.event == Event::Premise { kind });
     let violation = session.sim().violations().first();
     let has_lost_data = violation.is_some_and(|it| session.sim().disk_losses().iter().any(|loss| loss.step <= it.step));
     let is_low_watermark =
         violation.is_some_and(|it| it.property == Property::LeaderHighWatermark) && chain.entry.is_none();
     let is_stale_read = violation.is_some_and(|it| it.property == Property::LinearizableReads);
-    let words = wording::words(session);
-    let disk_assumption = || label!("cause-disk-assumption", term_word = words.epoch, entries_word = words.entries);
+    let terminology = wording::words(session);
+    let disk_assumption =
+        || label!("cause-disk-assumption", term_word = terminology.epoch, entries_word = terminology.entries);
     match (chain.topic, &protocol.changes()[..], protocol.quorum()) {
-        (Topic::Violation, ..) if has(Premise::LocalReads) => Some(label!("cause-local-read-reason")),
+        (Topic::Violation, ..) if has_premise(Premise::LocalReads) => Some(label!("cause-local-read-reason")),
         (Topic::Violation, ..) if has_lost_data && chain.blame.is_some() => Some(disk_assumption()),
         (Topic::Violation, [QUORUM], Some(sizes)) if chain.links.iter().any(is_deviation) => {
             let (election, commit, nodes) = (sizes.election, sizes.commit, session.sim().replicas());
@@ -172,24 +179,25 @@ pub fn reason(session: &Session, chain: &Chain) -> Option<String> {
             (!sizes.intersects(nodes)).then_some(text)
         }
         (Topic::Violation, ["own_epoch"], _) if is_low_watermark => Some(label!("cause-watermark-reason")),
-        (Topic::Violation, &[change], _) if chain.links.iter().any(is_deviation) => Some(argument(change)),
+        (Topic::Violation, &[change], _) if chain.links.iter().any(is_deviation) => Some(rule_change_argument(change)),
         (Topic::Violation, ..) if has_lost_data => Some(disk_assumption()),
         (Topic::Violation, [], _) if is_stale_read && protocol.has_leases() => Some(label!("cause-lease-assumption")),
         (Topic::Violation | Topic::Stall | Topic::Read, ..) | (_, [_, ..], _) => None,
-        (Topic::Uncommitted, ..) if words.pulls => Some(label!("kraft-why-high-watermark")),
+        (Topic::Uncommitted, ..) if terminology.pulls => Some(label!("kraft-why-high-watermark")),
         (Topic::Uncommitted, ..) => Some(label!("raft-why-committed")),
         (Topic::Loss, ..) => {
             let (sim, entry) = (session.sim(), chain.entry?);
-            let is_overwritten = chain.links.iter().any(|link| {
-                matches!(link.event, Event::Lost { how: Loss::Truncated(_), .. } | Event::Committed { .. })
+            let is_overwritten = chain.links.iter().any(|chain_link| {
+                matches!(chain_link.event, Event::Lost { how: Loss::Truncated(_), .. } | Event::Committed { .. })
             });
             let is_safe =
                 violation.is_none() && sim.ever_committed(entry.offset).is_none_or(|it| it.epoch != entry.term);
-            (is_overwritten && is_safe)
-                .then(|| label!("cause-uncommitted-reason", entry_word = words.entry, entries_word = words.entries))
+            (is_overwritten && is_safe).then(|| {
+                label!("cause-uncommitted-reason", entry_word = terminology.entry, entries_word = terminology.entries)
+            })
         }
-        _ if rivals(chain).is_some() => Some(label!("cause-rivals-reason")),
+        _ if competing_candidates(chain).is_some() => Some(label!("cause-rivals-reason")),
         _ if last.event == Event::Leaderless => None,
-        _ => rule(session, last).map(str::to_owned),
+        _ => applied_rule(session, last).map(str::to_owned),
     }
 }

@@ -4,37 +4,38 @@
 //! of the run have shown to be responsible.
 
 use super::focus::inquire;
-use super::remarks::{cause_names, reason, remark};
-use super::text::{sentence, title};
+use super::remarks::{cause_names, general_reason, remark};
+use super::text::{link_sentence, title};
 use crate::app::common::view::{codes, wording};
 use crate::cause::{Blame, Claim, Factor, Hop, Inquiry, Investigation, Link, Remark, Topic};
 use crate::session::Session;
 use serde_json::{Value, json};
 
 /// The responsible causes, whether they are necessary or sufficient, and the URL fragments of the runs without them.
-fn blame(session: &Session, investigation: &Investigation, blame: &Blame) -> Value {
-    let (code, sufficient) = match blame.claim {
+fn blame_json(session: &Session, investigation: &Investigation, blame: &Blame) -> Value {
+    let (code, sufficient_count) = match blame.claim {
         Claim::EachNeeded => ("each_needed", None),
         Claim::AnySufficient(1) => ("each_sufficient", Some(1)),
         Claim::AnySufficient(size) => ("some_sufficient", Some(size as usize)),
         Claim::Together => ("together", None),
         Claim::Sufficient => ("sufficient", Some(blame.causes.len())),
     };
-    let cause = |factor: &Factor| {
+    let cause_json = |factor: &Factor| {
         let mut steps: Vec<String> = factor.parts.iter().map(|part| part.step.to_string()).collect();
         steps.dedup();
         json!({ "code": factor.kind, "steps": steps, "text": cause_names(session, blame, std::slice::from_ref(factor)) })
     };
-    let replays = blame.remedies().into_iter().filter_map(|it| Some(investigation.without(it)?.run().to_link()));
-    let (effect, args) = codes::reason(&blame.effect);
+    let replay_links =
+        blame.remedies().into_iter().filter_map(|it| Some(investigation.replay_without(it)?.run().to_link()));
+    let (effect, args) = codes::code_and_args(&blame.effect);
     json!({
         "code": code,
-        "causes": blame.causes.iter().map(cause).collect::<Value>(),
-        "sufficient": sufficient,
+        "causes": blame.causes.iter().map(cause_json).collect::<Value>(),
+        "sufficient": sufficient_count,
         "effect": { "code": effect, "args": args },
         "start": blame.start.to_string(),
         "end_us": blame.end_us.to_string(),
-        "replays": replays.collect::<Value>(),
+        "replays": replay_links.collect::<Value>(),
     })
 }
 
@@ -44,7 +45,7 @@ fn blame(session: &Session, investigation: &Investigation, blame: &Blame) -> Val
 pub fn causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
     let inquiry = inquire(session);
     let topics = inquiry.topics();
-    report(&inquiry, topic.or(topics.first().copied())?, &topics)
+    chain_json(&inquiry, topic.or(topics.first().copied())?, &topics)
 }
 
 /// Like [`causes`], but the default topic and the list of topics do not depend on the narration's headline, which any
@@ -56,30 +57,30 @@ pub fn stable_causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
     let topics = unfocused.stable_topics();
     let topic = topic.or(topics.first().copied())?;
     // The headline may name an entry or a node that has no chain.
-    report(&focused, topic, &topics).or_else(|| report(&unfocused, topic, &topics))
+    chain_json(&focused, topic, &topics).or_else(|| chain_json(&unfocused, topic, &topics))
 }
 
 /// Finds the chain for `topic`. `topics` are all those that can be asked about, which the result lists.
-fn report(inquiry: &Inquiry, topic: Topic, topics: &[Topic]) -> Option<Value> {
+fn chain_json(inquiry: &Inquiry, topic: Topic, topics: &[Topic]) -> Option<Value> {
     let session = inquiry.session();
     let investigation = inquiry.investigate(topic)?.finish();
     let chain = &investigation.chain;
-    let message = |hop: &Hop| {
+    let message_json = |hop: &Hop| {
         let (sent, delivered) = (hop.sent.to_string(), hop.delivered.to_string());
         json!({ "from": hop.from, "to": hop.to, "number": hop.number, "sent": sent, "delivered": delivered })
     };
-    let link = |link: &Link| {
-        let (code, args) = codes::reason(&link.event);
+    let link = |chain_link: &Link| {
+        let (code, args) = codes::code_and_args(&chain_link.event);
         json!({
-            "step": link.step.to_string(),
-            "node": link.node,
+            "step": chain_link.step.to_string(),
+            "node": chain_link.node,
             "code": code,
             "args": args,
-            "text": wording::plain(session, &sentence(inquiry, link)),
-            "remark": remark(session, chain, link).map(|it| wording::plain(session, &it)),
-            "is_cause": link.is_cause,
-            "is_deviation": matches!(link.remark, Some(Remark::Deviation(_))),
-            "messages": link.hops.iter().map(message).collect::<Value>(),
+            "text": wording::plain(session, &link_sentence(inquiry, chain_link)),
+            "remark": remark(session, chain, chain_link).map(|sentence| wording::plain(session, &sentence)),
+            "is_cause": chain_link.is_cause,
+            "is_deviation": matches!(chain_link.remark, Some(Remark::Deviation(_))),
+            "messages": chain_link.hops.iter().map(message_json).collect::<Value>(),
         })
     };
     Some(json!({
@@ -87,8 +88,8 @@ fn report(inquiry: &Inquiry, topic: Topic, topics: &[Topic]) -> Option<Value> {
         "topics": topics.iter().copied().map(Topic::name).collect::<Value>(),
         "question": wording::plain(session, &title(inquiry, chain)),
         "links": chain.links.iter().map(link).collect::<Value>(),
-        "blame": chain.blame.as_ref().map(|it| blame(session, &investigation, it)),
+        "blame": chain.blame.as_ref().map(|blame| blame_json(session, &investigation, blame)),
         "has_untested_faults": chain.has_untested_faults,
-        "reason": reason(session, chain),
+        "reason": general_reason(session, chain),
     }))
 }

@@ -6,7 +6,7 @@
 //! seeds may change.
 
 use super::checksum::{checksum, verified};
-use super::student_id::{StudentId, narrow};
+use super::student_id::{StudentId, to_half_width};
 use crate::app::places::practice::model::name;
 use crate::label;
 use crate::practice::{Kind, Problem, RandomStream};
@@ -15,7 +15,7 @@ use crate::scenario::plain;
 pub const PROBLEMS_MAX: usize = 50;
 pub const CHALLENGES_MAX: usize = 10;
 pub const KINDS: [Kind; 6] = [Kind::Vote, Kind::Append, Kind::Election, Kind::Commit, Kind::Bug, Kind::Node];
-const SERIALS: u64 = 1_000_000;
+const SERIAL_COUNT: u64 = 1_000_000;
 /// The number of the random stream that draws the seeds. It differs from those of the problem generator (one for each
 /// kind) and of `Progress` (255).
 const STREAM: u8 = 254;
@@ -53,7 +53,7 @@ impl ChallengeFormat {
     }
 
     /// How many of the [counts](super::help::HelpCounts) a result has for each challenge.
-    pub const fn counts(self) -> usize {
+    pub const fn recorded_counts(self) -> usize {
         match self {
             Self::Fixed => 0,
             Self::Varied => 2,
@@ -73,29 +73,33 @@ pub const VERSIONS: [char; 5] = ['1', '2', '3', '4', '5'];
 
 impl Assignment {
     /// Reads the counts of the form, where an empty field means 0. The error is a message for the lecturer.
-    pub fn new(typed: &[String], keys: &[u32], entropy: u64) -> Result<Self, String> {
+    pub fn new(typed_counts: &[String], challenge_keys: &[u32], entropy: u64) -> Result<Self, String> {
         let mut counts = [0; 6];
-        for (count, text) in counts.iter_mut().zip(typed).filter(|(_, text)| !text.trim().is_empty()) {
-            let number = text.trim().chars().map(narrow).collect::<String>().parse().ok();
+        for (count, text) in counts.iter_mut().zip(typed_counts).filter(|(_, text)| !text.trim().is_empty()) {
+            let number = text.trim().chars().map(to_half_width).collect::<String>().parse().ok();
             *count = number
                 .filter(|&it| it <= PROBLEMS_MAX)
                 .ok_or_else(|| label!("assignment-bad-count", value = plain(text, 20), max = PROBLEMS_MAX))?;
         }
-        let format = if keys.is_empty() { ChallengeFormat::Fixed } else { ChallengeFormat::WithFailures };
-        let mut assignment = Self { counts, serial: entropy % SERIALS, challenges: [0; CHALLENGES_MAX], format };
-        let challenges = assignment.challenges.get_mut(..keys.len());
-        challenges.ok_or_else(|| label!("assignment-too-many-challenges", max = CHALLENGES_MAX))?.copy_from_slice(keys);
+        let format = if challenge_keys.is_empty() { ChallengeFormat::Fixed } else { ChallengeFormat::WithFailures };
+        let mut assignment = Self { counts, serial: entropy % SERIAL_COUNT, challenges: [0; CHALLENGES_MAX], format };
+        let challenges = assignment.challenges.get_mut(..challenge_keys.len());
+        challenges
+            .ok_or_else(|| label!("assignment-too-many-challenges", max = CHALLENGES_MAX))?
+            .copy_from_slice(challenge_keys);
         assignment
-            .checked()
-            .ok_or_else(|| label!("assignment-bad-total", total = assignment.total(), max = PROBLEMS_MAX))
+            .validated()
+            .ok_or_else(|| label!("assignment-bad-total", total = assignment.problem_count(), max = PROBLEMS_MAX))
     }
 
-    fn checked(self) -> Option<Self> {
-        (self.total() <= PROBLEMS_MAX && self.tasks() > 0 && !(self.is_varied() && self.challenges().is_empty()))
-            .then_some(self)
+    fn validated(self) -> Option<Self> {
+        (self.problem_count() <= PROBLEMS_MAX
+            && self.task_count() > 0
+            && !(self.is_varied() && self.challenge_keys().is_empty()))
+        .then_some(self)
     }
 
-    pub fn challenges(&self) -> &[u32] {
+    pub fn challenge_keys(&self) -> &[u32] {
         &self.challenges[..self.challenges.iter().take_while(|&&key| key > 0).count()]
     }
 
@@ -104,7 +108,7 @@ impl Assignment {
             ChallengeFormat::WithFailures => '5',
             ChallengeFormat::Varied => '4',
             ChallengeFormat::Fixed if self.counts[Kind::Node as usize] > 0 => '3',
-            ChallengeFormat::Fixed if !self.challenges().is_empty() => '2',
+            ChallengeFormat::Fixed if !self.challenge_keys().is_empty() => '2',
             ChallengeFormat::Fixed => '1',
         }
     }
@@ -115,12 +119,12 @@ impl Assignment {
     }
 
     /// The number of problems and challenges.
-    pub fn tasks(&self) -> usize {
-        self.total() + self.challenges().len()
+    pub fn task_count(&self) -> usize {
+        self.problem_count() + self.challenge_keys().len()
     }
 
     /// The number of problems.
-    pub fn total(&self) -> usize {
+    pub fn problem_count(&self) -> usize {
         self.counts.iter().sum()
     }
 
@@ -137,27 +141,29 @@ impl Assignment {
     /// the runs of *Play a node* if there are any. Version 4 ends with a further 1, and version 5 with a 2. They
     /// identify the assignment in results and storage.
     pub fn digits(&self) -> String {
-        let [single @ .., runs] = self.counts.map(|count| format!("{count:02}"));
-        let digits =
-            self.challenges().iter().fold(single.concat() + &self.serial(), |digits, key| format!("{digits}{key:05}"));
-        digits + if runs == "00" { "" } else { &runs } + self.format.suffix()
+        let [other_counts @ .., node_problems] = self.counts.map(|count| format!("{count:02}"));
+        let digits = self
+            .challenge_keys()
+            .iter()
+            .fold(other_counts.concat() + &self.serial(), |digits, key| format!("{digits}{key:05}"));
+        digits + if node_problems == "00" { "" } else { &node_problems } + self.format.suffix()
     }
 
     /// Parses the result of [`Self::digits`].
-    pub fn from_digits(all: &str) -> Option<Self> {
+    pub fn from_digits(text: &str) -> Option<Self> {
         // After the first 16 digits, each challenge takes five. The remainder shows which of the last parts are
         // present: two digits for *Play a node*, and one for the format.
-        let format = match all.len().checked_sub(16)? % 5 {
-            1 | 3 if all.ends_with(ChallengeFormat::Varied.suffix()) => ChallengeFormat::Varied,
+        let format = match text.len().checked_sub(16)? % 5 {
+            1 | 3 if text.ends_with(ChallengeFormat::Varied.suffix()) => ChallengeFormat::Varied,
             1 | 3 => ChallengeFormat::WithFailures,
             _ => ChallengeFormat::Fixed,
         };
-        let digits = all.strip_suffix(format.suffix())?;
+        let digits = text.strip_suffix(format.suffix())?;
         let mut counts = [0; 6];
         if digits.len().checked_sub(16)? % 5 == 2 {
             counts[Kind::Node as usize] = digits.get(digits.len() - 2..)?.parse().ok()?;
         }
-        for (index, count) in counts.iter_mut().enumerate().take(Kind::ALL.len()) {
+        for (index, count) in counts.iter_mut().enumerate().take(Kind::SINGLE_QUESTION.len()) {
             *count = digits.get(2 * index..2 * index + 2)?.parse().ok()?;
         }
         let mut challenges = [0; CHALLENGES_MAX];
@@ -165,8 +171,8 @@ impl Assignment {
             *key = digits.get(16 + 5 * index..21 + 5 * index).map_or(Some(0), |key| key.parse().ok())?;
         }
         Self { counts, serial: digits.get(10..16)?.parse().ok()?, challenges, format }
-            .checked()
-            .filter(|it| it.digits() == all)
+            .validated()
+            .filter(|assignment| assignment.digits() == text)
     }
 
     /// The value of the URL parameter: the version, the digits and a checksum.
@@ -181,25 +187,25 @@ impl Assignment {
         let body = verified(&symbols).ok_or_else(|| label!("assignment-damaged-link"))?;
         let digits = body.strip_prefix(VERSIONS).ok_or_else(|| label!("assignment-newer-link"))?;
         Self::from_digits(digits)
-            .filter(|it| body.starts_with(it.version()))
+            .filter(|assignment| body.starts_with(assignment.version()))
             .ok_or_else(|| label!("assignment-invalid-link", max = PROBLEMS_MAX))
     }
 
     /// The kind and the seed of each of a student's problems. No [case](crate::practice::Case) repeats until its kind
     /// has used every case.
-    pub fn seeds(&self, id: &StudentId) -> Vec<(Kind, u64)> {
+    pub fn seeds(&self, student_id: &StudentId) -> Vec<(Kind, u64)> {
         const HASH: crc::Crc<u64> = crc::Crc::<u64>::new(&crc::CRC_64_XZ);
-        let mut draws = RandomStream::new(HASH.checksum((self.digits() + id.key()).as_bytes()), STREAM);
+        let mut random = RandomStream::new(HASH.checksum((self.digits() + student_id.key()).as_bytes()), STREAM);
         let mut seeds = Vec::new();
         for (kind, count) in KINDS.into_iter().zip(self.counts) {
-            let (mut unused, end) = (Vec::new(), seeds.len() + count);
+            let (mut unused_cases, end) = (Vec::new(), seeds.len() + count);
             while seeds.len() < end {
-                if unused.is_empty() {
-                    unused = kind.cases().to_vec();
+                if unused_cases.is_empty() {
+                    unused_cases = kind.cases().to_vec();
                 }
-                let seed = draws.below(u32::MAX).into();
-                if let Some(index) = unused.iter().position(|&case| case == kind.case(seed)) {
-                    unused.remove(index);
+                let seed = random.below(u32::MAX).into();
+                if let Some(index) = unused_cases.iter().position(|&case| case == kind.case(seed)) {
+                    unused_cases.remove(index);
                     seeds.push((kind, seed));
                 }
             }
@@ -211,13 +217,13 @@ impl Assignment {
     pub fn summary(&self) -> String {
         let used = KINDS.into_iter().zip(self.counts).filter(|&(_, count)| count > 0);
         let mut parts: Vec<_> = used.map(|(kind, count)| format!("{count}\u{a0}×\u{a0}{}", name(kind))).collect();
-        let count = self.challenges().len();
+        let count = self.challenge_keys().len();
         parts.extend((count > 0).then(|| format!("{count}\u{a0}×\u{a0}{}", label!("assignment-challenges"))));
         parts.join(" · ")
     }
 }
 
 /// The problem of a seed, or of the next seed if the generator gives up.
-pub fn problem((kind, seed): (Kind, u64)) -> Problem {
+pub fn generate_problem((kind, seed): (Kind, u64)) -> Problem {
     (seed..).find_map(|seed| Problem::generate(kind, seed)).expect("the seeds do not end")
 }

@@ -15,115 +15,133 @@ use crate::scenario::Run;
 use crate::text::Failure;
 
 /// The storage key of the claim's owner.
-const WORK: &str = "assignment-work.1";
+const OWNER_KEY: &str = "assignment-work.1";
 /// The storage key of the URL of the claim's assignment. Both keys exist for the tab and for the browser.
-const URL: &str = "assignment-url.1";
+const URL_KEY: &str = "assignment-url.1";
 /// The longest link that a result holds. A solution has about 200 characters.
 pub const LINK_MAX: usize = 2_000;
 
-fn owner(assignment: &Assignment, id: &StudentId) -> String {
-    format!("{}.{}", assignment.digits(), hex(id.key()))
+fn owner(assignment: &Assignment, student_id: &StudentId) -> String {
+    format!("{}.{}", assignment.digits(), hex(student_id.key()))
 }
 
-fn storage_key(owner: &str, key: u32) -> String {
+fn solution_key(owner: &str, key: u32) -> String {
     format!("assignment-run.1.{owner}.{key}")
 }
 
 /// Makes solved challenges count for a student, in this tab and in new ones. False if storage does not allow that.
-pub fn claim(assignment: &Assignment, id: &StudentId, url: &str, outside: &mut dyn PageEnvironment) -> bool {
+pub fn claim(
+    assignment: &Assignment,
+    student_id: &StudentId,
+    url: &str,
+    environment: &mut dyn PageEnvironment,
+) -> bool {
     let mut is_stored = true;
-    if !assignment.challenges().is_empty() {
-        for (key, value) in [(WORK, owner(assignment, id).as_str()), (URL, url)] {
-            outside.set_tab_item(key, value);
-            is_stored &= outside.set_item(key, Some(value));
+    if !assignment.challenge_keys().is_empty() {
+        for (key, value) in [(OWNER_KEY, owner(assignment, student_id).as_str()), (URL_KEY, url)] {
+            environment.set_tab_item(key, value);
+            is_stored &= environment.set_item(key, Some(value));
         }
     }
     is_stored
 }
 
 /// Ends a student's claim.
-pub fn release(assignment: &Assignment, id: &StudentId, outside: &mut dyn PageEnvironment) {
-    outside.set_tab_item(WORK, "");
-    if outside.item(WORK) == Some(owner(assignment, id)) {
-        outside.set_item(WORK, None);
-        outside.set_item(URL, None);
+pub fn release_claim(assignment: &Assignment, student_id: &StudentId, environment: &mut dyn PageEnvironment) {
+    environment.set_tab_item(OWNER_KEY, "");
+    if environment.item(OWNER_KEY) == Some(owner(assignment, student_id)) {
+        environment.set_item(OWNER_KEY, None);
+        environment.set_item(URL_KEY, None);
     }
 }
 
 /// The owner of a lesson's challenge and the URL of their assignment, if the challenge is assigned.
-pub fn assigned(lesson: &str, outside: &dyn PageEnvironment) -> Option<(String, String)> {
-    let claims = [outside.tab_item(WORK).zip(outside.tab_item(URL)), outside.item(WORK).zip(outside.item(URL))];
+pub fn claim_for_lesson(lesson: &str, environment: &dyn PageEnvironment) -> Option<(String, String)> {
+    let claims = [
+        environment.tab_item(OWNER_KEY).zip(environment.tab_item(URL_KEY)),
+        environment.item(OWNER_KEY).zip(environment.item(URL_KEY)),
+    ];
     claims.into_iter().flatten().find(|(owner, _)| {
         let claimed = owner.split('.').next().and_then(Assignment::from_digits);
-        claimed.is_some_and(|it| it.challenges().contains(&challenge_key(lesson)))
+        claimed.is_some_and(|assignment| assignment.challenge_keys().contains(&challenge_key(lesson)))
     })
 }
 
 /// Whether an owner's assignment has the oldest format, in which a challenge always starts from the same situation.
-pub fn is_fixed(owner: &str) -> bool {
-    owner.split('.').next().and_then(Assignment::from_digits).is_some_and(|it| !it.is_varied())
+pub fn has_fixed_challenges(owner: &str) -> bool {
+    owner.split('.').next().and_then(Assignment::from_digits).is_some_and(|assignment| !assignment.is_varied())
 }
 
 /// How much help the student had with each challenge; empty if the assignment does not record that.
-pub fn help_counts(assignment: &Assignment, id: &StudentId, outside: &dyn PageEnvironment) -> Vec<help::Counts> {
+pub fn help_counts(
+    assignment: &Assignment,
+    student_id: &StudentId,
+    environment: &dyn PageEnvironment,
+) -> Vec<help::HelpCounts> {
     let counts = |&key: &u32| {
-        let help = help::load(key, Some(&owner(assignment, id)), outside);
-        help.counts().into_iter().chain([help.failures()]).take(assignment.format.counts()).collect()
+        let help = help::load(key, Some(&owner(assignment, student_id)), environment);
+        help.counts().into_iter().chain([help.failures()]).take(assignment.format.recorded_counts()).collect()
     };
-    assignment.challenges().iter().filter(|_| assignment.is_varied()).map(counts).collect()
+    assignment.challenge_keys().iter().filter(|_| assignment.is_varied()).map(counts).collect()
 }
 
-pub fn has_solution(owner: &str, lesson: &str, outside: &dyn PageEnvironment) -> bool {
-    outside.item(&storage_key(owner, challenge_key(lesson))).is_some()
+pub fn has_solution(owner: &str, lesson: &str, environment: &dyn PageEnvironment) -> bool {
+    environment.item(&solution_key(owner, challenge_key(lesson))).is_some()
 }
 
 /// Stores the first solution of a lesson's challenge, if `expected_owner` still has the claim to it.
-pub fn record(
+pub fn save_solution(
     lesson: &str,
-    student: &str,
+    expected_owner: &str,
     solution: impl FnOnce() -> Option<Run>,
-    outside: &mut dyn PageEnvironment,
+    environment: &mut dyn PageEnvironment,
 ) -> Result<(), Failure> {
-    let Some((owner, url)) = assigned(lesson, outside).filter(|(owner, _)| owner == student) else { return Ok(()) };
+    let Some((owner, url)) = claim_for_lesson(lesson, environment).filter(|(owner, _)| owner == expected_owner) else {
+        return Ok(());
+    };
     // This tab keeps its student, even if another tab gets a new one.
-    outside.set_tab_item(WORK, &owner);
-    outside.set_tab_item(URL, &url);
-    let key = storage_key(&owner, challenge_key(lesson));
-    let Some(run) = outside.item(&key).is_none().then(solution).flatten() else { return Ok(()) };
+    environment.set_tab_item(OWNER_KEY, &owner);
+    environment.set_tab_item(URL_KEY, &url);
+    let key = solution_key(&owner, challenge_key(lesson));
+    let Some(run) = environment.item(&key).is_none().then(solution).flatten() else { return Ok(()) };
     let link = run.to_link();
     if link.len() > LINK_MAX {
         return Err(Failure::SolutionTooLong);
     }
-    if outside.set_item(&key, Some(&link)) {
+    if environment.set_item(&key, Some(&link)) {
         return Ok(());
     }
     // The tab's storage has a quota of its own.
-    outside.set_tab_item(&key, &link);
+    environment.set_tab_item(&key, &link);
     Err(Failure::SolutionNotSaved)
 }
 
 /// The link to each solution, or an empty text, and whether all of them are saved beyond this tab.
-pub fn solutions(assignment: &Assignment, id: &StudentId, outside: &mut dyn PageEnvironment) -> (Vec<String>, bool) {
+pub fn solutions(
+    assignment: &Assignment,
+    student_id: &StudentId,
+    environment: &mut dyn PageEnvironment,
+) -> (Vec<String>, bool) {
     let mut is_saved = true;
     let link = |&key: &u32| {
-        let key = storage_key(&owner(assignment, id), key);
-        let link = outside
+        let key = solution_key(&owner(assignment, student_id), key);
+        let link = environment
             .item(&key)
-            .or_else(|| outside.tab_item(&key).inspect(|link| is_saved &= outside.set_item(&key, Some(link))));
+            .or_else(|| environment.tab_item(&key).inspect(|link| is_saved &= environment.set_item(&key, Some(link))));
         link.filter(|link| link.len() <= LINK_MAX).unwrap_or_default()
     };
-    (assignment.challenges().iter().map(link).collect(), is_saved)
+    (assignment.challenge_keys().iter().map(link).collect(), is_saved)
 }
 
 /// The lesson whose challenge has this [key](challenge_key).
-pub fn unit(key: u32, units: &[Unit]) -> Option<&Unit> {
+pub fn challenge_unit(key: u32, units: &[Unit]) -> Option<&Unit> {
     units.iter().find(|unit| challenge_key(&unit.lesson.name) == key)
 }
 
 /// Grades the solution in `link` for the assignment's challenge at `index`. The link's seed identifies the starting
 /// situation, in which its actions are replayed.
 pub fn is_solved(assignment: &Assignment, index: usize, link: &str, units: &[Unit]) -> bool {
-    let challenge = unit(assignment.challenges()[index], units).and_then(|unit| unit.challenge.as_ref());
+    let challenge = challenge_unit(assignment.challenge_keys()[index], units).and_then(|unit| unit.challenge.as_ref());
     let Some((challenge, run)) = challenge.zip(Run::from_link(link).ok().flatten()) else { return false };
     let case = challenge.rounds(!assignment.is_varied()).into_iter().find(|&(_, seed)| seed == run.seed);
     case.and_then(|(case, _)| case.replay(&run)) == Some(Outcome::Solved)

@@ -27,54 +27,63 @@ pub enum CollectMsg {
     Grade(f64),
 }
 
-pub struct Collect {
+pub struct CollectPage {
     pub collection: Collection,
     pub text: String,
     /// The field's text while the scripts are reading it.
-    submitted: Option<String>,
+    submitted_text: Option<String>,
     pub is_reading: bool,
     /// The result whose answers are on screen.
-    pub open: Option<Submission>,
+    pub shown_submission: Option<Submission>,
     /// How many results the last paste or drop contained, or why nothing was added.
-    pub added: Option<Result<usize, String>>,
+    pub last_addition: Option<Result<usize, String>>,
 }
 
-impl Collect {
-    pub fn new(assignment: Assignment, outside: &dyn PageEnvironment) -> Self {
-        let collection = Collection::open(assignment, outside);
-        Self { collection, text: String::new(), submitted: None, is_reading: false, open: None, added: None }
+impl CollectPage {
+    pub fn new(assignment: Assignment, environment: &dyn PageEnvironment) -> Self {
+        let collection = Collection::open(assignment, environment);
+        Self {
+            collection,
+            text: String::new(),
+            submitted_text: None,
+            is_reading: false,
+            shown_submission: None,
+            last_addition: None,
+        }
     }
 
-    pub fn update(&mut self, msg: CollectMsg, units: &[Unit], outside: &mut dyn PageEnvironment) {
+    pub fn update(&mut self, msg: CollectMsg, units: &[Unit], environment: &mut dyn PageEnvironment) {
         match msg {
             CollectMsg::Text(text) => self.text = text,
-            CollectMsg::Submitted => self.submitted = Some(self.text.clone()),
+            CollectMsg::Submitted => self.submitted_text = Some(self.text.clone()),
             CollectMsg::Received(json) if json.is_empty() => self.is_reading = true,
-            CollectMsg::Received(json) => self.add(&serde_json::from_str::<Vec<_>>(&json).unwrap_or_default(), outside),
+            CollectMsg::Received(json) => {
+                self.add(&serde_json::from_str::<Vec<_>>(&json).unwrap_or_default(), environment)
+            }
             CollectMsg::Remove(index) => {
-                self.collection.remove(index, outside);
-                (self.added, self.open) = (None, None);
+                self.collection.remove(index, environment);
+                (self.last_addition, self.shown_submission) = (None, None);
             }
             CollectMsg::Undo => {
-                self.collection.undo(outside);
-                self.added = None;
+                self.collection.undo(environment);
+                self.last_addition = None;
             }
             CollectMsg::Open(index) => {
-                self.open = self.collection.entries.get(index).and_then(|entry| entry.submission.clone());
+                self.shown_submission = self.collection.entries.get(index).and_then(|entry| entry.submission.clone());
             }
             CollectMsg::Grade(slice_ms) => {
-                let end_ms = outside.date_ms().map(|now_ms| now_ms + slice_ms);
-                while self.collection.step(units) && outside.date_ms() <= end_ms {}
+                let end_ms = environment.date_ms().map(|now_ms| now_ms + slice_ms);
+                while self.collection.grade_next(units) && environment.date_ms() <= end_ms {}
             }
         }
     }
 
-    fn add(&mut self, sources: &[(String, Content)], outside: &mut dyn PageEnvironment) {
+    fn add(&mut self, sources: &[(String, Content)], environment: &mut dyn PageEnvironment) {
         self.is_reading = false;
-        let is_added = self.added.insert(self.collection.add(sources, outside)).is_ok();
+        let is_added = self.last_addition.insert(self.collection.add(sources, environment)).is_ok();
         // Undecoded mail stays in the field for another try.
-        let is_read = matches!(sources, [(name, Content::Text(_) | Content::Mail(_))] if name.is_empty());
-        if self.submitted.take().is_some_and(|text| is_added && is_read && text == self.text) {
+        let is_field_read = matches!(sources, [(name, Content::Text(_) | Content::Mail(_))] if name.is_empty());
+        if self.submitted_text.take().is_some_and(|text| is_added && is_field_read && text == self.text) {
             self.text.clear();
         }
     }

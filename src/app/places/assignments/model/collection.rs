@@ -5,11 +5,11 @@
 //! Only the received text is stored. Grading generates each problem again, one per call, so that the caller can spread
 //! it over time.
 
-use super::assignment::{Assignment, problem};
+use super::assignment::{Assignment, generate_problem};
 use super::challenges::is_solved;
 use super::scan::{ENTRIES_MAX, scan};
 use super::student_id::StudentId;
-use super::submission::{Submission, Unreadable, id_in};
+use super::submission::{Submission, Unreadable, student_id_in};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::label;
 use crate::lesson::unit::Unit;
@@ -42,24 +42,25 @@ pub enum Content {
 
 impl Content {
     /// The results in the file called `name`. A file without any gets a placeholder, so that the lecturer notices it.
-    fn received(&self, name: &str) -> Vec<Received> {
-        let whole = |symbols: &str| (name.to_owned(), 0, symbols.to_owned());
+    fn find_results(&self, name: &str) -> Vec<Received> {
+        let placeholder = |symbols: &str| (name.to_owned(), 0, symbols.to_owned());
         let scanned = |text| scan(text).into_iter().map(|(line, symbols)| (name.to_owned(), line, symbols));
-        let mut all: Vec<_> = match self {
+        let mut results: Vec<_> = match self {
             Self::Text(text) => scanned(text).collect(),
-            Self::Mail(all) => {
-                all.iter().map(|(origin, line, it)| (format!("{name}\n{origin}"), *line, it.clone())).collect()
+            Self::Mail(results) => {
+                results.iter().map(|(origin, line, text)| (format!("{name}\n{origin}"), *line, text.clone())).collect()
             }
             // A result that looks damaged may only be encoded.
-            Self::Undecoded(text) => {
-                scanned(text).filter(|(_, _, symbols)| Submission::decode(symbols).is_ok()).chain([whole(UNDECODED)]).collect()
-            }
+            Self::Undecoded(text) => scanned(text)
+                .filter(|(_, _, symbols)| Submission::decode(symbols).is_ok())
+                .chain([placeholder(UNDECODED)])
+                .collect(),
             Self::Unreadable => Vec::new(),
         };
-        if all.is_empty() && !name.is_empty() {
-            all.push(whole(if matches!(self, Self::Unreadable) { UNREADABLE } else { NO_RESULT }));
+        if results.is_empty() && !name.is_empty() {
+            results.push(placeholder(if matches!(self, Self::Unreadable) { UNREADABLE } else { NO_RESULT }));
         }
-        all
+        results
     }
 }
 
@@ -75,7 +76,7 @@ pub enum Status {
     Identical,
     /// A later result has the same answers and more.
     Superseded,
-    Foreign,
+    OtherAssignment,
     Damaged,
     NewerVersion,
     NoResult,
@@ -89,7 +90,7 @@ pub struct Entry {
     /// The decoded result; `None` if it cannot be read.
     pub submission: Option<Submission>,
     /// The student, even if the rest of the result is damaged.
-    pub id: Option<StudentId>,
+    pub student_id: Option<StudentId>,
     pub status: Status,
     /// The marks of the problems graded so far. An unanswered problem has none.
     pub marks: Vec<Vec<Mark>>,
@@ -103,7 +104,7 @@ impl Entry {
         let (_, _, symbols) = &received;
         let submission = Submission::decode(symbols);
         let status = match (&submission, symbols.as_str()) {
-            (Ok(_), _) => Status::Foreign,
+            (Ok(_), _) => Status::OtherAssignment,
             (_, NO_RESULT) => Status::NoResult,
             (_, UNREADABLE) => Status::UnreadableFile,
             (_, UNDECODED) => Status::UndecodedMail,
@@ -111,7 +112,7 @@ impl Entry {
             (Err(Unreadable::NewerVersion), _) => Status::NewerVersion,
         };
         Self {
-            id: id_in(symbols),
+            student_id: student_id_in(symbols),
             received,
             submission: submission.ok(),
             status,
@@ -120,7 +121,7 @@ impl Entry {
         }
     }
 
-    const fn graded(&self) -> usize {
+    const fn graded_count(&self) -> usize {
         self.marks.len() + self.solved.len()
     }
 
@@ -150,21 +151,21 @@ fn parse(stored: Option<&str>) -> Option<Vec<Received>> {
 }
 
 impl Collection {
-    pub fn open(assignment: Assignment, outside: &dyn PageEnvironment) -> Self {
+    pub fn open(assignment: Assignment, environment: &dyn PageEnvironment) -> Self {
         let mut collection =
             Self { assignment, entries: Vec::new(), stored: None, is_saved: true, removals: Vec::new() };
-        collection.refresh(outside);
+        collection.refresh(environment);
         collection
     }
 
-    fn key(&self) -> String {
+    fn storage_key(&self) -> String {
         format!("assignment-results.1.{}", self.assignment.digits())
     }
 
     /// Adopts the changes of other tabs, and keeps the entries that could not be saved. Returns false if the storage is
     /// unchanged.
-    pub fn refresh(&mut self, outside: &dyn PageEnvironment) -> bool {
-        let stored = outside.item(&self.key());
+    pub fn refresh(&mut self, environment: &dyn PageEnvironment) -> bool {
+        let stored = environment.item(&self.storage_key());
         if stored == self.stored {
             return false;
         }
@@ -172,13 +173,13 @@ impl Collection {
             self.is_saved = false;
             return true;
         };
-        let mut own = std::mem::take(&mut self.entries);
+        let mut previous_entries = std::mem::take(&mut self.entries);
         for received in list {
-            let known = own.iter().position(|entry| entry.received == received);
-            self.entries.push(known.map_or_else(|| Entry::new(received), |index| own.remove(index)));
+            let known = previous_entries.iter().position(|entry| entry.received == received);
+            self.entries.push(known.map_or_else(|| Entry::new(received), |index| previous_entries.remove(index)));
         }
         if !self.is_saved {
-            self.entries.append(&mut own);
+            self.entries.append(&mut previous_entries);
         }
         self.stored = stored;
         self.classify();
@@ -186,12 +187,13 @@ impl Collection {
     }
 
     /// Classifies and stores the entries after a change. A stored list that cannot be read is never overwritten.
-    fn save(&mut self, outside: &mut dyn PageEnvironment) {
+    fn save(&mut self, environment: &mut dyn PageEnvironment) {
         self.classify();
-        let (key, list) = (self.key(), self.entries.iter().map(|entry| &entry.received).collect::<Vec<_>>());
+        let (key, list) = (self.storage_key(), self.entries.iter().map(|entry| &entry.received).collect::<Vec<_>>());
         let text = serde_json::to_string(&list).ok().filter(|_| !list.is_empty());
-        self.is_saved =
-            outside.item(&key) == self.stored && outside.set_item(&key, text.as_deref()) && outside.item(&key) == text;
+        self.is_saved = environment.item(&key) == self.stored
+            && environment.set_item(&key, text.as_deref())
+            && environment.item(&key) == text;
         if self.is_saved {
             self.stored = text;
         }
@@ -199,11 +201,15 @@ impl Collection {
 
     /// Adds the results in pasted text, which has no name, or in files.
     /// Returns how many results were found, or a message if nothing was added.
-    pub fn add(&mut self, sources: &[(String, Content)], outside: &mut dyn PageEnvironment) -> Result<usize, String> {
-        self.refresh(outside);
+    pub fn add(
+        &mut self,
+        sources: &[(String, Content)],
+        environment: &mut dyn PageEnvironment,
+    ) -> Result<usize, String> {
+        self.refresh(environment);
         let mut received = Vec::new();
         for (name, content) in sources {
-            received.append(&mut content.received(&plain(name, NAME_MAX)));
+            received.append(&mut content.find_results(&plain(name, NAME_MAX)));
             if self.entries.len() + received.len() > ENTRIES_MAX {
                 return Err(label!("assignment-too-many", max = ENTRIES_MAX));
             }
@@ -212,20 +218,23 @@ impl Collection {
             let is_read = sources.iter().all(|(_, content)| !matches!(content, Content::Unreadable));
             return Err(if is_read { label!("assignment-none-pasted") } else { label!("assignment-unreadable") });
         }
-        let found = received.iter().filter(|(_, _, symbols)| ![NO_RESULT, UNREADABLE, UNDECODED].contains(&symbols.as_str())).count();
+        let found = received
+            .iter()
+            .filter(|(_, _, symbols)| ![NO_RESULT, UNREADABLE, UNDECODED].contains(&symbols.as_str()))
+            .count();
         self.entries.extend(received.into_iter().map(Entry::new));
-        self.save(outside);
+        self.save(environment);
         Ok(found)
     }
 
     /// Removes the entry at an index, or all entries.
-    pub fn remove(&mut self, index: Option<usize>, outside: &mut dyn PageEnvironment) {
+    pub fn remove(&mut self, index: Option<usize>, environment: &mut dyn PageEnvironment) {
         // Another tab may have changed the indexes since they were displayed.
-        if !self.refresh(outside) || !self.is_saved {
+        if !self.refresh(environment) || !self.is_saved {
             let end = index.map_or(usize::MAX, |index| index + 1).min(self.entries.len());
             let start = index.unwrap_or(0).min(end);
             self.removals.push((start, self.entries.drain(start..end).collect()));
-            self.save(outside);
+            self.save(environment);
         }
     }
 
@@ -234,42 +243,46 @@ impl Collection {
     }
 
     /// Restores the entries of the last removal.
-    pub fn undo(&mut self, outside: &mut dyn PageEnvironment) {
-        self.refresh(outside);
+    pub fn undo(&mut self, environment: &mut dyn PageEnvironment) {
+        self.refresh(environment);
         if let Some((index, entries)) = self.removals.pop() {
             let later = self.entries.split_off(index.min(self.entries.len()));
             self.entries.extend(entries);
             self.entries.extend(later);
-            self.save(outside);
+            self.save(environment);
         }
     }
 
     /// Sets the status of this assignment's results. Of a student's results, the one with the most answers counts, then
     /// the one that admits the most help, then the first.
     fn classify(&mut self) {
-        let own =
+        let submissions =
             self.entries.iter().enumerate().filter_map(|(index, entry)| Some((index, entry.submission.as_ref()?)));
-        let own: Vec<_> = own.filter(|(_, it)| it.assignment == self.assignment).collect();
+        let submissions: Vec<_> =
+            submissions.filter(|(_, submission)| submission.assignment == self.assignment).collect();
         let (mut statuses, mut students) = (Vec::new(), Vec::<Vec<(usize, &Submission)>>::new());
-        for (index, it) in own {
-            match students.iter_mut().find(|versions| versions[0].1.id.key() == it.id.key()) {
-                None => students.push(vec![(index, it)]),
-                Some(versions) if versions.iter().any(|(_, other)| other.includes(it) && it.includes(other)) => {
+        for (index, submission) in submissions {
+            match students.iter_mut().find(|versions| versions[0].1.student_id.key() == submission.student_id.key()) {
+                None => students.push(vec![(index, submission)]),
+                Some(versions)
+                    if versions.iter().any(|(_, other)| other.includes(submission) && submission.includes(other)) =>
+                {
                     statuses.push((index, Status::Identical));
                 }
-                Some(versions) => versions.push((index, it)),
+                Some(versions) => versions.push((index, submission)),
             }
         }
         for versions in &students {
-            let Some(&(counted, best)) = versions.iter().rev().max_by_key(|(_, it)| (it.answered(), it.total_help()))
+            let Some(&(counted, best)) =
+                versions.iter().rev().max_by_key(|(_, submission)| (submission.answered(), submission.total_help()))
             else {
                 continue;
             };
-            let agree = versions.iter().all(|(_, it)| best.includes(it));
-            statuses.extend(versions.iter().map(|&(index, it)| match index == counted {
-                true if agree => (index, Status::Counted),
+            let do_all_agree = versions.iter().all(|(_, submission)| best.includes(submission));
+            statuses.extend(versions.iter().map(|&(index, submission)| match index == counted {
+                true if do_all_agree => (index, Status::Counted),
                 true => (index, Status::CountedDespiteConflict),
-                false if best.includes(it) => (index, Status::Superseded),
+                false if best.includes(submission) => (index, Status::Superseded),
                 false => (index, Status::Conflicting),
             }));
         }
@@ -281,20 +294,20 @@ impl Collection {
     /// The numbers of graded problems and of all problems to grade.
     pub fn progress(&self) -> (usize, usize) {
         let scored = || self.entries.iter().filter(|entry| entry.is_scored());
-        (scored().map(Entry::graded).sum(), scored().count() * self.assignment.tasks())
+        (scored().map(Entry::graded_count).sum(), scored().count() * self.assignment.task_count())
     }
 
     /// Grades one problem or challenge. False if none is left.
-    pub fn step(&mut self, units: &[Unit]) -> bool {
-        let total = self.assignment.tasks();
-        let next = self.entries.iter_mut().find(|entry| entry.is_scored() && entry.graded() < total);
+    pub fn grade_next(&mut self, units: &[Unit]) -> bool {
+        let total = self.assignment.task_count();
+        let next = self.entries.iter_mut().find(|entry| entry.is_scored() && entry.graded_count() < total);
         let Some(Entry { submission: Some(submission), marks, solved, .. }) = next else { return false };
-        if marks.len() == self.assignment.total() {
-            solved.push(is_solved(&self.assignment, solved.len(), &submission.runs[solved.len()], units));
+        if marks.len() == self.assignment.problem_count() {
+            solved.push(is_solved(&self.assignment, solved.len(), &submission.solution_links[solved.len()], units));
             return true;
         }
         let grade = |given: &Vec<_>| {
-            let problem = problem(self.assignment.seeds(&submission.id)[marks.len()]);
+            let problem = generate_problem(self.assignment.seeds(&submission.student_id)[marks.len()]);
             if given.len() == problem.answer().len() { problem.marks(given) } else { Vec::new() }
         };
         let next = submission.answers[marks.len()].as_ref().map(grade).unwrap_or_default();

@@ -11,39 +11,41 @@ pub enum CreateMsg {
     Title(String),
     Count(Kind, String),
     /// Adds or removes the challenge with this key.
-    Toggle(u32),
+    ToggleChallenge(u32),
     Submit,
 }
 
 #[derive(Debug)]
-pub struct Create {
+pub struct CreateForm {
     pub title: String,
     /// The number of problems of each of the [`KINDS`], as typed.
     pub counts: [String; 6],
-    pub challenges: Vec<u32>,
+    pub challenge_keys: Vec<u32>,
     pub shows_error: bool,
 }
 
-impl Default for Create {
+impl Default for CreateForm {
     fn default() -> Self {
         Self {
             title: String::new(),
             counts: KINDS.map(|kind| if kind == Kind::Node { "0" } else { "2" }.to_owned()),
-            challenges: Vec::new(),
+            challenge_keys: Vec::new(),
             shows_error: false,
         }
     }
 }
 
-impl Create {
+impl CreateForm {
     /// Returns the lecturer's page once the assignment is created.
-    pub fn update(&mut self, msg: CreateMsg, outside: &mut dyn PageEnvironment) -> Option<AssignmentPage> {
+    pub fn update(&mut self, msg: CreateMsg, environment: &mut dyn PageEnvironment) -> Option<AssignmentPage> {
         match msg {
             CreateMsg::Title(text) => self.title = text,
             CreateMsg::Count(kind, text) => self.counts[kind as usize] = text,
-            CreateMsg::Toggle(key) if self.challenges.contains(&key) => self.challenges.retain(|&it| it != key),
-            CreateMsg::Toggle(key) => self.challenges.push(key),
-            CreateMsg::Submit => match Assignment::new(&self.counts, &self.challenges, outside.random_seed()) {
+            CreateMsg::ToggleChallenge(key) if self.challenge_keys.contains(&key) => {
+                self.challenge_keys.retain(|&it| it != key)
+            }
+            CreateMsg::ToggleChallenge(key) => self.challenge_keys.push(key),
+            CreateMsg::Submit => match Assignment::new(&self.counts, &self.challenge_keys, environment.random_seed()) {
                 Ok(assignment) => {
                     return Some(AssignmentPage::Collect(assignment, std::mem::take(self).title.trim().to_owned()));
                 }

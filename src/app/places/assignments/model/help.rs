@@ -8,30 +8,30 @@ use crate::lesson::challenge::Help;
 
 /// What a result records of one challenge: the numbers of hints read, of solutions shown and of failed attempts. An
 /// earlier [format](super::assignment::ChallengeFormat) has only the first ones.
-pub type Counts = Vec<usize>;
+pub type HelpCounts = Vec<usize>;
 
-fn storage_key(challenge: u32, owner: Option<&str>) -> String {
-    format!("challenge-help.1.{challenge}{}", owner.map(|it| format!(".{it}")).unwrap_or_default())
+fn storage_key(challenge_key: u32, owner: Option<&str>) -> String {
+    format!("challenge-help.1.{challenge_key}{}", owner.map(|text| format!(".{text}")).unwrap_or_default())
 }
 
-pub fn load(challenge: u32, owner: Option<&str>, outside: &dyn PageEnvironment) -> Help {
-    let (key, mut help) = (storage_key(challenge, owner), Help::default());
-    for text in [outside.item(&key), outside.tab_item(&key)].into_iter().flatten() {
+pub fn load(challenge_key: u32, owner: Option<&str>, environment: &dyn PageEnvironment) -> Help {
+    let (key, mut help) = (storage_key(challenge_key, owner), Help::default());
+    for text in [environment.item(&key), environment.tab_item(&key)].into_iter().flatten() {
         help.merge(&serde_json::from_str(&text).unwrap_or_default());
     }
     help
 }
 
 /// Adds to the stored help, which may include that of other tabs.
-pub fn add(challenge: u32, owner: Option<&str>, help: &Help, outside: &mut dyn PageEnvironment) {
-    let (key, stored) = (storage_key(challenge, owner), load(challenge, owner, outside));
-    let mut all = stored.clone();
-    all.merge(help);
-    if all != stored
-        && let Ok(text) = serde_json::to_string(&all)
-        && !outside.set_item(&key, Some(&text))
+pub fn add(challenge_key: u32, owner: Option<&str>, help: &Help, environment: &mut dyn PageEnvironment) {
+    let (key, stored) = (storage_key(challenge_key, owner), load(challenge_key, owner, environment));
+    let mut merged = stored.clone();
+    merged.merge(help);
+    if merged != stored
+        && let Ok(text) = serde_json::to_string(&merged)
+        && !environment.set_item(&key, Some(&text))
     {
         // The tab's storage has a quota of its own.
-        outside.set_tab_item(&key, &text);
+        environment.set_tab_item(&key, &text);
     }
 }

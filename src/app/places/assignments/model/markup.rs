@@ -12,12 +12,12 @@ const REFERENCE_MAX: usize = 32;
 const OPAQUE: [(&[u8], &[u8]); 3] = [(b"<!--", b"-->"), (b"<style", b"</style>"), (b"<script", b"</script>")];
 
 /// Reads the markup of one text.
-pub struct Markup {
+pub struct MarkupReader {
     /// How many more bytes may be read in vain. Without a limit, unclosed markup would take quadratic time.
     budget: usize,
 }
 
-impl Markup {
+impl MarkupReader {
     pub const fn new(text: &str) -> Self {
         Self { budget: text.len().saturating_mul(4) }
     }
@@ -25,7 +25,7 @@ impl Markup {
     /// The length of the tag, comment, character reference or escape sequence at the start of a text, or 0.
     pub fn length(&mut self, text: &[u8]) -> usize {
         match text {
-            [b'<', b'/' | b'!' | b'?' | b'a'..=b'z' | b'A'..=b'Z', ..] => self.html(text).unwrap_or(0),
+            [b'<', b'/' | b'!' | b'?' | b'a'..=b'z' | b'A'..=b'Z', ..] => self.html_length(text).unwrap_or(0),
             [b'&', rest @ ..] => {
                 let name = rest.iter().take(REFERENCE_MAX).take_while(|&&it| it.is_ascii_alphanumeric() || it == b'#');
                 let length = name.count();
@@ -39,7 +39,7 @@ impl Markup {
     }
 
     /// The length of the tag, comment, style or script at the start of a text.
-    fn html(&mut self, text: &[u8]) -> Option<usize> {
+    fn html_length(&mut self, text: &[u8]) -> Option<usize> {
         // Angle brackets around a result are not markup, and a form field or a script may hold one.
         let is_markup = |&length: &usize| !has_marker(&text[..length]);
         let ahead = &text[..text.len().min(self.budget)];

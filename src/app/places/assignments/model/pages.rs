@@ -8,7 +8,7 @@ use crate::label;
 use crate::scenario::plain;
 
 pub const TITLE_MAX: usize = 80;
-const KEY: &str = "assignment.1.";
+const KEY_PREFIX: &str = "assignment.1.";
 
 /// A lecturer creates an assignment, a student solves it, and the lecturer collects the results. Each `String` is the
 /// title, which is only displayed: it changes no problem and no result.
@@ -35,7 +35,7 @@ impl AssignmentPage {
     pub fn challenges(&self) -> &[u32] {
         match self {
             Self::Create => &[],
-            Self::Solve(assignment, _) | Self::Collect(assignment, _) => assignment.challenges(),
+            Self::Solve(assignment, _) | Self::Collect(assignment, _) => assignment.challenge_keys(),
         }
     }
 
@@ -51,8 +51,12 @@ impl From<AssignmentPage> for Subject {
     fn from(page: AssignmentPage) -> Self {
         match page {
             AssignmentPage::Create => Self::NEW_ASSIGNMENT,
-            AssignmentPage::Solve(it, title) => Self::Assignment { code: it.code(), title, collects: false },
-            AssignmentPage::Collect(it, title) => Self::Assignment { code: it.code(), title, collects: true },
+            AssignmentPage::Solve(assignment, title) => {
+                Self::Assignment { code: assignment.code(), title, collects: false }
+            }
+            AssignmentPage::Collect(assignment, title) => {
+                Self::Assignment { code: assignment.code(), title, collects: true }
+            }
         }
     }
 }
@@ -67,15 +71,15 @@ pub fn untitled(assignment: &Assignment) -> String {
 }
 
 /// Adds an assignment to the lecturer's list.
-pub fn remember(assignment: &Assignment, title: &str, outside: &mut dyn PageEnvironment) {
-    let key = format!("{KEY}{}", assignment.digits());
-    if !title.is_empty() || outside.item(&key).is_none() {
-        outside.set_item(&key, Some(title));
+pub fn remember(assignment: &Assignment, title: &str, environment: &mut dyn PageEnvironment) {
+    let key = format!("{KEY_PREFIX}{}", assignment.digits());
+    if !title.is_empty() || environment.item(&key).is_none() {
+        environment.set_item(&key, Some(title));
     }
 }
 
 /// The assignments that were created or collected in this browser, with their titles.
-pub fn remembered(outside: &dyn PageEnvironment) -> Vec<(Assignment, String)> {
-    let read = |(key, title): (String, String)| Some((Assignment::from_digits(key.strip_prefix(KEY)?)?, title));
-    outside.items().into_iter().filter_map(read).collect()
+pub fn remembered(environment: &dyn PageEnvironment) -> Vec<(Assignment, String)> {
+    let read = |(key, title): (String, String)| Some((Assignment::from_digits(key.strip_prefix(KEY_PREFIX)?)?, title));
+    environment.items().into_iter().filter_map(read).collect()
 }

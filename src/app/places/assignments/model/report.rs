@@ -16,12 +16,12 @@ use crate::raft::checks::ProtocolRule;
 pub struct Report {
     pub students: Table,
     /// The index of the entry in each row of `students`.
-    pub counted: Vec<usize>,
+    pub student_entries: Vec<usize>,
     pub rules: Table,
     /// Every entry that is not simply one student's complete result.
     pub notices: Table,
     /// The index of the entry in each row of `notices`.
-    pub noticed: Vec<usize>,
+    pub notice_entries: Vec<usize>,
 }
 
 fn is_correct(marks: &[Mark]) -> bool {
@@ -29,7 +29,7 @@ fn is_correct(marks: &[Mark]) -> bool {
 }
 
 impl Entry {
-    fn correct(&self) -> usize {
+    fn correct_count(&self) -> usize {
         self.marks.iter().filter(|marks| is_correct(marks)).count() + self.challenges_solved()
     }
 
@@ -42,16 +42,16 @@ impl Entry {
     }
 
     /// The number of problems in which the student applied a rule correctly, or incorrectly.
-    fn count(&self, rule: &'static ProtocolRule, is_correct: bool) -> usize {
+    fn mark_count(&self, rule: &'static ProtocolRule, is_correct: bool) -> usize {
         self.marks.iter().flatten().filter(|&&mark| mark == Mark { rule, is_correct }).count()
     }
 
-    fn key(&self) -> &str {
-        self.id.as_ref().map_or("", StudentId::key)
+    fn student_key(&self) -> &str {
+        self.student_id.as_ref().map_or("", StudentId::key)
     }
 
     fn id_cell(&self) -> Cell {
-        self.id.as_ref().map_or(Cell::Text(String::new()), |id| Cell::Id(id.text().to_owned()))
+        self.student_id.as_ref().map_or(Cell::Text(String::new()), |student_id| Cell::Id(student_id.text().to_owned()))
     }
 
     /// Where the result was found, such as a file and a line.
@@ -68,16 +68,17 @@ impl Entry {
 
     /// What the lecturer should know about this entry; empty if nothing.
     fn notice(&self, total: usize) -> String {
-        let (correct, answered) = (self.correct(), self.answered());
+        let (correct, answered) = (self.correct_count(), self.answered());
         let notice = match self.status {
             Status::Counted => None,
             Status::CountedDespiteConflict => Some(label!("assignment-conflict-counted", correct = correct)),
             Status::Conflicting => Some(label!("assignment-conflict", correct = correct)),
             Status::Identical => Some(label!("assignment-identical")),
             Status::Superseded => Some(label!("assignment-superseded")),
-            Status::Foreign => {
-                self.submission.as_ref().map(|it| label!("assignment-foreign", name = untitled(&it.assignment)))
-            }
+            Status::OtherAssignment => self
+                .submission
+                .as_ref()
+                .map(|submission| label!("assignment-foreign", name = untitled(&submission.assignment))),
             Status::Damaged => Some(label!("assignment-damaged")),
             Status::NewerVersion => Some(label!("assignment-newer")),
             Status::NoResult => Some(label!("assignment-no-result")),
@@ -93,35 +94,38 @@ impl Entry {
 
 fn by_student(collection: &Collection, students: &[&Entry], rules: &[&'static ProtocolRule]) -> Table {
     let assignment = &collection.assignment;
-    let (total, kinds) = (assignment.tasks(), assignment.kinds());
-    let challenges = Some(assignment.challenges().len()).filter(|&count| count > 0);
-    let used: Vec<_> = KINDS.into_iter().zip(assignment.counts).filter(|&(_, count)| count > 0).collect();
-    let of = |name: String, total: usize| label!("assignment-column-of", name = name, total = total);
-    let mut columns =
-        vec![label!("assignment-id"), of(label!("assignment-correct"), total), label!("assignment-answered")];
-    columns.extend(used.iter().map(|&(kind, count)| of(name(kind), count)));
-    let runs = assignment.counts[Kind::Node as usize];
-    columns.extend((runs > 0).then(|| label!("assignment-decisions")));
-    columns.extend(challenges.map(|count| of(label!("assignment-challenges"), count)));
+    let (total, kinds) = (assignment.task_count(), assignment.kinds());
+    let challenges = Some(assignment.challenge_keys().len()).filter(|&count| count > 0);
+    let used_kinds: Vec<_> = KINDS.into_iter().zip(assignment.counts).filter(|&(_, count)| count > 0).collect();
+    let column_with_total = |name: String, total: usize| label!("assignment-column-of", name = name, total = total);
+    let mut columns = vec![
+        label!("assignment-id"),
+        column_with_total(label!("assignment-correct"), total),
+        label!("assignment-answered"),
+    ];
+    columns.extend(used_kinds.iter().map(|&(kind, count)| column_with_total(name(kind), count)));
+    let node_problems = assignment.counts[Kind::Node as usize];
+    columns.extend((node_problems > 0).then(|| label!("assignment-decisions")));
+    columns.extend(challenges.map(|count| column_with_total(label!("assignment-challenges"), count)));
     let counts = [label!("assignment-hints"), label!("assignment-solutions"), label!("assignment-failures")];
-    columns.extend(counts.into_iter().take(assignment.format.counts()));
+    columns.extend(counts.into_iter().take(assignment.format.recorded_counts()));
     columns.extend([label!("assignment-missed-rules"), label!("assignment-notice")]);
     let row = |entry: &&Entry| {
         let correct =
             |kind| kinds.iter().zip(&entry.marks).filter(|&(&it, marks)| it == kind && is_correct(marks)).count();
-        let missed = rules.iter().filter(|rule| entry.count(rule, false) > 0).map(|rule| rule_name(rule));
+        let missed = rules.iter().filter(|rule| entry.mark_count(rule, false) > 0).map(|rule| rule_name(rule));
         let missed = missed.reduce(|list, next| label!("name-list", list = list, next = next)).unwrap_or_default();
-        let mut row = vec![entry.id_cell(), Cell::Number(entry.correct()), Cell::Number(entry.answered())];
-        row.extend(used.iter().map(|&(kind, _)| Cell::Number(correct(kind))));
+        let mut row = vec![entry.id_cell(), Cell::Number(entry.correct_count()), Cell::Number(entry.answered())];
+        row.extend(used_kinds.iter().map(|&(kind, _)| Cell::Number(correct(kind))));
         let percent =
             |marks: &Vec<Mark>| 100 * marks.iter().filter(|mark| mark.is_correct).count() / marks.len().max(1);
-        let sum: usize = kinds
+        let percent_sum: usize = kinds
             .iter()
             .zip(&entry.marks)
             .filter(|&(&kind, _)| kind == Kind::Node)
             .map(|(_, marks)| percent(marks))
             .sum();
-        row.extend(sum.checked_div(runs).map(Cell::Number));
+        row.extend(percent_sum.checked_div(node_problems).map(Cell::Number));
         row.extend(challenges.map(|_| Cell::Number(entry.challenges_solved())));
         row.extend(entry.submission.iter().flat_map(Submission::total_help).map(Cell::Number));
         row.extend([Cell::Text(missed), Cell::Text(entry.notice(total))]);
@@ -139,7 +143,7 @@ fn by_rule(students: &[&Entry], rules: &[&'static ProtocolRule]) -> Table {
         label!("assignment-wording"),
     ];
     let row = |&rule: &&'static ProtocolRule| {
-        let counts = |is_correct| students.iter().map(move |entry| entry.count(rule, is_correct));
+        let counts = |is_correct| students.iter().map(move |entry| entry.mark_count(rule, is_correct));
         let numbers = [counts(true).sum(), counts(false).sum(), counts(false).filter(|&count| count > 0).count()];
         let mut row = vec![Cell::Text(rule_name(rule))];
         row.extend(numbers.map(Cell::Number));
@@ -158,33 +162,33 @@ impl Report {
             }
         }
         let columns = vec![label!("assignment-id"), label!("assignment-notice"), label!("assignment-source")];
-        let (mut students, mut notices, mut noticed) =
+        let (mut students, mut notices, mut notice_entries) =
             (Vec::<&Entry>::new(), Table { columns, rows: Vec::new() }, Vec::<usize>::new());
-        let mut counted = Vec::new();
+        let mut student_entries = Vec::new();
         for (index, entry) in collection.entries.iter().enumerate() {
             if entry.is_counted() {
-                let row = students.partition_point(|other| other.key() < entry.key());
+                let row = students.partition_point(|other| other.student_key() < entry.student_key());
                 students.insert(row, entry);
-                counted.insert(row, index);
+                student_entries.insert(row, index);
             }
-            let notice = entry.notice(collection.assignment.tasks());
+            let notice = entry.notice(collection.assignment.task_count());
             if !notice.is_empty() {
                 // Harmless duplicates come last, and a student's other entries are adjacent.
                 let is_harmless = |it: &Entry| matches!(it.status, Status::Identical | Status::Superseded);
-                let at = noticed.partition_point(|&other| {
+                let at = notice_entries.partition_point(|&other| {
                     let other = &collection.entries[other];
-                    (is_harmless(other), other.key()) <= (is_harmless(entry), entry.key())
+                    (is_harmless(other), other.student_key()) <= (is_harmless(entry), entry.student_key())
                 });
                 notices.rows.insert(at, vec![entry.id_cell(), Cell::Text(notice), Cell::Text(entry.source())]);
-                noticed.insert(at, index);
+                notice_entries.insert(at, index);
             }
         }
         Self {
             students: by_student(collection, &students, &rules),
-            counted,
+            student_entries,
             rules: by_rule(&students, &rules),
             notices,
-            noticed,
+            notice_entries,
         }
     }
 }

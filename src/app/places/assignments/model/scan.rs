@@ -5,8 +5,8 @@
 //! lies between the markers [`START`] and [`END`]. Either marker alone is reported too, so that the lecturer learns of
 //! a damaged result.
 
-use super::markup::Markup;
-use super::student_id::narrow;
+use super::markup::MarkupReader;
+use super::student_id::to_half_width;
 use super::submission::{END, START};
 use std::borrow::Cow;
 
@@ -18,7 +18,7 @@ const SYMBOLS_MAX: usize = 45_000;
 const FRAGMENT_MAX: usize = 520;
 
 /// The line on which a result starts, from 1, and its symbols after the start marker.
-pub type Find = (usize, String);
+pub type FoundResult = (usize, String);
 
 /// Joins the lines of quoted-printable text that was copied without its headers. Also returns the offset of each join.
 fn without_soft_breaks(text: &str) -> (String, Vec<usize>) {
@@ -34,47 +34,47 @@ fn without_soft_breaks(text: &str) -> (String, Vec<usize>) {
 /// The letters and digits of a text, and the offset in them of each line.
 fn symbols(text: &str) -> (String, Vec<usize>) {
     let (text, soft_breaks) = without_soft_breaks(text);
-    let (mut symbols, mut lines, mut rest) = (String::new(), vec![0], text.as_str());
+    let (mut symbols, mut line_offsets, mut rest) = (String::new(), vec![0], text.as_str());
     let mut soft_breaks = soft_breaks.into_iter().peekable();
-    let (mut starts, mut ends, mut reader) = (0, 0, Markup::new(&text));
+    let (mut starts, mut ends, mut reader) = (0, 0, MarkupReader::new(&text));
     while let Some(letter) = rest.chars().next().filter(|_| starts.max(ends) <= ENTRIES_MAX) {
         while soft_breaks.next_if(|&offset| offset <= text.len() - rest.len()).is_some() {
-            lines.push(symbols.len());
+            line_offsets.push(symbols.len());
         }
-        let markup = reader.length(rest.as_bytes());
-        if narrow(letter).is_ascii_alphanumeric() {
-            starts += usize::from(narrow(letter).is_ascii_digit() && symbols.ends_with(START));
-            symbols.push(narrow(letter).to_ascii_uppercase());
+        let markup_length = reader.length(rest.as_bytes());
+        if to_half_width(letter).is_ascii_alphanumeric() {
+            starts += usize::from(to_half_width(letter).is_ascii_digit() && symbols.ends_with(START));
+            symbols.push(to_half_width(letter).to_ascii_uppercase());
             ends += usize::from(symbols.ends_with(END));
         } else if letter == '\n' {
-            lines.push(symbols.len());
+            line_offsets.push(symbols.len());
         }
-        lines.extend(rest[..markup].matches('\n').map(|_| symbols.len()));
-        rest = &rest[markup.max(letter.len_utf8())..];
+        line_offsets.extend(rest[..markup_length].matches('\n').map(|_| symbols.len()));
+        rest = &rest[markup_length.max(letter.len_utf8())..];
     }
-    (symbols, lines)
+    (symbols, line_offsets)
 }
 
-fn marked(text: &str) -> Vec<Find> {
-    let (symbols, lines) = symbols(text);
-    let line = |offset| lines.partition_point(|&start| start <= offset);
-    let (mut finds, mut offset) = (Vec::new(), 0);
+fn find_between_markers(text: &str) -> Vec<FoundResult> {
+    let (symbols, line_offsets) = symbols(text);
+    let line = |offset| line_offsets.partition_point(|&start| start <= offset);
+    let (mut results, mut offset) = (Vec::new(), 0);
     for section in symbols.split(START) {
         // Without a version, the marker is a word such as "rw_results.csv".
         let is_started = offset > 0 && section.starts_with(|symbol: char| symbol.is_ascii_digit());
         let mut ends = section.match_indices(END).map(|(at, _)| at + END.len()).peekable();
         if is_started {
             let end = ends.next_if(|&end| end <= SYMBOLS_MAX).unwrap_or(section.len().min(FRAGMENT_MAX));
-            finds.push((line(offset - START.len()), section[..end].to_owned()));
+            results.push((line(offset - START.len()), section[..end].to_owned()));
         }
-        finds.extend(ends.map(|end| (line(offset + end - 1), END.to_owned())));
+        results.extend(ends.map(|end| (line(offset + end - 1), END.to_owned())));
         offset += section.len() + START.len();
     }
-    finds
+    results
 }
 
 /// All results in a text, including damaged ones.
-pub fn scan(text: &str) -> Vec<Find> {
+pub fn scan(text: &str) -> Vec<FoundResult> {
     // Only the uncompressed files of a ZIP archive would be found.
     if text.starts_with("PK\u{3}\u{4}") {
         return Vec::new();
@@ -91,5 +91,5 @@ pub fn scan(text: &str) -> Vec<Find> {
             text = text.replace(old, new).into();
         }
     }
-    marked(&text)
+    find_between_markers(&text)
 }

@@ -4,7 +4,7 @@
 use super::assignment::Assignment;
 use super::challenges::claim;
 use super::student_id::StudentId;
-use super::work::Work;
+use super::work::StudentWork;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::places::practice::model::AnswerMsg;
 use crate::label;
@@ -26,14 +26,14 @@ pub enum SolveMsg {
 }
 
 #[derive(Default)]
-pub struct Solve {
-    pub id: String,
+pub struct SolvePage {
+    pub typed_id: String,
     normalised_id: String,
     shows_error: bool,
     /// The student's answers; `None` until they have entered their id.
-    pub work: Option<Work>,
+    pub work: Option<StudentWork>,
     /// The problem on screen; `None` for the result.
-    pub index: Option<usize>,
+    pub problem_index: Option<usize>,
     /// Whether the [`claim`] was stored, without which challenges that are solved in their lessons do not count.
     pub is_claimed: bool,
     /// The URL to which a solved challenge leads back.
@@ -46,17 +46,17 @@ fn index_key(assignment: &Assignment) -> String {
     format!("assignment-problem.{}", assignment.digits())
 }
 
-impl Solve {
-    pub fn open(&mut self, assignment: Assignment, url: String, outside: &mut dyn PageEnvironment) {
+impl SolvePage {
+    pub fn open(&mut self, assignment: Assignment, url: String, environment: &mut dyn PageEnvironment) {
         self.url = url;
         match &mut self.work {
-            Some(work) => work.synchronise(outside),
+            Some(work) => work.synchronise(environment),
             None => {
-                self.show_work(Work::resume(assignment, outside));
-                self.restore_index(outside);
+                self.show_work(StudentWork::resume(assignment, environment));
+                self.restore_index(environment);
             }
         }
-        self.claim(outside);
+        self.claim(environment);
     }
 
     /// What is wrong with the id, once the student has tried to start.
@@ -64,47 +64,57 @@ impl Solve {
         StudentId::new(&self.normalised_id).err().filter(|_| self.shows_error)
     }
 
-    fn show_work(&mut self, work: Option<Work>) {
-        self.index = work.as_ref().and_then(|work| work.unanswered(0));
+    fn show_work(&mut self, work: Option<StudentWork>) {
+        self.problem_index = work.as_ref().and_then(|work| work.next_unanswered(0));
         self.work = work;
     }
 
     /// Returns to the problem or the result that this tab showed before a reload.
-    fn restore_index(&mut self, outside: &dyn PageEnvironment) {
-        let Some(Work { assignment, .. }) = &self.work else { return };
-        if let Some(stored) = outside.tab_item(&index_key(assignment)).and_then(|text| text.parse().ok()) {
-            self.index = Some(stored).filter(|&index| index < assignment.tasks());
+    fn restore_index(&mut self, environment: &dyn PageEnvironment) {
+        let Some(StudentWork { assignment, .. }) = &self.work else { return };
+        if let Some(stored) = environment.tab_item(&index_key(assignment)).and_then(|text| text.parse().ok()) {
+            self.problem_index = Some(stored).filter(|&problem_index| problem_index < assignment.task_count());
         }
     }
 
-    fn claim(&mut self, outside: &mut dyn PageEnvironment) {
-        self.is_claimed = self.work.as_ref().is_none_or(|work| claim(&work.assignment, &work.id, &self.url, outside));
+    fn claim(&mut self, environment: &mut dyn PageEnvironment) {
+        self.is_claimed =
+            self.work.as_ref().is_none_or(|work| claim(&work.assignment, &work.student_id, &self.url, environment));
     }
 
-    pub fn update(&mut self, msg: SolveMsg, assignment: Assignment, outside: &mut dyn PageEnvironment) {
-        match (msg, self.work.as_mut().zip(self.index)) {
-            (SolveMsg::Id { typed, normalised }, _) => (self.id, self.normalised_id) = (typed, normalised),
+    pub fn update(&mut self, msg: SolveMsg, assignment: Assignment, environment: &mut dyn PageEnvironment) {
+        match (msg, self.work.as_mut().zip(self.problem_index)) {
+            (SolveMsg::Id { typed, normalised }, _) => (self.typed_id, self.normalised_id) = (typed, normalised),
             (SolveMsg::Start, _) => {
-                self.show_work(StudentId::new(&self.normalised_id).ok().map(|id| Work::open(assignment, id, outside)));
+                self.show_work(
+                    StudentId::new(&self.normalised_id)
+                        .ok()
+                        .map(|typed_id| StudentWork::open(assignment, typed_id, environment)),
+                );
                 self.shows_error = self.work.is_none();
-                self.claim(outside);
+                self.claim(environment);
             }
             (SolveMsg::ChangeStudent, _) => {
                 if let Some(work) =
-                    self.work.take_if(|work| work.is_saved || outside.confirm(&label!("assignment-discard")))
+                    self.work.take_if(|work| work.is_saved || environment.confirm(&label!("assignment-discard")))
                 {
-                    work.close(outside);
-                    (self.id, self.normalised_id) = Default::default();
+                    work.close(environment);
+                    (self.typed_id, self.normalised_id) = Default::default();
                 }
             }
-            (SolveMsg::Claim, _) => self.claim(outside),
-            (SolveMsg::Show(index), _) => self.index = index,
-            (SolveMsg::Answer(AnswerMsg::Next), Some((work, index))) => self.index = work.unanswered(index + 1),
-            (SolveMsg::Answer(msg), Some((work, index))) => work.update(index, msg, outside),
+            (SolveMsg::Claim, _) => self.claim(environment),
+            (SolveMsg::Show(problem_index), _) => self.problem_index = problem_index,
+            (SolveMsg::Answer(AnswerMsg::Next), Some((work, problem_index))) => {
+                self.problem_index = work.next_unanswered(problem_index + 1)
+            }
+            (SolveMsg::Answer(msg), Some((work, problem_index))) => work.update(problem_index, msg, environment),
             (SolveMsg::Answer(_), None) => {}
         }
         if self.work.is_some() {
-            outside.set_tab_item(&index_key(&assignment), &self.index.unwrap_or(assignment.tasks()).to_string());
+            environment.set_tab_item(
+                &index_key(&assignment),
+                &self.problem_index.unwrap_or(assignment.task_count()).to_string(),
+            );
         }
     }
 }

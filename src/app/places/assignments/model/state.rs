@@ -1,10 +1,10 @@
 //! Holds the state of every [assignment](crate::app::places::assignments) page that this tab has opened, and passes
 //! messages to the one on screen.
 
-use super::collect::{Collect, CollectMsg};
-use super::create::{Create, CreateMsg};
+use super::collect::{CollectMsg, CollectPage};
+use super::create::{CreateForm, CreateMsg};
 use super::pages::{AssignmentPage, remember};
-use super::solve::{Solve, SolveMsg};
+use super::solve::{SolveMsg, SolvePage};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::lesson::unit::Unit;
 use std::collections::BTreeMap;
@@ -21,25 +21,27 @@ pub enum AssignmentMsg {
 /// The keys of both maps are [the assignments' digits](super::assignment::Assignment::digits).
 #[derive(Default)]
 pub struct Assignments {
-    pub create: Create,
-    pub solving: BTreeMap<String, Solve>,
-    pub collecting: BTreeMap<String, Collect>,
+    pub create_form: CreateForm,
+    pub solve_pages: BTreeMap<String, SolvePage>,
+    pub collect_pages: BTreeMap<String, CollectPage>,
 }
 
 impl Assignments {
     /// Creates or refreshes the state of a page. `url` is its address, to which a solved challenge leads back.
-    pub fn open(&mut self, page: &AssignmentPage, url: String, outside: &mut dyn PageEnvironment) {
+    pub fn open(&mut self, page: &AssignmentPage, url: String, environment: &mut dyn PageEnvironment) {
         match page {
             AssignmentPage::Create => {}
             AssignmentPage::Solve(assignment, _) => {
-                self.solving.entry(assignment.digits()).or_default().open(*assignment, url, outside);
+                self.solve_pages.entry(assignment.digits()).or_default().open(*assignment, url, environment);
             }
             AssignmentPage::Collect(assignment, title) => {
-                remember(assignment, title, outside);
-                let state =
-                    self.collecting.entry(assignment.digits()).or_insert_with(|| Collect::new(*assignment, outside));
+                remember(assignment, title, environment);
+                let state = self
+                    .collect_pages
+                    .entry(assignment.digits())
+                    .or_insert_with(|| CollectPage::new(*assignment, environment));
                 state.is_reading = false;
-                state.collection.refresh(outside);
+                state.collection.refresh(environment);
             }
         }
     }
@@ -50,21 +52,21 @@ impl Assignments {
         msg: AssignmentMsg,
         page: &AssignmentPage,
         units: &[Unit],
-        outside: &mut dyn PageEnvironment,
+        environment: &mut dyn PageEnvironment,
     ) -> Option<AssignmentPage> {
         match (msg, page) {
-            (AssignmentMsg::Create(msg), _) => return self.create.update(msg, outside),
-            (AssignmentMsg::Solve(msg), AssignmentPage::Solve(it, _)) => {
-                self.solving.get_mut(&it.digits())?.update(msg, *it, outside);
+            (AssignmentMsg::Create(msg), _) => return self.create_form.update(msg, environment),
+            (AssignmentMsg::Solve(msg), AssignmentPage::Solve(assignment, _)) => {
+                self.solve_pages.get_mut(&assignment.digits())?.update(msg, *assignment, environment);
             }
-            (AssignmentMsg::Collect(msg), AssignmentPage::Collect(it, _)) => {
-                self.collecting.get_mut(&it.digits())?.update(msg, units, outside);
+            (AssignmentMsg::Collect(msg), AssignmentPage::Collect(assignment, _)) => {
+                self.collect_pages.get_mut(&assignment.digits())?.update(msg, units, environment);
             }
-            (AssignmentMsg::StorageChanged, AssignmentPage::Solve(it, _)) => {
-                self.solving.get_mut(&it.digits())?.work.as_mut()?.synchronise(outside);
+            (AssignmentMsg::StorageChanged, AssignmentPage::Solve(assignment, _)) => {
+                self.solve_pages.get_mut(&assignment.digits())?.work.as_mut()?.synchronise(environment);
             }
-            (AssignmentMsg::StorageChanged, AssignmentPage::Collect(it, _)) => {
-                self.collecting.get_mut(&it.digits())?.collection.refresh(outside);
+            (AssignmentMsg::StorageChanged, AssignmentPage::Collect(assignment, _)) => {
+                self.collect_pages.get_mut(&assignment.digits())?.collection.refresh(environment);
             }
             _ => {}
         }
@@ -74,13 +76,14 @@ impl Assignments {
     /// Whether the page has ungraded results, and any lessons that define its challenges have loaded.
     pub fn can_grade(&self, page: &AssignmentPage, units: &[Unit]) -> bool {
         let AssignmentPage::Collect(assignment, _) = page else { return false };
-        let (graded, total) = self.collecting.get(&assignment.digits()).map_or((0, 0), |it| it.collection.progress());
+        let (graded, total) =
+            self.collect_pages.get(&assignment.digits()).map_or((0, 0), |it| it.collection.progress());
         graded < total && (page.challenges().is_empty() || !units.is_empty())
     }
 
     /// Whether closing the tab would lose answers or results, because the storage rejected them.
     pub fn has_unsaved_work(&self) -> bool {
-        self.solving.values().filter_map(|it| it.work.as_ref()).any(|work| !work.is_saved)
-            || self.collecting.values().any(|it| !it.collection.is_saved && !it.collection.entries.is_empty())
+        self.solve_pages.values().filter_map(|page| page.work.as_ref()).any(|work| !work.is_saved)
+            || self.collect_pages.values().any(|page| !page.collection.is_saved && !page.collection.entries.is_empty())
     }
 }

@@ -22,7 +22,7 @@ fn is_invisible(letter: char) -> bool {
 }
 
 /// Replaces a full-width form, as Chinese input methods produce, by its ASCII character.
-pub fn narrow(letter: char) -> char {
+pub fn to_half_width(letter: char) -> char {
     match letter {
         '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
         _ => letter,
@@ -32,7 +32,7 @@ pub fn narrow(letter: char) -> char {
 impl StudentId {
     /// The error is a message for the student.
     pub fn new(typed: &str) -> Result<Self, String> {
-        let visible: String = typed.chars().filter(|&letter| !is_invisible(letter)).map(narrow).collect();
+        let visible: String = typed.chars().filter(|&letter| !is_invisible(letter)).map(to_half_width).collect();
         let text = visible.split_whitespace().collect::<Vec<_>>().join(" ");
         if !(1..=LENGTH_MAX).contains(&text.chars().count()) {
             return Err(label!("assignment-bad-id", max = LENGTH_MAX));
@@ -51,7 +51,7 @@ impl StudentId {
     }
 
     /// The id for use within a sentence.
-    pub fn shown(&self) -> String {
+    pub fn display_text(&self) -> String {
         plain(&self.text, LENGTH_MAX)
     }
 }

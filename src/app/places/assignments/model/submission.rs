@@ -10,7 +10,7 @@
 
 use super::assignment::{Assignment, VERSIONS};
 use super::checksum::{checksum, verified};
-use super::help::Counts;
+use super::help::HelpCounts;
 use super::student_id::StudentId;
 use crate::practice::Kind;
 
@@ -23,13 +23,13 @@ pub type Values = Vec<Vec<u64>>;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Submission {
     pub assignment: Assignment,
-    pub id: StudentId,
+    pub student_id: StudentId,
     /// The first answer to each problem.
     pub answers: Vec<Option<Values>>,
     /// The link to the run that solved each challenge; empty if none did.
-    pub runs: Vec<String>,
+    pub solution_links: Vec<String>,
     /// How much help the student had with each challenge; empty before version 4 of the format.
-    pub help: Vec<Counts>,
+    pub help: Vec<HelpCounts>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,7 +39,7 @@ pub enum Unreadable {
 }
 
 /// For each field of a kind, whether it is a list of single digits instead of one number.
-const fn lists(kind: Kind) -> &'static [bool] {
+const fn list_fields(kind: Kind) -> &'static [bool] {
     match kind {
         Kind::Vote | Kind::Bug => &[false, false],
         Kind::Append => &[false, false, true, false],
@@ -60,8 +60,8 @@ pub fn decode_answer(kind: Kind, text: &str) -> Option<Values> {
         if is_list && !digits.is_empty() { list() } else { Some(vec![digits.parse().ok()?]) }
     };
     let count = text.split('A').count();
-    let is_whole = count == lists(kind).len() || kind == Kind::Node && count < lists(kind).len();
-    text.split('A').zip(lists(kind)).map(field).collect::<Option<_>>().filter(|_| is_whole)
+    let is_complete = count == list_fields(kind).len() || kind == Kind::Node && count < list_fields(kind).len();
+    text.split('A').zip(list_fields(kind)).map(field).collect::<Option<_>>().filter(|_| is_complete)
 }
 
 pub fn hex(text: &str) -> String {
@@ -69,7 +69,7 @@ pub fn hex(text: &str) -> String {
 }
 
 /// The id at the start of a result's symbols, which can often be read even if the rest is damaged.
-pub fn id_in(symbols: &str) -> Option<StudentId> {
+pub fn student_id_in(symbols: &str) -> Option<StudentId> {
     StudentId::new(&from_hex(symbols.get(1..)?.split_once('X')?.0)?).ok()
 }
 
@@ -82,26 +82,29 @@ fn encode_counts(counts: &[usize]) -> String {
     counts.iter().map(usize::to_string).collect::<Vec<_>>().join("A")
 }
 
-fn decode_counts(text: &str, length: usize) -> Option<Counts> {
-    let counts: Counts =
+fn decode_counts(text: &str, length: usize) -> Option<HelpCounts> {
+    let counts: HelpCounts =
         text.split('A').map(|count| count.parse::<u8>().ok().map(usize::from)).collect::<Option<_>>()?;
     (counts.len() == length).then_some(counts)
 }
 
 impl Submission {
     /// The sum of each count over all challenges.
-    pub fn total_help(&self) -> Counts {
-        (0..self.assignment.format.counts()).map(|kind| self.help.iter().map(|counts| counts[kind]).sum()).collect()
+    pub fn total_help(&self) -> HelpCounts {
+        (0..self.assignment.format.recorded_counts())
+            .map(|kind| self.help.iter().map(|counts| counts[kind]).sum())
+            .collect()
     }
 
     pub fn encode(&self) -> String {
         let answers = self.answers.iter().map(|answer| answer.as_deref().map(encode_answer).unwrap_or_default());
-        let runs = self.runs.iter().fold(String::new(), |runs, link| format!("{runs}X{}", hex(link)));
-        let runs = self.help.iter().fold(runs, |text, counts| format!("{text}X{}", encode_counts(counts)));
+        let challenges =
+            self.solution_links.iter().fold(String::new(), |challenges, link| format!("{challenges}X{}", hex(link)));
+        let challenges = self.help.iter().fold(challenges, |text, counts| format!("{text}X{}", encode_counts(counts)));
         let version = self.assignment.version();
         let body = format!(
-            "{}X{}X{}{runs}",
-            hex(self.id.text()),
+            "{}X{}X{}{challenges}",
+            hex(self.student_id.text()),
             self.assignment.digits(),
             answers.collect::<Vec<_>>().join("B")
         );
@@ -120,29 +123,35 @@ impl Submission {
     fn from_body(body: &str) -> Option<Self> {
         let mut parts = body.split('X').skip(1);
         let (assignment, answers) = (Assignment::from_digits(parts.next()?)?, parts.next()?);
-        let runs = parts.by_ref().take(assignment.challenges().len()).map(from_hex).collect::<Option<Vec<_>>>()?;
-        let help = parts.map(|text| decode_counts(text, assignment.format.counts())).collect::<Option<Vec<_>>>()?;
-        let counts = (answers.split('B').count(), runs.len());
-        if counts != (assignment.total().max(1), assignment.challenges().len())
+        let solution_links =
+            parts.by_ref().take(assignment.challenge_keys().len()).map(from_hex).collect::<Option<Vec<_>>>()?;
+        let help =
+            parts.map(|text| decode_counts(text, assignment.format.recorded_counts())).collect::<Option<Vec<_>>>()?;
+        let counts = (answers.split('B').count(), solution_links.len());
+        if counts != (assignment.problem_count().max(1), assignment.challenge_keys().len())
             || !body.starts_with(assignment.version())
-            || help.len() != if assignment.is_varied() { runs.len() } else { 0 }
+            || help.len() != if assignment.is_varied() { solution_links.len() } else { 0 }
         {
             return None;
         }
         let answer =
             |(kind, text): (Kind, &str)| if text.is_empty() { Some(None) } else { decode_answer(kind, text).map(Some) };
         let answers = assignment.kinds().into_iter().zip(answers.split('B')).map(answer).collect::<Option<_>>()?;
-        Some(Self { assignment, id: id_in(body)?, answers, runs, help })
+        Some(Self { assignment, student_id: student_id_in(body)?, answers, solution_links, help })
     }
 
     pub fn answered(&self) -> usize {
-        self.answers.iter().flatten().count() + self.runs.iter().filter(|link| !link.is_empty()).count()
+        self.answers.iter().flatten().count() + self.solution_links.iter().filter(|link| !link.is_empty()).count()
     }
 
     /// Whether this has every answer and all the help of another result.
     pub fn includes(&self, other: &Self) -> bool {
         self.answers.iter().zip(&other.answers).all(|(own, other)| other.is_none() || own == other)
-            && self.runs.iter().zip(&other.runs).all(|(own, other)| other.is_empty() || own == other)
+            && self
+                .solution_links
+                .iter()
+                .zip(&other.solution_links)
+                .all(|(own, other)| other.is_empty() || own == other)
             && self.help.iter().flatten().zip(other.help.iter().flatten()).all(|(own, other)| own >= other)
     }
 }

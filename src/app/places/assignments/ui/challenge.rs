@@ -5,23 +5,23 @@ use crate::app::common::model::route::Subject;
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::places::assignments::model::assignment::{Assignment, ChallengeFormat, challenge_key};
-use crate::app::places::assignments::model::challenges::unit;
+use crate::app::places::assignments::model::challenges::challenge_unit;
 use crate::app::places::assignments::model::solve::SolveMsg;
-use crate::app::places::assignments::model::work::Work;
+use crate::app::places::assignments::model::work::StudentWork;
 use crate::app::places::practice::model::AnswerMsg;
 use crate::label;
 use crate::lesson::LessonStart;
 use crate::lesson::unit::Unit;
 use yew::prelude::*;
 
-pub fn task(assignment: &Assignment, unit: &Unit) -> String {
+pub fn task_text(assignment: &Assignment, unit: &Unit) -> String {
     if assignment.is_varied() { unit.notes.template.general_task() } else { unit.notes.challenge.asks.clone() }
 }
 
 /// The URL of a lesson's challenge, which follows its last chapter. A hash of the student's id selects the lesson's
 /// variant.
-pub fn challenge_link(work: &Work, unit: &Unit) -> Option<String> {
-    let variant = (challenge_key(work.id.key()) as usize).checked_rem(unit.lesson.variants.len())?;
+pub fn challenge_link(work: &StudentWork, unit: &Unit) -> Option<String> {
+    let variant = (challenge_key(work.student_id.key()) as usize).checked_rem(unit.lesson.variants.len())?;
     let start = LessonStart { variant, chapter: unit.lesson.chapters.len(), has_class: false };
     Some(address::of(Subject::chapter(&unit.lesson.name, start)))
 }
@@ -38,33 +38,33 @@ pub fn help_text(counts: &[usize]) -> String {
 
 /// Renders the assignment's challenge at `index`, which counts only the challenges.
 pub fn challenge_problem(
-    work: &Work,
+    work: &StudentWork,
     index: usize,
     caption: String,
-    next: String,
+    next_label: String,
     units: &[Unit],
-    on: &Callback<SolveMsg>,
+    send: &Callback<SolveMsg>,
 ) -> Html {
-    let Some(unit) = unit(work.assignment.challenges()[index], units) else { return Html::default() };
-    let is_open = work.runs[index].is_empty();
-    let recorded = match work.assignment.format {
+    let Some(unit) = challenge_unit(work.assignment.challenge_keys()[index], units) else { return Html::default() };
+    let is_unsolved = work.solution_links[index].is_empty();
+    let recording_note = match work.assignment.format {
         ChallengeFormat::WithFailures => label!("assignment-failures-recorded"),
         _ => label!("assignment-help-recorded"),
     };
     html! {
-        <main class="assignment" onpointerdown={on.reform(|_| SolveMsg::Claim)} onfocusin={on.reform(|_| SolveMsg::Claim)}>
-            <p class="note">{ caption }{ " · " }{ label!(if is_open { "assignment-unsolved" } else { "lessons-solved" }) }</p>
-            <h1 tabindex="-1">{ task(&work.assignment, unit) }</h1>
-            <p>{ label!("assignment-challenge-about", lesson = unit.words.title.clone()) }</p>
+        <main class="assignment" onpointerdown={send.reform(|_| SolveMsg::Claim)} onfocusin={send.reform(|_| SolveMsg::Claim)}>
+            <p class="note">{ caption }{ " · " }{ label!(if is_unsolved { "assignment-unsolved" } else { "lessons-solved" }) }</p>
+            <h1 tabindex="-1">{ task_text(&work.assignment, unit) }</h1>
+            <p>{ label!("assignment-challenge-about", lesson = unit.wording.title.clone()) }</p>
             if let Some(help) = work.help.get(index) {
-                <p class="note">{ label!("name-sentences", first = recorded, second = help_text(help)) }</p>
+                <p class="note">{ label!("name-sentences", first = recording_note, second = help_text(help)) }</p>
             }
             <p class="do">
-                if is_open {
+                if is_unsolved {
                     <Button kind={ButtonKind::Primary} href={challenge_link(work, unit)}>{ label!("challenge-start") }</Button>
                 }
-                <Button kind={ButtonKind::primary_if(!is_open)}
-                    onclick={on.reform(|_| SolveMsg::Answer(AnswerMsg::Next))}>{ next }</Button>
+                <Button kind={ButtonKind::primary_if(!is_unsolved)}
+                    onclick={send.reform(|_| SolveMsg::Answer(AnswerMsg::Next))}>{ next_label }</Button>
             </p>
         </main>
     }

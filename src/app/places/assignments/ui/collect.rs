@@ -11,14 +11,14 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::share::ui::qr::Qr;
 use crate::app::panels::share::ui::single_file::SingleFile;
-use crate::app::places::assignments::model::collect::{Collect, CollectMsg};
+use crate::app::places::assignments::model::collect::{CollectMsg, CollectPage};
 use crate::app::places::assignments::model::pages::{AssignmentPage, heading, untitled};
 use crate::app::places::assignments::model::report::Report;
 use crate::label;
 use crate::lesson::unit::Unit;
 use yew::prelude::*;
 
-fn report(state: &Collect, on: &Callback<CollectMsg>) -> Html {
+fn report(state: &CollectPage, send: &Callback<CollectMsg>) -> Html {
     let (graded, total) = state.collection.progress();
     if graded < total {
         return html! {
@@ -28,22 +28,22 @@ fn report(state: &Collect, on: &Callback<CollectMsg>) -> Html {
             </label>
         };
     }
-    let remove = on.reform(|index| CollectMsg::Remove(Some(index)));
+    let remove = send.reform(|index| CollectMsg::Remove(Some(index)));
     tables(
         &Report::new(&state.collection),
         &state.collection.assignment.serial(),
         &remove,
-        &on.reform(CollectMsg::Open),
+        &send.reform(CollectMsg::Open),
     )
 }
 
-pub fn collect(state: &Collect, title: &str, units: &[Unit], on: &Callback<CollectMsg>) -> Html {
+pub fn collect(state: &CollectPage, title: &str, units: &[Unit], send: &Callback<CollectMsg>) -> Html {
     let assignment = &state.collection.assignment;
     let link = address::shared(&Subject::from(AssignmentPage::Solve(*assignment, title.to_owned())).into());
-    let (text, submit) = (state.text.clone(), on.clone());
+    let (text, submit) = (state.text.clone(), send.clone());
     let add = Callback::from(move |_| {
         submit.emit(CollectMsg::Submitted);
-        Bridge::Collect.send(&text);
+        Bridge::CollectResults.send(&text);
     });
     html! {
         <main class="assignment collect">
@@ -61,19 +61,19 @@ pub fn collect(state: &Collect, title: &str, units: &[Unit], on: &Callback<Colle
                 </div>
                 <div>
                     <h2>{ label!("assignment-collect") }</h2>
-                    <label class="field">{ label!("assignment-paste") }<textarea value={state.text.clone()} oninput={on.reform(|event| CollectMsg::Text(input_value(&event)))} rows="3" spellcheck="false" /></label>
+                    <label class="field">{ label!("assignment-paste") }<textarea value={state.text.clone()} oninput={send.reform(|event| CollectMsg::Text(input_value(&event)))} rows="3" spellcheck="false" /></label>
                     <p class="do">
                         <Button kind={ButtonKind::Primary} onclick={add}>{ label!("assignment-add") }</Button>
-                        <Button onclick={Callback::from(|_| Bridge::Choose.send(""))}>{ label!("assignment-choose") }</Button>
+                        <Button onclick={Callback::from(|_| Bridge::ChooseFile.send(""))}>{ label!("assignment-choose") }</Button>
                         if !state.collection.entries.is_empty() {
-                            <Button onclick={on.reform(|_| CollectMsg::Remove(None))}>{ label!("assignment-remove-all") }</Button>
+                            <Button onclick={send.reform(|_| CollectMsg::Remove(None))}>{ label!("assignment-remove-all") }</Button>
                         }
                         if state.collection.can_undo() {
-                            <Button class="undo" onclick={on.reform(|_| CollectMsg::Undo)}>{ label!("assignment-undo") }</Button>
+                            <Button class="undo" onclick={send.reform(|_| CollectMsg::Undo)}>{ label!("assignment-undo") }</Button>
                         }
                     </p>
-                    <p role="status" class={if matches!(state.added, Some(Err(_))) { "note wrong" } else { "note" }}>
-                        { match &state.added {
+                    <p role="status" class={if matches!(state.last_addition, Some(Err(_))) { "note wrong" } else { "note" }}>
+                        { match &state.last_addition {
                             _ if state.is_reading => label!("assignment-reading"),
                             None => label!("assignment-collect-hint"),
                             Some(Ok(count)) => label!("assignment-found", count = *count),
@@ -85,8 +85,8 @@ pub fn collect(state: &Collect, title: &str, units: &[Unit], on: &Callback<Colle
                     }
                 </div>
             </div>
-            { report(state, on) }
-            { for state.open.as_ref().map(|it| for_lecturer(it, units)) }
+            { report(state, send) }
+            { for state.shown_submission.as_ref().map(|submission| for_lecturer(submission, units)) }
         </main>
     }
 }

@@ -5,7 +5,7 @@ use crate::app::common::ui::browser::Browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::places::assignments::model::assignment::{Assignment, challenge_key};
-use crate::app::places::assignments::model::create::{Create, CreateMsg};
+use crate::app::places::assignments::model::create::{CreateForm, CreateMsg};
 use crate::app::places::assignments::model::pages::{AssignmentPage, TITLE_MAX, heading, remembered};
 use crate::app::places::practice::model::{name, question};
 use crate::label;
@@ -13,8 +13,8 @@ use crate::lesson::unit::Unit;
 use crate::practice::Kind;
 use yew::prelude::*;
 
-pub fn create(form: &Create, units: &[Unit], on: &Callback<CreateMsg>) -> Html {
-    let onsubmit = on.reform(|event: SubmitEvent| {
+pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> Html {
+    let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
         CreateMsg::Submit
     });
@@ -23,7 +23,7 @@ pub fn create(form: &Create, units: &[Unit], on: &Callback<CreateMsg>) -> Html {
             <label class="number">
                 <span>{ name(kind) }<small>{ question(kind) }</small></span>
                 <input type="text" inputmode="numeric" value={form.counts[kind as usize].clone()}
-                    oninput={on.reform(move |event| CreateMsg::Count(kind, input_value(&event)))} />
+                    oninput={send.reform(move |event| CreateMsg::Count(kind, input_value(&event)))} />
             </label>
         }
     };
@@ -31,8 +31,8 @@ pub fn create(form: &Create, units: &[Unit], on: &Callback<CreateMsg>) -> Html {
         let key = challenge_key(&unit.lesson.name);
         html! {
             <label>
-                <input type="checkbox" checked={form.challenges.contains(&key)} onchange={on.reform(move |_| CreateMsg::Toggle(key))} />
-                <span>{ unit.words.title.clone() }<small>{ unit.notes.template.general_task() }</small></span>
+                <input type="checkbox" checked={form.challenge_keys.contains(&key)} onchange={send.reform(move |_| CreateMsg::ToggleChallenge(key))} />
+                <span>{ unit.wording.title.clone() }<small>{ unit.notes.template.general_task() }</small></span>
             </label>
         }
     };
@@ -50,14 +50,14 @@ pub fn create(form: &Create, units: &[Unit], on: &Callback<CreateMsg>) -> Html {
                 <label class="field">
                     { label!("assignment-title") }
                     <input type="text" maxlength={TITLE_MAX.to_string()} value={form.title.clone()}
-                        oninput={on.reform(|event| CreateMsg::Title(input_value(&event)))} />
+                        oninput={send.reform(|event| CreateMsg::Title(input_value(&event)))} />
                 </label>
                 <fieldset><legend>{ label!("practice-count") }</legend>{ for Kind::OFFERED.map(count) }</fieldset>
                 <details class="assignment-challenges">
-                    <summary>{ format!("{} ({})", label!("assignment-challenges"), form.challenges.len()) }</summary>
+                    <summary>{ format!("{} ({})", label!("assignment-challenges"), form.challenge_keys.len()) }</summary>
                     { for units.iter().filter(|unit| unit.challenge.is_some() && unit.is_listed()).map(challenge) }
                 </details>
-                if let Some(error) = Assignment::new(&form.counts, &form.challenges, 0).err().filter(|_| form.shows_error) {
+                if let Some(error) = Assignment::new(&form.counts, &form.challenge_keys, 0).err().filter(|_| form.shows_error) {
                     <p class="wrong" role="alert">{ error }</p>
                 }
                 <p class="do"><Button kind={ButtonKind::Primary} submit=true>{ label!("assignment-create-link") }</Button></p>

@@ -3,13 +3,13 @@
 use super::collect::collect;
 use super::create::create;
 use super::solve::solve;
-use crate::app::places::assignments::model::challenges::unit;
+use crate::app::places::assignments::model::challenges::challenge_unit;
 use crate::app::places::assignments::model::collect::CollectMsg;
 use crate::app::places::assignments::model::pages::AssignmentPage;
 use crate::app::places::assignments::model::solve::SolveMsg;
 use crate::app::places::assignments::model::state::{AssignmentMsg, Assignments};
 use crate::app::places::practice::model::AnswerMsg;
-use crate::app::places::practice::ui::screen::FEEDBACK;
+use crate::app::places::practice::ui::screen::FEEDBACK_SELECTOR;
 use crate::label;
 use crate::lesson::unit::Unit;
 use yew::prelude::*;
@@ -21,23 +21,27 @@ pub fn assignment_page(
     page: &AssignmentPage,
     units: &[Unit],
     is_loading: bool,
-    on: &Callback<AssignmentMsg>,
+    send: &Callback<AssignmentMsg>,
 ) -> Html {
     if !page.challenges().is_empty() && units.is_empty() {
         return html! { <main>if !is_loading { <p role="alert">{ label!("assignment-no-lessons") }</p> }</main> };
     }
     let content = match page {
-        AssignmentPage::Create => create(&state.create, units, &on.reform(AssignmentMsg::Create)),
-        AssignmentPage::Solve(it, title) => {
-            solve(&state.solving[&it.digits()], it, title, units, &on.reform(AssignmentMsg::Solve))
-        }
-        AssignmentPage::Collect(it, title) => {
-            collect(&state.collecting[&it.digits()], title, units, &on.reform(AssignmentMsg::Collect))
+        AssignmentPage::Create => create(&state.create_form, units, &send.reform(AssignmentMsg::Create)),
+        AssignmentPage::Solve(assignment, title) => solve(
+            &state.solve_pages[&assignment.digits()],
+            assignment,
+            title,
+            units,
+            &send.reform(AssignmentMsg::Solve),
+        ),
+        AssignmentPage::Collect(assignment, title) => {
+            collect(&state.collect_pages[&assignment.digits()], title, units, &send.reform(AssignmentMsg::Collect))
         }
     };
     html! {
         <>
-            if page.challenges().iter().any(|&key| unit(key, units).is_none()) {
+            if page.challenges().iter().any(|&key| challenge_unit(key, units).is_none()) {
                 <p class="wrong" role="alert">{ label!("assignment-unknown-challenge") }</p>
             }
             { content }
@@ -51,7 +55,7 @@ pub const fn focus_after(msg: &AssignmentMsg) -> Option<&'static str> {
         AssignmentMsg::Solve(SolveMsg::Start) => "main input[aria-invalid=true], .assignment-steps ~ * h1",
         AssignmentMsg::Solve(SolveMsg::Show(_) | SolveMsg::Answer(AnswerMsg::Next | AnswerMsg::Continue)) => "h1",
         AssignmentMsg::Solve(SolveMsg::ChangeStudent) => "main input",
-        AssignmentMsg::Solve(SolveMsg::Answer(AnswerMsg::Submit | AnswerMsg::Back)) => FEEDBACK,
+        AssignmentMsg::Solve(SolveMsg::Answer(AnswerMsg::Submit | AnswerMsg::Back)) => FEEDBACK_SELECTOR,
         AssignmentMsg::Collect(CollectMsg::Remove(_) | CollectMsg::Undo) => ".undo, main:not(:has(.undo)) h1",
         AssignmentMsg::Collect(CollectMsg::Open(_)) => ".assignment-answers h2",
         _ => return None,

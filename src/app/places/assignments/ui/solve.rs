@@ -10,8 +10,8 @@ use crate::app::common::ui::number_field::input_value;
 use crate::app::places::assignments::model::assignment::Assignment;
 use crate::app::places::assignments::model::challenges::is_solved;
 use crate::app::places::assignments::model::pages::{AssignmentPage, heading};
-use crate::app::places::assignments::model::solve::{Solve, SolveMsg};
-use crate::app::places::assignments::model::work::Work;
+use crate::app::places::assignments::model::solve::{SolveMsg, SolvePage};
+use crate::app::places::assignments::model::work::StudentWork;
 use crate::app::places::assignments::ui::challenge::challenge_problem;
 use crate::app::places::practice::ui::exercise::exercise;
 use crate::app::places::practice::ui::feedback::next_button;
@@ -19,20 +19,21 @@ use crate::label;
 use crate::lesson::unit::Unit;
 use yew::prelude::*;
 
-fn result(work: &Work, units: &[Unit], on: &Callback<SolveMsg>) -> Html {
-    let (total, text) = (work.assignment.tasks(), work.result());
-    let solved = work.runs.iter().enumerate().filter(|&(index, run)| is_solved(&work.assignment, index, run, units));
+fn result_page(work: &StudentWork, units: &[Unit], send: &Callback<SolveMsg>) -> Html {
+    let (total, text) = (work.assignment.task_count(), work.result_text());
+    let solved =
+        work.solution_links.iter().enumerate().filter(|&(index, run)| is_solved(&work.assignment, index, run, units));
     let correct = work.attempts.iter().filter(|attempt| attempt.is_correct()).count() + solved.count();
     // A file name that no system restricts, and that differs between students.
-    let name = format!("raftwerk-{}.txt", work.id.key().replace(|letter: char| !letter.is_alphanumeric(), "_"));
+    let name = format!("raftwerk-{}.txt", work.student_id.key().replace(|letter: char| !letter.is_alphanumeric(), "_"));
     let file = format!("{text}\n");
     html! {
-        <main class="assignment" onpointerdown={on.reform(|_| SolveMsg::Claim)} onfocusin={on.reform(|_| SolveMsg::Claim)}>
+        <main class="assignment" onpointerdown={send.reform(|_| SolveMsg::Claim)} onfocusin={send.reform(|_| SolveMsg::Claim)}>
             <h1 tabindex="-1">{ label!("assignment-your-result") }</h1>
             <p>{ label!("assignment-score", correct = correct, answered = work.answered(), total = total) }</p>
-            if let Some(index) = work.unanswered(0) {
+            if let Some(index) = work.next_unanswered(0) {
                 <p class="do">
-                    <Button onclick={on.reform(move |_| SolveMsg::Show(Some(index)))}>{ label!("assignment-continue") }</Button>
+                    <Button onclick={send.reform(move |_| SolveMsg::Show(Some(index)))}>{ label!("assignment-continue") }</Button>
                 </p>
             }
             { for_student(work, units) }
@@ -44,13 +45,13 @@ fn result(work: &Work, units: &[Unit], on: &Callback<SolveMsg>) -> Html {
     }
 }
 
-fn start(state: &Solve, assignment: &Assignment, title: &str, on: &Callback<SolveMsg>) -> Html {
+fn id_form(state: &SolvePage, assignment: &Assignment, title: &str, send: &Callback<SolveMsg>) -> Html {
     let error = state.error();
-    let oninput = on.reform(|event| {
+    let oninput = send.reform(|event| {
         let typed = input_value(&event);
         SolveMsg::Id { normalised: js_sys::JsString::from(typed.as_str()).normalize("NFKC").into(), typed }
     });
-    let onsubmit = on.reform(|event: SubmitEvent| {
+    let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
         SolveMsg::Start
     });
@@ -62,7 +63,7 @@ fn start(state: &Solve, assignment: &Assignment, title: &str, on: &Callback<Solv
             <form {onsubmit}>
                 <label class="field">
                     { label!("assignment-id") }
-                    <input type="text" autocomplete="off" autocapitalize="none" spellcheck="false" value={state.id.clone()}
+                    <input type="text" autocomplete="off" autocapitalize="none" spellcheck="false" value={state.typed_id.clone()}
                         aria-invalid={error.is_some().to_string()} {oninput} />
                 </label>
                 if let Some(error) = error {
@@ -76,15 +77,15 @@ fn start(state: &Solve, assignment: &Assignment, title: &str, on: &Callback<Solv
     }
 }
 
-fn navigation(state: &Solve, work: &Work, title: String, on: &Callback<SolveMsg>) -> Html {
+fn navigation(state: &SolvePage, work: &StudentWork, title: String, send: &Callback<SolveMsg>) -> Html {
     let button = |index: Option<usize>, text: String, name: Option<String>| {
         html! {
-            <Button label={name} current={(index == state.index).then_some("step")}
-                onclick={on.reform(move |_| SolveMsg::Show(index))}>{ text }</Button>
+            <Button label={name} current={(index == state.problem_index).then_some("step")}
+                onclick={send.reform(move |_| SolveMsg::Show(index))}>{ text }</Button>
         }
     };
-    let grades = work.attempts.iter().map(|attempt| attempt.submitted().map(|_| attempt.is_correct()));
-    let grades = grades.chain(work.runs.iter().map(|run| (!run.is_empty()).then_some(true)));
+    let grades = work.attempts.iter().map(|attempt| attempt.complete_answer().map(|_| attempt.is_correct()));
+    let grades = grades.chain(work.solution_links.iter().map(|run| (!run.is_empty()).then_some(true)));
     let problem = |(index, is_correct): (usize, Option<bool>)| {
         let number = index + 1;
         let (mark, name) = match is_correct {
@@ -98,8 +99,8 @@ fn navigation(state: &Solve, work: &Work, title: String, on: &Callback<SolveMsg>
         <nav class="assignment-steps" aria-label={label!("assignment-steps")}>
             <p>
                 <b>{ title }</b>
-                <span>{ label!("assignment-student", id = work.id.shown()) }</span>
-                <Button kind={ButtonKind::Text} onclick={on.reform(|_| SolveMsg::ChangeStudent)}>{ label!("assignment-change-student") }</Button>
+                <span>{ label!("assignment-student", id = work.student_id.display_text()) }</span>
+                <Button kind={ButtonKind::Text} onclick={send.reform(|_| SolveMsg::ChangeStudent)}>{ label!("assignment-change-student") }</Button>
             </p>
             <div class="buttons">
                 { for grades.enumerate().map(problem) }
@@ -114,26 +115,32 @@ fn navigation(state: &Solve, work: &Work, title: String, on: &Callback<SolveMsg>
     }
 }
 
-pub fn solve(state: &Solve, assignment: &Assignment, title: &str, units: &[Unit], on: &Callback<SolveMsg>) -> Html {
-    let Some(work) = &state.work else { return start(state, assignment, title, on) };
+pub fn solve(
+    state: &SolvePage,
+    assignment: &Assignment,
+    title: &str,
+    units: &[Unit],
+    send: &Callback<SolveMsg>,
+) -> Html {
+    let Some(work) = &state.work else { return id_form(state, assignment, title, send) };
     let problem = |index: usize| {
-        let caption = label!("assignment-position", number = index + 1, total = work.assignment.tasks());
-        let next = if work.unanswered(index + 1).is_some() {
+        let caption = label!("assignment-position", number = index + 1, total = work.assignment.task_count());
+        let next_label = if work.next_unanswered(index + 1).is_some() {
             label!("practice-next")
         } else {
             label!("assignment-show-result")
         };
         if let Some(index) = index.checked_sub(work.attempts.len()) {
-            return challenge_problem(work, index, caption, next, units, on);
+            return challenge_problem(work, index, caption, next_label, units, send);
         }
         let footer = html! { <p class="note">{ label!("assignment-first-answer") }</p> };
-        let on = &on.reform(SolveMsg::Answer);
-        exercise(&work.attempts[index], caption, next_button(next, on), footer, on)
+        let send = &send.reform(SolveMsg::Answer);
+        exercise(&work.attempts[index], caption, next_button(next_label, send), footer, send)
     };
     html! {
         <>
-            { navigation(state, work, heading(assignment, title), on) }
-            { state.index.map_or_else(|| result(work, units, on), problem) }
+            { navigation(state, work, heading(assignment, title), send) }
+            { state.problem_index.map_or_else(|| result_page(work, units, send), problem) }
         </>
     }
 }

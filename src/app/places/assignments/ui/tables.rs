@@ -56,16 +56,16 @@ fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize)
 /// `remove` and `open` receive the index of an entry.
 pub fn tables(report: &Report, serial: &str, remove: &Callback<usize>, open: &Callback<usize>) -> Html {
     let file = |name| format!("raftwerk-{serial}-{name}.csv");
-    let button = |text: &str, on: &Callback<usize>, index: usize| {
-        let onclick = on.reform(move |_| index);
+    let button = |text: &str, send: &Callback<usize>, index: usize| {
+        let onclick = send.reform(move |_| index);
         html! { <Button size={ButtonSize::Small} {onclick}>{ label!(text) }</Button> }
     };
-    let removal = |row: usize| html! { <td>{ button("assignment-remove", remove, report.noticed[row]) }</td> };
+    let removal = |row: usize| html! { <td>{ button("assignment-remove", remove, report.notice_entries[row]) }</td> };
     let answers = |row: usize| {
         html! {
             <td class="row-actions">
-                { button("assignment-answers", open, report.counted[row]) }{ " " }
-                { button("assignment-remove", remove, report.counted[row]) }
+                { button("assignment-answers", open, report.student_entries[row]) }{ " " }
+                { button("assignment-remove", remove, report.student_entries[row]) }
             </td>
         }
     };

@@ -2,36 +2,43 @@
 //! table ([`Pane::State`]) and the sequence diagram.
 
 use super::state::ImportedLogs;
-use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
+use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::{Arrangement, fits_workspace};
 use crate::app::places::check_logs::view::panels::sequence;
 use crate::app::places::check_logs::view::table::log_table;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::run::model::protocol_view::Pane;
 use std::rc::Rc;
 
 impl ImportedLogs {
     /// The layout of the panels. The simple view has at most the table. The protocol view adds the diagram, in a
     /// workspace if the screen is large enough and the table is not the selected pane, and in a tab otherwise.
-    pub(crate) fn arrangement(&self, view: RunContext<'_>, screen: (f64, f64)) -> Arrangement {
-        if !view.look.is_close {
+    pub(crate) fn arrangement(&self, context: RunContext<'_>, screen_size: (f64, f64)) -> Arrangement {
+        if !context.view_state.is_close {
             Arrangement::Simple(self.has_logs().then_some(Pane::State))
-        } else if fits_workspace(screen) && view.protocol.pane != Pane::State {
+        } else if fits_workspace(screen_size) && context.protocol_view.pane != Pane::State {
             Arrangement::Workspace(Pane::Sequence)
         } else {
-            Arrangement::Tabs(if view.protocol.pane == Pane::Sequence { Pane::Sequence } else { Pane::State })
+            Arrangement::Tabs(if context.protocol_view.pane == Pane::Sequence { Pane::Sequence } else { Pane::State })
         }
     }
 
     /// Builds the content of the visible panels at the replay's position.
-    pub(crate) fn contents(&self, view: RunContext<'_>, shows: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
+    pub(crate) fn contents(
+        &self,
+        context: RunContext<'_>,
+        is_visible: &dyn Fn(Pane) -> bool,
+        widths: Widths,
+    ) -> Contents {
         let Ok(replay) = &self.read else { return Contents::default() };
-        let table = || log_table(replay, &self.state, view.look.is_close, view.protocol.first_entry, widths.table);
+        let table = || {
+            log_table(replay, &self.state, context.view_state.is_close, context.protocol_view.first_entry, widths.table)
+        };
         // A log has about two lines for each event of a simulation.
-        let events = 2 * view.protocol.event_count(widths.diagram);
+        let events = 2 * context.protocol_view.event_count(widths.diagram);
         Contents {
-            table: shows(Pane::State).then(|| Rc::new(table())),
-            sequence: shows(Pane::Sequence).then(|| Rc::new(sequence(replay, events))),
+            table: is_visible(Pane::State).then(|| Rc::new(table())),
+            sequence: is_visible(Pane::Sequence).then(|| Rc::new(sequence(replay, events))),
             ..Contents::default()
         }
     }

@@ -13,18 +13,18 @@ use crate::trace::{InferredNode, Replay};
 use std::collections::BTreeMap;
 
 /// Only this many entries at the end of the longest log are simulated; they are renumbered from 1.
-const ENTRIES: u64 = 100;
+const ENTRIES_MAX: u64 = 100;
 /// Higher terms are lowered to this one, which leaves room below the limit for scenarios.
 const TERM_MAX: u32 = 999_000_000;
 
 /// The terms of a node's entries, without the first `skipped`. The result satisfies Log Matching with all logs in
 /// `others`, of which the first is the most up-to-date.
-fn fill(mind: &InferredNode, first: u64, others: &[Vec<u32>]) -> Vec<u32> {
+fn complete_log(inferred_node: &InferredNode, skipped: u64, others: &[Vec<u32>]) -> Vec<u32> {
     let mut log: Vec<u32> = Vec::new();
-    for index in first + 1..=mind.last.unwrap_or(0) {
-        let next_known = mind.log.range(index..).next().map(|(_, &term)| term);
-        let elsewhere = others.first().and_then(|other| other.get(log.len()).copied());
-        let term = mind.log.get(&index).copied().or(next_known.into_iter().chain(elsewhere).min());
+    for index in skipped + 1..=inferred_node.last.unwrap_or(0) {
+        let next_known = inferred_node.log.range(index..).next().map(|(_, &term)| term);
+        let term_in_newest_log = others.first().and_then(|other| other.get(log.len()).copied());
+        let term = inferred_node.log.get(&index).copied().or(next_known.into_iter().chain(term_in_newest_log).min());
         log.push(term.unwrap_or(1).clamp(log.last().copied().unwrap_or(1), TERM_MAX));
     }
     let last_match = |other: &Vec<u32>| log.iter().zip(other).rposition(|(own, theirs)| own == theirs);
@@ -36,14 +36,14 @@ fn fill(mind: &InferredNode, first: u64, others: &[Vec<u32>]) -> Vec<u32> {
 
 /// The log of each node. A node whose log is unknown gets the most up-to-date one.
 fn logs(replay: &Replay, ids: &[ReplicaId]) -> BTreeMap<ReplicaId, Vec<u32>> {
-    let mind = |id: &ReplicaId| &replay.minds()[id.index()];
-    let first = ids.iter().filter_map(|id| mind(id).last).max().unwrap_or(0).saturating_sub(ENTRIES);
+    let inferred_node = |id: &ReplicaId| &replay.minds()[id.index()];
+    let skipped = ids.iter().filter_map(|id| inferred_node(id).last).max().unwrap_or(0).saturating_sub(ENTRIES_MAX);
     let mut ids = ids.to_vec();
-    ids.sort_by_key(|id| std::cmp::Reverse((mind(id).log.values().next_back(), mind(id).last)));
+    ids.sort_by_key(|id| std::cmp::Reverse((inferred_node(id).log.values().next_back(), inferred_node(id).last)));
     let mut logs: Vec<Vec<u32>> = Vec::new();
     for id in &ids {
         let assumed = logs.first().filter(|_| !replay.knows_log(*id)).cloned();
-        logs.push(assumed.unwrap_or_else(|| fill(mind(id), first, &logs)));
+        logs.push(assumed.unwrap_or_else(|| complete_log(inferred_node(id), skipped, &logs)));
     }
     ids.into_iter().zip(logs).collect()
 }
@@ -54,19 +54,19 @@ pub(crate) fn simulate(replay: &Replay) -> Result<Session, InputError> {
     let ids: Vec<ReplicaId> = voters(replay).iter().collect();
     let leadership = replay.leadership();
     let row = |(id, log): (ReplicaId, Vec<u32>)| {
-        let mind = &replay.minds()[id.index()];
-        let leads = leadership.filter(|it| it.leader == Some(id));
-        let term = mind.term.max(leads.and_then(|it| it.term)).unwrap_or(0);
-        let vote = mind.voted.filter(|&(in_term, _)| in_term == term && term > 0);
+        let inferred_node = &replay.minds()[id.index()];
+        let own_election = leadership.filter(|election| election.leader == Some(id));
+        let term = inferred_node.term.max(own_election.and_then(|election| election.term)).unwrap_or(0);
+        let vote = inferred_node.voted.filter(|&(in_term, _)| in_term == term && term > 0);
         let vote = vote.and_then(|(_, candidate)| ids.iter().position(|&id| id == candidate));
         let mut row = Row::default();
         // Without a known term, a leader gets the lowest one in which it can have been elected.
         let term = term.min(TERM_MAX).max(log.last().copied().unwrap_or(0));
-        row.set(Column::Term, if term == 0 && leads.is_some() { String::new() } else { term.to_string() });
+        row.set(Column::Term, if term == 0 && own_election.is_some() { String::new() } else { term.to_string() });
         row.set(Column::Log, log.iter().map(u32::to_string).collect::<Vec<_>>().join(" "));
         row.set(Column::Vote, vote.map(|index| (index + 1).to_string()).unwrap_or_default());
-        row.role = match leads {
-            _ if mind.is_down || replay.is_silent(id) => Role::Crashed,
+        row.role = match own_election {
+            _ if inferred_node.is_down || replay.is_silent(id) => Role::Crashed,
             Some(_) => Role::Leader,
             None => Role::Follower,
         };

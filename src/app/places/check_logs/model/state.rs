@@ -13,11 +13,11 @@ use crate::app::places::check_logs::view::panels::{axis, state_table};
 use crate::app::places::check_logs::view::replay::leadership_timeline;
 use crate::app::places::check_logs::view::report::{self, ElectionRow};
 use crate::app::places::check_logs::view::verdict::{
-    Proof, headline, misprints, recorder_notes, test_advice, test_message,
+    Proof, describe_print_mistakes, headline, recorder_notes, test_advice, test_message,
 };
 use crate::app::stage::node_table::view::variables::StateTable;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::timeline::view::reigns::{Axis, LeaderTimeline};
+use crate::app::stage::timeline::view::leader_timeline::{Axis, LeaderTimeline};
 use crate::label;
 use crate::scenario::InputError;
 use crate::session::Session;
@@ -102,7 +102,7 @@ pub struct ImportedLogs {
     pub shows_report: bool,
     is_going: bool,
     /// How long playback has shown the current event.
-    looked_ms: f64,
+    event_shown_ms: f64,
 }
 
 impl ImportedLogs {
@@ -113,7 +113,7 @@ impl ImportedLogs {
     }
 
     pub(crate) fn from_import(imported: Imported, text: Option<String>) -> Self {
-        let mut traced = Self {
+        let mut imported_logs = Self {
             text,
             import: Import::default(),
             excerpts: Excerpts::default(),
@@ -132,10 +132,10 @@ impl ImportedLogs {
             first_row: 0,
             shows_report: true,
             is_going: false,
-            looked_ms: 0.0,
+            event_shown_ms: 0.0,
         };
-        traced.load(imported);
-        traced
+        imported_logs.load(imported);
+        imported_logs
     }
 
     /// Replaces the logs, and shows the report on their most relevant section.
@@ -161,10 +161,14 @@ impl ImportedLogs {
         }
         let (selected, violations) = (&mut self.import.sections[section], &self.verdicts[section].violations);
         let trace = Trace { events: std::mem::take(&mut selected.trace.events), ..selected.trace.clone() };
-        let mut replay = Replay::checked(trace, selected.calls.clone(), violations.iter().map(|it| it.fault).collect());
+        let mut replay = Replay::checked(
+            trace,
+            selected.calls.clone(),
+            violations.iter().map(|violation| violation.fault).collect(),
+        );
         (self.section, self.first_row, self.reigns) = (section, 0, Rc::new(leadership_timeline(&replay)));
         self.axis = Rc::new(axis(&replay, self.clock(), &self.reigns));
-        let finding = |violation| Finding::of(&self.import, &replay.trace, replay.calls(), violation);
+        let finding = |violation| Finding::from_violation(&self.import, &replay.trace, replay.calls(), violation);
         self.findings = violations.iter().take(FINDINGS_MAX).map(finding).collect();
         let first = violations.first().zip(self.findings.first());
         self.proof = first.map(|(violation, finding)| Proof::new(&mut replay, violation, finding));
@@ -235,15 +239,19 @@ impl ImportedLogs {
 
     /// The mistakes in print statements that may have caused a violation.
     pub(crate) fn suspicions(&self) -> Vec<String> {
-        self.verdicts.get(self.section).map(|verdict| misprints(&verdict.suspicions)).unwrap_or_default()
+        self.verdicts.get(self.section).map(|verdict| describe_print_mistakes(&verdict.suspicions)).unwrap_or_default()
     }
 
     /// The violations in the last event of the replay.
     pub(crate) fn current_violations(&self) -> Vec<String> {
         let Ok(replay) = &self.read else { return Vec::new() };
-        let current =
-            self.verdicts[self.section].violations.iter().filter(|it| it.fault.event + 1 == replay.position());
-        current.map(|violation| Finding::of(&self.import, &replay.trace, replay.calls(), violation).text).collect()
+        let current = self.verdicts[self.section]
+            .violations
+            .iter()
+            .filter(|violation| violation.fault.event + 1 == replay.position());
+        current
+            .map(|violation| Finding::from_violation(&self.import, &replay.trace, replay.calls(), violation).text)
+            .collect()
     }
 
     pub(crate) fn hints(&self) -> Vec<HintRow> {
@@ -275,7 +283,8 @@ impl ImportedLogs {
     #[must_use]
     pub fn now(&self) -> String {
         let Ok(replay) = &self.read else { return String::new() };
-        self.clock().map_or_else(|| label!("trace-position", number = replay.position()), |it| it.time(replay.now_us()))
+        self.clock()
+            .map_or_else(|| label!("trace-position", number = replay.position()), |clock| clock.time(replay.now_us()))
     }
 
     /// The current page of the election table.
@@ -371,15 +380,15 @@ impl ImportedLogs {
     pub fn move_time(&mut self, msg: TimeMsg) {
         let Ok(replay) = &mut self.read else { return };
         self.shows_report = false;
-        let (here, end) = (replay.position(), replay.trace.events.len());
-        let there = match msg {
+        let (position, end) = (replay.position(), replay.trace.events.len());
+        let target = match msg {
             TimeMsg::PlayPause => {
-                (self.is_going, self.looked_ms) = (!self.is_going && here < end, 0.0);
+                (self.is_going, self.event_shown_ms) = (!self.is_going && position < end, 0.0);
                 return;
             }
-            TimeMsg::Step { is_event: true } => here + 1,
+            TimeMsg::Step { is_event: true } => position + 1,
             TimeMsg::Step { is_event: false } => replay.moment(true),
-            TimeMsg::Back { is_event: true } => here.saturating_sub(1),
+            TimeMsg::Back { is_event: true } => position.saturating_sub(1),
             TimeMsg::Back { is_event: false } => replay.moment(false),
             TimeMsg::GoTo(at_us) => replay.at(at_us),
             TimeMsg::GoToStep(step) => usize::try_from(step).unwrap_or(end),
@@ -392,7 +401,7 @@ impl ImportedLogs {
             | TimeMsg::Pace(_) => return,
         };
         self.is_going = false;
-        self.go_to(there);
+        self.go_to(target);
     }
 
     /// Advances playback by `elapsed_ms` of real time. Returns true if the replay moved to the next event.
@@ -401,14 +410,14 @@ impl ImportedLogs {
         if !self.is_going {
             return false;
         }
-        self.looked_ms += elapsed_ms;
-        let here = replay.position();
-        if self.looked_ms < if replay.is_moment() { NOTABLE_EVENT_MS } else { OTHER_EVENT_MS } {
+        self.event_shown_ms += elapsed_ms;
+        let position = replay.position();
+        if self.event_shown_ms < if replay.is_moment() { NOTABLE_EVENT_MS } else { OTHER_EVENT_MS } {
             return false;
         }
-        self.looked_ms = 0.0;
-        self.is_going = here + 1 < replay.trace.events.len();
-        self.go_to(here + 1);
+        self.event_shown_ms = 0.0;
+        self.is_going = position + 1 < replay.trace.events.len();
+        self.go_to(position + 1);
         true
     }
 

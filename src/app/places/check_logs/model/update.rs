@@ -35,12 +35,12 @@ pub fn fatal_error_message(error: &ReadError) -> Option<String> {
 
 impl ImportedLogs {
     /// Applies a message. Those that open or close the logs are ignored here, because the shell handles them.
-    pub(crate) fn update(&mut self, msg: TraceMsg, outside: &mut dyn PageEnvironment) {
+    pub(crate) fn update(&mut self, msg: TraceMsg, environment: &mut dyn PageEnvironment) {
         match msg {
             TraceMsg::Reread(imported) => self.load(*imported),
             TraceMsg::Patterns(patterns) => {
                 self.patterns = patterns;
-                if let Some(imported) = outside.import_logs(self.reread_request()) {
+                if let Some(imported) = environment.import_logs(self.reread_request()) {
                     self.load(imported);
                 }
             }

@@ -2,7 +2,7 @@
 //! that *Check logs* can check them. `raftwerk recorder` writes the same file.
 
 use crate::app::common::ui::bridge::{Bridge, download};
-use crate::app::common::ui::browser::load;
+use crate::app::common::ui::browser::fetch_text;
 use crate::app::common::ui::button::Button;
 use crate::label;
 use yew::prelude::*;
@@ -15,7 +15,7 @@ const EDITS: [(&str, &str); 2] =
 
 /// Fetches the file, because a download link would bypass the offline cache in some browsers.
 async fn save() {
-    match load(FILE).await {
+    match fetch_text(FILE).await {
         Some(text) => download(FILE, "text/x-go", &text),
         None => Bridge::Failed.send(&serde_json::json!({ "reason": "file-unreadable", "detail": FILE }).to_string()),
     }

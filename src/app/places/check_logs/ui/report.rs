@@ -1,11 +1,11 @@
 //! The report on imported logs: the verdict, elections, checks that could not be made, search and patterns.
 
-use super::controls::{TraceCallback, quote};
+use super::controls::{TraceCallback, quoted_line};
 use super::verdict::verdict;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::button::{Button, ButtonKind};
+use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::controls::search_field;
-use crate::app::common::ui::controls::send;
 use crate::app::places::check_logs::model::state::{ImportedLogs, ROWS, SEARCH_RESULTS_MAX, TraceMsg};
 use crate::app::places::check_logs::view::ending::LastEvent;
 use crate::app::places::check_logs::view::report::{ElectionRow, columns};
@@ -15,24 +15,24 @@ use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// Shown above the page while the worker reads.
-pub fn progress(percent: u8, on: &TraceCallback) -> Html {
+pub fn progress(percent: u8, send: &TraceCallback) -> Html {
     html! {
         <section class="log-progress" aria-label={label!("trace-reading")}>
             <span role="status">{ label!("trace-reading") }</span>
             <progress max="100" value={percent.to_string()} aria-label={label!("trace-reading")} />
-            <Button onclick={send(TraceMsg::Cancel, on)}>{ label!("trace-cancel") }</Button>
+            <Button onclick={click_handler(TraceMsg::Cancel, send)}>{ label!("trace-cancel") }</Button>
         </section>
     }
 }
 
 /// The menu that selects a test run or Raft group, if the logs have several.
-fn sections(traced: &ImportedLogs, on: &TraceCallback) -> Html {
-    let (sections, is_complete) = traced.sections();
-    let select = on.reform(|event: Event| {
+fn sections(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
+    let (sections, is_complete) = imported_logs.sections();
+    let select = send.reform(|event: Event| {
         TraceMsg::Section(event.target_unchecked_into::<HtmlSelectElement>().value().parse().unwrap_or(0))
     });
-    let option = |(place, title): &(usize, String)| {
-        html! { <option key={format!("{place} {title}")} value={place.to_string()} selected={*place == traced.section()}>{ title.clone() }</option> }
+    let option = |(index, title): &(usize, String)| {
+        html! { <option key={format!("{index} {title}")} value={index.to_string()} selected={*index == imported_logs.section()}>{ title.clone() }</option> }
     };
     html! {
         if sections.len() > 1 {
@@ -48,8 +48,8 @@ fn sections(traced: &ImportedLogs, on: &TraceCallback) -> Html {
 }
 
 /// One page of the election table. A click on a row opens the replay at that election.
-fn elections(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html {
-    let (first, count) = (traced.first_row, replay.elections.len());
+fn elections(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCallback) -> Html {
+    let (first, count) = (imported_logs.first_row, replay.elections.len());
     if count == 0 {
         return html! { <p class="says">{ label!("trace-no-elections") }</p> };
     }
@@ -57,7 +57,7 @@ fn elections(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html
         let name = label!("trace-show-election", row = format!("{}, {}", row.cells[..3].join(", "), row.at));
         // The button's click bubbles to the row.
         html! {
-            <tr onclick={on.reform(move |_| TraceMsg::Go(row.at.event + 1))}>
+            <tr onclick={send.reform(move |_| TraceMsg::Go(row.at.event + 1))}>
                 { for row.cells.iter().map(|cell| html! { <td>{ cell.clone() }</td> }) }
                 <td><Button kind={ButtonKind::Text} onclick={Callback::noop()} label={name}>{ row.at.to_string() }</Button></td>
             </tr>
@@ -68,13 +68,13 @@ fn elections(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html
         <>
             <table class="elections" aria-label={label!("trace-elections")}>
                 <thead><tr>{ for headings.map(|text| html! { <th scope="col">{ text }</th> }) }</tr></thead>
-                <tbody>{ for traced.rows().into_iter().map(row) }</tbody>
+                <tbody>{ for imported_logs.rows().into_iter().map(row) }</tbody>
             </table>
             if count > ROWS {
                 <p class="do">
-                    <Button onclick={send(TraceMsg::FirstRow(first.saturating_sub(ROWS)), on)}>{ label!("trace-earlier") }</Button>
+                    <Button onclick={click_handler(TraceMsg::FirstRow(first.saturating_sub(ROWS)), send)}>{ label!("trace-earlier") }</Button>
                     <span role="status">{ label!("trace-rows", first = first + 1, last = count.min(first + ROWS), count = count) }</span>
-                    <Button onclick={send(TraceMsg::FirstRow((first + ROWS).min(count - ROWS)), on)}>{ label!("trace-later") }</Button>
+                    <Button onclick={click_handler(TraceMsg::FirstRow((first + ROWS).min(count - ROWS)), send)}>{ label!("trace-later") }</Button>
                 </p>
             }
         </>
@@ -82,14 +82,14 @@ fn elections(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html
 }
 
 /// What each node did last, after a failed test or in a log that ends without a leader.
-fn ending(traced: &ImportedLogs, on: &TraceCallback) -> Html {
-    let nodes = traced.ending();
+fn ending(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
+    let nodes = imported_logs.ending();
     let event = |event: &LastEvent| {
         html! {
             <dd>
                 { event.text.clone() }
-                if let Some(at) = &event.at {
-                    { " " }<Button kind={ButtonKind::Text} onclick={send(TraceMsg::Go(at.event + 1), on)}>{ at.to_string() }</Button>
+                if let Some(citation) = &event.at {
+                    { " " }<Button kind={ButtonKind::Text} onclick={click_handler(TraceMsg::Go(citation.event + 1), send)}>{ citation.to_string() }</Button>
                 }
             </dd>
         }
@@ -98,7 +98,7 @@ fn ending(traced: &ImportedLogs, on: &TraceCallback) -> Html {
         if !nodes.is_empty() {
             <h2>{ label!("trace-ending") }</h2>
             <dl class="log-ending">
-                { for nodes.iter().map(|it| html! { <div><dt>{ it.heading.clone() }</dt>{ for it.events.iter().map(event) }</div> }) }
+                { for nodes.iter().map(|ending| html! { <div><dt>{ ending.heading.clone() }</dt>{ for ending.events.iter().map(event) }</div> }) }
             </dl>
         }
     }
@@ -113,67 +113,69 @@ fn list(heading: String, items: Vec<String>) -> Html {
     }
 }
 
-fn search(traced: &ImportedLogs, on: &TraceCallback) -> Html {
-    let find = on.reform(|event: InputEvent| TraceMsg::Find(event.target_unchecked_into::<HtmlInputElement>().value()));
-    let matches = traced.matches();
+fn search(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
+    let find =
+        send.reform(|event: InputEvent| TraceMsg::Find(event.target_unchecked_into::<HtmlInputElement>().value()));
+    let matches = imported_logs.matches();
     let status = match matches.len() {
-        0 if !traced.wanted.is_empty() => label!("trace-no-match"),
+        0 if !imported_logs.wanted.is_empty() => label!("trace-no-match"),
         SEARCH_RESULTS_MAX => label!("trace-more-matches", count = SEARCH_RESULTS_MAX),
         _ => String::new(),
     };
     html! {
         <>
-            { search_field(label!("trace-search"), traced.wanted.clone(), find) }
-            if let Some(line) = traced.first_omitted_line() {
-                <p class="note">{ label!("trace-partial-search", line = traced.place(line)) }</p>
+            { search_field(label!("trace-search"), imported_logs.wanted.clone(), find) }
+            if let Some(line) = imported_logs.first_omitted_line() {
+                <p class="note">{ label!("trace-partial-search", line = imported_logs.place(line)) }</p>
             }
-            <ul class="log-lines">{ for matches.into_iter().map(|(event, line)| quote(traced, line, event, on)) }</ul>
+            <ul class="log-lines">{ for matches.into_iter().map(|(event, line)| quoted_line(imported_logs, line, event, send)) }</ul>
             <p class="note" role="status">{ status }</p>
         </>
     }
 }
 
 /// The editor in which the user describes an unknown log format, below a sample of the lines that were not understood.
-fn patterns(traced: &ImportedLogs, on: &TraceCallback) -> Html {
-    let edit =
-        on.reform(|event: InputEvent| TraceMsg::Patterns(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
-    let error = traced.read.as_ref().err().filter(|error| **error != ReadError::Nothing).map(ToString::to_string);
+fn patterns(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
+    let edit = send
+        .reform(|event: InputEvent| TraceMsg::Patterns(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
+    let error =
+        imported_logs.read.as_ref().err().filter(|error| **error != ReadError::Nothing).map(ToString::to_string);
     html! {
         <div class="field">
-            <pre>{ traced.sample() }</pre>
-            <label>{ label!("trace-patterns") }<textarea rows="4" spellcheck="false" value={traced.patterns.clone()} oninput={edit} /></label>
+            <pre>{ imported_logs.sample() }</pre>
+            <label>{ label!("trace-patterns") }<textarea rows="4" spellcheck="false" value={imported_logs.patterns.clone()} oninput={edit} /></label>
             <p role="status">{ error.unwrap_or_default() }</p>
             <p class="note">{ label!("trace-patterns-help") }</p>
         </div>
     }
 }
 
-pub fn report(traced: &ImportedLogs, notice: Html, on: &TraceCallback) -> Html {
-    let replay = traced.read.as_deref().ok();
-    let headline = traced.headline().unwrap_or_else(|| label!("trace-unknown-format"));
+pub fn report(imported_logs: &ImportedLogs, notice: Html, send: &TraceCallback) -> Html {
+    let replay = imported_logs.read.as_deref().ok();
+    let headline = imported_logs.headline().unwrap_or_else(|| label!("trace-unknown-format"));
     html! {
         <section aria-label={label!("trace-title")}>
             <div class="log-heading">
-                <h1 class={classes!("headline", traced.proof().map(|_| "alarm"))} tabindex="-1">{ headline }</h1>
-                <Button onclick={|_| Bridge::Choose.send("")}>{ label!("trace-choose-other") }</Button>
+                <h1 class={classes!("headline", imported_logs.proof().map(|_| "alarm"))} tabindex="-1">{ headline }</h1>
+                <Button onclick={|_| Bridge::ChooseFile.send("")}>{ label!("trace-choose-other") }</Button>
             </div>
-            <div>if traced.needs_patterns { { patterns(traced, on) } }</div>
+            <div>if imported_logs.needs_patterns { { patterns(imported_logs, send) } }</div>
             <div>
                 if let Some(replay) = replay {
-                    <div class="log-source">{ sections(traced, on) }<p class="note">{ traced.summary() }</p></div>
-                    { verdict(traced, replay, on) }
+                    <div class="log-source">{ sections(imported_logs, send) }<p class="note">{ imported_logs.summary() }</p></div>
+                    { verdict(imported_logs, replay, send) }
                     <h2>{ label!("trace-elections") }</h2>
-                    { elections(traced, replay, on) }
-                    { ending(traced, on) }
-                    <p class="do"><Button kind={ButtonKind::primary_if(traced.proof().is_none())} onclick={send(TraceMsg::Go(0), on)}>{ label!("trace-replay") }</Button></p>
-                    { list(label!("trace-rejected-lines"), traced.rejections()) }
-                    { list(label!("trace-unchecked"), traced.unchecked()) }
-                    { search(traced, on) }
+                    { elections(imported_logs, replay, send) }
+                    { ending(imported_logs, send) }
+                    <p class="do"><Button kind={ButtonKind::primary_if(imported_logs.proof().is_none())} onclick={click_handler(TraceMsg::Go(0), send)}>{ label!("trace-replay") }</Button></p>
+                    { list(label!("trace-rejected-lines"), imported_logs.rejections()) }
+                    { list(label!("trace-unchecked"), imported_logs.unchecked()) }
+                    { search(imported_logs, send) }
                 }
             </div>
             <div>
-                if !traced.needs_patterns {
-                    <details><summary>{ label!("trace-patterns") }</summary>{ patterns(traced, on) }</details>
+                if !imported_logs.needs_patterns {
+                    <details><summary>{ label!("trace-patterns") }</summary>{ patterns(imported_logs, send) }</details>
                 }
             </div>
             { notice }

@@ -2,7 +2,7 @@
 //! and its original line.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::send;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::places::check_logs::model::state::{ImportedLogs, TraceMsg};
 use crate::app::places::check_logs::view::replay::plain;
 use crate::app::stage::narration::view::summary::Narration;
@@ -11,14 +11,15 @@ use crate::trace::Replay;
 use yew::prelude::*;
 
 pub fn replay_sidebar(
-    traced: &ImportedLogs,
+    imported_logs: &ImportedLogs,
     replay: &Replay,
     narration: &Narration,
     notice: Html,
-    on: &Callback<TraceMsg>,
+    send: &Callback<TraceMsg>,
 ) -> Html {
-    let faults = traced.current_violations().into_iter().map(|text| html! { <p class="says violation">{ text }</p> });
-    let [headline, brief] = [&narration.headline, &narration.brief].map(|it| plain(&replay.trace, it));
+    let faults =
+        imported_logs.current_violations().into_iter().map(|text| html! { <p class="says violation">{ text }</p> });
+    let [headline, brief] = [&narration.headline, &narration.brief].map(|sentence| plain(&replay.trace, sentence));
     let brief = if brief == headline { String::new() } else { brief };
     html! {
         <section class="words narration" aria-label={label!("trace-title")}>
@@ -27,11 +28,11 @@ pub fn replay_sidebar(
             <p class="says">{ brief }</p>
             <div>{ for faults }</div>
             <p class="do">
-                <Button kind={ButtonKind::Primary} onclick={send(TraceMsg::TakeOver, on)}>{ label!("trace-simulate") }</Button>
-                <Button onclick={send(TraceMsg::Report, on)}>{ label!("trace-report") }</Button>
+                <Button kind={ButtonKind::Primary} onclick={click_handler(TraceMsg::TakeOver, send)}>{ label!("trace-simulate") }</Button>
+                <Button onclick={click_handler(TraceMsg::Report, send)}>{ label!("trace-report") }</Button>
             </p>
             if let Some(event) = replay.last() {
-                <p class="log-line"><span>{ traced.place(event.line) }</span><code>{ traced.line(event.line) }</code></p>
+                <p class="log-line"><span>{ imported_logs.place(event.line) }</span><code>{ imported_logs.line(event.line) }</code></p>
             }
             { notice }
         </section>

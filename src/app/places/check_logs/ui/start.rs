@@ -10,8 +10,8 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
 use yew::prelude::*;
 
-pub fn screen(send: &Callback<Effect>) -> Html {
-    let example = send.reform(|_| Effect::Runs(RunsMsg::Given(EXAMPLE.into())));
+pub fn screen(on_effect: &Callback<Effect>) -> Html {
+    let example = on_effect.reform(|_| Effect::Runs(RunsMsg::Given(EXAMPLE.into())));
     let kinds = [label!("trace-kind-systems"), label!("trace-kind-own"), label!("trace-kind-files")];
     html! {
         <div class="halves">
@@ -19,7 +19,7 @@ pub fn screen(send: &Callback<Effect>) -> Html {
                 <h1 class="headline" tabindex="-1">{ label!("trace-open") }</h1>
                 <p class="says">{ label!("trace-about") }</p>
                 <p class="do">
-                    <Button kind={ButtonKind::Primary} onclick={|_| Bridge::Choose.send("")}>{ label!("trace-choose") }</Button>
+                    <Button kind={ButtonKind::Primary} onclick={|_| Bridge::ChooseFile.send("")}>{ label!("trace-choose") }</Button>
                     <Button onclick={example}>{ label!("trace-example") }</Button>
                 </p>
             </section>

@@ -1,16 +1,16 @@
 //! The top of the report on imported logs: the first violation with a diagram of its proof, then the hints and the
 //! later violations.
 
-use super::controls::{TraceCallback, quote};
+use super::controls::{TraceCallback, quoted_line};
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::send;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::common::view::wording;
 use crate::app::places::check_logs::model::state::{FINDINGS_MAX, ImportedLogs, TraceMsg};
 use crate::app::places::check_logs::view::citation::Citation;
 use crate::app::places::check_logs::view::findings::Finding;
 use crate::app::places::check_logs::view::hints::HintRow;
-use crate::app::places::check_logs::view::proof::Step;
+use crate::app::places::check_logs::view::proof::ProofStep;
 use crate::app::places::check_logs::view::verdict::Proof;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::{Highlights, Table};
@@ -20,8 +20,10 @@ use crate::trace::Replay;
 use std::cmp::Ordering;
 use yew::prelude::*;
 
-fn lines(traced: &ImportedLogs, replay: &Replay, evidence: &[Citation], on: &TraceCallback) -> Html {
-    let line = |at: &Citation| quote(traced, replay.trace.events[at.event].line, Some(at.event), on);
+fn lines(imported_logs: &ImportedLogs, replay: &Replay, evidence: &[Citation], send: &TraceCallback) -> Html {
+    let line = |citation: &Citation| {
+        quoted_line(imported_logs, replay.trace.events[citation.event].line, Some(citation.event), send)
+    };
     html! { <ul class="log-lines" aria-label={label!("trace-evidence")}>{ for evidence.iter().map(line) }</ul> }
 }
 
@@ -46,9 +48,9 @@ fn lane(count: usize, [from, to]: [usize; 2], is_response: bool) -> Html {
 }
 
 /// A sequence diagram with one row for each log line of the proof.
-fn arrows(proof: &Proof, finding: &Finding, on: &TraceCallback) -> Html {
+fn proof_diagram(proof: &Proof, finding: &Finding, send: &TraceCallback) -> Html {
     let count = proof.lifelines.len();
-    let step = |(step, at): (&Step, &Citation)| {
+    let step = |(step, citation): (&ProofStep, &Citation)| {
         let [from, to] = step.ends.map(|id| proof.lifelines.iter().position(|&(node, _)| node == id).unwrap_or(0));
         let side = match (from + to + 1).cmp(&count) {
             Ordering::Less => "left",
@@ -56,8 +58,8 @@ fn arrows(proof: &Proof, finding: &Finding, on: &TraceCallback) -> Html {
             Ordering::Greater => "right",
         };
         html! {
-            <li class={classes!(side, (*at == finding.at).then_some("alarm"))}>
-                <Button kind={ButtonKind::Text} onclick={send(TraceMsg::Go(step.event + 1), on)}>{ at.to_string() }</Button>
+            <li class={classes!(side, (*citation == finding.at).then_some("alarm"))}>
+                <Button kind={ButtonKind::Text} onclick={click_handler(TraceMsg::Go(step.event + 1), send)}>{ citation.to_string() }</Button>
                 <div>
                     { lane(count, [from, to], step.is_response) }
                     <p>
@@ -76,34 +78,40 @@ fn arrows(proof: &Proof, finding: &Finding, on: &TraceCallback) -> Html {
     }
 }
 
-fn first(traced: &ImportedLogs, replay: &Replay, finding: &Finding, proof: &Proof, on: &TraceCallback) -> Html {
+fn first_violation(
+    imported_logs: &ImportedLogs,
+    replay: &Replay,
+    finding: &Finding,
+    proof: &Proof,
+    send: &TraceCallback,
+) -> Html {
     let offsets = proof.index.and_then(|index| index.checked_sub(1)).into_iter().collect();
     let highlights = Highlights { cells: Vec::new(), nodes: ReplicaSet::default(), offsets, variables: Vec::new() };
     html! {
         <div class="first-violation">
             <div>
                 <p class="says">{ finding.text.clone() }</p>
-                { for traced.suspicions().into_iter().map(|text| html! { <p class="suspicion">{ text }</p> }) }
+                { for imported_logs.suspicions().into_iter().map(|text| html! { <p class="suspicion">{ text }</p> }) }
                 <dl>
-                    { for finding.values.iter().map(|it| html! { <><dt>{ it.name.clone() }</dt><dd><b>{ it.value.clone() }</b></dd></> }) }
+                    { for finding.values.iter().map(|compared| html! { <><dt>{ compared.name.clone() }</dt><dd><b>{ compared.value.clone() }</b></dd></> }) }
                     <dt>{ label!("trace-name-rule") }</dt><dd>{ finding.rule }</dd>
                     <dt>{ label!("trace-name-handler") }</dt><dd>{ finding.handler }</dd>
                 </dl>
                 <p class="do">
                     if let Some((change, link)) = &proof.counterexample {
-                        <Button kind={ButtonKind::Primary} href={address::of_run(link, false)} target="_blank" title={wording::change(change)}>{ label!("trace-counterexample") }</Button>
+                        <Button kind={ButtonKind::Primary} href={address::of_run(link, false)} target="_blank" title={wording::rule_change_name(change)}>{ label!("trace-counterexample") }</Button>
                     }
-                    <Button onclick={send(TraceMsg::Go(finding.at.event + 1), on)}>{ label!("trace-replay-violation") }</Button>
+                    <Button onclick={click_handler(TraceMsg::Go(finding.at.event + 1), send)}>{ label!("trace-replay-violation") }</Button>
                 </p>
             </div>
             <div>
-                { arrows(proof, finding, on) }
+                { proof_diagram(proof, finding, send) }
                 <h2>{ label!(if proof.is_before { "trace-state-before" } else { "trace-state-at" }, line = finding.at.to_string()) }</h2>
                 <div class="proof-table"><Table table={proof.table.clone()} {highlights} /></div>
                 { legend(&proof.table) }
                 <details>
                     <summary>{ label!("trace-cited-lines") }</summary>
-                    { lines(traced, replay, &finding.evidence, on) }
+                    { lines(imported_logs, replay, &finding.evidence, send) }
                 </details>
             </div>
         </div>
@@ -111,16 +119,16 @@ fn first(traced: &ImportedLogs, replay: &Replay, finding: &Finding, proof: &Proo
 }
 
 /// The violations after the first, with those of one check folded together.
-fn others(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html {
+fn later_violations(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCallback) -> Html {
     let mut groups: Vec<Vec<&Finding>> = Vec::new();
-    for finding in traced.findings.iter().skip(1) {
+    for finding in imported_logs.findings.iter().skip(1) {
         match groups.iter_mut().find(|group| group[0].code == finding.code) {
             Some(group) => group.push(finding),
             None => groups.push(vec![finding]),
         }
     }
     let item = |finding: &&Finding| {
-        html! { <li><p>{ finding.text.clone() }</p>{ lines(traced, replay, &finding.evidence, on) }</li> }
+        html! { <li><p>{ finding.text.clone() }</p>{ lines(imported_logs, replay, &finding.evidence, send) }</li> }
     };
     let group = |group: &Vec<&Finding>| {
         html! {
@@ -135,22 +143,22 @@ fn others(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html {
             <h2>{ label!("trace-later-violations") }</h2>
             <p class="note">{ label!("trace-later-violations-note") }</p>
             { for groups.iter().map(group) }
-            if traced.violation_count() > FINDINGS_MAX {
+            if imported_logs.violation_count() > FINDINGS_MAX {
                 <p class="note">{ label!("trace-more-violations", count = FINDINGS_MAX) }</p>
             }
         }
     }
 }
 
-fn hints(traced: &ImportedLogs, on: &TraceCallback) -> Html {
-    let hints = traced.hints();
+fn hints(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
+    let hints = imported_logs.hints();
     let hint = |hint: &HintRow| {
         html! {
             <>
                 <p class="says">{ hint.text.clone() }</p>
                 <p>{ hint.advice.clone() }</p>
                 <ul class="log-lines" aria-label={label!("trace-evidence")}>
-                    { for hint.lines.iter().map(|&(line, event)| quote(traced, line, event, on)) }
+                    { for hint.lines.iter().map(|&(line, event)| quoted_line(imported_logs, line, event, send)) }
                 </ul>
             </>
         }
@@ -163,18 +171,18 @@ fn hints(traced: &ImportedLogs, on: &TraceCallback) -> Html {
     }
 }
 
-pub fn verdict(traced: &ImportedLogs, replay: &Replay, on: &TraceCallback) -> Html {
+pub fn verdict(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCallback) -> Html {
     html! {
         <>
-            { for traced.test_failure().into_iter().map(|text| html! { <p>{ text }</p> }) }
-            if let Some((finding, proof)) = traced.findings.first().zip(traced.proof()) {
-                { first(traced, replay, finding, proof, on) }
+            { for imported_logs.test_failure().into_iter().map(|text| html! { <p>{ text }</p> }) }
+            if let Some((finding, proof)) = imported_logs.findings.first().zip(imported_logs.proof()) {
+                { first_violation(imported_logs, replay, finding, proof, send) }
             }
-            if traced.findings.is_empty() && !traced.unchecked().is_empty() {
+            if imported_logs.findings.is_empty() && !imported_logs.unchecked().is_empty() {
                 <p class="note">{ label!("trace-verdict-partial") }</p>
             }
-            { hints(traced, on) }
-            { others(traced, replay, on) }
+            { hints(imported_logs, send) }
+            { later_violations(imported_logs, replay, send) }
         </>
     }
 }

@@ -26,7 +26,7 @@ pub(super) fn bound_us(trace: &Trace, clock: Clock, interval: Interval, side: Si
 }
 
 /// Formats a length as `250 ms`, `1.5 s`, `3 min 20 s` or `2 h 5 min`.
-pub(super) fn length(us: u64, clock: Clock, side: Side) -> String {
+pub(super) fn format_length(us: u64, clock: Clock, side: Side) -> String {
     let unit_us = match us / SECOND_US {
         0 => MS_US,
         1..120 => 100 * MS_US,
@@ -49,7 +49,7 @@ pub fn duration(trace: &Trace, clock: Option<Clock>, election: &Election) -> Opt
     let clock = clock?;
     let bound = |interval: Option<Interval>, side| {
         let us = bound_us(trace, clock, interval?, side);
-        (side == Side::Upper || us >= MS_US).then(|| length(us, clock, side))
+        (side == Side::Upper || us >= MS_US).then(|| format_length(us, clock, side))
     };
     let (shortest, longest) = (bound(election.shortest, Side::Lower), bound(election.longest, Side::Upper));
     // Only a lost quorum is likely to have lasted, so that an upper bound alone would say too little.

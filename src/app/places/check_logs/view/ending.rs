@@ -2,8 +2,8 @@
 //! each node, it says when the node last had a leader, when it last campaigned, and how the voters responded.
 
 use super::citation::Citation;
-use super::duration::{Side, length};
-use super::replay::{node_name, plain, trace_words};
+use super::duration::{Side, format_length};
+use super::replay::{node_name, plain, trace_terminology};
 use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::text::log_event::node;
@@ -41,38 +41,45 @@ pub struct NodeEnding {
 }
 
 /// Words the [`Activity`] of each node.
-struct Writer<'a> {
+struct EndingWriter<'a> {
     import: &'a Import,
     section: &'a Section,
     trace: &'a Trace,
 }
 
-impl Writer<'_> {
+impl EndingWriter<'_> {
     /// Completes the description of an event with its term, its line, and its distance from the end of the log.
-    fn event(&self, code: &'static str, event: usize, what: String, term: Option<u32>) -> LastEvent {
+    fn event(&self, code: &'static str, event: usize, description: String, term: Option<u32>) -> LastEvent {
         let us = self.section.calls.until_end_us(&self.trace.events, event);
-        let what = match term {
+        let description = match term {
             Some(term) => {
-                label!("trace-last-in-term", what = what, term = format!("{} {term}", trace_words(self.trace).epoch))
+                label!(
+                    "trace-last-in-term",
+                    what = description,
+                    term = format!("{} {term}", trace_terminology(self.trace).epoch)
+                )
             }
-            None => what,
+            None => description,
         };
         let text = match self.section.clock {
-            Some(_) if us < 1_000 => label!("trace-last-at-end", what = what),
-            Some(clock) => label!("trace-last-before-end", what = what, duration = length(us, clock, Side::Lower)),
-            None => label!("trace-last-untimed", what = what),
+            Some(_) if us < 1_000 => label!("trace-last-at-end", what = description),
+            Some(clock) => {
+                label!("trace-last-before-end", what = description, duration = format_length(us, clock, Side::Lower))
+            }
+            None => label!("trace-last-untimed", what = description),
         };
         #[expect(clippy::cast_precision_loss, reason = "52 bits of microseconds are 142 years")]
         let before_end_ms = self.section.clock.map(|_| us as f64 / 1e3);
-        let at = Some(Citation::new(self.import, self.trace, event));
-        LastEvent { code, text, at, before_end_ms, term, ..LastEvent::default() }
+        let citation = Some(Citation::new(self.import, self.trace, event));
+        LastEvent { code, text, at: citation, before_end_ms, term, ..LastEvent::default() }
     }
 
     /// Describes the last time that a node led or had a leader.
     fn contact(&self, id: ReplicaId, Contact { event, leader, term }: Contact) -> LastEvent {
         // Nodes do not log heartbeats, so they may have heard from the leader long after naming it.
-        let is_heard = matches!(&self.trace.events[event].what, EventKind::Receive(it) if Some(it.from) == leader);
-        let (code, what) = match leader.map(|leader| node_name(self.trace, leader)) {
+        let is_heard =
+            matches!(&self.trace.events[event].what, EventKind::Receive(message) if Some(message.from) == leader);
+        let (code, description) = match leader.map(|leader| node_name(self.trace, leader)) {
             _ if leader == Some(id) => ("led", label!("trace-last-led")),
             Some(name) if is_heard => ("heard_leader", label!("trace-last-heard", leader = name)),
             Some(name) => ("logged_leader", label!("trace-last-named", leader = name)),
@@ -80,7 +87,7 @@ impl Writer<'_> {
         };
         LastEvent {
             leader: leader.map(|id| self.trace.names[id.index()].clone()),
-            ..self.event(code, event, what, term)
+            ..self.event(code, event, description, term)
         }
     }
 
@@ -116,33 +123,37 @@ impl Writer<'_> {
         }
     }
 
-    fn node(&self, id: ReplicaId, it: &Activity) -> NodeEnding {
+    fn node(&self, id: ReplicaId, activity: &Activity) -> NodeEnding {
         let absent = |code, id: &str| LastEvent { code, text: label!(id), ..LastEvent::default() };
         let simple = |code, id: &str, event: Option<usize>| Some(self.event(code, event?, label!(id), None));
-        let contact = it.contact.map(|contact| self.contact(id, contact));
-        let campaign = it.campaign.as_ref().map(|campaign| self.campaign(campaign));
+        let contact = activity.contact.map(|contact| self.contact(id, contact));
+        let campaign = activity.campaign.as_ref().map(|campaign| self.campaign(campaign));
         let has_peers =
             |event: usize| self.trace.events[event].what == EventKind::Note(Note::ElectionAborted { has_peers: true });
-        let abort = if it.aborted.is_some_and(has_peers) { "trace-last-not-voter" } else { "trace-last-no-peers" };
+        let abort =
+            if activity.aborted.is_some_and(has_peers) { "trace-last-not-voter" } else { "trace-last-no-peers" };
         let events = [
-            (!it.has_lines).then(|| absent("no_lines", "trace-last-no-lines")),
-            contact.or_else(|| it.has_lines.then(|| absent("no_leader", "trace-last-no-leader"))),
-            campaign.or_else(|| it.has_lines.then(|| absent("no_campaign", "trace-last-no-campaign"))),
+            (!activity.has_lines).then(|| absent("no_lines", "trace-last-no-lines")),
+            contact.or_else(|| activity.has_lines.then(|| absent("no_leader", "trace-last-no-leader"))),
+            campaign.or_else(|| activity.has_lines.then(|| absent("no_campaign", "trace-last-no-campaign"))),
             simple(
                 "started",
                 "trace-last-started",
-                it.started.filter(|&start| Some(start) > it.contact.map(|it| it.event)),
+                activity.started.filter(|&start| Some(start) > activity.contact.map(|it| it.event)),
             ),
             simple(
                 "leaderless",
                 "trace-last-leaderless",
-                it.leaderless.map(|it| it.events[0]).filter(|&first| Some(first) != it.aborted),
+                activity
+                    .leaderless
+                    .map(|repetitions| repetitions.events[0])
+                    .filter(|&first| Some(first) != activity.aborted),
             ),
-            simple("election_aborted", abort, it.aborted),
-            simple("stopped", "trace-last-stopped", it.stopped),
+            simple("election_aborted", abort, activity.aborted),
+            simple("stopped", "trace-last-stopped", activity.stopped),
         ];
         let mut events: Vec<_> = events.into_iter().flatten().collect();
-        events.sort_by_key(|it| it.at.as_ref().map_or(usize::MAX, |at| at.event));
+        events.sort_by_key(|event| event.at.as_ref().map_or(usize::MAX, |citation| citation.event));
         let heading = plain(self.trace, &node(id));
         NodeEnding { node: self.trace.names[id.index()].clone(), events, heading }
     }
@@ -157,9 +168,15 @@ pub(crate) fn ending(
     verdict: &Verdict,
     last_row: Option<&Election>,
 ) -> Vec<NodeEnding> {
-    let has_aborted = verdict.activities.iter().any(|it| it.aborted > last_row.map(|row| row.event));
-    let is_wanted =
-        section.test.has_passed == Some(false) || has_aborted || last_row.is_some_and(|it| it.leader.is_none());
-    let writer = Writer { import, section, trace };
-    (0..).map(ReplicaId).zip(&verdict.activities).filter(|_| is_wanted).map(|(id, it)| writer.node(id, it)).collect()
+    let has_aborted = verdict.activities.iter().any(|activity| activity.aborted > last_row.map(|row| row.event));
+    let is_wanted = section.test.has_passed == Some(false)
+        || has_aborted
+        || last_row.is_some_and(|election| election.leader.is_none());
+    let writer = EndingWriter { import, section, trace };
+    (0..)
+        .map(ReplicaId)
+        .zip(&verdict.activities)
+        .filter(|_| is_wanted)
+        .map(|(id, activity)| writer.node(id, activity))
+        .collect()
 }

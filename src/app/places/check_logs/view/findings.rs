@@ -2,7 +2,7 @@
 //! compared values, and where to look in the user's code. The page, `raftwerk trace` and the npm package all show it.
 
 use super::citation::Citation;
-use super::proof::{Step, steps};
+use super::proof::{ProofStep, steps};
 use super::replay::{node_name, plain};
 use crate::app::common::view::wording::language;
 use crate::raft::ReplicaId;
@@ -45,12 +45,12 @@ pub struct Finding {
     pub evidence_text: Vec<String>,
 }
 
-fn entry(Entry { term, index }: Entry) -> String {
+fn describe_entry(Entry { term, index }: Entry) -> String {
     if index == 0 { label!("trace-value-no-entry") } else { label!("trace-value-entry", term = term, index = index) }
 }
 
-fn instead(instead: ActualContent) -> String {
-    match instead {
+fn describe_content(content: ActualContent) -> String {
+    match content {
         ActualContent::Ends(index) => label!("trace-value-ends", index = index),
         ActualContent::Term(term) => label!("trace-value-term", term = term),
         ActualContent::TermsUpTo(term) => label!("trace-value-terms-up-to", term = term),
@@ -78,7 +78,12 @@ fn sentence(trace: &Trace, Violation { fault, detail, term, suspect, .. }: &Viol
             fault!("trace-fault-campaigned-then-voted", term = term, second = node(second))
         }
         (FaultKind::VotedForOlderLog { to }, &Detail::LastEntries { candidate, voter }) => {
-            fault!("trace-fault-older-entry", peer = node(to), candidate = entry(candidate), voter = entry(voter))
+            fault!(
+                "trace-fault-older-entry",
+                peer = node(to),
+                candidate = describe_entry(candidate),
+                voter = describe_entry(voter)
+            )
         }
         (FaultKind::SecondLeader { term, first }, Detail::Request(_)) => {
             fault!("trace-fault-second-sender", term = term, peer = node(first))
@@ -95,10 +100,10 @@ fn sentence(trace: &Trace, Violation { fault, detail, term, suspect, .. }: &Viol
         (FaultKind::ForgotLog { .. }, Detail::Rejected(lost)) => {
             fault!("trace-fault-rejected-after-restart", index = lost.index)
         }
-        (wrong, &Detail::Advertised { sent, known }) => {
-            let is_restart = matches!(wrong, FaultKind::ForgotLog { .. });
+        (fault_kind, &Detail::Advertised { sent, known }) => {
+            let is_restart = matches!(fault_kind, FaultKind::ForgotLog { .. });
             let id = if is_restart { "trace-fault-advertised-after-restart" } else { "trace-fault-advertised" };
-            fault!(id, sent = entry(sent), known = entry(known))
+            fault!(id, sent = describe_entry(sent), known = describe_entry(known))
         }
         (FaultKind::ForgotTerm { from, to }, Detail::Request(_)) => {
             fault!("trace-fault-repeated-term", from = from, to = to)
@@ -113,29 +118,35 @@ fn sentence(trace: &Trace, Violation { fault, detail, term, suspect, .. }: &Viol
 }
 
 /// The labelled values that contradict each other, such as the candidate's and the voter's last entries.
-fn values(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> Vec<Compared> {
+fn compared_values(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> Vec<Compared> {
     let name = |id: ReplicaId| node_name(trace, id);
     let of_term = |term: u32| label!("trace-value-term", term = term);
     let of_index = |index: u64| label!("trace-value-index", index = index);
     let pairs: Vec<(String, String)> = match (fault.wrong, detail) {
         (_, &Detail::LastEntries { candidate, voter }) => {
             vec![
-                (label!("trace-name-candidate-entry"), entry(candidate)),
-                (label!("trace-name-voter-entry"), entry(voter)),
+                (label!("trace-name-candidate-entry"), describe_entry(candidate)),
+                (label!("trace-name-voter-entry"), describe_entry(voter)),
             ]
         }
         (FaultKind::TookWithoutMatch { index }, &Detail::Mismatch { previous_term, instead: own, .. }) => vec![
             (
                 label!("trace-name-previous"),
-                previous_term.map_or_else(|| of_index(index), |term| entry(Entry { term, index })),
+                previous_term.map_or_else(|| of_index(index), |term| describe_entry(Entry { term, index })),
             ),
-            (label!("trace-name-own-entry", index = index), instead(own)),
+            (label!("trace-name-own-entry", index = index), describe_content(own)),
         ],
         (FaultKind::CutLog { from, .. } | FaultKind::ForgotLog { from, .. }, &Detail::Rejected(lost)) => {
-            vec![(label!("trace-name-previous"), entry(lost)), (label!("trace-name-stored-up-to"), of_index(from))]
+            vec![
+                (label!("trace-name-previous"), describe_entry(lost)),
+                (label!("trace-name-stored-up-to"), of_index(from)),
+            ]
         }
         (_, &Detail::Advertised { sent, known }) => {
-            vec![(label!("trace-name-requested-entry"), entry(sent)), (label!("trace-name-stored-up-to"), entry(known))]
+            vec![
+                (label!("trace-name-requested-entry"), describe_entry(sent)),
+                (label!("trace-name-stored-up-to"), describe_entry(known)),
+            ]
         }
         (FaultKind::CommittedOther { .. }, &Detail::Replaced { committed, sent }) => {
             vec![
@@ -147,7 +158,7 @@ fn values(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> V
             FaultKind::CommittedOldTerm { index } | FaultKind::CommittedWithoutMajority { index, .. },
             Detail::Acknowledged { indexes, entry_term },
         ) => {
-            let committed = entry_term.map_or_else(|| of_index(index), |term| entry(Entry { term, index }));
+            let committed = entry_term.map_or_else(|| of_index(index), |term| describe_entry(Entry { term, index }));
             let followers = (0..).map(ReplicaId).take(trace.names.len()).filter(|&id| id != fault.node);
             let acknowledged = followers.map(|id| {
                 let index = indexes.iter().find(|&&(follower, _)| follower == id).map(|&(_, index)| index);
@@ -179,7 +190,7 @@ fn values(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> V
 }
 
 /// The Fluent id of the advice on where to look for the bug, such as the vote handler or persistence.
-const fn handler(violation: &Violation, after_restart: bool) -> &'static str {
+const fn handler_message_id(violation: &Violation, after_restart: bool) -> &'static str {
     if let Some(suspect) = violation.suspect {
         return match suspect {
             Suspect::Truncation => "trace-handler-truncation",
@@ -219,11 +230,11 @@ const fn handler(violation: &Violation, after_restart: bool) -> &'static str {
 }
 
 impl Finding {
-    /// A finding without the compared values, which only [`report`](super::report::report) knows.
+    /// A finding without the compared values, which only [`report`](super::report::chain_json) knows.
     #[must_use]
     pub fn new(import: &Import, trace: &Trace, fault: &Fault) -> Self {
         let (term, evidence) = (trace.events[fault.event].now.term, evidence(&trace.events, fault));
-        Self::of(
+        Self::from_violation(
             import,
             trace,
             &Calls::default(),
@@ -231,7 +242,7 @@ impl Finding {
         )
     }
 
-    pub(crate) fn of(import: &Import, trace: &Trace, calls: &Calls, violation: &Violation) -> Self {
+    pub(crate) fn from_violation(import: &Import, trace: &Trace, calls: &Calls, violation: &Violation) -> Self {
         let Violation { fault, evidence, .. } = violation;
         let is_restart =
             |&event: &usize| trace.events[event].node == fault.node && trace.events[event].what == EventKind::Start;
@@ -247,10 +258,10 @@ impl Finding {
                 Some(Suspect::RequestFields) => fluent::constant(language().code(), "trace-rule-last-entry"),
                 _ => language().rule_broken(fault.wrong),
             },
-            handler: fluent::constant(language().code(), handler(violation, after_restart)),
-            values: values(trace, violation),
+            handler: fluent::constant(language().code(), handler_message_id(violation, after_restart)),
+            values: compared_values(trace, violation),
             evidence: evidence.iter().map(|&event| Citation::new(import, trace, event)).collect(),
-            evidence_text: steps(trace, calls, violation).iter().map(Step::line).collect(),
+            evidence_text: steps(trace, calls, violation).iter().map(ProofStep::line).collect(),
         }
     }
 }

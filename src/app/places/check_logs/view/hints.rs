@@ -2,7 +2,7 @@
 //! each with advice and the lines that show it. The page, `raftwerk trace` and the npm package all show them.
 
 use super::citation::Citation;
-use super::proof::Step;
+use super::proof::ProofStep;
 use super::replay::plain;
 use crate::text::Sentence;
 use crate::text::log_event::{node, rpc_name};
@@ -141,22 +141,22 @@ impl HintRow {
             | Stall::RejectedConflict { .. } => Default::default(),
         };
         let evidence: Vec<_> = hint.events.map(|event| Citation::new(import, trace, event)).into();
-        let evidence_text = hint.events.map(|event| Step::new(trace, calls, event, false).line()).into();
+        let evidence_text = hint.events.map(|event| ProofStep::new(trace, calls, event, false).line()).into();
         let (node, text) = (trace.names[hint.node.index()].clone(), plain(trace, &text));
-        let (at, lines) =
+        let (citation, lines) =
             (evidence[0].clone(), hint.events.map(|event| (trace.events[event].line, Some(event))).into());
-        Self { at, code, node, text, advice, term, count, prev_index, terms, evidence, evidence_text, lines }
+        Self { at: citation, code, node, text, advice, term, count, prev_index, terms, evidence, evidence_text, lines }
     }
 
-    fn of_trouble(import: &Import, trace: &Trace, trouble: &ProblemReport) -> Self {
-        let ProblemReport { problem, system, node, subject, detail, count, .. } = trouble;
+    fn from_problem_report(import: &Import, trace: &Trace, report: &ProblemReport) -> Self {
+        let ProblemReport { problem, system, node, subject, detail, count, .. } = report;
         let has_pre_vote = |&line: &u32| trace.events.iter().any(|event| event.line == line && is_pre_vote(event));
         let (code, id, advice) = match problem {
             Problem::UnreachablePeer if detail.is_empty() => {
                 ("unreachable_peer", "trace-trouble-silent-peer", "trace-trouble-peer-advice")
             }
             Problem::UnreachablePeer => ("unreachable_peer", "trace-trouble-failing-peer", "trace-trouble-peer-advice"),
-            Problem::RejectedCandidate if trouble.lines.iter().all(has_pre_vote) => {
+            Problem::RejectedCandidate if report.lines.iter().all(has_pre_vote) => {
                 ("rejected_candidate", "trace-trouble-pre-votes", "trace-trouble-candidate-advice")
             }
             Problem::RejectedCandidate => {
@@ -165,7 +165,7 @@ impl HintRow {
             Problem::WrongVoterKey => ("wrong_voter_key", "trace-trouble-voter-key", "trace-trouble-voter-key-advice"),
         };
         let [system, name, subject, detail] = [system, node, subject, detail].map(String::as_str);
-        let mut lines: Vec<_> = trouble.lines.map(|line| (line, None)).into();
+        let mut lines: Vec<_> = report.lines.map(|line| (line, None)).into();
         lines.dedup();
         let evidence: Vec<_> = lines.iter().map(|&(line, _)| Citation::of_line(import, line, 0)).collect();
         Self {
@@ -188,6 +188,6 @@ impl HintRow {
     pub(crate) fn all(import: &Import, section: &Section, trace: &Trace, verdict: &Verdict) -> Vec<Self> {
         let calls = section.calls.matching(&trace.events);
         let patterns = verdict.hints.iter().map(|hint| Self::new(import, trace, calls, hint));
-        patterns.chain(section.troubles.iter().map(|trouble| Self::of_trouble(import, trace, trouble))).collect()
+        patterns.chain(section.troubles.iter().map(|report| Self::from_problem_report(import, trace, report))).collect()
     }
 }

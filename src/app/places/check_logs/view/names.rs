@@ -5,22 +5,27 @@ const HEADING_MAX: usize = 21;
 const LABEL_MAX: usize = 4;
 
 /// The number of leading characters that a name shares with all others.
-fn shared(names: &[String], name: &str) -> usize {
-    let with = |other: &String| name.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
-    names.iter().filter(|other| *other != name).map(with).min().unwrap_or(0)
+fn common_prefix_length(names: &[String], name: &str) -> usize {
+    let shared_with = |other: &String| name.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
+    names.iter().filter(|other| *other != name).map(shared_with).min().unwrap_or(0)
 }
 
 /// A name as the heading of a column or lifeline. A long name is shortened to the part that differs from the others.
 pub(crate) fn heading(names: &[String], name: &str) -> String {
-    let cut = |name: &str| {
+    let shorten = |name: &str| {
         let length = name.chars().count();
-        let start = shared(names, name).saturating_sub(HEADING_MAX / 2).min(length.saturating_sub(HEADING_MAX));
+        let start =
+            common_prefix_length(names, name).saturating_sub(HEADING_MAX / 2).min(length.saturating_sub(HEADING_MAX));
         let ellipsis = |is_cut| if is_cut { "…" } else { "" };
         let kept: String = name.chars().skip(start).take(HEADING_MAX).collect();
         format!("{}{kept}{}", ellipsis(start > 0), ellipsis(start + HEADING_MAX < length))
     };
-    let own = cut(name);
-    if own != name && names.iter().any(|other| other != name && cut(other) == own) { name.to_owned() } else { own }
+    let shortened = shorten(name);
+    if shortened != name && names.iter().any(|other| other != name && shorten(other) == shortened) {
+        name.to_owned()
+    } else {
+        shortened
+    }
 }
 
 /// The text inside a node in the cluster view, below its name: `1` for `etcd-1.example.org:2380`.
@@ -28,7 +33,8 @@ pub(crate) fn label(names: &[String], name: &str) -> String {
     if names.iter().all(|name| name.chars().count() <= LABEL_MAX) {
         return name.to_owned();
     }
-    let letters = name.chars().skip(shared(names, name)).take_while(|letter| letter.is_alphanumeric());
-    let short: String = letters.take(LABEL_MAX).collect();
+    let characters =
+        name.chars().skip(common_prefix_length(names, name)).take_while(|character| character.is_alphanumeric());
+    let short: String = characters.take(LABEL_MAX).collect();
     if short.is_empty() { name.chars().take(LABEL_MAX).collect() } else { short }
 }

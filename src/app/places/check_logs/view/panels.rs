@@ -7,7 +7,7 @@ use super::replay::{describe, joined_nodes, role_and_term, rpc, silent_label, st
 use crate::app::common::view::wording::language;
 use crate::app::panels::sequence::view::content::{End, Event, Lifeline, Message, Sequence};
 use crate::app::stage::node_table::view::variables::{StateCell, StateTable, Variable};
-use crate::app::stage::timeline::view::reigns::{Axis, LeaderTimeline};
+use crate::app::stage::timeline::view::leader_timeline::{Axis, LeaderTimeline};
 use crate::label;
 use crate::raft::{ReplicaId, RoleKind};
 use crate::trace::{self, Clock, EventKind, Format, InferredNode, Kind, MessageInFlight, Note, Replay};
@@ -25,8 +25,8 @@ pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
     let mut variables = Vec::new();
     let mut add = |name: &str, read: &dyn Fn(ReplicaId, &InferredNode) -> Option<String>| {
         let old: Option<&Variable> = before.variables.get(variables.len()).filter(|_| before.nodes == nodes);
-        let cell = |(column, (id, mind)): (usize, _)| {
-            let value = read(id, mind).unwrap_or_else(|| UNKNOWN.to_owned());
+        let cell = |(column, (id, inferred_node)): (usize, _)| {
+            let value = read(id, inferred_node).unwrap_or_else(|| UNKNOWN.to_owned());
             StateCell { old: old.map(|old| old.cells[column].value.clone()).filter(|old| *old != value), value }
         };
         variables.push(Variable { name: name.to_owned(), cells: joined_nodes(replay).enumerate().map(cell).collect() });
@@ -38,19 +38,21 @@ pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
     let current = |id, value: Option<(u32, ReplicaId)>| {
         value.filter(|&(term, _)| Some(term) == role_and_term(replay, id).1).map(|(_, node)| name(replay, node))
     };
-    add(&label!("state-role"), &|id, mind| match role_and_term(replay, id).0 {
+    add(&label!("state-role"), &|id, inferred_node| match role_and_term(replay, id).0 {
         None if replay.is_silent(id) => Some(silent_label().to_owned()),
-        None if mind.is_down => Some(stopped_label().to_owned()),
+        None if inferred_node.is_down => Some(stopped_label().to_owned()),
         role => Some(language().condition(words(replay), Some(role?), None).to_owned()),
     });
     add(term, &|id, _| Some(role_and_term(replay, id).1?.to_string()));
-    add(vote, &|id, mind| current(id, mind.voted));
-    add(leader, &|id, mind| current(id, mind.leader.filter(|_| role_and_term(replay, id).0.is_some())));
-    add(last, &|id, mind| {
-        let last = mind.last.filter(|_| replay.knows_log(id))?;
-        Some(if mind.may_have_more { format!("≥{last}") } else { last.to_string() })
+    add(vote, &|id, inferred_node| current(id, inferred_node.voted));
+    add(leader, &|id, inferred_node| {
+        current(id, inferred_node.leader.filter(|_| role_and_term(replay, id).0.is_some()))
     });
-    add(commit, &|_, mind| Some(mind.commit.filter(|_| replay.shows_replication())?.to_string()));
+    add(last, &|id, inferred_node| {
+        let last = inferred_node.last.filter(|_| replay.knows_log(id))?;
+        Some(if inferred_node.may_have_more { format!("≥{last}") } else { last.to_string() })
+    });
+    add(commit, &|_, inferred_node| Some(inferred_node.commit.filter(|_| replay.shows_replication())?.to_string()));
     StateTable { nodes, variables }
 }
 
@@ -74,18 +76,22 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
     let events = &replay.trace.events;
     let end = (replay.position() + count / 6).max(count).min(events.len());
     let (start, step) = (end.saturating_sub(count), |event: usize| event as u64 + 1);
-    let turns = &replay.turns[..replay.turns.partition_point(|turn| turn.event < end)];
+    let transitions = &replay.turns[..replay.turns.partition_point(|transition| transition.event < end)];
     let lifeline = |(id, _): (ReplicaId, &InferredNode)| {
         // Each phase is its first step, with a role and a term. They are collected backwards from the diagram's end.
         let mut phases = Vec::new();
-        for turn in turns.iter().rev().filter(|turn| turn.node == id) {
+        for transition in transitions.iter().rev().filter(|transition| transition.node == id) {
             // A crashed leader logs no change of role, so its phase ends at the cause of the next election.
-            let next = replay.elections.get(replay.elections.partition_point(|it| it.event <= turn.event));
-            let deposed = next.filter(|_| turn.role == Some(RoleKind::Leader)).and_then(|it| it.cause_event).map(step);
+            let next =
+                replay.elections.get(replay.elections.partition_point(|election| election.event <= transition.event));
+            let deposed = next
+                .filter(|_| transition.role == Some(RoleKind::Leader))
+                .and_then(|election| election.cause_event)
+                .map(step);
             let until = phases.last().map_or(step(end), |&(next, _)| next);
-            phases.extend(deposed.filter(|&at| at < until).map(|at| (at, (None, turn.term))));
-            phases.push((step(turn.event), (turn.role, turn.term)));
-            if turn.event < start {
+            phases.extend(deposed.filter(|&at| at < until).map(|at| (at, (None, transition.term))));
+            phases.push((step(transition.event), (transition.role, transition.term)));
+            if transition.event < start {
                 break;
             }
         }
@@ -94,18 +100,18 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
         phases.reverse();
         Lifeline { id, name: name(replay, id), phases }
     };
-    let message = |flying: &MessageInFlight| {
-        let message = &flying.message;
-        let arrival = flying.arrives.filter(|&event| event < end && replay.shows_arrival(flying));
+    let message = |in_flight: &MessageInFlight| {
+        let message = &in_flight.message;
+        let arrival = in_flight.arrives.filter(|&event| event < end && replay.shows_arrival(in_flight));
         Message {
-            id: (message.from, message.to, u32::try_from(flying.sent).unwrap_or(u32::MAX)),
+            id: (message.from, message.to, u32::try_from(in_flight.sent).unwrap_or(u32::MAX)),
             rpc: rpc(&replay.trace, message),
             description: describe(&replay.trace, message),
             term: message.term.unwrap_or(0),
             is_heartbeat: message.kind == Kind::Heartbeat,
-            sent: Some(step(flying.sent)),
-            end: match flying.arrives {
-                None => End::Lost(step(flying.sent)),
+            sent: Some(step(in_flight.sent)),
+            end: match in_flight.arrives {
+                None => End::Lost(step(in_flight.sent)),
                 Some(_) => arrival.map_or(End::InFlight, |event| End::Delivered(step(event))),
             },
         }
@@ -115,10 +121,10 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
     let is_drawn = |it: &&MessageInFlight| {
         it.message.from != it.message.to && replay.has_joined(it.message.from) && replay.has_joined(it.message.to)
     };
-    let event = |place: usize| {
-        let event = &events[place];
+    let event = |index: usize| {
+        let event = &events[index];
         let note = note(replay, event).filter(|_| replay.has_joined(event.node));
-        Event { step: step(place), at_us: event.at_us, note: note.map(|note| (event.node, note)) }
+        Event { step: step(index), at_us: event.at_us, note: note.map(|note| (event.node, note)) }
     };
     Sequence {
         lifelines: joined_nodes(replay).map(lifeline).collect(),
@@ -131,13 +137,13 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
 
 /// The labels of the timeline: the time at each tick, and the length of each outage that is wide enough for a label.
 #[must_use]
-pub fn axis(replay: &Replay, clock: Option<Clock>, reigns: &LeaderTimeline) -> Axis {
+pub fn axis(replay: &Replay, clock: Option<Clock>, timeline: &LeaderTimeline) -> Axis {
     const DAY_US: u64 = 86_400_000_000;
     // `23:01:02`, or `03-04 23:01` if the timeline spans more than a day.
     let tick = |at_us: u64| {
         let time = clock?.time(at_us);
         let time = if time.contains(':') { time[..8].to_owned() } else { time };
-        Some(match clock?.date(at_us).filter(|_| reigns.until_us > DAY_US) {
+        Some(match clock?.date(at_us).filter(|_| timeline.until_us > DAY_US) {
             Some(date) => format!("{} {}", &date[date.len() - 5..], &time[..5]),
             None => time,
         })
@@ -145,14 +151,15 @@ pub fn axis(replay: &Replay, clock: Option<Clock>, reigns: &LeaderTimeline) -> A
     let outages = replay.elections.iter().filter_map(|election| {
         // After a restart of the whole cluster, the first sign is near the end of the outage.
         let longest = election.longest.filter(|_| matches!(election.cause, trace::Cause::ClusterRestart(_)));
-        let longest = longest.filter(|it| replay.trace.events[it.from].what.is_pause());
+        let longest = longest.filter(|interval| replay.trace.events[interval.from].what.is_pause());
+        let length_us = longest
+            .map(|interval| interval.length_us(&replay.trace.events))
+            .or(election.leaderless_us(&replay.trace.events));
         let length_us =
-            longest.map(|it| it.length_us(&replay.trace.events)).or(election.leaderless_us(&replay.trace.events));
-        let length_us =
-            length_us.filter(|&us| us > reigns.until_us / 40 && election.shortest.or(election.longest).is_some())?;
+            length_us.filter(|&us| us > timeline.until_us / 40 && election.shortest.or(election.longest).is_some())?;
         let (end_us, text) = (replay.trace.events[election.event].at_us, duration(&replay.trace, clock, election)?);
         Some(((end_us - length_us, end_us), [label!("trace-outage", duration = text.as_str()), text]))
     });
-    let marks = (0..).map(|mark| mark * reigns.every_us).take_while(|&us| us <= reigns.until_us);
+    let marks = (0..).map(|mark| mark * timeline.every_us).take_while(|&us| us <= timeline.until_us);
     Axis { ticks: marks.filter_map(tick).collect(), outages: outages.collect() }
 }

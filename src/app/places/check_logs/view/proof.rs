@@ -1,7 +1,7 @@
 //! Describes the log lines that prove a violation. The page draws each as an arrow in a small sequence diagram, and
 //! `raftwerk trace` prints it as text, with fields such as `term=3 prevLogIndex=7`.
 
-use super::replay::{plain, response_outcome, trace_words};
+use super::replay::{plain, response_outcome, trace_terminology};
 use crate::app::common::view::wording::language;
 use crate::label;
 use crate::raft::ReplicaId;
@@ -13,7 +13,7 @@ const TERMS_MAX: usize = 8;
 
 /// One line of the evidence. `event` is its index in the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Step {
+pub struct ProofStep {
     pub event: usize,
     /// The sender and the receiver of a message, or else the event's node twice.
     pub ends: [ReplicaId; 2],
@@ -25,7 +25,7 @@ pub struct Step {
     pub fields: String,
 }
 
-fn list(terms: &[u32]) -> String {
+fn format_terms(terms: &[u32]) -> String {
     let (omitted, shown) = terms.split_at(terms.len().saturating_sub(TERMS_MAX));
     let shown = shown.iter().map(u32::to_string);
     format!("[{}]", omitted.first().map(|_| "…".to_owned()).into_iter().chain(shown).collect::<Vec<_>>().join(","))
@@ -50,7 +50,7 @@ fn message_fields(term_name: &str, message: &Message, request: Option<&Message>)
     }
     let entries = message.entries.map(|count| match message.terms.len() {
         0 if count > 0 => label!("trace-field-entries", count = count),
-        _ => format!("entries={}", list(&message.terms)),
+        _ => format!("entries={}", format_terms(&message.terms)),
     });
     vec![
         term,
@@ -61,9 +61,9 @@ fn message_fields(term_name: &str, message: &Message, request: Option<&Message>)
     ]
 }
 
-fn state_fields(term_name: &str, now: &ReportedState) -> Vec<Option<String>> {
-    let log = field("log", now.log.as_deref().map(list));
-    vec![field(term_name, now.term), field("lastLogIndex", now.last), log, field("commitIndex", now.commit)]
+fn state_fields(term_name: &str, state: &ReportedState) -> Vec<Option<String>> {
+    let log = field("log", state.log.as_deref().map(format_terms));
+    vec![field(term_name, state.term), field("lastLogIndex", state.last), log, field("commitIndex", state.commit)]
 }
 
 fn title(message: &Message) -> String {
@@ -75,21 +75,21 @@ fn title(message: &Message) -> String {
 }
 
 /// One step for each line of the evidence.
-pub fn steps(trace: &Trace, calls: &Calls, violation: &Violation) -> Vec<Step> {
+pub fn steps(trace: &Trace, calls: &Calls, violation: &Violation) -> Vec<ProofStep> {
     let shows_votes = matches!(violation.fault.wrong, FaultKind::VotedTwice { .. } | FaultKind::ForgotVote { .. });
-    violation.evidence.iter().map(|&event| Step::new(trace, calls, event, shows_votes)).collect()
+    violation.evidence.iter().map(|&event| ProofStep::new(trace, calls, event, shows_votes)).collect()
 }
 
-impl Step {
+impl ProofStep {
     /// Describes an event. `shows_vote` adds `votedFor`, which matters only for violations about votes.
     pub(super) fn new(trace: &Trace, calls: &Calls, event: usize, shows_vote: bool) -> Self {
-        let line @ Event { node, what, now, .. } = &trace.events[event];
-        let mut sentence = plain(trace, &log_event::describe(language(), trace_words(trace).epoch, line));
-        if let EventKind::Receive(response @ Message { is_answer: true, .. }) = what {
+        let line @ Event { node, what: event_kind, now: state, .. } = &trace.events[event];
+        let mut sentence = plain(trace, &log_event::describe(language(), trace_terminology(trace).epoch, line));
+        if let EventKind::Receive(response @ Message { is_answer: true, .. }) = event_kind {
             sentence = format!("{sentence} {}", response_outcome(response));
         }
         let term_name = if trace.format == Format::Kafka { "epoch" } else { "term" };
-        let (ends, is_response, title, mut fields) = match what {
+        let (ends, is_response, title, mut fields) = match event_kind {
             EventKind::Send(message) | EventKind::Receive(message) if message.from != message.to => {
                 let request = calls.request(&trace.events, event).map(|(_, request)| request);
                 (
@@ -99,9 +99,9 @@ impl Step {
                     message_fields(term_name, message, request),
                 )
             }
-            _ => ([*node; 2], false, sentence.clone(), state_fields(term_name, now)),
+            _ => ([*node; 2], false, sentence.clone(), state_fields(term_name, state)),
         };
-        fields.push(field("votedFor", now.vote.flatten().filter(|_| shows_vote).map(|id| &trace.names[id.index()])));
+        fields.push(field("votedFor", state.vote.flatten().filter(|_| shows_vote).map(|id| &trace.names[id.index()])));
         fields.push(calls.is_cut(event).then(|| label!("trace-field-disconnected")));
         let fields = fields.into_iter().flatten().collect::<Vec<_>>().join(" ");
         Self { event, ends, is_response, title, sentence, fields }

@@ -6,7 +6,7 @@ use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::{LogStrip, Node, Scene};
 use crate::app::stage::narration::view::summary::Narration;
-use crate::app::stage::timeline::view::reigns::{Campaign, LeaderPeriod, LeaderTimeline};
+use crate::app::stage::timeline::view::leader_timeline::{Campaign, LeaderPeriod, LeaderTimeline};
 use crate::explain::Headline;
 use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind};
 use crate::text::{Phrases, Sentence, Terminology, capital, fluent, log_event};
@@ -15,17 +15,17 @@ use crate::{label, tr};
 use std::rc::Rc;
 
 /// The timeline has at most this many marks of each kind, however long the log is.
-const MARKS: u64 = 400;
+const MARKS_MAX: u64 = 400;
 /// The scale divides the timeline into this many parts, each of whole seconds.
 const SCALE_PARTS: u64 = 6;
 
 /// The terminology of the protocol that wrote a trace.
 #[must_use]
 pub fn words(replay: &Replay) -> &'static Terminology {
-    trace_words(&replay.trace)
+    trace_terminology(&replay.trace)
 }
 
-pub(crate) fn trace_words(trace: &Trace) -> &'static Terminology {
+pub(crate) fn trace_terminology(trace: &Trace) -> &'static Terminology {
     language().words(if trace.format == Format::Kafka { Family::KAFKA } else { Family::PAPER })
 }
 
@@ -52,9 +52,9 @@ pub(crate) fn stopped_label() -> &'static str {
 /// A sentence about a trace as plain text.
 #[must_use]
 pub fn plain(trace: &Trace, sentence: &Sentence) -> String {
-    let says = sentence.plain(&names(trace));
+    let text = sentence.plain(&names(trace));
     // A custom node name keeps its case.
-    if says.starts_with(&label!("details-node")) { capital(&says) } else { says }
+    if text.starts_with(&label!("details-node")) { capital(&text) } else { text }
 }
 
 pub(crate) fn joined_nodes(replay: &Replay) -> impl Iterator<Item = (ReplicaId, &InferredNode)> {
@@ -63,73 +63,84 @@ pub(crate) fn joined_nodes(replay: &Replay) -> impl Iterator<Item = (ReplicaId, 
 
 /// A node's role and term, from its own lines or, for a leader, from those of its followers.
 pub(crate) fn role_and_term(replay: &Replay, id: ReplicaId) -> (Option<RoleKind>, Option<u32>) {
-    let mind = &replay.minds()[id.index()];
+    let inferred_node = &replay.minds()[id.index()];
     match replay.leadership() {
         Some(election) if election.leader == Some(id) => (Some(RoleKind::Leader), election.term),
         // A former leader that restarts or resumes logs a few lines before it logs its new role.
         current
             if replay.trace.format.is_known_system()
-                && mind.role == Some(RoleKind::Leader)
-                && current.is_none_or(|it| it.term != mind.term) =>
+                && inferred_node.role == Some(RoleKind::Leader)
+                && current.is_none_or(|election| election.term != inferred_node.term) =>
         {
-            (None, mind.term)
+            (None, inferred_node.term)
         }
         // A hashicorp/raft follower does not log the terms that it adopts.
-        _ if replay.trace.format == Format::Hashicorp && mind.role == Some(RoleKind::Follower) => {
-            (mind.role.filter(|_| !mind.is_down && !replay.is_silent(id)), None)
+        _ if replay.trace.format == Format::Hashicorp && inferred_node.role == Some(RoleKind::Follower) => {
+            (inferred_node.role.filter(|_| !inferred_node.is_down && !replay.is_silent(id)), None)
         }
-        _ => (mind.role.filter(|_| !mind.is_down && !replay.is_silent(id)), mind.term),
+        _ => (inferred_node.role.filter(|_| !inferred_node.is_down && !replay.is_silent(id)), inferred_node.term),
     }
 }
 
 /// The voters according to the node with the highest term that has logged them; the leader takes precedence within a
 /// term. If no node has logged them, all nodes are voters.
 pub(crate) fn voters(replay: &Replay) -> ReplicaSet {
-    let says = replay.minds().iter().filter(|mind| mind.voters.is_some_and(|voters| !voters.is_empty()));
-    let said = says
-        .max_by_key(|mind| (mind.term, mind.role == Some(RoleKind::Leader), mind.voters.map(ReplicaSet::len)))
-        .and_then(|mind| mind.voters);
+    let nodes_with_voters =
+        replay.minds().iter().filter(|inferred_node| inferred_node.voters.is_some_and(|voters| !voters.is_empty()));
+    let logged_voters = nodes_with_voters
+        .max_by_key(|inferred_node| {
+            (
+                inferred_node.term,
+                inferred_node.role == Some(RoleKind::Leader),
+                inferred_node.voters.map(ReplicaSet::len),
+            )
+        })
+        .and_then(|inferred_node| inferred_node.voters);
     // hashicorp/raft logs its configuration only at startup.
-    said.filter(|_| replay.trace.format != Format::Hashicorp)
+    logged_voters
+        .filter(|_| replay.trace.format != Format::Hashicorp)
         .unwrap_or_else(|| joined_nodes(replay).map(|(id, _)| id).collect())
 }
 
 /// The content of the cluster view at the replay's position.
 #[must_use]
 pub fn scene(replay: &Replay) -> Scene {
-    let (words, voters) = (words(replay), voters(replay));
-    let broken = |id: ReplicaId| replay.faults.iter().any(|it| it.node == id && it.event < replay.position());
-    let node = |(id, mind): (ReplicaId, &InferredNode)| {
+    let (terminology, voters) = (words(replay), voters(replay));
+    let has_violation =
+        |id: ReplicaId| replay.faults.iter().any(|fault| fault.node == id && fault.event < replay.position());
+    let node = |(id, inferred_node): (ReplicaId, &InferredNode)| {
         let (role, known_term) = role_and_term(replay, id);
-        let is_unknown = role.is_none() && !mind.is_down;
+        let is_unknown = role.is_none() && !inferred_node.is_down;
         let is_observer = !voters.contains(id);
-        let word = if replay.is_silent(id) {
+        let status = if replay.is_silent(id) {
             silent_label()
-        } else if mind.is_down {
+        } else if inferred_node.is_down {
             stopped_label()
         } else if is_unknown {
             ""
         } else {
-            language().condition(words, role, None)
+            language().condition(terminology, role, None)
         };
-        let seeks = role == Some(RoleKind::Candidate) && !mind.granted.is_empty();
+        let has_votes = role == Some(RoleKind::Candidate) && !inferred_node.granted.is_empty();
         let term = known_term.unwrap_or(0);
         let name = &replay.trace.names[id.index()];
         Rc::new(Node {
             id,
             label: super::names::label(&replay.trace.names, name),
-            name: plain(&replay.trace, &language().replica_name(words, id, word, known_term, false, None)),
+            name: plain(&replay.trace, &language().replica_name(terminology, id, status, known_term, false, None)),
             hint: String::new(),
             // A node whose role is unknown is drawn as unattached.
             role: role.or(is_unknown.then_some(RoleKind::Unattached)),
-            word,
+            word: status,
             is_observer,
             is_paused: false,
-            is_broken: broken(id),
+            is_broken: has_violation(id),
             term,
-            term_word: words.epoch,
+            term_word: terminology.epoch,
             fuse: None,
-            votes: seeks.then(|| (mind.granted.len() + u32::from(!mind.granted.contains(id)), voters.len() / 2 + 1)),
+            votes: has_votes.then(|| {
+                (inferred_node.granted.len() + u32::from(!inferred_node.granted.contains(id)), voters.len() / 2 + 1)
+            }),
             log: LogStrip::default(),
         })
     };
@@ -140,8 +151,8 @@ pub fn scene(replay: &Replay) -> Scene {
         nodes,
         flights: replay
             .in_flight()
-            .filter(|it| it.message.from != it.message.to)
-            .map(|it| Rc::new(flight(replay, it)))
+            .filter(|message| message.message.from != message.message.to)
+            .map(|message| Rc::new(flight(replay, message)))
             .collect(),
         groups: Vec::new(),
         links: Vec::new(),
@@ -178,19 +189,19 @@ pub(crate) fn describe(trace: &Trace, message: &Message) -> String {
 }
 
 /// A message as the cluster view animates it.
-fn flight(replay: &Replay, flying: &MessageInFlight) -> Flight {
-    let message = &flying.message;
+fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
+    let message = &in_flight.message;
     let Rpc { title, outcome, .. } = rpc(&replay.trace, message);
     let is_routine = matches!(message.kind, Kind::Append | Kind::Heartbeat) && message.ok != Some(false);
-    let manner = match (message.is_answer, is_routine && message.entries.unwrap_or(0) == 0) {
+    let style = match (message.is_answer, is_routine && message.entries.unwrap_or(0) == 0) {
         (false, true) => MessageStyle::HEARTBEAT,
         (false, false) => MessageStyle::REQUEST,
         (true, true) => MessageStyle::HEARTBEAT_RESPONSE,
         (true, false) => MessageStyle::RESPONSE,
     };
-    let at = |event: usize| replay.trace.events.get(event).map_or(0, |event| event.at_us);
-    let sent_us = at(flying.sent);
-    let arrives_us = at(flying.ends()).max(sent_us + 1);
+    let time_us = |event: usize| replay.trace.events.get(event).map_or(0, |event| event.at_us);
+    let sent_us = time_us(in_flight.sent);
+    let arrives_us = time_us(in_flight.ends()).max(sent_us + 1);
     let term = message.term.unwrap_or(0);
     let entries = if message.terms.is_empty() {
         vec![term; message.entries.unwrap_or(0).min(3) as usize]
@@ -201,8 +212,8 @@ fn flight(replay: &Replay, flying: &MessageInFlight) -> Flight {
         name: None,
         from: message.from,
         to: message.to,
-        number: u32::try_from(flying.sent).unwrap_or(u32::MAX),
-        manner,
+        number: u32::try_from(in_flight.sent).unwrap_or(u32::MAX),
+        manner: style,
         says: outcome.map_or_else(|| title.clone(), |outcome| format!("{title}\n{outcome}")),
         label: describe(&replay.trace, message),
         is_touched: false,
@@ -210,7 +221,7 @@ fn flight(replay: &Replay, flying: &MessageInFlight) -> Flight {
         term,
         flight_us: (sent_us, arrives_us),
         is_no: message.ok == Some(false),
-        lost: flying.arrives.is_none().then_some(None),
+        lost: in_flight.arrives.is_none().then_some(None),
         held: None,
         is_quiet: message.kind == Kind::Heartbeat,
         kind: 0,
@@ -226,10 +237,10 @@ pub fn narration(replay: &Replay) -> Narration {
     };
     let mut leaders: Vec<_> = joined_nodes(replay).filter_map(leads).collect();
     leaders.sort_by_key(|&(_, term)| std::cmp::Reverse(term));
-    let says = |headline| Phrases::standard(language(), words(replay)).headline(&headline);
-    let headline = match replay.leadership().and_then(|it| Some((it.leader?, it.term))) {
-        _ if matches!(leaders[..], [(_, one), (_, other), ..] if one == other) => says(Headline::Leaders(leaders)),
-        Some((leader, Some(epoch))) => says(Headline::Leads { leader, epoch, is_alone: false }),
+    let sentence = |headline| Phrases::standard(language(), words(replay)).headline(&headline);
+    let headline = match replay.leadership().and_then(|election| Some((election.leader?, election.term))) {
+        _ if matches!(leaders[..], [(_, one), (_, other), ..] if one == other) => sentence(Headline::Leaders(leaders)),
+        Some((leader, Some(epoch))) => sentence(Headline::Leads { leader, epoch, is_alone: false }),
         Some((leader, None)) => tr!("trace-event-is-leader", node = log_event::node(leader)),
         None if replay.outage().is_some() => tr!("trace-no-leader"),
         None => tr!("trace-leader-unknown"),
@@ -244,30 +255,40 @@ pub fn narration(replay: &Replay) -> Narration {
 /// The timeline. Marks that would be drawn on top of each other are merged.
 #[must_use]
 pub fn leadership_timeline(replay: &Replay) -> LeaderTimeline {
-    let at = |event: usize| replay.trace.events[event].at_us;
+    let time_us = |event: usize| replay.trace.events[event].at_us;
     let ends_us = replay.trace.events.last().map_or(0, |event| event.at_us);
     let every_us = ends_us.div_ceil(SCALE_PARTS).max(1).next_multiple_of(1_000_000);
-    let mut line =
+    let mut timeline =
         LeaderTimeline { known_us: ends_us, every_us, until_us: every_us * SCALE_PARTS, ..LeaderTimeline::default() };
-    let grain_us = ends_us / MARKS + 1;
-    for (place, election) in replay.elections.iter().enumerate() {
+    let resolution_us = ends_us / MARKS_MAX + 1;
+    for (index, election) in replay.elections.iter().enumerate() {
         let (Some(node), term) = (election.leader, election.term.unwrap_or(0)) else { continue };
-        let next = replay.elections.get(place + 1).map(|next| next.cause_event.unwrap_or(next.event));
-        let end_us = election.unknown_from.or(next).map_or(ends_us, at);
-        match line.reigns.last_mut() {
-            Some(last) if end_us.saturating_sub(last.span_us.0) < 2 * grain_us => last.span_us.1 = end_us,
+        let next = replay.elections.get(index + 1).map(|next| next.cause_event.unwrap_or(next.event));
+        let end_us = election.unknown_from.or(next).map_or(ends_us, time_us);
+        match timeline.reigns.last_mut() {
+            Some(last) if end_us.saturating_sub(last.span_us.0) < 2 * resolution_us => last.span_us.1 = end_us,
             _ => {
-                let says = match election.term {
-                    Some(term) => language().reign(words(replay), node, term).map(|says| plain(&replay.trace, &says)),
+                let labels = match election.term {
+                    Some(term) => {
+                        language().reign(words(replay), node, term).map(|labels| plain(&replay.trace, &labels))
+                    }
                     None => std::array::from_fn(|_| node_name(&replay.trace, node)),
                 };
-                line.reigns.push(LeaderPeriod { node, says, term, span_us: (at(election.event), end_us), row: 0 });
+                timeline.reigns.push(LeaderPeriod {
+                    node,
+                    says: labels,
+                    term,
+                    span_us: (time_us(election.event), end_us),
+                    row: 0,
+                });
             }
         }
     }
-    let campaigns = replay.turns.iter().filter(|turn| turn.role == Some(RoleKind::Candidate));
-    line.campaigns = campaigns.map(|turn| Campaign { at_us: at(turn.event), term: turn.term, row: 0 }).collect();
-    line.campaigns.dedup_by_key(|campaign| campaign.at_us / grain_us);
-    line.broken_us = replay.faults.first().map(|fault| at(fault.event));
-    line
+    let campaigns = replay.turns.iter().filter(|transition| transition.role == Some(RoleKind::Candidate));
+    timeline.campaigns = campaigns
+        .map(|transition| Campaign { at_us: time_us(transition.event), term: transition.term, row: 0 })
+        .collect();
+    timeline.campaigns.dedup_by_key(|campaign| campaign.at_us / resolution_us);
+    timeline.broken_us = replay.faults.first().map(|fault| time_us(fault.event));
+    timeline
 }

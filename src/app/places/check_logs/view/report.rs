@@ -8,8 +8,8 @@ use super::duration::{Side, bound_us, duration};
 use super::ending::{NodeEnding, ending};
 use super::findings::Finding;
 use super::hints::HintRow;
-use super::replay::{node_name, trace_words};
-use super::verdict::{headline, misprints, recorder_notes, test_advice, test_message};
+use super::replay::{node_name, trace_terminology};
+use super::verdict::{describe_print_mistakes, headline, recorder_notes, test_advice, test_message};
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::text::capital;
@@ -60,7 +60,7 @@ pub struct ElectionRow {
 #[must_use]
 pub fn columns(trace: &Trace) -> [String; 5] {
     [
-        capital(trace_words(trace).epoch),
+        capital(trace_terminology(trace).epoch),
         label!("trace-column-leader"),
         label!("trace-column-time"),
         label!("trace-column-leaderless"),
@@ -136,9 +136,9 @@ impl ElectionRow {
         let date_at = |at_us| clock?.date(at_us);
         let (date, time) = (date_at(at_us), clock.map(|clock| clock.time(at_us)));
         let spans_days = date_at(0) != trace.events.last().and_then(|last| date_at(last.at_us));
-        let is_placed = clock.is_some() || is_ordered_without_times(import, trace, election);
+        let is_ordered = clock.is_some() || is_ordered_without_times(import, trace, election);
         let (cause, cause_text) =
-            if is_placed { cause(trace, election) } else { ("unknown", label!("trace-cause-unknown")) };
+            if is_ordered { cause(trace, election) } else { ("unknown", label!("trace-cause-unknown")) };
         let leader = election.leader.map(|id| trace.names[id.index()].clone());
         let unknown = || if leader.is_none() || cause == "startup" { "–".into() } else { label!("trace-unknown") };
         let timestamp = time.as_ref().map(|time| match &date {
@@ -184,7 +184,7 @@ impl ElectionRow {
             max_between: between(election.longest),
             may_follow_unlisted: election.may_follow_unlisted,
             at: cite(election.event),
-            cause_at: election.cause_event.filter(|_| is_placed).map(cite),
+            cause_at: election.cause_event.filter(|_| is_ordered).map(cite),
             cells,
         }
     }
@@ -240,7 +240,7 @@ pub fn notes(section: &Section) -> Vec<String> {
         (moved > 0).then(|| label!("trace-moved", count = moved)),
         (omitted > 0).then(|| label!("trace-omitted-observers", count = omitted)),
     ];
-    notes.into_iter().flatten().chain(misprints(&section.misprints)).collect()
+    notes.into_iter().flatten().chain(describe_print_mistakes(&section.misprints)).collect()
 }
 
 /// How many lines were understood, rejected and skipped.
@@ -257,7 +257,8 @@ pub fn summary(import: &Import) -> String {
         import.has_mixed_servers.then(|| label!("trace-mixed-servers")),
     ];
     let failures = import.empty_failures.iter().map(|run| {
-        let message = run.test.failure.as_ref().map_or_else(|| label!("trace-unknown"), |it| it.message.clone());
+        let message =
+            run.test.failure.as_ref().map_or_else(|| label!("trace-unknown"), |failure| failure.message.clone());
         let title = if run.title.is_empty() { label!("trace-unnamed-test") } else { run.title.clone() };
         label!("trace-failed-without-calls", title = title, message = message)
     });
@@ -305,24 +306,32 @@ pub struct SectionReport {
 /// Checks every section of an import.
 #[must_use]
 pub fn report(import: &Import) -> Vec<SectionReport> {
-    let report = |(place, section): (usize, &Section)| {
+    let report = |(index, section): (usize, &Section)| {
         let trace = &section.trace;
         let (verdict, calls) = (Verdict::of(section), section.calls.matching(&trace.events));
         let elections = listed_elections(trace, calls);
         SectionReport {
-            title: title(import, place),
+            title: title(import, index),
             nodes: trace.names.clone(),
-            elections: elections.iter().map(|it| ElectionRow::new(import, trace, section.clock, it)).collect(),
+            elections: elections
+                .iter()
+                .map(|election| ElectionRow::new(import, trace, section.clock, election))
+                .collect(),
             verdict: headline(section, &verdict),
             test: section.test.has_passed.map(|has_passed| if has_passed { "passed" } else { "failed" }),
             test_message: test_message(section),
             test_advice: test_advice(section, &verdict),
-            faults: verdict.violations.iter().map(|it| Finding::of(import, trace, calls, it)).collect(),
+            faults: verdict
+                .violations
+                .iter()
+                .map(|violation| Finding::from_violation(import, trace, calls, violation))
+                .collect(),
             violations: verdict.total,
             hints: HintRow::all(import, section, trace, &verdict),
             ending: ending(import, section, trace, &verdict, elections.last()),
             unchecked: unchecked(trace, &verdict.coverage, &elections),
-            notes: [notes(section), misprints(&verdict.suspicions), recorder_notes(import, section)].concat(),
+            notes: [notes(section), describe_print_mistakes(&verdict.suspicions), recorder_notes(import, section)]
+                .concat(),
             columns: columns(trace),
         }
     };
@@ -341,8 +350,10 @@ impl SectionReport {
         let widths: [usize; 5] = std::array::from_fn(|column| {
             rows.iter().map(|(cells, _)| cells[column].chars().count()).max().unwrap_or(0)
         });
-        let line = |(cells, place): &(&[String; 5], String)| {
-            cells.iter().zip(widths).map(|(cell, width)| format!("{cell:width$}  ")).collect::<String>() + place + "\n"
+        let line = |(cells, citation): &(&[String; 5], String)| {
+            cells.iter().zip(widths).map(|(cell, width)| format!("{cell:width$}  ")).collect::<String>()
+                + citation
+                + "\n"
         };
         rows.iter().map(line).collect()
     }

@@ -3,8 +3,8 @@
 
 use super::replay::{joined_nodes, role_and_term, words};
 use crate::app::stage::node_table::view::columns::LogSpace;
-use crate::app::stage::node_table::view::columns::{Logs, Slot, State};
-use crate::app::stage::node_table::view::table::{NodeTable, Outline};
+use crate::app::stage::node_table::view::columns::{Logs, Slot, SlotState};
+use crate::app::stage::node_table::view::table::{NodeTable, TableSpec};
 use crate::app::stage::node_table::view::variables::StateTable;
 use crate::label;
 use crate::raft::{ReplicaId, RoleKind};
@@ -26,21 +26,21 @@ impl Logs for PrintedLogs<'_> {
     }
 
     fn end(&self) -> u64 {
-        self.nodes.iter().flatten().filter_map(|mind| mind.last).max().unwrap_or(0)
+        self.nodes.iter().flatten().filter_map(|inferred_node| inferred_node.last).max().unwrap_or(0)
     }
 
     fn slot(&self, row: usize, offset: u64) -> Slot {
-        let Some(mind) = self.nodes[row] else { return Slot { state: State::Empty, term: None } };
+        let Some(inferred_node) = self.nodes[row] else { return Slot { state: SlotState::Empty, term: None } };
         let index = offset + 1;
-        let has = |mind: &InferredNode| mind.last.is_some_and(|last| index <= last);
-        let term = mind.log.get(&index).copied().filter(|_| has(mind));
-        let leader = self.leader.filter(|leader| has(leader));
+        let has_entry = |inferred_node: &InferredNode| inferred_node.last.is_some_and(|last| index <= last);
+        let term = inferred_node.log.get(&index).copied().filter(|_| has_entry(inferred_node));
+        let leader = self.leader.filter(|leader| has_entry(leader));
         let state = match term.zip(leader.and_then(|leader| leader.log.get(&index))) {
-            _ if !has(mind) && leader.is_some() && !mind.may_have_more => State::Missing,
-            _ if !has(mind) => State::Empty,
-            _ if mind.commit.is_some_and(|commit| index <= commit) => State::Committed,
-            Some((own, &leaders)) if own != leaders => State::Conflicting,
-            _ => State::Stored,
+            _ if !has_entry(inferred_node) && leader.is_some() && !inferred_node.may_have_more => SlotState::Missing,
+            _ if !has_entry(inferred_node) => SlotState::Empty,
+            _ if inferred_node.commit.is_some_and(|commit| index <= commit) => SlotState::Committed,
+            Some((own, &leader_term)) if own != leader_term => SlotState::Conflicting,
+            _ => SlotState::Stored,
         };
         Slot { state, term }
     }
@@ -48,7 +48,8 @@ impl Logs for PrintedLogs<'_> {
 
 /// Whether the lines so far show the log of any node.
 pub fn has_logs(replay: &Replay) -> bool {
-    joined_nodes(replay).any(|(id, mind)| replay.knows_log(id) && mind.last.is_some_and(|last| last > 0))
+    joined_nodes(replay)
+        .any(|(id, inferred_node)| replay.knows_log(id) && inferred_node.last.is_some_and(|last| last > 0))
 }
 
 /// The table in the replay. `state` has the roles first, and then the variables that `has_variables` adds.
@@ -57,18 +58,18 @@ pub fn log_table(
     replay: &Replay,
     state: &StateTable,
     has_variables: bool,
-    browsed: Option<u64>,
-    room: LogSpace,
+    first_entry: Option<u64>,
+    space: LogSpace,
 ) -> NodeTable {
     let others = state.variables.iter().skip(1).filter(|_| has_variables);
-    let outline = Outline {
+    let outline = TableSpec {
         trailing: others.map(|variable| ("", variable.clone())).collect(),
-        focus: browsed.into_iter().collect(),
-        is_browsing: browsed.is_some(),
-        is_large: room.is_large,
-        ..Outline::default()
+        focus: first_entry.into_iter().collect(),
+        is_browsing: first_entry.is_some(),
+        is_large: space.is_large,
+        ..TableSpec::default()
     };
-    table(replay, state, outline, room.width_rem)
+    table(replay, state, outline, space.width_rem)
 }
 
 /// The terms and the logs around the index that a violation concerns.
@@ -79,12 +80,12 @@ pub fn proof_table(replay: &Replay, state: &StateTable, index: Option<u64>) -> N
     let focus: Vec<u64> = index.and_then(|index| index.checked_sub(1)).into_iter().collect();
     let trailing = column(if focus.is_empty() { voted_for } else { last_log_index });
     let outline =
-        Outline { leading: column(term), trailing, is_browsing: !focus.is_empty(), focus, ..Outline::default() };
+        TableSpec { leading: column(term), trailing, is_browsing: !focus.is_empty(), focus, ..TableSpec::default() };
     NodeTable { active: None, ..table(replay, state, outline, PROOF_WIDTH_REM) }
 }
 
 /// Completes an outline, which selects the columns, with the nodes, their roles and their logs.
-fn table(replay: &Replay, state: &StateTable, outline: Outline, width_rem: f64) -> NodeTable {
+fn table(replay: &Replay, state: &StateTable, outline: TableSpec, width_rem: f64) -> NodeTable {
     let known = |id: ReplicaId| replay.knows_log(id).then(|| &replay.minds()[id.index()]);
     let leaders = joined_nodes(replay)
         .map(|(id, _)| (role_and_term(replay, id), id))
@@ -92,11 +93,11 @@ fn table(replay: &Replay, state: &StateTable, outline: Outline, width_rem: f64) 
     let leader = leaders.max_by_key(|&((_, term), _)| term).and_then(|(_, id)| known(id));
     let logs = PrintedLogs { nodes: state.nodes.iter().map(|&(id, _)| known(id)).collect(), leader };
     let outline =
-        Outline { nodes: state.nodes.clone(), roles: state.variables.first().cloned(), may_scroll: true, ..outline };
+        TableSpec { nodes: state.nodes.clone(), roles: state.variables.first().cloned(), may_scroll: true, ..outline };
     NodeTable {
         active: replay.last().map(|event| event.node),
         // Empty cells would imply that the logs end here.
-        spare: 0,
+        spare_columns: 0,
         notes: vec![label!(if replay.calls().is_recording() {
             "trace-recorded-legend"
         } else {

@@ -5,14 +5,14 @@ use super::citation::place;
 use super::findings::Finding;
 use super::names::heading;
 use super::panels::state_table;
-use super::proof::{Step, steps};
+use super::proof::{ProofStep, steps};
 use super::table::proof_table;
 use crate::app::common::view::counterexample;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::node_table::view::variables::StateTable;
 use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::trace::{Ending, FaultKind, Import, Misprint, Replay, Section, Suspect, Verdict, Violation};
+use crate::trace::{Ending, FaultKind, Import, PrintMistake, Replay, Section, Suspect, Verdict, Violation};
 use std::rc::Rc;
 
 /// The result in a few words, such as "2 violations".
@@ -27,14 +27,14 @@ pub fn headline(section: &Section, verdict: &Verdict) -> String {
 }
 
 /// A sentence for each mistake that the checked program has, or may have, in its print statements.
-pub fn misprints<'a>(misprints: impl IntoIterator<Item = &'a Misprint>) -> Vec<String> {
-    let text = |misprint: &Misprint| match misprint {
-        Misprint::Placeholder => label!("trace-misprint-placeholder"),
-        Misprint::RoleBeforeTerm => label!("trace-misprint-role"),
-        Misprint::MaybeRoleBeforeTerm => label!("trace-misprint-maybe-role"),
-        Misprint::KilledInstance => label!("trace-misprint-killed"),
+pub fn describe_print_mistakes<'a>(print_mistakes: impl IntoIterator<Item = &'a PrintMistake>) -> Vec<String> {
+    let text = |mistake: &PrintMistake| match mistake {
+        PrintMistake::Placeholder => label!("trace-misprint-placeholder"),
+        PrintMistake::RoleBeforeTerm => label!("trace-misprint-role"),
+        PrintMistake::MaybeRoleBeforeTerm => label!("trace-misprint-maybe-role"),
+        PrintMistake::KilledInstance => label!("trace-misprint-killed"),
     };
-    misprints.into_iter().map(text).collect()
+    print_mistakes.into_iter().map(text).collect()
 }
 
 /// What the tester printed about a failure.
@@ -91,7 +91,7 @@ fn changed_rule(code: &str, after_restart: bool) -> Option<&'static str> {
 pub struct Proof {
     /// The nodes that take part, with their short names.
     pub lifelines: Vec<(ReplicaId, String)>,
-    pub steps: Vec<Step>,
+    pub steps: Vec<ProofStep>,
     /// The nodes at the violation, or just before it if it destroys the state that it contradicts.
     pub table: Rc<NodeTable>,
     pub is_before: bool,
@@ -120,10 +120,11 @@ impl Proof {
         let lifelines = involved.iter().map(|id| (id, heading(&trace.names, &trace.names[id.index()]))).collect();
         let table = proof_table(replay, &state_table(replay, &StateTable::default()), index);
         let has_other_cause =
-            violation.suspect.is_some_and(|it| !matches!(it, Suspect::EarlierGrants | Suspect::Truncation));
+            violation.suspect.is_some_and(|suspect| !matches!(suspect, Suspect::EarlierGrants | Suspect::Truncation));
         let counterexample = changed_rule(finding.code, finding.after_restart).filter(|_| !has_other_cause);
-        let counterexample = counterexample
-            .and_then(|name| Some((name, counterexample::stored(crate::raft::Family::PAPER, name)?.run.to_link())));
+        let counterexample = counterexample.and_then(|name| {
+            Some((name, counterexample::stored_counterexample(crate::raft::Family::PAPER, name)?.run.to_link()))
+        });
         Self { lifelines, steps, table: Rc::new(table), is_before, index, counterexample }
     }
 }
@@ -141,9 +142,13 @@ mod tests {
         let changes: std::collections::BTreeSet<_> = codes.flatten().collect();
         assert_eq!(changes.len(), 12);
         for change in changes {
-            let link = counterexample::stored(crate::raft::Family::PAPER, change).expect(change).run.to_link();
-            let run = Session::from_run(crate::scenario::Run::from_link(&link).unwrap().unwrap()).unwrap();
-            assert!(run.base().protocol.changes().contains(&change) && !run.sim().violations().is_empty(), "{change}");
+            let link =
+                counterexample::stored_counterexample(crate::raft::Family::PAPER, change).expect(change).run.to_link();
+            let session = Session::from_run(crate::scenario::Run::from_link(&link).unwrap().unwrap()).unwrap();
+            assert!(
+                session.base().protocol.changes().contains(&change) && !session.sim().violations().is_empty(),
+                "{change}"
+            );
         }
     }
 }

@@ -5,10 +5,10 @@ use crate::app::places::help::view::{self, Term};
 use crate::label;
 use yew::prelude::*;
 
-/// `found` is the number of the term that a search has led to.
-pub fn glossary(found: Option<usize>) -> Html {
+/// `found_term` is the number of the term that a search has led to.
+pub fn glossary(found_term: Option<usize>) -> Html {
     let item = |Term { number, name, meaning }| {
-        let is_found = found == Some(number);
+        let is_found = found_term == Some(number);
         html! {
             <div class={is_found.then_some("search-target")} tabindex={is_found.then_some("-1")}><dt>{ name }</dt><dd>{ meaning }</dd></div>
         }

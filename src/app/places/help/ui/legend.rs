@@ -3,11 +3,11 @@
 use crate::app::common::ui::manual;
 use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::ui::svg::role_class;
-use crate::app::stage::cluster::ui::term_colours::hue;
+use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::arrows::Route;
 use crate::app::stage::cluster::view::shapes::{cross, pause_bars, shape, timer_arc, timer_tip};
 use crate::app::stage::node_table::ui::legend::appearance;
-use crate::app::stage::node_table::view::columns::State;
+use crate::app::stage::node_table::view::columns::SlotState;
 use crate::label;
 use crate::raft::RoleKind;
 use crate::text::LegendSymbol;
@@ -18,7 +18,7 @@ const RADIUS: f64 = 30.0;
 
 fn node(role: Option<RoleKind>, inside: Html) -> Html {
     html! {
-        <g class={classes!("node", role_class(role), hue(1))}>
+        <g class={classes!("node", role_class(role), term_class(1))}>
             <path class="body" d={shape(role, RADIUS)} />
             <text class="id" font-size="22" y="8">{ "2" }</text>
             { inside }
@@ -27,18 +27,18 @@ fn node(role: Option<RoleKind>, inside: Html) -> Html {
 }
 
 /// Log entries as the node table draws them, each with its state and term.
-fn entries(all: &[(State, u32)]) -> Html {
-    let entry = |&(state, term): &(State, u32)| {
-        html! { <span class={classes!("entry", appearance(state).0, hue(term))}>if state != State::Missing { { format!("t{term}") } }</span> }
+fn entries(all: &[(SlotState, u32)]) -> Html {
+    let entry = |&(state, term): &(SlotState, u32)| {
+        html! { <span class={classes!("entry", appearance(state).0, term_class(term))}>if state != SlotState::Missing { { format!("t{term}") } }</span> }
     };
     html! { <p class="entries" aria-hidden="true">{ for all.iter().map(entry) }</p> }
 }
 
 /// An arrow with its label, and perhaps an entry.
-fn message(manner: &'static str, text: &str, has_entry: bool) -> Html {
+fn message(classes: &'static str, text: &str, has_entry: bool) -> Html {
     let route = Route::straight((-55.0, 8.0), (55.0, 8.0));
     html! {
-        <g class={classes!("message-label", manner, hue(1))} font-size="12">
+        <g class={classes!("message-label", classes, term_class(1))} font-size="12">
             <path class="route" d={route.path(1.0)} />
             <path class="trail" d={route.path(0.7)} />
             <path class="arrowhead" d={route.head(0.7, 11.0)} />
@@ -51,9 +51,9 @@ fn message(manner: &'static str, text: &str, has_entry: bool) -> Html {
 }
 
 /// Draws a symbol of the legend, centred in a picture of 120 by 80.
-fn draw(sign: LegendSymbol) -> Html {
-    use State::{Committed, Conflicting, Missing, Unannounced, Uncommitted};
-    let drawing = match sign {
+fn draw(symbol: LegendSymbol) -> Html {
+    use SlotState::{Committed, Conflicting, Missing, Unannounced, Uncommitted};
+    let drawing = match symbol {
         LegendSymbol::Follower => node(Some(RoleKind::Follower), html! {}),
         LegendSymbol::Candidate => node(Some(RoleKind::Candidate), html! {}),
         LegendSymbol::Leader => node(Some(RoleKind::Leader), html! {}),
@@ -76,7 +76,7 @@ fn draw(sign: LegendSymbol) -> Html {
         LegendSymbol::Entries => message("ask", "AppendEntries", true),
         LegendSymbol::Heartbeat => message("heartbeat", &label!("arrow-heartbeat"), false),
         LegendSymbol::Lost => {
-            html! { <><path class={classes!("trail", hue(1))} d="M-50 0H0" /><path class="lost" d={cross(6.0)} /></> }
+            html! { <><path class={classes!("trail", term_class(1))} d="M-50 0H0" /><path class="lost" d={cross(6.0)} /></> }
         }
         LegendSymbol::Held => message("ask yours", &format!("Fetch · {}", label!("arrow-held")), false),
         LegendSymbol::COMMITTED => return entries(&[(Committed, 1), (Committed, 1), (Unannounced, 2)]),
@@ -97,14 +97,14 @@ fn draw(sign: LegendSymbol) -> Html {
             html! { <g class="client-figure" transform="translate(0 20)"><circle cy="-31" r="8.5" /><path d="M-16 -3A16 16 0 0 1 16 -3Z" /></g> }
         }
         LegendSymbol::LEADERSHIP => {
-            html! { <><rect class={classes!("leadership", hue(1))} x="-50" y="-8" width="100" height="16" rx="4" /></> }
+            html! { <><rect class={classes!("leadership", term_class(1))} x="-50" y="-8" width="100" height="16" rx="4" /></> }
         }
         LegendSymbol::ELECTION => {
-            html! { <path class={classes!("asked", hue(2))} d={shape(Some(RoleKind::Candidate), 8.0)} /> }
+            html! { <path class={classes!("asked", term_class(2))} d={shape(Some(RoleKind::Candidate), 8.0)} /> }
         }
         LegendSymbol::ACTION => html! { <path class="action-flag" d="M0 8v-16h10l-3 4l3 4h-10" /> },
         LegendSymbol::Ahead => {
-            html! { <rect class={classes!("leadership", "ahead", hue(2))} x="-50" y="-8" width="100" height="16" rx="4" /> }
+            html! { <rect class={classes!("leadership", "ahead", term_class(2))} x="-50" y="-8" width="100" height="16" rx="4" /> }
         }
         LegendSymbol::VIOLATION => html! { <path class="alarm" d="M0 -14V14" /> },
         LegendSymbol::Terms => return entries(&[1, 2, 3, 4, 5].map(|term| (Committed, term))),
@@ -112,16 +112,15 @@ fn draw(sign: LegendSymbol) -> Html {
     html! { <svg class="stage" viewBox="-60 -40 120 80" aria-hidden="true">{ drawing }</svg> }
 }
 
-/// The help page. `found` is the number of the term that a search has led to.
-pub fn help_page(found: Option<usize>) -> Html {
-    let sign = |(sign, name, says): &(LegendSymbol, &'static str, &'static str)| {
-        html! { <li>{ draw(*sign) }<b>{ *name }</b><span>{ *says }</span></li> }
+/// The help page. `found_term` is the number of the term that a search has led to.
+pub fn help_page(found_term: Option<usize>) -> Html {
+    let symbol = |(symbol, name, description): &(LegendSymbol, &'static str, &'static str)| {
+        html! { <li>{ draw(*symbol) }<b>{ *name }</b><span>{ *description }</span></li> }
     };
-    let group = |(heading, signs): &(&'static str, &'static [(LegendSymbol, &'static str, &'static str)])| {
-        html! { <section><h2>{ *heading }</h2><ul class="legend-symbols">{ for signs.iter().map(sign) }</ul></section> }
+    let group = |(heading, symbols): &(&'static str, &'static [(LegendSymbol, &'static str, &'static str)])| {
+        html! { <section><h2>{ *heading }</h2><ul class="legend-symbols">{ for symbols.iter().map(symbol) }</ul></section> }
     };
-    let key =
-        |(key, says): &(&'static str, &'static str)| html! { <><dt><kbd>{ *key }</kbd></dt><dd>{ *says }</dd></> };
+    let key = |(key, description): &(&'static str, &'static str)| html! { <><dt><kbd>{ *key }</kbd></dt><dd>{ *description }</dd></> };
     let (keys_heading, keys) = language().keys();
     html! {
         <>
@@ -130,7 +129,7 @@ pub fn help_page(found: Option<usize>) -> Html {
             { manual::links(&[manual::CONTENTS, manual::SANDBOX]) }
             { for language().signs().iter().map(group) }
             <section><h2>{ keys_heading }</h2><dl class="keys">{ for keys.iter().map(key) }</dl></section>
-            { crate::app::places::help::ui::glossary::glossary(found) }
+            { crate::app::places::help::ui::glossary::glossary(found_term) }
         </>
     }
 }

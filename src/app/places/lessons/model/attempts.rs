@@ -7,7 +7,7 @@ use crate::app::common::model::checksum::checksum;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::storage::set_tab_item;
 use crate::app::stage::saved_runs::model::opening::open_now;
-use crate::app::stage::saved_runs::model::store::{self, Snapshot};
+use crate::app::stage::saved_runs::model::store::{self, EncodedRun};
 use crate::lesson::Course;
 use crate::session::Session;
 
@@ -25,10 +25,10 @@ pub enum AttemptKey {
 impl AttemptKey {
     /// The key for the current chapter. The [owner](crate::app::places::assignments::model::challenges) identifies an
     /// assignment and a student.
-    pub fn of_chapter(course: &Course, student: Option<&str>) -> Self {
-        let owner = course.graded_attempt().and(student).map(|it| format!(".{it}")).unwrap_or_default();
+    pub fn of_chapter(course: &Course, owner: Option<&str>) -> Self {
+        let owner_suffix = course.graded_attempt().and(owner).map(|text| format!(".{text}")).unwrap_or_default();
         let chapter = course.chapter_index();
-        Self::Chapter(format!("{PREFIX}{}.{}.{}{owner}", course.name(), course.variant() + 1, chapter + 1))
+        Self::Chapter(format!("{PREFIX}{}.{}.{}{owner_suffix}", course.name(), course.variant() + 1, chapter + 1))
     }
 
     pub fn of_goal(name: &str, course: &Course) -> Self {
@@ -40,30 +40,30 @@ impl AttemptKey {
         name
     }
 
-    fn read(&self, outside: &dyn PageEnvironment) -> Option<String> {
+    fn read(&self, environment: &dyn PageEnvironment) -> Option<String> {
         match self {
-            Self::Chapter(name) => outside.item(name),
-            Self::Goal(name) => outside.tab_item(name),
+            Self::Chapter(name) => environment.item(name),
+            Self::Goal(name) => environment.tab_item(name),
         }
     }
 
-    pub fn load(&self, outside: &dyn PageEnvironment) -> Option<Session> {
-        open_now(&serde_json::from_str(&self.read(outside)?).ok()?)
+    pub fn load(&self, environment: &dyn PageEnvironment) -> Option<Session> {
+        open_now(&serde_json::from_str(&self.read(environment)?).ok()?)
     }
 
     /// Stores or removes the attempt. Returns false if the storage refuses.
-    pub fn save(&self, run: Option<&Snapshot>, outside: &mut dyn PageEnvironment) -> bool {
-        let text = run.and_then(|run| serde_json::to_string(run).ok());
+    pub fn save(&self, snapshot: Option<&EncodedRun>, environment: &mut dyn PageEnvironment) -> bool {
+        let text = snapshot.and_then(|snapshot| serde_json::to_string(snapshot).ok());
         match self {
-            Self::Chapter(name) => outside.set_item(name, text.as_deref()),
+            Self::Chapter(name) => environment.set_item(name, text.as_deref()),
             Self::Goal(name) => {
-                set_tab_item(name, &text.unwrap_or_default(), outside) || outside.has_parameter("embed")
+                set_tab_item(name, &text.unwrap_or_default(), environment) || environment.has_parameter("embed")
             }
         }
     }
 }
 
 /// An attempt that version 1.3 or earlier stored as a saved run.
-pub fn load_saved_run(id: &str, outside: &dyn PageEnvironment) -> Option<Session> {
-    open_now(&store::load(id, outside)?.0)
+pub fn load_saved_run(id: &str, environment: &dyn PageEnvironment) -> Option<Session> {
+    open_now(&store::load(id, environment)?.0)
 }

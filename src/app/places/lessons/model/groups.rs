@@ -15,28 +15,28 @@ struct StoredGroups {
     voters: Vec<u8>,
 }
 
-fn key(course: &Course) -> String {
+fn storage_key(course: &Course) -> String {
     format!("groups.1.{}.{}", course.name(), course.variant() + 1)
 }
 
-fn group(numbers: &[u8]) -> Option<ReplicaSet> {
+fn parse_group(numbers: &[u8]) -> Option<ReplicaSet> {
     let nodes = numbers.iter().map(|&number| (1..=NODES).contains(&number).then(|| ReplicaId(number - 1)));
     nodes.collect::<Option<ReplicaSet>>().filter(|nodes| nodes.len() <= MAJORITY)
 }
 
 /// `None` if nothing valid is stored.
-pub fn load(course: &Course, outside: &dyn PageEnvironment) -> Option<Majorities> {
-    let StoredGroups { holders, voters } = serde_json::from_str(&outside.item(&key(course))?).ok()?;
-    Some(Majorities { holders: group(&holders)?, voters: group(&voters)? })
+pub fn load(course: &Course, environment: &dyn PageEnvironment) -> Option<Majorities> {
+    let StoredGroups { holders, voters } = serde_json::from_str(&environment.item(&storage_key(course))?).ok()?;
+    Some(Majorities { holders: parse_group(&holders)?, voters: parse_group(&voters)? })
 }
 
 /// Stores the choices while a step is about them. Returns false if the storage refuses.
-pub fn save(course: &Course, outside: &mut dyn PageEnvironment) -> bool {
-    let chosen = course.chosen_groups();
-    if course.majorities().is_none() || load(course, outside).unwrap_or_default() == chosen {
+pub fn save(course: &Course, environment: &mut dyn PageEnvironment) -> bool {
+    let chosen = course.chosen_majorities();
+    if course.majorities().is_none() || load(course, environment).unwrap_or_default() == chosen {
         return true;
     }
     let numbers = |nodes: ReplicaSet| nodes.iter().map(|id| id.0 + 1).collect();
     let stored = StoredGroups { holders: numbers(chosen.holders), voters: numbers(chosen.voters) };
-    serde_json::to_string(&stored).is_ok_and(|text| outside.set_item(&key(course), Some(&text)))
+    serde_json::to_string(&stored).is_ok_and(|text| environment.set_item(&storage_key(course), Some(&text)))
 }

@@ -1,7 +1,6 @@
 //! State and update logic.
 
 pub mod attempts;
-pub mod bookmark;
 pub mod groups;
 pub mod message;
 pub mod progress;
@@ -9,3 +8,4 @@ pub mod ranking;
 pub mod record;
 pub mod search;
 mod terms;
+pub mod tracker;

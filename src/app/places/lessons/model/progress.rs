@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 /// The stored form of a [`StudentResponse`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-enum Answer {
+enum StoredResponse {
     Node(u8),
     Choice(usize),
     Skipped,
@@ -26,25 +26,25 @@ pub(crate) struct LessonProgress {
     /// The storage key of the attempt at that chapter's task. Up to version 1.3, it was the id of a saved run.
     pub(crate) attempt: Option<String>,
     /// By chapter.
-    answers: BTreeMap<usize, Answer>,
+    answers: BTreeMap<usize, StoredResponse>,
     /// Whether the reader is at that chapter's follow-up question, to which `is_answered` then refers.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_at_follow_up: bool,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    follow_ups: BTreeMap<usize, Answer>,
+    follow_ups: BTreeMap<usize, StoredResponse>,
 }
 
-fn key(lesson: &str, variant: usize) -> String {
+fn storage_key(lesson: &str, variant: usize) -> String {
     format!("lesson.1.{lesson}.{}", variant + 1)
 }
 
 impl LessonProgress {
     pub(crate) fn of(course: &Course, attempt: Option<String>) -> Self {
-        let answer = |guess| match guess {
-            StudentResponse::Node(id) => Answer::Node(id.0),
-            StudentResponse::Choice(place) => Answer::Choice(place),
-            StudentResponse::ShowMe => Answer::Skipped,
-            StudentResponse::Did => Answer::Solved,
+        let answer = |response| match response {
+            StudentResponse::Node(id) => StoredResponse::Node(id.0),
+            StudentResponse::Choice(index) => StoredResponse::Choice(index),
+            StudentResponse::ShowMe => StoredResponse::Skipped,
+            StudentResponse::Did => StoredResponse::Solved,
         };
         let chapter = course.chapter_index();
         Self {
@@ -52,31 +52,39 @@ impl LessonProgress {
             is_answered: course.stage() != Stage::Told,
             is_finished: course.is_over(),
             attempt,
-            answers: course.questions().filter_map(|(chapter, _, guess)| Some((chapter, answer(guess?)))).collect(),
+            answers: course
+                .questions()
+                .filter_map(|(chapter, _, response)| Some((chapter, answer(response?))))
+                .collect(),
             is_at_follow_up: course.is_at_follow_up(),
-            follow_ups: course.follow_ups().filter_map(|(chapter, _, guess)| Some((chapter, answer(guess?)))).collect(),
+            follow_ups: course
+                .follow_ups()
+                .filter_map(|(chapter, _, response)| Some((chapter, answer(response?))))
+                .collect(),
         }
     }
 
     pub(crate) fn restore_answers(&self, course: &mut Course) {
-        let guess = |&answer: &Answer| match answer {
-            Answer::Node(id) => StudentResponse::Node(ReplicaId(id)),
-            Answer::Choice(place) => StudentResponse::Choice(place),
-            Answer::Skipped => StudentResponse::ShowMe,
-            Answer::Solved => StudentResponse::Did,
+        let to_response = |&answer: &StoredResponse| match answer {
+            StoredResponse::Node(id) => StudentResponse::Node(ReplicaId(id)),
+            StoredResponse::Choice(index) => StudentResponse::Choice(index),
+            StoredResponse::Skipped => StudentResponse::ShowMe,
+            StoredResponse::Solved => StudentResponse::Did,
         };
-        course.restore_answers(|chapter| self.answers.get(&chapter).map(guess));
-        course.restore_follow_ups(|chapter| self.follow_ups.get(&chapter).map(guess));
+        course.restore_answers(|chapter| self.answers.get(&chapter).map(to_response));
+        course.restore_follow_ups(|chapter| self.follow_ups.get(&chapter).map(to_response));
     }
 
     /// The stored progress, or the default if there is none. `None` if the stored text cannot be read.
-    pub(crate) fn load(lesson: &str, variant: usize, outside: &dyn PageEnvironment) -> Option<Self> {
-        outside.item(&key(lesson, variant)).map_or(Some(Self::default()), |text| serde_json::from_str(&text).ok())
+    pub(crate) fn load(lesson: &str, variant: usize, environment: &dyn PageEnvironment) -> Option<Self> {
+        environment
+            .item(&storage_key(lesson, variant))
+            .map_or(Some(Self::default()), |text| serde_json::from_str(&text).ok())
     }
 
     /// Saves the position and the answers given since `before`, so that answers from other tabs survive.
-    pub(crate) fn save(&self, before: &Self, course: &Course, outside: &mut dyn PageEnvironment) -> bool {
-        let Some(Self { mut answers, mut follow_ups, .. }) = Self::load(course.name(), course.variant(), outside)
+    pub(crate) fn save(&self, before: &Self, course: &Course, environment: &mut dyn PageEnvironment) -> bool {
+        let Some(Self { mut answers, mut follow_ups, .. }) = Self::load(course.name(), course.variant(), environment)
         else {
             return false;
         };
@@ -84,6 +92,6 @@ impl LessonProgress {
         follow_ups
             .extend(self.follow_ups.iter().filter(|&(chapter, answer)| before.follow_ups.get(chapter) != Some(answer)));
         serde_json::to_string(&Self { answers, follow_ups, ..self.clone() })
-            .is_ok_and(|text| outside.set_item(&key(course.name(), course.variant()), Some(&text)))
+            .is_ok_and(|text| environment.set_item(&storage_key(course.name(), course.variant()), Some(&text)))
     }
 }

@@ -4,7 +4,7 @@
 //! BM25F measures whether a document is about the query's terms. The best documents then gain by how closely one of
 //! their titles resembles the whole query, which tells "What is a term?" from the many other questions about terms.
 
-use super::terms::{is_chinese, is_typo, names_kafka, sentences, terms};
+use super::terms::{is_chinese, is_typo, mentions_kafka, sentences, terms};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The weight and the typical number of terms of the titles, of keywords, and of a text.
@@ -14,19 +14,19 @@ const B: f64 = 0.5;
 /// BM25's saturation of the term frequency.
 const K1: f64 = 1.6;
 /// The weights of two adjacent terms, of an unfinished or misspelled word, and of a single Chinese character.
-const PHRASE: f64 = 0.2;
-const GUESS: f64 = 0.7;
-const CHARACTER: f64 = 0.2;
+const PHRASE_WEIGHT: f64 = 0.2;
+const INEXACT_WEIGHT: f64 = 0.7;
+const CHARACTER_WEIGHT: f64 = 0.2;
 /// The weight of two adjacent Chinese characters, which need not be a word.
-const PAIR: f64 = 0.5;
+const PAIR_WEIGHT: f64 = 0.5;
 /// Keeps one rare but incidental word from outweighing several common ones, such as "leader" and "commit".
 const RARITY_MIN: f64 = 1.5;
 /// What a term adds if it occurs in a title that has no terms but those of the query.
-const TITLE: f64 = 0.7;
+const TITLE_BONUS: f64 = 0.7;
 /// The same for the first title, which names the document's subject.
-const SUBJECT: f64 = 0.2;
+const SUBJECT_BONUS: f64 = 0.2;
 /// The factor for a document about KRaft unless the query has one of Kafka's words, and for the others if it has.
-const OTHER_PROTOCOL: f64 = 0.6;
+const OTHER_PROTOCOL_FACTOR: f64 = 0.6;
 /// Results below this share of the best score are noise.
 const CUTOFF: f64 = 0.15;
 /// The number of documents whose titles and sentences are compared with the query.
@@ -36,7 +36,7 @@ const WORDS_MAX: usize = 30;
 
 /// The text of a document.
 #[derive(Clone, Copy)]
-pub struct Source<'a> {
+pub struct DocumentText<'a> {
     /// One line for each phrasing and language.
     pub title: &'a str,
     pub keywords: &'a str,
@@ -82,7 +82,7 @@ pub struct Match<'a> {
 pub struct Index {
     documents: Vec<Document>,
     /// The number of documents that have each term.
-    counts: BTreeMap<String, usize>,
+    document_counts: BTreeMap<String, usize>,
 }
 
 #[expect(clippy::cast_precision_loss, reason = "counts of words")]
@@ -92,7 +92,7 @@ const fn float(count: usize) -> f64 {
 
 /// The weight of the patterns that occur among some terms.
 fn coverage(patterns: &[Pattern], terms: &str) -> f64 {
-    patterns.iter().filter(|it| terms.contains(&it.text)).map(|it| it.weight).sum()
+    patterns.iter().filter(|pattern| terms.contains(&pattern.text)).map(|pattern| pattern.weight).sum()
 }
 
 impl Document {
@@ -103,7 +103,7 @@ impl Document {
     fn best_passage(&self, patterns: &[Pattern]) -> Option<(usize, &str)> {
         let (mut best_score, mut best) = (f64::MIN_POSITIVE, None);
         for (number, chapter) in self.chapters.iter().enumerate() {
-            for sentence in chapter.iter().filter(|it| !it.text.ends_with(['?', '？'])) {
+            for sentence in chapter.iter().filter(|sentence| !sentence.text.ends_with(['?', '？'])) {
                 let score = coverage(patterns, &sentence.terms);
                 // A lesson sets the scene before it concludes, so the later of equal sentences wins.
                 if score >= best_score {
@@ -122,10 +122,10 @@ fn insert<'a>(best: &mut Vec<Match<'a>>, found: Match<'a>, limit: usize) {
 }
 
 impl Index {
-    pub fn add(&mut self, Source { title, keywords, chapters, weight, is_kafka }: Source<'_>) {
+    pub fn add(&mut self, DocumentText { title, keywords, chapters, weight, is_kafka }: DocumentText<'_>) {
         let sentence = |text: &str| Sentence { text: text.into(), terms: terms(text) };
         let chapters: Vec<Vec<_>> =
-            chapters.iter().map(|it| sentences(it).into_iter().map(sentence).collect()).collect();
+            chapters.iter().map(|text| sentences(text).into_iter().map(sentence).collect()).collect();
         let text = chapters.iter().flatten().map(|it| it.terms.as_str()).collect();
         let titles: Vec<_> = title.lines().map(terms).collect();
         let mut fields = [titles.concat(), terms(keywords), text].map(|terms| (terms, 0.0));
@@ -133,34 +133,38 @@ impl Index {
             *term_weight = weight / (1.0 - B + B * float(field_terms.split_whitespace().count()) / typical);
         }
         for term in fields.iter().flat_map(|(terms, _)| terms.split_whitespace()).collect::<BTreeSet<_>>() {
-            *self.counts.entry(term.into()).or_default() += 1;
+            *self.document_counts.entry(term.into()).or_default() += 1;
         }
         self.documents.push(Document { fields, titles, chapters, weight, is_kafka });
     }
 
     /// The matching documents, the best first.
     pub fn rank(&self, query: &str) -> Vec<Match<'_>> {
-        let (terms, is_kafka) = (terms(query), names_kafka(query));
+        let (terms, is_kafka) = (terms(query), mentions_kafka(query));
         let patterns = self.patterns(&terms);
 
-        let weight = |it: &Document| it.weight * if it.is_kafka == is_kafka { 1.0 } else { OTHER_PROTOCOL };
+        let weight = |document: &Document| {
+            document.weight * if document.is_kafka == is_kafka { 1.0 } else { OTHER_PROTOCOL_FACTOR }
+        };
 
         let mut candidates = Vec::new();
         for (number, document) in self.documents.iter().enumerate() {
-            let scores = patterns.iter().map(|it| it.weight * it.frequencies[number] / (it.frequencies[number] + K1));
+            let scores = patterns
+                .iter()
+                .map(|pattern| pattern.weight * pattern.frequencies[number] / (pattern.frequencies[number] + K1));
             let score = weight(document) * scores.sum::<f64>();
             insert(&mut candidates, Match { document: number, passage: None, score }, CANDIDATES_MAX);
         }
         let mut found = Vec::new();
         for mut candidate in candidates {
             let document = &self.documents[candidate.document];
-            let mut titles = document.titles.iter().map(|it| self.resemblance(&patterns, it));
+            let mut titles = document.titles.iter().map(|text| self.resemblance(&patterns, text));
             let first = titles.next().unwrap_or(0.0);
-            candidate.score += weight(document) * (SUBJECT * first + TITLE * titles.fold(first, f64::max));
+            candidate.score += weight(document) * (SUBJECT_BONUS * first + TITLE_BONUS * titles.fold(first, f64::max));
             insert(&mut found, candidate, RESULTS_MAX);
         }
-        let least = found.first().map_or(0.0, |best| CUTOFF * best.score);
-        found.retain(|it| it.score > least);
+        let score_min = found.first().map_or(0.0, |best| CUTOFF * best.score);
+        found.retain(|it| it.score > score_min);
         for it in &mut found {
             it.passage = self.documents[it.document].best_passage(&patterns);
         }
@@ -173,14 +177,17 @@ impl Index {
         if common <= 0.0 {
             return 0.0;
         }
-        let (mut asked, mut all) = (0.0, 0.0);
+        let (mut matched_weight, mut title_weight) = (0.0, 0.0);
         for term in title.split_whitespace() {
-            let weight = self.rarity(self.counts[term]) * if term.starts_with(is_chinese) { PAIR } else { 1.0 };
+            let weight =
+                self.rarity(self.document_counts[term]) * if term.starts_with(is_chinese) { PAIR_WEIGHT } else { 1.0 };
             let term = format!(" {term} ");
-            all += weight;
-            asked += if patterns.iter().any(|it| term.starts_with(&it.text)) { weight } else { 0.0 };
+            title_weight += weight;
+            matched_weight += if patterns.iter().any(|pattern| term.starts_with(&pattern.text)) { weight } else { 0.0 };
         }
-        common * (asked / all * common / patterns.iter().map(|it| it.weight).sum::<f64>()).sqrt()
+        common
+            * (matched_weight / title_weight * common / patterns.iter().map(|pattern| pattern.weight).sum::<f64>())
+                .sqrt()
     }
 
     /// BM25's inverse document frequency.
@@ -195,24 +202,24 @@ impl Index {
         let mut patterns: Vec<Pattern> = Vec::new();
         // Returns whether any document has the pattern.
         let mut add = |text: String, weight| {
-            patterns.iter().any(|it| it.text == text)
-                || self.pattern(text, weight).map(|it| patterns.push(it)).is_some()
+            patterns.iter().any(|pattern| pattern.text == text)
+                || self.pattern(text, weight).map(|pattern| patterns.push(pattern)).is_some()
         };
-        for (place, word) in words.iter().enumerate() {
+        for (index, word) in words.iter().enumerate() {
             if word.starts_with(is_chinese) {
                 // Words with a similar meaning often share a character.
-                word.chars().for_each(|letter| _ = add(letter.into(), CHARACTER));
+                word.chars().for_each(|letter| _ = add(letter.into(), CHARACTER_WEIGHT));
                 if word.chars().count() > 1 {
-                    add(format!(" {word} "), PAIR);
+                    add(format!(" {word} "), PAIR_WEIGHT);
                 }
             } else if !add(format!(" {word} "), 1.0)
-                && !add(format!(" {word}"), GUESS)
-                && let Some(meant) = self.correction(word)
+                && !add(format!(" {word}"), INEXACT_WEIGHT)
+                && let Some(corrected) = self.correction(word)
             {
-                add(format!(" {meant} "), GUESS);
+                add(format!(" {corrected} "), INEXACT_WEIGHT);
             }
-            if let Some(next) = words.get(place + 1) {
-                add(format!(" {word} {next} "), PHRASE);
+            if let Some(next) = words.get(index + 1) {
+                add(format!(" {word} {next} "), PHRASE_WEIGHT);
                 // "next index" means nextIndex.
                 add(format!(" {word}{next} "), 1.0);
             }
@@ -221,14 +228,14 @@ impl Index {
     }
 
     fn pattern(&self, text: String, weight: f64) -> Option<Pattern> {
-        let frequencies: Vec<f64> = self.documents.iter().map(|it| it.frequency(&text)).collect();
+        let frequencies: Vec<f64> = self.documents.iter().map(|document| document.frequency(&text)).collect();
         let count = frequencies.iter().filter(|&&frequency| frequency > 0.0).count();
         (count > 0).then(|| Pattern { text, weight: weight * self.rarity(count), frequencies })
     }
 
     /// A known term of which an unknown one is a misspelling. A short word resembles too many others.
     fn correction(&self, word: &str) -> Option<&str> {
-        let mut known = self.counts.keys().map(String::as_str);
-        (word.len() >= 6).then(|| known.find(|it| is_typo(word, it)))?
+        let mut known = self.document_counts.keys().map(String::as_str);
+        (word.len() >= 6).then(|| known.find(|text| is_typo(word, text)))?
     }
 }

@@ -3,18 +3,18 @@
 use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::app::places::assignments::model::challenges;
 use crate::app::places::practice::model::run_score::RunScore;
-use crate::app::stage::run::model::course::finished_lessons;
+use crate::app::stage::run::model::lesson_player::finished_lessons;
 use crate::lesson::challenge::Outcome;
 use crate::lesson::unit::Unit;
 use crate::lesson::{Course, LessonStart, Stage, StudentResponse, path};
 use crate::session::Session;
 use crate::text::Failure;
 
-const SOLVED: &str = "solved.1";
-const MISSED: &str = "missed.1";
+const SOLVED_KEY: &str = "solved.1";
+const MISSED_KEY: &str = "missed.1";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Record {
+pub struct StudentRecord {
     seen: Vec<String>,
     solved: Vec<String>,
     /// Each as `lesson:chapter:variant`, counted from 0. A `?` after the chapter means its follow-up question.
@@ -25,99 +25,99 @@ pub struct Record {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Status {
+pub enum LessonStatus {
     New,
     Seen,
     Solved,
 }
 
-fn words(key: &str, outside: &dyn PageEnvironment) -> Vec<String> {
-    outside.item(key).unwrap_or_default().split_whitespace().map(str::to_owned).collect()
+fn load_list(key: &str, environment: &dyn PageEnvironment) -> Vec<String> {
+    environment.item(key).unwrap_or_default().split_whitespace().map(str::to_owned).collect()
 }
 
-impl Record {
-    pub fn load(outside: &dyn PageEnvironment) -> Self {
-        let mut seen = finished_lessons(outside);
-        let run_score = RunScore::load(outside);
+impl StudentRecord {
+    pub fn load(environment: &dyn PageEnvironment) -> Self {
+        let mut seen = finished_lessons(environment);
+        let run_score = RunScore::load(environment);
         seen.extend(run_score.map(|_| path::PLAY_A_NODE.to_owned()));
-        Self { seen, solved: words(SOLVED, outside), missed: words(MISSED, outside), run_score }
+        Self { seen, solved: load_list(SOLVED_KEY, environment), missed: load_list(MISSED_KEY, environment), run_score }
     }
 
-    pub fn status(&self, unit: &Unit) -> Status {
+    pub fn status(&self, unit: &Unit) -> LessonStatus {
         self.step_status(&unit.lesson.name)
     }
 
     /// The status of a lesson by its name, or of the practice step of the path.
-    pub fn step_status(&self, name: &str) -> Status {
+    pub fn step_status(&self, name: &str) -> LessonStatus {
         let has = |names: &[String]| names.iter().any(|other| other == name);
         if has(&self.solved) {
-            Status::Solved
+            LessonStatus::Solved
         } else if has(&self.seen) {
-            Status::Seen
+            LessonStatus::Seen
         } else {
-            Status::New
+            LessonStatus::New
         }
     }
 
     /// The first new step of the path; `None` once the student has reached its end.
     pub fn next_step(&self) -> Option<&'static str> {
         // A student who has begun with a lesson is not sent back to the story.
-        let begun = path::STEPS.iter().position(|step| self.step_status(step) != Status::New).unwrap_or(0);
-        path::STEPS[begun..].iter().copied().find(|step| self.step_status(step) == Status::New)
+        let begun = path::STEPS.iter().position(|step| self.step_status(step) != LessonStatus::New).unwrap_or(0);
+        path::STEPS[begun..].iter().copied().find(|step| self.step_status(step) == LessonStatus::New)
     }
 
     /// The lesson, the chapter and the text of each missed question. It opens in the lesson's next variant, so that the
     /// student cannot simply repeat the answer.
-    pub fn missed<'a>(&self, all: &'a [Unit]) -> Vec<(&'a Unit, LessonStart, &'a str)> {
-        let read = |word: &String| {
-            let (name, rest) = word.split_once(':')?;
+    pub fn missed_questions<'a>(&self, units: &'a [Unit]) -> Vec<(&'a Unit, LessonStart, &'a str)> {
+        let read = |item: &String| {
+            let (name, rest) = item.split_once(':')?;
             let (chapter, variant) = rest.split_once(':')?;
-            let unit = all.iter().find(|unit| unit.lesson.name == name)?;
+            let unit = units.iter().find(|unit| unit.lesson.name == name)?;
             let (is_follow_up, chapter) =
                 (chapter.ends_with('?'), chapter.trim_end_matches('?').parse::<usize>().ok()?);
-            let words = if is_follow_up {
+            let wording = if is_follow_up {
                 &unit.follow_ups.get(chapter)?.as_ref()?.words
             } else {
-                unit.words.chapters.get(chapter)?
+                unit.wording.chapters.get(chapter)?
             };
             let variant = variant.parse::<usize>().ok()?.wrapping_add(1).checked_rem(unit.lesson.variants.len())?;
-            Some((unit, LessonStart { variant, chapter, has_class: false }, words.asks.as_str()))
+            Some((unit, LessonStart { variant, chapter, has_class: false }, wording.asks.as_str()))
         };
         self.missed.iter().filter_map(read).collect()
     }
 }
 
 /// Adds the current chapter's result to the record.
-pub fn update_record(course: &Course, outside: &mut dyn PageEnvironment) {
+pub fn update_record(course: &Course, environment: &mut dyn PageEnvironment) {
     let name = course.name().to_owned();
     if course.has_only_challenges_left() {
-        let mut seen = finished_lessons(outside);
+        let mut seen = finished_lessons(environment);
         if !seen.contains(&name) {
             seen.push(name.clone());
-            outside.write(Slot::Lessons, &seen.join(" "));
+            environment.write(Slot::Lessons, &seen.join(" "));
         }
     }
 
-    let (Stage::Shown(guess), (answer, is_correct)) = (course.stage(), course.outcome()) else { return };
+    let (Stage::Shown(response), (answer, is_correct)) = (course.stage(), course.outcome()) else { return };
     let chapter = course.chapter_index();
-    let question = format!("{name}:{chapter}{}:", if course.is_at_follow_up() { "?" } else { "" });
-    let word = format!("{question}{}", course.variant());
-    let (key, word, is_added) = match guess {
+    let question_prefix = format!("{name}:{chapter}{}:", if course.is_at_follow_up() { "?" } else { "" });
+    let item = format!("{question_prefix}{}", course.variant());
+    let (key, item, is_added) = match response {
         _ if course.story().is_some() => return,
-        StudentResponse::Did if course.graded_attempt().is_some() => (SOLVED, name, true),
-        _ if guess == StudentResponse::Did || answer.is_none() || course.start().has_class => return,
-        _ => (MISSED, word, !is_correct),
+        StudentResponse::Did if course.graded_attempt().is_some() => (SOLVED_KEY, name, true),
+        _ if response == StudentResponse::Did || answer.is_none() || course.start().has_class => return,
+        _ => (MISSED_KEY, item, !is_correct),
     };
-    let mut all = words(key, outside);
+    let mut items = load_list(key, environment);
     // Correcting an answer that was just revealed does not settle the question; another variant does.
-    if all.contains(&word) {
+    if items.contains(&item) {
         return;
     }
-    let count = all.len();
-    all.retain(|it| !it.starts_with(&question));
-    if is_added || all.len() != count {
-        all.extend(is_added.then_some(word));
-        outside.set_item(key, Some(&all.join(" ")));
+    let count = items.len();
+    items.retain(|text| !text.starts_with(&question_prefix));
+    if is_added || items.len() != count {
+        items.extend(is_added.then_some(item));
+        environment.set_item(key, Some(&items.join(" ")));
     }
 }
 
@@ -125,14 +125,14 @@ pub fn update_record(course: &Course, outside: &mut dyn PageEnvironment) {
 pub fn hand_in(
     course: &Course,
     session: &Session,
-    student: Option<&str>,
-    outside: &mut dyn PageEnvironment,
+    owner: Option<&str>,
+    environment: &mut dyn PageEnvironment,
 ) -> Result<(), Failure> {
-    let Some((attempt, student)) = course.graded_attempt().zip(student) else { return Ok(()) };
+    let Some((attempt, owner)) = course.graded_attempt().zip(owner) else { return Ok(()) };
     // A solved run may have been rewound since.
     let solution = || {
         let run = (course.stage() == Stage::Shown(StudentResponse::Did)).then(|| session.detached().run());
         run.filter(|run| attempt.challenge.replay(run) == Some(Outcome::Solved))
     };
-    challenges::record(course.name(), student, solution, outside)
+    challenges::save_solution(course.name(), owner, solution, environment)
 }

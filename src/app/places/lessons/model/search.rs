@@ -1,15 +1,15 @@
 //! The search in *Lessons*: what it covers, and how a result opens. It matches the text of every loaded language,
 //! because students often know a term only in the paper's English.
 
-use super::ranking::{Index, Match, Source};
-use super::terms::names_kafka;
-use crate::app::common::view::wording::{change, language};
+use super::ranking::{DocumentText, Index, Match};
+use super::terms::mentions_kafka;
+use crate::app::common::view::wording::{language, rule_change_name};
 use crate::app::panels::rules::view::{message_id, wording};
 use crate::app::places::help::view::{all_terms, glossary};
 use crate::app::places::practice::model::{name, question};
 use crate::app::places::what_if::model::state::Tab;
-use crate::app::stage::run::model::look::Overlay;
-use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::run::model::protocol_view::Pane;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 use crate::lesson::story::Story;
 use crate::lesson::unit::{Answer, Unit};
@@ -72,7 +72,7 @@ const TOOLS: [(&str, &str, Target); 11] = [
 ];
 
 /// The Fluent ids of what is not modelled, of its explanation, and of the questions about it.
-const LIMITS: [(&str, &str, &str); 12] = [
+const NOT_MODELLED: [(&str, &str, &str); 12] = [
     ("limit-byzantine", "limit-byzantine-about", "limit-byzantine-questions"),
     ("limit-protocols", "limit-protocols-about", "limit-protocols-questions"),
     ("limit-zab", "limit-zab-about", "limit-zab-questions"),
@@ -88,10 +88,10 @@ const LIMITS: [(&str, &str, &str); 12] = [
 ];
 
 /// The weight of a result that was written to answer a question, of a glossary term, of a rule, and of any other.
-const ANSWER: f64 = 1.0;
-const DEFINITION: f64 = 0.9;
-const RULE: f64 = 0.6;
-const OTHER: f64 = 0.7;
+const ANSWER_WEIGHT: f64 = 1.0;
+const DEFINITION_WEIGHT: f64 = 0.9;
+const RULE_WEIGHT: f64 = 0.6;
+const OTHER_WEIGHT: f64 = 0.7;
 
 /// What a chapter's sentences describe: an example run of the real protocol, a run with changed rules, or one of the
 /// flawed protocols on the [story](crate::lesson::story)'s way to Raft.
@@ -105,13 +105,14 @@ enum Scope {
 impl Scope {
     fn of_chapters(lesson: &Lesson) -> Vec<Self> {
         // PreVote and CheckQuorum are optional in Raft, but rules of KRaft.
-        let lacks_safeguard =
-            |it: &ProtocolSettings| it.family() != Family::PAPER && !(it.has_pre_vote() && it.has_check_quorum());
+        let lacks_safeguard = |settings: &ProtocolSettings| {
+            settings.family() != Family::PAPER && !(settings.has_pre_vote() && settings.has_check_quorum())
+        };
         let scope = |link: &String| match Run::from_link(link) {
             Ok(Some(run)) if !run.protocol.changes().is_empty() || lacks_safeguard(&run.protocol) => Self::ChangedRules,
             _ => Self::Example,
         };
-        let runs: Vec<_> = lesson.variants.iter().take(1).flat_map(|it| &it.runs).map(scope).collect();
+        let runs: Vec<_> = lesson.variants.iter().take(1).flat_map(|variant| &variant.runs).map(scope).collect();
         lesson.chapters.iter().map_while(|chapter| runs.get(chapter.run).copied()).collect()
     }
 
@@ -128,12 +129,12 @@ impl Scope {
 
 /// The languages whose wording is available.
 fn loaded_languages() -> impl Iterator<Item = &'static LanguageInfo> {
-    TONGUES.iter().filter(|tongue| fluent::is_available(tongue.code))
+    TONGUES.iter().filter(|language| fluent::is_available(language.code))
 }
 
 /// A message in all languages.
 fn translations(id: &str) -> String {
-    loaded_languages().map(|tongue| fluent::format(tongue.code, id, &[]).plain(&[]) + "\n").collect()
+    loaded_languages().map(|language| fluent::format(language.code, id, &[]).plain(&[]) + "\n").collect()
 }
 
 #[derive(Default)]
@@ -149,24 +150,24 @@ impl Search {
     pub fn new(units: &[Unit]) -> Self {
         let mut search = Self::default();
         search.add_lessons(units);
-        search.add_terms();
+        search.add_glossary();
         search.add_rules();
-        search.add_variants();
+        search.add_rule_changes();
         for (name, about, target) in TOOLS {
             let hit = hit(Destination::Page(target), label!(name), "lessons-tool", &label!(about));
-            search.add(hit, [&translations(name), &translations(about), ""], OTHER);
+            search.add(hit, [&translations(name), &translations(about), ""], OTHER_WEIGHT);
         }
-        for (name, about, questions) in LIMITS {
+        for (name, about, questions) in NOT_MODELLED {
             let hit = hit(Destination::None, label!(name), "lessons-not-modelled", &label!(about));
             let titles = translations(name) + &translations(questions).replace([';', '；'], "\n");
-            search.add(hit, [&titles, "", &translations(about)], ANSWER);
+            search.add(hit, [&titles, "", &translations(about)], ANSWER_WEIGHT);
         }
         for kind in Kind::OFFERED {
             let hit = hit(Destination::Practice(kind), question(kind), "practice-title", &name(kind));
             search.add(
                 hit,
                 [&format!("{}\n{}", question(kind), name(kind)), &translations("practice-keywords"), ""],
-                OTHER,
+                OTHER_WEIGHT,
             );
         }
         search
@@ -177,15 +178,16 @@ impl Search {
     pub fn find(&self, query: &str) -> Vec<Hit> {
         let mut hits: Vec<(Hit, bool)> = Vec::new();
         for found in self.index.rank(query) {
-            let (hit, is_answer) = (self.result(&found), self.hits[found.document].sentence.is_some());
-            if !hits.iter().any(|(other, was_answer)| other.destination == hit.destination && *was_answer != is_answer) {
+            let (hit, is_answer) = (self.hit_with_quote(&found), self.hits[found.document].sentence.is_some());
+            if !hits.iter().any(|(other, was_answer)| other.destination == hit.destination && *was_answer != is_answer)
+            {
                 hits.push((hit, is_answer));
             }
         }
         hits.into_iter().map(|(hit, _)| hit).collect()
     }
 
-    fn result(&self, found: &Match<'_>) -> Hit {
+    fn hit_with_quote(&self, found: &Match<'_>) -> Hit {
         let mut hit = self.hits[found.document].clone();
         if let Hit { destination: Destination::Lesson(lesson, chapter), sentence: quote @ None, .. } = &mut hit
             && let Some((number, sentence)) = found.passage
@@ -200,9 +202,9 @@ impl Search {
     fn add(&mut self, hit: Hit, [title, keywords, text]: [&str; 3], weight: f64) {
         let is_kafka = match hit.destination {
             Destination::Page(Target::Rule(family, _)) => family != Family::PAPER,
-            _ => title.lines().next().is_some_and(names_kafka),
+            _ => title.lines().next().is_some_and(mentions_kafka),
         };
-        self.index.add(Source { title, keywords, chapters: &[text], weight, is_kafka });
+        self.index.add(DocumentText { title, keywords, chapters: &[text], weight, is_kafka });
         self.hits.push(hit);
     }
 
@@ -213,9 +215,9 @@ impl Search {
                 self.scopes.push(Vec::new());
                 continue;
             }
-            let Unit { lesson, words, story, follow_ups, answers, .. } = unit;
+            let Unit { lesson, wording, story, follow_ups, answers, .. } = unit;
             let text = |(chapter, own): (usize, &ChapterWording)| {
-                let follow_up = follow_ups.get(chapter).into_iter().flatten().map(|it| &it.words);
+                let follow_up = follow_ups.get(chapter).into_iter().flatten().map(|up| &up.words);
                 [own]
                     .into_iter()
                     .chain(follow_up)
@@ -223,7 +225,7 @@ impl Search {
                     .collect::<Vec<_>>()
                     .join("\n")
             };
-            let texts: Vec<_> = words.chapters.iter().enumerate().map(text).collect();
+            let texts: Vec<_> = wording.chapters.iter().enumerate().map(text).collect();
             let chapters: Vec<_> = texts.iter().map(String::as_str).collect();
             if let Some(story) = story.as_ref().filter(|story| !story.is_tour()) {
                 self.add_story(index, story, &chapters);
@@ -231,20 +233,20 @@ impl Search {
             }
             let is_kafka =
                 matches!(Run::from_link(&lesson.still), Ok(Some(run)) if run.protocol.family() != Family::PAPER);
-            self.index.add(Source {
-                title: &words.title,
-                keywords: &words.found_by,
+            self.index.add(DocumentText {
+                title: &wording.title,
+                keywords: &wording.found_by,
                 chapters: &chapters,
-                weight: OTHER,
+                weight: OTHER_WEIGHT,
                 is_kafka,
             });
             let (kind, detail) = match lesson.minutes {
                 0 => ("lessons-scenarios", String::new()),
                 minutes => ("lessons-title", language().minutes(minutes)),
             };
-            self.hits.push(hit(Destination::Lesson(index, 0), words.title.clone(), kind, &detail));
+            self.hits.push(hit(Destination::Lesson(index, 0), wording.title.clone(), kind, &detail));
             self.scopes.push(Scope::of_chapters(lesson));
-            self.add_answers(index, &words.title, answers);
+            self.add_answers(index, &wording.title, answers);
         }
     }
 
@@ -252,30 +254,30 @@ impl Search {
         for Answer { chapter, questions, answer } in answers {
             let (Some(question), Some(chapter)) = (questions.first(), chapter.checked_sub(1)) else { continue };
             let hit = hit(Destination::Lesson(index, chapter), question.clone(), "lessons-title", lesson_title);
-            self.add(Hit { sentence: Some(answer.clone()), ..hit }, [&questions.join("\n"), "", answer], ANSWER);
+            self.add(Hit { sentence: Some(answer.clone()), ..hit }, [&questions.join("\n"), "", answer], ANSWER_WEIGHT);
         }
     }
 
     /// Indexes each part of the story as a result of its own, because the whole story would match every query.
     fn add_story(&mut self, index: usize, story: &Story, texts: &[&str]) {
         let scope = |part| if part + 1 < story.text.parts.len() { Scope::UnfinishedDesign } else { Scope::Example };
-        self.scopes.push(story.chapters.iter().map(|it| scope(it.part)).collect());
+        self.scopes.push(story.chapters.iter().map(|chapter| scope(chapter.part)).collect());
         for (part, name) in story.text.parts.iter().enumerate() {
             let (start, title) = (story.start_of(part), format!("{} · {name}", story.text.title));
             let keywords = if part == 0 { &story.text.found_by } else { "" };
-            self.index.add(Source {
+            self.index.add(DocumentText {
                 title: &title,
                 keywords,
                 chapters: &texts[start..story.start_of(part + 1)],
-                weight: OTHER,
+                weight: OTHER_WEIGHT,
                 is_kafka: false,
             });
             self.hits.push(hit(Destination::Lesson(index, start), title, "lessons-title", ""));
         }
     }
 
-    fn add_terms(&mut self) {
-        let languages: Vec<_> = loaded_languages().map(|tongue| all_terms(tongue.catalogue)).collect();
+    fn add_glossary(&mut self) {
+        let languages: Vec<_> = loaded_languages().map(|language| all_terms(language.catalogue)).collect();
         for term in glossary(language()) {
             let (mut names, mut meanings) = (String::new(), String::new());
             for it in languages.iter().map(|terms| &terms[term.number]) {
@@ -283,7 +285,7 @@ impl Search {
             }
             let hit =
                 hit(Destination::Page(Target::Term(term.number)), term.name.into(), "glossary-heading", &term.meaning);
-            self.add(hit, [&names, "", &meanings], DEFINITION);
+            self.add(hit, [&names, "", &meanings], DEFINITION_WEIGHT);
         }
     }
 
@@ -292,31 +294,41 @@ impl Search {
             for &(topic, rules) in family.rulebook() {
                 let (topic, protocol) = (format!("topic-{topic}"), language().words(family).protocol);
                 for &rule in rules {
-                    let switch =
-                        rule.switch.into_iter().flat_map(|name| loaded_languages().map(|it| it.catalogue.switch(name)));
+                    let switch = rule
+                        .switch
+                        .into_iter()
+                        .flat_map(|name| loaded_languages().map(|language| language.catalogue.switch(name)));
                     let switch: String = switch.map(|name| format!("{name}\n")).collect();
                     let keywords = format!("{switch}{}{protocol} {}", translations(&topic), rule.source);
                     let detail = format!("{protocol} · {} · {}", label!(&topic), rule.source);
                     let hit = hit(Destination::Page(Target::Rule(family, rule)), wording(rule), "tab-rules", &detail);
-                    self.add(hit, [&translations(&message_id(rule)), &keywords, ""], RULE);
+                    self.add(hit, [&translations(&message_id(rule)), &keywords, ""], RULE_WEIGHT);
                 }
             }
         }
     }
 
     /// Indexes the rule changes of *What if?*. Their verdicts are left out, because it asks for a guess first.
-    fn add_variants(&mut self) {
+    fn add_rule_changes(&mut self) {
         let variant = |name, change: String, detail: &str| {
             let title = label!("lessons-variant", change = change);
             hit(Destination::Page(Target::Variant(name)), title, "lessons-rule-variants", detail)
         };
         let sizes = ["what-if-election-quorum", "what-if-commit-quorum"].map(translations).concat();
-        self.add(variant(QUORUM, label!("what-if-quorum"), ""), [&translations("what-if-quorum"), "", &sizes], OTHER);
+        self.add(
+            variant(QUORUM, label!("what-if-quorum"), ""),
+            [&translations("what-if-quorum"), "", &sizes],
+            OTHER_WEIGHT,
+        );
         for it in Variant::ALL {
             let (name, rule) = (it.name(), it.rule());
             let title = translations(&format!("variant-{}", name.replace('_', "-")));
             let detail = label!("lessons-variant-rule", rule = wording(rule));
-            self.add(variant(name, change(name), &detail), [&title, "", &translations(&message_id(rule))], OTHER);
+            self.add(
+                variant(name, rule_change_name(name), &detail),
+                [&title, "", &translations(&message_id(rule))],
+                OTHER_WEIGHT,
+            );
         }
     }
 }

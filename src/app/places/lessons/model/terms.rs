@@ -70,13 +70,13 @@ pub const fn is_chinese(letter: char) -> bool {
 }
 
 /// Appends the terms of Chinese characters: the longest known words, and the pairs of characters between them.
-fn push_chinese(terms: &mut String, run: &[char]) {
+fn push_chinese(terms: &mut String, chunk: &[char]) {
     let push_pairs = |terms: &mut String, unknown: &[char]| {
         unknown.windows(unknown.len().clamp(1, 2)).for_each(|pair| terms.extend(pair.iter().chain(&[' '])));
     };
     let (mut start, mut at) = (0, 0);
-    while at < run.len() {
-        let mut word: String = run[at..].iter().take(WORD_MAX).collect();
+    while at < chunk.len() {
+        let mut word: String = chunk[at..].iter().take(WORD_MAX).collect();
         while !word.is_empty() && !REPLACEMENTS.contains_key(&*word) && !IGNORED.contains(&*word) {
             word.pop();
         }
@@ -84,12 +84,12 @@ fn push_chinese(terms: &mut String, run: &[char]) {
             at += 1;
             continue;
         }
-        push_pairs(terms, &run[start..at]);
+        push_pairs(terms, &chunk[start..at]);
         terms.extend(REPLACEMENTS.get(&*word).into_iter().flat_map(|&term| [term, " "]));
         at += word.chars().count();
         start = at;
     }
-    push_pairs(terms, &run[start..]);
+    push_pairs(terms, &chunk[start..]);
 }
 
 /// The terms of a text, each with a space before and after it.
@@ -103,11 +103,11 @@ pub fn terms(text: &str) -> String {
     let mut terms = String::from(" ");
     let letters: Vec<char> = text.chars().collect();
     let class = |letter: char| (is_chinese(letter), letter.is_alphabetic(), letter.is_numeric());
-    for run in letters.chunk_by(|&one, &next| class(one) == class(next)) {
-        if is_chinese(run[0]) {
-            push_chinese(&mut terms, run);
-        } else if run[0].is_alphanumeric() {
-            let word: String = run.iter().collect();
+    for chunk in letters.chunk_by(|&one, &next| class(one) == class(next)) {
+        if is_chinese(chunk[0]) {
+            push_chinese(&mut terms, chunk);
+        } else if chunk[0].is_alphanumeric() {
+            let word: String = chunk.iter().collect();
             if !IGNORED.contains(&*word) {
                 let word = stem(&word);
                 terms.extend([REPLACEMENTS.get(word).unwrap_or(&word), " "]);
@@ -119,10 +119,10 @@ pub fn terms(text: &str) -> String {
 }
 
 /// Whether a text has a word that belongs to Kafka, and not to the paper.
-pub fn names_kafka(text: &str) -> bool {
+pub fn mentions_kafka(text: &str) -> bool {
     let text = text.to_lowercase();
     let mut found = KAFKA_WORDS.split(' ').flat_map(|word| text.match_indices(word));
-    found.any(|(at, _)| !text[..at].ends_with(|it: char| it.is_ascii_alphabetic()))
+    found.any(|(at, _)| !text[..at].ends_with(|character: char| character.is_ascii_alphabetic()))
 }
 
 /// Whether two words differ by one missing, extra or wrong letter, or by two swapped ones.

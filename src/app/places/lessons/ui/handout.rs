@@ -6,20 +6,21 @@ use crate::session::Session;
 use yew::prelude::*;
 
 pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
-    let question = |(place, words, _): (usize, &ChapterWording, Option<StudentResponse>)| {
+    let question = |(chapter, wording, _): (usize, &ChapterWording, Option<StudentResponse>)| {
         html! {
-            <li value={(place + 1).to_string()}>
-                { words.says.clone() }{ " " }<b>{ words.asks.clone() }</b>
-                <p class="answer-space">{ for words.choices.iter().map(|choice| html! { <span>{ format!("☐ {choice}") }</span> }) }</p>
+            <li value={(chapter + 1).to_string()}>
+                { wording.says.clone() }{ " " }<b>{ wording.asks.clone() }</b>
+                <p class="answer-space">{ for wording.choices.iter().map(|choice| html! { <span>{ format!("☐ {choice}") }</span> }) }</p>
             </li>
         }
     };
-    let answer = |(place, words, _): (usize, &ChapterWording, Option<StudentResponse>)| {
+    let answer = |(chapter, wording, _): (usize, &ChapterWording, Option<StudentResponse>)| {
         // The text already names the correct choice, so only an answer that is a node is added.
-        let node =
-            course.answer(place).filter(|guess| words.choices.is_empty() && matches!(guess, StudentResponse::Node(_)));
-        let node = node.map(|guess| wording::plain(session, &language().guess(guess, &[]).capital()));
-        html! { <li value={(place + 1).to_string()}><b>{ node.map(|node| format!("{node} ")) }</b>{ words.then.clone() }</li> }
+        let node = course
+            .answer(chapter)
+            .filter(|response| wording.choices.is_empty() && matches!(response, StudentResponse::Node(_)));
+        let node = node.map(|response| wording::plain(session, &language().guess(response, &[]).capital()));
+        html! { <li value={(chapter + 1).to_string()}><b>{ node.map(|node| format!("{node} ")) }</b>{ wording.then.clone() }</li> }
     };
     html! {
         <section class="sheet">

@@ -17,12 +17,12 @@ pub fn link(href: String, title: String, detail: String) -> Html {
 
 /// A lesson, with the sentence that was found in it.
 pub fn passage(href: String, title: String, sentence: Option<String>, detail: String) -> Html {
-    let sentence = sentence.map(|it| html! { <><span class="passage">{ it }</span>{ " " }</> });
+    let sentence = sentence.map(|text| html! { <><span class="passage">{ text }</span>{ " " }</> });
     html! { <li><Button kind={ButtonKind::Row} size={ButtonSize::Large} {href}><b>{ title }</b>{ " " }{ sentence }<small>{ detail }</small></Button></li> }
 }
 
-pub fn button(target: Target, title: String, detail: String, on: &Callback<ListMsg>) -> Html {
-    let onclick = on.reform(move |_| ListMsg::Show(target));
+pub fn button(target: Target, title: String, detail: String, send: &Callback<ListMsg>) -> Html {
+    let onclick = send.reform(move |_| ListMsg::Show(target));
     html! { <li><Button kind={ButtonKind::Row} size={ButtonSize::Large} {onclick}>{ content(title, detail) }</Button></li> }
 }
 

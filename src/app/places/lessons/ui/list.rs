@@ -10,13 +10,13 @@ use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::selected_language;
 use crate::app::places::lessons::model::message::ListMsg;
-use crate::app::places::lessons::model::record::{Record, Status};
+use crate::app::places::lessons::model::record::{LessonStatus, StudentRecord};
 use crate::app::places::lessons::model::search::{Destination, Hit, Search};
 use crate::app::places::practice::model::Request;
 use crate::app::places::practice::ui::cards;
 use crate::app::stage::saved_runs::model::store::SavedRun;
 use crate::app::stage::saved_runs::ui::list::saved_runs;
-use crate::app::stage::still::ui::Still;
+use crate::app::stage::still::ui::StillPicture;
 use crate::label;
 use crate::lesson::LessonStart;
 use crate::lesson::story::{self, Story};
@@ -27,11 +27,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The `Lesson::path` of the lessons that follow the paper.
-const BY_SECTION: usize = 0;
+const PAPER_SECTIONS: usize = 0;
 
 /// Each section of electives: the `Lesson::path` of its lessons, and the Fluent ids of its heading and its description.
 const ELECTIVES: [(usize, &str, &str); 7] = [
-    (BY_SECTION, "lessons-course", "lessons-course-about"),
+    (PAPER_SECTIONS, "lessons-course", "lessons-course-about"),
     (1, "lessons-handling-faults", "lessons-faults-about"),
     (2, "lessons-why-each-rule-matters", "lessons-rules-about"),
     (4, "lessons-clients", "lessons-clients-about"),
@@ -46,7 +46,7 @@ pub async fn load() -> Option<Units> {
         let code = selected_language().code;
         let names = ["all", code, "story", &format!("{code}-story"), "tour", &format!("{code}-tour")];
         let [lessons, words, story, story_text, tour, tour_text] =
-            names.map(|name| browser::load(&format!("lessons/{name}.json")));
+            names.map(|name| browser::fetch_text(&format!("lessons/{name}.json")));
         let mut units = unit::all(&lessons.await?, &words.await?)?;
         units.push(Story::read(story::NAME, &story.await?, &story_text.await?)?.into());
         units.push(Story::read(story::TOUR, &tour.await?, &tour_text.await?)?.into());
@@ -58,7 +58,7 @@ pub async fn load() -> Option<Units> {
 }
 
 /// The size of a thumbnail before it is scaled down to its card, in pixels.
-const SIZE: (f64, f64) = (640.0, 450.0);
+const THUMBNAIL_SIZE: (f64, f64) = (640.0, 450.0);
 
 #[derive(Clone, PartialEq, Properties)]
 struct ThumbnailProps {
@@ -72,15 +72,15 @@ fn Thumbnail(props: &ThumbnailProps) -> Html {
         use_memo(props.moment.clone(), |moment| Session::from_run(Run::from_link(moment).ok()??).ok().map(Rc::new));
     html! {
         if let Some(session) = &*session {
-            <span class="thumbnail" aria-hidden="true"><Still session={session.clone()} size={SIZE} /></span>
+            <span class="thumbnail" aria-hidden="true"><StillPicture session={session.clone()} size={THUMBNAIL_SIZE} /></span>
         }
     }
 }
 
 /// The URL of a lesson or a scenario.
-fn link(Unit { lesson, words, .. }: &Unit, is_protocol_view: bool) -> String {
+fn link(Unit { lesson, wording, .. }: &Unit, is_protocol_view: bool) -> String {
     if lesson.chapters.is_empty() {
-        address::of_run(&lesson.fragment(words), is_protocol_view)
+        address::of_run(&lesson.fragment(wording), is_protocol_view)
     } else {
         address::of_lesson(&lesson.name)
     }
@@ -88,56 +88,56 @@ fn link(Unit { lesson, words, .. }: &Unit, is_protocol_view: bool) -> String {
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct LessonsProps {
-    pub all: Units,
+    pub units: Units,
     pub search: String,
     /// Whether scenarios open in the protocol view.
     pub is_protocol_view: bool,
-    pub record: Record,
+    pub student_record: StudentRecord,
     /// The visitor's earlier runs.
-    pub earlier: Rc<[SavedRun]>,
+    pub earlier_runs: Rc<[SavedRun]>,
     /// The title of the unfinished lesson, its current chapter from 0, and its number of chapters.
-    pub open: Option<(String, (usize, usize))>,
-    pub on: Callback<ListMsg>,
+    pub open_lesson: Option<(String, (usize, usize))>,
+    pub send: Callback<ListMsg>,
 }
 
 #[component]
 pub fn Lessons(props: &LessonsProps) -> Html {
-    let LessonsProps { all, search, is_protocol_view, record, earlier, open, on } = props;
-    let on_earlier = on.reform(ListMsg::SavedRuns);
-    let on_search = on.reform(|event| ListMsg::Search(input_value(&event)));
-    let card = |unit @ Unit { lesson, words, notes, .. }: &Unit| {
+    let LessonsProps { units, search, is_protocol_view, student_record, earlier_runs, open_lesson, send } = props;
+    let on_saved_runs = send.reform(ListMsg::SavedRuns);
+    let on_search = send.reform(|event| ListMsg::Search(input_value(&event)));
+    let card = |unit @ Unit { lesson, wording, notes, .. }: &Unit| {
         html! {
             <li key={lesson.name.clone()}>
                 <Button kind={ButtonKind::Card} href={link(unit, *is_protocol_view)}>
-                    if lesson.path == BY_SECTION {
+                    if lesson.path == PAPER_SECTIONS {
                         <span class="lesson-number">{ format!("§{}", notes.section) }</span>
                     } else {
                         <Thumbnail moment={lesson.still.clone()} />
                     }
-                    <b>{ words.title.clone() }</b>
-                    if !lesson.chapters.is_empty() { { path::details(unit, record.status(unit)) } }
+                    <b>{ wording.title.clone() }</b>
+                    if !lesson.chapters.is_empty() { { path::details(unit, student_record.status(unit)) } }
                 </Button>
             </li>
         }
     };
     // A replaced lesson stays in the list of a student who has a result in it.
-    let is_shown = |unit: &Unit| unit.is_listed() || record.status(unit) != Status::New;
-    let lessons = |path: usize| all.iter().filter(move |unit| unit.lesson.path == path && is_shown(unit));
+    let is_shown = |unit: &Unit| unit.is_listed() || student_record.status(unit) != LessonStatus::New;
+    let lessons = |path: usize| units.iter().filter(move |unit| unit.lesson.path == path && is_shown(unit));
     let elective = |(path, heading, note): (usize, &'static str, &'static str)| {
         html! {
             <details class="elective">
                 <summary><b>{ label!(heading) }{ format!(" ({}) ", lessons(path).count()) }</b><small>{ label!(note) }</small></summary>
-                <ul class={classes!("cards", (path == BY_SECTION).then_some("course by-section"))}>{ for lessons(path).map(card) }</ul>
+                <ul class={classes!("cards", (path == PAPER_SECTIONS).then_some("course by-section"))}>{ for lessons(path).map(card) }</ul>
             </details>
         }
     };
     let is_searching = !search.trim().is_empty();
     // The index is built at the first key, and again when the lessons have loaded.
     let index =
-        use_memo((is_searching, all.as_ptr()), |_| if is_searching { Search::new(all) } else { Search::default() });
+        use_memo((is_searching, units.as_ptr()), |_| if is_searching { Search::new(units) } else { Search::default() });
     let result = |Hit { destination, title, detail, sentence }: Hit| match destination {
         Destination::Lesson(index, chapter) => {
-            let unit = &all[index];
+            let unit = &units[index];
             // A scenario is a link to a run, which opens at its start.
             let href = if chapter == 0 || unit.lesson.chapters.is_empty() {
                 link(unit, *is_protocol_view)
@@ -147,7 +147,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
             hits::passage(href, title, sentence, detail)
         }
         Destination::Practice(kind) => hits::link(address::of(Request::of(kind)), title, detail),
-        Destination::Page(target) => hits::button(target, title, detail, on),
+        Destination::Page(target) => hits::button(target, title, detail, send),
         Destination::None => hits::text(title, detail),
     };
     let results: Vec<Html> = index.find(search).into_iter().map(result).collect();
@@ -165,32 +165,32 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 <p class="note" role="status">if results.is_empty() { { label!("lessons-no-match") } }</p>
                 { hits::section(label!("lessons-results"), results, 8) }
             } else {
-                if let Some((title, (index, count))) = open {
+                if let Some((title, (index, count))) = open_lesson {
                     <div class="card open-lesson">
                         <p><b>{ title.clone() }</b><small>{ label!("lessons-position", number = index + 1, count = *count) }</small></p>
-                        <Button kind={ButtonKind::Primary} onclick={on.reform(|_| ListMsg::Continue)}>
+                        <Button kind={ButtonKind::Primary} onclick={send.reform(|_| ListMsg::Continue)}>
                             { label!("lessons-continue") }
                         </Button>
                     </div>
-                } else if *record != Record::default() {
-                    { path::next_step(all, record) }
+                } else if *student_record != StudentRecord::default() {
+                    { path::next_step(units, student_record) }
                 }
-                { path::section(all, record) }
-                { path::missed_questions(all, record) }
-                if !earlier.is_empty() {
+                { path::section(units, student_record) }
+                { path::missed_questions(units, student_record) }
+                if !earlier_runs.is_empty() {
                     <section>
                         <div><h2>{ label!("panel-your-earlier-runs") }</h2></div>
-                        { saved_runs(earlier, &on_earlier) }
+                        { saved_runs(earlier_runs, &on_saved_runs) }
                     </section>
                 }
-                if !all.is_empty() {
-                    { path::kraft_section(all, record) }
+                if !units.is_empty() {
+                    { path::kraft_section(units, student_record) }
                     <section>
                         <div><h2>{ label!("lessons-electives") }</h2><p class="note">{ label!("lessons-electives-about") }</p></div>
                         <div>{ for ELECTIVES.map(elective) }</div>
                     </section>
                     { cards::section() }
-                    { teachers::section(on) }
+                    { teachers::section(send) }
                 }
             }
         </>

@@ -3,12 +3,12 @@
 //! *Play a node*.
 
 use super::hits;
-use crate::app::common::model::path::NextStep;
+use crate::app::common::model::next_step::NextStep;
 use crate::app::common::model::route::{Route, Screen, Subject};
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::view::wording::language;
-use crate::app::places::lessons::model::record::{Record, Status};
+use crate::app::places::lessons::model::record::{LessonStatus, StudentRecord};
 use crate::app::places::practice::model::run_score::RunScore;
 use crate::app::places::practice::model::{Request, name};
 use crate::app::stage::story::ui::chapter_url;
@@ -20,35 +20,35 @@ use yew::prelude::*;
 
 const PRACTICE_MINUTES: u8 = 8;
 
-fn unit<'a>(all: &'a [Unit], step: &str) -> Option<&'a Unit> {
-    all.iter().find(|unit| unit.lesson.name == step)
+fn find_unit<'a>(units: &'a [Unit], step: &str) -> Option<&'a Unit> {
+    units.iter().find(|unit| unit.lesson.name == step)
 }
 
-fn title(all: &[Unit], step: &str) -> String {
-    unit(all, step).map_or_else(|| name(Kind::Node), |unit| unit.words.title.clone())
+fn title(units: &[Unit], step: &str) -> String {
+    find_unit(units, step).map_or_else(|| name(Kind::Node), |unit| unit.wording.title.clone())
 }
 
-fn with_challenges(all: &[Unit]) -> impl Iterator<Item = &Unit> {
-    path::STEPS.into_iter().filter_map(|step| unit(all, step)).filter(|unit| unit.challenge.is_some())
+fn with_challenges(units: &[Unit]) -> impl Iterator<Item = &Unit> {
+    path::STEPS.into_iter().filter_map(|step| find_unit(units, step)).filter(|unit| unit.challenge.is_some())
 }
 
-fn solved_count(all: &[Unit], record: &Record) -> String {
-    let solved = with_challenges(all).filter(|unit| record.status(unit) == Status::Solved).count();
-    label!("lessons-solved-count", solved = solved, count = with_challenges(all).count())
+fn solved_count(units: &[Unit], student_record: &StudentRecord) -> String {
+    let solved = with_challenges(units).filter(|unit| student_record.status(unit) == LessonStatus::Solved).count();
+    label!("lessons-solved-count", solved = solved, count = with_challenges(units).count())
 }
 
 pub(super) fn chapter_link(unit: &Unit, start: LessonStart) -> String {
-    let has_class = matches!(address::current().subject, Subject::Lesson(it) if it.hides_answers);
+    let has_class = matches!(address::current().subject, Subject::Lesson(link) if link.hides_answers);
     address::of(Subject::chapter(&unit.lesson.name, LessonStart { has_class, ..start }))
 }
 
 /// The duration of a lesson, and how far the student has come.
-pub(super) fn details(unit: &Unit, status: Status) -> Html {
+pub(super) fn details(unit: &Unit, status: LessonStatus) -> Html {
     html! {
         <small>
             { language().minutes(unit.lesson.minutes) }
-            if status == Status::Seen { { " · " }{ label!("lessons-seen") } }
-            if status == Status::Solved { { " · " }<span class="solved">{ label!("lessons-solved") }</span> }
+            if status == LessonStatus::Seen { { " · " }{ label!("lessons-seen") } }
+            if status == LessonStatus::Solved { { " · " }<span class="solved">{ label!("lessons-solved") }</span> }
         </small>
     }
 }
@@ -64,14 +64,14 @@ fn practice_details(score: Option<RunScore>) -> Html {
     }
 }
 
-fn steps(names: &[&str], all: &[Unit], record: &Record) -> Html {
+fn step_cards(names: &[&str], units: &[Unit], student_record: &StudentRecord) -> Html {
     let card = |(step, number): (&str, usize)| {
         html! {
             <li>
                 <Button kind={ButtonKind::Card} href={address::of_step(&NextStep::of_path(Some(step)))}>
                     <span class="lesson-number">{ number }</span>
-                    <b>{ title(all, step) }</b>
-                    { unit(all, step).map_or_else(|| practice_details(record.run_score), |unit| details(unit, record.status(unit))) }
+                    <b>{ title(units, step) }</b>
+                    { find_unit(units, step).map_or_else(|| practice_details(student_record.run_score), |unit| details(unit, student_record.status(unit))) }
                 </Button>
             </li>
         }
@@ -79,14 +79,14 @@ fn steps(names: &[&str], all: &[Unit], record: &Record) -> Html {
     html! { <ol class={classes!("cards", "course", (names == path::STEPS).then_some("path"))}>{ for names.iter().copied().zip(1..).map(card) }</ol> }
 }
 
-pub(super) fn section(all: &[Unit], record: &Record) -> Option<Html> {
-    let story = unit(all, story::NAME)?.story.as_ref()?;
+pub(super) fn section(units: &[Unit], student_record: &StudentRecord) -> Option<Html> {
+    let story = find_unit(units, story::NAME)?.story.as_ref()?;
     let part = |(index, title): (usize, &String)| html! { <li><a href={chapter_url(story.start_of(index))}>{ title.clone() }</a></li> };
     Some(html! {
         <section>
             <div><h2>{ label!("lessons-path") }</h2><p class="note">{ label!("lessons-path-about") }{ " " }<a href={address::of_lesson(story::TOUR)}>{ label!("tour-offer") }</a></p></div>
             <div>
-                { steps(&path::STEPS, all, record) }
+                { step_cards(&path::STEPS, units, student_record) }
                 <details class="elective story-parts">
                     <summary>{ label!("lessons-story-parts") }</summary>
                     <ol>{ for story.text.parts.iter().enumerate().map(part) }</ol>
@@ -96,73 +96,73 @@ pub(super) fn section(all: &[Unit], record: &Record) -> Option<Html> {
     })
 }
 
-pub(super) fn kraft_section(all: &[Unit], record: &Record) -> Html {
+pub(super) fn kraft_section(units: &[Unit], student_record: &StudentRecord) -> Html {
     html! {
         <section>
             <div><h2>{ label!("lessons-kraft-course") }</h2><p class="note">{ label!("lessons-offer-kraft") }</p></div>
-            { steps(&path::KRAFT, all, record) }
+            { step_cards(&path::KRAFT, units, student_record) }
         </section>
     }
 }
 
-pub(super) fn next_step(all: &[Unit], record: &Record) -> Html {
-    let step = record.next_step();
+pub(super) fn next_step(units: &[Unit], student_record: &StudentRecord) -> Html {
+    let step = student_record.next_step();
     let (heading, action) = match step {
-        Some(step) => (title(all, step), label!("lessons-next-lesson")),
+        Some(step) => (title(units, step), label!("lessons-next-lesson")),
         None => (label!("lessons-path-end"), label!("lessons-see-summary")),
     };
     html! {
-        if !all.is_empty() {
+        if !units.is_empty() {
             <div class="card open-lesson">
-                <p><b>{ heading }</b><small>{ solved_count(all, record) }</small></p>
+                <p><b>{ heading }</b><small>{ solved_count(units, student_record) }</small></p>
                 <Button kind={ButtonKind::Primary} href={address::of_step(&NextStep::of_path(step))}>{ action }</Button>
             </div>
         }
     }
 }
 
-pub(super) fn missed_questions(all: &[Unit], record: &Record) -> Html {
+pub(super) fn missed_questions(units: &[Unit], student_record: &StudentRecord) -> Html {
     let link = |(unit, start, question): (&Unit, LessonStart, &str)| {
-        hits::link(chapter_link(unit, start), question.to_owned(), unit.words.title.clone())
+        hits::link(chapter_link(unit, start), question.to_owned(), unit.wording.title.clone())
     };
-    hits::section(label!("lessons-missed"), record.missed(all).into_iter().map(link).collect(), 3)
+    hits::section(label!("lessons-missed"), student_record.missed_questions(units).into_iter().map(link).collect(), 3)
 }
 
-fn open_challenges(all: &[Unit], record: &Record) -> Html {
+fn unsolved_challenges(units: &[Unit], student_record: &StudentRecord) -> Html {
     let link = |unit: &Unit| {
         let start = LessonStart { chapter: unit.lesson.chapters.len(), ..LessonStart::default() };
-        hits::link(chapter_link(unit, start), unit.notes.template.general_task(), unit.words.title.clone())
+        hits::link(chapter_link(unit, start), unit.notes.template.general_task(), unit.wording.title.clone())
     };
-    let open = with_challenges(all).filter(|unit| record.status(unit) == Status::Seen);
+    let open = with_challenges(units).filter(|unit| student_record.status(unit) == LessonStatus::Seen);
     hits::section(label!("lessons-open-challenges"), open.map(link).collect(), 3)
 }
 
 /// What a student can do after the path: practise, check the logs of their own Raft, or study KRaft.
-fn offers() -> Html {
+fn suggestions() -> Html {
     let logs = Route { screen: Some(Screen::CheckLogs), ..address::current().to(Subject::Sandbox) };
     let offer = |(href, heading, about): (String, String, String)| {
         html! { <li><Button kind={ButtonKind::Card} {href}><b>{ heading }</b><small>{ about }</small></Button></li> }
     };
-    let all = [
+    let cards = [
         (address::of(Request::of(Kind::OFFERED[0])), label!("practice-title"), label!("lessons-offer-practice")),
         (address::url(&logs), label!("lessons-offer-lab"), label!("lessons-offer-lab-about")),
         (address::of_lesson(path::KRAFT[0]), label!("lessons-kraft-course"), label!("lessons-offer-kraft")),
     ];
-    html! { <ul class="cards offers">{ for all.map(offer) }</ul> }
+    html! { <ul class="cards offers">{ for cards.map(offer) }</ul> }
 }
 
-pub fn path_end(all: &[Unit], record: &Record) -> Html {
+pub fn path_end(units: &[Unit], student_record: &StudentRecord) -> Html {
     html! {
         <>
             <div class="lessons-heading"><h1 class="headline" tabindex="-1">{ label!("lessons-path-end") }</h1></div>
-            if !all.is_empty() {
+            if !units.is_empty() {
                 <section>
-                    <div><h2>{ label!("lessons-your-progress") }</h2><p class="note">{ solved_count(all, record) }</p></div>
-                    { steps(&path::STEPS, all, record) }
+                    <div><h2>{ label!("lessons-your-progress") }</h2><p class="note">{ solved_count(units, student_record) }</p></div>
+                    { step_cards(&path::STEPS, units, student_record) }
                 </section>
-                { open_challenges(all, record) }
-                { missed_questions(all, record) }
-                <section><div><h2>{ label!("lessons-what-next") }</h2></div>{ offers() }</section>
+                { unsolved_challenges(units, student_record) }
+                { missed_questions(units, student_record) }
+                <section><div><h2>{ label!("lessons-what-next") }</h2></div>{ suggestions() }</section>
             }
         </>
     }

@@ -35,7 +35,7 @@ pub struct Attempt {
     /// The fields of all answered decisions, in order.
     given: Vec<Vec<u64>>,
     /// The index of the decision on screen.
-    pub index: usize,
+    pub decision_index: usize,
     pub draft: Draft,
     /// Whether the student has tried to confirm a field without a value.
     pub shows_errors: bool,
@@ -51,7 +51,7 @@ impl Attempt {
         Self {
             problem: Rc::new(problem),
             given: Vec::new(),
-            index: 0,
+            decision_index: 0,
             draft: Draft::default(),
             shows_errors: false,
             is_revealed: false,
@@ -62,16 +62,16 @@ impl Attempt {
 
     /// Whether this is the one run of *Play a node* that is a step of the [learning path](crate::lesson::path).
     pub fn is_path_step(&self) -> bool {
-        (self.problem.kind, self.problem.seed) == (Kind::Node, path::NODE_SEED)
+        (self.problem.kind, self.problem.seed) == (Kind::Node, path::PLAY_A_NODE_SEED)
     }
 
     /// Whether that step's introduction is still on screen.
-    pub fn is_at_opening(&self) -> bool {
+    pub fn is_at_introduction(&self) -> bool {
         self.is_path_step() && !self.has_started && self.given.is_empty()
     }
 
     pub fn decision(&self) -> &Problem {
-        &self.problem.decisions()[self.index]
+        &self.problem.decisions()[self.decision_index]
     }
 
     pub fn given(&self) -> &[Vec<u64>] {
@@ -80,7 +80,7 @@ impl Attempt {
 
     /// The answer to the decision on screen.
     pub fn answer(&self) -> Option<&[Vec<u64>]> {
-        self.problem.split(&self.given).nth(self.index).map(|(_, given)| given)
+        self.problem.split_answer(&self.given).nth(self.decision_index).map(|(_, given)| given)
     }
 
     /// The field that the student is being asked for; `None` once the decision on screen is answered.
@@ -90,11 +90,11 @@ impl Attempt {
 
     /// Whether each answered decision was correct.
     pub fn verdicts(&self) -> Vec<bool> {
-        self.problem.split(&self.given).map(|(it, given)| it.is_solved_by(given)).collect()
+        self.problem.split_answer(&self.given).map(|(problem, given)| problem.is_solved_by(given)).collect()
     }
 
     /// The whole answer, once every decision has one.
-    pub fn submitted(&self) -> Option<&[Vec<u64>]> {
+    pub fn complete_answer(&self) -> Option<&[Vec<u64>]> {
         Some(self.given()).filter(|it| it.len() == self.problem.answer().len())
     }
 
@@ -104,19 +104,20 @@ impl Attempt {
 
     /// Adopts stored answers in place of the own ones, and continues after them.
     pub fn restore(&mut self, stored: &[Vec<u64>]) {
-        let whole: Vec<_> = self.problem.split(stored).flat_map(|(_, given)| given.to_vec()).collect();
-        if whole != self.given {
-            (self.given, self.draft) = (whole, Draft::default());
-            self.show(self.verdicts().len());
+        let complete_answers: Vec<_> =
+            self.problem.split_answer(stored).flat_map(|(_, given)| given.to_vec()).collect();
+        if complete_answers != self.given {
+            (self.given, self.draft) = (complete_answers, Draft::default());
+            self.show_decision(self.verdicts().len());
         }
     }
 
     /// Shows a decision, but none after the first open one. After the last one of a run comes its replay.
-    fn show(&mut self, index: usize) {
-        let (index, count) = (index.min(self.verdicts().len()), self.problem.decisions().len());
-        (self.index, self.is_revealed, self.shows_errors) = (index.min(count - 1), false, false);
+    fn show_decision(&mut self, decision_index: usize) {
+        let (decision_index, count) = (decision_index.min(self.verdicts().len()), self.problem.decisions().len());
+        (self.decision_index, self.is_revealed, self.shows_errors) = (decision_index.min(count - 1), false, false);
         let has_replay = match self.problem.kind {
-            Kind::Node => index == count,
+            Kind::Node => decision_index == count,
             Kind::Election => self.answer().is_some(),
             _ => false,
         };
@@ -130,33 +131,35 @@ impl Attempt {
             return false;
         }
         if !self.draft.is_at_last_field(decision) {
-            self.draft.step += 1;
+            self.draft.field_index += 1;
             return false;
         }
         let Some(values) = self.draft.values(decision) else { return false };
         self.given.extend(values);
         self.draft = Draft::default();
-        self.show(self.index);
+        self.show_decision(self.decision_index);
         true
     }
 
     /// Returns true if the message has answered a decision.
     pub fn update(&mut self, msg: AnswerMsg) -> bool {
-        let (problem, is_open) = (self.problem.clone(), self.answer().is_none());
-        let decision = &problem.decisions()[self.index];
+        let (problem, is_unanswered) = (self.problem.clone(), self.answer().is_none());
+        let decision = &problem.decisions()[self.decision_index];
         match msg {
             AnswerMsg::Start => self.has_started = true,
-            AnswerMsg::Edit(edit) if is_open => self.draft.edit(edit),
-            AnswerMsg::Submit if is_open => return self.confirm_field(decision),
-            AnswerMsg::Back if is_open => {
-                self.draft.step = self.draft.step.saturating_sub(1);
+            AnswerMsg::Edit(edit) if is_unanswered => self.draft.edit(edit),
+            AnswerMsg::Submit if is_unanswered => return self.confirm_field(decision),
+            AnswerMsg::Back if is_unanswered => {
+                self.draft.field_index = self.draft.field_index.saturating_sub(1);
                 self.shows_errors = false;
             }
-            AnswerMsg::Continue => self.show(self.index + 1),
-            AnswerMsg::Show(index) => self.show(index),
-            AnswerMsg::Reveal(is_revealed) if !is_open => self.is_revealed = is_revealed,
-            AnswerMsg::Demonstrate(index) if !is_open => self.replay = Some(Replay::new(&problem, index)),
-            AnswerMsg::Replay(msg) => self.replay.iter_mut().for_each(|it| it.update(msg, &problem)),
+            AnswerMsg::Continue => self.show_decision(self.decision_index + 1),
+            AnswerMsg::Show(decision_index) => self.show_decision(decision_index),
+            AnswerMsg::Reveal(is_revealed) if !is_unanswered => self.is_revealed = is_revealed,
+            AnswerMsg::Demonstrate(decision_index) if !is_unanswered => {
+                self.replay = Some(Replay::new(&problem, decision_index))
+            }
+            AnswerMsg::Replay(msg) => self.replay.iter_mut().for_each(|replay| replay.update(msg, &problem)),
             _ => {}
         }
         false

@@ -14,7 +14,7 @@ use crate::app::stage::cluster::view::badges::badges;
 use crate::app::stage::cluster::view::picture::Picture;
 use crate::app::stage::cluster::view::scene::{Node, Scene, blank_node, local_node, scene};
 use crate::app::stage::narration::view::summary::narration;
-use crate::app::stage::node_table::view::run::{Request, node_table};
+use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::viewpoint::view::observations::Observations;
 use crate::label;
 use crate::practice::{Election, Field, Kind, NodeState, Problem, Question};
@@ -42,8 +42,8 @@ pub struct Board {
 const TABLE_REM: f64 = 23.0;
 
 /// The reply and the resulting variables, as a worksheet lists them.
-fn result(problem: &Problem, event: usize) -> String {
-    let values = exhibits(problem).swap_remove(event).groups.pop().map(|(_, values)| values).unwrap_or_default();
+fn outcome_text(problem: &Problem, event_index: usize) -> String {
+    let values = exhibits(problem).swap_remove(event_index).groups.pop().map(|(_, values)| values).unwrap_or_default();
     label!(
         "practice-outcome",
         values = values.iter().map(|(name, value)| format!("{name} = {value}")).collect::<Vec<_>>().join(", ")
@@ -59,13 +59,14 @@ impl Board {
         };
         // The notice of a disabled rule would cover a node.
         board.picture.scene.altered.clear();
-        board.link.take_if(|_| attempt.submitted().is_none());
+        board.link.take_if(|_| attempt.complete_answer().is_none());
         board
     }
 
     /// The whole cluster, with nothing hidden.
     fn of_cluster(session: &Session) -> Self {
-        let table = node_table(session, &Request { width_rem: TABLE_REM, prefers_logs: true, ..Request::default() });
+        let table =
+            node_table(session, &TableOptions { width_rem: TABLE_REM, prefers_logs: true, ..TableOptions::default() });
         Self {
             picture: Picture { scene: Scene { client: None, ..scene(session) }, badges: badges(session, false) },
             at_us: session.playhead_us(),
@@ -106,30 +107,30 @@ impl Board {
     /// For a question about a message: its receiver just before the delivery, or just after it once the student has
     /// answered.
     fn of_delivery(attempt: &Attempt) -> Option<Self> {
-        let (problem, is_open) = (attempt.decision(), attempt.answer().is_none());
-        let index = if is_open {
+        let (problem, is_unanswered) = (attempt.decision(), attempt.answer().is_none());
+        let event_index = if is_unanswered {
             usize::try_from(attempt.draft.value(Field::Event, problem)[0] - 1).ok()?
         } else {
             problem.deciding_demonstration()
         };
-        let mut session = session_at(problem, index, None);
+        let mut session = session_at(problem, event_index, None);
         session.set_playhead(session.next_due_us());
         let (name, link) = (session.sim().next_event()?.name, Some(session.run().to_link()));
-        let event = card(&session, name, problem, is_open)?;
-        if !is_open {
+        let event = card(&session, name, problem, is_unanswered)?;
+        if !is_unanswered {
             session.step();
         }
-        let caption = if problem.kind == Kind::Bug { result(problem, index) } else { String::new() };
+        let caption = if problem.kind == Kind::Bug { outcome_text(problem, event_index) } else { String::new() };
         if attempt.is_revealed {
             return Some(Self { event: Some(event), caption, link, ..Self::of_cluster(&session) });
         }
-        let seen = Observations::new(&session, name.place());
-        let picture = if is_open {
-            Picture::receiving(&session, &seen, message_of(name)?)?
+        let observations = Observations::new(&session, name.place());
+        let picture = if is_unanswered {
+            Picture::receiving(&session, &observations, message_of(name)?)?
         } else {
-            Picture::observed(&session, &seen)
+            Picture::observed(&session, &observations)
         };
-        let logs = logs(attempt, index, session.sim())?;
+        let logs = log_table(attempt, event_index, session.sim())?;
         Some(Self {
             picture,
             at_us: session.playhead_us(),
@@ -143,23 +144,23 @@ impl Board {
 }
 
 /// The receiver's log: with the student's edits while they are answering, and with the correct result afterwards.
-fn logs(attempt: &Attempt, event: usize, sim: &Sim) -> Option<LogTable> {
+fn log_table(attempt: &Attempt, event_index: usize, sim: &Sim) -> Option<LogTable> {
     let (problem, draft) = (attempt.decision(), attempt.answer().is_none().then_some(&attempt.draft));
     Some(match (&problem.question, draft) {
-        (Question::Response(it), _) => own_log(sim, &it.before, None),
+        (Question::Response(response), _) => own_log(sim, &response.before, None),
         (Question::Bug { events, .. }, _) => {
-            let it = events.get(event)?;
-            append_logs(it, Some(&it.actual.state), None).unwrap_or_else(|| own_log(sim, &it.before, None))
+            let delivery = events.get(event_index)?;
+            append_logs(delivery, Some(&delivery.actual.state), None)
+                .unwrap_or_else(|| own_log(sim, &delivery.before, None))
         }
-        (Question::Delivery(it), None) => {
-            append_logs(it, Some(&it.correct.state), None).unwrap_or_else(|| own_log(sim, &it.correct.state, None))
-        }
-        (Question::Delivery(it), Some(draft)) => {
+        (Question::Delivery(delivery), None) => append_logs(delivery, Some(&delivery.correct.state), None)
+            .unwrap_or_else(|| own_log(sim, &delivery.correct.state, None)),
+        (Question::Delivery(delivery), Some(draft)) => {
             let field = draft.current_field(problem);
-            let commit_index = draft.value(Field::CommitIndex, problem).pop().unwrap_or(it.before.commit_index);
-            let edited = NodeState { log: draft.log(problem), commit_index, ..it.before.clone() };
+            let commit_index = draft.value(Field::CommitIndex, problem).pop().unwrap_or(delivery.before.commit_index);
+            let edited = NodeState { log: draft.log(problem), commit_index, ..delivery.before.clone() };
             let has_result = matches!(field, Field::Log | Field::CommitIndex);
-            append_logs(it, has_result.then_some(&edited), has_result.then_some((draft, field)))
+            append_logs(delivery, has_result.then_some(&edited), has_result.then_some((draft, field)))
                 .unwrap_or_else(|| own_log(sim, &edited, (problem.kind == Kind::Commit).then_some(Edit::Commit)))
         }
         (Question::Election(_) | Question::Run { .. }, _) => return None,

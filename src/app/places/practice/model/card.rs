@@ -10,22 +10,22 @@ use crate::session::Session;
 use crate::sim::EventName;
 
 /// The card of the next delivery. Once the decision is answered, it marks the rule that the problem is about.
-pub fn card(session: &Session, name: EventName, problem: &Problem, is_open: bool) -> Option<EventView> {
-    let (mut event, own) = (event_view(session, name, is_open)?, session.sim().status(name.place())?);
+pub fn card(session: &Session, name: EventName, problem: &Problem, is_unanswered: bool) -> Option<EventView> {
+    let (mut event, receiver) = (event_view(session, name, is_unanswered)?, session.sim().status(name.place())?);
     event.headings[1] = label!("viewpoint-you");
-    let decides = |row: &Comparison| row.topic.rules().contains(&problem.case.rule().name);
-    let has_deciding_row = !is_open && event.rows.iter().any(decides);
+    let is_deciding = |row: &Comparison| row.topic.rules().contains(&problem.case.rule().name);
+    let has_deciding_row = !is_unanswered && event.rows.iter().any(is_deciding);
     for row in &mut event.rows {
         if has_deciding_row {
-            row.is_deciding = decides(row);
+            row.is_deciding = is_deciding(row);
         }
-        match (row.topic, own.voted) {
+        match (row.topic, receiver.voted) {
             // The inspector's own text would give away that an earlier vote no longer counts.
-            (Topic::Vote, Some(id)) => row.own = label!("node-voted-for", node = id.to_string()),
+            (Topic::Vote, Some(id)) => row.receiver_value = label!("node-voted-for", node = id.to_string()),
             (Topic::Progress, _) => {
                 let (sender, ..) = message_of(name)?;
-                row.own =
-                    label!("practice-for-sender", value = row.own.as_str(), node = sender.to_string());
+                row.receiver_value =
+                    label!("practice-for-sender", value = row.receiver_value.as_str(), node = sender.to_string());
             }
             _ => {}
         }

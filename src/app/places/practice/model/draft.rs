@@ -20,10 +20,10 @@ pub enum Edit {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Draft {
     /// The index of the field that is being asked for.
-    pub step: usize,
+    pub field_index: usize,
     choices: Vec<(Field, u64)>,
     /// The offset of the first deleted entry.
-    pub truncated: Option<u64>,
+    pub truncated_from: Option<u64>,
     /// The offsets of the request's entries that are appended.
     pub appended: BTreeSet<u64>,
 }
@@ -31,8 +31,8 @@ pub struct Draft {
 /// The state of the node that decides, before it does.
 pub fn receiver(problem: &Problem) -> Option<&NodeState> {
     match &problem.question {
-        Question::Delivery(it) => Some(&it.before),
-        Question::Response(it) => Some(&it.before),
+        Question::Delivery(delivery) => Some(&delivery.before),
+        Question::Response(response) => Some(&response.before),
         _ => None,
     }
 }
@@ -41,7 +41,7 @@ impl Draft {
     pub fn edit(&mut self, edit: Edit) {
         if matches!(edit, Edit::Truncate(_) | Edit::Append(_)) {
             // The chosen commitIndex may no longer be in the log.
-            self.forget(Field::CommitIndex);
+            self.clear_field(Field::CommitIndex);
         }
         match edit {
             Edit::Choose(field @ Field::Winners, node) if self.choices.contains(&(field, node)) => {
@@ -52,20 +52,22 @@ impl Draft {
                 self.choices.push((field, value));
             }
             // The first entry stays: a handed-in result cannot encode an empty log, and no problem replaces it.
-            Edit::Truncate(offset) => self.truncated = Some(offset.max(1)).filter(|&it| Some(it) != self.truncated),
+            Edit::Truncate(offset) => {
+                self.truncated_from = Some(offset.max(1)).filter(|&it| Some(it) != self.truncated_from)
+            }
             Edit::Append(offset) => {
                 if !self.appended.remove(&offset) {
                     self.appended.insert(offset);
                 }
             }
             Edit::Commit(offset) if self.choices.contains(&(Field::CommitIndex, offset + 1)) => {
-                self.forget(Field::CommitIndex);
+                self.clear_field(Field::CommitIndex);
             }
             Edit::Commit(offset) => self.edit(Edit::Choose(Field::CommitIndex, offset + 1)),
         }
     }
 
-    fn forget(&mut self, field: Field) {
+    fn clear_field(&mut self, field: Field) {
         self.choices.retain(|&(other, _)| other != field);
     }
 
@@ -78,17 +80,17 @@ impl Draft {
 
     pub fn current_field(&self, problem: &Problem) -> Field {
         let fields = self.asked_fields(problem);
-        fields[self.step.min(fields.len() - 1)]
+        fields[self.field_index.min(fields.len() - 1)]
     }
 
     pub fn is_at_last_field(&self, problem: &Problem) -> bool {
-        self.step + 1 >= self.asked_fields(problem).len()
+        self.field_index + 1 >= self.asked_fields(problem).len()
     }
 
     /// The terms of the log that the edits produce.
     pub fn log(&self, problem: &Problem) -> Vec<u32> {
         let Some(Delivery { before, message, .. }) = problem.delivery() else { return Vec::new() };
-        let kept = (0..self.truncated.unwrap_or(u64::MAX)).zip(&before.log);
+        let kept = (0..self.truncated_from.unwrap_or(u64::MAX)).zip(&before.log);
         let Message::AppendEntries { prev_index, entries, .. } = message else { return before.log.clone() };
         kept.chain((*prev_index..).zip(entries).filter(|(offset, _)| self.appended.contains(offset)))
             .map(|(_, &term)| term)
@@ -97,7 +99,8 @@ impl Draft {
 
     /// The current value of a field; empty while the student has yet to choose.
     pub fn value(&self, field: Field, problem: &Problem) -> Vec<u64> {
-        let chosen: BTreeSet<u64> = self.choices.iter().filter(|&&(other, _)| other == field).map(|&(_, value)| value).collect();
+        let chosen: BTreeSet<u64> =
+            self.choices.iter().filter(|&&(other, _)| other == field).map(|&(_, value)| value).collect();
         match field {
             Field::Log => self.log(problem).into_iter().map(u64::from).collect(),
             Field::Event if chosen.is_empty() => vec![1],

@@ -11,16 +11,19 @@ pub fn explanation(problem: &Problem) -> Vec<String> {
         Question::Delivery(delivery) => {
             let (own, term) = (delivery.before.term, delivery.correct.state.term);
             let adoption = (term > own).then(|| label!("practice-why-adopts", term = term, own = own));
-            adoption.into_iter().chain([reason(delivery)]).chain(follower_commit(delivery)).collect()
+            adoption.into_iter().chain([delivery_reason(delivery)]).chain(follower_commit_reason(delivery)).collect()
         }
         Question::Response(response) => vec![response_reason(response)],
         Question::Run { .. } => Vec::new(),
         Question::Bug { events, violation } => {
             let event = &events[*violation];
-            vec![label!("practice-why-bug", number = violation + 1, node = event.before.id.0 + 1), reason(event)]
+            vec![
+                label!("practice-why-bug", number = violation + 1, node = event.before.id.0 + 1),
+                delivery_reason(event),
+            ]
         }
         Question::Election(election) => {
-            let candidates = election.candidacies.iter().map(|it| candidacy(election, it));
+            let candidates = election.candidacies.iter().map(|candidacy| candidacy_reason(election, candidacy));
             [label!("practice-why-election")].into_iter().chain(candidates).collect()
         }
     }
@@ -37,9 +40,9 @@ fn response_reason(&Response { from, ref before, ref after, votes, next_index, c
     }
 }
 
-fn candidacy(election: &Election, it: &Candidacy) -> String {
-    let (term, index) = election.nodes[it.id.index()].last();
-    let others = it.votes.iter().filter(|&id| id != it.id).map(|id| id.to_string()).collect::<Vec<_>>();
+fn candidacy_reason(election: &Election, candidacy: &Candidacy) -> String {
+    let (term, index) = election.nodes[candidacy.id.index()].last_entry();
+    let others = candidacy.votes.iter().filter(|&id| id != candidacy.id).map(|id| id.to_string()).collect::<Vec<_>>();
     let voters = match others.as_slice() {
         [] => String::new(),
         [number] => label!("name-node", number = number.as_str()),
@@ -48,18 +51,18 @@ fn candidacy(election: &Election, it: &Candidacy) -> String {
             label!("name-nodes", others = rest.unwrap_or_default(), last = last.as_str())
         }
     };
-    let node = it.id.0 + 1;
+    let node = candidacy.id.0 + 1;
     if others.is_empty() {
         label!("practice-why-alone", node = node, term = term, index = index)
-    } else if it.wins {
+    } else if candidacy.wins {
         label!("practice-why-wins", node = node, term = term, index = index, voters = voters)
     } else {
         label!("practice-why-loses", node = node, term = term, index = index, voters = voters)
     }
 }
 
-fn reason(Delivery { message, before, correct, case, .. }: &Delivery) -> String {
-    let (own_term, own_index) = before.last();
+fn delivery_reason(Delivery { message, before, correct, case, .. }: &Delivery) -> String {
+    let (own_term, own_index) = before.last_entry();
     match *message {
         Message::RequestVote { term, last_term, last_index } => {
             let voted = before.voted_for.map_or(0, |id| id.0 + 1);
@@ -114,7 +117,7 @@ fn reason(Delivery { message, before, correct, case, .. }: &Delivery) -> String 
 }
 
 /// How an AppendEntries request affects the follower's commitIndex; `None` for other messages.
-fn follower_commit(Delivery { message, before, correct, .. }: &Delivery) -> Option<String> {
+fn follower_commit_reason(Delivery { message, before, correct, .. }: &Delivery) -> Option<String> {
     let Message::AppendEntries { prev_index, ref entries, commit, .. } = *message else { return None };
     let (last, own) = (prev_index + entries.len() as u64, correct.state.commit_index);
     Some(if !correct.reply? {

@@ -22,16 +22,16 @@ pub struct Input {
     pub control: Control,
 }
 
-pub(super) fn spaced<T: ToString>(numbers: &[T]) -> String {
+pub(super) fn join_with_spaces<T: ToString>(numbers: &[T]) -> String {
     numbers.iter().map(T::to_string).collect::<Vec<_>>().join(" ")
 }
 
 /// The running nodes of an election, or the events of a `bug` problem.
-pub(super) fn subjects(problem: &Problem) -> Vec<(u64, String)> {
+pub(super) fn node_or_event_options(problem: &Problem) -> Vec<(u64, String)> {
     match &problem.question {
         Question::Delivery(_) | Question::Response(_) | Question::Run { .. } => Vec::new(),
         Question::Election(election) => {
-            let numbers = election.candidacies.iter().map(|it| u64::from(it.id.0) + 1);
+            let numbers = election.candidacies.iter().map(|candidacy| u64::from(candidacy.id.0) + 1);
             numbers.map(|node| (node, label!("practice-node", node = node))).collect()
         }
         Question::Bug { events, .. } => {
@@ -73,8 +73,8 @@ pub fn inputs(problem: &Problem) -> Vec<Input> {
             Field::NextIndex => (label!("practice-field-next"), Control::Number),
             Field::Log => (label!("practice-field-log"), Control::Log),
             Field::CommitIndex => (label!("practice-field-commit"), Control::Number),
-            Field::Winners => (label!("practice-field-winners"), Control::SomeOf(subjects(problem))),
-            Field::Event => (label!("practice-field-event"), Control::OneOf(subjects(problem))),
+            Field::Winners => (label!("practice-field-winners"), Control::SomeOf(node_or_event_options(problem))),
+            Field::Event => (label!("practice-field-event"), Control::OneOf(node_or_event_options(problem))),
             Field::Rule => (
                 label!("practice-field-rule"),
                 Control::OneOf((1..).zip(Kind::Bug.rules().into_iter().map(rule_wording)).collect()),
@@ -89,7 +89,9 @@ impl Input {
     /// A value of this input as text.
     #[must_use]
     pub fn describe(&self, values: &[u64]) -> String {
-        let (Control::OneOf(options) | Control::SomeOf(options)) = &self.control else { return spaced(values) };
+        let (Control::OneOf(options) | Control::SomeOf(options)) = &self.control else {
+            return join_with_spaces(values);
+        };
         let selected = options.iter().filter(|(value, _)| values.contains(value)).map(|(_, label)| label.clone());
         selected.reduce(|list, next| label!("name-list", list = list, next = next)).unwrap_or_default()
     }

@@ -3,8 +3,8 @@
 
 use super::draft::{Draft, Edit};
 use crate::app::common::view::wording::language;
-use crate::app::stage::node_table::view::columns::{Logs, Slot, State};
-use crate::app::stage::node_table::view::table::{NodeTable, Outline};
+use crate::app::stage::node_table::view::columns::{Logs, Slot, SlotState};
+use crate::app::stage::node_table::view::table::{NodeTable, TableSpec};
 use crate::app::stage::node_table::view::variables::{ABSENT, StateCell, Variable};
 use crate::label;
 use crate::practice::{Delivery, Election, Field, Message, NodeState};
@@ -21,21 +21,22 @@ struct LogRow {
     action: Option<EntryAction>,
 }
 
-const EMPTY: Slot = Slot { state: State::Empty, term: None };
+const EMPTY: Slot = Slot { state: SlotState::Empty, term: None };
 
-const fn known_state(offset: u64, commit_index: u64) -> State {
-    if offset < commit_index { State::Committed } else { State::Unconfirmed }
+const fn entry_state(offset: u64, commit_index: u64) -> SlotState {
+    if offset < commit_index { SlotState::Committed } else { SlotState::Unconfirmed }
 }
 
 impl LogRow {
     /// A row whose entries have these terms, and begin at `first_offset`.
-    fn new(name: String, first: u64, terms: &[u32], state: impl Fn(u64) -> State) -> Self {
-        let entries = (first..).zip(terms).map(|(offset, &term)| Slot { state: state(offset), term: Some(term) });
-        Self { name, slots: (0..first).map(|_| EMPTY).chain(entries).collect(), action: None }
+    fn new(name: String, first_offset: u64, terms: &[u32], state: impl Fn(u64) -> SlotState) -> Self {
+        let entries =
+            (first_offset..).zip(terms).map(|(offset, &term)| Slot { state: state(offset), term: Some(term) });
+        Self { name, slots: (0..first_offset).map(|_| EMPTY).chain(entries).collect(), action: None }
     }
 
     fn of(name: String, terms: &[u32], commit_index: u64) -> Self {
-        Self::new(name, 0, terms, |offset| known_state(offset, commit_index))
+        Self::new(name, 0, terms, |offset| entry_state(offset, commit_index))
     }
 }
 
@@ -71,15 +72,15 @@ fn table(rows: Vec<LogRow>, columns: u64, trailing: Vec<(&'static str, Variable)
     // The width is so large that nothing is folded.
     let table = NodeTable::new(
         language().words(Family::PAPER),
-        Outline { nodes, trailing, ..Outline::default() },
+        TableSpec { nodes, trailing, ..TableSpec::default() },
         &Rows { rows, columns_min: columns },
         100.0,
     );
-    LogTable { table: Rc::new(NodeTable { spare: 0, ..table }), actions }
+    LogTable { table: Rc::new(NodeTable { spare_columns: 0, ..table }), actions }
 }
 
 pub fn election_logs(election: &Election) -> LogTable {
-    let row = |node: &NodeState| LogRow::new(node.id.to_string(), 0, &node.log, |_| State::Stored);
+    let row = |node: &NodeState| LogRow::new(node.id.to_string(), 0, &node.log, |_| SlotState::Stored);
     table(election.nodes.iter().map(row).collect(), 0, Vec::new())
 }
 
@@ -91,9 +92,9 @@ pub fn own_log(sim: &Sim, node: &NodeState, action: Option<EntryAction>) -> LogT
     let follower = |peer: &PeerView| {
         let slot = |(offset, &term)| {
             if Some(offset) < peer.matched {
-                Slot { state: known_state(offset, node.commit_index), term: Some(term) }
+                Slot { state: entry_state(offset, node.commit_index), term: Some(term) }
             } else {
-                Slot { state: State::Unknown, term: None }
+                Slot { state: SlotState::Unknown, term: None }
             }
         };
         LogRow { name: peer.id.to_string(), slots: (0..).zip(&node.log).map(slot).collect(), action: None }
@@ -104,7 +105,7 @@ pub fn own_log(sim: &Sim, node: &NodeState, action: Option<EntryAction>) -> LogT
             values.map(|it| StateCell { value: it.map_or_else(|| ABSENT.to_owned(), |it| it.to_string()), old: None });
         (!peers.is_empty()).then(|| (name, Variable { name: name.to_owned(), cells: cells.collect() }))
     };
-    let variables = [column("matchIndex", |it| it.matched), column("nextIndex", |it| Some(it.next? + 1))];
+    let variables = [column("matchIndex", |peer| peer.matched), column("nextIndex", |peer| Some(peer.next? + 1))];
     table([own].into_iter().chain(peers.iter().map(follower)).collect(), 0, variables.into_iter().flatten().collect())
 }
 
@@ -117,10 +118,13 @@ pub fn append_logs(
 ) -> Option<LogTable> {
     let Message::AppendEntries { prev_index, entries, .. } = message else { return None };
     let mut own = LogRow::of(label!("practice-your-log"), &before.log, before.commit_index);
-    let kept = editing.and_then(|(draft, _)| draft.truncated).unwrap_or(u64::MAX);
-    (0..).zip(&mut own.slots).filter(|&(offset, _)| offset >= kept).for_each(|(_, slot)| slot.state = State::Omitted);
-    let request = LogRow::new(label!("practice-entries"), *prev_index, entries, |_| State::Stored);
-    let result = after.map(|it| LogRow::of(label!("practice-result"), &it.log, it.commit_index));
+    let truncated_from = editing.and_then(|(draft, _)| draft.truncated_from).unwrap_or(u64::MAX);
+    (0..)
+        .zip(&mut own.slots)
+        .filter(|&(offset, _)| offset >= truncated_from)
+        .for_each(|(_, slot)| slot.state = SlotState::Omitted);
+    let request = LogRow::new(label!("practice-entries"), *prev_index, entries, |_| SlotState::Stored);
+    let result = after.map(|state| LogRow::of(label!("practice-result"), &state.log, state.commit_index));
     let actions: [Option<EntryAction>; 3] = match editing {
         Some((_, Field::Log)) => [Some(Edit::Truncate), Some(Edit::Append), None],
         Some((_, Field::CommitIndex)) => [None, None, Some(Edit::Commit)],

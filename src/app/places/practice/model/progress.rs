@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 const REVIEWS_PER_MISS: u32 = 2;
 const REVIEWS_MAX: u32 = 4;
 /// Chosen seeds are short enough to read aloud.
-const SEEDS: u32 = 1_000_000;
+const SEED_COUNT: u32 = 1_000_000;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -25,7 +25,7 @@ pub struct Score {
 }
 
 #[derive(Clone, Debug)]
-struct Graded {
+struct GradedAnswer {
     key: String,
     seed: String,
     is_correct: bool,
@@ -35,11 +35,11 @@ struct Graded {
 
 impl Score {
     /// `None` if there is an entry that cannot be read.
-    fn load(key: &str, outside: &dyn PageEnvironment) -> Option<Self> {
-        outside.item(key).map_or(Some(Self::default()), |text| serde_json::from_str(&text).ok())
+    fn load(key: &str, environment: &dyn PageEnvironment) -> Option<Self> {
+        environment.item(key).map_or(Some(Self::default()), |text| serde_json::from_str(&text).ok())
     }
 
-    fn with(self, answer: &Graded) -> Self {
+    fn with_answer(self, answer: &GradedAnswer) -> Self {
         let (seed, count) = (answer.seed.clone(), u32::from(answer.is_counted));
         if seed == self.seed {
             self
@@ -57,52 +57,52 @@ pub fn missed_rules(problem: &Problem, given: &[Vec<u64>]) -> Vec<&'static Proto
     problem.marks(given).into_iter().filter(|mark| !mark.is_correct).map(|mark| mark.rule).collect()
 }
 
-fn key(kind: Kind, rule: &ProtocolRule) -> String {
+fn storage_key(kind: Kind, rule: &ProtocolRule) -> String {
     format!("practice.1.{}.{}", kind.name(), rule.id)
 }
 
 /// Scores are read again for every use, so that answers from other tabs count. Only unsaved answers are held here.
 #[derive(Clone, Debug, Default)]
 pub struct Progress {
-    unsaved: Vec<Graded>,
+    unsaved: Vec<GradedAnswer>,
 }
 
 impl Progress {
     /// Counts an answer under the deciding rule of its seed.
-    pub fn record(&mut self, kind: Kind, seed: u64, is_correct: bool, outside: &mut dyn PageEnvironment) {
-        self.count(kind, seed, is_correct, &[kind.case(seed).rule()], outside);
+    pub fn record(&mut self, kind: Kind, seed: u64, is_correct: bool, environment: &mut dyn PageEnvironment) {
+        self.record_under_rules(kind, seed, is_correct, &[kind.case(seed).rule()], environment);
     }
 
     /// Records a wrong answer under the rules behind its wrong fields, and a correct one under the problem's deciding
     /// rule. Correctly adopting a higher term also counts as a review of that rule.
-    pub fn record_answer(&mut self, problem: &Problem, given: &[Vec<u64>], outside: &mut dyn PageEnvironment) {
+    pub fn record_answer(&mut self, problem: &Problem, given: &[Vec<u64>], environment: &mut dyn PageEnvironment) {
         let (kind, seed) = (problem.kind, problem.seed);
         let missed = missed_rules(problem, given);
         let is_due = |(rule, score): &(&ProtocolRule, Score)| *rule == term_rule() && score.reviews > 0;
         if !missed.is_empty() {
-            self.count(kind, seed, false, &missed, outside);
-        } else if problem.adopts_term() && self.scores(kind, outside).iter().any(is_due) {
-            self.count(kind, seed, true, &[term_rule(), problem.case.rule()], outside);
+            self.record_under_rules(kind, seed, false, &missed, environment);
+        } else if problem.adopts_term() && self.scores(kind, environment).iter().any(is_due) {
+            self.record_under_rules(kind, seed, true, &[term_rule(), problem.case.rule()], environment);
         } else {
-            self.count(kind, seed, true, &[problem.case.rule()], outside);
+            self.record_under_rules(kind, seed, true, &[problem.case.rule()], environment);
         }
     }
 
     /// Stores an answer, unless its seed has just been counted, and retries any answers that could not be saved. An
     /// unreadable entry is never overwritten.
-    fn count(
+    fn record_under_rules(
         &mut self,
         kind: Kind,
         seed: u64,
         is_correct: bool,
         rules: &[&ProtocolRule],
-        outside: &mut dyn PageEnvironment,
+        environment: &mut dyn PageEnvironment,
     ) {
         let seed = seed.to_string();
-        if self.scores(kind, outside).iter().all(|(_, score)| score.seed != seed) {
+        if self.scores(kind, environment).iter().all(|(_, score)| score.seed != seed) {
             for (index, rule) in rules.iter().enumerate() {
-                self.unsaved.push(Graded {
-                    key: key(kind, rule),
+                self.unsaved.push(GradedAnswer {
+                    key: storage_key(kind, rule),
                     seed: seed.clone(),
                     is_correct,
                     is_counted: index == 0,
@@ -110,9 +110,9 @@ impl Progress {
             }
         }
         self.unsaved.retain(|answer| {
-            let text =
-                Score::load(&answer.key, outside).and_then(|score| serde_json::to_string(&score.with(answer)).ok());
-            !text.is_some_and(|text| outside.set_item(&answer.key, Some(&text)))
+            let text = Score::load(&answer.key, environment)
+                .and_then(|score| serde_json::to_string(&score.with_answer(answer)).ok());
+            !text.is_some_and(|text| environment.set_item(&answer.key, Some(&text)))
         });
     }
 
@@ -122,18 +122,18 @@ impl Progress {
     }
 
     #[must_use]
-    pub fn scores(&self, kind: Kind, outside: &dyn PageEnvironment) -> Vec<(&'static ProtocolRule, Score)> {
+    pub fn scores(&self, kind: Kind, environment: &dyn PageEnvironment) -> Vec<(&'static ProtocolRule, Score)> {
         let score = |key: String| {
-            let stored = Score::load(&key, outside).unwrap_or_default();
-            self.unsaved.iter().filter(|answer| answer.key == key).fold(stored, Score::with)
+            let stored = Score::load(&key, environment).unwrap_or_default();
+            self.unsaved.iter().filter(|answer| answer.key == key).fold(stored, Score::with_answer)
         };
-        kind.marked_rules().into_iter().map(|rule| (rule, score(key(kind, rule)))).collect()
+        kind.marked_rules().into_iter().map(|rule| (rule, score(storage_key(kind, rule)))).collect()
     }
 
     /// The number of correct answers and of all answers.
     #[must_use]
-    pub fn totals(&self, kind: Kind, outside: &dyn PageEnvironment) -> (u64, u64) {
-        self.scores(kind, outside).iter().fold((0, 0), |(correct, all), (_, score)| {
+    pub fn totals(&self, kind: Kind, environment: &dyn PageEnvironment) -> (u64, u64) {
+        self.scores(kind, environment).iter().fold((0, 0), |(correct, all), (_, score)| {
             (correct + u64::from(score.correct), all + u64::from(score.correct) + u64::from(score.missed))
         })
     }
@@ -141,13 +141,13 @@ impl Progress {
     /// A random seed. Each seed has the weight `1 + reviews` of its deciding rule, or of the rule for higher terms if
     /// that applies and has more reviews.
     #[must_use]
-    pub fn next_seed(&self, kind: Kind, entropy: u64, outside: &dyn PageEnvironment) -> u64 {
-        let (scores, mut draws) = (self.scores(kind, outside), RandomStream::new(entropy, u8::MAX));
+    pub fn next_seed(&self, kind: Kind, entropy: u64, environment: &dyn PageEnvironment) -> u64 {
+        let (scores, mut random) = (self.scores(kind, environment), RandomStream::new(entropy, u8::MAX));
         if kind == Kind::Node {
-            return draws.below(SEEDS).into();
+            return random.below(SEED_COUNT).into();
         }
         loop {
-            let (seed, threshold) = (u64::from(draws.below(SEEDS)), draws.below(REVIEWS_MAX + 1));
+            let (seed, threshold) = (u64::from(random.below(SEED_COUNT)), random.below(REVIEWS_MAX + 1));
             let is_due = |wanted| scores.iter().any(|(rule, score)| *rule == wanted && score.reviews >= threshold);
             let adopts_term = || Problem::generate(kind, seed).is_some_and(|problem| problem.adopts_term());
             if scores.iter().all(|(_, score)| score.seed != seed.to_string())

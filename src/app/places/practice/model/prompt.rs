@@ -10,12 +10,12 @@ use std::ops::RangeInclusive;
 
 pub fn headline(problem: &Problem) -> String {
     let (id, from) = match &problem.question {
-        Question::Delivery(it) if problem.kind == Kind::Vote => ("practice-ask-vote", it.from),
-        Question::Delivery(it) if problem.kind == Kind::Append => ("practice-ask-append", it.from),
-        Question::Delivery(it) => ("practice-ask-commit", it.from),
-        Question::Response(it) if it.next_index.is_some() => ("practice-ask-next", it.from),
-        Question::Response(it) if it.reply == Reply::RequestVote => ("practice-ask-tally", it.from),
-        Question::Response(it) => ("practice-ask-role", it.from),
+        Question::Delivery(delivery) if problem.kind == Kind::Vote => ("practice-ask-vote", delivery.from),
+        Question::Delivery(delivery) if problem.kind == Kind::Append => ("practice-ask-append", delivery.from),
+        Question::Delivery(delivery) => ("practice-ask-commit", delivery.from),
+        Question::Response(response) if response.next_index.is_some() => ("practice-ask-next", response.from),
+        Question::Response(response) if response.reply == Reply::RequestVote => ("practice-ask-tally", response.from),
+        Question::Response(response) => ("practice-ask-role", response.from),
         _ => return question(problem.kind),
     };
     label!(id, node = from.0 + 1)
@@ -35,7 +35,7 @@ pub fn field_question(problem: &Problem, field: Field) -> String {
 /// The rules that could apply, without saying which one does.
 pub fn hint(problem: &Problem) -> String {
     label!(match (&problem.question, problem.kind) {
-        (Question::Response(it), _) if it.next_index.is_some() => "practice-hint-next",
+        (Question::Response(response), _) if response.next_index.is_some() => "practice-hint-next",
         (Question::Response(_), _) => "practice-hint-role",
         (_, Kind::Vote) => "practice-hint-vote",
         (_, Kind::Append) => "practice-hint-append",
@@ -79,25 +79,25 @@ pub fn situation(problem: &Problem, index: usize) -> Option<String> {
 /// The name of a decision on the timeline.
 pub fn short_name(decision: &Problem) -> String {
     match &decision.question {
-        Question::Response(it) if it.next_index.is_some() => "nextIndex".to_owned(),
+        Question::Response(response) if response.next_index.is_some() => "nextIndex".to_owned(),
         Question::Response(_) => label!("practice-role"),
         _ => name(decision.kind),
     }
 }
 
 /// The options of a numeric field; `None` for any other field.
-pub fn numbers(problem: &Problem, field: Field, draft: &Draft) -> Option<RangeInclusive<u64>> {
+pub fn number_options(problem: &Problem, field: Field, draft: &Draft) -> Option<RangeInclusive<u64>> {
     let node = receiver(problem)?;
-    let (_, last_index) = node.last();
-    let sent = match (&problem.question, field) {
+    let (_, last_index) = node.last_entry();
+    let message_term = match (&problem.question, field) {
         (_, Field::NextIndex) => return Some(1..=last_index + 1),
         (_, Field::CommitIndex) => {
             // Selecting an entry can choose an index below the present one.
             let first = draft.value(field, problem).into_iter().fold(node.commit_index, u64::min);
             return Some(first..=node.commit_index.max(draft.log(problem).len() as u64));
         }
-        (Question::Response(it), Field::Term) => it.after.term,
-        (Question::Delivery(it), Field::Term) => match it.message {
+        (Question::Response(response), Field::Term) => response.after.term,
+        (Question::Delivery(delivery), Field::Term) => match delivery.message {
             Message::RequestVote { term, .. }
             | Message::AppendEntries { term, .. }
             | Message::Acknowledgement { term, .. } => term,
@@ -105,8 +105,8 @@ pub fn numbers(problem: &Problem, field: Field, draft: &Draft) -> Option<RangeIn
         _ => return None,
     };
     // Neither the number of options nor the position of one gives the answer away.
-    let (low, high) = (u64::from(sent.min(node.term)), u64::from(sent.max(node.term)));
-    let spare = 3_u64.saturating_sub(high - low);
-    let below = (problem.record.position % (spare + 1)).min(low - 1);
-    Some(low - below..=high + spare - below)
+    let (low, high) = (u64::from(message_term.min(node.term)), u64::from(message_term.max(node.term)));
+    let extra_options = 3_u64.saturating_sub(high - low);
+    let extra_below = (problem.run.position % (extra_options + 1)).min(low - 1);
+    Some(low - extra_below..=high + extra_options - extra_below)
 }

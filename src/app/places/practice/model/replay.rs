@@ -25,8 +25,8 @@ pub struct Replay {
 
 /// The run of a demonstration at a position, or else at the demonstration's start.
 pub fn session_at(problem: &Problem, demonstration: usize, position: Option<u64>) -> Session {
-    let (record, positions) = problem.demonstrations().swap_remove(demonstration);
-    let mut run = record.clone();
+    let (run, positions) = problem.demonstrations().swap_remove(demonstration);
+    let mut run = run.clone();
     run.position = position.unwrap_or(positions.start);
     run.commands.retain(|placed| placed.step < positions.end);
     Session::from_run(run).expect("a generated run can be replayed")

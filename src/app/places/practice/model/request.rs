@@ -19,13 +19,13 @@ pub struct Request {
     /// The number of problems on a worksheet.
     pub worksheet: Option<u64>,
     /// Whether the worksheet's answer key is shown instead of its problems.
-    pub is_key: bool,
+    pub shows_answer_key: bool,
 }
 
 impl Request {
     #[must_use]
     pub const fn of(kind: Kind) -> Self {
-        Self { kind, seed: None, worksheet: None, is_key: false }
+        Self { kind, seed: None, worksheet: None, shows_answer_key: false }
     }
 
     /// # Errors
@@ -46,14 +46,14 @@ impl Request {
         if kind == Kind::Node && worksheet.is_some() {
             return Err(label!("practice-no-worksheet"));
         }
-        let is_key = worksheet.is_some() && query("key").is_some();
-        Ok(Self { kind, seed: seed.transpose()?, worksheet: worksheet.transpose()?, is_key })
+        let shows_answer_key = worksheet.is_some() && query("key").is_some();
+        Ok(Self { kind, seed: seed.transpose()?, worksheet: worksheet.transpose()?, shows_answer_key })
     }
 
     #[must_use]
     pub fn parameters(&self) -> Vec<(&'static str, String)> {
         let [seed, worksheet] = [self.seed, self.worksheet].map(|number| number.map(|it| it.to_string()));
-        let values = [Some(self.kind.name().to_owned()), seed, worksheet, self.is_key.then(String::new)];
+        let values = [Some(self.kind.name().to_owned()), seed, worksheet, self.shows_answer_key.then(String::new)];
         PARAMETERS.into_iter().zip(values).filter_map(|(name, value)| Some((name, value?))).collect()
     }
 

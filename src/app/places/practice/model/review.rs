@@ -1,6 +1,6 @@
 //! Where a student can study a rule after a mistake.
 
-use crate::app::common::view::counterexample::example;
+use crate::app::common::view::counterexample::counterexample_link;
 use crate::label;
 use crate::raft::Family;
 use crate::raft::checks::ProtocolRule;
@@ -25,7 +25,7 @@ pub fn lesson(rule: &ProtocolRule) -> Option<&'static str> {
 /// The link to a stored run in which ignoring the rule violates safety.
 pub fn counterexample(rule: &ProtocolRule) -> Option<&'static str> {
     let change = if rule.id == "raft-follower-commit" { "commit_to_log_end" } else { rule.switch? };
-    Some(example(Family::PAPER, change)).filter(|link| !link.is_empty())
+    Some(counterexample_link(Family::PAPER, change)).filter(|link| !link.is_empty())
 }
 
 /// The short name of a rule.

@@ -15,20 +15,22 @@ pub struct RunScore {
 
 impl RunScore {
     /// The best result of a finished run.
-    pub fn load(outside: &dyn PageEnvironment) -> Option<Self> {
-        serde_json::from_str(&outside.item(KEY)?).ok()
+    pub fn load(environment: &dyn PageEnvironment) -> Option<Self> {
+        serde_json::from_str(&environment.item(KEY)?).ok()
     }
 
-    const fn beats(self, other: Self) -> bool {
+    const fn is_better_than(self, other: Self) -> bool {
         self.correct.saturating_mul(other.total) > other.correct.saturating_mul(self.total)
     }
 
     /// Stores the result of an attempt, if it is finished and better than the stored one.
-    pub(super) fn record(attempt: &Attempt, outside: &mut dyn PageEnvironment) {
+    pub(super) fn record(attempt: &Attempt, environment: &mut dyn PageEnvironment) {
         let verdicts = attempt.verdicts();
         let score = Self { correct: verdicts.iter().filter(|&&is_correct| is_correct).count(), total: verdicts.len() };
-        if attempt.submitted().is_some() && Self::load(outside).is_none_or(|stored| score.beats(stored)) {
-            outside.set_item(KEY, serde_json::to_string(&score).ok().as_deref());
+        if attempt.complete_answer().is_some()
+            && Self::load(environment).is_none_or(|stored| score.is_better_than(stored))
+        {
+            environment.set_item(KEY, serde_json::to_string(&score).ok().as_deref());
         }
     }
 }

@@ -10,7 +10,7 @@ use crate::lesson::path;
 use crate::practice::{Kind, Problem};
 
 /// The key in the tab's storage for the seed and the answers of the last run of *Play a node*.
-const TAB_RUN: &str = "practice-run.1";
+const NODE_ANSWERS_KEY: &str = "practice-run.1";
 
 #[derive(Clone, Debug)]
 pub enum PracticeMsg {
@@ -46,38 +46,38 @@ impl Practice {
 
     /// The seed for a request without one. A beginner's *Play a node* is the run from the [learning
     /// path](crate::lesson::path).
-    fn choose_seed(&self, kind: Kind, entropy: u64, outside: &dyn PageEnvironment) -> u64 {
+    fn choose_seed(&self, kind: Kind, entropy: u64, environment: &dyn PageEnvironment) -> u64 {
         // An embedded page stores no progress, so the open attempts count too.
         let has_answered = || {
-            self.attempts.iter().any(|it| !it.given().is_empty())
-                || Kind::ALL.into_iter().any(|kind| self.progress.totals(kind, outside) != (0, 0))
+            self.attempts.iter().any(|attempt| !attempt.given().is_empty())
+                || Kind::SINGLE_QUESTION.into_iter().any(|kind| self.progress.totals(kind, environment) != (0, 0))
         };
         if kind == Kind::Node && !has_answered() {
-            return path::NODE_SEED;
+            return path::PLAY_A_NODE_SEED;
         }
-        self.progress.next_seed(kind, entropy, outside)
+        self.progress.next_seed(kind, entropy, environment)
     }
 
     /// Opens a problem or a worksheet, and returns the request with its seed. The error is a message for the user.
-    pub fn open(&mut self, mut request: Request, outside: &mut dyn PageEnvironment) -> Result<Request, String> {
-        let entropy = outside.random_seed();
-        let seed = *request.seed.get_or_insert_with(|| self.choose_seed(request.kind, entropy, outside));
+    pub fn open(&mut self, mut request: Request, environment: &mut dyn PageEnvironment) -> Result<Request, String> {
+        let entropy = environment.random_seed();
+        let seed = *request.seed.get_or_insert_with(|| self.choose_seed(request.kind, entropy, environment));
         match request.worksheet {
-            Some(_) if self.worksheet.as_ref().is_some_and(|it| it.request == request) => {}
+            Some(_) if self.worksheet.as_ref().is_some_and(|worksheet| worksheet.request == request) => {}
             Some(count) => {
                 let (seed, count) = (seed.to_string(), count.to_string());
                 self.worksheet = Some(Worksheet { request, problems: request.problems()?, seed, count, error: None });
             }
             None => {
-                let kept = self
+                let existing = self
                     .attempts
-                    .extract_if(.., |it| (it.problem.kind, it.problem.seed) == (request.kind, seed))
+                    .extract_if(.., |attempt| (attempt.problem.kind, attempt.problem.seed) == (request.kind, seed))
                     .next();
-                let attempt = match kept {
+                let attempt = match existing {
                     Some(attempt) => attempt,
-                    None => resumed(request.problems()?.remove(0), outside),
+                    None => resume_attempt(request.problems()?.remove(0), environment),
                 };
-                self.attempts.retain(|it| it.submitted().is_none());
+                self.attempts.retain(|it| it.complete_answer().is_none());
                 self.attempts.push(attempt);
             }
         }
@@ -85,18 +85,18 @@ impl Practice {
     }
 
     /// Returns the problem or worksheet to go to.
-    pub fn update(&mut self, msg: PracticeMsg, outside: &mut dyn PageEnvironment) -> Option<Request> {
+    pub fn update(&mut self, msg: PracticeMsg, environment: &mut dyn PageEnvironment) -> Option<Request> {
         let (attempt, worksheet) = (self.attempts.last_mut(), self.worksheet.as_mut());
         match msg {
             PracticeMsg::Answer(AnswerMsg::Next) => return Some(Request::of(attempt?.problem.kind)),
             PracticeMsg::Answer(msg) => {
                 let attempt = attempt?;
                 if attempt.update(msg) {
-                    self.progress.record_answer(attempt.decision(), attempt.answer()?, outside);
+                    self.progress.record_answer(attempt.decision(), attempt.answer()?, environment);
                     if attempt.problem.kind == Kind::Node {
-                        RunScore::record(attempt, outside);
-                        outside.set_tab_item(
-                            TAB_RUN,
+                        RunScore::record(attempt, environment);
+                        environment.set_tab_item(
+                            NODE_ANSWERS_KEY,
                             &serde_json::to_string(&(attempt.problem.seed, attempt.given())).ok()?,
                         );
                     }
@@ -104,15 +104,17 @@ impl Practice {
             }
             PracticeMsg::Seed(text) => worksheet?.seed = text,
             PracticeMsg::Count(text) => worksheet?.count = text,
-            PracticeMsg::UpdateWorksheet => return worksheet?.edited(),
+            PracticeMsg::UpdateWorksheet => return worksheet?.submit_form(),
         }
         None
     }
 }
 
 /// Starts an attempt. *Play a node* continues with the answers from before a reload, so that none counts twice.
-fn resumed(problem: Problem, outside: &dyn PageEnvironment) -> Attempt {
-    let stored = outside.tab_item(TAB_RUN).and_then(|text| serde_json::from_str::<(u64, Vec<Vec<u64>>)>(&text).ok());
+fn resume_attempt(problem: Problem, environment: &dyn PageEnvironment) -> Attempt {
+    let stored = environment
+        .tab_item(NODE_ANSWERS_KEY)
+        .and_then(|text| serde_json::from_str::<(u64, Vec<Vec<u64>>)>(&text).ok());
     let (_, given) = stored.filter(|&(seed, _)| (Kind::Node, seed) == (problem.kind, problem.seed)).unwrap_or_default();
     let mut attempt = Attempt::new(problem);
     attempt.restore(&given);
@@ -121,7 +123,7 @@ fn resumed(problem: Problem, outside: &dyn PageEnvironment) -> Attempt {
 
 impl Worksheet {
     /// Returns the worksheet that the form describes, or else sets the error.
-    fn edited(&mut self) -> Option<Request> {
+    fn submit_form(&mut self) -> Option<Request> {
         let mut query: Parameters = self.request.parameters().into_iter().collect();
         query.set("seed", Some(&self.seed));
         query.set("worksheet", Some(&self.count));

@@ -78,14 +78,14 @@ fn variables(node: &NodeState, message: &Message) -> Vec<(String, String)> {
     all
 }
 
-fn log(label: String, node: &NodeState) -> LogRow {
+fn log_row(label: String, node: &NodeState) -> LogRow {
     LogRow { label, offset: 0, terms: node.log.clone() }
 }
 
 /// The receiver's state and the message.
-fn arrival(Delivery { from, message, before, .. }: &Delivery) -> Exhibit {
+fn delivery_exhibit(Delivery { from, message, before, .. }: &Delivery) -> Exhibit {
     let (node, sender) = (before.id.0 + 1, from.0 + 1);
-    let mut logs = vec![log(label!("practice-node", node = node), before)];
+    let mut logs = vec![log_row(label!("practice-node", node = node), before)];
     let fields = match *message {
         Message::RequestVote { term, last_term, last_index } => (
             label!("practice-request", name = "RequestVote", node = sender),
@@ -120,16 +120,16 @@ fn arrival(Delivery { from, message, before, .. }: &Delivery) -> Exhibit {
 }
 
 /// A delivery together with what the receiver did, for *Find the bug*.
-fn event(number: usize, delivery: &Delivery) -> Exhibit {
+fn outcome_exhibit(number: usize, delivery: &Delivery) -> Exhibit {
     let Delivery { message, actual, .. } = delivery;
-    let mut exhibit = Exhibit { title: Some(label!("practice-event", number = number)), ..arrival(delivery) };
-    let flag = if let Message::RequestVote { .. } = message { "voteGranted" } else { "success" };
-    let reply = actual.reply.map(|reply| variable(flag, reply));
+    let mut exhibit = Exhibit { title: Some(label!("practice-event", number = number)), ..delivery_exhibit(delivery) };
+    let reply_name = if let Message::RequestVote { .. } = message { "voteGranted" } else { "success" };
+    let reply = actual.reply.map(|reply| variable(reply_name, reply));
     exhibit
         .groups
         .push((label!("practice-result"), reply.into_iter().chain(variables(&actual.state, message)).collect()));
     if let Message::AppendEntries { .. } = message {
-        exhibit.logs.push(log(label!("practice-result"), &actual.state));
+        exhibit.logs.push(log_row(label!("practice-result"), &actual.state));
     }
     exhibit
 }
@@ -137,13 +137,15 @@ fn event(number: usize, delivery: &Delivery) -> Exhibit {
 #[must_use]
 pub fn exhibits(problem: &Problem) -> Vec<Exhibit> {
     match &problem.question {
-        Question::Delivery(delivery) => vec![arrival(delivery)],
+        Question::Delivery(delivery) => vec![delivery_exhibit(delivery)],
         Question::Response(_) | Question::Run { .. } => Vec::new(),
-        Question::Bug { events, .. } => (1..).zip(events).map(|(number, delivery)| event(number, delivery)).collect(),
+        Question::Bug { events, .. } => {
+            (1..).zip(events).map(|(number, delivery)| outcome_exhibit(number, delivery)).collect()
+        }
         Question::Election(election) => {
             let row = |node: &NodeState| {
                 let id = if election.crashed.contains(node.id) { "practice-node-crashed" } else { "practice-node" };
-                log(label!(id, node = node.id.0 + 1), node)
+                log_row(label!(id, node = node.id.0 + 1), node)
             };
             vec![Exhibit { logs: election.nodes.iter().map(row).collect(), ..Exhibit::default() }]
         }

@@ -2,16 +2,16 @@
 //! field at a time.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::send;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::places::practice::model::draft::Edit;
-use crate::app::places::practice::model::prompt::{field_help, hint, numbers};
+use crate::app::places::practice::model::prompt::{field_help, hint, number_options};
 use crate::app::places::practice::model::review::rule_name;
 use crate::app::places::practice::model::{AnswerMsg, Attempt, Control, Input, inputs};
 use crate::label;
 use crate::practice::{Field, Kind};
 use yew::prelude::*;
 
-fn field(attempt: &Attempt, field: Field, input: &Input, on: &Callback<AnswerMsg>) -> Html {
+fn field_control(attempt: &Attempt, field: Field, input: &Input, send: &Callback<AnswerMsg>) -> Html {
     let (problem, name) = (attempt.decision(), input.label.clone());
     let value = attempt.draft.value(field, problem);
     let options = match &input.control {
@@ -20,10 +20,11 @@ fn field(attempt: &Attempt, field: Field, input: &Input, on: &Callback<AnswerMsg
             Some((1..).zip(Kind::Bug.rules().into_iter().map(rule_name)).collect())
         }
         Control::OneOf(all) => Some(all.clone()),
-        _ => numbers(problem, field, &attempt.draft).map(|all| all.map(|it| (it, it.to_string())).collect::<Vec<_>>()),
+        _ => number_options(problem, field, &attempt.draft)
+            .map(|all| all.map(|it| (it, it.to_string())).collect::<Vec<_>>()),
     };
     let option = |(option, text): (u64, String)| {
-        let onclick = (value != [option]).then(|| send(AnswerMsg::Edit(Edit::Choose(field, option)), on));
+        let onclick = (value != [option]).then(|| click_handler(AnswerMsg::Edit(Edit::Choose(field, option)), send));
         html! { <Button kind={ButtonKind::Choice} pressed={value == [option]} {onclick}>{ text }</Button> }
     };
     let is_missing = attempt.shows_errors && value.is_empty();
@@ -49,36 +50,36 @@ fn first_run_help(attempt: &Attempt, field: Field) -> Option<String> {
     (attempt.is_path_step() && field == Field::CommitIndex).then(|| label!("practice-help-follower-commit"))
 }
 
-pub fn controls(attempt: &Attempt, on: &Callback<AnswerMsg>) -> Html {
+pub fn controls(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
     let (problem, draft) = (attempt.decision(), &attempt.draft);
     let current = draft.current_field(problem);
-    let fields: Vec<_> = problem.answer().into_iter().map(|(it, _)| it).zip(inputs(problem)).collect();
-    let confirmed: Vec<_> = (fields.iter().take(draft.step))
-        .filter(|(it, _)| *it != Field::Log)
-        .map(|(it, input)| {
+    let fields: Vec<_> = problem.answer().into_iter().map(|(field, _)| field).zip(inputs(problem)).collect();
+    let confirmed: Vec<_> = (fields.iter().take(draft.field_index))
+        .filter(|(field, _)| *field != Field::Log)
+        .map(|(field, input)| {
             label!(
                 "practice-confirmed",
                 field = input.label.clone(),
-                value = input.describe(&draft.value(*it, problem))
+                value = input.describe(&draft.value(*field, problem))
             )
         })
         .collect();
     let submit = if draft.is_at_last_field(problem) { label!("practice-check") } else { label!("navigation-next") };
     html! {
-        <div class="answer" key={format!("{} {}", attempt.index, draft.step)} role="group" aria-label={label!("practice-your-answer")}>
+        <div class="answer" key={format!("{} {}", attempt.decision_index, draft.field_index)} role="group" aria-label={label!("practice-your-answer")}>
             if !confirmed.is_empty() {
                 <p class="note confirmed">{ confirmed.join(" · ") }</p>
             }
             if let Some(help) = field_help(problem, current).or_else(|| first_run_help(attempt, current)) {
                 <p class="field-help">{ help }</p>
             }
-            { for fields.iter().filter(|(it, _)| *it == current).map(|(it, input)| field(attempt, *it, input, on)) }
+            { for fields.iter().filter(|(field, _)| *field == current).map(|(field, input)| field_control(attempt, *field, input, send)) }
             <p class="do">
-                <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Submit, on)}>{ submit }</Button>
-                if draft.step > 0 {
-                    <Button onclick={once(AnswerMsg::Back, on)}>{ label!("navigation-back") }</Button>
+                <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Submit, send)}>{ submit }</Button>
+                if draft.field_index > 0 {
+                    <Button onclick={once(AnswerMsg::Back, send)}>{ label!("navigation-back") }</Button>
                 } else if attempt.problem.kind != Kind::Node {
-                    <Button onclick={once(AnswerMsg::Next, on)}>{ label!("practice-skip") }</Button>
+                    <Button onclick={once(AnswerMsg::Next, send)}>{ label!("practice-skip") }</Button>
                 }
             </p>
             <details><summary>{ label!("challenge-hint") }</summary><p>{ hint(problem) }</p></details>
@@ -87,11 +88,11 @@ pub fn controls(attempt: &Attempt, on: &Callback<AnswerMsg>) -> Html {
 }
 
 /// Ignores the second half of a double click, which would land on the button that has taken the place of the first.
-pub fn once(msg: AnswerMsg, on: &Callback<AnswerMsg>) -> Callback<MouseEvent> {
-    let on = on.clone();
+pub fn once(msg: AnswerMsg, send: &Callback<AnswerMsg>) -> Callback<MouseEvent> {
+    let send = send.clone();
     Callback::from(move |event: MouseEvent| {
         if event.detail() < 2 {
-            on.emit(msg);
+            send.emit(msg);
         }
     })
 }

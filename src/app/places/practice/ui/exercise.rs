@@ -8,20 +8,20 @@ use super::steps::steps;
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::view::wording::{self, language, selected_language};
-use crate::app::panels::inspector::ui::event::comparison;
+use crate::app::panels::inspector::ui::event::comparison_table;
 use crate::app::places::practice::model::board::Board;
 use crate::app::places::practice::model::draft::Edit;
 use crate::app::places::practice::model::logs::LogTable;
 use crate::app::places::practice::model::prompt::{field_question, headline, situation};
 use crate::app::places::practice::model::{AnswerMsg, Attempt};
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::cluster::ui::ring::Ring;
-use crate::app::stage::cluster::ui::term_colours::show_terms;
+use crate::app::stage::cluster::ui::standalone::StandaloneCluster;
+use crate::app::stage::cluster::ui::term_colours::set_visible_terms;
 use crate::app::stage::cluster::view::picture::Picture;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::ViewMsg;
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::app::stage::viewpoint::ui::reveal_switch;
 use crate::label;
 use crate::practice::{Field, Kind, Question};
@@ -36,20 +36,20 @@ fn describe(picture: &Picture) -> String {
 }
 
 /// Renders the table of logs, and turns a click on an entry into an edit of the answer.
-fn logs(LogTable { table, actions }: LogTable, caption: Option<String>, on: &Callback<AnswerMsg>) -> Html {
+fn logs(LogTable { table, actions }: LogTable, caption: Option<String>, send: &Callback<AnswerMsg>) -> Html {
     let selectable: ReplicaSet =
         (0..).map(ReplicaId).zip(&actions).filter_map(|(row, action)| action.and(Some(row))).collect();
-    let on = on.clone();
-    let on = Callback::from(move |effect| {
-        if let Effect::Look(ViewMsg::Choose(Some(Selected::EntryOn(row, offset)))) = effect
+    let send = send.clone();
+    let on_effect = Callback::from(move |effect| {
+        if let Effect::View(ViewMsg::Choose(Some(Selected::EntryOn(row, offset)))) = effect
             && let Some(Some(action)) = actions.get(row.index())
         {
-            on.emit(AnswerMsg::Edit(action(offset)));
+            send.emit(AnswerMsg::Edit(action(offset)));
         }
     });
     html! {
         <div class="logs">
-            <div class="panel"><Table table={table.clone()} {selectable} on={(!selectable.is_empty()).then_some(on)} />{ legend(&table) }</div>
+            <div class="panel"><Table table={table.clone()} {selectable} send={(!selectable.is_empty()).then_some(on_effect)} />{ legend(&table) }</div>
             if let Some(caption) = caption {
                 <p class="note">{ caption }</p>
             }
@@ -67,7 +67,7 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
             Some(label!("practice-run-over")),
         )
     } else if let Some(field) = attempt.current_field() {
-        (field_question(attempt.decision(), field), situation(problem, attempt.index))
+        (field_question(attempt.decision(), field), situation(problem, attempt.decision_index))
     } else {
         (headline(attempt.decision()), None)
     };
@@ -76,7 +76,7 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
             <p class="note">
                 <span>{ caption }</span>
                 if let Question::Run { node, .. } = problem.question {
-                    { " · " }{ label!("practice-run-position", node = node.0 + 1, number = attempt.index + 1, count = count) }
+                    { " · " }{ label!("practice-run-position", node = node.0 + 1, number = attempt.decision_index + 1, count = count) }
                 }
             </p>
             <h1 tabindex="-1">{ title }</h1>
@@ -88,7 +88,7 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
                     if problem.kind == Kind::Bug {
                         <b>{ event.title.clone() }</b>
                     }
-                    { comparison(event) }
+                    { comparison_table(event) }
                     if !board.caption.is_empty() {
                         <p class="effect"><b>{ board.caption.clone() }</b></p>
                     }
@@ -100,11 +100,11 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
 
 /// `caption` names the problem, `next` is the control that leaves it, and `footer` follows the controls or the
 /// feedback.
-pub fn exercise(attempt: &Attempt, caption: String, next: Html, footer: Html, on: &Callback<AnswerMsg>) -> Html {
-    let (board, is_open) = (Board::of(attempt), attempt.answer().is_none());
+pub fn exercise(attempt: &Attempt, caption: String, next: Html, footer: Html, send: &Callback<AnswerMsg>) -> Html {
+    let (board, is_unanswered) = (Board::of(attempt), attempt.answer().is_none());
     let response = html! {
         <>
-            <>{ if is_open { controls(attempt, on) } else { feedback(attempt, next, on) } }</>
+            <>{ if is_unanswered { controls(attempt, send) } else { feedback(attempt, next, send) } }</>
             if let Some(link) = &board.link {
                 <p class="do note"><Button kind={ButtonKind::Text} href={address::of_run(link, false)} target="_blank">{ label!("practice-open") }</Button></p>
             }
@@ -112,45 +112,46 @@ pub fn exercise(attempt: &Attempt, caption: String, next: Html, footer: Html, on
         </>
     };
     let statement = statement(attempt, &board, caption);
-    stage(attempt, board, statement, response, on)
+    exercise_layout(attempt, board, statement, response, send)
 }
 
 /// The pictures of a problem, between its statement and the response.
-pub(super) fn stage(
+pub(super) fn exercise_layout(
     attempt: &Attempt,
     board: Board,
     statement: Html,
     response: Html,
-    on: &Callback<AnswerMsg>,
+    send: &Callback<AnswerMsg>,
 ) -> Html {
-    let (problem, is_open) = (&attempt.problem, attempt.answer().is_none());
+    let (problem, is_unanswered) = (&attempt.problem, attempt.answer().is_none());
     let on_select = match &problem.question {
-        Question::Election(election) if is_open => {
-            let (crashed, on) = (election.crashed, on.clone());
+        Question::Election(election) if is_unanswered => {
+            let (crashed, send) = (election.crashed, send.clone());
             Some(Callback::from(move |id: ReplicaId| {
                 if !crashed.contains(id) {
-                    on.emit(AnswerMsg::Edit(Edit::Choose(Field::Winners, u64::from(id.0) + 1)));
+                    send.emit(AnswerMsg::Edit(Edit::Choose(Field::Winners, u64::from(id.0) + 1)));
                 }
             }))
         }
         _ => None,
     };
-    show_terms(board.logs.table.terms().chain(board.picture.scene.nodes.iter().map(|node| node.term)));
+    set_visible_terms(board.logs.table.terms().chain(board.picture.scene.nodes.iter().map(|node| node.term)));
     let last_change = attempt.replay.as_ref().map(|_| board.caption.clone());
     let is_about_logs = matches!(attempt.decision().kind, Kind::Append | Kind::Commit);
     let is_still = prefers_reduced_motion();
     let description = on_select.is_none().then(|| describe(&board.picture));
-    let viewer = board.event.as_ref().filter(|_| !is_open).map(|it| language().who(it.name.place()).plain(&[]));
+    let viewer =
+        board.event.as_ref().filter(|_| !is_unanswered).map(|view| language().who(view.name.place()).plain(&[]));
     html! {
         <main key={format!("{} {} {}", problem.kind.name(), problem.seed, selected_language().code)} class={classes!("exercise", attempt.replay.as_ref().map(|_| "replaying"), is_still.then_some("still"), is_about_logs.then_some("about-logs"))}>
             { statement }
             <div class="picture" role={on_select.is_none().then_some("img")} aria-label={description}>
-                <Ring picture={board.picture} at_us={board.at_us} {is_still} selected={board.selected} is_asking={on_select.is_some()} on_select={on_select.clone()} />
+                <StandaloneCluster picture={board.picture} at_us={board.at_us} {is_still} selected={board.selected} is_asking={on_select.is_some()} on_select={on_select.clone()} />
             </div>
-            { logs(board.logs, last_change, on) }
+            { logs(board.logs, last_change, send) }
             <div class="response">{ response }</div>
-            <div class="reveal">{ for viewer.map(|node| reveal_switch(node, attempt.is_revealed, &on.reform(AnswerMsg::Reveal))) }</div>
-            { steps(attempt, on) }
+            <div class="reveal">{ for viewer.map(|node| reveal_switch(node, attempt.is_revealed, &send.reform(AnswerMsg::Reveal))) }</div>
+            { steps(attempt, send) }
         </main>
     }
 }

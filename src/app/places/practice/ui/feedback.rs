@@ -77,7 +77,7 @@ pub fn scores(kind: Kind, progress: &Progress) -> Html {
 }
 
 /// Where to study the rule behind the first mistake.
-fn study(rule: &ProtocolRule) -> Html {
+fn study_link(rule: &ProtocolRule) -> Html {
     html! {
         <p class="do note">
             if let Some(link) = review::counterexample(rule) {
@@ -90,11 +90,11 @@ fn study(rule: &ProtocolRule) -> Html {
 }
 
 /// The button that leaves a problem.
-pub fn next_button(text: String, on: &Callback<AnswerMsg>) -> Html {
-    html! { <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Next, on)}>{ text }</Button> }
+pub fn next_button(text: String, send: &Callback<AnswerMsg>) -> Html {
+    html! { <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Next, send)}>{ text }</Button> }
 }
 
-pub fn feedback(attempt: &Attempt, next: Html, on: &Callback<AnswerMsg>) -> Html {
+pub fn feedback(attempt: &Attempt, next: Html, send: &Callback<AnswerMsg>) -> Html {
     let (decision, given, is_run) =
         (attempt.decision(), attempt.answer().unwrap_or_default(), attempt.problem.kind == Kind::Node);
     html! {
@@ -102,11 +102,11 @@ pub fn feedback(attempt: &Attempt, next: Html, on: &Callback<AnswerMsg>) -> Html
             if !is_run || attempt.replay.is_none() {
                 <h2 tabindex="-1">{ label!(if decision.is_solved_by(given) { "practice-correct" } else { "practice-incorrect" }) }</h2>
                 { solution(decision, given) }
-                { for missed_rules(decision, given).first().copied().map(study) }
+                { for missed_rules(decision, given).first().copied().map(study_link) }
             }
             <p class="do">
                 if is_run && attempt.replay.is_none() {
-                    <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Continue, on)}>{ label!("practice-continue") }</Button>
+                    <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Continue, send)}>{ label!("practice-continue") }</Button>
                 } else {
                     { next }
                 }

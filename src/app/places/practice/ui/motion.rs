@@ -4,5 +4,5 @@ use crate::app::common::model::preferences::Choices;
 use crate::app::common::ui::browser::{self, Browser};
 
 pub fn prefers_reduced_motion() -> bool {
-    Choices::kept(&Browser).is_still.or(browser::matches("(prefers-reduced-motion: reduce)"))
+    Choices::kept(&Browser).is_still.or(browser::matches_media("(prefers-reduced-motion: reduce)"))
 }

@@ -2,8 +2,8 @@
 //! problems, it has a step number and an introduction, and leads on to the next lesson.
 
 use super::controls::once;
-use super::exercise::{exercise, stage};
-use crate::app::common::model::path::NextStep;
+use super::exercise::{exercise, exercise_layout};
+use crate::app::common::model::next_step::NextStep;
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::places::practice::model::board::Board;
@@ -13,7 +13,7 @@ use crate::lesson::path;
 use crate::practice::Kind;
 use yew::prelude::*;
 
-fn opening(attempt: &Attempt, caption: String, footer: Html, on: &Callback<AnswerMsg>) -> Html {
+fn introduction(attempt: &Attempt, caption: String, footer: Html, send: &Callback<AnswerMsg>) -> Html {
     let statement = html! {
         <div class="statement">
             <p class="note">{ caption }</p>
@@ -22,11 +22,11 @@ fn opening(attempt: &Attempt, caption: String, footer: Html, on: &Callback<Answe
             <p>{ label!("practice-opening-help") }</p>
         </div>
     };
-    let start = html! { <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Start, on)}>{ label!("practice-start") }</Button> };
-    stage(attempt, Board::of(attempt), statement, html! { <><p class="do">{ start }</p>{ footer }</> }, on)
+    let start = html! { <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Start, send)}>{ label!("practice-start") }</Button> };
+    exercise_layout(attempt, Board::of(attempt), statement, html! { <><p class="do">{ start }</p>{ footer }</> }, send)
 }
 
-pub(super) fn path_step(attempt: &Attempt, scores: Html, on: &Callback<AnswerMsg>) -> Html {
+pub(super) fn path_step(attempt: &Attempt, scores: Html, send: &Callback<AnswerMsg>) -> Html {
     let caption = format!("{}. {}", path::number(path::PLAY_A_NODE).unwrap_or_default(), name(Kind::Node));
     let href = NextStep::after_step(path::PLAY_A_NODE).map(|step| address::of_step(&step));
     let footer = html! {
@@ -37,14 +37,14 @@ pub(super) fn path_step(attempt: &Attempt, scores: Html, on: &Callback<AnswerMsg
             }
         </>
     };
-    if attempt.is_at_opening() {
-        return opening(attempt, caption, footer, on);
+    if attempt.is_at_introduction() {
+        return introduction(attempt, caption, footer, send);
     }
     let next = html! {
         <>
             <Button kind={ButtonKind::Primary} {href}>{ label!("lessons-next-lesson") }</Button>
-            <Button onclick={once(AnswerMsg::Next, on)}>{ label!("practice-another-run") }</Button>
+            <Button onclick={once(AnswerMsg::Next, send)}>{ label!("practice-another-run") }</Button>
         </>
     };
-    exercise(attempt, caption, next, footer, on)
+    exercise(attempt, caption, next, footer, send)
 }

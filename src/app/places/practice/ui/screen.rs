@@ -17,9 +17,9 @@ use yew::prelude::*;
 const WORKSHEET_PROBLEMS: u64 = 6;
 
 /// The selector of what follows a confirmed field: the feedback, the field that lacks a value, or the next question.
-pub const FEEDBACK: &str = ".feedback h2, .invalid button, .exercise:has(.answer-field:not(.invalid)) h1";
+pub const FEEDBACK_SELECTOR: &str = ".feedback h2, .invalid button, .exercise:has(.answer-field:not(.invalid)) h1";
 
-pub fn kinds(current: Option<Kind>) -> Html {
+pub fn kind_switch(current: Option<Kind>) -> Html {
     let kind = |kind| html! { <Button kind={ButtonKind::Segment} href={address::of(Request::of(kind))} current={(current == Some(kind)).then_some("true")}>{ name(kind) }</Button> };
     html! {
         if !browser::is_embedded() {
@@ -28,16 +28,16 @@ pub fn kinds(current: Option<Kind>) -> Html {
     }
 }
 
-pub fn problem_or_worksheet(state: &Practice, request: Request, on: &Callback<PracticeMsg>) -> Html {
+pub fn problem_or_worksheet(state: &Practice, request: Request, send: &Callback<PracticeMsg>) -> Html {
     if let Some(sheet) = request.worksheet.and(state.worksheet.as_ref()) {
-        return worksheet(sheet, on);
+        return worksheet(sheet, send);
     }
     let Some(attempt) = state.attempt() else { return Html::default() };
     let Problem { kind, seed, .. } = *attempt.problem;
     let sheet = Request { worksheet: Some(WORKSHEET_PROBLEMS), ..Request::of(kind) };
-    let (scores, on) = (attempt.answer().map(|_| scores(kind, &state.progress)), &on.reform(PracticeMsg::Answer));
+    let (scores, send) = (attempt.answer().map(|_| scores(kind, &state.progress)), &send.reform(PracticeMsg::Answer));
     if attempt.is_path_step() && !browser::is_embedded() {
-        return path_step(attempt, scores.unwrap_or_default(), on);
+        return path_step(attempt, scores.unwrap_or_default(), send);
     }
     let footer = html! {
         <>
@@ -47,5 +47,5 @@ pub fn problem_or_worksheet(state: &Practice, request: Request, on: &Callback<Pr
             }
         </>
     };
-    exercise(attempt, label!("practice-number", seed = seed), next_button(label!("practice-next"), on), footer, on)
+    exercise(attempt, label!("practice-number", seed = seed), next_button(label!("practice-next"), send), footer, send)
 }

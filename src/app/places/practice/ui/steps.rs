@@ -3,7 +3,7 @@
 
 use super::motion::prefers_reduced_motion;
 use crate::app::common::ui::button::{Button, ButtonSize};
-use crate::app::common::ui::controls::send;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::places::practice::model::prompt::short_name;
 use crate::app::places::practice::model::replay::{Replay, ReplayMsg};
 use crate::app::places::practice::model::{AnswerMsg, Attempt};
@@ -22,29 +22,29 @@ struct PlayerProps {
     is_playing: bool,
     /// The current position and the last one, counted from the first.
     frames: (usize, usize),
-    on: Callback<ReplayMsg>,
+    send: Callback<ReplayMsg>,
 }
 
 #[component]
-fn Player(PlayerProps { is_playing, frames, on }: &PlayerProps) -> Html {
-    let (ticks, pause) = (on.clone(), on.clone());
+fn Player(PlayerProps { is_playing, frames, send }: &PlayerProps) -> Html {
+    let (on_tick, on_pause) = (send.clone(), send.clone());
     use_effect_with(*is_playing, move |is_playing| {
-        let timer = is_playing.then(|| Interval::new(CHANGE_MS, move || ticks.emit(ReplayMsg::Tick)));
+        let timer = is_playing.then(|| Interval::new(CHANGE_MS, move || on_tick.emit(ReplayMsg::Tick)));
         move || drop(timer)
     });
     // With reduced motion, nothing plays until the student asks for it.
     let starts_playing = *is_playing;
     use_effect_with((), move |()| {
         if starts_playing && prefers_reduced_motion() {
-            pause.emit(ReplayMsg::Transport(TimeMsg::PlayPause));
+            on_pause.emit(ReplayMsg::Transport(TimeMsg::PlayPause));
         }
     });
-    html! { <Transport is_playing={*is_playing} frames={*frames} on={on.reform(ReplayMsg::Transport)} /> }
+    html! { <Transport is_playing={*is_playing} frames={*frames} send={send.reform(ReplayMsg::Transport)} /> }
 }
 
-fn player(Replay { positions, position, is_playing, .. }: &Replay, on: &Callback<AnswerMsg>) -> Html {
+fn player(Replay { positions, position, is_playing, .. }: &Replay, send: &Callback<AnswerMsg>) -> Html {
     let frames = ((positions.start..*position).count(), positions.clone().count());
-    html! { <Player is_playing={*is_playing} {frames} on={on.reform(AnswerMsg::Replay)} /> }
+    html! { <Player is_playing={*is_playing} {frames} send={send.reform(AnswerMsg::Replay)} /> }
 }
 
 /// The text of each button, whether it is the current one, and its message.
@@ -52,8 +52,8 @@ fn buttons(attempt: &Attempt) -> Vec<(String, bool, AnswerMsg)> {
     let (verdicts, replay) = (attempt.verdicts(), attempt.replay.as_ref());
     match (&attempt.problem.question, replay) {
         (Question::Run { decisions, .. }, _) => {
-            let current = replay.map_or(Some(attempt.index), |replay| {
-                decisions.iter().rposition(|it| it.record.position < replay.position)
+            let current = replay.map_or(Some(attempt.decision_index), |replay| {
+                decisions.iter().rposition(|problem| problem.run.position < replay.position)
             });
             let button = |(index, decision)| {
                 let mark = verdicts.get(index).map_or("", |&is_correct| if is_correct { "✓ " } else { "✗ " });
@@ -62,9 +62,9 @@ fn buttons(attempt: &Attempt) -> Vec<(String, bool, AnswerMsg)> {
             decisions.iter().enumerate().take(verdicts.len() + 1).map(button).collect()
         }
         (Question::Election(election), Some(replay)) => {
-            let button = |(index, it): (usize, &Candidacy)| {
+            let button = |(index, candidacy): (usize, &Candidacy)| {
                 (
-                    label!("practice-node", node = it.id.0 + 1),
+                    label!("practice-node", node = candidacy.id.0 + 1),
                     index == replay.demonstration,
                     AnswerMsg::Demonstrate(index),
                 )
@@ -75,13 +75,13 @@ fn buttons(attempt: &Attempt) -> Vec<(String, bool, AnswerMsg)> {
     }
 }
 
-pub fn steps(attempt: &Attempt, on: &Callback<AnswerMsg>) -> Html {
+pub fn steps(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
     let button = |(text, is_current, msg): (String, bool, _)| {
-        html! { <Button size={ButtonSize::Small} current={is_current.then_some("step")} onclick={send(msg, on)}>{ text }</Button> }
+        html! { <Button size={ButtonSize::Small} current={is_current.then_some("step")} onclick={click_handler(msg, send)}>{ text }</Button> }
     };
     html! {
         <div class="decisions">
-            <>{ for attempt.replay.iter().map(|replay| player(replay, on)) }</>
+            <>{ for attempt.replay.iter().map(|replay| player(replay, send)) }</>
             <div class="event-strip" role="group" aria-label={label!("page-timeline")}>{ for buttons(attempt).into_iter().map(button) }</div>
         </div>
     }

@@ -22,14 +22,17 @@ fn blank(Input { label, control }: Input) -> Html {
     html! { <p class="blank"><b>{ label }</b>{ space }</p> }
 }
 
-fn field(label: String, text: &str, on: &Callback<String>) -> Html {
-    let oninput = on.reform(|event| input_value(&event));
+fn field(label: String, text: &str, send: &Callback<String>) -> Html {
+    let oninput = send.reform(|event| input_value(&event));
     html! { <label class="field">{ label }<input type="text" inputmode="numeric" value={text.to_owned()} {oninput} /></label> }
 }
 
-pub fn worksheet(Worksheet { request, problems, seed, count, error }: &Worksheet, on: &Callback<PracticeMsg>) -> Html {
-    let Request { kind, is_key, .. } = *request;
-    let onsubmit = on.reform(|event: SubmitEvent| {
+pub fn worksheet(
+    Worksheet { request, problems, seed, count, error }: &Worksheet,
+    send: &Callback<PracticeMsg>,
+) -> Html {
+    let Request { kind, shows_answer_key: is_key, .. } = *request;
+    let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
         PracticeMsg::UpdateWorksheet
     });
@@ -51,10 +54,10 @@ pub fn worksheet(Worksheet { request, problems, seed, count, error }: &Worksheet
         <main class="worksheet">
             <h1 tabindex="-1">{ title(is_key) }{ " · " }{ name(kind) }</h1>
             <form {onsubmit}>
-                { field(label!("practice-first"), seed, &on.reform(PracticeMsg::Seed)) }
-                { field(label!("practice-count"), count, &on.reform(PracticeMsg::Count)) }
+                { field(label!("practice-first"), seed, &send.reform(PracticeMsg::Seed)) }
+                { field(label!("practice-count"), count, &send.reform(PracticeMsg::Count)) }
                 <Button submit=true>{ label!("practice-update") }</Button>
-                <Button href={address::of(Request { is_key: !is_key, ..*request })}>{ title(!is_key) }</Button>
+                <Button href={address::of(Request { shows_answer_key: !is_key, ..*request })}>{ title(!is_key) }</Button>
                 <Button kind={ButtonKind::Primary} onclick={|_| drop(window().print())}>{ label!("practice-print") }</Button>
                 if let Some(error) = error.clone() {
                     <p class="wrong" role="alert">{ error }</p>

@@ -8,7 +8,7 @@ use crate::app::stage::cluster::view::clients::{NamedClient, Receipt, ReceiptSta
 use crate::app::stage::cluster::view::messages::MessageStyle;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::playback::model::player::PlaybackState;
-use crate::app::stage::story::view::scene::Retelling;
+use crate::app::stage::story::view::scene::SceneSimplifier;
 use crate::label;
 use crate::lesson::story::{Vocabulary, leaders, values};
 use crate::raft::{ReplicaId, ReplicaSet, Traffic};
@@ -22,24 +22,26 @@ const STEPS_MAX: usize = 2_000;
 pub struct Demo {
     pub session: Session,
     pub scene: Scene,
-    time: PlaybackState,
+    playback: PlaybackState,
     /// Whether the visitor has crashed a node, and whether a leader was among them.
     has_acted: bool,
     has_lost_leader: bool,
 }
 
 /// The cluster in a beginner's words: with roles, but without terms, and without the followers' acknowledgements.
-fn plain_scene(session: &Session) -> Scene {
-    let mut scene = Retelling::new(session, Vocabulary::Roles, None).scene(scene(session));
+fn simplified_scene(session: &Session) -> Scene {
+    let mut scene = SceneSimplifier::new(session, Vocabulary::Roles, None).simplify(scene(session));
     // The label of a confirmation would cover the stored values.
-    scene.flights.retain(|it| {
-        it.manner != MessageStyle::RESPONSE || it.kind == Traffic::Votes as usize || client_number(it.to).is_some()
+    scene.flights.retain(|flight| {
+        flight.manner != MessageStyle::RESPONSE
+            || flight.kind == Traffic::Votes as usize
+            || client_number(flight.to).is_some()
     });
     scene
 }
 
-fn perform(session: &mut Session, act: ClusterAction) {
-    for command in commands(session, act) {
+fn perform(session: &mut Session, action: ClusterAction) {
+    for command in commands(session, action) {
         session.act(command).expect("the action suits the state of its node");
     }
 }
@@ -52,28 +54,28 @@ impl Default for Demo {
         while session.is_anything_flying() && session.step() {}
         perform(&mut session, ClusterAction::Write);
         while !session.is_anything_flying() && session.step() {}
-        let mut time = PlaybackState::default();
-        time.play();
-        Self { scene: plain_scene(&session), session, time, has_acted: false, has_lost_leader: false }
+        let mut playback = PlaybackState::default();
+        playback.play();
+        Self { scene: simplified_scene(&session), session, playback, has_acted: false, has_lost_leader: false }
     }
 }
 
 impl Demo {
     /// Returns true if the scene has changed.
     pub fn tick(&mut self, elapsed_ms: f64) -> bool {
-        let has_stepped = self.time.tick(elapsed_ms, &mut self.session, &self.scene, 0).has_stepped;
+        let has_stepped = self.playback.tick(elapsed_ms, &mut self.session, &self.scene, 0).has_stepped;
         if has_stepped {
-            self.scene = plain_scene(&self.session);
+            self.scene = simplified_scene(&self.session);
         }
         has_stepped
     }
 
-    fn is_saved(&self) -> bool {
+    fn is_write_acknowledged(&self) -> bool {
         let mut requests = self.session.sim().clients().iter().flat_map(|client| client.requests());
         requests.any(|request| matches!(request.outcome, Outcome::Acknowledged { .. }))
     }
 
-    fn running(&self) -> u8 {
+    fn running_count(&self) -> u8 {
         let sim = self.session.sim();
         sim.ids().map(|id| u8::from(sim.replica(id).is_some())).sum()
     }
@@ -84,7 +86,7 @@ impl Demo {
 
     /// Whether the write and any election that can succeed are over.
     pub fn is_settled(&self) -> bool {
-        self.is_saved() && (self.session.leader().is_some() || self.running() < self.majority())
+        self.is_write_acknowledged() && (self.session.leader().is_some() || self.running_count() < self.majority())
     }
 
     fn skip_to(&mut self, is_reached: fn(&Self) -> bool) {
@@ -93,7 +95,7 @@ impl Demo {
                 break;
             }
         }
-        self.scene = plain_scene(&self.session);
+        self.scene = simplified_scene(&self.session);
     }
 
     /// Goes to the settled state without animation.
@@ -102,18 +104,18 @@ impl Demo {
     }
 
     /// Crashes or restarts a node. An early click first lets the write finish, so that there is a value to survive.
-    pub fn toggle(&mut self, node: ReplicaId) {
-        self.skip_to(Self::is_saved);
+    pub fn toggle_node(&mut self, node: ReplicaId) {
+        self.skip_to(Self::is_write_acknowledged);
         let sim = self.session.sim();
         self.has_lost_leader |= leaders(sim).any(|(id, _)| id == node);
-        let act = if sim.replica(node).is_some() {
+        let action = if sim.replica(node).is_some() {
             ClusterAction::Crash(node)
         } else {
             ClusterAction::Start { node, is_wiped: false }
         };
-        perform(&mut self.session, act);
-        (self.scene, self.has_acted) = (plain_scene(&self.session), true);
-        self.time.play();
+        perform(&mut self.session, action);
+        (self.scene, self.has_acted) = (simplified_scene(&self.session), true);
+        self.playback.play();
     }
 
     /// The URL with which the sandbox continues this run, once the visitor has acted on it.
@@ -134,7 +136,11 @@ impl Demo {
         let lines = vec![label!("story-saved", value = language().write(0, 1))];
         NamedClient {
             name: label!("page-client"),
-            receipts: self.is_saved().then_some(Receipt { lines, state: ReceiptState::Saved }).into_iter().collect(),
+            receipts: self
+                .is_write_acknowledged()
+                .then_some(Receipt { lines, state: ReceiptState::Saved })
+                .into_iter()
+                .collect(),
             neighbour: ReplicaId(0),
             is_referenced: false,
             is_selectable: false,
@@ -142,18 +148,18 @@ impl Demo {
     }
 
     /// The leader, while the visitor is invited to crash it.
-    pub fn invited(&self) -> ReplicaSet {
+    pub fn leader_to_crash(&self) -> ReplicaSet {
         leaders(self.session.sim()).filter(|_| !self.has_lost_leader).map(|(id, _)| id).collect()
     }
 
     /// What is happening, and what the visitor can do.
     pub fn caption(&self) -> (String, String) {
-        let (running, all, need) = (self.running(), self.session.sim().replicas(), self.majority());
+        let (running, all, need) = (self.running_count(), self.session.sim().replicas(), self.majority());
         if running < need {
             return (label!("welcome-waiting", running = running, all = all, need = need), label!("welcome-restart"));
         }
         let state = match self.session.leader() {
-            _ if !self.is_saved() => label!("welcome-replicating"),
+            _ if !self.is_write_acknowledged() => label!("welcome-replicating"),
             None => label!("welcome-electing"),
             Some((id, _)) if self.has_lost_leader => label!("welcome-survived", node = id.to_string()),
             Some(_) => label!("welcome-saved"),

@@ -4,8 +4,8 @@
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::places::welcome::model::demo::Demo;
-use crate::app::stage::cluster::ui::ring::Ring;
-use crate::app::stage::cluster::view::cargo::cargoes;
+use crate::app::stage::cluster::ui::standalone::StandaloneCluster;
+use crate::app::stage::cluster::view::carried_entries::entries_by_message;
 use crate::app::stage::cluster::view::picture::Picture;
 use crate::label;
 use crate::lesson::{path, story};
@@ -14,27 +14,28 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct WelcomeProps {
-    pub is_still: bool,
+    pub has_reduced_motion: bool,
     /// It receives the URL of the run that the sandbox is to continue, if there is one.
     pub on_sandbox: Callback<Option<String>>,
     pub on_election: Callback<()>,
 }
 
 #[component]
-pub fn Welcome(WelcomeProps { is_still, on_sandbox, on_election }: &WelcomeProps) -> Html {
+pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &WelcomeProps) -> Html {
     let demo = use_mut_ref(Demo::default);
     let render = use_force_update();
     let is_paused = use_state(|| false);
-    let is_playing = !*is_paused && !is_still;
+    let is_playing = !*is_paused && !has_reduced_motion;
     let toggle_pause = {
         let is_paused = is_paused.clone();
         move |_| is_paused.set(!*is_paused)
     };
     let on_select = {
-        let (demo, render, is_paused, is_still) = (demo.clone(), render.clone(), is_paused.clone(), *is_still);
+        let (demo, render, is_paused, has_reduced_motion) =
+            (demo.clone(), render.clone(), is_paused.clone(), *has_reduced_motion);
         Callback::from(move |node| {
-            demo.borrow_mut().toggle(node);
-            if is_still {
+            demo.borrow_mut().toggle_node(node);
+            if has_reduced_motion {
                 demo.borrow_mut().settle();
             }
             is_paused.set(false);
@@ -78,12 +79,12 @@ pub fn Welcome(WelcomeProps { is_still, on_sandbox, on_election }: &WelcomeProps
                 <Button kind={ButtonKind::Text} href={address::of_lesson(path::KRAFT[0])}>{ label!("lessons-kraft-course") }</Button>
             </section>
             <div class="demo before-terms">
-                <Ring {picture} clients={Rc::from([demo.client()])} referenced={demo.invited()} cargoes={cargoes(&demo.session)}
+                <StandaloneCluster {picture} clients={Rc::from([demo.client()])} referenced={demo.leader_to_crash()} entries_by_message={entries_by_message(&demo.session)}
                     at_us={demo.session.playhead_us()} is_still={!is_playing} {on_frame} {on_select} />
             </div>
             <div class="demo-caption">
                 <p role="status">{ state }{ " " }<b>{ invitation }</b></p>
-                if !is_still {
+                if !has_reduced_motion {
                     <Button size={ButtonSize::Small} onclick={toggle_pause}>
                         { label!(if *is_paused { "welcome-play" } else { "welcome-pause" }) }
                     </Button>

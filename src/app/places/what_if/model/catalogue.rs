@@ -32,7 +32,7 @@ pub fn changes_by_topic(family: Family) -> Vec<(&'static str, Vec<&'static str>)
     let variants = Variant::ALL.iter().map(|variant| variant.name());
     let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
     let (basic, others): (Vec<_>, Vec<_>) =
-        ProtocolSettings::rules(family).into_iter().partition(|it| BASIC.contains(it));
+        ProtocolSettings::rules(family).into_iter().partition(|text| BASIC.contains(text));
     for name in basic.into_iter().chain([QUORUM]).chain(variants).chain(others) {
         let topic = topic(name, family);
         match groups.iter_mut().find(|(other, _)| *other == topic) {
@@ -47,7 +47,7 @@ pub fn changes_by_topic(family: Family) -> Vec<(&'static str, Vec<&'static str>)
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::common::view::wording::change;
+    use crate::app::common::view::wording::rule_change_name;
 
     #[test]
     fn the_list_opens_with_the_election_rules_and_every_change_has_its_wording() {
@@ -55,7 +55,7 @@ mod tests {
             let groups = changes_by_topic(family);
             assert_eq!(groups.iter().take(3).map(|it| it.0).collect::<Vec<_>>(), ["election", "replication", "commit"]);
             for name in ProtocolSettings::possible_changes(family) {
-                assert!(change(name).contains(' '), "{name}");
+                assert!(rule_change_name(name).contains(' '), "{name}");
             }
         }
     }

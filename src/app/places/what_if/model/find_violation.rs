@@ -46,11 +46,7 @@ pub enum Progress {
     #[default]
     Rests,
     /// Searching, at `a_second` events per second.
-    Looks {
-        events: u64,
-        runs: u64,
-        a_second: f64,
-    },
+    Looks { events: u64, runs: u64, a_second: f64 },
     /// Shrinking a run.
     Shrinks,
     /// The worker crashed.
@@ -65,7 +61,7 @@ pub struct ViolationSearch {
     pub progress: Progress,
     /// The smallest run found so far.
     pub catch: Option<Counterexample>,
-    since_ms: f64,
+    started_ms: f64,
 }
 
 impl ViolationSearch {
@@ -78,12 +74,12 @@ impl ViolationSearch {
     /// Handles a message, and returns the JSON task to send to the worker, if any. An empty task stops the worker.
     pub(crate) fn handle(&mut self, msg: HuntMsg, run: &Run) -> Option<String> {
         let job = match msg {
-            HuntMsg::Wish(wish) => {
-                self.wish = wish;
+            HuntMsg::Wish(options) => {
+                self.wish = options;
                 return None;
             }
             HuntMsg::Go(seed, now_ms) => {
-                self.since_ms = now_ms;
+                self.started_ms = now_ms;
                 self.progress = Progress::Looks { events: 0, runs: 0, a_second: 0.0 };
                 let SearchOptions { aim, off, is_here } = self.wish;
                 let condition = SEARCH_CONDITIONS.get(aim).copied().flatten();
@@ -105,20 +101,24 @@ impl ViolationSearch {
 
     /// Marks the search as stopped, and keeps its result. Returns whether it was running.
     pub fn stop(&mut self) -> bool {
-        let was_going = self.is_going();
+        let was_running = self.is_going();
         self.progress = Progress::Rests;
-        was_going
+        was_running
     }
 
     /// Handles a report from the worker; `None` means that the worker crashed.
     pub(crate) fn receive(&mut self, report: Option<Report>, now_ms: f64) {
         match report {
             Some(Report::Searching { events, runs }) => {
-                let a_second = events as f64 * 1_000.0 / (now_ms - self.since_ms).max(1.0);
-                self.progress = Progress::Looks { events, runs, a_second };
+                let events_per_second = events as f64 * 1_000.0 / (now_ms - self.started_ms).max(1.0);
+                self.progress = Progress::Looks { events, runs, a_second: events_per_second };
             }
-            Some(Report::Shrinking(catch)) => (self.progress, self.catch) = (Progress::Shrinks, Some(catch)),
-            Some(Report::Shrunk(catch)) => (self.progress, self.catch) = (Progress::Rests, Some(catch)),
+            Some(Report::Shrinking(counterexample)) => {
+                (self.progress, self.catch) = (Progress::Shrinks, Some(counterexample))
+            }
+            Some(Report::Shrunk(counterexample)) => {
+                (self.progress, self.catch) = (Progress::Rests, Some(counterexample))
+            }
             Some(Report::NothingToShrink) => self.progress = Progress::Rests,
             None if self.is_going() => self.progress = Progress::Broke,
             _ => {}

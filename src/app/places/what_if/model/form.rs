@@ -16,7 +16,7 @@ type Texts = [String; FIELDS.len()];
 
 /// One setting. An empty field keeps the value of the current cluster or of the preset.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Row {
+pub struct SettingRow {
     pub protocol: Option<ProtocolName>,
     /// In the order of [`FIELDS`].
     pub texts: Texts,
@@ -27,11 +27,11 @@ pub struct Row {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Form {
+pub struct ExperimentForm {
     pub preset: Preset,
     pub trials: String,
     pub seed: u32,
-    pub rows: Vec<Row>,
+    pub rows: Vec<SettingRow>,
     /// The parameter that a sweep varies.
     pub swept: Option<SweptParameter>,
     /// The range of the sweep, and the number of the node whose timeout it varies.
@@ -42,7 +42,7 @@ pub struct Form {
 
 /// Parses a whole number, also in full-width digits. It may end with the unit that the name of its `field` implies,
 /// such as "ms", and a number of trials may have thousands separators.
-fn number<T: std::str::FromStr>(text: &str, field: &str) -> Option<T> {
+fn parse_number<T: std::str::FromStr>(text: &str, field: &str) -> Option<T> {
     let units: &[&str] = match field.rsplit('_').next() {
         Some("ms") => &["ms", "ｍｓ", "毫秒"],
         Some("percent") => &["%", "％"],
@@ -59,30 +59,34 @@ fn number<T: std::str::FromStr>(text: &str, field: &str) -> Option<T> {
     groups.concat().parse().ok().filter(|_| others.is_empty() || is_grouped)
 }
 
-fn not_a_number(text: &str, path: &str, most: usize) -> InputError {
-    let says = if most == 2 {
+fn not_a_number(text: &str, path: &str, count_max: usize) -> InputError {
+    let message = if count_max == 2 {
         label!("experiment-not-a-range", text = text)
     } else {
         label!("experiment-not-a-number", text = text)
     };
-    InputError::new(Code::Shape, path, says)
+    InputError::new(Code::Shape, path, message)
 }
 
 /// Parses a number, or a pair such as "150–300" if `count_max` is 2. A single number is returned twice, and an empty
 /// field gives `None`.
-fn numbers<T: Copy + std::str::FromStr>(text: &str, path: &str, most: usize) -> Result<Option<[T; 2]>, InputError> {
+fn parse_numbers<T: Copy + std::str::FromStr>(
+    text: &str,
+    path: &str,
+    count_max: usize,
+) -> Result<Option<[T; 2]>, InputError> {
     let text = text.trim();
     let parts: Option<Vec<T>> =
-        text.split(['-', '–', '—', '－', '~', '～', '/', '／']).map(|part| number(part, path)).collect();
+        text.split(['-', '–', '—', '－', '~', '～', '/', '／']).map(|part| parse_number(part, path)).collect();
     match parts.as_deref() {
         _ if text.is_empty() => Ok(None),
         Some(&[only]) => Ok(Some([only, only])),
-        Some(&[first, second]) if most == 2 => Ok(Some([first, second])),
-        _ => Err(not_a_number(text, path, most)),
+        Some(&[first, second]) if count_max == 2 => Ok(Some([first, second])),
+        _ => Err(not_a_number(text, path, count_max)),
     }
 }
 
-impl Row {
+impl SettingRow {
     pub fn of(setting: &Setting) -> Self {
         let range = |[min, max]: [u32; 2]| if min == max { min.to_string() } else { format!("{min}–{max}") };
         let texts = [
@@ -90,7 +94,7 @@ impl Row {
             setting.election_timeout_ms.map(range),
             setting.latency_ms.map(range),
             setting.loss_percent.map(|it| it.to_string()),
-            setting.quorum.map(|it| format!("{}/{}", it.election, it.commit)),
+            setting.quorum.map(|sizes| format!("{}/{}", sizes.election, sizes.commit)),
             setting.sync_ms.map(|it| it.to_string()),
         ];
         let Setting { protocol, pre_vote, change, node_timeout, .. } = setting.clone();
@@ -98,41 +102,45 @@ impl Row {
     }
 
     /// Parses the field with this index in [`FIELDS`], which may hold up to `count_max` numbers.
-    fn numbers<T: Copy + std::str::FromStr>(&self, field: usize, most: usize) -> Result<Option<[T; 2]>, InputError> {
-        numbers(&self.texts[field], FIELDS[field], most)
+    fn parse_numbers<T: Copy + std::str::FromStr>(
+        &self,
+        field: usize,
+        count_max: usize,
+    ) -> Result<Option<[T; 2]>, InputError> {
+        parse_numbers(&self.texts[field], FIELDS[field], count_max)
     }
 
-    fn setting(&self) -> Result<Setting, InputError> {
+    fn to_setting(&self) -> Result<Setting, InputError> {
         let mut setting = Setting::default();
         (setting.protocol, setting.pre_vote, setting.change) = (self.protocol, self.pre_vote, self.change.clone());
-        setting.nodes = self.numbers(0, 1)?.map(|[nodes, _]| nodes);
-        setting.election_timeout_ms = self.numbers(1, 2)?;
-        setting.latency_ms = self.numbers(2, 2)?;
-        setting.loss_percent = self.numbers(3, 1)?.map(|[percent, _]| percent);
-        setting.quorum = self.numbers(4, 2)?.map(|[election, commit]| QuorumSizes::new(election, commit));
-        setting.sync_ms = self.numbers(5, 1)?.map(|[ms, _]| ms);
+        setting.nodes = self.parse_numbers(0, 1)?.map(|[nodes, _]| nodes);
+        setting.election_timeout_ms = self.parse_numbers(1, 2)?;
+        setting.latency_ms = self.parse_numbers(2, 2)?;
+        setting.loss_percent = self.parse_numbers(3, 1)?.map(|[percent, _]| percent);
+        setting.quorum = self.parse_numbers(4, 2)?.map(|[election, commit]| QuorumSizes::new(election, commit));
+        setting.sync_ms = self.parse_numbers(5, 1)?.map(|[ms, _]| ms);
         setting.node_timeout = self.node_timeout;
         Ok(setting)
     }
 }
 
-impl Default for Form {
+impl Default for ExperimentForm {
     fn default() -> Self {
         Self { keep_timers: true, ..Self::of(&Design::default()) }
     }
 }
 
-impl Form {
+impl ExperimentForm {
     pub fn of(design: &Design) -> Self {
         let settings = if design.settings.is_empty() { design.preset.settings() } else { design.settings.clone() };
         Self {
             preset: design.preset,
             trials: design.trials.to_string(),
             seed: design.seed,
-            rows: settings.iter().map(Row::of).collect(),
+            rows: settings.iter().map(SettingRow::of).collect(),
             swept: design.sweep.map(|sweep| sweep.field),
-            sweep_texts: design.sweep.map_or([String::new(), "1".to_owned()], |it| {
-                [format!("{}–{}", it.from, it.to), it.node.max(1).to_string()]
+            sweep_texts: design.sweep.map_or([String::new(), "1".to_owned()], |sweep| {
+                [format!("{}–{}", sweep.from, sweep.to), sweep.node.max(1).to_string()]
             }),
             keep_messages: design.keep_messages,
             keep_timers: design.keep_timers,
@@ -141,7 +149,7 @@ impl Form {
 
     /// The same form for another preset. Settings that the user has not changed become those of that preset.
     pub fn with_preset(&self, preset: Preset) -> Self {
-        let rows = |preset: Preset| preset.settings().iter().map(Row::of).collect::<Vec<_>>();
+        let rows = |preset: Preset| preset.settings().iter().map(SettingRow::of).collect::<Vec<_>>();
         Self {
             preset,
             rows: if self.rows == rows(self.preset) { rows(preset) } else { self.rows.clone() },
@@ -150,22 +158,22 @@ impl Form {
     }
 
     /// The rows that the experiment uses: only the first during a sweep, and otherwise all.
-    pub fn used_rows(&self) -> &[Row] {
+    pub fn used_rows(&self) -> &[SettingRow] {
         &self.rows[..if self.swept.is_some() { 1 } else { self.rows.len() }]
     }
 
     /// The number of nodes in the swept setting, given that of the preset's cluster.
     pub fn swept_nodes(&self, default: u8) -> u8 {
-        self.rows.first().and_then(|row| number(&row.texts[0], FIELDS[0])).unwrap_or(default)
+        self.rows.first().and_then(|row| parse_number(&row.texts[0], FIELDS[0])).unwrap_or(default)
     }
 
     /// The node whose timeout is swept, from 1. A form that version 1.3 stored can have any text there.
     pub fn swept_node(&self) -> u8 {
-        number(&self.sweep_texts[1], "node").unwrap_or(1).max(1)
+        parse_number(&self.sweep_texts[1], "node").unwrap_or(1).max(1)
     }
 
-    pub fn design(&self) -> Result<Design, InputError> {
-        let trials = number(&self.trials, "trials").ok_or_else(|| not_a_number(&self.trials, "trials", 1))?;
+    pub fn to_design(&self) -> Result<Design, InputError> {
+        let trials = parse_number(&self.trials, "trials").ok_or_else(|| not_a_number(&self.trials, "trials", 1))?;
         let mut design = Design::default();
         design.trials = trials;
         (design.preset, design.seed) = (self.preset, self.seed);
@@ -173,7 +181,7 @@ impl Form {
             (design.keep_messages, design.keep_timers) = (self.keep_messages, self.keep_timers);
         }
         if let Some(field) = self.swept {
-            let range = numbers(&self.sweep_texts[0], field.name(), 2);
+            let range = parse_numbers(&self.sweep_texts[0], field.name(), 2);
             let [from, to] =
                 range.map_err(|error| InputError { path: "sweep".to_owned(), ..error })?.unwrap_or_default();
             let node = if field == SweptParameter::NodeTimeoutMs { self.swept_node() } else { 0 };
@@ -181,7 +189,7 @@ impl Form {
         }
         for (index, row) in self.used_rows().iter().enumerate() {
             let setting = row
-                .setting()
+                .to_setting()
                 .map_err(|error| InputError { path: format!("settings[{index}].{}", error.path), ..error })?;
             design.settings.push(setting);
         }

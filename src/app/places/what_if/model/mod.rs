@@ -1,9 +1,9 @@
 //! State and update logic.
 
 pub mod catalogue;
-pub mod choice;
 pub mod find_violation;
 pub mod form;
+pub mod rule_change;
 pub mod state;
 mod storage;
 #[cfg(test)]

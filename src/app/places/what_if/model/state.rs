@@ -2,8 +2,8 @@
 //! In the second, they run an experiment, which compares settings over many random runs (trials). The third is [*Find a
 //! violation*](super::find_violation).
 
-use super::choice::Choice;
-use super::form::Form;
+use super::form::ExperimentForm;
+use super::rule_change::RuleChange;
 use crate::app::common::model::route::{Parameters, Route, Screen};
 use crate::app::common::model::worker::Counterexample;
 use crate::experiment::{Design, Measure, Report, Study};
@@ -23,7 +23,7 @@ pub enum Tab {
 pub enum WhatIfMsg {
     Show(Tab),
     /// Selects a change, and opens the screen if necessary.
-    Choose(Choice),
+    Choose(RuleChange),
     Guess(Impact),
     /// Starts the search for a counterexample to the selected change.
     FindOut,
@@ -32,7 +32,7 @@ pub enum WhatIfMsg {
         keeps_changes: bool,
     },
     StartUnchanged,
-    Edit(Form),
+    Edit(ExperimentForm),
     /// Runs the experiment in the form.
     Run,
     Cancel,
@@ -54,7 +54,7 @@ pub enum Finding {
 
 /// A started experiment, with the run from which its trials take their cluster.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Source {
+pub struct Experiment {
     pub study: Study,
     pub base: Run,
     /// The tab that started it, and shows its results.
@@ -63,13 +63,13 @@ pub struct Source {
 
 /// What the worker is doing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Activity {
+pub enum WorkerActivity {
     #[default]
     Idle,
     /// Searching for a counterexample, from a run of this protocol.
     Searching(Family),
-    Playing {
-        source: Box<Source>,
+    RunningTrials {
+        experiment: Box<Experiment>,
         trials: usize,
     },
 }
@@ -77,25 +77,25 @@ pub enum Activity {
 #[derive(Clone, Debug, Default)]
 pub struct WhatIf {
     pub tab: Tab,
-    pub choice: Choice,
+    pub rule_change: RuleChange,
     pub guess: Option<Impact>,
     pub finding: Option<Finding>,
     /// Whether the search has ended by itself, rather than being cancelled.
     pub is_search_complete: bool,
-    pub form: Form,
-    pub activity: Activity,
-    pub results: Option<Rc<(Source, Report)>>,
+    pub form: ExperimentForm,
+    pub activity: WorkerActivity,
+    pub results: Option<Rc<(Experiment, Report)>>,
     pub measure: Measure,
     pub error: Option<String>,
     /// The design of the last experiment that the user ran, and the link to its base run.
-    pub last_run: Option<(Design, String)>,
+    pub last_experiment: Option<(Design, String)>,
     /// Whether that was before a reload, so that its results must be computed again.
     pub awaits_rerun: bool,
     /// The design and the fragment of the link that filled the form, until the user edits it.
-    pub link: Option<(String, String)>,
+    pub opened_link: Option<(String, String)>,
 }
 
-impl Source {
+impl Experiment {
     /// The link that repeats the experiment.
     pub fn route(&self) -> Route {
         let experiment = serde_json::to_string(self.study.design()).ok();
@@ -105,32 +105,37 @@ impl Source {
 
 impl WhatIf {
     /// The parameters that lead to the change on screen and its verdict. Empty until the user has selected either.
-    pub fn change(&self) -> Parameters {
-        let is_asked = self.is_search_complete || matches!(self.activity, Activity::Searching(_));
+    pub fn change_parameters(&self) -> Parameters {
+        let is_asked = self.is_search_complete || matches!(self.activity, WorkerActivity::Searching(_));
         let has_verdict = self.finding.is_some() && is_asked;
-        if self.tab != Tab::Rule || self.choice == Choice::default() && !has_verdict {
+        if self.tab != Tab::Rule || self.rule_change == RuleChange::default() && !has_verdict {
             return Parameters::default();
         }
-        let mut parameters = self.choice.to_parameters();
+        let mut parameters = self.rule_change.to_parameters();
         parameters.set("verdict", has_verdict.then_some(""));
         parameters
     }
 
     /// The experiment whose progress or results are on screen.
-    pub fn experiment(&self) -> Option<&Source> {
-        let running = if let Activity::Playing { source, .. } = &self.activity { Some(&**source) } else { None };
-        running.or(self.results.as_deref().map(|(experiment, _)| experiment)).filter(|source| source.tab == self.tab)
+    pub fn experiment(&self) -> Option<&Experiment> {
+        let running = if let WorkerActivity::RunningTrials { experiment, .. } = &self.activity {
+            Some(&**experiment)
+        } else {
+            None
+        };
+        running
+            .or(self.results.as_deref().map(|(experiment, _)| experiment))
+            .filter(|experiment| experiment.tab == self.tab)
     }
 
     /// Gives up the worker. An experiment starts again when the user returns to it.
     pub fn interrupt(&mut self) {
-        self.awaits_rerun |=
-            matches!(&self.activity, Activity::Playing { source, .. } if source.tab == Tab::Experiment);
+        self.awaits_rerun |= matches!(&self.activity, WorkerActivity::RunningTrials { experiment, .. } if experiment.tab == Tab::Experiment);
         self.stop();
     }
 
     /// Forgets the worker's task. Returns whether it had one.
     pub fn stop(&mut self) -> bool {
-        std::mem::take(&mut self.activity) != Activity::Idle
+        std::mem::take(&mut self.activity) != WorkerActivity::Idle
     }
 }

@@ -1,7 +1,7 @@
 //! Keeps the form and the last experiment of *What if?* across a reload. The results are not stored, because running
 //! the same [`Design`] again reproduces them.
 
-use super::form::Form;
+use super::form::ExperimentForm;
 use super::state::{Tab, WhatIf};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::experiment::{Design, SETTINGS_MAX};
@@ -9,20 +9,22 @@ use crate::experiment::{Design, SETTINGS_MAX};
 /// The per-tab item with the form, the last experiment, and whether *Experiment* is the selected tab.
 const KEY: &str = "experiment.1";
 
-type Stored = (Form, Option<(Design, String)>, bool);
+type Stored = (ExperimentForm, Option<(Design, String)>, bool);
 
 impl WhatIf {
-    pub fn restore(outside: &dyn PageEnvironment) -> Self {
-        let stored = outside.tab_item(KEY).and_then(|text| serde_json::from_str::<Stored>(&text).ok());
-        let Some((form, last_run, is_shown)) = stored.filter(|(form, ..)| (1..=SETTINGS_MAX).contains(&form.rows.len())) else {
+    pub fn restore(environment: &dyn PageEnvironment) -> Self {
+        let stored = environment.tab_item(KEY).and_then(|text| serde_json::from_str::<Stored>(&text).ok());
+        let Some((form, last_run, is_tab_selected)) =
+            stored.filter(|(form, ..)| (1..=SETTINGS_MAX).contains(&form.rows.len()))
+        else {
             return Self::default();
         };
-        let tab = if is_shown { Tab::Experiment } else { Tab::default() };
-        Self { tab, form, last_run, awaits_rerun: true, ..Self::default() }
+        let tab = if is_tab_selected { Tab::Experiment } else { Tab::default() };
+        Self { tab, form, last_experiment: last_run, awaits_rerun: true, ..Self::default() }
     }
 
-    pub fn save(&self, outside: &mut dyn PageEnvironment) {
-        let stored = (&self.form, &self.last_run, self.tab == Tab::Experiment);
-        outside.set_tab_item(KEY, &serde_json::to_string(&stored).unwrap_or_default());
+    pub fn save(&self, environment: &mut dyn PageEnvironment) {
+        let stored = (&self.form, &self.last_experiment, self.tab == Tab::Experiment);
+        environment.set_tab_item(KEY, &serde_json::to_string(&stored).unwrap_or_default());
     }
 }

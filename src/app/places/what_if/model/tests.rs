@@ -1,10 +1,10 @@
-use super::choice::Choice;
-use super::form::{Form, Row};
+use super::form::{ExperimentForm, SettingRow};
+use super::rule_change::RuleChange;
 use crate::app::common::model::worker::{self, Job, Task};
-use crate::app::common::view::counterexample::stored;
-use crate::app::panels::why::view::text::argument;
+use crate::app::common::view::counterexample::stored_counterexample;
+use crate::app::panels::why::view::text::rule_change_argument;
 use crate::app::places::what_if::view::wording::error;
-use crate::app::shell::model::worker::work::work;
+use crate::app::shell::model::worker::work::run_task;
 use crate::experiment::{Measure, Preset, Report, Study, ranked};
 use crate::raft::{Family, Impact, ProtocolSettings, QUORUM, Quorum, Variant};
 use crate::scenario::Run;
@@ -16,13 +16,13 @@ fn a_prediction_ends_with_a_counterexample_or_with_the_amount_searched() {
     let last_report = |variant: Variant| {
         let job = Job::Predict { name: variant.name().to_owned(), nodes: 5, quorum: [1, 1] };
         let mut last = None;
-        work(&Task::new(&Run::of(Family::PAPER), job), &mut |report| last = Some(report)).expect("a valid task");
+        run_task(&Task::new(&Run::of(Family::PAPER), job), &mut |report| last = Some(report)).expect("a valid task");
         last
     };
     for variant in [Variant::VolatileTerm, Variant::UseStaleResponses, Variant::CommitIfOnAll] {
         let report = last_report(variant);
         assert!(
-            matches!(&report, Some(worker::Report::Shrunk(it)) if it.says.ends_with("Safety is violated.")),
+            matches!(&report, Some(worker::Report::Shrunk(counterexample)) if counterexample.says.ends_with("Safety is violated.")),
             "{report:?}"
         );
     }
@@ -37,20 +37,21 @@ fn the_verdict_on_every_pair_of_quorum_sizes_agrees_with_theory() {
     for nodes in sample(3..=5) {
         for (election, commit) in (1..=nodes).flat_map(|election| (1..=nodes).map(move |commit| (election, commit))) {
             let is_safe = 2 * election > nodes && election + commit > nodes;
-            let choice = Choice { name: QUORUM, nodes, quorum: Quorum::new(election, commit) };
-            let (mut hunt, limit) = choice.search(Family::PAPER).expect("valid sizes");
-            let found = hunt.search(if is_safe { 100_000 } else { limit });
-            let shrunk = found.clone().filter(|_| election == 2).map(|it| it.shrunk().run.replicas);
-            assert!(shrunk.is_none_or(|it| it == nodes), "{choice:?}");
-            assert_eq!((choice.impact() == Impact::Safe, found.is_none()), (is_safe, is_safe), "{choice:?}");
+            let rule_change = RuleChange { name: QUORUM, nodes, quorum: Quorum::new(election, commit) };
+            let (mut search, limit) = rule_change.search(Family::PAPER).expect("valid sizes");
+            let found = search.search(if is_safe { 100_000 } else { limit });
+            let shrunk = found.clone().filter(|_| election == 2).map(|run| run.shrunk().run.replicas);
+            assert!(shrunk.is_none_or(|it| it == nodes), "{rule_change:?}");
+            assert_eq!((rule_change.impact() == Impact::Safe, found.is_none()), (is_safe, is_safe), "{rule_change:?}");
         }
     }
 }
 
 #[test]
 fn each_slower_variant_shows_its_harm_in_its_experiment() {
-    for variant in Variant::ALL.iter().filter(|it| matches!(it.impact(), Impact::Slower | Impact::NoProgress)) {
-        let (mut design, measure) = Choice { name: variant.name(), ..Choice::default() }.comparison();
+    for variant in Variant::ALL.iter().filter(|variant| matches!(variant.impact(), Impact::Slower | Impact::NoProgress))
+    {
+        let (mut design, measure) = RuleChange { name: variant.name(), ..RuleChange::default() }.comparison();
         design.trials = if matches!(measure, Measure::Terms) { 1_000 } else { 200 };
         let mut report = Report::new(Study::of(&Run::of(Family::PAPER).into_new_run(), design).unwrap());
         assert_eq!(report.advance(u64::MAX), Ok(true));
@@ -67,30 +68,36 @@ fn each_slower_variant_shows_its_harm_in_its_experiment() {
 #[test]
 fn the_form_reads_ranges_as_people_type_them_and_names_a_bad_field() {
     let design = |timeout: &str| {
-        let mut row = Row::default();
+        let mut row = SettingRow::default();
         row.texts[1] = timeout.to_owned();
-        Form { rows: vec![Row::default(), row], trials: "1,000".to_owned(), ..Form::default() }.design()
+        ExperimentForm {
+            rows: vec![SettingRow::default(), row],
+            trials: "1,000".to_owned(),
+            ..ExperimentForm::default()
+        }
+        .to_design()
     };
     for text in ["150-300", " 150 – 300 ", "150～300"] {
         assert_eq!(design(text).unwrap().settings[1].election_timeout_ms, Some([150, 300]));
     }
     assert_eq!(design("1.5").unwrap_err().path, "settings[1].election_timeout_ms");
-    let figure = Form::default().with_preset(Preset::Figure16);
-    assert_eq!(figure.design().unwrap().settings, Preset::Figure16.settings());
+    let figure = ExperimentForm::default().with_preset(Preset::Figure16);
+    assert_eq!(figure.to_design().unwrap().settings, Preset::Figure16.settings());
 }
 
 #[test]
 fn every_listed_change_has_a_counterexample_that_can_be_shrunk_if_it_is_unsafe_and_an_argument() {
     for family in Family::ALL {
         for name in ProtocolSettings::possible_changes(family) {
-            let (choice, found) = (Choice { name, ..Choice::default() }, stored(family, name));
-            assert_eq!(found.is_some(), choice.impact() == Impact::Unsafe, "{family:?} {name}");
+            let (rule_change, found) =
+                (RuleChange { name, ..RuleChange::default() }, stored_counterexample(family, name));
+            assert_eq!(found.is_some(), rule_change.impact() == Impact::Unsafe, "{family:?} {name}");
             if let Some(found) = found {
                 let session = Session::from_run(found.shrunk().run).unwrap();
                 assert_eq!((session.base().protocol.family(), session.sim().violations().is_empty()), (family, false));
                 assert!(session.base().protocol.changes().contains(&name), "{family:?} {name}");
             }
-            assert!(argument(name).contains(' '), "{name}");
+            assert!(rule_change_argument(name).contains(' '), "{name}");
         }
     }
 }
@@ -102,15 +109,15 @@ fn commit_if_on_all_is_unsafe_because_a_joining_node_can_win_without_a_committed
     let session = Session::from_run(Run::from_link(link).unwrap().unwrap()).unwrap();
     assert_eq!(session.base().protocol.changes(), [Variant::CommitIfOnAll.name()]);
     assert!(!session.sim().violations().is_empty());
-    assert_eq!(Choice { name: Variant::CommitIfOnAll.name(), ..Choice::default() }.impact(), Impact::Unsafe);
+    assert_eq!(RuleChange { name: Variant::CommitIfOnAll.name(), ..RuleChange::default() }.impact(), Impact::Unsafe);
 }
 
 #[test]
 fn the_form_reads_numbers_as_typed_and_names_its_own_fields() {
     let design = |trials: &str, field: usize, text: &str| {
-        let mut form = Form { trials: trials.into(), ..Form::default() };
+        let mut form = ExperimentForm { trials: trials.into(), ..ExperimentForm::default() };
         form.rows[0].texts[field] = text.into();
-        form.design()
+        form.to_design()
     };
     for text in ["１５０－３００", "150-300 ms", "150ms – 300ms", "150～300毫秒"] {
         assert_eq!(design("1", 1, text).unwrap().settings[0].election_timeout_ms, Some([150, 300]), "{text}");

@@ -9,10 +9,10 @@ use crate::raft::{Family, QUORUM};
 use yew::prelude::*;
 
 /// The number of cards that a group shows until it is unfolded.
-const SHOWN: usize = 3;
+const UNFOLDED_CARDS: usize = 3;
 
 pub fn title(name: &str) -> String {
-    if name == QUORUM { label!("what-if-quorum") } else { wording::change(name) }
+    if name == QUORUM { label!("what-if-quorum") } else { wording::rule_change_name(name) }
 }
 
 pub fn cards(family: Family, chosen: &str, on_choose: &Callback<&'static str>) -> Html {
@@ -24,7 +24,7 @@ pub fn cards(family: Family, chosen: &str, on_choose: &Callback<&'static str>) -
         }
     };
     let group = |(topic, names): (&str, Vec<&'static str>)| {
-        let (first, more) = names.split_at(names.len().min(SHOWN));
+        let (first, more) = names.split_at(names.len().min(UNFOLDED_CARDS));
         html! {
             <section>
                 <h2>{ label!(&format!("topic-{topic}")) }</h2>

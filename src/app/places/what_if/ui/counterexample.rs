@@ -6,8 +6,8 @@ use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
-use crate::app::stage::node_table::view::run::{Request, node_table};
-use crate::app::stage::still::ui::Still;
+use crate::app::stage::node_table::view::run::{TableOptions, node_table};
+use crate::app::stage::still::ui::StillPicture;
 use crate::scenario::Run;
 use crate::session::Session;
 use std::rc::Rc;
@@ -30,7 +30,7 @@ pub struct EvidenceProps {
 
 fn logs(session: &Session, width_rem: f64) -> Html {
     let offsets: Vec<u64> = session.sim().violations().iter().filter_map(|violation| violation.offset).collect();
-    let mut table = node_table(session, &Request { width_rem, offsets: &offsets, ..Request::default() });
+    let mut table = node_table(session, &TableOptions { width_rem, offsets: &offsets, ..TableOptions::default() });
     // The notes describe messages in flight, which the table does not show.
     table.notes.clear();
     let table = Rc::new(table);
@@ -44,7 +44,7 @@ pub fn Evidence(EvidenceProps { link, children }: &EvidenceProps) -> Html {
         let room_rem = browser::width_rem() - MARGINS_REM;
         let (callout, logs) = (Callout::last(&session), logs(&session, TABLE_WIDTH_REM.min(room_rem)));
         let size = (CLUSTER_SIZE.0.min(16.0 * room_rem), CLUSTER_SIZE.1);
-        Some((html! { <Still {session} {size} {callout} /> }, logs))
+        Some((html! { <StillPicture {session} {size} {callout} /> }, logs))
     });
     let (cluster, logs) = (*picture).clone().unwrap_or_default();
     html! {

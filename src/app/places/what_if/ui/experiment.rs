@@ -6,9 +6,9 @@ use super::results::outcome;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
-use crate::app::common::view::wording::{change, language, node};
-use crate::app::places::what_if::model::form::{FIELDS, Form, Row};
-use crate::app::places::what_if::model::state::{Activity, Tab, WhatIf, WhatIfMsg};
+use crate::app::common::view::wording::{language, node, rule_change_name};
+use crate::app::places::what_if::model::form::{ExperimentForm, FIELDS, SettingRow};
+use crate::app::places::what_if::model::state::{Tab, WhatIf, WhatIfMsg, WorkerActivity};
 use crate::app::places::what_if::view::wording;
 use crate::app::stage::run::ui::PanelContext;
 use crate::experiment::{Preset, SETTINGS_MAX, SweptParameter, TRIALS_MAX};
@@ -20,59 +20,65 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// A list whose first option leaves the value unchanged.
-fn optional<T: Clone + PartialEq + 'static>(
+fn optional_select<T: Clone + PartialEq + 'static>(
     name: String,
-    all: Vec<(T, String)>,
+    choices: Vec<(T, String)>,
     value: Option<&T>,
-    on: &Callback<Option<T>>,
+    send: &Callback<Option<T>>,
 ) -> Html {
     let options: Rc<[String]> =
-        [label!("experiment-same")].into_iter().chain(all.iter().map(|(_, text)| text.clone())).collect();
-    let selected = all.iter().position(|(choice, _)| Some(choice) == value).map_or(0, |index| index + 1);
-    let on_change = on.reform(move |index: usize| index.checked_sub(1).map(|index| all[index].0.clone()));
+        [label!("experiment-same")].into_iter().chain(choices.iter().map(|(_, text)| text.clone())).collect();
+    let selected = choices.iter().position(|(choice, _)| Some(choice) == value).map_or(0, |index| index + 1);
+    let on_change = send.reform(move |index: usize| index.checked_sub(1).map(|index| choices[index].0.clone()));
     html! { <label>{ name }<Select {options} {selected} {on_change} /></label> }
 }
 
 /// The fields of one setting. `placeholders` has the values of those that stay empty.
-fn fields(row: &Row, hints: &Row, current: Family, on: &Callback<Row>) -> Html {
-    fn editing<T: 'static>(row: &Row, on: &Callback<Row>, edit: impl Fn(&mut Row, T) + 'static) -> Callback<T> {
+fn setting_fields(row: &SettingRow, placeholders: &SettingRow, current: Family, send: &Callback<SettingRow>) -> Html {
+    fn edit_callback<T: 'static>(
+        row: &SettingRow,
+        send: &Callback<SettingRow>,
+        edit: impl Fn(&mut SettingRow, T) + 'static,
+    ) -> Callback<T> {
         let row = row.clone();
-        on.reform(move |value| {
+        send.reform(move |value| {
             let mut row = row.clone();
             edit(&mut row, value);
             row
         })
     }
     let text = |(index, name): (usize, &str)| {
-        let oninput = editing(row, on, move |row, event: InputEvent| row.texts[index] = input_value(&event));
+        let oninput = edit_callback(row, send, move |row, event: InputEvent| row.texts[index] = input_value(&event));
         html! {
             <label>{ wording::field(name) }
-                <input type="text" autocomplete="off" value={row.texts[index].clone()} placeholder={hints.texts[index].clone()} {oninput} />
+                <input type="text" autocomplete="off" value={row.texts[index].clone()} placeholder={placeholders.texts[index].clone()} {oninput} />
             </label>
         }
     };
     let protocols = ProtocolName::ALL.map(|name| (name, language().words(name.into()).protocol.to_owned())).into();
-    let family = row.protocol.or(hints.protocol).map_or(current, Family::from);
-    let changes =
-        ProtocolSettings::possible_changes(family).into_iter().map(|name| (name.to_owned(), change(name))).collect();
+    let family = row.protocol.or(placeholders.protocol).map_or(current, Family::from);
+    let changes = ProtocolSettings::possible_changes(family)
+        .into_iter()
+        .map(|name| (name.to_owned(), rule_change_name(name)))
+        .collect();
     let switches = vec![(true, label!("page-on")), (false, label!("page-off"))];
     html! {
         <>
-            { optional(label!("panel-protocol"), protocols, row.protocol.as_ref(), &editing(row, on, |row, it| (row.protocol, row.change) = (it, None))) }
+            { optional_select(label!("panel-protocol"), protocols, row.protocol.as_ref(), &edit_callback(row, send, |row, name| (row.protocol, row.change) = (name, None))) }
             { for FIELDS.into_iter().enumerate().map(text) }
-            { optional("PreVote".to_owned(), switches, row.pre_vote.as_ref(), &editing(row, on, |row, it| row.pre_vote = it)) }
-            { optional(label!("what-if-change"), changes, row.change.as_ref(), &editing(row, on, |row, it| row.change = it)) }
+            { optional_select("PreVote".to_owned(), switches, row.pre_vote.as_ref(), &edit_callback(row, send, |row, it| row.pre_vote = it)) }
+            { optional_select(label!("what-if-change"), changes, row.change.as_ref(), &edit_callback(row, send, |row, it| row.change = it)) }
         </>
     }
 }
 
 /// The fields of the sweep, and, for the preset *The current moment*, whether its trials keep the run's messages and
 /// timers.
-fn options(form: &Form, session: &Session, send: &Callback<WhatIfMsg>) -> Html {
-    fn editing<T: 'static>(
-        form: &Form,
+fn options(form: &ExperimentForm, session: &Session, send: &Callback<WhatIfMsg>) -> Html {
+    fn edit_callback<T: 'static>(
+        form: &ExperimentForm,
         send: &Callback<WhatIfMsg>,
-        edit: impl Fn(&mut Form, T) + 'static,
+        edit: impl Fn(&mut ExperimentForm, T) + 'static,
     ) -> Callback<T> {
         let form = form.clone();
         send.reform(move |value| {
@@ -81,25 +87,28 @@ fn options(form: &Form, session: &Session, send: &Callback<WhatIfMsg>) -> Html {
             WhatIfMsg::Edit(form)
         })
     }
-    let check = |name: String, checked: bool, toggle: fn(&mut Form, Event)| {
-        html! { <label class="experiment-option"><input type="checkbox" {checked} onchange={editing(form, send, toggle)} />{ name }</label> }
+    let checkbox = |name: String, checked: bool, toggle: fn(&mut ExperimentForm, Event)| {
+        html! { <label class="experiment-option"><input type="checkbox" {checked} onchange={edit_callback(form, send, toggle)} />{ name }</label> }
     };
-    let on_range = editing(form, send, |form, event: InputEvent| form.sweep_texts[0] = input_value(&event));
-    let on_node = editing(form, send, |form, index: usize| form.sweep_texts[1] = (index + 1).to_string());
+    let on_range = edit_callback(form, send, |form, event: InputEvent| form.sweep_texts[0] = input_value(&event));
+    let on_node = edit_callback(form, send, |form, index: usize| form.sweep_texts[1] = (index + 1).to_string());
     let count = form.swept_nodes(form.preset.defaults_for(session.base()).nodes.unwrap_or(1));
     // A node that a smaller cluster lacks stays selected, and the error names it.
     let nodes: Rc<[String]> =
         (0..count.max(form.swept_node()).min(REPLICAS_MAX)).map(|id| node(session, ReplicaId(id))).collect();
-    let options: Rc<[String]> =
-        [label!("search-none")].into_iter().chain(SweptParameter::ALL.iter().map(|&it| wording::swept(it))).collect();
-    let selected = form.swept.map_or(0, |it| it as usize + 1);
-    let on_change =
-        editing(form, send, |form, index: usize| form.swept = index.checked_sub(1).map(|it| SweptParameter::ALL[it]));
+    let options: Rc<[String]> = [label!("search-none")]
+        .into_iter()
+        .chain(SweptParameter::ALL.iter().map(|&parameter| wording::swept(parameter)))
+        .collect();
+    let selected = form.swept.map_or(0, |parameter| parameter as usize + 1);
+    let on_change = edit_callback(form, send, |form, index: usize| {
+        form.swept = index.checked_sub(1).map(|it| SweptParameter::ALL[it])
+    });
     html! {
         <>
             if form.preset == Preset::CurrentMoment {
-                { check(label!("experiment-keep-messages"), form.keep_messages, |form, _| form.keep_messages ^= true) }
-                { check(label!("experiment-keep-timers"), form.keep_timers, |form, _| form.keep_timers ^= true) }
+                { checkbox(label!("experiment-keep-messages"), form.keep_messages, |form, _| form.keep_messages ^= true) }
+                { checkbox(label!("experiment-keep-timers"), form.keep_timers, |form, _| form.keep_timers ^= true) }
             }
             <div class="fields sweep">
                 <label class="field">{ label!("experiment-sweep") }<Select {options} {selected} {on_change} /></label>
@@ -120,8 +129,8 @@ fn options(form: &Form, session: &Session, send: &Callback<WhatIfMsg>) -> Html {
 
 pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
     let cluster = context.session.base();
-    let (form, hints) = (&state.form, Row::of(&state.form.preset.defaults_for(cluster)));
-    let edit = |change: Box<dyn Fn(&mut Form)>| {
+    let (form, placeholders) = (&state.form, SettingRow::of(&state.form.preset.defaults_for(cluster)));
+    let edit = |change: Box<dyn Fn(&mut ExperimentForm)>| {
         let form = form.clone();
         send.reform(move |_: MouseEvent| {
             let mut form = form.clone();
@@ -129,7 +138,7 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
             WhatIfMsg::Edit(form)
         })
     };
-    let setting = |(index, row): (usize, &Row)| {
+    let setting = |(index, row): (usize, &SettingRow)| {
         let (shown, name) = (form.clone(), label!("experiment-setting", number = index + 1));
         let on_row = send.reform(move |row| {
             let mut form = shown.clone();
@@ -139,19 +148,20 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
         html! {
             <fieldset class="field setting">
                 <legend>{ name.clone() }</legend>
-                { fields(row, &hints, cluster.protocol.family(), &on_row) }
+                { setting_fields(row, &placeholders, cluster.protocol.family(), &on_row) }
                 <Button disabled={form.used_rows().len() == 1} label={format!("{}: {name}", label!("experiment-remove"))}
                     onclick={edit(Box::new(move |form| _ = form.rows.remove(index)))}>{ label!("experiment-remove") }</Button>
             </fieldset>
         }
     };
-    let presets: Rc<[String]> = Preset::ALL.iter().map(|&it| wording::preset(it)).collect();
-    let selected = Preset::ALL.iter().position(|&it| it == form.preset).unwrap_or(0);
+    let presets: Rc<[String]> = Preset::ALL.iter().map(|&preset| wording::preset(preset)).collect();
+    let selected = Preset::ALL.iter().position(|&preset| preset == form.preset).unwrap_or(0);
     let (for_preset, for_trials) = (form.clone(), form.clone());
     let on_change = send.reform(move |index: usize| WhatIfMsg::Edit(for_preset.with_preset(Preset::ALL[index])));
-    let oninput = send.reform(move |event| WhatIfMsg::Edit(Form { trials: input_value(&event), ..for_trials.clone() }));
+    let oninput =
+        send.reform(move |event| WhatIfMsg::Edit(ExperimentForm { trials: input_value(&event), ..for_trials.clone() }));
     let add = edit(Box::new(|form| form.rows.push(form.rows.last().cloned().unwrap_or_default())));
-    let is_busy = state.activity != Activity::Idle;
+    let is_busy = state.activity != WorkerActivity::Idle;
     let onsubmit = send.reform(move |event: SubmitEvent| {
         event.prevent_default();
         if is_busy { WhatIfMsg::Cancel } else { WhatIfMsg::Run }

@@ -3,7 +3,7 @@
 use crate::app::common::model::worker::Counterexample;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::view::wording::{change, language};
+use crate::app::common::view::wording::{language, rule_change_name};
 use crate::app::panels::why::ui::Causes;
 use crate::app::places::what_if::model::find_violation::{HuntMsg, Progress, SearchOptions, ViolationSearch};
 use crate::app::stage::run::model::effect::Effect;
@@ -14,33 +14,34 @@ use crate::raft::ProtocolSettings;
 use yew::prelude::*;
 
 /// A drop-down list whose options are identified by index.
-fn choice(label: String, all: &[String], now: usize, is_off: bool, on: &Callback<usize>) -> Html {
-    let onchange = on.reform(|event: Event| {
+fn select_field(label: String, options: &[String], selected: usize, is_disabled: bool, send: &Callback<usize>) -> Html {
+    let onchange = send.reform(|event: Event| {
         let chosen = event.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index();
         usize::try_from(chosen).unwrap_or(0)
     });
-    let option = |(place, says): (usize, &String)| html! { <option selected={place == now}>{ says.clone() }</option> };
+    let option =
+        |(index, text): (usize, &String)| html! { <option selected={index == selected}>{ text.clone() }</option> };
     html! {
         <label class="field">
             { label }
-            <select disabled={is_off} {onchange}>{ for all.iter().enumerate().map(option) }</select>
+            <select disabled={is_disabled} {onchange}>{ for options.iter().enumerate().map(option) }</select>
         </label>
     }
 }
 
 /// The run that was found, and the chain of events that produces its result.
-pub fn found(catch: &Counterexample, is_done: bool, on_open: &Callback<String>) -> Html {
+pub fn found_run(counterexample: &Counterexample, is_done: bool, on_open: &Callback<String>) -> Html {
     let open = {
-        let run = catch.run.clone();
+        let run = counterexample.run.clone();
         on_open.reform(move |_: MouseEvent| run.clone())
     };
     html! {
         <>
-            <h2>{ catch.says.clone() }</h2>
-            <p class="says">{ language().made_small(catch.acts, catch.events, is_done) }</p>
+            <h2>{ counterexample.says.clone() }</h2>
+            <p class="says">{ language().made_small(counterexample.acts, counterexample.events, is_done) }</p>
             if is_done {
                 <p class="do"><Button kind={ButtonKind::Primary} onclick={open}>{ label!("search-show-me") }</Button></p>
-                <Causes link={catch.run.clone()} />
+                <Causes link={counterexample.run.clone()} />
             }
         </>
     }
@@ -48,12 +49,12 @@ pub fn found(catch: &Counterexample, is_done: bool, on_open: &Callback<String>) 
 
 pub fn panel(
     state: &ViolationSearch,
-    &PanelContext { session, send, .. }: &PanelContext<'_>,
-    on_hunt: Callback<HuntMsg>,
+    &PanelContext { session, on_effect, .. }: &PanelContext<'_>,
+    on_search: Callback<HuntMsg>,
 ) -> Html {
     let family = session.base().protocol.family();
-    let on_open = &send.reform(|link| Effect::Runs(RunsMsg::Given(link)));
-    let aims = [
+    let on_open = &on_effect.reform(|link| Effect::Runs(RunsMsg::Given(link)));
+    let conditions = [
         "search-safety-is-violated",
         "search-there-are-two-leaders",
         "search-leaderless",
@@ -62,25 +63,23 @@ pub fn panel(
     ]
     .map(|id| label!(id));
     let scopes = [label!("search-random-clusters"), label!("search-this-cluster")];
-    let (wish, is_going) = (state.wish, state.is_going());
+    let (options, is_running) = (state.wish, state.is_going());
     let rules = ProtocolSettings::possible_changes(family);
-    let offs: Vec<String> =
-        std::iter::once(label!("search-none")).chain(rules.iter().map(|rule| change(rule))).collect();
-    let off = wish.off.and_then(|off| rules.iter().position(|rule| *rule == off)).map_or(0, |place| place + 1);
-    let wishes = on_hunt.reform(HuntMsg::Wish);
-    let on_aim = wishes.reform(move |aim| SearchOptions { aim, ..wish });
-    let on_off = wishes.reform(move |place: usize| SearchOptions {
-        off: place.checked_sub(1).and_then(|place| rules.get(place).copied()),
-        ..wish
+    let change_names: Vec<String> =
+        std::iter::once(label!("search-none")).chain(rules.iter().map(|rule| rule_change_name(rule))).collect();
+    let selected_change =
+        options.off.and_then(|off| rules.iter().position(|rule| *rule == off)).map_or(0, |index| index + 1);
+    let on_options = on_search.reform(HuntMsg::Wish);
+    let on_condition = on_options.reform(move |aim| SearchOptions { aim, ..options });
+    let on_change = on_options.reform(move |index: usize| SearchOptions {
+        off: index.checked_sub(1).and_then(|index| rules.get(index).copied()),
+        ..options
     });
-    let on_place = wishes.reform(move |place| SearchOptions { is_here: place == 1, ..wish });
-    let press =
-        on_hunt.reform(
-            move |_: MouseEvent| {
-                if is_going { HuntMsg::Stop } else { HuntMsg::Go(browser::fresh_seed(), browser::now_ms()) }
-            },
-        );
-    let says = match state.progress {
+    let on_scope = on_options.reform(move |index| SearchOptions { is_here: index == 1, ..options });
+    let start_or_stop = on_search.reform(move |_: MouseEvent| {
+        if is_running { HuntMsg::Stop } else { HuntMsg::Go(browser::fresh_seed(), browser::now_ms()) }
+    });
+    let text = match state.progress {
         Progress::Looks { events, runs, a_second } => language().hunted(events, runs, a_second),
         Progress::Broke => label!("search-failed"),
         Progress::Rests | Progress::Shrinks => String::new(),
@@ -89,17 +88,17 @@ pub fn panel(
         <section aria-label={label!("search-find-a-violation")}>
             // The result comes first, so that it is visible without scrolling.
             <div role="status">
-                if let Some(catch) = &state.catch {
-                    { found(catch, !is_going, on_open) }
+                if let Some(counterexample) = &state.catch {
+                    { found_run(counterexample, !is_running, on_open) }
                 }
             </div>
-            { choice(label!("search-until"), &aims, wish.aim, is_going, &on_aim) }
-            { choice(label!("what-if-change"), &offs, off, is_going, &on_off) }
-            { choice(label!("search-scope"), &scopes, usize::from(wish.is_here), is_going, &on_place) }
+            { select_field(label!("search-until"), &conditions, options.aim, is_running, &on_condition) }
+            { select_field(label!("what-if-change"), &change_names, selected_change, is_running, &on_change) }
+            { select_field(label!("search-scope"), &scopes, usize::from(options.is_here), is_running, &on_scope) }
             <p class="do">
-                <Button kind={ButtonKind::primary_if(state.catch.is_none())} onclick={press}>{ if is_going { label!("search-stop") } else { label!("search-start") } }</Button>
+                <Button kind={ButtonKind::primary_if(state.catch.is_none())} onclick={start_or_stop}>{ if is_running { label!("search-stop") } else { label!("search-start") } }</Button>
             </p>
-            <p class="note">{ if says.is_empty() { label!("search-help") } else { says } }</p>
+            <p class="note">{ if text.is_empty() { label!("search-help") } else { text } }</p>
         </section>
     }
 }

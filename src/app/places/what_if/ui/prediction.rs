@@ -8,12 +8,12 @@ use super::results::outcome;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{self, switch};
 use crate::app::common::ui::select::Select;
-use crate::app::common::view::counterexample::example;
+use crate::app::common::view::counterexample::counterexample_link;
 use crate::app::common::view::wording::language;
 use crate::app::panels::rules::view::wording as rule_wording;
-use crate::app::panels::why::view::text::argument;
-use crate::app::places::what_if::model::choice::{Choice, NODES_MAX};
-use crate::app::places::what_if::model::state::{Activity, Finding, Tab, WhatIf, WhatIfMsg};
+use crate::app::panels::why::view::text::rule_change_argument;
+use crate::app::places::what_if::model::rule_change::{NODES_MAX, RuleChange};
+use crate::app::places::what_if::model::state::{Finding, Tab, WhatIf, WhatIfMsg, WorkerActivity};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -31,16 +31,20 @@ fn impact_name(impact: Impact) -> String {
     }
 }
 
-fn quorum_fields(choice: Choice, send: &Callback<WhatIfMsg>) -> Html {
-    let values = [choice.nodes, choice.quorum.election, choice.quorum.commit];
+fn quorum_fields(rule_change: RuleChange, send: &Callback<WhatIfMsg>) -> Html {
+    let values = [rule_change.nodes, rule_change.quorum.election, rule_change.quorum.commit];
     let field = |(index, name): (usize, String)| {
         let options: Rc<[String]> =
-            (1..=if index == 0 { NODES_MAX } else { choice.nodes }).map(|it| it.to_string()).collect();
+            (1..=if index == 0 { NODES_MAX } else { rule_change.nodes }).map(|it| it.to_string()).collect();
         let on_change = send.reform(move |selected: usize| {
             let mut values = values;
             values[index] = u8::try_from(selected + 1).unwrap_or(1);
             let [nodes, election, commit] = values;
-            WhatIfMsg::Choose(Choice { nodes, quorum: Quorum::new(election.min(nodes), commit.min(nodes)), ..choice })
+            WhatIfMsg::Choose(RuleChange {
+                nodes,
+                quorum: Quorum::new(election.min(nodes), commit.min(nodes)),
+                ..rule_change
+            })
         });
         html! { <label class="field">{ name }<Select {options} selected={usize::from(values[index] - 1)} {on_change} /></label> }
     };
@@ -48,13 +52,13 @@ fn quorum_fields(choice: Choice, send: &Callback<WhatIfMsg>) -> Html {
     html! { <div class="fields">{ for names.into_iter().enumerate().map(field) }</div> }
 }
 
-fn safety_argument(choice: Choice) -> String {
-    let Choice { nodes, quorum, name } = choice;
+fn safety_argument(rule_change: RuleChange) -> String {
+    let RuleChange { nodes, quorum, name } = rule_change;
     if name == QUORUM {
         let message = if quorum.intersects(nodes) { "what-if-quorums-intersect" } else { "what-if-quorums-disjoint" };
         label!(message, nodes = nodes, election = quorum.election, commit = quorum.commit)
     } else {
-        argument(name)
+        rule_change_argument(name)
     }
 }
 
@@ -66,20 +70,20 @@ fn verdict(state: &WhatIf) -> Html {
     };
     match &state.finding {
         None => Html::default(),
-        Some(Finding::Counterexample(catch)) => html! {
+        Some(Finding::Counterexample(counterexample)) => html! {
             <>
                 { heading(Impact::Unsafe) }
-                <p class="says">{ catch.says.clone() }</p>
-                if matches!(state.activity, Activity::Searching(_)) {
-                    <p class="note">{ language().made_small(catch.acts, catch.events, false) }</p>
+                <p class="says">{ counterexample.says.clone() }</p>
+                if matches!(state.activity, WorkerActivity::Searching(_)) {
+                    <p class="note">{ language().made_small(counterexample.acts, counterexample.events, false) }</p>
                 }
             </>
         },
         Some(Finding::Nothing { events, runs }) => html! {
             <>
                 if state.is_search_complete {
-                    { heading(state.choice.impact()) }
-                    <p class="says">{ safety_argument(state.choice) }</p>
+                    { heading(state.rule_change.impact()) }
+                    <p class="says">{ safety_argument(state.rule_change) }</p>
                 }
                 <p class="note" aria-live="off">
                     { if *runs == 0 { label!("what-if-searching") } else { label!("what-if-searched", millions = format!("{:.1}", *events as f64 / 1e6), runs = *runs) } }
@@ -91,17 +95,19 @@ fn verdict(state: &WhatIf) -> Html {
 
 /// The counterexample, if there is one, and the buttons that open a run with the change.
 fn evidence(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Option<Html> {
-    let finding = state.finding.as_ref().filter(|_| !matches!(state.activity, Activity::Searching(_)))?;
-    let (choice, protocol) = (state.choice, &context.session.base().protocol);
+    let finding = state.finding.as_ref().filter(|_| !matches!(state.activity, WorkerActivity::Searching(_)))?;
+    let (rule_change, protocol) = (state.rule_change, &context.session.base().protocol);
     let link = match finding {
-        Finding::Counterexample(catch) => catch.run.as_str(),
+        Finding::Counterexample(counterexample) => counterexample.run.as_str(),
         // A rule that can be disabled safely has a stored run that shows the cost.
-        Finding::Nothing { .. } if choice.variant().is_none() => example(choice.family(protocol.family()), choice.name),
+        Finding::Nothing { .. } if rule_change.variant().is_none() => {
+            counterexample_link(rule_change.family(protocol.family()), rule_change.name)
+        }
         Finding::Nothing { .. } => "",
     };
-    let open = controls::send(Effect::Runs(RunsMsg::Given(link.to_owned())), context.send);
+    let open = controls::click_handler(Effect::Runs(RunsMsg::Given(link.to_owned())), context.on_effect);
     let start = |name: String, keeps_changes| {
-        html! { <Button onclick={controls::send(WhatIfMsg::Start { keeps_changes }, send)}>{ name }</Button> }
+        html! { <Button onclick={controls::click_handler(WhatIfMsg::Start { keeps_changes }, send)}>{ name }</Button> }
     };
     let buttons = html! {
         <p class="do">
@@ -119,29 +125,29 @@ fn evidence(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMs
 }
 
 pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
-    let (choice, protocol) = (state.choice, &context.session.base().protocol);
+    let (rule_change, protocol) = (state.rule_change, &context.session.base().protocol);
     let guesses = [Impact::Safe, Impact::Slower, Impact::NoProgress, Impact::Unsafe]
         .map(|impact| (impact_name(impact), state.guess == Some(impact), WhatIfMsg::Guess(impact)));
-    let on_choose = send.reform(move |name| WhatIfMsg::Choose(Choice { name, ..choice }));
-    let has_verdict = state.finding.is_some() && state.is_search_complete && state.activity == Activity::Idle;
+    let on_choose = send.reform(move |name| WhatIfMsg::Choose(RuleChange { name, ..rule_change }));
+    let has_verdict = state.finding.is_some() && state.is_search_complete && state.activity == WorkerActivity::Idle;
     let (name, msg) = match state.activity {
-        Activity::Idle => (label!("what-if-find-out"), WhatIfMsg::FindOut),
+        WorkerActivity::Idle => (label!("what-if-find-out"), WhatIfMsg::FindOut),
         _ => (label!("search-stop"), WhatIfMsg::Cancel),
     };
     html! {
         <div class="columns">
-            { cards(protocol.family(), choice.name, &on_choose) }
+            { cards(protocol.family(), rule_change.name, &on_choose) }
             <section class="card prediction" aria-labelledby="change">
-                <h2 id="change" tabindex="-1">{ title(choice.name) }</h2>
-                if choice.name == QUORUM {
-                    { quorum_fields(choice, send) }
-                } else if let Some(variant) = choice.variant() {
+                <h2 id="change" tabindex="-1">{ title(rule_change.name) }</h2>
+                if rule_change.name == QUORUM {
+                    { quorum_fields(rule_change, send) }
+                } else if let Some(variant) = rule_change.variant() {
                     <dl class="comparison">
                         <dt>{ label!("what-if-standard-rule") }</dt><dd>{ rule_wording(variant.standard_rule()) }</dd>
                         <dt>{ label!("rules-changed") }</dt><dd>{ rule_wording(variant.rule()) }</dd>
                     </dl>
                 } else {
-                    <dl class="comparison"><dt>{ label!("what-if-standard-rule") }</dt><dd>{ language().switch(choice.name) }</dd></dl>
+                    <dl class="comparison"><dt>{ label!("what-if-standard-rule") }</dt><dd>{ language().switch(rule_change.name) }</dd></dl>
                 }
                 if !has_verdict {
                     <div class="field"><p>{ label!("what-if-guess") }</p>{ switch(label!("what-if-guess"), guesses, send) }</div>
@@ -153,7 +159,7 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
                 if !protocol.changes().is_empty() {
                     <p class="note start">
                         { label!("what-if-run-is-changed") }{ " " }
-                        <Button size={ButtonSize::Small} onclick={controls::send(WhatIfMsg::StartUnchanged, send)}>{ label!("what-if-start-unchanged") }</Button>
+                        <Button size={ButtonSize::Small} onclick={controls::click_handler(WhatIfMsg::StartUnchanged, send)}>{ label!("what-if-start-unchanged") }</Button>
                     </p>
                 }
             </section>

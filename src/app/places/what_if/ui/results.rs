@@ -6,7 +6,7 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::clipboard::CopyButton;
 use crate::app::common::ui::select::Select;
 use crate::app::common::ui::{address, browser};
-use crate::app::places::what_if::model::state::{Activity, Source, Tab, WhatIf, WhatIfMsg};
+use crate::app::places::what_if::model::state::{Experiment, Tab, WhatIf, WhatIfMsg, WorkerActivity};
 use crate::app::places::what_if::view::{chart, finding, wording};
 use crate::experiment::{Distribution, Ending, Measure, Preset, Report, Setting, Summary, Trial, published, ranked};
 use crate::label;
@@ -15,13 +15,13 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The widths at which the chart is drawn, in pixels.
-const NARROW: f64 = 340.0;
-const BESIDE_FORM: f64 = 430.0;
-const WIDE: f64 = 640.0;
+const NARROW_WIDTH: f64 = 340.0;
+const BESIDE_FORM_WIDTH: f64 = 430.0;
+const FULL_WIDTH: f64 = 640.0;
 
 #[derive(Properties)]
 struct ResultsProps {
-    results: Rc<(Source, Report)>,
+    results: Rc<(Experiment, Report)>,
     measure: Measure,
     send: Callback<WhatIfMsg>,
 }
@@ -34,7 +34,7 @@ impl PartialEq for ResultsProps {
 }
 
 /// A setting with a sample of its curve, or the value of a sweep.
-fn heading(report: &Report, index: usize, setting: &Setting) -> Html {
+fn row_heading(report: &Report, index: usize, setting: &Setting) -> Html {
     match report.study().design().sweep {
         Some(sweep) => html! { <th scope="row">{ sweep.values()[index].to_string() }</th> },
         None => {
@@ -43,12 +43,12 @@ fn heading(report: &Report, index: usize, setting: &Setting) -> Html {
     }
 }
 
-fn table(caption: String, heads: Vec<String>, rows: Html) -> Html {
+fn table(caption: String, headings: Vec<String>, rows: Html) -> Html {
     html! {
         <div class="scrolls" tabindex="0" role="group" aria-label={caption.clone()}>
             <table>
                 <caption>{ caption }</caption>
-                <thead><tr><td></td>{ for heads.into_iter().map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
+                <thead><tr><td></td>{ for headings.into_iter().map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
                 <tbody>{ rows }</tbody>
             </table>
         </div>
@@ -56,56 +56,59 @@ fn table(caption: String, heads: Vec<String>, rows: Html) -> Html {
 }
 
 /// The percentiles of each setting. Each one opens its trial.
-fn percentiles(report: &Report, measure: Measure, send: &Callback<WhatIfMsg>) -> Html {
-    let paper = |setting: &Setting| {
+fn percentile_table(report: &Report, measure: Measure, send: &Callback<WhatIfMsg>) -> Html {
+    let published_result = |setting: &Setting| {
         published(report.study().design().preset, setting).filter(|_| measure == Measure::Leaderless)
     };
-    let has_paper = report.settings().any(|(setting, _)| paper(setting).is_some());
+    let has_published_results = report.settings().any(|(setting, _)| published_result(setting).is_some());
     let row = |(index, (setting, trials)): (usize, (&Setting, &[Trial]))| {
-        let all = ranked(trials, measure);
+        let ranked_trials = ranked(trials, measure);
         let cell = |percent| {
-            let Some((number, value)) = Distribution::at(&all, percent) else { return html! { <td>{ "–" }</td> } };
+            let Some((number, value)) = Distribution::at(&ranked_trials, percent) else {
+                return html! { <td>{ "–" }</td> };
+            };
             let text = value.map_or_else(|| label!("experiment-limit"), wording::number);
             let onclick = send.reform(move |_| WhatIfMsg::OpenTrial { setting: index, number });
             html! { <td><Button kind={ButtonKind::Text} title={label!("experiment-open")} {onclick}>{ text }</Button></td> }
         };
-        let mean = Distribution::of(trials, measure).and_then(|it| it.mean);
+        let mean = Distribution::of(trials, measure).and_then(|distribution| distribution.mean);
         html! {
             <tr>
-                { heading(report, index, setting) }
+                { row_heading(report, index, setting) }
                 <td>{ mean.map_or_else(|| "–".to_owned(), wording::number) }</td>
                 { for [50, 90, 99, 100].map(cell) }
-                if has_paper { <td>{ paper(setting).map(|it| format!("▲ {}", wording::published(it))) }</td> }
+                if has_published_results { <td>{ published_result(setting).map(|result| format!("▲ {}", wording::published(result))) }</td> }
             </tr>
         }
     };
-    let heads = [
+    let headings = [
         label!("experiment-mean"),
         label!("experiment-median"),
         "p90".into(),
         "p99".into(),
         label!("experiment-worst"),
     ];
-    let heads = heads.into_iter().chain(has_paper.then(|| label!("experiment-paper"))).collect();
-    table(wording::measure(measure), heads, report.settings().enumerate().map(row).collect())
+    let headings = headings.into_iter().chain(has_published_results.then(|| label!("experiment-paper"))).collect();
+    table(wording::measure(measure), headings, report.settings().enumerate().map(row).collect())
 }
 
 /// The table of how often each setting's trials reached the time limit, violated safety, split the vote or elected each
 /// node.
-fn shares(report: &Report, names: &[String]) -> Html {
-    let all: Vec<_> = report.settings().map(|(setting, trials)| (setting, Summary::of(trials))).collect();
-    let mut winners: Vec<u8> = all.iter().flat_map(|(_, it)| it.winners.iter().map(|winner| winner.node)).collect();
+fn outcome_table(report: &Report, names: &[String]) -> Html {
+    let summaries: Vec<_> = report.settings().map(|(setting, trials)| (setting, Summary::of(trials))).collect();
+    let mut winners: Vec<u8> =
+        summaries.iter().flat_map(|(_, summary)| summary.winners.iter().map(|winner| winner.node)).collect();
     winners.sort();
     winners.dedup();
-    let has_elections = !winners.is_empty() || all.iter().any(|(_, it)| it.split_vote.count > 0);
-    let has_violations = all.iter().any(|(_, it)| it.violated.count > 0);
+    let has_elections = !winners.is_empty() || summaries.iter().any(|(_, summary)| summary.split_vote.count > 0);
+    let has_violations = summaries.iter().any(|(_, summary)| summary.violated.count > 0);
     let row = |(index, (setting, summary)): (usize, &(&Setting, Summary))| {
         let wins = |&node: &u8| {
             summary
                 .winners
                 .iter()
-                .find(|it| it.node == node)
-                .map_or_else(|| "0".to_owned(), |it| wording::share(it.share))
+                .find(|winner| winner.node == node)
+                .map_or_else(|| "0".to_owned(), |winner| wording::share(winner.share))
         };
         let limit = label!(
             "experiment-limited",
@@ -118,14 +121,15 @@ fn shares(report: &Report, names: &[String]) -> Html {
                 [summary.split_vote, summary.one_candidate].into_iter().filter(|_| has_elections).map(wording::share),
             )
             .chain(winners.iter().map(wins));
-        html! { <tr>{ heading(report, index, setting) }{ for cells.map(|cell| html! { <td>{ cell }</td> }) }</tr> }
+        html! { <tr>{ row_heading(report, index, setting) }{ for cells.map(|cell| html! { <td>{ cell }</td> }) }</tr> }
     };
-    let heads =
+    let headings =
         [label!("experiment-reached-limit")].into_iter().chain(has_violations.then(|| label!("experiment-violated")));
-    let heads = heads
+    let headings = headings
         .chain([label!("outcome-split"), label!("experiment-one-candidate")].into_iter().filter(|_| has_elections));
-    let heads = heads.chain(winners.iter().map(|&node| finding::ending(Ending::Winner(node), names))).collect();
-    table(label!("experiment-shares"), heads, all.iter().enumerate().map(row).collect())
+    let headings =
+        headings.chain(winners.iter().map(|&node| finding::ending_name(Ending::Winner(node), names))).collect();
+    table(label!("experiment-shares"), headings, summaries.iter().enumerate().map(row).collect())
 }
 
 fn selected_trial(event: &MouseEvent) -> Option<WhatIfMsg> {
@@ -135,24 +139,28 @@ fn selected_trial(event: &MouseEvent) -> Option<WhatIfMsg> {
 }
 
 /// The custom names of the nodes, which only the trials of the preset *The current moment* keep.
-fn names(source: &Source) -> Vec<String> {
-    if source.study.design().preset == Preset::CurrentMoment { plain_names(&source.base.names) } else { Vec::new() }
+fn node_names(experiment: &Experiment) -> Vec<String> {
+    if experiment.study.design().preset == Preset::CurrentMoment {
+        plain_names(&experiment.base.names)
+    } else {
+        Vec::new()
+    }
 }
 
-fn picture((source, report): &(Source, Report), measure: Measure, width: f64, is_file: bool) -> String {
-    match source.study.design().sweep {
-        Some(sweep) => chart::sweep_chart(report, sweep, measure, &names(source), width, is_file),
+fn chart_svg((experiment, report): &(Experiment, Report), measure: Measure, width: f64, is_file: bool) -> String {
+    match experiment.study.design().sweep {
+        Some(sweep) => chart::sweep_chart(report, sweep, measure, &node_names(experiment), width, is_file),
         None => chart::chart(report, measure, width, is_file),
     }
 }
 
 #[component]
 fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
-    let (source, report) = &**results;
-    let measures = Measure::of_preset(source.study.design().preset);
+    let (experiment, report) = &**results;
+    let measures = Measure::of_preset(experiment.study.design().preset);
     let measure = Some(*measure).filter(|it| measures.contains(it)).unwrap_or_default();
-    let (design, copied, section) = (source.study.design(), use_state_eq(String::new), use_node_ref());
-    use_effect_with(source.tab, {
+    let (design, copied, section) = (experiment.study.design(), use_state_eq(String::new), use_node_ref());
+    use_effect_with(experiment.tab, {
         let section = section.clone();
         move |&tab| {
             if let Some(section) = section.cast::<web_sys::Element>().filter(|_| tab == Tab::Experiment) {
@@ -165,23 +173,24 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
     let on_change = send.reform(move |index: usize| WhatIfMsg::Measure(measures[index]));
     let open = send.clone();
     let onclick = move |event: MouseEvent| selected_trial(&event).into_iter().for_each(|msg| open.emit(msg));
-    let width = match source.tab {
-        _ if browser::matches("(max-width: 40rem)") => NARROW,
-        Tab::Rule => BESIDE_FORM,
-        Tab::Experiment | Tab::Search => WIDE,
+    let width = match experiment.tab {
+        _ if browser::matches_media("(max-width: 40rem)") => NARROW_WIDTH,
+        Tab::Rule => BESIDE_FORM_WIDTH,
+        Tab::Experiment | Tab::Search => FULL_WIDTH,
     };
-    let svg = picture(results, measure, width, false);
-    let link = address::shared(&source.route());
+    let svg = chart_svg(results, measure, width, false);
+    let link = address::shared(&experiment.route());
     let (for_svg, for_csv) = (results.clone(), results.clone());
-    let save_svg = move |_| download("experiment.svg", "image/svg+xml", &picture(&for_svg, measure, WIDE, true));
+    let save_svg =
+        move |_| download("experiment.svg", "image/svg+xml", &chart_svg(&for_svg, measure, FULL_WIDTH, true));
     let save_csv = move |_| download("experiment.csv", "text/csv", &for_csv.1.to_csv());
     html! {
         <section class="results" ref={section} aria-label={label!("experiment-results")}>
             <h2 aria-live="polite">{ label!("experiment-heading", preset = wording::preset(design.preset), trials = design.trials) }</h2>
-            <p class="finding">{ finding::finding(report, measure, &names(source)) }</p>
+            <p class="finding">{ finding::finding(report, measure, &node_names(experiment)) }</p>
             <p class="note">
-                if source.tab == Tab::Rule { { wording::method(design.preset) }{ " " } }
-                { wording::defaults(design.preset, &source.base) }
+                if experiment.tab == Tab::Rule { { wording::method(design.preset) }{ " " } }
+                { wording::defaults(design.preset, &experiment.base) }
             </p>
             <div class="figure">
                 <div>
@@ -189,9 +198,9 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
                     <div class="chart" {onclick}>{ Html::from_html_unchecked(svg.into()) }</div>
                     if design.sweep.is_none() { <p class="note">{ label!("experiment-reading") }</p> }
                 </div>
-                { percentiles(report, measure, send) }
+                { percentile_table(report, measure, send) }
             </div>
-            { shares(report, &names(source)) }
+            { outcome_table(report, &node_names(experiment)) }
             <p class="do">
                 <CopyButton label={label!("experiment-copy")} text={link} {copied} />
                 <Button onclick={save_svg}>{ label!("experiment-svg") }</Button>
@@ -226,7 +235,9 @@ fn Progress(&ProgressProps { played, total }: &ProgressProps) -> Html {
 /// The error, the progress or the results of the experiment that a tab has started.
 pub fn outcome(state: &WhatIf, tab: Tab, send: &Callback<WhatIfMsg>) -> Html {
     let progress = match &state.activity {
-        Activity::Playing { source, trials } if source.tab == tab => Some((*trials, source.study.total_trials())),
+        WorkerActivity::RunningTrials { experiment, trials } if experiment.tab == tab => {
+            Some((*trials, experiment.study.total_trials()))
+        }
         _ => None,
     };
     html! {

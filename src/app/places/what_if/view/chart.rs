@@ -73,7 +73,7 @@ fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 
-fn text(svg: &mut String, (x, y): (f64, f64), anchor: &str, content: &str) {
+fn write_text(svg: &mut String, (x, y): (f64, f64), anchor: &str, content: &str) {
     let _ = write!(
         svg,
         r#"<text x="{x:.1}" y="{y:.1}" text-anchor="{anchor}" fill="currentColor">{}</text>"#,
@@ -81,19 +81,19 @@ fn text(svg: &mut String, (x, y): (f64, f64), anchor: &str, content: &str) {
     );
 }
 
-fn grid(svg: &mut String, axis: &Axis, name: String) {
+fn write_grid(svg: &mut String, axis: &Axis, name: String) {
     let name = if axis.is_logarithmic { label!("experiment-logarithmic", name = name) } else { name };
     let mut lines = String::new();
     for percent in [0, 25, 50, 75, 100] {
         let y = y(f64::from(percent) / 100.0);
         let _ = write!(lines, "M{LEFT} {y}h{}", axis.width);
-        text(svg, (LEFT - 6.0, y + 4.0), "end", &format!("{percent}%"));
+        write_text(svg, (LEFT - 6.0, y + 4.0), "end", &format!("{percent}%"));
     }
     for value in axis.ticks() {
         let _ = write!(lines, "M{:.1} {TOP}v{PLOT_HEIGHT}", axis.x(value));
-        text(svg, (axis.x(value), y(0.0) + 18.0), "middle", &wording::number(value));
+        write_text(svg, (axis.x(value), y(0.0) + 18.0), "middle", &wording::number(value));
     }
-    text(svg, (LEFT + axis.width / 2.0, y(0.0) + 38.0), "middle", &name);
+    write_text(svg, (LEFT + axis.width / 2.0, y(0.0) + 38.0), "middle", &name);
     let _ = write!(svg, r#"<path d="{lines}" stroke="currentColor" opacity="0.2" fill="none"/>"#);
 }
 
@@ -104,13 +104,18 @@ fn stroke(setting: usize) -> String {
 
 /// Draws one setting's curve from the number and the value of each trial, in ascending order. Trials that reached the
 /// time limit have no value, so the curve can end below 100 %. Each point names its trial, which a click opens.
-fn curve(svg: &mut String, axis: &Axis, setting: usize, all: &[(u32, Option<f64>)]) {
-    let finished = all.partition_point(|(_, value)| value.is_some());
+fn write_curve(svg: &mut String, axis: &Axis, setting: usize, ranked_trials: &[(u32, Option<f64>)]) {
+    let finished = ranked_trials.partition_point(|(_, value)| value.is_some());
     let samples = |count: usize| {
         let mut ranks: Vec<usize> = (0..=count).map(|step| step * finished.saturating_sub(1) / count).collect();
         ranks.dedup();
-        let point =
-            |rank: usize| Some((all.get(rank)?.0, axis.x(all[rank].1?), y((rank + 1) as f64 / all.len() as f64)));
+        let point = |rank: usize| {
+            Some((
+                ranked_trials.get(rank)?.0,
+                axis.x(ranked_trials[rank].1?),
+                y((rank + 1) as f64 / ranked_trials.len() as f64),
+            ))
+        };
         ranks.into_iter().filter_map(point).collect::<Vec<_>>()
     };
     let line = samples(SEGMENTS);
@@ -134,30 +139,42 @@ pub fn swatch(setting: usize) -> String {
 
 /// The chart at a width in pixels. Triangles mark the values in the Raft paper. An exported chart has a legend and a
 /// background of its own.
-pub fn chart(report: &Report, measure: Measure, width: f64, is_file: bool) -> String {
+pub fn chart(report: &Report, measure: Measure, width: f64, is_export: bool) -> String {
     let preset = report.study().design().preset;
     let curves: Vec<_> = report.settings().map(|(_, trials)| ranked(trials, measure)).collect();
-    let marks: Vec<_> =
-        report.settings().map(|(it, _)| published(preset, it).filter(|_| measure == Measure::Leaderless)).collect();
-    let values =
-        curves.iter().flatten().filter_map(|&(_, value)| value).chain(marks.iter().flatten().map(|it| f64::from(it.ms())));
+    let published_results: Vec<_> = report
+        .settings()
+        .map(|(setting, _)| published(preset, setting).filter(|_| measure == Measure::Leaderless))
+        .collect();
+    let values = curves
+        .iter()
+        .flatten()
+        .filter_map(|&(_, value)| value)
+        .chain(published_results.iter().flatten().map(|result| f64::from(result.ms())));
     let (axis, mut svg) = (Axis::new(values, width - LEFT - 24.0), String::new());
-    grid(&mut svg, &axis, wording::measure(measure));
+    write_grid(&mut svg, &axis, wording::measure(measure));
     for (index, (setting, _)) in report.settings().enumerate() {
-        curve(&mut svg, &axis, index, &curves[index]);
-        if let Some(mark) = marks[index] {
+        write_curve(&mut svg, &axis, index, &curves[index]);
+        if let Some(mark) = published_results[index] {
             let (x, (colour, _)) = (axis.x(mark.ms().into()), STROKES[index]);
             let _ = write!(svg, r#"<path class="published" d="M{x:.1} {}l6 10h-12z" fill="{colour}"/>"#, y(0.0) - 10.0);
         }
-        if is_file {
-            let (y, mark) =
-                (LEGEND_TOP + 20.0 * index as f64, marks[index].map(|it| format!(" · ▲ {}", wording::published(it))));
+        if is_export {
+            let (y, mark) = (
+                LEGEND_TOP + 20.0 * index as f64,
+                published_results[index].map(|result| format!(" · ▲ {}", wording::published(result))),
+            );
             let _ = write!(svg, r#"<path d="M{LEFT} {y}h30" {}/>"#, stroke(index));
-            text(&mut svg, (LEFT + 38.0, y + 4.0), "start", &(wording::setting(setting) + &mark.unwrap_or_default()));
+            write_text(
+                &mut svg,
+                (LEFT + 38.0, y + 4.0),
+                "start",
+                &(wording::setting(setting) + &mark.unwrap_or_default()),
+            );
         }
     }
-    let height = LEGEND_TOP + if is_file { 20.0 * curves.len() as f64 } else { -10.0 };
-    document(&svg, (width, height), &label!("experiment-chart", measure = wording::measure(measure)), is_file)
+    let height = LEGEND_TOP + if is_export { 20.0 * curves.len() as f64 } else { -10.0 };
+    svg_document(&svg, (width, height), &label!("experiment-chart", measure = wording::measure(measure)), is_export)
 }
 
 /// Plots the share of each ending against the swept value. If no trial had an election or reached the time limit, it
@@ -168,7 +185,7 @@ pub fn sweep_chart(
     measure: Measure,
     names: &[String],
     width: f64,
-    is_file: bool,
+    is_export: bool,
 ) -> String {
     let (values, summaries): (_, Vec<_>) =
         (sweep.values(), report.settings().map(|(_, trials)| Summary::of(trials)).collect());
@@ -178,9 +195,12 @@ pub fn sweep_chart(
             endings.push(ending);
         }
     }
-    let share =
-        |summary: &Summary, ending| Some(summary.endings().find(|&(other, _)| other == ending).map_or(0.0, |(_, rate)| rate.share));
-    let line = |ending| (finding::ending(ending, names), summaries.iter().map(|it| share(it, ending)).collect());
+    let share = |summary: &Summary, ending| {
+        Some(summary.endings().find(|&(other, _)| other == ending).map_or(0.0, |(_, rate)| rate.share))
+    };
+    let line = |ending| {
+        (finding::ending_name(ending, names), summaries.iter().map(|summary| share(summary, ending)).collect())
+    };
     let mut lines: Vec<(String, Vec<Option<f64>>)> = endings.into_iter().map(line).collect();
     if lines.is_empty() {
         let medians: Vec<_> = report.settings().map(|(_, trials)| finding::median(trials, measure)).collect();
@@ -195,20 +215,20 @@ pub fn sweep_chart(
         width: width - LEFT - 24.0,
     };
     let mut svg = String::new();
-    grid(&mut svg, &axis, wording::swept(sweep.field));
+    write_grid(&mut svg, &axis, wording::swept(sweep.field));
     for (index, (name, shares)) in lines.iter().enumerate() {
         let points = values.iter().zip(shares).filter_map(|(&value, &share)| Some((axis.x(value.into()), y(share?))));
         let points = points.fold(String::new(), |all, (x, y)| format!("{all}{x:.1},{y:.1} "));
         let row = LEGEND_TOP + 20.0 * index as f64;
         let _ = write!(svg, r#"<polyline points="{points}" {0}/><path d="M{LEFT} {row}h30" {0}/>"#, stroke(index));
-        text(&mut svg, (LEFT + 38.0, row + 4.0), "start", name);
+        write_text(&mut svg, (LEFT + 38.0, row + 4.0), "start", name);
     }
-    document(&svg, (width, LEGEND_TOP + 20.0 * lines.len() as f64), &wording::swept(sweep.field), is_file)
+    svg_document(&svg, (width, LEGEND_TOP + 20.0 * lines.len() as f64), &wording::swept(sweep.field), is_export)
 }
 
-fn document(svg: &str, (width, height): (f64, f64), name: &str, is_file: bool) -> String {
+fn svg_document(svg: &str, (width, height): (f64, f64), name: &str, is_export: bool) -> String {
     let name = escaped(name);
-    let background = if is_file {
+    let background = if is_export {
         r#" color="black" font-family="sans-serif"><rect width="100%" height="100%" fill="white"/"#
     } else {
         ""

@@ -8,18 +8,18 @@ use crate::label;
 use crate::raft::ReplicaId;
 
 /// Medians within this factor count as the same.
-const SAME: f64 = 1.03;
+const SAME_FACTOR: f64 = 1.03;
 
 /// A node, counted from 1, by the name that it has in the trials.
-pub fn node(number: u8, names: &[String]) -> String {
+pub fn node_name(number: u8, names: &[String]) -> String {
     language().who(ReplicaId(number - 1)).plain(names)
 }
 
 /// The name of an ending, for a heading.
 #[deny(clippy::wildcard_enum_match_arm)]
-pub fn ending(ending: Ending, names: &[String]) -> String {
+pub fn ending_name(ending: Ending, names: &[String]) -> String {
     match ending {
-        Ending::Winner(number) => crate::text::capital(&label!("experiment-winner", node = node(number, names))),
+        Ending::Winner(number) => crate::text::capital(&label!("experiment-winner", node = node_name(number, names))),
         Ending::SplitVote => label!("outcome-split"),
         Ending::Limit => label!("experiment-reached-limit"),
         _ => unreachable!("the ending has no name"),
@@ -32,35 +32,42 @@ fn percent(share: f64) -> String {
 
 /// The median of a measure. It is `None` without values, and infinite if most trials reached the time limit.
 pub fn median(trials: &[Trial], measure: Measure) -> Option<f64> {
-    Distribution::of(trials, measure).map(|it| it.p50.unwrap_or(f64::INFINITY))
+    Distribution::of(trials, measure).map(|distribution| distribution.p50.unwrap_or(f64::INFINITY))
 }
 
-fn value(median: f64) -> String {
+fn median_text(median: f64) -> String {
     if median.is_finite() { wording::number(median) } else { label!("result-beyond-limit") }
 }
 
-fn comparison(report: &Report, measure: Measure) -> Option<String> {
+fn compare_medians(report: &Report, measure: Measure) -> Option<String> {
     let medians: Vec<(&Setting, f64)> =
-        report.settings().filter_map(|(it, trials)| Some((it, median(trials, measure)?))).collect();
+        report.settings().filter_map(|(setting, trials)| Some((setting, median(trials, measure)?))).collect();
     let by_median = |(_, one): &&(&Setting, f64), (_, other): &&(&Setting, f64)| one.total_cmp(other);
     let (&(best, low), &(worst, high)) = (medians.iter().min_by(by_median)?, medians.iter().max_by(by_median)?);
     let measure = wording::measure(measure);
     Some(match medians.len() {
-        1 => label!("result-median", measure = measure, value = value(low)),
-        _ if high <= low * SAME => label!("result-same", measure = measure, value = value(low)),
+        1 => label!("result-median", measure = measure, value = median_text(low)),
+        _ if high <= low * SAME_FACTOR => label!("result-same", measure = measure, value = median_text(low)),
         _ => {
             let (best, worst) = (wording::setting(best), wording::setting(worst));
-            label!("result-range", measure = measure, low = value(low), best = best, high = value(high), worst = worst)
+            label!(
+                "result-range",
+                measure = measure,
+                low = median_text(low),
+                best = best,
+                high = median_text(high),
+                worst = worst
+            )
         }
     })
 }
 
 /// Who wins and how often the vote splits, for a single setting.
-fn elections(trials: &[Trial], names: &[String]) -> Vec<String> {
+fn election_sentences(trials: &[Trial], names: &[String]) -> Vec<String> {
     let summary = Summary::of(trials);
-    let winner = summary.winners.iter().find(|it| it.share.share > 0.5);
+    let winner = summary.winners.iter().find(|winner| winner.share.share > 0.5);
     let winner =
-        winner.map(|it| label!("result-winner", node = node(it.node, names), percent = percent(it.share.share)));
+        winner.map(|it| label!("result-winner", node = node_name(it.node, names), percent = percent(it.share.share)));
     let has_elections = !summary.winners.is_empty() || summary.split_vote.count > 0;
     let split = has_elections.then(|| label!("result-split", percent = percent(summary.split_vote.share)));
     winner.into_iter().chain(split).collect()
@@ -68,11 +75,11 @@ fn elections(trials: &[Trial], names: &[String]) -> Vec<String> {
 
 /// Says how the trials mostly end within one range of the values of a [sweep](crate::experiment::Sweep).
 #[deny(clippy::wildcard_enum_match_arm)]
-fn stretch(SweepInterval { from, to, ending, .. }: SweepInterval, names: &[String]) -> String {
+fn interval_text(SweepInterval { from, to, ending, .. }: SweepInterval, names: &[String]) -> String {
     let range = if from == to { from.to_string() } else { format!("{from}–{to}") };
     let Some(ending) = ending else { return label!("result-stretch-mixed", range = range) };
     match ending {
-        Ending::Winner(number) => label!("result-stretch-winner", range = range, node = node(number, names)),
+        Ending::Winner(number) => label!("result-stretch-winner", range = range, node = node_name(number, names)),
         Ending::SplitVote => label!("result-stretch-split", range = range),
         Ending::Limit => label!("result-stretch-limit", range = range),
         _ => unreachable!("the ending has no sentence"),
@@ -80,15 +87,17 @@ fn stretch(SweepInterval { from, to, ending, .. }: SweepInterval, names: &[Strin
 }
 
 pub fn finding(report: &Report, measure: Measure, names: &[String]) -> String {
-    let (stretches, all): (_, Vec<_>) = (report.stretches(), report.settings().collect());
-    let first = match (report.study().design().sweep, &all[..]) {
-        (Some(sweep), _) if stretches.iter().any(|it| it.ending.is_some()) => {
-            let list = crate::app::common::view::wording::list(stretches.into_iter().map(|it| stretch(it, names)));
+    let (intervals, settings): (_, Vec<_>) = (report.stretches(), report.settings().collect());
+    let first = match (report.study().design().sweep, &settings[..]) {
+        (Some(sweep), _) if intervals.iter().any(|interval| interval.ending.is_some()) => {
+            let list = crate::app::common::view::wording::list(
+                intervals.into_iter().map(|interval| interval_text(interval, names)),
+            );
             vec![label!("result-sweep", field = wording::swept(sweep.field), list = list)]
         }
-        (_, [(_, trials)]) => elections(trials, names),
+        (_, [(_, trials)]) => election_sentences(trials, names),
         _ => Vec::new(),
     };
-    let sentences = first.into_iter().chain(comparison(report, measure)).map(|it| crate::text::capital(&it));
+    let sentences = first.into_iter().chain(compare_medians(report, measure)).map(|text| crate::text::capital(&text));
     sentences.reduce(|first, second| label!("answer-join", first = first, second = second)).unwrap_or_default()
 }

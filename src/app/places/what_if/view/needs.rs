@@ -12,15 +12,17 @@ use crate::session::Session;
 /// If the run cannot be replayed without one of its actions.
 #[must_use]
 pub fn action_explanations(session: &Session) -> Vec<RequiredAction> {
-    let record = session.run();
-    let done = record.commands.iter().take_while(|placed| placed.step < record.position).enumerate();
-    done.map(|(place, placed)| {
-        let other = Session::from_run(without_action(&record, place)).expect("a run without one of its acts");
-        RequiredAction {
-            at_us: placed.at_us,
-            act: wording::action(session, &placed.command),
-            without: wording::plain(&other, &narration(&other, false).headline),
-        }
-    })
-    .collect()
+    let run = session.run();
+    let performed = run.commands.iter().take_while(|placed| placed.step < run.position).enumerate();
+    performed
+        .map(|(index, placed)| {
+            let session_without =
+                Session::from_run(without_action(&run, index)).expect("a run without one of its acts");
+            RequiredAction {
+                at_us: placed.at_us,
+                act: wording::action(session, &placed.command),
+                without: wording::plain(&session_without, &narration(&session_without, false).headline),
+            }
+        })
+        .collect()
 }

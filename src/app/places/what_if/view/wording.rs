@@ -8,30 +8,30 @@ use crate::scenario::{InputError, Run};
 use crate::session::Session;
 use crate::sim::PPM;
 
-fn computed(prefix: &str, name: &str) -> String {
+fn label_for(prefix: &str, name: &str) -> String {
     label!(&format!("{prefix}{}", name.replace('_', "-")))
 }
 
 pub fn preset(preset: Preset) -> String {
-    computed("preset-", preset.name())
+    label_for("preset-", preset.name())
 }
 
 /// What a preset does and assumes.
 pub fn method(preset: Preset) -> String {
-    computed("method-", preset.name())
+    label_for("method-", preset.name())
 }
 
 pub fn measure(measure: Measure) -> String {
-    computed("measure-", measure.name())
+    label_for("measure-", measure.name())
 }
 
 /// The label of a field of a setting, given its name in JSON.
 pub fn field(name: &str) -> String {
-    computed("experiment-field-", name)
+    label_for("experiment-field-", name)
 }
 
 pub fn swept(field: SweptParameter) -> String {
-    computed("swept-", field.name())
+    label_for("swept-", field.name())
 }
 
 /// Three significant digits, or all digits of a larger number.
@@ -72,7 +72,7 @@ pub fn published(value: PublishedResult) -> String {
 pub fn defaults(preset: Preset, base: &Run) -> String {
     let mut values = preset.defaults_for(base);
     values.protocol =
-        values.protocol.or_else(|| ProtocolName::ALL.into_iter().find(|&it| base.protocol.family() == it.into()));
+        values.protocol.or_else(|| ProtocolName::ALL.into_iter().find(|&name| base.protocol.family() == name.into()));
     if preset == Preset::CurrentMoment
         && let Ok(session) = Session::from_run(base.clone())
     {
@@ -80,10 +80,12 @@ pub fn defaults(preset: Preset, base: &Run) -> String {
         let sim = session.sim();
         let pairs = sim.ids().flat_map(|from| sim.ids().filter(move |&to| to != from).map(move |to| (from, to)));
         let links: Vec<_> = pairs.map(|(from, to)| sim.link(from, to)).collect();
-        let (min, max) =
-            (links.iter().map(|it| it.latency_min_us).min(), links.iter().map(|it| it.latency_max_us).max());
+        let (min, max) = (
+            links.iter().map(|conditions| conditions.latency_min_us).min(),
+            links.iter().map(|conditions| conditions.latency_max_us).max(),
+        );
         values.latency_ms = min.zip(max).map(|(min, max)| [min / 1_000, max.div_ceil(1_000)]);
-        values.loss_percent = links.iter().map(|it| it.loss_ppm / (PPM / 100)).max();
+        values.loss_percent = links.iter().map(|conditions| conditions.loss_ppm / (PPM / 100)).max();
     }
     let changes = wording::change_names(&base.protocol).filter(|_| preset != Preset::Figure16);
     label!("experiment-defaults", values = wording::list([setting(&values)].into_iter().chain(changes)))
@@ -98,13 +100,13 @@ pub fn setting(setting: &Setting) -> String {
         setting.election_timeout_ms.map(|it| label!("experiment-timeout", range = range(it))),
         setting.latency_ms.map(|it| label!("experiment-latency", range = range(it))),
         setting.loss_percent.map(|percent| label!("experiment-loss", percent = percent)),
-        setting.node_timeout.map(|it| label!("experiment-node-timeout", node = it.node, ms = it.ms)),
+        setting.node_timeout.map(|timeout| label!("experiment-node-timeout", node = timeout.node, ms = timeout.ms)),
         setting.sync_ms.map(|ms| label!("experiment-sync", ms = ms)),
         setting
             .pre_vote
             .map(|is_on| if is_on { label!("experiment-pre-vote") } else { label!("experiment-no-pre-vote") }),
-        setting.change.as_deref().map(wording::change),
-        setting.quorum.map(|it| wording::quorum(it.election, it.commit)),
+        setting.change.as_deref().map(wording::rule_change_name),
+        setting.quorum.map(|sizes| wording::quorum_change_name(sizes.election, sizes.commit)),
     ];
     let list = parts.into_iter().flatten().reduce(|list, next| label!("change-list", list = list, next = next));
     list.unwrap_or_else(|| label!("experiment-unchanged"))

@@ -24,7 +24,7 @@ pub struct HistoryWork {
 }
 
 /// Whether a session is still at the moment at which it was opened.
-pub(super) fn is_unmoved(session: &Session) -> bool {
+pub(super) fn is_at_opened_moment(session: &Session) -> bool {
     let opened = session.base();
     (session.position(), session.sim().tasks_into()) == (opened.position, opened.tasks)
         && session.playhead_us() <= opened.playhead_us.max(session.sim().now_us())
@@ -37,7 +37,7 @@ impl App {
         let mut retry_ms = None;
         let is_paused = !self.page.is_moving();
         let is_outdated = is_paused && std::mem::take(&mut self.is_address_outdated);
-        if is_paused && self.has_own_address() {
+        if is_paused && self.should_update_address() {
             if is_outdated {
                 self.propose_entry();
             }
@@ -55,8 +55,8 @@ impl App {
 
     /// Updates the current entry even during playback, so that the user can return to this moment.
     pub(super) fn prepare_to_leave(&mut self) {
-        if self.has_own_address() {
-            self.page.save_run(&mut self.outside);
+        if self.should_update_address() {
+            self.page.save_run(&mut self.environment);
             self.propose_entry();
             self.record_unwritten();
         }
@@ -64,14 +64,14 @@ impl App {
 
     /// Proposes the entry for what is on screen, and gives it a serial number if it needs a history state.
     fn propose_entry(&mut self) {
-        let mut entry = Entry { serial: self.history.latest().serial, ..self.entry() };
+        let mut entry = Entry { serial: self.history.latest().serial, ..self.current_entry() };
         if entry.serial.is_none() {
             // A URL that needs no history state beside it stays exactly as the user entered it.
-            let is_plain = entry.route == entry.address && entry.own_run.is_none();
-            if is_plain && entry.address == self.history.written().address {
+            let is_address_sufficient = entry.route == entry.address && entry.own_run.is_none();
+            if is_address_sufficient && entry.address == self.history.written().address {
                 return self.history.propose(entry.route.into());
             }
-            entry.serial = Some(unwritten::next_serial(&mut self.outside));
+            entry.serial = Some(unwritten::next_serial(&mut self.environment));
         }
         self.history.propose(entry);
     }
@@ -80,23 +80,23 @@ impl App {
     /// so it stores nothing.
     fn record_unwritten(&mut self) {
         if self.history.has_address_bar() {
-            unwritten::record(self.history.written(), self.history.latest(), &mut self.outside);
+            unwritten::record(self.history.written(), self.history.latest(), &mut self.environment);
         }
     }
 
     /// Whether the address should follow the screen. It does not in an embed, while content is loading, or on the
     /// welcome screen, which keeps the site's bare address.
-    fn has_own_address(&self) -> bool {
+    fn should_update_address(&self) -> bool {
         self.history.has_address_bar()
-            && self.outside.route.other.get("embed").is_none()
-            && self.awaited.is_none()
+            && self.environment.route.other.get("embed").is_none()
+            && self.pending_route.is_none()
             && !self.awaits_lesson()
             && !self.page.runs.is_replaying()
             && self.page.screen() != Some(Screen::Welcome)
     }
 
     /// The history entry for what is on screen. A run that is too long for the address bar is left out of the URL.
-    fn entry(&self) -> Entry {
+    fn current_entry(&self) -> Entry {
         let route = self.route();
         let election = self.page.runs.election().filter(|_| route.subject == Subject::Election);
         if let Some(session) = election {
@@ -104,7 +104,7 @@ impl App {
             return Entry { address, route, needs_address: true, ..Entry::default() };
         }
         let own_run = self.own_run().filter(|_| !route.subject.is_practice());
-        let Some(mut address) = self.address(&route) else { return Entry { own_run, ..route.into() } };
+        let Some(mut address) = self.portable_route(&route) else { return Entry { own_run, ..route.into() } };
         let fits = address.fragment == route.fragment || address.to_url("").len() <= ADDRESS_MAX;
         if !fits {
             return Entry { address: route.to(Subject::Sandbox), route, own_run, ..Entry::default() };
@@ -113,11 +113,11 @@ impl App {
         let is_unstored = match self.page.school.course() {
             // The storage has the student's answers and choices, but not how far a chapter's introduction has played.
             Some(course) => {
-                let is_opening = course.stage() == Stage::Told && !course.is_at_follow_up();
+                let is_before_answer = course.stage() == Stage::Told && !course.is_at_follow_up();
                 let is_choosing = course.majorities().is_some() && self.page.school.unfinished_passage().is_none();
-                is_opening && !is_choosing && address.fragment == route.fragment
+                is_before_answer && !is_choosing && address.fragment == route.fragment
             }
-            None => self.page.runs.is_unsaved() || self.has_linked_guest(),
+            None => self.page.runs.is_unsaved() || self.is_run_from_fragment(),
         };
         let needs_address = is_unstored && route.screen.is_none() && self.page.documents.editor.is_none();
         Entry { address, route, needs_address, own_run, serial: None }
@@ -130,24 +130,24 @@ impl App {
 
     /// Whether the run on screen came from the URL's fragment, and is still an unsaved
     /// [guest](crate::app::stage::saved_runs::model::current::Runs::is_guest).
-    fn has_linked_guest(&self) -> bool {
-        self.page.runs.is_guest() && single_run(&self.outside.route.fragment).is_some()
+    fn is_run_from_fragment(&self) -> bool {
+        self.page.runs.is_guest() && single_run(&self.environment.route.fragment).is_some()
     }
 
     /// Whether the run on screen is the one in the tab's fragment, without an edit.
     fn shows_received_run(&self) -> bool {
-        self.has_linked_guest() && self.page.school.latest().is_none()
+        self.is_run_from_fragment() && self.page.school.latest().is_none()
     }
 
     /// A route that shows the current screen in a browser that lacks this one's storage: it has the run or the document
     /// in its fragment, and the selection in its query. `None` if `route` is to be used as it is.
-    fn address(&self, route: &Route) -> Option<Route> {
+    fn portable_route(&self, route: &Route) -> Option<Route> {
         let page = &self.page;
         if route.subject.is_practice() || page.runs.progress().is_some() {
             return None;
         }
         if let Some(table) = page.shared_table() {
-            let link = table.link().ok().filter(|_| !page.state_editor.pasted.is_pending());
+            let link = table.link().ok().filter(|_| !page.state_editor.paste_status.awaits_confirmation());
             return Some(link.map_or_else(
                 || Route { screen: Some(Screen::StateEditor), ..Route::default() },
                 |fragment| Route { fragment, ..Route::default() },
@@ -162,7 +162,7 @@ impl App {
         match page.school.course() {
             Some(course) if route.fragment.is_empty() && course.is_goal() => {
                 (address.subject, address.fragment) =
-                    (Subject::Goal(page.lessons.goal.clone()), course.run().to_owned());
+                    (Subject::Goal(page.lesson_tracker.goal_name.clone()), course.run().to_owned());
             }
             Some(course)
                 if route.fragment.is_empty()
@@ -174,7 +174,7 @@ impl App {
             // The lesson is missing, and a reload may find it.
             None if matches!(route.subject, Subject::Lesson(_)) && page.school.latest().is_none() => return None,
             // The link stays as it was sent, with its digests and in its format.
-            None if is_unmoved(session) && self.shows_received_run() => address.subject = Subject::Sandbox,
+            None if is_at_opened_moment(session) && self.shows_received_run() => address.subject = Subject::Sandbox,
             None => (address.subject, address.fragment) = (Subject::Sandbox, session.run().to_link()),
         }
         Some(address)

@@ -5,23 +5,23 @@
 //! starts the work and sets `pending_route`. Once the content is there, [`App::finish_arrival`] applies the rest of the
 //! route.
 
-use super::history::Cause;
-use super::{App, Download, PracticePage};
+use super::history::RouteCause;
+use super::{App, LessonDownload, PracticePage};
 use crate::app::common::model::environment::{PageEnvironment, Units};
 use crate::app::common::model::route::{BEAT, LessonLink, NODE, Parameters, Route, Screen, Subject, WHY};
-use crate::app::panels::documents::model::state::Kind as DocumentKind;
+use crate::app::panels::documents::model::state::EditorKind as DocumentKind;
 use crate::app::panels::protocol_view::model::url::ignored_parameters;
 use crate::app::places::assignments::model::pages::AssignmentPage;
 use crate::app::places::practice::model::Request;
-use crate::app::places::what_if::model::choice::Choice;
+use crate::app::places::what_if::model::rule_change::RuleChange;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::shell::model::lessons::resume_goal;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::stage::election::model as election;
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::lesson::StudentResponse;
 use crate::lesson::walkthrough::Step;
@@ -30,7 +30,7 @@ use crate::session::Session;
 use crate::text::{Failure, Notice};
 
 /// The key in the tab's storage for the URL query of the last page of *Practice*.
-const TAB_PRACTICE: &str = "practice.1";
+const LAST_PRACTICE_KEY: &str = "practice.1";
 
 /// Opens the [election by hand](crate::app::stage::election) that a route names. If its fragment holds something else,
 /// this changes the route to the sandbox.
@@ -56,26 +56,26 @@ impl App {
             // A reload must show the same problem, so the URL gets the seed.
             self.history.replace(&self.route());
         } else if let Some(session) = take_election(&mut route) {
-            self.outside.clear_address();
-            self.start();
+            self.environment.clear_address();
+            self.start_simulator_once();
             self.open_election(session, route);
         } else {
-            self.start();
+            self.start_simulator_once();
             self.restore_view(&route);
             let query = route.query();
             let ignored = ignored_parameters(|name| query.get(name));
             if !ignored.is_empty() {
                 self.page.notice.get_or_insert(Notice::Failed(Failure::IgnoredParameters(ignored.join(", "))));
             }
-            self.awaited = Some((route, Cause::Load));
+            self.pending_route = Some((route, RouteCause::Load));
             self.finish_arrival();
         }
         self.request_lessons();
     }
 
-    fn start(&mut self) {
-        if !std::mem::replace(&mut self.has_started, true) {
-            self.page.start(&self.outside.fragment(), None, &mut self.outside);
+    fn start_simulator_once(&mut self) {
+        if !std::mem::replace(&mut self.has_started_simulator, true) {
+            self.page.start(&self.environment.fragment(), None, &mut self.environment);
         }
     }
 
@@ -85,143 +85,144 @@ impl App {
         let applies =
             |name: &str| ![WHY, NODE, BEAT, "select"].contains(&name) || !matches!(route.subject, Subject::Lesson(_));
         self.page.restore_view(!route.fragment.is_empty(), |name| route.view.get(name).filter(|_| applies(name)));
-        self.page.settle(&mut self.outside);
+        self.page.synchronise(&mut self.environment);
     }
 
     /// Goes to a place or a screen of the simulator.
     pub(super) fn navigate(&mut self, msg: NavigationMsg) {
-        (self.awaited, self.places.practice_page) = (None, None);
-        self.start();
-        self.send(PageMsg::Navigate(msg));
+        (self.pending_route, self.place_states.practice_page) = (None, None);
+        self.start_simulator_once();
+        self.send_to_page(PageMsg::Navigate(msg));
     }
 
     /// Returns to the last page of *Practice*. From an assignment or an invalid link, it goes to the problems.
     pub(super) fn go_to_practice(&mut self) {
-        let last = match self.places.practice_page {
+        let last_subject = match self.place_states.practice_page {
             Some(PracticePage::Problems(_)) => return,
             Some(_) => None,
-            None => self.outside.tab_item(TAB_PRACTICE).map(|query| Route::parse(&query).subject),
+            None => self.environment.tab_item(LAST_PRACTICE_KEY).map(|query| Route::parse(&query).subject),
         };
-        self.open_practice(last.filter(Subject::is_practice).unwrap_or_else(|| Request::of(Kind::Node).into()));
+        self.open_practice(last_subject.filter(Subject::is_practice).unwrap_or_else(|| Request::of(Kind::Node).into()));
     }
 
     /// Opens a problem, a worksheet or an assignment, or else shows why its link is invalid.
     pub(super) fn open_practice(&mut self, subject: Subject) {
-        self.awaited = None;
-        self.send(PageMsg::Navigate(NavigationMsg::Go(Place::Practice)));
-        let (route, places, outside) = (self.outside.route.to(subject), &mut self.places, &mut self.outside);
+        self.pending_route = None;
+        self.send_to_page(PageMsg::Navigate(NavigationMsg::Go(Place::Practice)));
+        let (route, place_states, environment) =
+            (self.environment.route.to(subject), &mut self.place_states, &mut self.environment);
         let opened = match AssignmentPage::of(&route.subject) {
             Some(page) => page
-                .inspect(|page| places.assignments.open(page, route.to_url(""), outside))
+                .inspect(|page| place_states.assignments.open(page, route.to_url(""), environment))
                 .map(PracticePage::Assignment),
             None => Request::parse(|name| route.query().get(name))
-                .and_then(|it| places.practice.open(it, outside))
+                .and_then(|options| place_states.practice.open(options, environment))
                 .map(PracticePage::Problems),
         };
         let is_valid = opened.is_ok();
-        places.practice_page = Some(opened.unwrap_or_else(|error| PracticePage::Invalid(route.subject, error)));
+        place_states.practice_page = Some(opened.unwrap_or_else(|error| PracticePage::Invalid(route.subject, error)));
         if is_valid {
-            self.outside.set_tab_item(TAB_PRACTICE, &self.route().to_url(""));
+            self.environment.set_tab_item(LAST_PRACTICE_KEY, &self.route().to_url(""));
         }
     }
 
     /// Goes to the route of a link or a history entry. The visitor's own parameters, such as `lang`, stay.
-    pub(super) fn arrive(&mut self, mut route: Route, cause: Cause) {
+    pub(super) fn arrive(&mut self, mut route: Route, cause: RouteCause) {
         if route.subject.is_practice() {
             return self.open_practice(route.subject);
         }
-        route.other = self.outside.route.other.clone();
+        route.other = self.environment.route.other.clone();
         if matches!(route.subject, Subject::Lesson(_)) && !route.fragment.is_empty() {
             // The user has appended a fragment to a lesson's URL.
             route.subject = Subject::Sandbox;
         }
-        if cause == Cause::History
+        if cause == RouteCause::History
             && self.page.screen() == Some(Screen::StateEditor)
             && self.page.has_edited(DocumentKind::Table, &route.fragment)
         {
             // The previous history entry still links to the unedited table, which must not replace the edited one.
             route.fragment.clear();
         }
-        self.page.save_run(&mut self.outside);
+        self.page.save_run(&mut self.environment);
         self.navigate(NavigationMsg::Show(None));
         if let Some(session) = take_election(&mut route) {
             return self.open_election(session, route);
         }
-        let is_shown = self.subject_on_stage() == route.subject && self.outside.route.fragment == route.fragment;
+        let is_shown = self.subject_on_stage() == route.subject && self.environment.route.fragment == route.fragment;
         match &route.subject {
-            _ if is_shown && cause == Cause::History => {}
-            Subject::Lesson(link) if cause == Cause::History && self.has_lesson(link) => {
+            _ if is_shown && cause == RouteCause::History => {}
+            Subject::Lesson(link) if cause == RouteCause::History && self.is_lesson_open(link) => {
                 self.navigate(NavigationMsg::ResumeLesson);
             }
             Subject::Lesson(_) => {
                 // A lesson's text refers to its own panel, so only its link can ask for the protocol view.
                 self.page.look.is_close = false;
                 self.restore_view(&route);
-                return self.awaited = Some((route, cause));
+                return self.pending_route = Some((route, cause));
             }
             _ => {
                 self.open_run(&route, cause);
-                return self.awaited = Some((route, cause));
+                return self.pending_route = Some((route, cause));
             }
         }
         self.show_screen(route);
     }
 
     /// Whether a lesson is current or paused. It may have advanced since the history entry was made.
-    fn has_lesson(&self, link: &LessonLink) -> bool {
+    fn is_lesson_open(&self, link: &LessonLink) -> bool {
         self.page
             .school
             .open_course()
             .zip(link.start())
             // The story has links to its own chapters, so there the chapter must match too.
-            .filter(|(course, start)| course.story().is_none_or(|place| place.index == start.chapter))
+            .filter(|(course, start)| course.story().is_none_or(|story_place| story_place.index == start.chapter))
             .is_some_and(|(course, start)| (course.name(), course.variant()) == (&link.name, start.variant))
     }
 
     fn open_election(&mut self, session: Session, route: Route) {
-        self.page.begin_election(session, &mut self.outside);
-        self.outside.route = route.clone();
-        self.page.settle(&mut self.outside);
+        self.page.begin_election(session, &mut self.environment);
+        self.environment.route = route.clone();
+        self.page.synchronise(&mut self.environment);
         self.show_screen(route);
     }
 
     /// Shows the route's run in the sandbox. Following a link reopens the run even if it is already shown.
-    fn open_run(&mut self, route: &Route, cause: Cause) {
+    fn open_run(&mut self, route: &Route, cause: RouteCause) {
         if self.page.school.course().is_some() || self.page.runs.election().is_some() {
             self.navigate(NavigationMsg::Go(Place::Sandbox));
         }
-        let is_shown = self.subject_on_stage() == route.subject && self.outside.route.fragment == route.fragment;
-        if !is_shown || cause == Cause::Link && !route.fragment.is_empty() {
-            self.outside.route = route.clone();
-            self.send(Effect::Runs(RunsMsg::Address(self.outside.fragment())));
+        let is_shown = self.subject_on_stage() == route.subject && self.environment.route.fragment == route.fragment;
+        if !is_shown || cause == RouteCause::Link && !route.fragment.is_empty() {
+            self.environment.route = route.clone();
+            self.send_to_page(Effect::Runs(RunsMsg::Address(self.environment.fragment())));
             self.page.look.is_close = self.page.choices.is_close;
             self.restore_view(route);
         }
     }
 
     /// Completes the pending route if its lesson or run is ready, and then returns how the user came to it.
-    pub(super) fn finish_arrival(&mut self) -> Option<Cause> {
+    pub(super) fn finish_arrival(&mut self) -> Option<RouteCause> {
         let is_ready = if self.awaits_lesson() {
-            self.places.download == Download::Complete || self.linked_lesson.is_some()
+            self.place_states.download == LessonDownload::Complete || self.linked_lesson.is_some()
         } else {
             !self.page.runs.is_replaying() && self.page.runs.progress().is_none()
         };
-        let (route, cause) = self.awaited.take_if(|_| is_ready)?;
+        let (route, cause) = self.pending_route.take_if(|_| is_ready)?;
         match &route.subject {
             Subject::Lesson(link) => {
                 self.begin_lesson(link);
                 self.page.look.requested_viewer = route.view.get(NODE);
                 self.page.look.requested_beat = route.view.get(BEAT);
-                self.page.protocol.requested = route.view.get("select");
-                self.page.settle(&mut self.outside);
+                self.page.protocol_view.requested_selection = route.view.get("select");
+                self.page.synchronise(&mut self.environment);
             }
             // The user has cancelled the replay.
-            _ if route.fragment != self.outside.route.fragment => return Some(Cause::History),
-            Subject::Goal(name) => self.send(PageMsg::Goal(name.clone())),
-            _ if cause == Cause::Load => resume_goal(&mut self.page, &mut self.outside),
+            _ if route.fragment != self.environment.route.fragment => return Some(RouteCause::History),
+            Subject::Goal(name) => self.send_to_page(PageMsg::StartGoal(name.clone())),
+            _ if cause == RouteCause::Load => resume_goal(&mut self.page, &mut self.environment),
             _ => {}
         }
-        if cause != Cause::Link {
+        if cause != RouteCause::Link {
             self.reconcile_with_storage(&route);
         }
         self.show_screen(route);
@@ -230,66 +231,69 @@ impl App {
 
     fn begin_lesson(&mut self, link: &LessonLink) {
         let linked = self.linked_lesson.take();
-        let unit = linked.or_else(|| self.places.units.iter().find(|unit| unit.lesson.name == link.name).cloned());
-        self.outside.route = self.outside.route.to(Subject::Lesson(link.clone()));
-        self.send(match unit.zip(link.start()) {
+        let unit =
+            linked.or_else(|| self.place_states.units.iter().find(|unit| unit.lesson.name == link.name).cloned());
+        self.environment.route = self.environment.route.to(Subject::Lesson(link.clone()));
+        self.send_to_page(match unit.zip(link.start()) {
             Some((unit, start)) => PageMsg::BeginLesson(Box::new(unit), start),
             None => Effect::Lesson(LessonMsg::Missing).into(),
         });
-        match self.outside.route.other.take("play") {
-            Some(choice) => self.play_choice(&choice),
+        match self.environment.route.other.take("play") {
+            Some(choice) => self.play_linked_answer(&choice),
             // A frame may be out of view, and its host expects it to start paused.
-            None if self.outside.route.other.get("embed").is_some() => self.page.time.stop(),
+            None if self.environment.route.other.get("embed").is_some() => self.page.time.stop(),
             None => {}
         }
     }
 
     /// Applies the URL parameter `play`, with which an article's figure links to a lesson. `answer` plays the correct
     /// answer, and a number picks that choice. Any other value only plays the chapter's introduction.
-    fn play_choice(&mut self, choice: &str) {
+    fn play_linked_answer(&mut self, choice: &str) {
         let count = self.page.school.course().map_or(0, |course| course.words().choices.len());
         let number = choice.parse::<usize>().ok().filter(|number| (1..=count).contains(number));
-        let guess = number
+        let response = number
             .map(|number| StudentResponse::Choice(number - 1))
             .or((choice == "answer").then_some(StudentResponse::ShowMe));
-        if let Some(guess) = guess {
-            self.send(Effect::Lesson(LessonMsg::Guess(guess)));
+        if let Some(response) = response {
+            self.send_to_page(Effect::Lesson(LessonMsg::Guess(response)));
         }
         self.page.control().play_to_figure();
-        self.page.settle(&mut self.outside);
+        self.page.synchronise(&mut self.environment);
     }
 
     /// Shows the route's screen, and the experiment or the rule change that it names for *What if?*.
     fn show_screen(&mut self, Route { screen, experiment, change, .. }: Route) {
-        let is_invalid = !self.outside.route.fragment.is_empty() && self.page.session().is_none();
+        let is_invalid = !self.environment.route.fragment.is_empty() && self.page.session().is_none();
         if let Some(design) = experiment.filter(|design| Some(design) != self.linked_experiment()) {
-            self.send(PageMsg::WhatIf(WhatIfMsg::Link(design)));
+            self.send_to_page(PageMsg::WhatIf(WhatIfMsg::Link(design)));
         } else if screen.is_some() && screen != self.page.screen() && !is_invalid {
             let notice = self.page.notice.take();
             self.navigate(NavigationMsg::Show(screen));
             self.page.notice = notice;
         }
-        if change != Parameters::default() && change != self.page.what_if.change() && !is_invalid {
-            self.show_change(&change);
+        if change != Parameters::default() && change != self.page.what_if.change_parameters() && !is_invalid {
+            self.show_rule_change(&change);
         }
     }
 
     /// Selects the [`RuleChange`] in a URL, or reports that its parameters are invalid.
-    fn show_change(&mut self, change: &Parameters) {
-        let Some(choice) = Choice::from_parameters(change, self.page.context().run_at_start().protocol.family()) else {
+    fn show_rule_change(&mut self, change: &Parameters) {
+        let Some(rule_change) =
+            RuleChange::from_parameters(change, self.page.context().run_at_start().protocol.family())
+        else {
             let given = ["change", "quorum"].map(|name| Some(format!("{name}={}", change.get(name)?)));
             let list = given.into_iter().flatten().collect::<Vec<_>>().join(", ");
             return self.page.notice = (!list.is_empty()).then_some(Notice::Failed(Failure::IgnoredParameters(list)));
         };
-        self.send(PageMsg::WhatIf(WhatIfMsg::Choose(choice)));
+        self.send_to_page(PageMsg::WhatIf(WhatIfMsg::Choose(rule_change)));
         if change.get("verdict").is_some() {
-            self.send(PageMsg::WhatIf(WhatIfMsg::FindOut));
+            self.send_to_page(PageMsg::WhatIf(WhatIfMsg::FindOut));
         }
     }
 
     /// Asks for the lessons if the page on screen needs them.
     pub(super) fn request_lessons(&mut self) {
-        let is_needed = match &self.places.practice_page {
+        let is_needed = match &self.place_states.practice_page {
             Some(PracticePage::Assignment(page)) => *page == AssignmentPage::Create || !page.challenges().is_empty(),
             _ => {
                 self.awaits_lesson()
@@ -298,8 +302,8 @@ impl App {
                     || self.page.author.is_active && self.page.author.draft.steps.iter().any(Step::is_lesson)
             }
         };
-        if is_needed && self.places.download == Download::Absent {
-            self.places.download = Download::Wanted;
+        if is_needed && self.place_states.download == LessonDownload::NotRequested {
+            self.place_states.download = LessonDownload::Requested;
         }
     }
 
@@ -307,19 +311,19 @@ impl App {
     pub(super) fn receive_lessons(&mut self, units: Option<Units>) {
         if let Some(units) = units {
             self.page.school.translate_units(&units);
-            self.page.lessons.units = units.clone();
-            return (self.places.units, self.places.download) = (units, Download::Complete);
+            self.page.lesson_tracker.units = units.clone();
+            return (self.place_states.units, self.place_states.download) = (units, LessonDownload::Complete);
         }
-        self.places.download = Download::Absent;
+        self.place_states.download = LessonDownload::NotRequested;
         if self.awaits_lesson() {
-            self.awaited = None;
+            self.pending_route = None;
         }
         if self.page.school.awaited_step().is_some() {
             self.continue_walkthrough();
         } else if self.page.look.overlay() == Overlay::Walkthrough {
-            self.send(Effect::rejection(crate::label!("author-no-lessons")));
-        } else if self.places.practice_page.is_none() && self.awaited_key.is_none() {
-            self.send(Effect::Lesson(LessonMsg::Missing));
+            self.send_to_page(Effect::rejection(crate::label!("author-no-lessons")));
+        } else if self.place_states.practice_page.is_none() && self.pending_key.is_none() {
+            self.send_to_page(Effect::Lesson(LessonMsg::Missing));
         }
     }
 
@@ -327,7 +331,7 @@ impl App {
     pub(super) fn continue_walkthrough(&mut self) {
         if self.page.school.awaited_step().is_some() {
             self.page.control().stop_waiting_for_lessons();
-            self.page.settle(&mut self.outside);
+            self.page.synchronise(&mut self.environment);
         }
     }
 }

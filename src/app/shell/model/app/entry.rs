@@ -33,7 +33,7 @@ pub enum OwnRun {
 
 /// The stored form of an entry, without its URL.
 #[derive(Serialize, Deserialize)]
-struct State {
+struct StoredState {
     route: String,
     needs_address: bool,
     own_run: Option<OwnRun>,
@@ -50,7 +50,7 @@ impl Entry {
     /// Reads an entry. Version 1.3 kept the name of the screen in the state.
     pub fn parse(url: &str, state: Option<&str>) -> Self {
         let mut address = Route::parse(url);
-        if let Some(State { route, needs_address, own_run, serial }) =
+        if let Some(StoredState { route, needs_address, own_run, serial }) =
             state.and_then(|text| serde_json::from_str(text).ok())
         {
             return Self { address, route: Route::parse(&route), needs_address, own_run, serial };
@@ -61,7 +61,7 @@ impl Entry {
 
     /// The JSON for `history.state`; `None` if the URL alone describes the entry.
     pub fn state(&self) -> Option<String> {
-        let state = State {
+        let state = StoredState {
             route: self.route.to_url(""),
             needs_address: self.needs_address,
             own_run: self.own_run.clone(),
@@ -72,13 +72,13 @@ impl Entry {
 
     /// The route that returns to this entry while the tab has its run. For the user's own run it has no fragment,
     /// because that would reopen the link from which the run began.
-    pub fn place(&self) -> Route {
+    pub fn route_to_open_run(&self) -> Route {
         let fragment = if self.own_run.is_some() { String::new() } else { self.route.fragment.clone() };
         Route { fragment, ..self.route.clone() }
     }
 
     /// The route to open when the page loads with this entry.
-    pub const fn restored(&self) -> &Route {
+    pub const fn route_after_reload(&self) -> &Route {
         if self.needs_address { &self.address } else { &self.route }
     }
 }

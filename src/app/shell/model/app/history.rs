@@ -19,7 +19,7 @@ pub enum HistoryChange {
 
 /// Why the route has changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Cause {
+pub enum RouteCause {
     /// The page has loaded, and adds no entry.
     Load,
     /// The browser has moved to another entry.
@@ -36,7 +36,7 @@ pub enum Cause {
 #[derive(Default)]
 pub struct BrowserHistory {
     /// The current entry, once all changes are performed.
-    entry: Entry,
+    written_entry: Entry,
     changes: Vec<HistoryChange>,
     /// A frame shares the history of its host, so only links add entries.
     is_framed: bool,
@@ -51,8 +51,8 @@ pub struct BrowserHistory {
 }
 
 impl BrowserHistory {
-    pub fn new(entry: Entry, is_framed: bool) -> Self {
-        Self { entry, is_framed, ..Self::default() }
+    pub fn new(written_entry: Entry, is_framed: bool) -> Self {
+        Self { written_entry, is_framed, ..Self::default() }
     }
 
     /// Whether the user can see the address.
@@ -67,18 +67,19 @@ impl BrowserHistory {
 
     /// The current entry as the browser has it.
     pub const fn written(&self) -> &Entry {
-        &self.entry
+        &self.written_entry
     }
 
     /// The current entry as it is going to be.
     pub fn latest(&self) -> &Entry {
-        self.pending.as_ref().unwrap_or(&self.entry)
+        self.pending.as_ref().unwrap_or(&self.written_entry)
     }
 
     /// Sets what the current entry should become once the user pauses. A different proposal restarts the wait.
-    pub fn propose(&mut self, entry: Entry) {
-        if *self.latest() != entry && !self.is_going_back {
-            (self.pending, self.due_ms) = (Some(entry).filter(|entry| *entry != self.entry), None);
+    pub fn propose(&mut self, written_entry: Entry) {
+        if *self.latest() != written_entry && !self.is_going_back {
+            (self.pending, self.due_ms) =
+                (Some(written_entry).filter(|written_entry| *written_entry != self.written_entry), None);
         }
     }
 
@@ -87,7 +88,7 @@ impl BrowserHistory {
     pub fn write_when_idle(&mut self, now_ms: f64) -> Option<f64> {
         let pending = self.pending.as_ref()?;
         let is_same_place = (&pending.route, &pending.own_run, pending.serial)
-            == (&self.entry.route, &self.entry.own_run, self.entry.serial);
+            == (&self.written_entry.route, &self.written_entry.own_run, self.written_entry.serial);
         let delay_ms = *self.due_ms.get_or_insert(now_ms + IDLE_MS) - now_ms;
         if is_same_place && self.changes.is_empty() && delay_ms > 0.0 {
             return Some(delay_ms);
@@ -97,60 +98,63 @@ impl BrowserHistory {
     }
 
     pub fn write_pending(&mut self) {
-        if let Some(entry) = self.pending.take() {
-            self.set_entry(entry);
+        if let Some(written_entry) = self.pending.take() {
+            self.set_entry(written_entry);
         }
     }
 
     /// Rewrites the current entry.
-    fn set_entry(&mut self, entry: Entry) {
+    fn set_entry(&mut self, written_entry: Entry) {
         self.pending = None;
-        if self.entry == entry {
+        if self.written_entry == written_entry {
             return;
         }
-        self.entry = entry.clone();
+        self.written_entry = written_entry.clone();
         match self.changes.last_mut() {
-            Some(HistoryChange::Push(last) | HistoryChange::Replace(last)) => *last = entry,
-            Some(HistoryChange::Back) | None => self.changes.push(HistoryChange::Replace(entry)),
+            Some(HistoryChange::Push(last) | HistoryChange::Replace(last)) => *last = written_entry,
+            Some(HistoryChange::Back) | None => self.changes.push(HistoryChange::Replace(written_entry)),
         }
     }
 
     /// Rewrites the current entry without waiting, if its route differs.
     pub fn replace(&mut self, route: &Route) {
-        if self.entry.route != *route && !self.is_going_back {
+        if self.written_entry.route != *route && !self.is_going_back {
             self.set_entry(route.clone().into());
         }
     }
 
     /// Adds an entry for a new screen or place, removes that of a closed screen, or else rewrites the current entry.
-    pub fn record(&mut self, from: &Route, to: &Route, cause: Cause) {
-        if from == to && cause != Cause::History || cause == Cause::Load || self.is_going_back {
+    pub fn record_route_change(&mut self, from: &Route, to: &Route, cause: RouteCause) {
+        if from == to && cause != RouteCause::History || cause == RouteCause::Load || self.is_going_back {
             return;
         }
-        let is_elsewhere = cause == Cause::Navigation && (&from.subject, &from.fragment) != (&to.subject, &to.fragment);
-        let is_new = cause == Cause::Link || (from.screen != to.screen || is_elsewhere) && !self.is_framed;
-        if !is_new || cause == Cause::History {
+        let is_elsewhere =
+            cause == RouteCause::Navigation && (&from.subject, &from.fragment) != (&to.subject, &to.fragment);
+        let needs_new_entry =
+            cause == RouteCause::Link || (from.screen != to.screen || is_elsewhere) && !self.is_framed;
+        if !needs_new_entry || cause == RouteCause::History {
             return self.replace(to);
         }
         self.write_pending();
         // These screens lead to a run, and have then served their purpose.
-        let has_led_to_run =
-            cause == Cause::Other && matches!(from.screen, Some(Screen::Lessons | Screen::Help | Screen::StateEditor));
-        if self.covers_run && to.screen.is_none() && (has_led_to_run || cause == Cause::Closing) {
+        let has_led_to_run = cause == RouteCause::Other
+            && matches!(from.screen, Some(Screen::Lessons | Screen::Help | Screen::StateEditor));
+        if self.covers_run && to.screen.is_none() && (has_led_to_run || cause == RouteCause::Closing) {
             self.is_going_back = true;
             return self.changes.push(HistoryChange::Back);
         }
         self.replace(from);
         self.covers_run = from.screen.is_none() && (&from.subject, &from.fragment) == (&to.subject, &to.fragment);
-        self.entry = to.clone().into();
-        self.changes.push(HistoryChange::Push(self.entry.clone()));
+        self.written_entry = to.clone().into();
+        self.changes.push(HistoryChange::Push(self.written_entry.clone()));
     }
 
-    /// Notes that the browser is at `entry` while the page shows `shown`. Returns true if the page has to follow.
-    pub fn moved(&mut self, entry: &Entry, shown: &Route) -> bool {
-        let previous = std::mem::replace(&mut self.entry, entry.clone());
+    /// Notes that the browser is at `written_entry` while the page shows `shown`. Returns true if the page has to follow.
+    pub fn handle_move(&mut self, written_entry: &Entry, shown: &Route) -> bool {
+        let previous = std::mem::replace(&mut self.written_entry, written_entry.clone());
         // Entering the same URL again only clears the entry's state.
-        let is_same = previous == *entry || previous.address == entry.address && entry.state().is_none();
+        let is_same =
+            previous == *written_entry || previous.address == written_entry.address && written_entry.state().is_none();
         self.pending = None;
         if is_same && !self.is_going_back {
             return false;
@@ -160,9 +164,9 @@ impl BrowserHistory {
             return true;
         }
         // Another screen may have opened in the meantime.
-        let run = Route { screen: None, experiment: None, change: Parameters::default(), ..shown.clone() };
-        self.replace(&run);
-        self.record(&run, shown, Cause::Navigation);
+        let uncovered = Route { screen: None, experiment: None, change: Parameters::default(), ..shown.clone() };
+        self.replace(&uncovered);
+        self.record_route_change(&uncovered, shown, RouteCause::Navigation);
         false
     }
 }

@@ -11,8 +11,8 @@ use crate::lesson::Course;
 impl App {
     /// Where the user is. Loading this route in the same tab leads to the same place.
     pub fn route(&self) -> Route {
-        let (page, address) = (&self.page, &self.outside.route);
-        match (&self.awaited, self.places.practice_page.clone()) {
+        let (page, address) = (&self.page, &self.environment.route);
+        match (&self.pending_route, self.place_states.practice_page.clone()) {
             (Some((route, _)), _) => route.clone(),
             (_, Some(PracticePage::Problems(request))) => address.to(request.into()),
             (_, Some(PracticePage::Assignment(assignment))) => address.to(assignment.into()),
@@ -22,11 +22,11 @@ impl App {
                 screen: page.screen(),
                 experiment: self.linked_experiment().filter(|_| page.screen() == Some(Screen::WhatIf)).cloned(),
                 change: if page.screen() == Some(Screen::WhatIf) {
-                    page.what_if.change()
+                    page.what_if.change_parameters()
                 } else {
                     Parameters::default()
                 },
-                view: self.view(),
+                view: self.view_parameters(),
                 ..address.to(self.subject_on_stage())
             },
         }
@@ -35,11 +35,11 @@ impl App {
     /// What the run on the [stage](crate::app::stage) belongs to, such as a lesson or the sandbox, even if a screen
     /// covers it.
     pub(super) fn subject_on_stage(&self) -> Subject {
-        let address = &self.outside.route;
+        let address = &self.environment.route;
         match (self.page.school.course(), &address.subject) {
             (Some(course), _) if course.is_lesson() => Subject::chapter(course.name(), course.start()),
             (Some(course), _) if course.is_goal() && !address.fragment.is_empty() => {
-                Subject::Goal(self.page.lessons.goal.clone())
+                Subject::Goal(self.page.lesson_tracker.goal_name.clone())
             }
             (None, _) if self.page.runs.election().is_some() => Subject::Election,
             // A lesson that is missing, or whose run the user is exploring.
@@ -51,12 +51,12 @@ impl App {
     /// The JSON [design](crate::experiment::Design) of the experiment that a link has opened, as long as that link's
     /// run is still in the URL.
     pub(super) fn linked_experiment(&self) -> Option<&String> {
-        let (design, fragment) = self.page.what_if.link.as_ref()?;
-        (*fragment == self.outside.fragment()).then_some(design)
+        let (design, fragment) = self.page.what_if.opened_link.as_ref()?;
+        (*fragment == self.environment.fragment()).then_some(design)
     }
 
     /// The URL parameters that say how the run is displayed.
-    fn view(&self) -> Parameters {
+    fn view_parameters(&self) -> Parameters {
         let page = &self.page;
         let mut view: Parameters = page.view_parameters().into_iter().collect();
         if page.choices.is_close && !page.look.is_close && page.runs.election().is_none() {
@@ -68,20 +68,22 @@ impl App {
             .map(Course::place)
             .map(|(index, _)| page.school.awaited_step().unwrap_or(index) + 1);
         view.set("step", step.filter(|&step| step > 1));
-        view.set(WHY, page.panels.why.parameter());
-        view.set(UNTIL, page.look.ending.and_then(Ending::parameter));
+        view.set(WHY, page.panels.why.url_parameter());
+        view.set(UNTIL, page.look.question_ending.and_then(Ending::parameter));
         // The URL names the node whose view is shown, unless the chapter selects that node anyway.
         view.set(
             NODE,
-            page.context().viewer().filter(|&node| page.context().references().and_then(|it| it.viewer) != Some(node)),
+            page.context()
+                .viewer()
+                .filter(|&node| page.context().references().and_then(|references| references.viewer) != Some(node)),
         );
         view
     }
 
     /// Whether the lesson of the route, or those of the walkthrough on screen, are still loading.
     pub fn awaits_lesson(&self) -> bool {
-        matches!(self.awaited, Some((Route { subject: Subject::Lesson(_), .. }, _)))
-            || self.page.school.awaited_step().is_some() && self.places.practice_page.is_none()
+        matches!(self.pending_route, Some((Route { subject: Subject::Lesson(_), .. }, _)))
+            || self.page.school.awaited_step().is_some() && self.place_states.practice_page.is_none()
     }
 
     /// The link that *Share* offers for a screen. `None` if a run or a document is shown, for which it opens a panel.
@@ -97,7 +99,7 @@ impl App {
                 Route { change, fragment: self.page.context().run_at_start().to_link(), ..of_screen(Screen::WhatIf) }
             }
             (_, Some(Screen::WhatIf)) => {
-                self.page.what_if.experiment().map_or_else(|| of_screen(Screen::WhatIf), |it| it.route())
+                self.page.what_if.experiment().map_or_else(|| of_screen(Screen::WhatIf), |source| source.route())
             }
             (_, Some(screen)) if screen != Screen::StateEditor => of_screen(screen),
             _ if self.page.session().is_none() => Route::default(),

@@ -12,9 +12,9 @@
 
 pub mod address;
 mod arrival;
-mod entrance;
 pub mod entry;
 pub mod history;
+mod landing;
 mod location;
 mod recognition;
 pub mod routed;
@@ -34,11 +34,11 @@ use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::places::practice::model::Request;
 use crate::app::places::practice::model::state::{Practice, PracticeMsg};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::lesson::unit::Unit;
 use entry::{Entry, OwnRun};
-use history::{BrowserHistory, Cause};
-use routed::Routed;
+use history::{BrowserHistory, RouteCause};
+use routed::RoutedEnvironment;
 
 #[derive(Clone, Debug)]
 pub enum AppMsg {
@@ -47,11 +47,11 @@ pub enum AppMsg {
     /// The user selected a place in the header.
     Go(Place),
     /// The user selected a link with this URL.
-    Follow(String),
+    FollowLink(String),
     /// The user pasted or dropped a link with this query and fragment.
-    Received(String),
+    LinkPasted(String),
     /// The browser has moved to this entry.
-    Moved(Box<Entry>),
+    HistoryMoved(Box<Entry>),
     /// The focus has left the page, perhaps for the address bar.
     Blurred,
     Lessons(ListMsg),
@@ -90,15 +90,15 @@ pub enum PracticePage {
 
 /// The download of the lessons in the current language.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Download {
-    Absent,
-    Wanted,
+pub enum LessonDownload {
+    NotRequested,
+    Requested,
     Complete,
 }
 
 /// The facts about the browser that the model needs before it opens a link.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Surroundings {
+pub struct LoadConditions {
     /// Whether the page is in a frame of another page.
     pub is_framed: bool,
     pub prefers_reduced_motion: bool,
@@ -108,13 +108,13 @@ pub struct Surroundings {
 /// The model of the whole page. Components can read it, but can change it only with a message.
 pub struct App {
     page: Page,
-    places: Places,
-    outside: Routed,
+    place_states: PlaceStates,
+    environment: RoutedEnvironment,
     history: BrowserHistory,
     /// The route whose lesson or run is still loading, and how the user came to it.
-    awaited: Option<(Route, Cause)>,
+    pending_route: Option<(Route, RouteCause)>,
     /// Whether the simulator has opened a run. A visit to *Practice* alone never touches the user's runs.
-    has_started: bool,
+    has_started_simulator: bool,
     /// Whether the screen may have changed since the address was derived from it.
     is_address_outdated: bool,
     /// Whether the next address is written without waiting for a pause.
@@ -124,16 +124,16 @@ pub struct App {
     /// The lesson that the first URL names, which is downloaded together with the wasm file. Opening it takes it.
     linked_lesson: Option<Unit>,
     /// A key press that leads to another lesson, and is repeated once the lessons have loaded.
-    awaited_key: Option<Key>,
+    pending_key: Option<Key>,
 }
 
 /// The state of the places that need no run.
-pub struct Places {
+pub struct PlaceStates {
     /// All lessons; empty until they are downloaded.
     pub units: Units,
-    pub download: Download,
+    pub download: LessonDownload,
     /// The text in the search field of *Lessons*.
-    pub search: String,
+    pub search_text: String,
     pub practice: Practice,
     pub assignments: Assignments,
     /// `None` while the user is elsewhere.
@@ -144,46 +144,46 @@ impl App {
     /// Opens the history entry with which the page has loaded.
     pub fn new(
         entry: Entry,
-        surroundings: Surroundings,
+        conditions: LoadConditions,
         linked_lesson: Option<Unit>,
         mut browser: Box<dyn PageEnvironment>,
     ) -> Self {
-        let latest = if surroundings.is_reload && !surroundings.is_framed {
+        let latest = if conditions.is_reload && !conditions.is_framed {
             unwritten::catch_up_after_reload(&entry, &*browser)
         } else {
             unwritten::catch_up(&entry, &*browser)
         };
-        unwritten::leave(&mut *browser);
+        unwritten::leave_current_entry(&mut *browser);
         let route = Self::first_route(&latest, &mut *browser);
-        let outside = Routed {
+        let environment = RoutedEnvironment {
             route: if route.subject.is_practice() { route.to(Subject::Sandbox) } else { route.clone() },
             browser,
         };
-        let places = Places {
+        let place_states = PlaceStates {
             units: Units::default(),
-            download: Download::Absent,
-            search: String::new(),
+            download: LessonDownload::NotRequested,
+            search_text: String::new(),
             practice: Practice::default(),
             assignments: Assignments::default(),
             practice_page: None,
         };
-        let mut history = BrowserHistory::new(entry, surroundings.is_framed);
+        let mut history = BrowserHistory::new(entry, conditions.is_framed);
         history.propose(latest.clone());
         let mut app = Self {
-            page: Page::empty(&outside),
-            places,
-            outside,
+            page: Page::empty(&environment),
+            place_states,
+            environment,
             history,
-            awaited: None,
-            has_started: false,
+            pending_route: None,
+            has_started_simulator: false,
             is_address_outdated: true,
             is_address_urgent: true,
             is_restoring_unsaved_run: latest.own_run == Some(OwnRun::Unsaved),
             linked_lesson,
-            awaited_key: None,
+            pending_key: None,
         };
-        app.set_reduced_motion(app.page.choices.is_still.or(surroundings.prefers_reduced_motion));
-        app.load(app.entrance(route));
+        app.set_reduced_motion(app.page.choices.is_still.or(conditions.prefers_reduced_motion));
+        app.load(app.landing_route(route));
         app.remember_place();
         app
     }
@@ -192,8 +192,8 @@ impl App {
         &self.page
     }
 
-    pub const fn places(&self) -> &Places {
-        &self.places
+    pub const fn place_states(&self) -> &PlaceStates {
+        &self.place_states
     }
 
     /// Turns animations off or on. The root component calls this, because only it knows the system's preference.
@@ -203,10 +203,10 @@ impl App {
 
     /// Whether closing the tab would lose work, because the storage rejected it.
     pub fn has_unsaved_work(&self) -> bool {
-        self.page.has_unsaved_draft() || self.places.assignments.has_unsaved_work()
+        self.page.has_unsaved_draft() || self.place_states.assignments.has_unsaved_work()
     }
 
-    fn send(&mut self, msg: impl Into<PageMsg>) {
-        self.page.handle(msg.into(), 0, &mut self.outside);
+    fn send_to_page(&mut self, msg: impl Into<PageMsg>) {
+        self.page.handle(msg.into(), 0, &mut self.environment);
     }
 }

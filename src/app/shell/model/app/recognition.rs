@@ -3,16 +3,16 @@
 //! should open instead: it has the branches, and editing the copy would store the run a second time.
 
 use super::App;
-use super::address::is_unmoved;
+use super::address::is_at_opened_moment;
 use super::entry::{Entry, OwnRun};
-use super::history::Cause;
+use super::history::RouteCause;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::route::{Route, Subject};
 use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::input::single_run;
-use crate::app::stage::saved_runs::model::store::{self, Snapshot};
+use crate::app::stage::saved_runs::model::store::{self, EncodedRun};
 use crate::scenario::Run;
 use crate::text::{Failure, Notice};
 
@@ -30,7 +30,7 @@ pub struct StoredRun {
 
 impl StoredRun {
     /// The stored run that is at exactly the moment in a link.
-    pub fn at(address: &Route, environment: &dyn PageEnvironment) -> Option<Self> {
+    pub fn matching_link(address: &Route, environment: &dyn PageEnvironment) -> Option<Self> {
         let id = store::find_equal(&linked_run(address)?, environment)?;
         let mut route = Route { fragment: String::new(), ..address.clone() };
         // A link that names no view opens in the simple view, whichever view the user prefers.
@@ -38,25 +38,25 @@ impl StoredRun {
         Some(Self { id, route })
     }
 
-    fn of(entry: &Entry, environment: &dyn PageEnvironment) -> Option<Self> {
+    fn of_entry(entry: &Entry, environment: &dyn PageEnvironment) -> Option<Self> {
         match &entry.own_run {
             Some(OwnRun::Saved(id)) if store::load(id, environment).is_some() => {
-                Some(Self { id: id.clone(), route: entry.place() })
+                Some(Self { id: id.clone(), route: entry.route_to_open_run() })
             }
-            _ => Self::at(unstored_route(entry), environment),
+            _ => Self::matching_link(unstored_route(entry), environment),
         }
     }
 }
 
 /// The route of an entry whose run is not in the storage. A deleted run is still in the address.
 const fn unstored_route(entry: &Entry) -> &Route {
-    if matches!(entry.own_run, Some(OwnRun::Saved(_))) { &entry.address } else { entry.restored() }
+    if matches!(entry.own_run, Some(OwnRun::Saved(_))) { &entry.address } else { entry.route_after_reload() }
 }
 
 impl App {
     /// The route with which the page loads. A stored run becomes the one that this tab opens.
     pub(super) fn first_route(entry: &Entry, environment: &mut dyn PageEnvironment) -> Route {
-        match StoredRun::of(entry, environment) {
+        match StoredRun::of_entry(entry, environment) {
             Some(stored) if store::select(&stored.id, environment) => stored.route,
             _ => unstored_route(entry).clone(),
         }
@@ -65,17 +65,17 @@ impl App {
     /// Shows the entry to which the browser has moved.
     pub(super) fn return_to(&mut self, entry: &Entry) {
         if self.has_run_of(entry) {
-            self.arrive(entry.place(), Cause::History);
+            self.arrive(entry.route_to_open_run(), RouteCause::History);
             // A link that is entered again opens at its own moment.
             let is_link =
                 self.history.has_address_bar() && entry.state().is_none() && linked_run(&entry.address).is_some();
-            if is_link && self.page.session().is_some_and(|session| !is_unmoved(session)) {
-                self.arrive(entry.address.clone(), Cause::Link);
+            if is_link && self.page.session().is_some_and(|session| !is_at_opened_moment(session)) {
+                self.arrive(entry.address.clone(), RouteCause::Link);
             }
-        } else if let Some(stored) = StoredRun::of(entry, &self.outside) {
+        } else if let Some(stored) = StoredRun::of_entry(entry, &self.environment) {
             self.open_stored(stored);
         } else {
-            self.arrive(unstored_route(entry).clone(), Cause::History);
+            self.arrive(unstored_route(entry).clone(), RouteCause::History);
         }
     }
 
@@ -85,10 +85,10 @@ impl App {
         match &entry.own_run {
             Some(OwnRun::Saved(id)) => runs.own_id() == Some(id),
             Some(OwnRun::Unsaved) => linked_run(&entry.address)
-                .is_none_or(|run| runs.own_session().is_some_and(|own| Snapshot::of(own).continues(&run))),
+                .is_none_or(|run| runs.own_session().is_some_and(|own| EncodedRun::of(own).continues(&run))),
             None if entry.route.subject == Subject::Election => false,
             None => {
-                let open = [&self.outside.route.fragment, &self.page.navigation.sandbox.fragment];
+                let open = [&self.environment.route.fragment, &self.page.navigation.sandbox.fragment];
                 open.iter().any(|fragment| fragment.trim_start_matches('#') == entry.route.fragment)
             }
         }
@@ -96,11 +96,12 @@ impl App {
 
     pub(super) fn open_stored(&mut self, StoredRun { id, route }: StoredRun) {
         self.navigate(NavigationMsg::Go(Place::Sandbox));
-        self.outside.clear_address();
-        self.send(Effect::Runs(RunsMsg::OpenSaved(id)));
+        self.environment.clear_address();
+        self.send_to_page(Effect::Runs(RunsMsg::OpenSaved(id)));
         self.page.look.is_close = self.page.choices.is_close;
         self.restore_view(&route);
-        self.awaited = Some((Route { other: self.outside.route.other.clone(), ..route }, Cause::History));
+        self.pending_route =
+            Some((Route { other: self.environment.route.other.clone(), ..route }, RouteCause::History));
     }
 
     /// Compares a run that has opened from the URL with the storage. If it is the user's unsaved work, the save is
@@ -110,8 +111,8 @@ impl App {
         let is_guest = self.page.runs.is_guest() && self.page.session().is_some();
         let Some(run) = linked_run(route).filter(|_| is_guest) else { return };
         if was_unsaved {
-            self.page.control().save_edit(&mut self.outside);
-        } else if let Some(id) = store::find_later(&run, &self.outside) {
+            self.page.control().save_edit(&mut self.environment);
+        } else if let Some(id) = store::find_continuation(&run, &self.environment) {
             self.page.notice.get_or_insert(Notice::Failed(Failure::EarlierState(id)));
         }
     }

@@ -9,14 +9,14 @@ use crate::app::common::model::log_import::{Imported, LogRequest};
 use crate::app::common::model::route::{Route, Subject};
 use crate::lesson::LessonStart;
 
-pub struct Routed {
+pub struct RoutedEnvironment {
     /// The URL as the simulator sees it: its lesson and fragment, and the visitor's parameters, such as `lang`.
     pub route: Route,
     pub browser: Box<dyn PageEnvironment>,
 }
 
 #[warn(clippy::missing_trait_methods, reason = "a default would bypass the browser")]
-impl PageEnvironment for Routed {
+impl PageEnvironment for RoutedEnvironment {
     fn clear_address(&mut self) {
         self.route = self.route.to(Subject::Sandbox);
     }

@@ -15,7 +15,7 @@ fn practice_title(page: &PracticePage) -> String {
         PracticePage::Problems(request) => {
             let part = match request.worksheet {
                 None => label!("practice-number", seed = request.seed.unwrap_or(0)),
-                Some(_) if request.is_key => label!("practice-key"),
+                Some(_) if request.shows_answer_key => label!("practice-key"),
                 Some(_) => label!("practice-worksheet"),
             };
             format!("{} · {part}", name(request.kind))
@@ -49,7 +49,7 @@ fn run_title(session: &Session) -> String {
 impl App {
     pub fn title(&self) -> String {
         let page = &self.page;
-        let subject = match (&self.places.practice_page, page.screen()) {
+        let subject = match (&self.place_states.practice_page, page.screen()) {
             (Some(practice), _) => Some(practice_title(practice)),
             (None, Some(screen)) => screen_title(screen),
             _ if self.awaits_lesson() => Some(label!("lessons-title")),

@@ -9,7 +9,7 @@ use crate::app::common::model::checksum::checksum;
 use crate::app::common::model::environment::PageEnvironment;
 use serde::{Deserialize, Serialize};
 
-const TAB_ITEM: &str = "address.1";
+const STORAGE_KEY: &str = "address.1";
 /// The limit of each list in [`Unwritten`].
 const LIST_MAX: usize = 8;
 
@@ -45,13 +45,13 @@ fn fingerprint(entry: &Entry) -> u32 {
 
 impl Unwritten {
     fn load(environment: &dyn PageEnvironment) -> Self {
-        environment.tab_item(TAB_ITEM).and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
+        environment.tab_item(STORAGE_KEY).and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_default()
     }
 
     fn save(mut self, environment: &mut dyn PageEnvironment) {
         self.left.truncate(LIST_MAX);
         self.addresses.truncate(LIST_MAX);
-        environment.set_tab_item(TAB_ITEM, &serde_json::to_string(&self).unwrap_or_default());
+        environment.set_tab_item(STORAGE_KEY, &serde_json::to_string(&self).unwrap_or_default());
     }
 }
 
@@ -75,7 +75,7 @@ pub fn record(written: &Entry, latest: &Entry, environment: &mut dyn PageEnviron
 }
 
 /// Notes that the browser has left the current entry.
-pub fn leave(environment: &mut dyn PageEnvironment) {
+pub fn leave_current_entry(environment: &mut dyn PageEnvironment) {
     let mut unwritten = Unwritten::load(environment);
     if let Some(update) = unwritten.current.take().filter(|update| update.written != fingerprint(&update.entry())) {
         unwritten.left.insert(0, update);

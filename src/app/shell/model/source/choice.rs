@@ -10,23 +10,24 @@ use crate::app::shell::model::page::Page;
 
 /// An imported log takes precedence, and then an election by hand. Otherwise the source is the run or one node's view
 /// of it, which a [`StorySource`] wraps during the story.
-pub fn choose(page: &Page) -> Box<dyn Source + '_> {
-    let run = page.context();
+pub fn current_source(page: &Page) -> Box<dyn Source + '_> {
+    let context = page.context();
     if let Some(log) = &page.traced {
-        return Box::new(LogSource { log, run });
+        return Box::new(LogSource { log, context });
     }
-    let preview = page.panels.new_cluster.preview.as_deref().filter(|_| run.look.is_setting_up());
-    let cluster = RunSource { run, preview, modes: &page.executor, sampling: &page.outcomes };
-    let Some(session) = run.session else { return Box::new(cluster) };
+    let preview = page.panels.new_cluster.preview.as_deref().filter(|_| context.view_state.is_setting_up());
+    let run_source =
+        RunSource { context, preview, mode_comparison: &page.mode_comparison, sampling: &page.outcome_sampling };
+    let Some(session) = context.session else { return Box::new(run_source) };
     if page.runs.election().is_some() {
-        return Box::new(ElectionSource { cluster, session });
+        return Box::new(ElectionSource { run_source, session });
     }
     let base: Box<dyn Source> = match &page.viewpoint.main {
-        Some(view) => Box::new(NodeSource { cluster, session, view, compared: page.viewpoint.beside.as_ref() }),
-        None => Box::new(cluster),
+        Some(view) => Box::new(NodeSource { run_source, session, view, compared: page.viewpoint.compared.as_ref() }),
+        None => Box::new(run_source),
     };
-    match run.story() {
-        Some(place) => Box::new(StorySource { base, run, session, place }),
+    match context.story() {
+        Some(story_place) => Box::new(StorySource { base, context, session, story_place }),
         None => base,
     }
 }

@@ -5,15 +5,15 @@
 use super::interface::{Side, Source};
 use super::run::RunSource;
 use crate::app::common::view::rpc::MessageId;
-use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
+use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::election::view::{election_scene, vocabulary};
 use crate::app::stage::narration::view::summary::Narration;
-use crate::app::stage::run::model::controls::{Controls, Playback};
-use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
+use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::steps::view::list::ListedStep;
 use crate::app::stage::story::view::badges::story_badges;
 use crate::app::stage::story::view::callout::story_callout;
@@ -21,18 +21,18 @@ use crate::app::stage::timeline::view::content::Timeline;
 use crate::session::Session;
 
 pub struct ElectionSource<'a> {
-    pub cluster: RunSource<'a>,
+    pub run_source: RunSource<'a>,
     pub session: &'a Session,
 }
 
 impl Source for ElectionSource<'_> {
     fn scene(&self, side: Side) -> Option<Scene> {
-        side.session(self.cluster.run).map(election_scene)
+        side.session(self.run_source.context).map(election_scene)
     }
 
     fn badges(&self, side: Side) -> Vec<Badges> {
         let keeps_tally = true;
-        side.session(self.cluster.run)
+        side.session(self.run_source.context)
             .map(|session| story_badges(session, vocabulary(session), keeps_tally))
             .unwrap_or_default()
     }
@@ -42,14 +42,14 @@ impl Source for ElectionSource<'_> {
     }
 
     fn delivered_since(&self, position: u64) -> Vec<MessageId> {
-        self.cluster.delivered_since(position)
+        self.run_source.delivered_since(position)
     }
 
-    fn arrangement(&self, _screen: (f64, f64)) -> Arrangement {
+    fn arrangement(&self, _screen_rem: (f64, f64)) -> Arrangement {
         Arrangement::Simple(None)
     }
 
-    fn contents(&self, _shows: &dyn Fn(Pane) -> bool, _widths: Widths) -> Contents {
+    fn contents(&self, _is_pane_shown: &dyn Fn(Pane) -> bool, _widths: Widths) -> Contents {
         Contents::default()
     }
 
@@ -62,14 +62,14 @@ impl Source for ElectionSource<'_> {
     }
 
     fn steps(&self) -> Option<Vec<ListedStep>> {
-        self.cluster.steps()
+        self.run_source.steps()
     }
 
     fn controls(&self) -> Controls {
         Controls { is_by_hand: true, hides_footer: true, ..Controls::default() }
     }
 
-    fn playback(&self) -> Playback {
-        self.cluster.playback()
+    fn playback(&self) -> PlaybackControls {
+        self.run_source.playback()
     }
 }

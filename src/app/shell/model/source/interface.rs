@@ -2,24 +2,24 @@
 //! and toolbar) get their content, without knowing whether it comes from a run, the story or an imported log.
 
 use crate::app::common::view::rpc::MessageId;
-use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
+use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::bands::Band;
-use crate::app::stage::cluster::view::cargo::Cargoes;
+use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::controls::{Controls, Playback};
+use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
 use crate::app::stage::run::model::offer::Menu;
-use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::steps::view::list::ListedStep;
 use crate::app::stage::timeline::view::content::Timeline;
-use crate::app::stage::toolbar::model::Tools;
+use crate::app::stage::toolbar::model::ToolbarContent;
 use crate::session::Session;
 
 /// One of the two runs that the stage can show side by side.
@@ -30,10 +30,10 @@ pub enum Side {
 }
 
 impl Side {
-    pub fn session(self, run: RunContext<'_>) -> Option<&Session> {
+    pub fn session(self, context: RunContext<'_>) -> Option<&Session> {
         match self {
-            Self::Main => run.session,
-            Self::Compared => Some(run.beside?.session()),
+            Self::Main => context.session,
+            Self::Compared => Some(context.compared_run?.session()),
         }
     }
 }
@@ -54,7 +54,7 @@ pub trait Source {
     }
 
     /// The coloured bands that mark groups of nodes, such as two majorities.
-    fn groups(&self) -> Vec<Band> {
+    fn bands(&self) -> Vec<Band> {
         Vec::new()
     }
 
@@ -79,8 +79,8 @@ pub trait Source {
     }
 
     /// The entries that travel with the messages in flight.
-    fn cargoes(&self) -> Cargoes {
-        Cargoes::new()
+    fn carried_entries(&self) -> CarriedEntriesByMessage {
+        CarriedEntriesByMessage::new()
     }
 
     /// The messages that were delivered after a position, whose arrival is to be animated.
@@ -89,15 +89,15 @@ pub trait Source {
     }
 
     /// How many messages in flight the user's filter leaves out of the scene.
-    fn filtered_messages(&self) -> usize {
+    fn hidden_message_count(&self) -> usize {
         0
     }
 
     /// The arrangement of the panels on a screen of this size, in rem.
-    fn arrangement(&self, screen: (f64, f64)) -> Arrangement;
+    fn arrangement(&self, screen_rem: (f64, f64)) -> Arrangement;
 
     /// The node table, the inspector and the other visible panels.
-    fn contents(&self, shows: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents;
+    fn contents(&self, is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents;
 
     /// The node table of the compared run.
     fn compared_table(&self, _width_rem: f64) -> Option<NodeTable> {
@@ -119,13 +119,13 @@ pub trait Source {
     }
 
     /// The actions of the toolbar.
-    fn tools(&self) -> Tools {
-        Tools::default()
+    fn tools(&self) -> ToolbarContent {
+        ToolbarContent::default()
     }
 
     /// Which controls the stage offers.
     fn controls(&self) -> Controls;
 
     /// The state of the playback buttons.
-    fn playback(&self) -> Playback;
+    fn playback(&self) -> PlaybackControls;
 }

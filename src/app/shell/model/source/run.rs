@@ -4,7 +4,7 @@ use super::interface::{Side, Source};
 use crate::app::common::view::rpc::MessageId;
 use crate::app::panels::executor::model::ModeComparison;
 use crate::app::panels::outcomes::model::Sampling;
-use crate::app::panels::protocol_view::model::panels::{Contents, Widths};
+use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::{Arrangement, arrange_run};
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::card::card;
@@ -12,32 +12,32 @@ use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::chapter::model::majorities::bands;
 use crate::app::stage::cluster::view::badges::{Badges, badges};
 use crate::app::stage::cluster::view::bands::Band;
-use crate::app::stage::cluster::view::cargo::{Cargoes, cargoes};
+use crate::app::stage::cluster::view::carried_entries::{CarriedEntriesByMessage, entries_by_message};
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::receipts::named_clients;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::narration::model::narrate;
 use crate::app::stage::narration::view::summary::Narration;
-use crate::app::stage::node_table::view::run::{Request, node_table};
+use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::controls::{Controls, Playback};
-use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
+use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::steps::view::list::{ListedStep, StepFilter, listed_steps};
 use crate::app::stage::timeline::view::content::Timeline;
-use crate::app::stage::timeline::view::reigns::{leadership_timeline, other_branches};
-use crate::app::stage::toolbar::model::{Tools, buttons};
+use crate::app::stage::timeline::view::leader_timeline::{leadership_timeline, other_branches};
+use crate::app::stage::toolbar::model::{ToolbarContent, buttons};
 use crate::session::Session;
 use crate::sim::TraceEventKind;
 use std::rc::Rc;
 
 pub struct RunSource<'a> {
-    pub run: RunContext<'a>,
+    pub context: RunContext<'a>,
     /// The cluster that is being set up, which replaces the run in the scene.
     pub preview: Option<&'a Session>,
     /// The data of the pane that compares executor modes.
-    pub modes: &'a ModeComparison,
+    pub mode_comparison: &'a ModeComparison,
     /// The estimated share of each outcome of an election.
     pub sampling: &'a Sampling,
 }
@@ -47,10 +47,10 @@ impl RunSource<'_> {
         if let Some(preview) = self.preview {
             return Some(scene(preview).at_rest());
         }
-        let session = self.run.session?;
-        let mut scene = scene(session).without(self.run.look.hidden);
+        let session = self.context.session?;
+        let mut scene = scene(session).without(self.context.view_state.hidden);
         // A lesson shows a client only once its run has one.
-        scene.client.take_if(|_| self.run.school.course().is_some() && session.sim().clients().is_empty());
+        scene.client.take_if(|_| self.context.lesson_player.course().is_some() && session.sim().clients().is_empty());
         Some(scene)
     }
 }
@@ -59,14 +59,14 @@ impl Source for RunSource<'_> {
     fn scene(&self, side: Side) -> Option<Scene> {
         match side {
             Side::Main => self.main_scene(),
-            Side::Compared => self.run.beside.map(ComparedRun::cluster_scene),
+            Side::Compared => self.context.compared_run.map(ComparedRun::cluster_scene),
         }
     }
 
     fn badges(&self, side: Side) -> Vec<Badges> {
-        match (side, side.session(self.run)) {
-            (Side::Main, Some(session)) if !self.run.look.is_setting_up() => {
-                badges(session, self.run.refers_to_votes())
+        match (side, side.session(self.context)) {
+            (Side::Main, Some(session)) if !self.context.view_state.is_setting_up() => {
+                badges(session, self.context.refers_to_votes())
             }
             (Side::Compared, Some(session)) => badges(session, false),
             _ => Vec::new(),
@@ -74,34 +74,37 @@ impl Source for RunSource<'_> {
     }
 
     fn clients(&self) -> Vec<NamedClient> {
-        let session = self.run.session.filter(|_| self.run.references().is_some_and(|it| it.has_receipts));
-        let referenced = self.run.reached_beat().and_then(|beat| beat.client);
+        let session = self
+            .context
+            .session
+            .filter(|_| self.context.references().is_some_and(|references| references.has_receipts));
+        let referenced = self.context.reached_beat().and_then(|beat| beat.client);
         session.map(|session| named_clients(session.sim(), referenced)).unwrap_or_default()
     }
 
-    fn groups(&self) -> Vec<Band> {
-        self.run
-            .school
+    fn bands(&self) -> Vec<Band> {
+        self.context
+            .lesson_player
             .course()
-            .zip(self.run.session)
+            .zip(self.context.session)
             .map(|(course, session)| bands(course, session))
             .unwrap_or_default()
     }
 
     fn callout(&self) -> Option<Callout> {
-        Callout::last(self.run.session.filter(|session| self.run.shows_callout(session))?)
+        Callout::last(self.context.session.filter(|session| self.context.shows_callout(session))?)
     }
 
     fn pauses_at_decisions(&self) -> bool {
-        self.run.is_free_run() && self.run.beside.is_none()
+        self.context.is_free_run() && self.context.compared_run.is_none()
     }
 
-    fn cargoes(&self) -> Cargoes {
-        self.run.session.map(cargoes).unwrap_or_default()
+    fn carried_entries(&self) -> CarriedEntriesByMessage {
+        self.context.session.map(entries_by_message).unwrap_or_default()
     }
 
     fn delivered_since(&self, position: u64) -> Vec<MessageId> {
-        let Some(session) = self.run.session else { return Vec::new() };
+        let Some(session) = self.context.session else { return Vec::new() };
         let steps = session.recent().filter(|&(step, _)| step > position && step <= session.begun());
         let delivered = steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.what {
             TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number)),
@@ -110,74 +113,83 @@ impl Source for RunSource<'_> {
         delivered.collect()
     }
 
-    fn filtered_messages(&self) -> usize {
-        let flights = self.run.session.into_iter().flat_map(|session| session.sim().flights());
-        flights.filter(|(_, flight)| self.run.look.hidden.has(flight.message.summary().traffic() as usize)).count()
+    fn hidden_message_count(&self) -> usize {
+        let flights = self.context.session.into_iter().flat_map(|session| session.sim().flights());
+        flights
+            .filter(|(_, flight)| self.context.view_state.hidden.has(flight.message.summary().traffic() as usize))
+            .count()
     }
 
-    fn arrangement(&self, screen: (f64, f64)) -> Arrangement {
-        arrange_run(self.run, screen)
+    fn arrangement(&self, screen_rem: (f64, f64)) -> Arrangement {
+        arrange_run(self.context, screen_rem)
     }
 
-    fn contents(&self, shows: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
-        Contents::of(self.run, self.modes, self.sampling, shows, widths)
+    fn contents(&self, is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
+        Contents::of(self.context, self.mode_comparison, self.sampling, is_pane_shown, widths)
     }
 
     fn compared_table(&self, width_rem: f64) -> Option<NodeTable> {
-        Some(node_table(self.run.beside?.session(), &Request { width_rem, ..Request::default() }))
+        Some(node_table(self.context.compared_run?.session(), &TableOptions { width_rem, ..TableOptions::default() }))
     }
 
     fn narration(&self) -> Option<Narration> {
-        narrate(self.run)
+        narrate(self.context)
     }
 
     fn card(&self, narration: &Narration) -> Option<Card> {
-        card(self.run, narration)
+        card(self.context, narration)
     }
 
     /// A lesson shows only the past, so that it does not reveal an answer.
     fn timeline(&self) -> Option<Timeline> {
-        let session = self.run.session?;
-        let reigns = match self.run.school.course() {
+        let session = self.context.session?;
+        let timeline = match self.context.lesson_player.course() {
             Some(_) => leadership_timeline(session).until_now(session.playhead_us(), session.next_due_us()),
             None => leadership_timeline(session),
         };
-        Some(Timeline { reigns: Rc::new(reigns), branches: other_branches(session), ..Timeline::default() })
+        Some(Timeline { leaders: Rc::new(timeline), branches: other_branches(session), ..Timeline::default() })
     }
 
     /// Only the sandbox's simple view lists the steps. The protocol view has its own list, with every event.
     fn steps(&self) -> Option<Vec<ListedStep>> {
-        let run = self.run;
-        let session = run.session.filter(|_| run.is_sandbox() && !run.look.is_close)?;
-        Some(listed_steps(session, StepFilter { has_last_event: !run.is_moving, has_future: !run.is_asking() }))
+        let context = self.context;
+        let session = context.session.filter(|_| context.is_sandbox() && !context.view_state.is_close)?;
+        Some(listed_steps(
+            session,
+            StepFilter { has_last_event: !context.is_moving, has_future: !context.has_open_question() },
+        ))
     }
 
-    fn tools(&self) -> Tools {
-        let Some(session) = self.run.session.filter(|_| self.run.offers_actions()) else { return Tools::default() };
-        Tools { buttons: buttons(self.run, session.sim()), hint: self.run.toolbar_hint() }
+    fn tools(&self) -> ToolbarContent {
+        let Some(session) = self.context.session.filter(|_| self.context.offers_actions()) else {
+            return ToolbarContent::default();
+        };
+        ToolbarContent { buttons: buttons(self.context, session.sim()), hint: self.context.toolbar_hint() }
     }
 
     fn controls(&self) -> Controls {
         Controls {
-            has_view_switches: self.run.session.is_some() && !self.run.look.is_setting_up(),
-            reveal_switch: self.run.look.viewpoint,
+            has_view_switches: self.context.session.is_some() && !self.context.view_state.is_setting_up(),
+            reveal_switch: self.context.view_state.viewpoint,
             has_narration_buttons: true,
             has_selectable_entries: true,
             has_first_difference: true,
             has_timeline_bar: true,
             // A lesson does not merge similar events, because its text may be about any one of them.
-            groups_repeats: self.run.is_sandbox() && self.run.is_free_run() && !self.run.look.is_close,
-            has_fitted_table: !self.run.look.is_close,
+            groups_repeats: self.context.is_sandbox()
+                && self.context.is_free_run()
+                && !self.context.view_state.is_close,
+            has_fitted_table: !self.context.view_state.is_close,
             hides_footer: false,
             is_by_hand: false,
         }
     }
 
-    fn playback(&self) -> Playback {
-        let (is_held, is_going) = (self.run.suspends_playback(), self.run.time.is_going());
-        Playback {
-            is_playing: is_going && !is_held,
-            is_primary: !is_going && !is_held && !self.run.has_primary_action(),
+    fn playback(&self) -> PlaybackControls {
+        let (is_suspended, is_going) = (self.context.suspends_playback(), self.context.playback.is_going());
+        PlaybackControls {
+            is_playing: is_going && !is_suspended,
+            is_primary: !is_going && !is_suspended && !self.context.has_primary_action(),
             is_adaptive: true,
         }
     }

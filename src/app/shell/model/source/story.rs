@@ -8,27 +8,27 @@
 use super::interface::{Side, Source};
 use crate::app::common::view::replay::Transition;
 use crate::app::common::view::rpc::MessageId;
-use crate::app::panels::protocol_view::model::panels::{Contents, Widths, run_table};
+use crate::app::panels::protocol_view::model::contents::{Contents, Widths, run_table};
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::cluster::view::badges::Badges;
-use crate::app::stage::cluster::view::cargo::Cargoes;
+use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::controls::{Controls, Playback};
+use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
 use crate::app::stage::run::model::offer::Menu;
-use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::story::model::card::story_card;
 use crate::app::stage::story::model::menu::menu;
-use crate::app::stage::story::view::badges::{add_times, story_badges};
+use crate::app::stage::story::view::badges::{add_remaining_times, story_badges};
 use crate::app::stage::story::view::bidders::{bid_flights, mark_endless_wait, named_bidder, next_change_us};
 use crate::app::stage::story::view::callout::story_callout;
-use crate::app::stage::story::view::scene::{Retelling, TAKEOVER_MAX_US, with_prices};
+use crate::app::stage::story::view::scene::{SceneSimplifier, TAKEOVER_MAX_US, with_prices};
 use crate::app::stage::story::view::table::only_logs;
 use crate::app::stage::timeline::view::content::Timeline;
 use crate::lesson::StoryPlace;
@@ -40,89 +40,92 @@ use std::rc::Rc;
 pub struct StorySource<'a> {
     /// The source whose content is simplified: the run, or one node's view of it.
     pub base: Box<dyn Source + 'a>,
-    pub run: RunContext<'a>,
+    pub context: RunContext<'a>,
     pub session: &'a Session,
     /// The student's current chapter, and the recorded part of a run (the clip) that it shows.
-    pub place: StoryPlace<'a>,
+    pub story_place: StoryPlace<'a>,
 }
 
 impl StorySource<'_> {
     /// The ideas that the story has introduced so far.
     const fn vocabulary(&self) -> Vocabulary {
-        self.place.clip.vocabulary
+        self.story_place.clip.vocabulary
     }
 
     /// The node table, reduced to the logs. While the run is paused, it marks what the last event changed.
-    fn table(&self, room: LogSpace) -> NodeTable {
-        let last = if self.run.is_moving { None } else { Transition::last(self.session) };
-        let (before, has_votes) = (last.as_ref().map(|last| &last.before), false);
-        only_logs(run_table(self.run, self.session, before, room, has_votes), self.session.sim())
+    fn table(&self, space: LogSpace) -> NodeTable {
+        let transition = if self.context.is_moving { None } else { Transition::last(self.session) };
+        let (before, has_votes) = (transition.as_ref().map(|transition| &transition.before), false);
+        only_logs(run_table(self.context, self.session, before, space, has_votes), self.session.sim())
     }
 
     /// Whether the bidders are drawn. Two runs side by side leave no room for them.
-    const fn has_bidders(&self) -> bool {
-        self.run.beside.is_none()
+    const fn shows_bidders(&self) -> bool {
+        self.context.compared_run.is_none()
     }
 
     /// Whether the run is paused in a state where the cluster makes no progress, and the chapter is about that flaw: it
     /// either asks the student to cause it (an attack), or demonstrates it.
-    fn has_bidding_stopped(&self) -> bool {
-        let is_subject = |flaw| match &self.place.chapter.activity {
+    fn is_paused_at_stall(&self) -> bool {
+        let is_chapter_about = |flaw| match &self.story_place.chapter.activity {
             Activity::Attack { challenge, .. } => challenge.goal.contains(&Check::Flaw(flaw)),
-            _ => self.place.clip.flaw == Some(flaw),
+            _ => self.story_place.clip.flaw == Some(flaw),
         };
-        !self.run.is_moving
-            && [Flaw::Stuck, Flaw::NoWinner].into_iter().any(|it| is_subject(it) && it.holds(self.session))
+        !self.context.is_moving
+            && [Flaw::Stuck, Flaw::NoWinner].into_iter().any(|flaw| is_chapter_about(flaw) && flaw.holds(self.session))
     }
 
     /// Whether each timer is labelled with its remaining time. That is for the chapters on heartbeats and terms, whose
     /// failures depend on timing, and only while playback rests.
-    fn shows_times(&self) -> bool {
-        let has_timeouts = self.session.base().protocol.longest_timeout_us() <= TAKEOVER_MAX_US;
-        let is_still = self.run.reached_beat().is_some() || !self.run.is_moving;
-        has_timeouts
-            && is_still
-            && self.has_bidders()
+    fn shows_time_left(&self) -> bool {
+        let has_short_timeouts = self.session.base().protocol.longest_timeout_us() <= TAKEOVER_MAX_US;
+        let is_paused = self.context.reached_beat().is_some() || !self.context.is_moving;
+        has_short_timeouts
+            && is_paused
+            && self.shows_bidders()
             && [Vocabulary::Heartbeats, Vocabulary::Terms].contains(&self.vocabulary())
     }
 }
 
 impl Source for StorySource<'_> {
     fn scene(&self, side: Side) -> Option<Scene> {
-        let mut scene =
-            Retelling::new(self.session, self.vocabulary(), self.run.viewer()).scene(self.base.scene(side)?);
-        if self.has_bidders() {
+        let mut scene = SceneSimplifier::new(self.session, self.vocabulary(), self.context.viewer())
+            .simplify(self.base.scene(side)?);
+        if self.shows_bidders() {
             scene.flights.extend(bid_flights(self.session, self.vocabulary()).into_iter().map(Rc::new));
         }
         Some(scene)
     }
 
     fn badges(&self, side: Side) -> Vec<Badges> {
-        let session = side.session(self.run).filter(|_| self.run.viewer().is_none() && !self.run.look.is_setting_up());
+        let session = side
+            .session(self.context)
+            .filter(|_| self.context.viewer().is_none() && !self.context.view_state.is_setting_up());
         let Some(session) = session else { return self.base.badges(side) };
-        let mut badges = story_badges(session, self.vocabulary(), side == Side::Main && self.run.refers_to_votes());
-        if let Some(scene) = self.shows_times().then(|| self.base.scene(side)).flatten() {
-            add_times(&mut badges, &scene, session, self.vocabulary());
+        let mut badges = story_badges(session, self.vocabulary(), side == Side::Main && self.context.refers_to_votes());
+        if let Some(scene) = self.shows_time_left().then(|| self.base.scene(side)).flatten() {
+            add_remaining_times(&mut badges, &scene, session, self.vocabulary());
         }
         badges
     }
 
     fn clients(&self) -> Vec<NamedClient> {
-        let is_selectable = self.run.attempt().is_some_and(|attempt| attempt.challenge.tools.contains(&Tool::Write));
+        let is_selectable =
+            self.context.challenge_attempt().is_some_and(|attempt| attempt.challenge.tools.contains(&Tool::Write));
         let client = |bidder: Bidder| NamedClient {
-            is_referenced: self.run.reached_beat().is_some_and(|beat| beat.client == Some(bidder as u8)),
+            is_referenced: self.context.reached_beat().is_some_and(|beat| beat.client == Some(bidder as u8)),
             is_selectable,
             ..named_bidder(self.session, bidder, self.vocabulary())
         };
-        let mut clients: Vec<_> = Bidder::ALL.into_iter().filter(|_| self.has_bidders()).map(client).collect();
-        if self.has_bidding_stopped() {
+        let mut clients: Vec<_> = Bidder::ALL.into_iter().filter(|_| self.shows_bidders()).map(client).collect();
+        if self.is_paused_at_stall() {
             clients.iter_mut().for_each(mark_endless_wait);
         }
         clients
     }
 
     fn menu(&self) -> Option<Menu> {
-        menu(self.run, self.session, self.vocabulary())
+        menu(self.context, self.session, self.vocabulary())
     }
 
     fn next_change_us(&self) -> Option<u64> {
@@ -130,7 +133,7 @@ impl Source for StorySource<'_> {
     }
 
     fn callout(&self) -> Option<Callout> {
-        let is_shown = self.run.look.chosen.is_none() && self.run.shows_callout(self.session);
+        let is_shown = self.context.view_state.chosen.is_none() && self.context.shows_callout(self.session);
         is_shown.then(|| story_callout(self.session, self.vocabulary())).flatten()
     }
 
@@ -138,26 +141,26 @@ impl Source for StorySource<'_> {
         self.base.pauses_at_decisions()
     }
 
-    fn cargoes(&self) -> Cargoes {
-        with_prices(self.base.cargoes(), self.session)
+    fn carried_entries(&self) -> CarriedEntriesByMessage {
+        with_prices(self.base.carried_entries(), self.session)
     }
 
     fn delivered_since(&self, position: u64) -> Vec<MessageId> {
         self.base.delivered_since(position)
     }
 
-    fn filtered_messages(&self) -> usize {
-        self.base.filtered_messages()
+    fn hidden_message_count(&self) -> usize {
+        self.base.hidden_message_count()
     }
 
-    fn arrangement(&self, screen: (f64, f64)) -> Arrangement {
-        self.base.arrangement(screen)
+    fn arrangement(&self, screen_rem: (f64, f64)) -> Arrangement {
+        self.base.arrangement(screen_rem)
     }
 
-    fn contents(&self, shows: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
-        let table = match self.run.viewer() {
-            Some(_) => self.base.contents(shows, widths).table,
-            None => shows(Pane::State).then(|| Rc::new(self.table(widths.table))),
+    fn contents(&self, is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
+        let table = match self.context.viewer() {
+            Some(_) => self.base.contents(is_pane_shown, widths).table,
+            None => is_pane_shown(Pane::State).then(|| Rc::new(self.table(widths.table))),
         };
         Contents { table, ..Contents::default() }
     }
@@ -168,7 +171,7 @@ impl Source for StorySource<'_> {
     }
 
     fn card(&self, _narration: &Narration) -> Option<Card> {
-        story_card(self.run)
+        story_card(self.context)
     }
 
     fn timeline(&self) -> Option<Timeline> {
@@ -181,7 +184,7 @@ impl Source for StorySource<'_> {
         Controls { hides_footer: true, ..Controls::default() }
     }
 
-    fn playback(&self) -> Playback {
+    fn playback(&self) -> PlaybackControls {
         self.base.playback()
     }
 }

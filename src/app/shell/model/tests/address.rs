@@ -8,14 +8,14 @@ use crate::app::panels::share::model::targets::{TARGET_FIELD, Target};
 use crate::app::shell::model::app::address::ADDRESS_MAX;
 use crate::app::shell::model::app::entry::Entry;
 use crate::app::shell::model::app::history::{HistoryChange, IDLE_MS};
-use crate::app::shell::model::app::{App, AppMsg, Download, Surroundings};
+use crate::app::shell::model::app::{App, AppMsg, LessonDownload, LoadConditions};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Overlay, ViewMsg};
+use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::store;
 use crate::lesson::walkthrough::Walkthrough;
 use crate::lesson::{Stage, StudentResponse};
@@ -23,7 +23,7 @@ use crate::raft::ReplicaId;
 use crate::seeds::seeds;
 use crate::text::Notice;
 
-const STEP: Effect = Effect::Time(TimeMsg::Step { is_event: false });
+const STEP: Effect = Effect::Playback(TimeMsg::Step { is_event: false });
 const PAGE_DOWN: AppMsg = AppMsg::Key(Key::Shortcut(Shortcut::Page(true)));
 /// Returns to a goal after the state editor has replaced the fragment of its link.
 const GOAL_WITHOUT_FRAGMENT_SEED: u64 = 91;
@@ -37,7 +37,7 @@ fn lecture_link() -> String {
 /// What the user sees, read without any route. In a chapter, it leaves out the user's own answer and attempt.
 fn seen(tab: &BrowserTab) -> String {
     let page = tab.page();
-    let content = match (&tab.app.places().practice_page, page.screen(), page.school.course()) {
+    let content = match (&tab.app.place_states().practice_page, page.screen(), page.school.course()) {
         (Some(practice), ..) => format!("{practice:?}"),
         (_, Some(Screen::StateEditor), _) => format!("{:?}", page.shared_table()),
         (_, Some(screen), _) => format!("{screen:?}"),
@@ -63,16 +63,16 @@ fn act_at_random(tab: &mut BrowserTab, random: &mut Random, links: &[String]) {
         4 => tab.send(PAGE_DOWN),
         5 => tab.send(Effect::SkipBeats),
         6 => tab.crash(node.0 + 1),
-        7 => tab.send(Effect::Look(ViewMsg::Choose(Some(Selected::Node(node))))),
-        8 => tab.send(Effect::Look(ViewMsg::Closer)),
+        7 => tab.send(Effect::View(ViewMsg::Choose(Some(Selected::Node(node))))),
+        8 => tab.send(Effect::View(ViewMsg::Closer)),
         9 => tab.send(Effect::Show(Overlay::STATE_EDITOR)),
-        _ => tab.send(Effect::Time(TimeMsg::PlayPause)),
+        _ => tab.send(Effect::Playback(TimeMsg::PlayPause)),
     }
     for _ in 0..random.pick(&[0, 3, 40]) {
         tab.send(PageMsg::Tick(250.0));
     }
     if tab.page().is_moving() {
-        tab.send(Effect::Time(TimeMsg::PlayPause));
+        tab.send(Effect::Playback(TimeMsg::PlayPause));
     }
 }
 
@@ -116,8 +116,8 @@ fn a_link_from_a_lesson_reopens_its_question_also_for_a_student_who_has_answered
     sender.play(Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)));
     assert_eq!((sender.shared(), sender.address()), (link.clone(), link.as_str()));
     for recipient in [BrowserTab::open(&link), sender.beside(&link)] {
-        let school = &recipient.page().school;
-        assert!(school.course().unwrap().has_question() && school.unfinished_passage().is_none());
+        let lesson_player = &recipient.page().school;
+        assert!(lesson_player.course().unwrap().has_question() && lesson_player.unfinished_passage().is_none());
         assert_eq!(recipient.moment(), question);
     }
 }
@@ -138,7 +138,7 @@ fn a_reload_keeps_the_users_run_with_its_branches_and_makes_no_copy() {
     for start in ["?view=simple".to_owned(), format!("#{}", run_link(2))] {
         let mut tab = BrowserTab::open(&start);
         tab.crash(1);
-        tab.send(Effect::Time(TimeMsg::Back { is_event: true }));
+        tab.send(Effect::Playback(TimeMsg::Back { is_event: true }));
         tab.crash(2);
         for _ in 0..3 {
             tab.send(STEP);
@@ -191,7 +191,7 @@ fn a_run_that_outgrows_the_address_leaves_it() {
 fn app(url: &str, is_framed: bool) -> App {
     App::new(
         Entry::parse(url, None),
-        Surroundings { is_framed, ..Surroundings::default() },
+        LoadConditions { is_framed, ..LoadConditions::default() },
         None,
         Box::new(Storage::default()),
     )
@@ -236,11 +236,11 @@ fn a_linked_lesson_opens_without_the_others_and_page_up_fetches_them() {
     let unit = |name: &str| UNITS.iter().find(|unit| unit.lesson.name == name).unwrap().clone();
     let (previous, linked) = (unit("who-leads"), unit(&unit("who-leads").lesson.next));
     let entry = Entry::parse(&format!("?lesson={}", linked.lesson.name), None);
-    let mut app = App::new(entry, Surroundings::default(), Some(linked.clone()), Box::new(Storage::default()));
+    let mut app = App::new(entry, LoadConditions::default(), Some(linked.clone()), Box::new(Storage::default()));
     assert_eq!(app.page().school.lesson().unwrap().name(), linked.lesson.name);
-    assert_eq!(app.places().download, Download::Absent);
+    assert_eq!(app.place_states().download, LessonDownload::NotRequested);
     app.update(AppMsg::Key(Key::Shortcut(Shortcut::Page(false))), 0);
-    assert_eq!(app.places().download, Download::Wanted);
+    assert_eq!(app.place_states().download, LessonDownload::Requested);
     app.update(AppMsg::LessonsLoaded(Some(UNITS.iter().chain([&*STORY]).cloned().collect())), 0);
     assert_eq!(app.page().school.lesson().unwrap().name(), previous.lesson.name);
 }
@@ -249,7 +249,7 @@ fn a_linked_lesson_opens_without_the_others_and_page_up_fetches_them() {
 fn a_linked_lesson_respects_reduced_motion_from_its_first_beat() {
     for prefers_reduced_motion in [false, true] {
         let entry = Entry::parse("?lesson=invent-raft&chapter=2&play=answer", None);
-        let surroundings = Surroundings { prefers_reduced_motion, ..Surroundings::default() };
+        let surroundings = LoadConditions { prefers_reduced_motion, ..LoadConditions::default() };
         let app = App::new(entry, surroundings, Some(STORY.clone()), Box::new(Storage::default()));
         assert_eq!(app.page().time.is_going(), !prefers_reduced_motion);
     }

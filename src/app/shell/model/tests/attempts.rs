@@ -10,9 +10,9 @@ use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::chapter::model::card::card;
-use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::QuestionDraft;
+use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
+use crate::app::stage::run::model::view_state::QuestionDraft;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store;
 
@@ -125,7 +125,7 @@ fn retrying_discards_the_stored_attempt() {
     tab.play(restart(4));
     tab.send(Effect::Challenge(ChallengeMsg::Retry));
     tab.reload();
-    assert!(tab.page().runs.attempt().is_none());
+    assert!(tab.page().runs.task_attempt().is_none());
 }
 
 #[test]
@@ -180,7 +180,7 @@ fn a_solved_attempt_that_is_a_saved_run_opens_in_its_lesson_but_counts_for_no_ne
 fn a_resumed_attempt_can_be_started_again() {
     let retries = |tab: &BrowserTab| -> Vec<Effect> {
         let card = card(tab.page().context(), &tab.page().narration().unwrap()).unwrap();
-        card.buttons.into_iter().filter(|it| it.text == "Try again").map(|it| it.msg).collect()
+        card.buttons.into_iter().filter(|button| button.text == "Try again").map(|button| button.effect).collect()
     };
     let goal = format!("?goal=no-majority#{}", super::tab::run_link(2));
     for (url, action) in [(CHALLENGE, time_out(1)), ("?lesson=who-leads&chapter=5", time_out(3)), (&goal, time_out(2))]
@@ -205,7 +205,7 @@ fn a_reload_stays_at_the_problem_or_the_result_of_a_homework() {
     let send = |tab: &mut BrowserTab, msg| tab.send(AppMsg::Assignment(AssignmentMsg::Solve(msg)));
     let index_after_reload = |tab: &mut BrowserTab| {
         tab.reload();
-        tab.app.places().assignments.solving[&assignment.digits()].index
+        tab.app.place_states().assignments.solve_pages[&assignment.digits()].problem_index
     };
     for (id, index) in [("ada", Some(4)), ("bo", None)] {
         for msg in [SolveMsg::ChangeStudent, SolveMsg::Id { typed: id.into(), normalised: id.into() }, SolveMsg::Start]

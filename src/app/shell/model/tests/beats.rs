@@ -4,18 +4,18 @@ use super::Visit;
 use super::lessons::{UNITS, node, unit};
 use super::tab::BrowserTab;
 use crate::app::panels::inspector::model::card::Inspection;
-use crate::app::panels::protocol_view::model::panels::run_table;
+use crate::app::panels::protocol_view::model::contents::run_table;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Shortcut, shortcut};
 use crate::app::stage::chapter::model::card::card as chapter_card;
 use crate::app::stage::chapter::model::content::{BeatText, Card};
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::node_table::view::columns::{LogSpace, State};
-use crate::app::stage::node_table::view::table::{Mark, NodeTable};
+use crate::app::stage::node_table::view::columns::{LogSpace, SlotState};
+use crate::app::stage::node_table::view::table::{CellMark, NodeTable};
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::ViewMsg;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::lesson::story::Activity;
 use crate::lesson::unit::Unit;
 use crate::lesson::{LessonStart, Stage, StudentResponse};
@@ -53,7 +53,7 @@ impl Visit {
         let table = self.table();
         let cells = table.rows.iter().flat_map(|row| row.cells.iter().map(|cell| (row.id, cell)));
         cells
-            .filter(|(_, cell)| cell.marks.contains(&Mark::Framed))
+            .filter(|(_, cell)| cell.marks.contains(&CellMark::Framed))
             .map(|(id, cell)| (id.0 + 1, cell.column.first + 1))
             .collect()
     }
@@ -120,11 +120,11 @@ fn a_clicker_hurries_and_goes_back() {
 fn pausing_and_stepping_keep_the_sentence_with_its_event() {
     let mut visit = Visit::new("");
     visit.begin("log-repair", 1, 0);
-    visit.play(Effect::Time(TimeMsg::PlayPause));
+    visit.play(Effect::Playback(TimeMsg::PlayPause));
     assert_eq!(visit.beat(), Some(0));
-    visit.send(Effect::Time(TimeMsg::Step { is_event: false }));
+    visit.send(Effect::Playback(TimeMsg::Step { is_event: false }));
     assert_eq!((visit.beat(), visit.framed()), (Some(1), vec![(1, 3), (2, 3)]));
-    visit.play(Effect::Time(TimeMsg::PlayPause));
+    visit.play(Effect::Playback(TimeMsg::PlayPause));
     assert!(visit.card().question.is_some());
 }
 
@@ -165,13 +165,13 @@ fn no_question_shows_a_callout_or_which_entries_conflict() {
         visit
             .table()
             .cells()
-            .any(|cell| matches!(cell.slot.state, State::Conflicting | State::Superseded | State::Extra))
+            .any(|cell| matches!(cell.slot.state, SlotState::Conflicting | SlotState::Superseded | SlotState::Extra))
     };
     for unit in crate::seeds::sample(UNITS.iter()) {
         for chapter in 0..unit.lesson.chapters.len() {
             let visit = Visit::at_question(&unit.lesson.name, chapter);
             let is_given_away = has_conflict(&visit) || visit.page.callout.is_some();
-            assert!(!(visit.page.context().is_asking() && is_given_away), "{} {chapter}", unit.lesson.name);
+            assert!(!(visit.page.context().has_open_question() && is_given_away), "{} {chapter}", unit.lesson.name);
         }
     }
     for (lesson, chapter) in [("two-leaders", 1), ("longest-log", 0)] {
@@ -186,13 +186,13 @@ fn no_question_shows_a_callout_or_which_entries_conflict() {
 fn a_question_about_the_current_commits_hides_them_until_it_is_answered() {
     let mut visit = Visit::at_question("write-done", 2);
     let table = visit.table();
-    assert!(table.cells().all(|cell| matches!(cell.slot.state, State::Withheld | State::Empty)));
+    assert!(table.cells().all(|cell| matches!(cell.slot.state, SlotState::Withheld | SlotState::Empty)));
     assert!(table.rows.iter().all(|row| row.trailing == table.rows[0].trailing));
     visit.play(Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)));
-    assert!(visit.table().cells().any(|cell| cell.slot.state == State::Committed));
+    assert!(visit.table().cells().any(|cell| cell.slot.state == SlotState::Committed));
 
     let mut visit = Visit::at_question("no-answer", 0);
-    visit.send(Effect::Look(ViewMsg::Choose(Some(Selected::EntryOn(node(1), 0)))));
+    visit.send(Effect::View(ViewMsg::Choose(Some(Selected::EntryOn(node(1), 0)))));
     assert_eq!(Inspection::of(visit.page.context(), None).unwrap().text.plain(&[]), "Answer the question to see this.");
 }
 
@@ -201,7 +201,7 @@ fn a_host_pauses_and_plays_beats() {
     let mut visit = Visit::new("");
     visit.begin("log-repair", 1, 0);
     for (command, is_going) in [("play", true), ("pause", false), ("pause", false), ("play", true)] {
-        visit.send(PageMsg::Host(serde_json::json!([1, format!("\"{command}\"")]).to_string()));
+        visit.send(PageMsg::HostRequest(serde_json::json!([1, format!("\"{command}\"")]).to_string()));
         assert_eq!(visit.page.time.is_going(), is_going);
     }
 }
@@ -211,7 +211,7 @@ fn an_interrupted_answer_keeps_its_sentence_and_plays_again_on_return() {
     let mut visit = Visit::at_question("old-entry", 3);
     visit.play(NO);
     visit.click(true);
-    visit.send(Effect::Time(TimeMsg::PlayPause));
+    visit.send(Effect::Playback(TimeMsg::PlayPause));
     assert_eq!(visit.beat(), Some(1));
     visit.send(Effect::Lesson(LessonMsg::Leave));
     visit.play(Effect::Lesson(LessonMsg::Resume));
@@ -228,7 +228,9 @@ fn an_embedded_lesson_waits_at_its_first_beat() {
 /// Plays a lesson or the story frame by frame, and checks that no sentence is on display before its beat's event.
 fn check_order_of_events_and_sentences(mut tab: BrowserTab, card: impl Fn(&BrowserTab) -> Card) -> usize {
     let mut frames_ahead = 0;
-    while let Some(course) = tab.page().school.course().filter(|it| it.graded_attempt().is_none() && !it.is_over()) {
+    while let Some(course) =
+        tab.page().school.course().filter(|course| course.graded_attempt().is_none() && !course.is_over())
+    {
         let position = tab.page().session().unwrap().position();
         let awaited = tab.page().school.unfinished_passage().filter(|passage| position < passage.beat().position);
         let Some(passage) = awaited else {

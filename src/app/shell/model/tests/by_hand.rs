@@ -2,16 +2,16 @@
 
 use super::tab::{BrowserTab, Random, run_link};
 use crate::app::common::model::route::Screen;
-use crate::app::panels::share::model::links::{FIGURE_SIZE, embed_route};
+use crate::app::panels::share::model::links::{RUN_EMBED_SIZE, embed_route};
 use crate::app::panels::share::model::targets::TARGET_FIELD;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::election::view::{Caption, caption};
+use crate::app::stage::election::view::{ElectionText, election_text};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Overlay, ViewMsg};
+use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::store;
 use crate::raft::{ReplicaId, RoleKind};
 use crate::seeds::seeds;
@@ -23,7 +23,7 @@ const UNDO: Effect = Effect::Branches(BranchMsg::Undo);
 
 impl BrowserTab {
     fn time_out(&mut self, node: u8) {
-        self.send(Effect::Look(ViewMsg::Choose(Some(Selected::Node(ReplicaId(node - 1))))));
+        self.send(Effect::View(ViewMsg::Choose(Some(Selected::Node(ReplicaId(node - 1))))));
     }
 
     fn arrows(&self) -> Vec<FlightName> {
@@ -31,7 +31,7 @@ impl BrowserTab {
     }
 
     fn select_arrow(&mut self, arrow: FlightName) {
-        self.send(Effect::Look(ViewMsg::Choose(Some(Selected::Message(arrow)))));
+        self.send(Effect::View(ViewMsg::Choose(Some(Selected::Message(arrow)))));
     }
 
     fn deliver(&mut self, links: &[(u8, u8)]) {
@@ -40,8 +40,8 @@ impl BrowserTab {
         }
     }
 
-    fn caption(&self) -> Caption {
-        caption(self.page().runs.election().expect("an election by hand"))
+    fn caption(&self) -> ElectionText {
+        election_text(self.page().runs.election().expect("an election by hand"))
     }
 }
 
@@ -56,7 +56,7 @@ fn contested() -> BrowserTab {
 
 #[test]
 fn at_most_30_words_precede_the_first_selection() {
-    let Caption { headline, explanation, invitation } = BrowserTab::open("?election").caption();
+    let ElectionText { headline, explanation, instruction: invitation } = BrowserTab::open("?election").caption();
     let text = [crate::label!("welcome-election"), headline, explanation, invitation.unwrap()].join(" ");
     assert!(text.split_whitespace().count() <= 30, "{text}");
 }
@@ -64,7 +64,7 @@ fn at_most_30_words_precede_the_first_selection() {
 #[test]
 fn the_recipient_of_any_link_can_finish_the_election_and_undo_all_of_it() {
     let sender = contested();
-    let code = embed_route("", &sender.page().sharing().unwrap().route, "", FIGURE_SIZE);
+    let code = embed_route("", &sender.page().sharing().unwrap().route, "", RUN_EMBED_SIZE);
     let embedded = code.split('"').nth(1).unwrap().replace("&amp;", "&");
     let full_page = BrowserTab::open(&embedded).app.full_page_route().to_url("");
     for link in [sender.address(), &sender.shared(), &embedded, &full_page] {
@@ -103,7 +103,7 @@ fn back_leads_to_the_first_screen_and_forward_to_the_same_election() {
     assert_eq!(tab.page().screen(), Some(Screen::Welcome));
     tab.go_to_entry(1);
     tab.follow(&format!("#{moment}"));
-    assert_eq!((tab.page().place(), &tab.moment()), (Place::Sandbox, &moment));
+    assert_eq!((tab.page().current_place(), &tab.moment()), (Place::Sandbox, &moment));
     tab.back();
     assert_eq!((tab.page().runs.election().is_some(), tab.moment()), (true, moment));
 }
@@ -127,7 +127,7 @@ fn the_users_run_and_a_paused_lesson_outlast_an_election() {
 fn a_step_can_be_changed_any_number_of_times() {
     let mut tab = contested();
     for voter in [1, 3, 5].into_iter().cycle().take(BRANCHES_MAX + 5) {
-        tab.send(Effect::Time(TimeMsg::GoToStep(2)));
+        tab.send(Effect::Playback(TimeMsg::GoToStep(2)));
         tab.deliver(&[(4, voter)]);
         let last = tab.page().source().steps().unwrap().pop().unwrap();
         assert_eq!(
@@ -140,11 +140,11 @@ fn a_step_can_be_changed_any_number_of_times() {
 #[test]
 fn any_other_run_continues_in_the_sandbox() {
     let tab = BrowserTab::open(&format!("?election#{}", run_link(2)));
-    assert_eq!((tab.page().place(), tab.moment()), (Place::Sandbox, run_link(2)));
+    assert_eq!((tab.page().current_place(), tab.moment()), (Place::Sandbox, run_link(2)));
     assert!(BrowserTab::open("?election#1.damaged").page().session().is_none());
     let mut tab = contested();
-    tab.send(PageMsg::Host(r#"[1, "\"step\""]"#.to_owned()));
-    assert_eq!((tab.page().place(), tab.address()), (Place::Sandbox, &*format!("#{}", tab.moment())));
+    tab.send(PageMsg::HostRequest(r#"[1, "\"step\""]"#.to_owned()));
+    assert_eq!((tab.page().current_place(), tab.address()), (Place::Sandbox, &*format!("#{}", tab.moment())));
 }
 
 /// The nodes that a clause names, without its term.
@@ -165,7 +165,8 @@ fn the_headline_and_the_steps_agree_with_a_count_of_the_votes() {
                 }
                 _ => tab.time_out(random.pick(&[1, 2, 3, 4, 5])),
             }
-            let (session, Caption { headline, invitation, .. }) = (tab.page().session().unwrap(), tab.caption());
+            let (session, ElectionText { headline, instruction: invitation, .. }) =
+                (tab.page().session().unwrap(), tab.caption());
             let mut nodes: BTreeMap<_, _> =
                 (0..5).map(|id| (id, session.sim().status(ReplicaId(id)).unwrap())).collect();
             let steps = tab.page().source().steps().unwrap();

@@ -5,18 +5,18 @@ use super::lessons::{isolate, node, restart, time_out, unit};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::content::Verdict;
 use crate::app::stage::cluster::model::actions::ClusterAction;
-use crate::app::stage::narration::model::is_line_replaced;
+use crate::app::stage::narration::model::is_line_replaced_by_callout;
 use crate::app::stage::playback::model::player::{Pace, TimeMsg};
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Viewpoint;
+use crate::app::stage::run::model::view_state::Viewpoint;
 use crate::decision::Outcome;
 use crate::raft::Family;
 use crate::scenario::Run;
 use crate::sim::{Command, EventName};
 
-const STEP: Effect = Effect::Time(TimeMsg::Step { is_event: false });
-const PLAY: Effect = Effect::Time(TimeMsg::PlayPause);
+const STEP: Effect = Effect::Playback(TimeMsg::Step { is_event: false });
+const PLAY: Effect = Effect::Playback(TimeMsg::PlayPause);
 
 impl Visit {
     pub(super) fn quotation(&self) -> String {
@@ -55,7 +55,7 @@ fn playback_pauses_for_a_win_and_a_commit_but_not_for_routine_events() {
         assert_eq!(visit.watch_callouts(20), []);
         visit.send(Effect::Act(ClusterAction::Write));
         assert!(matches!(visit.watch_callouts(30)[..], [(Outcome::Commit, 4_000..)]));
-        visit.send(Effect::Time(TimeMsg::Pace(Pace::Fast)));
+        visit.send(Effect::Playback(TimeMsg::Pace(Pace::Fast)));
         visit.send(Effect::Act(ClusterAction::Write));
         assert_eq!(visit.watch_callouts(1), []);
     }
@@ -67,7 +67,7 @@ fn a_delivery_by_hand_gets_a_callout_also_while_playing() {
     visit.send(time_out(1));
     visit.deliver_to(2);
     assert_eq!(visit.quotation(), "Node 2: “Node 1 gets my vote. Its log is as up-to-date as mine: both are empty.”");
-    assert!(is_line_replaced(visit.page.context()));
+    assert!(is_line_replaced_by_callout(visit.page.context()));
     visit.send(PLAY);
     assert_eq!(visit.outcome(), None);
     visit.deliver_to(3);
@@ -84,7 +84,7 @@ fn a_step_stops_at_each_rejection_in_both_directions() {
     }
     assert_eq!(stops.iter().filter(|(_, outcome)| *outcome == Some(Outcome::RejectRequest)).count(), 3);
     for stop in stops.into_iter().rev() {
-        visit.send(Effect::Time(TimeMsg::Back { is_event: false }));
+        visit.send(Effect::Playback(TimeMsg::Back { is_event: false }));
         assert_eq!((visit.page.session().unwrap().position(), visit.outcome()), stop);
     }
 }
@@ -95,7 +95,7 @@ fn the_view_of_a_node_has_only_its_own_callouts() {
     visit.send(time_out(1));
     visit.deliver_to(2);
     for (viewer, outcome) in [(2, Some(Outcome::GrantVote)), (1, None)] {
-        visit.send(Effect::SeeAs(Some(Viewpoint::of(node(viewer)))));
+        visit.send(Effect::SetViewpoint(Some(Viewpoint::of(node(viewer)))));
         assert_eq!(visit.outcome(), outcome);
     }
 }
@@ -113,7 +113,7 @@ fn a_failed_attempt_goes_to_the_decision_that_stopped_it() {
         assert!(visit.quotation().starts_with(expected), "{}", visit.quotation());
         assert_eq!(visit.card().verdict, Some(Verdict::Incorrect));
         visit.play(Effect::Branches(BranchMsg::Undo));
-        assert_eq!(visit.page.context().attempt().unwrap().failure(), None);
+        assert_eq!(visit.page.context().challenge_attempt().unwrap().failure(), None);
     }
 }
 
@@ -124,7 +124,7 @@ fn the_obstacle_is_found_after_an_early_pause_and_can_be_stepped_through() {
     visit.send(time_out(3));
     visit.send(PLAY);
     assert_eq!(visit.outcome(), Some(Outcome::RejectVote));
-    visit.send(Effect::Time(TimeMsg::Back { is_event: true }));
+    visit.send(Effect::Playback(TimeMsg::Back { is_event: true }));
     assert_eq!((visit.outcome(), visit.card().verdict), (None, Some(Verdict::Incorrect)));
     visit.send(STEP);
     assert!(
@@ -139,8 +139,8 @@ fn a_refusal_that_the_goal_does_not_depend_on_is_no_obstacle() {
     visit.play(isolate(4));
     visit.play(isolate(5));
     visit.play(Effect::Act(ClusterAction::WriteHere(node(1))));
-    let attempt = visit.page.context().attempt().unwrap();
-    assert!(attempt.failure().is_some() && attempt.obstacle().is_none());
+    let attempt = visit.page.context().challenge_attempt().unwrap();
+    assert!(attempt.failure().is_some() && attempt.obstacle_position().is_none());
 }
 
 #[test]
@@ -149,6 +149,6 @@ fn a_replay_has_its_callouts_again() {
     for _ in 0..2 {
         visit.send(PLAY);
         assert!(matches!(visit.watch_callouts(15)[..], [(Outcome::Win, _), ..]));
-        visit.send(Effect::Time(TimeMsg::GoToStep(0)));
+        visit.send(Effect::Playback(TimeMsg::GoToStep(0)));
     }
 }

@@ -19,7 +19,7 @@ impl Visit {
 
     fn step_until<T>(&mut self, find: impl Fn(&Sim) -> Option<T>) -> T {
         let step = |_| {
-            self.send(Effect::Time(TimeMsg::Step { is_event: true }));
+            self.send(Effect::Playback(TimeMsg::Step { is_event: true }));
             find(self.sim())
         };
         (0..500).find_map(step).unwrap()

@@ -5,8 +5,8 @@ use super::lessons::{UNITS, isolate, node, restart, time_out};
 use crate::app::shell::model::page::Page;
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
 use crate::lesson::StudentResponse;
 
 fn reload(visit: &mut Visit, name: &str, chapter: usize) {
@@ -33,10 +33,10 @@ fn a_follow_up_shares_the_number_of_its_chapter_but_not_its_answer() {
     visit.answer(answer(0));
     reload(&mut visit, "write-done", 0);
     assert_eq!(visit.card().mistake.unwrap(), "The messages to them could still be lost.");
-    assert_eq!(visit.record().missed(&UNITS).iter().map(|it| it.2).collect::<Vec<_>>(), [question]);
+    assert_eq!(visit.record().missed_questions(&UNITS).iter().map(|it| it.2).collect::<Vec<_>>(), [question]);
     (0..2).for_each(|_| visit.play(Effect::Lesson(LessonMsg::Back)));
     assert!(visit.card().question.unwrap().starts_with("How many"));
-    assert_eq!(visit.page.school.course().unwrap().given_answer(), Some(StudentResponse::Choice(2)));
+    assert_eq!(visit.page.school.course().unwrap().response(), Some(StudentResponse::Choice(2)));
 }
 
 #[test]
@@ -96,7 +96,7 @@ fn a_leader_that_forgets_its_own_vote_elects_a_second_one() {
 fn wait(visit: &mut Visit) {
     let end_us = visit.page.playhead_us().map(|now_us| now_us + 10_000_000);
     while visit.page.playhead_us() < end_us && !visit.is_solved() {
-        visit.send(Effect::Time(TimeMsg::Step { is_event: true }));
+        visit.send(Effect::Playback(TimeMsg::Step { is_event: true }));
     }
 }
 

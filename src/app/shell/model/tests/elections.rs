@@ -4,8 +4,8 @@ use crate::app::stage::node_table::view::width::TableWidth;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
-use crate::app::stage::toolbar::model::contests;
+use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
+use crate::app::stage::toolbar::model::election_presets;
 use crate::lesson::challenge::Tool as Kind;
 use crate::raft::{Family, Log, ReplicaId, RoleKind};
 use crate::scenario::Run;
@@ -41,7 +41,7 @@ fn headline(visit: &Visit) -> String {
 }
 
 fn step(visit: &mut Visit) -> u64 {
-    visit.send(Effect::Time(TimeMsg::Step { is_event: false }));
+    visit.send(Effect::Playback(TimeMsg::Step { is_event: false }));
     session(visit).position()
 }
 
@@ -79,8 +79,8 @@ fn a_tie_divides_the_votes_evenly_and_resolves_soon() {
         let (mut visit, context) =
             (sandbox(family, replicas, seed, seed % 2 == 1), format!("{family:?} {replicas} seed {seed}"));
         let start = session(&visit).position();
-        visit.send(Effect::Toolbar(ToolbarMsg::Use(Tool::OnNode(Kind::Timeout))));
-        let (_, offer) = contests(visit.page.context()).remove(1);
+        visit.send(Effect::Toolbar(ToolbarMsg::Use(NodeTool::OnNode(Kind::Timeout))));
+        let (_, offer) = election_presets(visit.page.context()).remove(1);
         visit.send(Effect::Toolbar(ToolbarMsg::Tie));
         let sim = session(&visit).sim();
         let crashed = sim.ids().find(|&id| sim.replica(id).is_none());
@@ -97,7 +97,9 @@ fn a_tie_divides_the_votes_evenly_and_resolves_soon() {
             let sim = session(&visit).sim();
             let votes = |id| {
                 sim.ids()
-                    .filter(|&voter| sim.status(voter).is_some_and(|it| (it.epoch, it.voted) == (term, Some(id))))
+                    .filter(|&voter| {
+                        sim.status(voter).is_some_and(|status| (status.epoch, status.voted) == (term, Some(id)))
+                    })
                     .count()
             };
             has_tied |=
@@ -114,7 +116,7 @@ fn a_tie_divides_the_votes_evenly_and_resolves_soon() {
 fn a_tie_that_could_not_resolve_is_refused_and_changes_nothing() {
     let mut visit = sandbox(Family::PAPER, 5, 1, false);
     for node in [0, 1] {
-        visit.send(Effect::Toolbar(ToolbarMsg::Use(Tool::Crash)));
+        visit.send(Effect::Toolbar(ToolbarMsg::Use(NodeTool::Crash)));
         visit.send(Effect::Toolbar(ToolbarMsg::Pick(ReplicaId(node))));
     }
     let before = session(&visit).digests();
@@ -136,7 +138,7 @@ fn one_step_covers_a_run_of_rejections_and_back_retraces_the_steps() {
         assert_eq!(session(&visit).length(), session(&visit).position());
         while let Some(stop) = stops.pop() {
             assert_eq!(session(&visit).position(), stop, "{family:?}");
-            visit.send(Effect::Time(TimeMsg::Back { is_event: false }));
+            visit.send(Effect::Playback(TimeMsg::Back { is_event: false }));
         }
     }
 }
@@ -155,8 +157,8 @@ fn each_granted_vote_has_a_step_of_its_own() {
 #[test]
 fn the_table_of_the_sandbox_is_narrow_until_a_log_has_an_entry() {
     let mut visit = sandbox(Family::PAPER, 5, 1, true);
-    let empty = visit.page.node_table.width;
-    visit.send(Effect::Toolbar(ToolbarMsg::Use(Tool::Write)));
+    let empty = visit.page.table_plan.width;
+    visit.send(Effect::Toolbar(ToolbarMsg::Use(NodeTool::Write)));
     (0..3).for_each(|_| _ = step(&mut visit));
-    assert_eq!((empty, visit.page.node_table.width), (TableWidth::Rem(15), TableWidth::Rem(27)));
+    assert_eq!((empty, visit.page.table_plan.width), (TableWidth::Rem(15), TableWidth::Rem(27)));
 }

@@ -6,8 +6,8 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::ViewMsg;
-use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::run::model::protocol_view::Pane;
+use crate::app::stage::run::model::view_state::ViewMsg;
 
 fn arrangement(tab: &BrowserTab) -> Arrangement {
     tab.page().source().arrangement((85.0, 40.0))
@@ -23,13 +23,13 @@ fn moment(tab: &BrowserTab) -> (u64, u32, u64) {
 fn advancing_the_clock_runs_no_task_and_a_link_keeps_each_moment() {
     let mut tab = BrowserTab::sandbox();
     tab.send(Effect::ShowPane(Some(Pane::Executor)));
-    assert!(tab.page().protocol.fills_stage());
+    assert!(tab.page().protocol_view.fills_stage());
     for _ in 0..20 {
         let ((position, tasks, _), next_us) = (moment(&tab), tab.page().session().unwrap().next_due_us());
         tab.send(Effect::AdvanceClock);
         assert_eq!(moment(&tab), (position, tasks, next_us));
         assert_eq!(moment(&BrowserTab::open(&format!("#{}", tab.moment()))), moment(&tab));
-        tab.send(Effect::Time(TimeMsg::Task));
+        tab.send(Effect::Playback(TimeMsg::Task));
         assert!(moment(&tab) > (position, tasks, next_us) && moment(&tab).2 == next_us);
         assert_eq!(moment(&BrowserTab::open(&format!("#{}", tab.moment()))), moment(&tab));
     }
@@ -38,7 +38,7 @@ fn advancing_the_clock_runs_no_task_and_a_link_keeps_each_moment() {
 #[test]
 fn a_lesson_shows_its_own_panel_after_the_protocol_view_was_chosen() {
     let mut tab = BrowserTab::sandbox();
-    tab.send(Effect::Look(ViewMsg::Closer));
+    tab.send(Effect::View(ViewMsg::Closer));
     tab.follow("?lesson=event-executor");
     assert_eq!(arrangement(&tab), Arrangement::Simple(Some(Pane::Executor)));
     tab.go(Place::Sandbox);

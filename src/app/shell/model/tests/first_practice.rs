@@ -1,9 +1,9 @@
 //! The run with which *Play a node* meets a new learner.
 
 use super::tab::BrowserTab;
-use crate::app::common::model::path::NextStep;
+use crate::app::common::model::next_step::NextStep;
 use crate::app::common::model::route::Route;
-use crate::app::places::lessons::model::record::{Record, Status};
+use crate::app::places::lessons::model::record::{LessonStatus, StudentRecord};
 use crate::app::places::practice::model::board::Board;
 use crate::app::places::practice::model::draft::Edit;
 use crate::app::places::practice::model::run_score::RunScore;
@@ -14,7 +14,7 @@ use crate::lesson::path::PLAY_A_NODE;
 use crate::practice::{Case, Field};
 
 fn attempt(tab: &BrowserTab) -> &Attempt {
-    tab.app.places().practice.attempt().unwrap()
+    tab.app.place_states().practice.attempt().unwrap()
 }
 
 #[test]
@@ -41,13 +41,13 @@ fn a_learner_who_has_answered_gets_another_run() {
 fn the_step_of_the_path_has_an_opening_and_records_its_result_at_the_end() {
     let mut tab = BrowserTab::open(&NextStep::PlayNode.route(&Route::default()).to_url(""));
     let send = |tab: &mut BrowserTab, msg| tab.send(AppMsg::Practice(PracticeMsg::Answer(msg)));
-    assert!(attempt(&tab).is_at_opening());
+    assert!(attempt(&tab).is_at_introduction());
     send(&mut tab, AnswerMsg::Start);
-    assert!(!attempt(&tab).is_at_opening());
+    assert!(!attempt(&tab).is_at_introduction());
     let decisions = attempt(&tab).problem.decisions().to_vec();
     assert_eq!([decisions[0].case, decisions[1].case], [Case::ShorterLog, Case::NewEntries]);
     for decision in &decisions {
-        assert_eq!(Record::load(&tab.storage).step_status(PLAY_A_NODE), Status::New);
+        assert_eq!(StudentRecord::load(&tab.storage).step_status(PLAY_A_NODE), LessonStatus::New);
         for (field, value) in decision.answer() {
             // The logs stay as they are, which may be wrong.
             if field != Field::Log {
@@ -57,7 +57,8 @@ fn the_step_of_the_path_has_an_opening_and_records_its_result_at_the_end() {
         }
         send(&mut tab, AnswerMsg::Continue);
     }
-    let (record, correct) = (Record::load(&tab.storage), attempt(&tab).verdicts().into_iter().filter(|&it| it).count());
+    let (record, correct) =
+        (StudentRecord::load(&tab.storage), attempt(&tab).verdicts().into_iter().filter(|&it| it).count());
     assert_eq!(record.run_score, Some(RunScore { correct, total: decisions.len() }));
-    assert_eq!((record.step_status(PLAY_A_NODE), record.next_step()), (Status::Seen, Some("safety-argument")));
+    assert_eq!((record.step_status(PLAY_A_NODE), record.next_step()), (LessonStatus::Seen, Some("safety-argument")));
 }

@@ -5,7 +5,7 @@ use crate::app::common::model::route::Screen;
 use crate::app::common::view::message_filter::EventFilter;
 use crate::app::panels::new_cluster::model::form::NewClusterMsg;
 use crate::app::panels::new_cluster::model::settings::Draft;
-use crate::app::panels::state_editor::model::draft::EditorMsg;
+use crate::app::panels::state_editor::model::form::EditorMsg;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::panels::why::model::WhyMsg;
@@ -20,14 +20,14 @@ use crate::app::places::practice::model::AnswerMsg;
 use crate::app::places::practice::model::draft::Edit;
 use crate::app::places::practice::model::state::PracticeMsg;
 use crate::app::places::what_if::model::find_violation::{HuntMsg, SearchOptions};
-use crate::app::places::what_if::model::form::Form;
+use crate::app::places::what_if::model::form::ExperimentForm;
 use crate::app::places::what_if::model::state::{Tab, WhatIfMsg};
 use crate::app::shell::model::app::{App, AppMsg};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Overlay, QuestionDraft, ViewMsg};
+use crate::app::stage::run::model::view_state::{Overlay, QuestionDraft, ViewMsg};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::practice::Field;
 use crate::scenario::Run;
@@ -38,7 +38,7 @@ type Case = (Vec<AppMsg>, fn(String) -> AppMsg, fn(&App) -> String);
 
 fn forms() -> Vec<Case> {
     let code = Assignment::new(&["1"; 5].map(String::from), &[], 7).unwrap().code();
-    let (show, link) = (|overlay| AppMsg::from(Effect::Show(overlay)), |url: &str| AppMsg::Follow(url.into()));
+    let (show, link) = (|overlay| AppMsg::from(Effect::Show(overlay)), |url: &str| AppMsg::FollowLink(url.into()));
     let student = link(&format!("?assignment={code}"));
     fn solve(msg: SolveMsg) -> AppMsg {
         AppMsg::Assignment(AssignmentMsg::Solve(msg))
@@ -76,22 +76,22 @@ fn forms() -> Vec<Case> {
         ),
         (
             vec![show(Overlay::Share)],
-            |text| Effect::Look(ViewMsg::Ask(QuestionDraft { text, ..QuestionDraft::default() })).into(),
+            |text| Effect::View(ViewMsg::Ask(QuestionDraft { text, ..QuestionDraft::default() })).into(),
             |app| app.page().look.asks.text.clone(),
         ),
         (
-            vec![Effect::Look(ViewMsg::Closer).into()],
-            |search| Effect::Look(ViewMsg::Sieve(EventFilter { search, ..EventFilter::default() })).into(),
+            vec![Effect::View(ViewMsg::Closer).into()],
+            |search| Effect::View(ViewMsg::Sieve(EventFilter { search, ..EventFilter::default() })).into(),
             |app| app.page().look.sieve.search.clone(),
         ),
         (
             vec![show(Overlay::Screen(Screen::Lessons))],
             |text| AppMsg::Lessons(ListMsg::Search(text)),
-            |app| app.places().search.clone(),
+            |app| app.place_states().search_text.clone(),
         ),
         (
             vec![PageMsg::WhatIf(WhatIfMsg::Show(Tab::Experiment)).into()],
-            |trials| PageMsg::WhatIf(WhatIfMsg::Edit(Form { trials, ..Form::default() })).into(),
+            |trials| PageMsg::WhatIf(WhatIfMsg::Edit(ExperimentForm { trials, ..ExperimentForm::default() })).into(),
             |app| format!("{:?}", (app.page().what_if.tab, &app.page().what_if.form)),
         ),
         (
@@ -115,36 +115,38 @@ fn forms() -> Vec<Case> {
             |text| {
                 AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Edit(Edit::Choose(Field::Term, text.parse().unwrap()))))
             },
-            |app| format!("{:?}", app.places().practice.attempt().unwrap().draft),
+            |app| format!("{:?}", app.place_states().practice.attempt().unwrap().draft),
         ),
         (
             vec![link("?practice=vote&worksheet=2")],
             |text| AppMsg::Practice(PracticeMsg::Seed(text)),
-            |app| app.places().practice.worksheet.as_ref().unwrap().seed.clone(),
+            |app| app.place_states().practice.worksheet.as_ref().unwrap().seed.clone(),
         ),
         (
             vec![link("?assignment")],
             |text| AppMsg::Assignment(AssignmentMsg::Create(CreateMsg::Title(text))),
-            |app| app.places().assignments.create.title.clone(),
+            |app| app.place_states().assignments.create_form.title.clone(),
         ),
-        (vec![student.clone()], id, |app| app.places().assignments.solving.values().map(|it| it.id.as_str()).collect()),
+        (vec![student.clone()], id, |app| {
+            app.place_states().assignments.solve_pages.values().map(|page| page.typed_id.as_str()).collect()
+        }),
         (
             vec![student, id("ada".into()), solve(SolveMsg::Start), solve(SolveMsg::Show(Some(2)))],
             |text| solve(SolveMsg::Answer(AnswerMsg::Edit(Edit::Choose(Field::Term, text.parse().unwrap())))),
             |app| {
-                let state = app.places().assignments.solving.values().next().unwrap();
-                format!("{:?}", state.work.as_ref().unwrap().attempts[state.index.unwrap()].draft)
+                let state = app.place_states().assignments.solve_pages.values().next().unwrap();
+                format!("{:?}", state.work.as_ref().unwrap().attempts[state.problem_index.unwrap()].draft)
             },
         ),
         (
             vec![link(&format!("?assignment={code}&collect"))],
             |text| AppMsg::Assignment(AssignmentMsg::Collect(CollectMsg::Text(text))),
-            |app| app.places().assignments.collecting.values().map(|it| it.text.as_str()).collect(),
+            |app| app.place_states().assignments.collect_pages.values().map(|page| page.text.as_str()).collect(),
         ),
     ];
     let details = Overlay::Details(Selected::Node(crate::raft::ReplicaId(0)));
-    let panels =
-        [Overlay::Network, Overlay::Disks, Overlay::Membership, Overlay::Share, details].map(|it| vec![show(it)]);
+    let panels = [Overlay::Network, Overlay::Disks, Overlay::Membership, Overlay::Share, details]
+        .map(|overlay| vec![show(overlay)]);
     for open in
         panels.into_iter().chain([vec![PageMsg::Why(WhyMsg::Open).into()], vec![link("?lesson=timing"), show(details)]])
     {
@@ -173,15 +175,16 @@ fn every_form_keeps_its_content_when_the_user_returns_by_the_header_or_by_back()
                 tab.send(type_text(text.clone()));
                 let state = |tab: &BrowserTab| {
                     (
-                        tab.page().place(),
+                        tab.page().current_place(),
                         tab.page().look.overlay(),
-                        tab.app.places().practice_page.clone(),
+                        tab.app.place_states().practice_page.clone(),
                         read(&tab.app),
                     )
                 };
                 let (before, index) = (state(&tab), tab.index);
                 assert!(before.3.contains(&text), "form {number}");
-                let mut path: Vec<_> = (0..4).map(|_| random.pick(&PLACES)).filter(|&it| it != before.0).collect();
+                let mut path: Vec<_> =
+                    (0..4).map(|_| random.pick(&PLACES)).filter(|&place| place != before.0).collect();
                 path.push(Place::Help);
                 path.truncate(random.pick(&[1, 2, 4]));
                 path.iter().for_each(|&place| tab.go(place));
@@ -211,14 +214,14 @@ fn closing_a_panel_resets_its_fields() {
 fn back_returns_from_every_kind_of_result_to_the_search() {
     use crate::app::places::lessons::model::search::Target;
     let buttons = [Target::Term(1), Target::Panel(Overlay::Disks), Target::WhatIf(Tab::Search)]
-        .map(|it| AppMsg::Lessons(ListMsg::Show(it)));
-    let links = ["?lesson=timing".into(), "?practice=vote".into(), format!("#{}", run_link(1))].map(AppMsg::Follow);
+        .map(|target| AppMsg::Lessons(ListMsg::Show(target)));
+    let links = ["?lesson=timing".into(), "?practice=vote".into(), format!("#{}", run_link(1))].map(AppMsg::FollowLink);
     let mut tab = BrowserTab::open("");
     tab.go(Place::Lessons);
     tab.send(AppMsg::Lessons(ListMsg::Search("vote".into())));
     for result in buttons.into_iter().chain(links) {
         tab.send(result);
         tab.back();
-        assert_eq!((tab.page().screen(), tab.app.places().search.as_str()), (Some(Screen::Lessons), "vote"));
+        assert_eq!((tab.page().screen(), tab.app.place_states().search_text.as_str()), (Some(Screen::Lessons), "vote"));
     }
 }

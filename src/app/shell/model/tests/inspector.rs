@@ -3,15 +3,15 @@
 use super::Visit;
 use crate::app::common::view::flights::subject_of;
 use crate::app::panels::inspector::model::card::Inspection;
-use crate::app::panels::inspector::view::event::When;
+use crate::app::panels::inspector::view::event::EventStatus;
 use crate::app::panels::share::model::links::links;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::view::badges::badges;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{QuestionDraft, ViewMsg};
-use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
+use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
+use crate::app::stage::run::model::view_state::{QuestionDraft, ViewMsg};
 use crate::lesson::challenge::Tool as Kind;
 use crate::raft::{Family, ReplicaId};
 
@@ -21,14 +21,14 @@ impl Visit {
     }
 
     fn force_timeout(&mut self, node: u8) {
-        self.send(Effect::Toolbar(ToolbarMsg::Use(Tool::OnNode(Kind::Timeout))));
+        self.send(Effect::Toolbar(ToolbarMsg::Use(NodeTool::OnNode(Kind::Timeout))));
         self.send(Effect::Toolbar(ToolbarMsg::Pick(ReplicaId(node - 1))));
     }
 
     /// Selects the latest message on a link.
     fn inspect(&mut self, from: u8, to: u8) {
         let flights =
-            self.page.session().unwrap().sim().flights().map(|(it, _)| (it.from, it.to, it.number, it.is_copy));
+            self.page.session().unwrap().sim().flights().map(|(key, _)| (key.from, key.to, key.number, key.is_copy));
         let name = flights.filter(|it| (it.0.0 + 1, it.1.0 + 1) == (from, to)).max().unwrap();
         self.send(Effect::Inspect(name.into()));
     }
@@ -47,7 +47,13 @@ impl Visit {
     fn rows(&self) -> Vec<String> {
         let rows = self.inspection().event.unwrap().rows.into_iter().map(|row| {
             let mark = row.passed.map_or("", |passed| if passed { " ✓" } else { " ✗" });
-            format!("{}: {} | {}{mark}{}", row.name, row.sent, row.own, if row.is_deciding { " decides" } else { "" })
+            format!(
+                "{}: {} | {}{mark}{}",
+                row.name,
+                row.message_value,
+                row.receiver_value,
+                if row.is_deciding { " decides" } else { "" }
+            )
         });
         rows.map(|row| row.replace('\u{a0}', " ")).collect()
     }
@@ -57,7 +63,7 @@ impl Visit {
     }
 
     fn shown_votes(&self) -> Vec<Option<u8>> {
-        badges(self.page.session().unwrap(), false).iter().map(|it| it.vote.map(|id| id.0 + 1)).collect()
+        badges(self.page.session().unwrap(), false).iter().map(|badges| badges.vote.map(|id| id.0 + 1)).collect()
     }
 }
 
@@ -73,7 +79,7 @@ fn two_candidates() -> Visit {
 fn a_second_request_is_decided_by_the_vote_before_and_after_its_delivery() {
     let mut visit = two_candidates();
     visit.inspect(2, 3);
-    for when in [When::Pending, When::Past(6)] {
+    for when in [EventStatus::Pending, EventStatus::Past(6)] {
         let event = visit.inspection().event.unwrap();
         assert_eq!((event.title.as_str(), event.when), ("RequestVote from 2 to 3", when));
         assert_eq!(visit.rows(), ["term: 1 | 1 ✓", "vote: for 2 | voted for 1 ✗ decides", "last entry: none | none"]);
@@ -118,11 +124,11 @@ fn the_deciding_vote_can_be_changed_after_going_back_to_its_step() {
     ];
     assert_eq!(visit.event_names(), names);
     let vote = visit.page.source().steps().unwrap().remove(5);
-    visit.send(Effect::Time(TimeMsg::GoToStep(vote.position)));
+    visit.send(Effect::Playback(TimeMsg::GoToStep(vote.position)));
     assert_eq!(visit.event_names(), names, "the later steps stay");
     visit.send(Effect::Inspect(subject_of(visit.page.session().unwrap().last_step()).unwrap()));
     for action in ["Rewind", "Drop"] {
-        visit.send(visit.inspection().actions.into_iter().find(|it| it.text == action).unwrap().effect);
+        visit.send(visit.inspection().actions.into_iter().find(|offer| offer.text == action).unwrap().effect);
     }
     let narration = visit.page.narration().unwrap();
     assert!(narration.brief.is_empty() && narration.full.plain(&[]).contains("dropped"), "{narration:?}");
@@ -156,18 +162,22 @@ fn the_primary_action_alone_completes_an_election_in_both_protocols() {
 #[test]
 fn a_timer_has_the_same_card() {
     let mut visit = Visit::new("");
-    visit.send(Effect::Look(ViewMsg::Choose(Some(Selected::Node(ReplicaId(2))))));
+    visit.send(Effect::View(ViewMsg::Choose(Some(Selected::Node(ReplicaId(2))))));
     visit.send(visit.inspection().timer.unwrap().effect);
     assert_eq!(visit.inspection().primary.unwrap().text, "Force timeout");
     visit.enter();
     let event = visit.inspection().event.unwrap();
-    assert_eq!((event.when, event.reaction.unwrap().reason.unwrap().rule.id), (When::Past(1), "raft-start-election"));
+    assert_eq!(
+        (event.when, event.reaction.unwrap().deciding_rule.unwrap().rule.id),
+        (EventStatus::Past(1), "raft-start-election")
+    );
 }
 
 #[test]
 fn a_question_leaves_the_values_and_hides_the_effect() {
-    let asks = QuestionDraft { text: "Does node 3 grant it?".into(), right: "no".into(), others: "yes".into() };
-    let [link, _] = links(two_candidates().page.session().unwrap(), "", &asks);
+    let question_draft =
+        QuestionDraft { text: "Does node 3 grant it?".into(), right: "no".into(), others: "yes".into() };
+    let [link, _] = links(two_candidates().page.session().unwrap(), "", &question_draft);
     let mut visit = Visit::new(link.split_once('#').unwrap().1);
     visit.inspect(2, 3);
     assert_eq!(visit.rows(), ["term: 1 | 1", "vote: for 2 | voted for 1", "last entry: none | none"]);
@@ -179,7 +189,8 @@ fn card(link: &str, from: u8, to: u8, number: u32) -> String {
     let mut visit = Visit::new(link);
     visit.send(Effect::Inspect((ReplicaId(from - 1), ReplicaId(to - 1), number, false).into()));
     let reaction = visit.inspection().event.unwrap().reaction.unwrap();
-    let lines = visit.rows().into_iter().chain(reaction.evidence.map(|text| text.plain(&[]))).chain(reaction.changes);
+    let lines =
+        visit.rows().into_iter().chain(reaction.commit_evidence.map(|text| text.plain(&[]))).chain(reaction.changes);
     lines.collect::<Vec<_>>().join("\n").replace('\u{a0}', " ")
 }
 

@@ -2,7 +2,7 @@
 
 use super::lessons::UNITS;
 use super::tab::{BrowserTab, run_link};
-use crate::app::panels::walkthrough::model::chapters::{ChapterMsg, length};
+use crate::app::panels::walkthrough::model::chapters::{ChapterMsg, played_step_count};
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::panels::walkthrough::model::lessons::includable;
 use crate::app::shell::model::message::PageMsg;
@@ -31,12 +31,12 @@ fn ranges(tab: &BrowserTab) -> Vec<Option<[u16; 2]>> {
 
 #[test]
 fn the_editor_counts_the_steps_of_each_part_as_the_agenda_does() {
-    let lessons = includable(&UNITS).map(|it| Step::of_lesson(&it.lesson.name));
+    let lessons = includable(&UNITS).map(|unit| Step::of_lesson(&unit.lesson.name));
     let others = [moment(), chapters(2, 3), chapters(4, 90), chapters(80, 90), Step::of_lesson("unknown")];
     let steps: Vec<_> = lessons.chain(others).collect();
     let course = Course::of_walkthrough(Walkthrough::new(String::new(), steps.clone()), &UNITS).unwrap();
     let played: Vec<_> = course.agenda().map(|(steps, _)| steps.len()).collect();
-    assert_eq!(steps.iter().map(|step| length(step, &UNITS)).collect::<Vec<_>>(), played);
+    assert_eq!(steps.iter().map(|step| played_step_count(step, &UNITS)).collect::<Vec<_>>(), played);
 }
 
 #[test]

@@ -4,15 +4,15 @@ use super::lessons::{UNITS, restart, time_out, unit};
 use super::tab::{BrowserTab, Storage, run_link};
 use crate::app::common::model::route::Route;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
-use crate::app::panels::walkthrough::model::lessons::{includable, minutes, suggestion};
-use crate::app::shell::model::app::{App, AppMsg, Surroundings};
+use crate::app::panels::walkthrough::model::lessons::{estimated_minutes, includable, suggested_lesson};
+use crate::app::shell::model::app::{App, AppMsg, LoadConditions};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
 use crate::app::stage::chapter::model::card::card;
 use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::lesson::{Course, Stage, StudentResponse};
@@ -37,7 +37,9 @@ impl BrowserTab {
     }
 
     fn slide(&self) -> Card {
-        card(self.page().context(), &self.page().narration().unwrap()).unwrap().presented(self.page().look.hides_prose)
+        card(self.page().context(), &self.page().narration().unwrap())
+            .unwrap()
+            .for_presentation(self.page().look.hides_prose)
     }
 
     /// Presses Page Down or Page Up, and again to get past an animation or beats.
@@ -50,7 +52,7 @@ impl BrowserTab {
     }
 
     fn screenful(&self) -> String {
-        let Card { title, headline, text, question, asked, limits, source, .. } = self.slide();
+        let Card { title, headline, text, question, answered_question: asked, limits, source, .. } = self.slide();
         let (text, references) = (text.plain(&[]), self.page().context().references());
         format!("{:?}", (title, headline, text, question, asked, limits, source, references, self.moment()))
     }
@@ -58,8 +60,8 @@ impl BrowserTab {
 
 #[test]
 fn page_down_shows_the_same_screens_in_a_lecture_of_all_lessons_as_in_the_lessons_themselves() {
-    let lessons = || UNITS.iter().filter(|it| !it.lesson.chapters.is_empty() && it.is_listed());
-    let url = link(lessons().map(|it| Step::of_lesson(&it.lesson.name)).collect::<Vec<_>>());
+    let lessons = || UNITS.iter().filter(|unit| !unit.lesson.chapters.is_empty() && unit.is_listed());
+    let url = link(lessons().map(|unit| Step::of_lesson(&unit.lesson.name)).collect::<Vec<_>>());
     assert!(url.len() < 700, "{}", url.len());
     let (mut lecture, mut alone) = (BrowserTab::open(&url), BrowserTab::open("?lesson=why-consensus&answers=off"));
     let mut seen = Vec::new();
@@ -72,10 +74,10 @@ fn page_down_shows_the_same_screens_in_a_lecture_of_all_lessons_as_in_the_lesson
         let question = lecture.slide().question;
         lecture.turn(true);
         alone.turn(true);
-        assert_eq!(lecture.slide().asked, question);
+        assert_eq!(lecture.slide().answered_question, question);
     }
     seen.dedup();
-    assert_eq!(seen.len(), lessons().map(|it| it.lesson.chapters.len() + 1).sum::<usize>());
+    assert_eq!(seen.len(), lessons().map(|unit| unit.lesson.chapters.len() + 1).sum::<usize>());
     lecture.turn(true);
     assert!(lecture.playing().is_over());
     for mut tab in [lecture, alone] {
@@ -101,12 +103,12 @@ fn the_agenda_leads_to_each_part_and_a_reload_stays_there() {
     let mut dropped = BrowserTab::sandbox();
     dropped.send(Effect::Runs(RunsMsg::Given(file)));
     for mut tab in [BrowserTab::open(&url), dropped] {
-        let title = |name| unit(name).words.title.as_str();
+        let title = |name| unit(name).wording.title.as_str();
         let expected =
             [(0..3, title("write-done")), (3..4, "My run"), (4..5, title("log-repair")), (5..10, title("figure-8"))];
         assert_eq!(tab.playing().agenda().collect::<Vec<_>>(), expected);
         for (number, chapter) in [(4, None), (5, Some(("log-repair", 2))), (3, Some(("write-done", 3)))] {
-            tab.send(Effect::GoToStep(number));
+            tab.send(Effect::GoToWalkthroughStep(number));
             assert_eq!((tab.playing().chapter(), tab.page().look.is_close), (chapter, chapter.is_none()));
             let before = tab.screenful();
             tab.reload();
@@ -123,8 +125,11 @@ fn another_language_translates_the_included_chapters_and_keeps_the_answer() {
     let chinese = crate::lesson::unit::all(&read("lessons/all.json"), &read("lessons/zh.json")).unwrap();
     tab.app.update(AppMsg::Language("zh"), 0);
     tab.send(AppMsg::LessonsLoaded(Some(chinese.as_slice().into())));
-    let words = &chinese[1].words;
-    assert_eq!((tab.slide().title, tab.slide().asked), (words.title.clone(), Some(words.chapters[0].asks.clone())));
+    let wording = &chinese[1].wording;
+    assert_eq!(
+        (tab.slide().title, tab.slide().answered_question),
+        (wording.title.clone(), Some(wording.chapters[0].asks.clone()))
+    );
 }
 
 #[test]
@@ -143,7 +148,7 @@ fn an_unknown_lesson_or_chapter_is_named_and_the_rest_plays() {
 #[test]
 fn the_own_steps_of_a_lecture_play_if_the_lessons_fail_to_load() {
     let route = Route::parse(&link([note("Start"), Step::of_lesson("timing")]));
-    let mut app = App::new(route.into(), Surroundings::default(), None, Box::new(Storage::default()));
+    let mut app = App::new(route.into(), LoadConditions::default(), None, Box::new(Storage::default()));
     assert!(app.awaits_lesson());
     app.update(AppMsg::LessonsLoaded(None), 0);
     assert!(!app.awaits_lesson() && format!("{:?}", app.page().notice).contains("“timing”"));
@@ -173,7 +178,7 @@ fn a_goal_can_be_solved_after_a_reload_or_skipped() {
     tab.send(time_out(3));
     tab.reload();
     assert_eq!(tab.slide().note.unwrap(), "No crashes");
-    tab.play(Effect::Time(TimeMsg::PlayPause));
+    tab.play(Effect::Playback(TimeMsg::PlayPause));
     assert_eq!(tab.playing().stage(), Stage::Shown(StudentResponse::Did));
     tab.turn(true);
     assert!(tab.playing().has_task());
@@ -216,20 +221,21 @@ fn a_revealed_answer_is_stated_once_with_or_without_the_prose() {
         explanation: explanation.into(),
         ..note("Safe?")
     };
-    let asking = unit("log-repair").words.chapters.iter().position(|it| it.then.starts_with("No.")).unwrap();
+    let asking =
+        unit("log-repair").wording.chapters.iter().position(|wording| wording.then.starts_with("No.")).unwrap();
     let number = u16::try_from(asking + 1).unwrap();
     for step in [chapters("log-repair", number, number), own("No. It is stale."), own("Node 2 is stale.")] {
-        for guess in [StudentResponse::ShowMe, StudentResponse::Choice(0)] {
+        for response in [StudentResponse::ShowMe, StudentResponse::Choice(0)] {
             let mut tab = BrowserTab::open(&format!("?projector{}", link([step.clone()])));
             tab.send(Effect::SkipBeats);
             let question = tab.slide().question;
-            tab.play(Effect::Lesson(LessonMsg::Guess(guess)));
+            tab.play(Effect::Lesson(LessonMsg::Guess(response)));
             tab.send(Effect::SkipBeats);
             for is_hidden in [false, true] {
-                let Card { asked, headline, text, .. } = tab.slide();
+                let Card { answered_question: asked, headline, text, .. } = tab.slide();
                 assert_eq!((&asked, text.is_empty()), (&question, is_hidden));
                 assert_ne!(headline.contains("“no”"), text.plain(&[]).starts_with("No."), "{headline}");
-                tab.send(AppMsg::Key(Key::Prose));
+                tab.send(AppMsg::Key(Key::ToggleProse));
             }
         }
     }
@@ -240,23 +246,26 @@ fn each_added_lesson_follows_the_previous_one_and_the_draft_keeps_them() {
     let mut tab = BrowserTab::sandbox();
     tab.send(PageMsg::Walkthrough(AuthorMsg::Open));
     for _ in 0..3 {
-        let lesson = suggestion(&tab.page().author.draft, &tab.page().lessons.units).unwrap();
+        let lesson = suggested_lesson(&tab.page().author.draft, &tab.page().lesson_tracker.units).unwrap();
         tab.send(PageMsg::Walkthrough(AuthorMsg::Include(lesson)));
     }
     tab.reload();
     let (draft, names) = (&tab.page().author.draft, ["why-consensus", "who-leads", "write-done"]);
     assert_eq!(draft.steps, names.map(Step::of_lesson));
     assert_eq!(
-        minutes(draft, &tab.page().lessons.units),
-        names.map(|it| usize::from(unit(it).lesson.minutes)).iter().sum::<usize>()
+        estimated_minutes(draft, &tab.page().lesson_tracker.units),
+        names.map(|text| usize::from(unit(text).lesson.minutes)).iter().sum::<usize>()
     );
     tab.send(PageMsg::Walkthrough(AuthorMsg::Preview));
-    tab.send(Effect::GoToStep(8));
+    tab.send(Effect::GoToWalkthroughStep(8));
     tab.send(PageMsg::Walkthrough(AuthorMsg::Open));
     assert_eq!(tab.page().author.selected, 1);
 
-    let all = includable(&UNITS).map(|it| Step::of_lesson(&it.lesson.name)).collect();
-    assert_eq!(Course::of_walkthrough(Walkthrough::new(String::new(), all), &UNITS).unwrap().missing().count(), 0);
+    let all = includable(&UNITS).map(|unit| Step::of_lesson(&unit.lesson.name)).collect();
+    assert_eq!(
+        Course::of_walkthrough(Walkthrough::new(String::new(), all), &UNITS).unwrap().missing_references().count(),
+        0
+    );
 }
 
 #[test]

@@ -3,19 +3,19 @@
 use super::Visit;
 use crate::app::common::model::route::{Route, Subject};
 use crate::app::common::view::wording;
-use crate::app::panels::disks::model::DiskAct;
-use crate::app::places::lessons::model::record::{Record, Status};
+use crate::app::panels::disks::model::DiskOperation;
+use crate::app::places::lessons::model::record::{LessonStatus, StudentRecord};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::card::card;
 use crate::app::stage::chapter::model::content::{Card, Verdict};
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::model::description::describe;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::ViewMsg;
-use crate::app::stage::run::model::tools::Tool::OnNode;
-use crate::app::stage::run::model::tools::ToolbarMsg;
+use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
+use crate::app::stage::run::model::toolbar::NodeTool::OnNode;
+use crate::app::stage::run::model::toolbar::ToolbarMsg;
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::app::stage::toolbar::model::buttons;
 use crate::lesson::challenge::Outcome;
 use crate::lesson::unit::{self, Unit};
@@ -93,15 +93,15 @@ impl Visit {
     }
 
     fn failure(&self) -> Option<Outcome> {
-        self.page.context().attempt()?.failure()
+        self.page.context().challenge_attempt()?.failure()
     }
 
     pub(super) fn card(&self) -> Card {
         card(self.page.context(), &self.page.narration().unwrap()).unwrap()
     }
 
-    pub(super) fn record(&self) -> Record {
-        Record::load(&self.browser)
+    pub(super) fn record(&self) -> StudentRecord {
+        StudentRecord::load(&self.browser)
     }
 }
 
@@ -111,21 +111,21 @@ fn every_challenge_is_solved_in_turns_and_not_by_play_alone() {
     let mut errors = Vec::new();
     for (name, challenge) in UNITS.iter().filter_map(|unit| Some((&unit.lesson.name, unit.challenge.as_ref()?))) {
         let mut visit = Visit::at_challenge(name);
-        visit.send(Effect::Time(TimeMsg::Pace(crate::app::stage::playback::model::player::Pace::Fast)));
-        visit.play(Effect::Time(TimeMsg::PlayPause));
+        visit.send(Effect::Playback(TimeMsg::Pace(crate::app::stage::playback::model::player::Pace::Fast)));
+        visit.play(Effect::Playback(TimeMsg::PlayPause));
         assert!(visit.failure().is_some() && !visit.card().text.is_empty(), "{name}");
 
         visit.play(Effect::Challenge(ChallengeMsg::Retry));
         let (challenge, _) = challenge.rounds(false)[1];
         if challenge.setting > 0 {
-            visit.play(Effect::Challenge(ChallengeMsg::Choose(challenge.setting)));
+            visit.play(Effect::Challenge(ChallengeMsg::ChooseSetting(challenge.setting)));
         }
         let plans = Run::from_link(&challenge.runs[challenge.setting]).unwrap().unwrap().plans;
         let mut last_us = challenge.start_us();
         for plan in challenge.solution.iter().map(|&index| plans[index]) {
             // The student waits only where the solution waits for more than a turn.
             while plan.at_us > last_us + challenge.turn_ms * 1_000 && visit.page.playhead_us() < Some(plan.at_us) {
-                visit.send(Effect::Time(TimeMsg::Step { is_event: true }));
+                visit.send(Effect::Playback(TimeMsg::Step { is_event: true }));
             }
             last_us = plan.at_us;
             if !visit.is_solved() {
@@ -137,7 +137,7 @@ fn every_challenge_is_solved_in_turns_and_not_by_play_alone() {
                 });
             }
         }
-        if !visit.is_solved() || visit.record().status(unit(name)) != Status::Solved {
+        if !visit.is_solved() || visit.record().status(unit(name)) != LessonStatus::Solved {
             errors.push(format!("{name}: {:?}", visit.failure()));
         }
     }
@@ -146,14 +146,14 @@ fn every_challenge_is_solved_in_turns_and_not_by_play_alone() {
 
 #[test]
 fn the_other_solutions_that_the_hints_name_count_too() {
-    let fast_disks = PageMsg::Disk(None, DiskAct::SetDurations(Durations::default()));
+    let fast_disks = PageMsg::Disk(None, DiskOperation::SetDurations(Durations::default()));
     for (name, messages) in [
         ("slow-disk", vec![fast_disks]),
         ("slow-leader", vec![Effect::Act(ClusterAction::Crash(node(1))).into()]),
-        ("power-failure", vec![PageMsg::Disk(None, DiskAct::SetSyncInterval(0))]),
-        ("restored-backup", vec![PageMsg::Disk(Some(node(2)), DiskAct::BackUp)]),
+        ("power-failure", vec![PageMsg::Disk(None, DiskOperation::SetSyncInterval(0))]),
+        ("restored-backup", vec![PageMsg::Disk(Some(node(2)), DiskOperation::BackUp)]),
         ("stale-controller", vec![Effect::Act(ClusterAction::Crash(node(1))).into()]),
-        ("log-repair", vec![Effect::Challenge(ChallengeMsg::Choose(1)).into(), time_out(1)]),
+        ("log-repair", vec![Effect::Challenge(ChallengeMsg::ChooseSetting(1)).into(), time_out(1)]),
         ("who-leads", vec![restart(5), restart(4), time_out(4)]),
         ("write-done", vec![isolate(2), isolate(3), Effect::Act(ClusterAction::Write).into()]),
         (
@@ -189,7 +189,7 @@ fn a_failure_says_why_and_lasts_until_it_is_undone() {
     visit.play(Effect::Act(ClusterAction::WriteHere(node(1))));
     assert_eq!(visit.card().text.plain(&[]), "A fourth node has stored the entry.");
     // The condition of that failure no longer holds once all five nodes have the entry.
-    (0..10).for_each(|_| visit.play(Effect::Time(TimeMsg::Step { is_event: true })));
+    (0..10).for_each(|_| visit.play(Effect::Playback(TimeMsg::Step { is_event: true })));
     visit.play(isolate(2));
     assert_eq!((visit.failure(), visit.page.session().unwrap().sim().is_whole()), (Some(Outcome::Failed(0)), true));
     visit.play(Effect::Branches(crate::app::stage::run::model::branch_message::BranchMsg::Undo));
@@ -206,7 +206,7 @@ fn every_wrong_setting_plays_until_it_fails() {
         let Some(challenge) = &unit.challenge else { continue };
         for setting in (1..challenge.runs.len()).filter(|&setting| setting != challenge.setting) {
             let mut visit = Visit::at_challenge(&unit.lesson.name);
-            visit.play(Effect::Challenge(ChallengeMsg::Choose(setting)));
+            visit.play(Effect::Challenge(ChallengeMsg::ChooseSetting(setting)));
             assert!(visit.failure().is_some(), "{}, setting {setting}", unit.lesson.name);
         }
     }
@@ -218,16 +218,16 @@ fn only_the_allowed_actions_are_offered_and_accepted() {
     let rows = visit.page.context().actions_on(Selected::Node(node(1)));
     assert_eq!(rows.iter().map(|row| &row.text).collect::<Vec<_>>(), ["Force timeout"]);
     let toolbar = buttons(visit.page.context(), visit.page.session().unwrap().sim());
-    assert_eq!(toolbar.iter().map(|it| &it.text).collect::<Vec<_>>(), ["Restart", "Force timeout"]);
+    assert_eq!(toolbar.iter().map(|button| &button.text).collect::<Vec<_>>(), ["Restart", "Force timeout"]);
     let before = visit.page.session().unwrap().digests();
     visit.play(Effect::Act(ClusterAction::Crash(node(1))));
     assert_eq!(visit.page.context().toolbar_hint().unwrap(), "This challenge does not allow that action.");
     visit.play(Effect::Schedule(Some(5_000_000)));
     visit.play(restart(4));
     assert!(visit.page.session().unwrap().scheduled().is_empty());
-    visit.play(Effect::Time(TimeMsg::GoToStep(1)));
+    visit.play(Effect::Playback(TimeMsg::GoToStep(1)));
     visit.play(restart(2));
-    visit.play(Effect::Time(TimeMsg::GoToStep(4)));
+    visit.play(Effect::Playback(TimeMsg::GoToStep(4)));
     assert_eq!(visit.page.session().unwrap().digests(), before);
     visit.play(restart(4));
     assert_eq!(visit.card().limits.unwrap(), "2 actions and 50 s left");
@@ -252,7 +252,7 @@ fn the_inspector_offers_what_a_challenge_needs_without_unfolding() {
 #[test]
 fn a_panel_hides_neither_a_refusal_nor_the_turn() {
     let mut visit = Visit::at_challenge("restored-backup");
-    for act in [DiskAct::FailPower, DiskAct::BackUp] {
+    for act in [DiskOperation::FailPower, DiskOperation::BackUp] {
         visit.send(Effect::ShowDisk(Some(node(2))));
         assert!(visit.page.context().suspends_playback());
         visit.play(PageMsg::Disk(Some(node(2)), act));
@@ -274,7 +274,7 @@ fn an_attempt_keeps_its_premise_and_says_what_the_goal_lacks() {
 fn an_increment_is_not_described_as_an_assignment() {
     let visit = Visit::at_challenge("no-answer");
     let (key, _) = visit.page.session().unwrap().sim().flights().find(|(key, _)| key.from.0 > 2).unwrap();
-    let reason = |chosen| describe(visit.page.session().unwrap(), chosen).unwrap().reason.plain(&[]);
+    let reason = |selected| describe(visit.page.session().unwrap(), selected).unwrap().reason.plain(&[]);
     assert!(reason(Selected::Message((key.from, key.to, key.number, false))).ends_with("to increment the counter."));
     assert_eq!(reason(Selected::Client(0)), "Client, waiting for a response to the increment");
     let request = Command::ClientRequest { client: 0, key: 0, value: 1 };
@@ -295,12 +295,12 @@ fn a_shown_solution_is_seen_but_not_solved_and_a_retry_has_another_seed() {
     assert_eq!(visit.page.session().unwrap().leader(), Some((node(4), 1)));
     assert_eq!(
         (visit.stage(), visit.record().status(unit("who-leads"))),
-        (Stage::Shown(StudentResponse::ShowMe), Status::Seen)
+        (Stage::Shown(StudentResponse::ShowMe), LessonStatus::Seen)
     );
     assert_eq!(visit.record().next_step(), Some("log-repair"));
     visit.play(Effect::Challenge(ChallengeMsg::Retry));
     assert!(
-        visit.page.context().attempt().is_some()
+        visit.page.context().challenge_attempt().is_some()
             && visit.page.session().unwrap().leader().is_none()
             && seed(&visit) != first
     );
@@ -322,10 +322,10 @@ fn a_wrong_answer_is_explained_and_offered_again_in_another_variant() {
     let mut visit = Visit::new("");
     let answer =
         |visit: &mut Visit, choice| visit.answer(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(choice))));
-    let missed = |visit: &Visit| visit.record().missed(&UNITS).iter().map(|it| it.1).collect::<Vec<_>>();
+    let missed = |visit: &Visit| visit.record().missed_questions(&UNITS).iter().map(|it| it.1).collect::<Vec<_>>();
     visit.open_question("write-done", 1, 0);
     answer(&mut visit, 0);
-    let (question, reason) = visit.card().asked.zip(visit.card().mistake).unwrap();
+    let (question, reason) = visit.card().answered_question.zip(visit.card().mistake).unwrap();
     assert!(question.starts_with("How many nodes") && reason.starts_with("One node is not enough"));
     let [.., result] = crate::app::panels::share::model::links::lesson(
         visit.page.school.course().unwrap(),
@@ -345,15 +345,15 @@ fn a_wrong_answer_is_explained_and_offered_again_in_another_variant() {
 
 #[test]
 fn a_choice_between_nodes_or_entries_can_be_selected_in_the_picture() {
-    for (name, chapter, chosen, guess) in [
+    for (name, chapter, selected, response) in [
         ("empty-disk", 0, Selected::Node(node(3)), StudentResponse::Choice(1)),
         ("two-leaders", 1, Selected::EntryOn(node(1), 0), StudentResponse::Choice(0)),
         ("write-done", 2, Selected::Node(node(2)), StudentResponse::Node(node(2))),
     ] {
         let mut visit = Visit::new("");
         visit.open_question(name, chapter, 0);
-        visit.answer(Effect::Look(ViewMsg::Choose(Some(chosen))));
-        assert_eq!(visit.stage(), Stage::Shown(guess), "{name}");
+        visit.answer(Effect::View(ViewMsg::Choose(Some(selected))));
+        assert_eq!(visit.stage(), Stage::Shown(response), "{name}");
     }
 }
 
@@ -365,7 +365,7 @@ fn a_write_can_be_selected_by_a_message_that_carries_it() {
             visit.open_question("two-leaders", 1, variant);
             let (key, _) = visit.page.session().unwrap().sim().flights().find(|(key, _)| key.to == node(to)).unwrap();
             let message = Selected::Message((key.from, key.to, key.number, false));
-            visit.answer(Effect::Look(ViewMsg::Choose(Some(message))));
+            visit.answer(Effect::View(ViewMsg::Choose(Some(message))));
             assert_eq!(visit.stage(), Stage::Shown(StudentResponse::Choice(choice)));
         }
     }
@@ -377,14 +377,14 @@ fn a_shared_run_can_carry_a_goal() {
     let route = Route { subject: Subject::Goal("elect-3".into()), ..Route::parse(&link) };
     assert!(route.to_url("/").starts_with("/?goal=elect-3&view=protocol#1."));
     let mut visit = Visit::new(&Run::newcomer().to_link());
-    visit.send(PageMsg::Goal("elect-9".into()));
+    visit.send(PageMsg::StartGoal("elect-9".into()));
     assert!(visit.page.school.course().is_none() && visit.page.notice.is_some());
-    visit.send(PageMsg::Goal("elect-3".into()));
+    visit.send(PageMsg::StartGoal("elect-3".into()));
     assert_eq!(visit.card().question.unwrap(), "Make node 3 the leader.");
     visit.send(time_out(3));
     assert!(!visit.is_solved());
-    visit.play(Effect::Time(TimeMsg::PlayPause));
-    assert!(visit.is_solved() && visit.record() == Record::default());
+    visit.play(Effect::Playback(TimeMsg::PlayPause));
+    assert!(visit.is_solved() && visit.record() == StudentRecord::default());
 }
 
 #[test]

@@ -32,14 +32,14 @@ mod visits;
 mod why;
 use super::message::PageMsg;
 use super::page::Page;
-use super::worker::work::work;
+use super::worker::work::run_task;
 use crate::app::common::model::test_storage::Storage;
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::places::check_logs::model::state::{EXAMPLE, TraceMsg};
-use crate::app::places::what_if::model::form::Form;
-use crate::app::places::what_if::model::state::{Activity, Tab, WhatIfMsg};
+use crate::app::places::what_if::model::form::ExperimentForm;
+use crate::app::places::what_if::model::state::{Tab, WhatIfMsg, WorkerActivity};
 use crate::app::stage::run::model::effect::{Effect, Redraw};
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::raft::ReplicaId;
 use crate::sim::Command;
@@ -61,16 +61,19 @@ impl Visit {
 
     /// Does the worker's task, and delivers its reports.
     fn run_worker(&mut self) {
-        let task = serde_json::from_str(&self.browser.task.borrow()).unwrap();
-        work(&task, &mut |report| {
-            self.send(PageMsg::Worker(serde_json::to_string(&report).unwrap(), 0.0));
+        let task = serde_json::from_str(&self.browser.worker_task.borrow()).unwrap();
+        run_task(&task, &mut |report| {
+            self.send(PageMsg::WorkerReport(serde_json::to_string(&report).unwrap(), 0.0));
         })
         .unwrap();
     }
 
     fn start_experiment(&mut self) {
         self.send(PageMsg::WhatIf(WhatIfMsg::Show(Tab::Experiment)));
-        self.send(PageMsg::WhatIf(WhatIfMsg::Edit(Form { trials: "3".to_owned(), ..Form::default() })));
+        self.send(PageMsg::WhatIf(WhatIfMsg::Edit(ExperimentForm {
+            trials: "3".to_owned(),
+            ..ExperimentForm::default()
+        })));
         self.send(PageMsg::WhatIf(WhatIfMsg::Run));
     }
 }
@@ -85,7 +88,7 @@ fn no_message_changes_the_run_behind_an_imported_log() {
     for msg in [
         PageMsg::WhatIf(WhatIfMsg::StartUnchanged),
         Effect::Show(Overlay::STATE_EDITOR).into(),
-        PageMsg::HistoryKey(Direction::Undo, false),
+        PageMsg::UndoOrRedo(Direction::Undo, false),
         Effect::ShowDisk(None).into(),
     ] {
         assert_eq!(visit.send(msg.clone()), Redraw::Nothing, "{msg:?}");
@@ -100,15 +103,15 @@ fn an_experiment_goes_to_the_worker_and_comes_back() {
     visit.start_experiment();
     visit.run_worker();
     let state = &visit.page.what_if;
-    assert_eq!(state.activity, Activity::Idle);
-    assert_eq!(state.results.as_ref().unwrap().1.trials().len(), 3 * Form::default().rows.len());
+    assert_eq!(state.activity, WorkerActivity::Idle);
+    assert_eq!(state.results.as_ref().unwrap().1.trials().len(), 3 * ExperimentForm::default().rows.len());
 }
 
 #[test]
 fn a_crash_of_the_worker_is_shown_by_the_feature_that_started_it() {
     let mut visit = Visit::new("");
     visit.start_experiment();
-    visit.send(PageMsg::Worker(String::new(), 0.0));
+    visit.send(PageMsg::WorkerReport(String::new(), 0.0));
     assert!(visit.page.what_if.error.is_some());
     assert_eq!(visit.page.hunting.progress, Default::default());
 }
@@ -116,8 +119,8 @@ fn a_crash_of_the_worker_is_shown_by_the_feature_that_started_it() {
 #[test]
 fn a_host_gets_its_answer_through_the_environment() {
     let mut visit = Visit::new("");
-    visit.send(PageMsg::Host(r#"[7, "\"step\""]"#.to_owned()));
-    let [answer] = &visit.browser.answers[..] else { panic!("{:?}", visit.browser.answers) };
+    visit.send(PageMsg::HostRequest(r#"[7, "\"step\""]"#.to_owned()));
+    let [answer] = &visit.browser.host_answers[..] else { panic!("{:?}", visit.browser.host_answers) };
     let answer: serde_json::Value = serde_json::from_str(answer).unwrap();
     assert_eq!((&answer[0], &answer[1]["position"]), (&7.into(), &"1".into()));
 }

@@ -11,8 +11,8 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store;
 use crate::text::{Failure, Notice};
 
-const STEP: AppMsg = AppMsg::Key(Key::Time(TimeMsg::Step { is_event: false }));
-const STEP_BACK: AppMsg = AppMsg::Key(Key::Time(TimeMsg::Back { is_event: true }));
+const STEP: AppMsg = AppMsg::Key(Key::Playback(TimeMsg::Step { is_event: false }));
+const STEP_BACK: AppMsg = AppMsg::Key(Key::Playback(TimeMsg::Back { is_event: true }));
 
 fn with_two_branches() -> BrowserTab {
     let mut tab = BrowserTab::sandbox();
@@ -32,7 +32,7 @@ fn a_bookmarked_or_pasted_address_opens_the_stored_run_with_its_branches() {
         let first = with_two_branches();
         let mut second = first.beside(if is_pasted { "?lesson=timing" } else { first.address() });
         if is_pasted {
-            second.send(AppMsg::Received(first.address().into()));
+            second.send(AppMsg::LinkPasted(first.address().into()));
         }
         assert_eq!((second.moment(), branch_count(&second)), (first.moment(), 2));
         second.crash(1);

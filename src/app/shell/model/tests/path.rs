@@ -4,17 +4,17 @@ use super::Visit;
 use super::lessons::{UNITS, node, unit};
 use super::tab::BrowserTab;
 use crate::app::common::model::environment::{PageEnvironment, Slot};
-use crate::app::common::model::path::NextStep;
+use crate::app::common::model::next_step::NextStep;
 use crate::app::common::model::route::{Route, Screen};
-use crate::app::places::lessons::model::record::Status;
+use crate::app::places::lessons::model::record::LessonStatus;
 use crate::app::shell::model::page::Page;
 use crate::app::stage::chapter::model::outline::{LineState, outline};
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::ViewMsg;
+use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::lesson::challenge::Challenge;
 use crate::lesson::{Course, Stage, StudentResponse, path};
 use crate::scenario::Run;
@@ -36,7 +36,7 @@ impl Visit {
     fn at_exercise(lesson: &str, chapter: usize) -> Self {
         let mut visit = Self::new("");
         visit.begin(lesson, chapter, 0);
-        visit.advance_until(|visit| visit.page.context().attempt().is_some());
+        visit.advance_until(|visit| visit.page.context().challenge_attempt().is_some());
         visit
     }
 
@@ -49,7 +49,7 @@ impl Visit {
 
     fn solve(&mut self, challenge: &Challenge) {
         if challenge.setting > 0 {
-            self.play(Effect::Challenge(ChallengeMsg::Choose(challenge.setting)));
+            self.play(Effect::Challenge(ChallengeMsg::ChooseSetting(challenge.setting)));
         }
         let plans = Run::from_link(&challenge.runs[0]).unwrap().unwrap().plans;
         for &index in &challenge.solution {
@@ -61,11 +61,11 @@ impl Visit {
     }
 
     fn select(&mut self, numbers: &[u8]) {
-        numbers.iter().for_each(|&number| self.play(Effect::Look(ViewMsg::Choose(Some(Selected::Node(node(number)))))));
+        numbers.iter().for_each(|&number| self.play(Effect::View(ViewMsg::Choose(Some(Selected::Node(node(number)))))));
     }
 
     fn bands(&self) -> Vec<String> {
-        self.page.source().groups().into_iter().map(|band| band.description).collect()
+        self.page.source().bands().into_iter().map(|band| band.description).collect()
     }
 
     fn receipts(&self) -> Vec<String> {
@@ -86,18 +86,20 @@ fn each_lesson_of_the_path_leads_to_the_next_step_and_the_last_to_the_summary() 
     }
     let summary = BrowserTab::open(&NextStep::PathEnd.route(&Route::default()).to_url(""));
     assert_eq!(summary.page().screen(), Some(Screen::PathEnd));
-    assert!(!summary.app.places().units.is_empty());
+    assert!(!summary.app.place_states().units.is_empty());
 }
 
 #[test]
 fn every_exercise_is_solved_by_hand_and_does_not_count_as_the_challenge() {
     for unit in UNITS.iter() {
-        for (chapter, exercise) in unit.exercises.iter().enumerate().filter_map(|(at, it)| Some((at, it.as_ref()?))) {
+        for (chapter, exercise) in
+            unit.exercises.iter().enumerate().filter_map(|(at, exercise)| Some((at, exercise.as_ref()?)))
+        {
             let (name, mut visit) = (&unit.lesson.name, Visit::at_exercise(&unit.lesson.name, chapter));
-            assert_eq!(visit.card().question.as_ref(), Some(&exercise.words.asks));
+            assert_eq!(visit.card().question.as_ref(), Some(&exercise.wording.asks));
             visit.solve(&exercise.challenge);
             assert!(visit.is_solved(), "{name} {chapter}");
-            assert_ne!(visit.record().status(unit), Status::Solved, "{name}");
+            assert_ne!(visit.record().status(unit), LessonStatus::Solved, "{name}");
 
             visit.page = Page::new("", &mut visit.browser);
             visit.begin(name, chapter, 0);
@@ -195,7 +197,7 @@ fn only_a_student_who_has_finished_the_story_skips_what_repeats_it() {
     for lesson in ["who-leads", "log-repair", "what-a-node-knows", "no-answer"] {
         let (own, all) = (chapters_seen(&mut student, lesson), chapters_seen(&mut Visit::new(""), lesson));
         skipped.push(all.into_iter().filter(|place| !own.contains(place)).collect::<Vec<_>>());
-        assert_ne!(student.record().step_status(lesson), Status::New);
+        assert_ne!(student.record().step_status(lesson), LessonStatus::New);
     }
     assert_eq!(skipped, [vec![(4, false), (4, true), (5, false)], vec![], vec![(2, false)], vec![(3, true)]]);
 }
@@ -208,7 +210,7 @@ fn the_outline_states_a_result_only_after_the_chapter_that_establishes_it() {
     let mut results = Vec::new();
     while visit.page.school.course().unwrap().ordering().is_none() {
         let count =
-            outline(visit.page.context()).unwrap().iter().filter(|it| it.state == LineState::Established).count();
+            outline(visit.page.context()).unwrap().iter().filter(|line| line.state == LineState::Established).count();
         if results.last().is_none_or(|&(_, last)| last != count) {
             assert!(count == 0 || !visit.page.school.course().unwrap().is_open());
             results.push((visit.card().progress.unwrap().0 + 1, count));
@@ -227,13 +229,13 @@ fn the_steps_of_the_argument_are_accepted_only_in_their_order() {
         ["Take the first", "One of its voters", "That voter", "So the leader", "So all"].into_iter().enumerate()
     {
         let (right, wrong): (Vec<_>, Vec<_>) =
-            visit.card().choices.into_iter().partition(|it| it.text.starts_with(start));
+            visit.card().choices.into_iter().partition(|choice| choice.text.starts_with(start));
         assert_eq!((wrong.len(), outline(visit.page.context()).unwrap().len()), (4 - placed, placed));
-        for choice in wrong {
-            visit.play(choice.msg);
+        for rule_change in wrong {
+            visit.play(rule_change.effect);
             assert!(visit.card().mistake.is_some_and(|text| !text.is_empty()) && !visit.is_solved());
         }
-        visit.play(right[0].msg.clone());
+        visit.play(right[0].effect.clone());
         assert_eq!(visit.card().mistake, None);
     }
     assert!(visit.is_solved());
@@ -248,8 +250,8 @@ fn a_step_during_an_open_question_shows_the_answer() {
             visit.begin(&unit.lesson.name, chapter, 0);
             visit.send(Effect::SkipBeats);
             if visit.page.school.course().is_some_and(Course::has_question) {
-                visit.send(Effect::Time(TimeMsg::Step { is_event: false }));
-                let given = visit.page.school.course().unwrap().given_answer();
+                visit.send(Effect::Playback(TimeMsg::Step { is_event: false }));
+                let given = visit.page.school.course().unwrap().response();
                 assert_eq!(given, Some(StudentResponse::ShowMe), "{} {chapter}", unit.lesson.name);
             }
         }

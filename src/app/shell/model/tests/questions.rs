@@ -6,11 +6,11 @@ use crate::app::common::view::milestone::{Campaign, Milestone};
 use crate::app::panels::share::model::targets::ENDING_FIELD;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
-use crate::app::stage::narration::model::{is_line_replaced, narrate};
+use crate::app::stage::narration::model::{is_line_replaced_by_callout, narrate};
 use crate::app::stage::playback::model::player::{Pace, TimeMsg};
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::{Overlay, QuestionDraft, ViewMsg};
+use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::view_state::{Overlay, QuestionDraft, ViewMsg};
 use crate::raft::{Family, Log, Payload, ReplicaId, RoleKind};
 use crate::scenario::Run;
 use crate::seeds::{is_quick, seeds};
@@ -40,7 +40,7 @@ fn explanation(tab: &BrowserTab) -> String {
 
 fn ask(tab: &mut BrowserTab) {
     tab.send(Effect::Show(Overlay::Share));
-    tab.send(Effect::Look(ViewMsg::Ask(QuestionDraft { text: "What happens?".into(), ..QuestionDraft::default() })));
+    tab.send(Effect::View(ViewMsg::Ask(QuestionDraft { text: "What happens?".into(), ..QuestionDraft::default() })));
 }
 
 #[test]
@@ -60,17 +60,17 @@ fn a_released_question_stops_at_the_win_and_can_be_asked_again_or_continued() {
         assert_eq!(tab.moment(), question);
     }
     tab.send(SEE_WHAT_HAPPENS);
-    tab.send(Effect::Time(TimeMsg::PlayPause));
-    tab.play(Effect::Time(TimeMsg::PlayPause));
+    tab.send(Effect::Playback(TimeMsg::PlayPause));
+    tab.play(Effect::Playback(TimeMsg::PlayPause));
     assert!(tab.page().context().is_at_ending());
-    tab.send(Effect::Time(TimeMsg::PlayPause));
+    tab.send(Effect::Playback(TimeMsg::PlayPause));
     assert!(tab.page().time.is_playing());
 }
 
 #[test]
 fn a_host_still_plays_past_the_answer() {
     let mut tab = BrowserTab::open(&format!("?embed{TWO_CANDIDATES}"));
-    tab.send(PageMsg::Host(r#"[1, "\"play\""]"#.to_owned()));
+    tab.send(PageMsg::HostRequest(r#"[1, "\"play\""]"#.to_owned()));
     assert!(tab.page().time.is_playing());
 }
 
@@ -78,9 +78,9 @@ fn a_host_still_plays_past_the_answer() {
 fn the_answer_stops_at_the_win_or_where_the_sender_chose() {
     let mut sender = BrowserTab::sandbox();
     for _ in 0..30 {
-        sender.send(Effect::Time(TimeMsg::Step { is_event: true }));
+        sender.send(Effect::Playback(TimeMsg::Step { is_event: true }));
     }
-    sender.send(Effect::Time(TimeMsg::GoToStep(2)));
+    sender.send(Effect::Playback(TimeMsg::GoToStep(2)));
     ask(&mut sender);
     let offered = sender.page().sharing().unwrap();
     assert!(offered.endings.len() > 1);
@@ -167,7 +167,9 @@ fn every_win_and_commit_is_a_milestone_and_a_defeated_node_never_leads_that_term
 }
 
 fn has_write(log: &Log, value: u64) -> bool {
-    (0..log.end_offset()).filter_map(|offset| log.get(offset)).any(|it| it.payload == Payload::Set { key: 0, value })
+    (0..log.end_offset())
+        .filter_map(|offset| log.get(offset))
+        .any(|entry| entry.payload == Payload::Set { key: 0, value })
 }
 
 fn is_stored(sim: &Sim, value: u64) -> bool {
@@ -181,7 +183,7 @@ fn a_question_about_a_lost_write_ends_when_its_last_copy_is_deleted() {
         let offered = tab.page().sharing().unwrap();
         tab.play(SEE_WHAT_HAPPENS);
         assert_eq!(headline(&tab), "x = 1 was lost.");
-        assert!(explanation(&tab).contains("never committed") && !is_line_replaced(tab.page().context()));
+        assert!(explanation(&tab).contains("never committed") && !is_line_replaced_by_callout(tab.page().context()));
         let session = tab.page().session().unwrap();
         assert!(is_stored(session.before().unwrap(), 1) && !is_stored(session.sim(), 1));
         assert_eq!(offered.endings[offered.ending].position, position(&tab));
@@ -205,7 +207,7 @@ fn answered(session: &Session) -> BrowserTab {
     let offered = sender.page().sharing().unwrap();
     assert!(!sender.shared().contains("until"));
     let mut recipient = BrowserTab::open(&sender.shared());
-    recipient.send(Effect::Time(TimeMsg::Pace(Pace::Fast)));
+    recipient.send(Effect::Playback(TimeMsg::Pace(Pace::Fast)));
     recipient.play(SEE_WHAT_HAPPENS);
     assert!(offered.endings[offered.ending].text.ends_with(&headline(&recipient)));
     recipient

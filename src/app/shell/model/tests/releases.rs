@@ -6,8 +6,8 @@ use crate::app::common::model::route::Route;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::places::assignments::model::collection::{Collection, Content};
 use crate::app::places::assignments::model::report::Report;
-use crate::app::places::assignments::model::{assignment::Assignment, table::Cell, work::Work};
-use crate::app::places::lessons::model::record::{Record, Status};
+use crate::app::places::assignments::model::{assignment::Assignment, table::Cell, work::StudentWork};
+use crate::app::places::lessons::model::record::{LessonStatus, StudentRecord};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -49,8 +49,8 @@ fn course(tab: &BrowserTab) -> &Course {
     tab.page().school.course().unwrap()
 }
 
-fn work(tab: &BrowserTab) -> &Work {
-    tab.app.places().assignments.solving.values().next().unwrap().work.as_ref().unwrap()
+fn work(tab: &BrowserTab) -> &StudentWork {
+    tab.app.place_states().assignments.solve_pages.values().next().unwrap().work.as_ref().unwrap()
 }
 
 fn assignment(link: &Value) -> Assignment {
@@ -64,7 +64,7 @@ fn code(result: &str) -> &str {
 
 /// The number of correct answers by student id.
 fn grades(mut collection: Collection) -> Value {
-    while collection.step(&UNITS) {}
+    while collection.grade_next(&UNITS) {}
     let grade = |row: &Vec<Cell>| (row[0].text(), row[1].text().parse::<u64>().unwrap());
     Report::new(&collection).students.rows.iter().map(grade).collect()
 }
@@ -99,11 +99,14 @@ fn results_since_1_3_keep_their_grades_for_every_case_of_every_challenge() {
 fn a_learner_keeps_their_record_and_continues_their_attempt() {
     for release in VERSIONS {
         let learner = &recorded("challenges", release)["learner"];
-        let record = Record::load(&storage(learner));
+        let record = StudentRecord::load(&storage(learner));
         let solved = if matches!(release, "1.4" | "1.5") { "figure-16" } else { "timing" };
-        assert_eq!(record.status(unit(solved)), Status::Solved);
-        let missed: Vec<_> =
-            record.missed(&UNITS).iter().map(|(it, at, _)| (it.lesson.name.as_str(), at.chapter)).collect();
+        assert_eq!(record.status(unit(solved)), LessonStatus::Solved);
+        let missed: Vec<_> = record
+            .missed_questions(&UNITS)
+            .iter()
+            .map(|(unit, at, _)| (unit.lesson.name.as_str(), at.chapter))
+            .collect();
         assert_eq!(missed, [("who-leads", 0)]);
         for mut tab in [reloaded(learner), new_tab(learner, "?lesson=who-leads")] {
             finish_attempt(&mut tab, learner);
@@ -118,7 +121,7 @@ fn an_assigned_attempt_continues_and_counts_for_its_student() {
         let student = &visits["student"];
         let mut tab = reloaded(student);
         tab.follow(text(&student["link"]));
-        assert_eq!(code(&work(&tab).result()), code(text(&student["result"])));
+        assert_eq!(code(&work(&tab).result_text()), code(text(&student["result"])));
         let mut tab = reloaded(student);
         finish_attempt(&mut tab, student);
         tab.follow(text(&student["link"]));
@@ -149,7 +152,7 @@ fn the_story_keeps_its_repair_and_continues_its_attack() {
         }
         let tab = reloaded(story);
         let answers: Vec<_> =
-            course(&tab).questions().filter_map(|(chapter, _, guess)| Some((chapter, guess?))).collect();
+            course(&tab).questions().filter_map(|(chapter, _, response)| Some((chapter, response?))).collect();
         assert_eq!(answers, [(7, StudentResponse::Choice(0))]);
     }
 }
@@ -158,8 +161,8 @@ fn the_story_keeps_its_repair_and_continues_its_attack() {
 fn a_run_of_play_a_node_continues_after_its_answers() {
     for release in VERSIONS {
         let tab = reloaded(&recorded("visits", release)["node"]);
-        let attempt = tab.app.places().practice.attempt().unwrap();
-        assert_eq!((attempt.verdicts(), attempt.index), (vec![false, true, true], 3));
+        let attempt = tab.app.place_states().practice.attempt().unwrap();
+        assert_eq!((attempt.verdicts(), attempt.decision_index), (vec![false, true, true], 3));
     }
 }
 
@@ -175,7 +178,7 @@ fn assignments_with_play_a_node_keep_their_answers_help_and_grades() {
             let work = work(&tab);
             assert_eq!((work.assignment.version(), &work.help), (version, &help));
             assert_eq!(json!(work.attempts[0].verdicts()), student["verdicts"]);
-            assert_eq!(code(&work.result()), code(text(&student["result"])));
+            assert_eq!(code(&work.result_text()), code(text(&student["result"])));
             assert_eq!(collected_grades(lecturer), lecturer["grades"]);
         }
     }
@@ -187,7 +190,7 @@ fn a_lecture_opens_whole_from_its_link_and_from_its_draft() {
         let visits = recorded("visits", release);
         let assert_whole = |lecture: &Walkthrough| {
             let steps: Vec<_> =
-                lecture.steps.iter().map(|it| (&*it.lesson, it.chapters, &*it.goal, &*it.note)).collect();
+                lecture.steps.iter().map(|step| (&*step.lesson, step.chapters, &*step.goal, &*step.note)).collect();
             let goal = ("", None, "elect-3", "No crashes 选举");
             assert_eq!(steps, [("who-leads", Some([1, 1]), "", ""), goal, ("write-done", None, "", "")]);
         };
@@ -206,7 +209,7 @@ fn an_attempt_at_the_goal_of_a_lecture_continues() {
         let lecture = &recorded("visits", release)["lecture"];
         let mut tab = reloaded(lecture);
         assert_eq!((tab.moment().as_str(), course(&tab).chapter_index()), (text(&lecture["moment"]), 1));
-        tab.play(Effect::Time(TimeMsg::PlayPause));
+        tab.play(Effect::Playback(TimeMsg::PlayPause));
         assert_eq!(course(&tab).stage(), Stage::Shown(StudentResponse::Did));
     }
 }

@@ -6,15 +6,15 @@ use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::ViewMsg;
+use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::raft::ReplicaId;
 use crate::seeds::sample;
 
 fn select(tab: &mut BrowserTab, nodes: &[u8]) {
     for node in nodes {
-        tab.play(Effect::Look(ViewMsg::Choose(Some(Selected::Node(ReplicaId(node - 1))))));
+        tab.play(Effect::View(ViewMsg::Choose(Some(Selected::Node(ReplicaId(node - 1))))));
     }
 }
 
@@ -22,7 +22,12 @@ fn select(tab: &mut BrowserTab, nodes: &[u8]) {
 fn state(tab: &BrowserTab) -> String {
     let course = tab.page().school.course().unwrap();
     let place = (course.place(), course.is_at_follow_up(), course.stage());
-    format!("{place:?} {:?} {:?} {}", course.majorities(), course.attempt().map(|it| it.setting), tab.moment())
+    format!(
+        "{place:?} {:?} {:?} {}",
+        course.majorities(),
+        course.attempt().map(|attempt| attempt.setting),
+        tab.moment()
+    )
 }
 
 fn assert_survives_reload(tab: &mut BrowserTab, context: &str) {
@@ -48,7 +53,7 @@ fn both_majorities_survive_a_reload_in_either_chapter() {
         select(&mut tab, &[node]);
         assert_survives_reload(&mut tab, &format!("voter {node}"));
     }
-    let shared = tab.page().school.course().unwrap().chosen_groups().shared();
+    let shared = tab.page().school.course().unwrap().chosen_majorities().overlap();
     assert!(shared.iter().eq([ReplicaId(3)]));
 }
 
@@ -63,9 +68,10 @@ fn every_answer_and_attempt_survives_a_reload() {
             if course.is_over() {
                 break;
             }
-            let has_settings = course.is_open() && course.attempt().is_some_and(|it| it.challenge.runs.len() > 1);
+            let has_settings =
+                course.is_open() && course.attempt().is_some_and(|attempt| attempt.challenge.runs.len() > 1);
             match random.pick(&[0, 1]) {
-                0 if has_settings => tab.play(Effect::Challenge(ChallengeMsg::Choose(1))),
+                0 if has_settings => tab.play(Effect::Challenge(ChallengeMsg::ChooseSetting(1))),
                 0 if course.has_question() => {
                     tab.play(AppMsg::Key(Key::Shortcut(Shortcut::Digit(random.pick(&[0, 1])))));
                 }

@@ -9,17 +9,17 @@ use crate::app::places::assignments::model::create::CreateMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
 use crate::app::places::check_logs::model::state::{EXAMPLE, TraceMsg};
 use crate::app::places::lessons::model::message::ListMsg;
-use crate::app::places::what_if::model::choice::Choice;
-use crate::app::places::what_if::model::form::Form;
+use crate::app::places::what_if::model::form::ExperimentForm;
+use crate::app::places::what_if::model::rule_change::RuleChange;
 use crate::app::places::what_if::model::state::{Tab, WhatIfMsg};
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
-use crate::app::shell::model::worker::work::work;
+use crate::app::shell::model::worker::work::run_task;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::raft::{Family, ProtocolSettings, QUORUM, Quorum};
 use crate::scenario::Run;
@@ -53,7 +53,7 @@ fn every_route_survives_printing_and_parsing() {
             screen,
             experiment: experiment.filter(|_| screen == Some(Screen::WhatIf)),
             change: [("change", &name)].into_iter().filter(|_| screen == Some(Screen::WhatIf)).collect(),
-            view: select.map(|it| ("select", it)).into_iter().collect(),
+            view: select.map(|text| ("select", text)).into_iter().collect(),
             other: [("embed", ""), (&foreign, &name), (&foreign, "again")]
                 .into_iter()
                 .take(random.pick(&[0, 1, 3]))
@@ -82,7 +82,7 @@ fn switching_the_language_keeps_the_other_parameters() {
 /// What the user sees, read without the route.
 fn shown(tab: &BrowserTab) -> String {
     let page = tab.page();
-    match (&tab.app.places().practice_page, page.screen(), page.school.course()) {
+    match (&tab.app.place_states().practice_page, page.screen(), page.school.course()) {
         (Some(practice), ..) => format!("{practice:?}"),
         (_, Some(screen), _) => format!("{screen:?}"),
         (.., course) => format!("{:?} {}", course.map(|it| (it.title(), it.place())), tab.moment()),
@@ -148,7 +148,7 @@ fn a_screen_that_opens_while_the_page_goes_back_gets_its_entry() {
     tab.go(Place::WhatIf);
     assert_eq!(tab.url(), "?screen=what-if");
     tab.back();
-    assert_eq!((tab.url(), tab.page().place()), ("", Place::Sandbox));
+    assert_eq!((tab.url(), tab.page().current_place()), ("", Place::Sandbox));
 }
 
 #[test]
@@ -196,20 +196,20 @@ fn an_experiment_continues_in_every_place_and_share_links_to_it() {
         let mut tab = BrowserTab::sandbox();
         for msg in [
             WhatIfMsg::Show(Tab::Experiment),
-            WhatIfMsg::Edit(Form { trials: "3".into(), ..Form::default() }),
+            WhatIfMsg::Edit(ExperimentForm { trials: "3".into(), ..ExperimentForm::default() }),
             WhatIfMsg::Run,
         ] {
             tab.send(PageMsg::WhatIf(msg));
         }
         tab.go(place);
-        let task = tab.storage.task.take();
-        work(&serde_json::from_str(&task).unwrap(), &mut |report| {
-            tab.send(PageMsg::Worker(serde_json::to_string(&report).unwrap(), 0.0));
+        let task = tab.storage.worker_task.take();
+        run_task(&serde_json::from_str(&task).unwrap(), &mut |report| {
+            tab.send(PageMsg::WorkerReport(serde_json::to_string(&report).unwrap(), 0.0));
         })
         .unwrap();
         tab.go(Place::WhatIf);
         assert!(tab.page().what_if.results.is_some(), "{place:?}");
-        assert_eq!(BrowserTab::open(&tab.shared()).storage.task.take(), task);
+        assert_eq!(BrowserTab::open(&tab.shared()).storage.worker_task.take(), task);
     }
 }
 
@@ -226,11 +226,11 @@ fn no_key_reaches_a_run_that_a_screen_covers() {
     let keys = [
         Key::Shortcut(Shortcut::Page(true)),
         Key::Shortcut(Shortcut::Digit(0)),
-        Key::Time(TimeMsg::PlayPause),
-        Key::Time(TimeMsg::Step { is_event: true }),
-        Key::History(Direction::Undo, false),
+        Key::Playback(TimeMsg::PlayPause),
+        Key::Playback(TimeMsg::Step { is_event: true }),
+        Key::UndoOrRedo(Direction::Undo, false),
     ];
-    for place in PLACES.into_iter().filter(|&it| it != Place::Sandbox) {
+    for place in PLACES.into_iter().filter(|&place| place != Place::Sandbox) {
         let mut tab = BrowserTab::open("?lesson=two-leaders");
         tab.go(place);
         let state = |tab: &BrowserTab| (tab.app.route(), tab.moment(), tab.storage.items());
@@ -251,21 +251,24 @@ fn practice_alone_stores_no_run() {
 #[test]
 fn share_and_a_reload_keep_the_changed_rule_and_ask_for_its_verdict_again() {
     for family in Family::ALL {
-        let rule = Choice { name: ProtocolSettings::rules(family).pop().unwrap(), ..Choice::default() };
-        let variant = Choice { name: "longest_log_wins", ..Choice::default() };
-        for choice in [rule, variant, Choice { name: QUORUM, nodes: 7, quorum: Quorum::new(3, 2) }] {
+        let rule = RuleChange { name: ProtocolSettings::rules(family).pop().unwrap(), ..RuleChange::default() };
+        let variant = RuleChange { name: "longest_log_wins", ..RuleChange::default() };
+        for rule_change in [rule, variant, RuleChange { name: QUORUM, nodes: 7, quorum: Quorum::new(3, 2) }] {
             let mut tab = BrowserTab::open(&format!("#{}", Run::of(family).into_new_run().to_link()));
-            tab.send(PageMsg::WhatIf(WhatIfMsg::Choose(choice)));
+            tab.send(PageMsg::WhatIf(WhatIfMsg::Choose(rule_change)));
             let unanswered = BrowserTab::open(&tab.shared());
-            assert_eq!((unanswered.page().what_if.choice, unanswered.storage.task.take()), (choice, String::new()));
+            assert_eq!(
+                (unanswered.page().what_if.rule_change, unanswered.storage.worker_task.take()),
+                (rule_change, String::new())
+            );
 
             tab.send(PageMsg::WhatIf(WhatIfMsg::FindOut));
-            let task = tab.storage.task.take();
-            assert!(task.contains(choice.name));
+            let task = tab.storage.worker_task.take();
+            assert!(task.contains(rule_change.name));
             let mut other = BrowserTab::sandbox();
-            other.send(AppMsg::Received(tab.shared()));
+            other.send(AppMsg::LinkPasted(tab.shared()));
             tab.reload();
-            assert_eq!([other.storage.task.take(), tab.storage.task.take()], [task.as_str(); 2]);
+            assert_eq!([other.storage.worker_task.take(), tab.storage.worker_task.take()], [task.as_str(); 2]);
         }
     }
 }
@@ -276,7 +279,10 @@ fn an_unknown_change_or_impossible_quorum_sizes_in_a_link_are_named() {
     {
         let tab = BrowserTab::open(&format!("?screen=what-if&{query}&verdict"));
         assert!(format!("{:?}", tab.page().notice).contains(&query.replace('&', ", ")), "{query}");
-        assert_eq!((tab.page().what_if.choice, tab.storage.task.take()), (Choice::default(), String::new()));
+        assert_eq!(
+            (tab.page().what_if.rule_change, tab.storage.worker_task.take()),
+            (RuleChange::default(), String::new())
+        );
     }
 }
 

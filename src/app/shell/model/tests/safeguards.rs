@@ -31,7 +31,7 @@ fn replayed(stalled: &Session, expected: Safeguard) -> Session {
     );
     visit.send(PageMsg::ReplayWithSafeguard);
     assert!(visit.page.time.is_going());
-    visit.send(Effect::Time(TimeMsg::PlayPause));
+    visit.send(Effect::Playback(TimeMsg::PlayPause));
     assert_eq!(offered_safeguard(visit.page.context(), visit.page.source().controls()), None);
     let mut session = visit.page.session().unwrap().clone();
     run_for(&mut session, stalled.playhead_us() / 1_000_000);

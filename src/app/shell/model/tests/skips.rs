@@ -25,7 +25,7 @@ fn failure(tab: &mut BrowserTab, skip: TimeMsg) -> Option<(String, bool)> {
         (session.playhead_us(), session.length(), session.known_us(), edits, tab.moment())
     };
     let before = state(tab);
-    tab.play(Effect::Time(skip));
+    tab.play(Effect::Playback(skip));
     let (text, button) = tab.page().notice_text()?;
     assert_eq!(state(tab), before, "{text}");
     Some((text, button.is_some()))
@@ -46,8 +46,8 @@ fn a_skip_to_two_leaders_says_that_the_old_leader_resigned_first() {
 fn waiting_longer_reaches_a_target_just_beyond_the_limit() {
     for family in Family::ALL {
         let mut session = settled_run(family, 1);
-        let command = Command::Crash { replica: session.leader().unwrap().0, keep_unflushed: false }.into();
-        session.schedule(Plan { at_us: session.playhead_us() + 2 * MINUTE_US + 1, command }).unwrap();
+        let action = Command::Crash { replica: session.leader().unwrap().0, keep_unflushed: false }.into();
+        session.schedule(Plan { at_us: session.playhead_us() + 2 * MINUTE_US + 1, command: action }).unwrap();
         let mut tab = open(&session);
         for (skip, limit) in [(TimeMsg::Until(ELECTION), "60 s"), (TimeMsg::WaitOn, "120 s")] {
             let (text, can_wait) = failure(&mut tab, skip).unwrap();
@@ -67,7 +67,7 @@ fn a_failed_skip_to_a_rule_keeps_the_recorded_future() {
         .find(|rule| rule.id == "raft-become-leader")
         .unwrap();
     let mut tab = open(&settled_run(Family::PAPER, 1));
-    tab.send(Effect::Time(TimeMsg::GoToStep(150)));
+    tab.send(Effect::Playback(TimeMsg::GoToStep(150)));
     let (text, can_wait) = failure(&mut tab, TimeMsg::UntilRule(rule)).unwrap();
     assert!(text.contains("remained the leader") && !can_wait, "{text}");
 }
@@ -76,7 +76,7 @@ fn a_failed_skip_to_a_rule_keeps_the_recorded_future() {
 fn an_action_during_a_skip_survives_its_failure() {
     let session = settled_run(Family::PAPER, 1);
     let mut tab = open(&session);
-    tab.send(Effect::Time(TimeMsg::Until(Condition::Leaders(2))));
+    tab.send(Effect::Playback(TimeMsg::Until(Condition::Leaders(2))));
     tab.play(Effect::perform([Command::Crash { replica: ReplicaId(0), keep_unflushed: false }]));
     let after = tab.page().session().unwrap();
     assert_eq!((after.actions().len(), after.length()), (1, session.position() + 1));
@@ -92,7 +92,7 @@ fn periodic_writes_keep_a_cluster_from_becoming_idle() {
 }
 
 fn leaders(sim: &Sim) -> Vec<ReplicaId> {
-    sim.ids().filter(|&id| sim.replica(id).is_some_and(|it| it.status().role == RoleKind::Leader)).collect()
+    sim.ids().filter(|&id| sim.replica(id).is_some_and(|replica| replica.status().role == RoleKind::Leader)).collect()
 }
 
 /// Checks the obstacle in a notice against a replay that ends at the limit, and returns its kind.

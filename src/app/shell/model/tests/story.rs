@@ -7,11 +7,11 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
 use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::callout::view::content::Callout;
-use crate::app::stage::chapter::model::content::{Card, Style, Verdict};
+use crate::app::stage::chapter::model::content::{ButtonStyle, Card, Verdict};
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::ViewMsg;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::story::model::card::story_card;
 use crate::app::stage::story::model::rules::invented_rules;
@@ -29,7 +29,7 @@ pub fn chapters() -> &'static [Chapter] {
 }
 
 pub fn url(id: &str) -> String {
-    format!("?lesson=invent-raft&chapter={}", chapters().iter().position(|it| it.id == id).unwrap() + 1)
+    format!("?lesson=invent-raft&chapter={}", chapters().iter().position(|chapter| chapter.id == id).unwrap() + 1)
 }
 
 pub fn card(tab: &BrowserTab) -> Card {
@@ -41,8 +41,8 @@ fn chapter(tab: &BrowserTab) -> &str {
 }
 
 fn rule_count(tab: &BrowserTab) -> usize {
-    let run = tab.page().context();
-    invented_rules(run, run.story().unwrap()).len()
+    let context = tab.page().context();
+    invented_rules(context, context.story().unwrap()).len()
 }
 
 fn next(tab: &mut BrowserTab) {
@@ -61,7 +61,7 @@ fn node(number: u8) -> Selected {
 
 /// Selects a subject, and returns the entries of its menu.
 pub fn offers(tab: &mut BrowserTab, subject: Selected) -> Vec<(String, Effect)> {
-    tab.send(Effect::Look(ViewMsg::Choose(Some(subject))));
+    tab.send(Effect::View(ViewMsg::Choose(Some(subject))));
     let offers = tab.page().source().menu().map(|menu| menu.offers).unwrap_or_default();
     offers.into_iter().map(|offer| (offer.text, offer.effect)).collect()
 }
@@ -78,7 +78,7 @@ fn act(tab: &mut BrowserTab, subject: Selected, text: &str) {
 
 fn press(tab: &mut BrowserTab, text: &str) {
     let button = card(tab).buttons.into_iter().find(|button| button.text == text);
-    tab.play(button.unwrap_or_else(|| panic!("no button {text}")).msg);
+    tab.play(button.unwrap_or_else(|| panic!("no button {text}")).effect);
 }
 
 fn receipts(tab: &BrowserTab) -> Vec<String> {
@@ -97,13 +97,13 @@ fn a_first_visit_is_welcomed_and_a_later_one_continues_where_it_was() {
     assert_eq!(tab.page().screen(), Some(Screen::Welcome));
     tab.go(Place::Sandbox);
     tab.crash(1);
-    assert_eq!(tab.beside("").page().place(), Place::Sandbox);
+    assert_eq!(tab.beside("").page().current_place(), Place::Sandbox);
 
     let mut other = tab.beside(&url("auction"));
     finish_beats(&mut other);
     next(&mut other);
     tab.reload();
-    assert_eq!(tab.page().place(), Place::Sandbox);
+    assert_eq!(tab.page().current_place(), Place::Sandbox);
 }
 
 #[test]
@@ -113,10 +113,13 @@ fn the_sandbox_continues_the_run_of_the_first_screen_and_keeps_saved_work() {
     let own = tab.moment();
     tab.follow("?screen=welcome");
     let mut demo = Demo::default();
-    demo.toggle(ReplicaId(0));
+    demo.toggle_node(ReplicaId(0));
     demo.settle();
     tab.follow(&demo.link().unwrap());
-    assert_eq!((tab.page().place(), tab.page().session().unwrap().digests()), (Place::Sandbox, demo.session.digests()));
+    assert_eq!(
+        (tab.page().current_place(), tab.page().session().unwrap().digests()),
+        (Place::Sandbox, demo.session.digests())
+    );
     assert_eq!(tab.beside("").moment(), own);
     tab.crash(2);
     let [earlier] = &tab.page().runs.saved(&tab.storage)[..] else {
@@ -144,18 +147,18 @@ fn a_wrong_repair_adds_no_rule_and_leads_back_to_the_choice() {
 
 #[test]
 fn each_right_repair_stops_at_a_callout_and_marks_its_rule_there() {
-    for it in chapters().iter().filter(|it| matches!(it.activity, Activity::Repair { .. })) {
-        let mut tab = BrowserTab::open(&url(&it.id));
+    for chapter in chapters().iter().filter(|chapter| matches!(chapter.activity, Activity::Repair { .. })) {
+        let mut tab = BrowserTab::open(&url(&chapter.id));
         finish_beats(&mut tab);
-        let (before, choice) = (rule_count(&tab), it.correct_trial().unwrap());
+        let (before, choice) = (rule_count(&tab), chapter.correct_trial().unwrap());
         tab.play(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(choice))));
-        let clip = &it.trials()[choice];
+        let clip = &chapter.trials()[choice];
         // The run also waits at each definition.
         for _ in clip.beats[..clip.deciding].iter().filter(|beat| beat.stops) {
             next(&mut tab);
         }
-        assert_eq!(tab.page().session().unwrap().position(), clip.beats[clip.deciding].position, "{}", it.id);
-        assert!(tab.page().callout.is_some() && rule_count(&tab) == before + 1, "{}", it.id);
+        assert_eq!(tab.page().session().unwrap().position(), clip.beats[clip.deciding].position, "{}", chapter.id);
+        assert!(tab.page().callout.is_some() && rule_count(&tab) == before + 1, "{}", chapter.id);
     }
 }
 
@@ -165,7 +168,7 @@ fn an_attack_survives_a_reload_and_accepts_the_bids_in_any_order() {
     act(&mut tab, node(2), "Isolate");
     for bidder in [BOB, BOB, ALICE] {
         tab.reload();
-        assert!(card(&tab).verdict.is_none() && card(&tab).buttons.iter().any(|it| it.text == "Try again"));
+        assert!(card(&tab).verdict.is_none() && card(&tab).buttons.iter().any(|button| button.text == "Try again"));
         act(&mut tab, bidder, "Bid");
     }
     assert_eq!(card(&tab).verdict, Some(Verdict::Correct));
@@ -232,7 +235,7 @@ fn the_progress_bar_opens_each_part() {
     let mut tab = BrowserTab::open(&url("copy"));
     for (part, (_, effect)) in card(&tab).parts.into_iter().enumerate().rev() {
         tab.send(effect);
-        assert_eq!(chapter(&tab), chapters().iter().find(|it| it.part == part).unwrap().id);
+        assert_eq!(chapter(&tab), chapters().iter().find(|chapter| chapter.part == part).unwrap().id);
     }
 }
 
@@ -240,9 +243,9 @@ fn the_progress_bar_opens_each_part() {
 fn the_backup_sees_the_same_after_a_crash_and_after_a_partition() {
     let mut tab = BrowserTab::open(&url("silence"));
     finish_beats(&mut tab);
-    assert_eq!(tab.page().scene.as_ref(), tab.page().scene_beside());
+    assert_eq!(tab.page().scene.as_ref(), tab.page().compared_scene());
     next(&mut tab);
-    let primaries = [tab.page().scene.as_ref(), tab.page().scene_beside()].map(|it| it.unwrap().nodes[0].word);
+    let primaries = [tab.page().scene.as_ref(), tab.page().compared_scene()].map(|scene| scene.unwrap().nodes[0].word);
     assert_eq!(primaries, ["crashed", "primary"]);
 }
 
@@ -277,13 +280,13 @@ pub fn assert_shows_nothing_early(tab: &BrowserTab) {
         (Vocabulary::Rpcs, "requestvote appendentries nextindex replica changed"),
     ];
     let (page, scene) = (tab.page(), tab.page().scene.as_ref().unwrap());
-    let nodes = scene.nodes.iter().map(|it| format!("{} {} {} ", it.name, it.hint, it.word));
-    let arrows = scene.flights.iter().map(|it| format!("{} {} ", it.says, it.label));
+    let nodes = scene.nodes.iter().map(|node| format!("{} {} {} ", node.name, node.hint, node.word));
+    let arrows = scene.flights.iter().map(|flight| format!("{} {} ", flight.says, flight.label));
     let text = nodes
         .chain(arrows)
         .chain(receipts(tab))
         .chain(page.callout.iter().map(Callout::quotation))
-        .chain(page.source().badges(Side::Main).into_iter().map(|it| it.tally))
+        .chain(page.source().badges(Side::Main).into_iter().map(|badges| badges.tally))
         .collect::<String>()
         .to_lowercase();
     for (_, words) in FIRST_USES
@@ -296,13 +299,18 @@ pub fn assert_shows_nothing_early(tab: &BrowserTab) {
 
 /// The texts of the card and of the new rule.
 fn texts(tab: &BrowserTab) -> Vec<String> {
-    let (card, run) = (card(tab), tab.page().context());
-    let beat = card.beat.iter().flat_map(|it| {
-        it.earlier.iter().cloned().chain([format!("{}{}{}", it.before.plain(&[]), it.marked, it.after.plain(&[]))])
+    let (card, context) = (card(tab), tab.page().context());
+    let beat = card.beat.iter().flat_map(|text| {
+        text.earlier.iter().cloned().chain([format!(
+            "{}{}{}",
+            text.before.plain(&[]),
+            text.marked,
+            text.after.plain(&[])
+        )])
     });
-    let rules = invented_rules(run, run.story().unwrap()).into_iter().filter(|rule| rule.is_new);
-    let choices = card.choices.iter().map(|choice| choice.text.clone());
-    let optional = [&card.asked, &card.question, &card.instruction].into_iter().flatten().cloned();
+    let rules = invented_rules(context, context.story().unwrap()).into_iter().filter(|rule| rule.is_new);
+    let choices = card.choices.iter().map(|rule_change| rule_change.text.clone());
+    let optional = [&card.answered_question, &card.question, &card.instruction].into_iter().flatten().cloned();
     let own = [card.headline.clone(), card.text.plain(&[])].into_iter().chain(optional);
     own.chain(beat).chain(choices).chain(rules.map(|rule| rule.text.to_owned())).collect()
 }
@@ -313,10 +321,12 @@ fn word_count<'a>(texts: impl IntoIterator<Item = &'a String>) -> usize {
 
 #[test]
 fn every_run_shows_its_callouts_and_nothing_before_it_is_invented() {
-    for it in chapters().iter().filter(|it| !matches!(it.activity, Activity::Summary | Activity::Explore(_))) {
-        let choices = (0..it.trials().len()).map(StudentResponse::Choice);
-        for guess in choices.chain(it.trials().is_empty().then_some(StudentResponse::ShowMe)) {
-            let mut tab = BrowserTab::open(&url(&it.id));
+    for chapter in
+        chapters().iter().filter(|chapter| !matches!(chapter.activity, Activity::Summary | Activity::Explore(_)))
+    {
+        let choices = (0..chapter.trials().len()).map(StudentResponse::Choice);
+        for response in choices.chain(chapter.trials().is_empty().then_some(StudentResponse::ShowMe)) {
+            let mut tab = BrowserTab::open(&url(&chapter.id));
             let play_beats = |tab: &mut BrowserTab| loop {
                 assert_shows_nothing_early(tab);
                 let needs_callout = tab.page().context().reached_beat().is_some_and(|beat| beat.is_decision);
@@ -328,10 +338,10 @@ fn every_run_shows_its_callouts_and_nothing_before_it_is_invented() {
                 }
             };
             play_beats(&mut tab);
-            if it.activity != Activity::Watch {
-                tab.send(Effect::Lesson(LessonMsg::Guess(guess)));
+            if chapter.activity != Activity::Watch {
+                tab.send(Effect::Lesson(LessonMsg::Guess(response)));
                 play_beats(&mut tab);
-                assert_eq!(tab.page().school.course().unwrap().stage(), Stage::Shown(guess), "{}", it.id);
+                assert_eq!(tab.page().school.course().unwrap().stage(), Stage::Shown(response), "{}", chapter.id);
             }
         }
     }
@@ -352,14 +362,20 @@ fn the_main_path_draws_an_arrow_within_40_words_and_takes_at_most_25_minutes() {
             animation_ms += if tab.page().context().reached_beat().is_some() { 0.0 } else { FRAME_MS };
             tab.send(PageMsg::Tick(FRAME_MS));
         } else {
-            let forward = card(&tab).buttons.into_iter().find(|it| it.style == Style::Primary).map(|it| it.msg);
+            let forward = card(&tab)
+                .buttons
+                .into_iter()
+                .find(|button| button.style == ButtonStyle::Primary)
+                .map(|button| button.effect);
             tab.send(forward.unwrap_or(Effect::Lesson(LessonMsg::Next)));
         }
     }
-    let figure = STORY.story.as_ref().unwrap().text.figure.iter().flat_map(|it| &it.rules);
-    let words = word_count(&read) + word_count(figure.flat_map(|rule| [&rule.text, &rule.prevents]));
-    let minutes = animation_ms / 60_000.0 + f64::from(u32::try_from(words).unwrap()) / 200.0;
-    println!("first arrow after {words_before_arrow:?} words; {words} words, {animation_ms} ms, {minutes:.1} minutes");
+    let figure = STORY.story.as_ref().unwrap().text.figure.iter().flat_map(|figure_box| &figure_box.rules);
+    let narration_words = word_count(&read) + word_count(figure.flat_map(|rule| [&rule.text, &rule.prevents]));
+    let minutes = animation_ms / 60_000.0 + f64::from(u32::try_from(narration_words).unwrap()) / 200.0;
+    println!(
+        "first arrow after {words_before_arrow:?} words; {narration_words} words, {animation_ms} ms, {minutes:.1} minutes"
+    );
     assert!(words_before_arrow.unwrap() <= 40 && minutes <= 25.0);
 }
 

@@ -6,9 +6,9 @@ use super::tab::{BrowserTab, Random};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::content::Verdict;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::run::model::course::ChallengeMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::ViewMsg;
+use crate::app::stage::run::model::lesson_player::ChallengeMsg;
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::lesson::story::Activity;
 use crate::raft::{Payload, Replica, ReplicaId, RoleKind};
 use crate::session::Session;
@@ -32,7 +32,8 @@ fn applied(sim: &Sim, id: ReplicaId) -> Vec<u64> {
 /// The running nodes with a role, each after its term, by rising term.
 fn with_role(sim: &Sim, role: RoleKind) -> Vec<(u32, ReplicaId)> {
     let statuses = sim.ids().filter_map(|id| Some((sim.replica(id)?.status(), id)));
-    let all: BTreeSet<_> = statuses.filter(|(it, _)| it.role == role).map(|(it, id)| (it.epoch, id)).collect();
+    let all: BTreeSet<_> =
+        statuses.filter(|(status, _)| status.role == role).map(|(status, id)| (status.epoch, id)).collect();
     all.into_iter().collect()
 }
 
@@ -107,7 +108,14 @@ fn numbers(text: &str) -> Vec<u64> {
 
 fn check_receipts(tab: &BrowserTab, facts: &Facts) {
     let sim = facts.session.sim();
-    for line in tab.page().source().clients().into_iter().flat_map(|it| it.receipts).map(|it| it.lines.join(" ")) {
+    for line in tab
+        .page()
+        .source()
+        .clients()
+        .into_iter()
+        .flat_map(|client| client.receipts)
+        .map(|receipt| receipt.lines.join(" "))
+    {
         let holders = |price| facts.running().into_iter().filter(|&id| prices(sim, id).contains(&price)).count();
         let is_true = match numbers(&line)[..] {
             [] => true,
@@ -180,7 +188,7 @@ fn attack(tab: &mut BrowserTab, random: &mut Random, pauses: bool, callouts: &mu
     let subjects: Vec<_> = nodes.chain([0, 1].map(Selected::Client)).collect();
     for turn in (0..12).rev() {
         let all = offers(tab, random.pick(&subjects));
-        let effect = if all.is_empty() { Effect::Look(ViewMsg::Choose(None)) } else { random.pick(&all).1 };
+        let effect = if all.is_empty() { Effect::View(ViewMsg::Choose(None)) } else { random.pick(&all).1 };
         tab.send(effect);
         let frames = if pauses || turn == 0 { 1_000 } else { random.pick(&[0, 0, 2, 5]) };
         let mut checked = None;

@@ -4,7 +4,7 @@ use super::lessons::UNITS;
 pub use crate::app::common::model::test_storage::Storage;
 use crate::app::shell::model::app::entry::Entry;
 use crate::app::shell::model::app::history::HistoryChange;
-use crate::app::shell::model::app::{App, AppMsg, Download, Surroundings};
+use crate::app::shell::model::app::{App, AppMsg, LessonDownload, LoadConditions};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::places::Place;
@@ -64,7 +64,7 @@ impl BrowserTab {
     }
 
     pub fn with(storage: Storage, url: &str) -> Self {
-        let app = App::new(Entry::parse(url, None), Surroundings::default(), None, Box::new(storage.clone()));
+        let app = App::new(Entry::parse(url, None), LoadConditions::default(), None, Box::new(storage.clone()));
         let mut tab = Self {
             app,
             storage,
@@ -135,7 +135,7 @@ impl BrowserTab {
             self.now_ms += delay_ms;
             self.serve();
         }
-        if self.app.places().download == Download::Wanted {
+        if self.app.place_states().download == LessonDownload::Requested {
             self.send(AppMsg::LessonsLoaded(Some(UNITS.iter().chain([&*STORY, &*TOUR]).cloned().collect())));
         }
     }
@@ -145,12 +145,12 @@ impl BrowserTab {
     }
 
     pub fn follow(&mut self, url: &str) {
-        self.send(AppMsg::Follow(url.into()));
+        self.send(AppMsg::FollowLink(url.into()));
     }
 
     pub fn go_to_entry(&mut self, index: usize) {
         self.index = index;
-        self.send(AppMsg::Moved(Box::new(self.entry())));
+        self.send(AppMsg::HistoryMoved(Box::new(self.entry())));
     }
 
     pub fn back(&mut self) {
@@ -162,11 +162,11 @@ impl BrowserTab {
         self.send(AppMsg::Blurred);
         let is_same_page = url.split_once('#').map(|(query, _)| query) == self.address().split('#').next();
         if !is_same_page {
-            self.send(PageMsg::Leave);
+            self.send(PageMsg::Unload);
         }
         self.index += usize::from(url != self.address());
         self.entries.splice(self.index.., [Entry::parse(url, None).into()]);
-        if is_same_page { self.go_to_entry(self.index) } else { self.load(Surroundings::default()) }
+        if is_same_page { self.go_to_entry(self.index) } else { self.load(LoadConditions::default()) }
     }
 
     pub fn reload(&mut self) {
@@ -177,20 +177,20 @@ impl BrowserTab {
     pub fn reload_during(&mut self, act: impl FnOnce(&mut Self)) {
         let requested = self.entry();
         act(self);
-        self.send(PageMsg::Leave);
+        self.send(PageMsg::Unload);
         if self.entry() != requested {
             self.entries[self.index] = Entry::from(requested.address).into();
         }
-        self.load(Surroundings { is_reload: true, ..Surroundings::default() });
+        self.load(LoadConditions { is_reload: true, ..LoadConditions::default() });
     }
 
     /// Visits another site, and comes back.
     pub fn leave_and_return(&mut self) {
-        self.send(PageMsg::Leave);
-        self.load(Surroundings::default());
+        self.send(PageMsg::Unload);
+        self.load(LoadConditions::default());
     }
 
-    fn load(&mut self, surroundings: Surroundings) {
+    fn load(&mut self, surroundings: LoadConditions) {
         self.app = App::new(self.entry(), surroundings, None, Box::new(self.storage.clone()));
         self.serve();
     }

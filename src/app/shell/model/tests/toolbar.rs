@@ -4,7 +4,7 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
+use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::raft::{Family, ReplicaId};
 use crate::scenario::Run;
 use crate::session::{Condition, Session};
@@ -32,13 +32,13 @@ impl Visit {
     }
 
     fn until(&mut self, condition: Condition) {
-        self.send(Effect::Time(TimeMsg::Until(condition)));
+        self.send(Effect::Playback(TimeMsg::Until(condition)));
         self.watch();
     }
 
     fn steps(&mut self, count: usize) {
         for _ in 0..count {
-            self.send(Effect::Time(TimeMsg::Step { is_event: true }));
+            self.send(Effect::Playback(TimeMsg::Step { is_event: true }));
         }
     }
 
@@ -59,8 +59,8 @@ fn elected(family: Family) -> (Visit, ReplicaId) {
 #[test]
 fn crash_waits_for_its_target_and_suspends_playback() {
     let (mut visit, leader) = elected(Family::PAPER);
-    visit.send(Effect::Time(TimeMsg::PlayPause));
-    visit.press(&[ToolbarMsg::Use(Tool::Crash)]);
+    visit.send(Effect::Playback(TimeMsg::PlayPause));
+    visit.press(&[ToolbarMsg::Use(NodeTool::Crash)]);
     assert_eq!(
         (visit.page.is_moving(), visit.page.context().toolbar_hint().unwrap()),
         (false, "Select the node to crash.".into())
@@ -68,9 +68,9 @@ fn crash_waits_for_its_target_and_suspends_playback() {
     visit.press(&[ToolbarMsg::Pick(leader)]);
     assert!(visit.run().sim().replica(leader).is_none() && visit.page.is_moving());
     assert_eq!(visit.page.context().toolbar_hint(), None);
-    visit.press(&[ToolbarMsg::Use(Tool::Crash), ToolbarMsg::Dismiss, ToolbarMsg::Pick(leader)]);
+    visit.press(&[ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Dismiss, ToolbarMsg::Pick(leader)]);
     assert!(visit.run().sim().replica(leader).is_none());
-    visit.press(&[ToolbarMsg::Use(Tool::Crash), ToolbarMsg::Pick(leader)]);
+    visit.press(&[ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Pick(leader)]);
     assert!(visit.run().sim().replica(leader).is_some());
 }
 
@@ -78,17 +78,17 @@ fn crash_waits_for_its_target_and_suspends_playback() {
 fn a_write_to_the_minority_is_announced_as_lost() {
     let (mut visit, old) = elected(Family::PAPER);
     let (peer, far) = (ReplicaId((old.0 + 1) % 5), ReplicaId((old.0 + 2) % 5));
-    visit.press(&[ToolbarMsg::Use(Tool::Write)]);
+    visit.press(&[ToolbarMsg::Use(NodeTool::Write)]);
     visit.steps(60);
     assert_eq!(visit.headline(), "x = 1 is committed.");
-    visit.press(&[ToolbarMsg::Use(Tool::Partition), ToolbarMsg::Split]);
+    visit.press(&[ToolbarMsg::Use(NodeTool::Partition), ToolbarMsg::Split]);
     assert_eq!(visit.run().sim().groups().last(), 0, "no node is selected yet");
     visit.press(&[far, old, peer, far].map(ToolbarMsg::Pick));
-    visit.press(&[ToolbarMsg::Split, ToolbarMsg::Use(Tool::Write), ToolbarMsg::Pick(far)]);
+    visit.press(&[ToolbarMsg::Split, ToolbarMsg::Use(NodeTool::Write), ToolbarMsg::Pick(far)]);
     assert!(visit.page.context().toolbar_hint().unwrap().contains("cannot reach a leader"));
-    visit.press(&[ToolbarMsg::Use(Tool::Write), ToolbarMsg::Pick(peer)]);
+    visit.press(&[ToolbarMsg::Use(NodeTool::Write), ToolbarMsg::Pick(peer)]);
     visit.until(Condition::Leaders(2));
-    visit.press(&[ToolbarMsg::Use(Tool::Write), ToolbarMsg::Pick(far)]);
+    visit.press(&[ToolbarMsg::Use(NodeTool::Write), ToolbarMsg::Pick(far)]);
     visit.steps(60);
     // After a single step the page describes that event instead.
     let narration = crate::app::stage::narration::view::summary::narration(visit.run(), false);
@@ -97,7 +97,7 @@ fn a_write_to_the_minority_is_announced_as_lost() {
     visit.press(&[ToolbarMsg::Heal]);
     visit.steps(100);
     assert_eq!(visit.headline(), "x = 2 was lost.");
-    visit.press(&[ToolbarMsg::Use(Tool::Write)]);
+    visit.press(&[ToolbarMsg::Use(NodeTool::Write)]);
     visit.steps(100);
     assert_eq!(visit.headline(), "x = 4 is committed.");
 }
@@ -122,10 +122,10 @@ fn add_node_shows_its_steps_and_leaves_the_past_unchanged() {
         assert_eq!((reopened.difference(), reopened.digests()), (None, visit.run().digests()));
         assert_eq!(Run::from_json(&reopened.run().to_json()), Ok(reopened.run()));
 
-        visit.send(Effect::Time(TimeMsg::GoToStep(position)));
+        visit.send(Effect::Playback(TimeMsg::GoToStep(position)));
         assert_eq!((visit.run().sim().replicas(), visit.run().digests().protocol), (5, before));
         assert_eq!(visit.page.scene, past.1);
-        assert_eq!(visit.page.narration().map(|it| it.headline), past.0.map(|it| it.headline));
+        assert_eq!(visit.page.narration().map(|panel| panel.headline), past.0.map(|panel| panel.headline));
         visit.send(Effect::Branches(BranchMsg::Undo));
         assert_eq!((visit.run().sim().replicas(), visit.run().has_future()), (5, false));
     }
@@ -146,7 +146,7 @@ fn any_new_cluster_can_grow_from_its_start_to_the_limit() {
                 visit.page.context().toolbar_hint()
             );
         }
-        visit.send(Effect::Time(TimeMsg::GoToStep(u64::MAX)));
+        visit.send(Effect::Playback(TimeMsg::GoToStep(u64::MAX)));
         assert_eq!(visit.run().sim().voters().all().len(), u32::from(nodes) + 6);
         assert_eq!((visit.run().branches().len(), visit.run().sim().violations()), (1, &[][..]));
         if nodes == 19 {
@@ -159,23 +159,23 @@ fn any_new_cluster_can_grow_from_its_start_to_the_limit() {
 #[test]
 fn add_node_keeps_all_branches_and_the_retries_of_a_client() {
     let (mut visit, _) = elected(Family::PAPER);
-    visit.press(&[ToolbarMsg::Use(Tool::Crash), ToolbarMsg::Pick(ReplicaId(0))]);
-    visit.press(&[ToolbarMsg::Use(Tool::Crash), ToolbarMsg::Pick(ReplicaId(4)), ToolbarMsg::Use(Tool::Write)]);
+    visit.press(&[ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Pick(ReplicaId(0))]);
+    visit.press(&[ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Pick(ReplicaId(4)), ToolbarMsg::Use(NodeTool::Write)]);
     visit.steps(200);
     let original = visit.run().digests().protocol;
-    visit.send(Effect::Time(TimeMsg::GoToStep(20)));
+    visit.send(Effect::Playback(TimeMsg::GoToStep(20)));
     visit.press(&[ToolbarMsg::AddNode]);
     visit.watch();
     assert_eq!((visit.run().branches().len(), visit.run().sim().replicas()), (2, 6));
     visit.send(Effect::Branches(BranchMsg::Switch(0)));
-    visit.send(Effect::Time(TimeMsg::GoToStep(u64::MAX)));
+    visit.send(Effect::Playback(TimeMsg::GoToStep(u64::MAX)));
     assert_eq!((visit.run().digests().protocol, visit.run().sim().replicas()), (original, 5));
 }
 
 #[test]
 fn a_refused_addition_gives_its_reason_and_changes_nothing() {
-    let crash = |node| [ToolbarMsg::Use(Tool::Crash), ToolbarMsg::Pick(ReplicaId(node))];
-    let partition = [ToolbarMsg::Use(Tool::Partition), ToolbarMsg::Pick(ReplicaId(0)), ToolbarMsg::Split];
+    let crash = |node| [ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Pick(ReplicaId(node))];
+    let partition = [ToolbarMsg::Use(NodeTool::Partition), ToolbarMsg::Pick(ReplicaId(0)), ToolbarMsg::Split];
     let mut blocked = Run::newcomer();
     blocked.links.loss_ppm = 1_000_000;
     let cases = [

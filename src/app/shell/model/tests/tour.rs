@@ -2,11 +2,11 @@
 
 use super::story::card;
 use super::tab::{BrowserTab, TOUR};
-use crate::app::common::model::path::NextStep;
+use crate::app::common::model::next_step::NextStep;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::lesson::story::{Status, leaders, receipts, values};
 
 const FRAME_MS: f64 = 20.0;
@@ -35,9 +35,9 @@ fn it_plays_every_sentence_without_a_click_within_200_seconds_and_450_words() {
     shown.dedup();
     shown.retain(|text| *text != crate::label!("lessons-watch"));
     assert_eq!(shown, all_sentences());
-    let words = shown.join(" ").split_whitespace().count();
-    println!("{words} words in {elapsed_ms} ms");
-    assert!(words <= 450);
+    let narration_words = shown.join(" ").split_whitespace().count();
+    println!("{narration_words} words in {elapsed_ms} ms");
+    assert!(narration_words <= 450);
 
     let session = tab.page().session().unwrap();
     let (sim, statuses) = (session.sim(), receipts(session).into_iter().map(|receipt| receipt.status));
@@ -61,7 +61,7 @@ fn the_viewer_can_hurry_pause_and_go_back_across_chapters() {
         assert_eq!((sentence(&tab), tab.page().is_moving()), (expected.clone(), false));
     }
     for is_playing in [true, false] {
-        tab.send(Effect::Time(TimeMsg::PlayPause));
+        tab.send(Effect::Playback(TimeMsg::PlayPause));
         assert_eq!(tab.page().is_moving(), is_playing);
     }
 }
@@ -73,7 +73,7 @@ fn it_ends_by_offering_the_story_and_its_run_in_the_sandbox() {
     let (card, position) = (card(&tab), tab.page().session().unwrap().position());
     assert_eq!(card.next_lesson, Some(NextStep::Lesson("invent-raft".to_owned())));
     assert_eq!(card.buttons[0].text, "Open this run in the sandbox");
-    tab.send(card.buttons[0].msg.clone());
+    tab.send(card.buttons[0].effect.clone());
     let session = tab.page().session().unwrap();
     assert!(tab.page().context().is_sandbox() && session.position() == position);
     assert!(session.base().protocol.changes().is_empty());

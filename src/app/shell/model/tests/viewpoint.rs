@@ -1,14 +1,14 @@
 //! The view of one node shows nothing that the node cannot observe.
 
 use super::tab::{BrowserTab, Random, run_link};
-use crate::app::panels::protocol_view::model::panels::Widths;
+use crate::app::panels::protocol_view::model::contents::Widths;
 use crate::app::shell::model::places::Place;
 use crate::app::shell::model::source::interface::Side;
-use crate::app::stage::node_table::view::columns::{LogSpace, State};
+use crate::app::stage::node_table::view::columns::{LogSpace, SlotState};
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Viewpoint;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::view_state::Viewpoint;
 use crate::app::stage::viewpoint::view::observations::Observations;
 use crate::app::stage::viewpoint::view::table::known_table;
 use crate::raft::{Family, ReplicaId};
@@ -25,10 +25,9 @@ fn screen(session: &Session, node: ReplicaId) -> Vec<String> {
     let contents =
         page.source().contents(&|_| true, Widths { table: LogSpace { width_rem: 30.0, is_large: true }, diagram: 0.0 });
     let events: Vec<_> = page.source().steps().unwrap().into_iter().map(|step| step.name).collect();
-    let card = contents
-        .inspection
-        .as_ref()
-        .map(|it| (&it.title, &it.text, it.event.as_ref().map(|it| (&it.rows, &it.reaction))));
+    let card = contents.inspection.as_ref().map(|inspection| {
+        (&inspection.title, &inspection.text, inspection.event.as_ref().map(|view| (&view.rows, &view.reaction)))
+    });
     let parts: [&dyn std::fmt::Debug; 7] = [
         &page.scene,
         &page.source().badges(Side::Main),
@@ -65,12 +64,17 @@ fn disturb(session: &mut Session, nodes: &[ReplicaId], random: &mut Random) {
         Command::Partition { groups },
         Command::SetTimeout { replica, after_us: 0 },
     ];
-    let leader = sim.leader().map(|it| it.0).filter(|it| nodes.contains(it));
+    let leader = sim.leader().map(|it| it.0).filter(|node| nodes.contains(node));
     all.extend(
         leader.into_iter().flat_map(|replica| [Command::Append { replica, key: 0, value: sim.steps(), count: 1 }; 3]),
     );
-    let flight = sim.flights().map(|it| it.0).find(|it| nodes.contains(&it.to));
-    all.extend(flight.map(|it| Command::Drop { from: it.from, to: it.to, number: it.number, is_copy: it.is_copy }));
+    let flight = sim.flights().map(|it| it.0).find(|key| nodes.contains(&key.to));
+    all.extend(flight.map(|key| Command::Drop {
+        from: key.from,
+        to: key.to,
+        number: key.number,
+        is_copy: key.is_copy,
+    }));
     // An action that the state does not allow changes nothing.
     let _ = session.act(random.pick(&all));
 }
@@ -102,7 +106,7 @@ fn changing_what_a_node_cannot_observe_leaves_its_view_the_same() {
         }
         for ms in [0, 30, 60, 500, 3_000, 3_000] {
             disturb(&mut busy, &others, random);
-            [&mut quiet, &mut busy].into_iter().for_each(|it| wait(it, ms));
+            [&mut quiet, &mut busy].into_iter().for_each(|session| wait(session, ms));
             assert_same_view([&quiet, &busy], node, &format!("seed {seed}, {ms} ms"));
         }
     }
@@ -111,10 +115,10 @@ fn changing_what_a_node_cannot_observe_leaves_its_view_the_same() {
 #[test]
 fn each_pair_of_the_lesson_looks_the_same_and_differs_in_the_stated_fact() {
     let facts: [fn(&Session) -> bool; 4] = [
-        |run| run.sim().replica(ReplicaId(0)).is_none(),
-        |run| run.sim().committed_log().get(0) != run.sim().log(ReplicaId(2)).unwrap().get(0),
-        |run| run.leader().unwrap().0 != ReplicaId(0),
-        |run| run.sim().log(ReplicaId(1)).unwrap().end_offset() == 1,
+        |session| session.sim().replica(ReplicaId(0)).is_none(),
+        |session| session.sim().committed_log().get(0) != session.sim().log(ReplicaId(2)).unwrap().get(0),
+        |session| session.leader().unwrap().0 != ReplicaId(0),
+        |session| session.sim().log(ReplicaId(1)).unwrap().end_offset() == 1,
     ];
     for variant in 1..=10 {
         for (chapter, fact) in (2..).zip(facts) {
@@ -123,7 +127,7 @@ fn each_pair_of_the_lesson_looks_the_same_and_differs_in_the_stated_fact() {
             let runs = [tab.page().session().unwrap(), tab.page().beside.as_ref().unwrap().session()];
             assert_eq!(runs.map(fact), [true, false], "{url}");
             assert_same_view(runs, tab.page().context().viewer().unwrap(), &url);
-            assert_eq!(tab.page().scene.as_ref(), tab.page().scene_beside(), "{url}");
+            assert_eq!(tab.page().scene.as_ref(), tab.page().compared_scene(), "{url}");
             tab.send(Effect::SkipBeats);
             tab.play(Effect::Lesson(LessonMsg::Next));
             assert_eq!((tab.page().context().viewer(), tab.page().beside.is_some()), (None, true), "{url}");
@@ -134,21 +138,21 @@ fn each_pair_of_the_lesson_looks_the_same_and_differs_in_the_stated_fact() {
 #[test]
 fn step_and_back_move_by_one_event_of_the_node_and_follow_a_new_branch() {
     let mut tab = BrowserTab::open(&format!("?node=2#{}", run_link(1)));
-    let count = |tab: &BrowserTab| tab.page().viewpoint.main.as_ref().unwrap().seen.events().len();
+    let count = |tab: &BrowserTab| tab.page().viewpoint.main.as_ref().unwrap().observations.events().len();
     let start = count(&tab);
     let moves = (1..=8)
         .map(|it| (TimeMsg::Step { is_event: false }, it))
         .chain((3..8).rev().map(|it| (TimeMsg::Back { is_event: false }, it)));
     for (msg, expected) in moves {
-        tab.send(Effect::Time(msg));
+        tab.send(Effect::Playback(msg));
         assert_eq!(count(&tab), start + expected);
         let (page, node) = (tab.page(), ReplicaId(1));
-        let messages = page.session().unwrap().last_step().iter().filter_map(|it| match it.what {
+        let messages = page.session().unwrap().last_step().iter().filter_map(|event| match event.what {
             TraceEventKind::Delivered { from, .. } => Some((from, node)),
             TraceEventKind::Sent { to, .. } => Some((node, to)),
             _ => None,
         });
-        assert!(page.scene.as_ref().unwrap().flights.iter().map(|it| (it.from, it.to)).eq(messages));
+        assert!(page.scene.as_ref().unwrap().flights.iter().map(|flight| (flight.from, flight.to)).eq(messages));
         assert!(page.narration().unwrap().brief.plain(&[]).contains("ode 2"));
     }
     for seed in 0..20 {
@@ -158,7 +162,7 @@ fn step_and_back_move_by_one_event_of_the_node_and_follow_a_new_branch() {
         session.seek(session.position() / 2);
         disturb(&mut session, &[node], random);
         wait(&mut session, 9_000);
-        seen.follow(&session, node);
+        seen.catch_up(&session, node);
         assert_eq!(format!("{:?}", seen.events()), format!("{:?}", Observations::new(&session, node).events()));
     }
 }
@@ -166,7 +170,7 @@ fn step_and_back_move_by_one_event_of_the_node_and_follow_a_new_branch() {
 #[test]
 fn the_view_is_shared_and_restored_and_an_invalid_node_is_named() {
     let mut tab = BrowserTab::sandbox();
-    tab.send(Effect::SeeAs(Some(Viewpoint::of(ReplicaId(2)))));
+    tab.send(Effect::SetViewpoint(Some(Viewpoint::of(ReplicaId(2)))));
     tab.reload();
     tab.follow("?lesson=timing&node=1");
     assert_eq!(tab.page().context().viewer(), Some(ReplicaId(0)));
@@ -189,11 +193,11 @@ fn a_crash_erases_what_a_node_has_heard_and_leaves_the_other_logs_unknown() {
         session.act(Command::Restart { replica, is_wiped: random.pick(&[false, true]) }).unwrap();
         let seen = Observations::new(&session, replica);
         assert!(session.sim().ids().all(|id| seen.last_heard(id).is_none()), "seed {seed}");
-        assert_eq!(seen.events().len() - seen.forgotten(), 2, "seed {seed}");
+        assert_eq!(seen.events().len() - seen.forgotten_count(), 2, "seed {seed}");
         let table = known_table(&session, replica, LogSpace { width_rem: 40.0, is_large: true }, true);
         let mut others = table.rows.iter().filter(|row| row.id != replica).flat_map(|row| &row.cells);
-        assert!(others.all(|cell| cell.slot.state == State::Unknown), "seed {seed}");
+        assert!(others.all(|cell| cell.slot.state == SlotState::Unknown), "seed {seed}");
         let own_end = session.sim().status(replica).unwrap().end_offset;
-        assert_eq!((table.spare, table.columns.last().unwrap().last), (0, own_end), "seed {seed}");
+        assert_eq!((table.spare_columns, table.columns.last().unwrap().last), (0, own_end), "seed {seed}");
     }
 }

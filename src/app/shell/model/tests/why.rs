@@ -23,7 +23,7 @@ const LOST_WRITE: &str =
 fn open(why: Option<&str>) -> Page {
     let mut page = Page::new(LOST_WRITE, &mut Storage::default());
     page.restore_view(true, |name| why.filter(|_| name == "why").map(str::to_owned));
-    send(&mut page, Effect::Time(TimeMsg::GoToStep(71)));
+    send(&mut page, Effect::Playback(TimeMsg::GoToStep(71)));
     page
 }
 
@@ -40,11 +40,14 @@ fn an_explanation_stays_while_its_events_are_visited_and_its_link_restores_it() 
     let mut page = open(None);
     send(&mut page, PageMsg::Why(WhyMsg::Open));
     send(&mut page, PageMsg::Why(WhyMsg::Ask(Topic::Commit)));
-    let chain = page.explanation().unwrap().answer.chain.clone();
-    send(&mut page, Effect::Time(TimeMsg::GoToStep(chain.links[0].step)));
-    assert_eq!((session(&page).position(), &page.explanation().unwrap().answer.chain), (chain.links[0].step, &chain));
-    assert_eq!(page.panels.why.parameter().as_deref(), Some("commit-71"));
-    assert_eq!(open(Some("commit-71")).explanation().unwrap().answer.chain, chain);
+    let chain = page.explanation().unwrap().investigation.chain.clone();
+    send(&mut page, Effect::Playback(TimeMsg::GoToStep(chain.links[0].step)));
+    assert_eq!(
+        (session(&page).position(), &page.explanation().unwrap().investigation.chain),
+        (chain.links[0].step, &chain)
+    );
+    assert_eq!(page.panels.why.url_parameter().as_deref(), Some("commit-71"));
+    assert_eq!(open(Some("commit-71")).explanation().unwrap().investigation.chain, chain);
     for text in ["", "commit", "nonsense-71", "commit--1"] {
         assert!(open(Some(text)).explanation().is_none(), "{text}");
     }
@@ -55,7 +58,10 @@ fn the_replay_without_a_cause_is_a_safe_branch() {
     let mut page = open(None);
     let original = session(&page).branch();
     send(&mut page, PageMsg::Why(WhyMsg::Open));
-    assert!(page.is_testing_causes() && page.explanation().unwrap().answer.chain.links.iter().all(|it| !it.is_cause));
+    assert!(
+        page.is_testing_causes()
+            && page.explanation().unwrap().investigation.chain.links.iter().all(|link| !link.is_cause)
+    );
     while page.is_testing_causes() {
         send(&mut page, PageMsg::Why(WhyMsg::Continue));
     }
@@ -97,7 +103,9 @@ fn no_arrow_passes_through_an_event_of_another_node() {
             let layout = Diagram::with_markers(&sequence, &markers, Spacing::ByEvent, size, 16.0);
             for (message, (route, _)) in sequence.messages.iter().zip(&layout.arrows) {
                 let (own, radius) = ([Some(message.id.0), Some(message.id.1)], MARKER_RADIUS * layout.font_size);
-                for (_, &centre) in markers.iter().zip(&layout.markers).filter(|(it, _)| !own.contains(&it.node)) {
+                for (_, &centre) in
+                    markers.iter().zip(&layout.markers).filter(|(marker, _)| !own.contains(&marker.node))
+                {
                     assert!(route.distance(centre) > radius + 2.0, "seed {seed}, {size:?}: {}", message.description);
                     avoided += usize::from(Route::straight(route.from, route.to).distance(centre) < radius);
                 }

@@ -3,8 +3,8 @@
 
 use crate::app::common::model::worker::{Counterexample, Job, Report, Task};
 use crate::app::common::view::{counterexample, wording};
-use crate::app::panels::state_editor::view::history::captioned;
-use crate::app::places::what_if::model::choice::Choice;
+use crate::app::panels::state_editor::view::history::captioned_run;
+use crate::app::places::what_if::model::rule_change::RuleChange;
 use crate::app::stage::narration::view::summary::narration;
 use crate::experiment::{self, Design, Study};
 use crate::hunt::{FoundRun, RandomSearch, RunShrinker, SearchCriteria};
@@ -19,14 +19,14 @@ use crate::setup::history;
 const REPORT_EVENTS: u64 = 50_000;
 
 /// Performs a task. Fails if it is invalid, which the page has ruled out before sending it.
-pub(crate) fn work(task: &Task, report: &mut dyn FnMut(Report)) -> Result<(), LinkError> {
+pub(crate) fn run_task(task: &Task, report: &mut dyn FnMut(Report)) -> Result<(), LinkError> {
     let run = Run::from_link(&task.run)?.ok_or(LinkError::Damaged)?;
     let family = run.protocol.family();
     match task.job.clone() {
         Job::Search { condition, off, is_here, seed } => {
-            let wanted = SearchCriteria { family: Some(family), off, condition, ..SearchCriteria::default() };
+            let criteria = SearchCriteria { family: Some(family), off, condition, ..SearchCriteria::default() };
             if let Some(found) =
-                search(&mut RandomSearch::new(wanted, seed).in_cluster(is_here.then_some(run)), u64::MAX, report)
+                search(&mut RandomSearch::new(criteria, seed).in_cluster(is_here.then_some(run)), u64::MAX, report)
             {
                 shrink(found, report);
             }
@@ -36,85 +36,96 @@ pub(crate) fn work(task: &Task, report: &mut dyn FnMut(Report)) -> Result<(), Li
             None => report(Report::NothingToShrink),
         },
         Job::Predict { name, nodes, quorum: [election, commit] } => {
-            let choice = Choice { name: change(&name, family)?, nodes, quorum: Quorum::new(election, commit) };
-            predict(choice, family, report)?;
+            let rule_change =
+                RuleChange { name: known_change_name(&name, family)?, nodes, quorum: Quorum::new(election, commit) };
+            find_counterexample(rule_change, family, report)?;
         }
-        Job::Experiment(design) => play(&run, design, report)?,
+        Job::Experiment(design) => run_experiment(&run, design, report)?,
         Job::Shares => report(Report::Shares(outcome::shares(&Session::from_run(run)?, outcome::RUNS))),
         Job::History(table) => {
             let answer = history::find(&table, &mut |attempts| report(Report::Planning { attempts }));
-            report(Report::History(captioned(&table, answer).map(|run| run.to_link())));
+            report(Report::History(captioned_run(&table, answer).map(|run| run.to_link())));
         }
     }
     Ok(())
 }
 
 /// Looks up the name of a rule change among those of both protocols.
-fn change(name: &str, family: Family) -> Result<&'static str, InputError> {
+fn known_change_name(name: &str, family: Family) -> Result<&'static str, InputError> {
     let mut names = [family, family.other()].into_iter().flat_map(ProtocolSettings::possible_changes).chain([QUORUM]);
-    names.find(|it| *it == name).ok_or_else(|| InputError::new(Code::NoSuch, "name", "there is no such change"))
+    names.find(|text| *text == name).ok_or_else(|| InputError::new(Code::NoSuch, "name", "there is no such change"))
 }
 
 /// Plays random runs until one meets the search's criteria, or `events_max` events have been simulated.
-fn search(hunt: &mut RandomSearch, limit: u64, report: &mut dyn FnMut(Report)) -> Option<FoundRun> {
+fn search(random_search: &mut RandomSearch, events_max: u64, report: &mut dyn FnMut(Report)) -> Option<FoundRun> {
     let mut found = None;
-    while found.is_none() && hunt.events() < limit {
-        report(Report::Searching { events: hunt.events(), runs: hunt.runs() });
-        found = hunt.search(REPORT_EVENTS.min(limit - hunt.events()));
+    while found.is_none() && random_search.events() < events_max {
+        report(Report::Searching { events: random_search.events(), runs: random_search.runs() });
+        found = random_search.search(REPORT_EVENTS.min(events_max - random_search.events()));
     }
     found
 }
 
 /// Reports a run in which the chosen rule change violates safety, or that none was found.
-fn predict(choice: Choice, family: Family, report: &mut dyn FnMut(Report)) -> Result<(), InputError> {
+fn find_counterexample(
+    rule_change: RuleChange,
+    family: Family,
+    report: &mut dyn FnMut(Report),
+) -> Result<(), InputError> {
     // Prefer a stored counterexample: it is already minimal, and random faults almost never trigger some bugs.
-    if let Some(found) = counterexample::stored(choice.family(family), choice.name) {
-        report(Report::Shrunk(describe(&found)));
+    if let Some(found) = counterexample::stored_counterexample(rule_change.family(family), rule_change.name) {
+        report(Report::Shrunk(to_counterexample(&found)));
         return Ok(());
     }
-    let (mut hunt, limit) = choice.search(family)?;
-    match search(&mut hunt, limit, report) {
+    let (mut random_search, events_max) = rule_change.search(family)?;
+    match search(&mut random_search, events_max, report) {
         Some(found) => shrink(found, report),
-        None => report(Report::NotFound { events: hunt.events(), runs: hunt.runs() }),
+        None => report(Report::NotFound { events: random_search.events(), runs: random_search.runs() }),
     }
     Ok(())
 }
 
 /// Simplifies a found run as far as possible. Reports each change in its number of actions, and the result.
 fn shrink(found: FoundRun, report: &mut dyn FnMut(Report)) {
-    report(Report::Shrinking(describe(&found)));
-    let mut shrink = RunShrinker::of(found);
-    let mut actions = shrink.smallest().run.commands.len();
-    while shrink.step() {
-        let now = shrink.smallest().run.commands.len();
-        if std::mem::replace(&mut actions, now) != now {
-            report(Report::Shrinking(describe(shrink.smallest())));
+    report(Report::Shrinking(to_counterexample(&found)));
+    let mut shrinker = RunShrinker::of(found);
+    let mut action_count = shrinker.smallest().run.commands.len();
+    while shrinker.step() {
+        let new_action_count = shrinker.smallest().run.commands.len();
+        if std::mem::replace(&mut action_count, new_action_count) != new_action_count {
+            report(Report::Shrinking(to_counterexample(shrinker.smallest())));
         }
     }
-    report(Report::Shrunk(describe(shrink.smallest())));
+    report(Report::Shrunk(to_counterexample(shrinker.smallest())));
 }
 
-fn describe(found: &FoundRun) -> Counterexample {
+fn to_counterexample(found: &FoundRun) -> Counterexample {
     let run = &found.run;
-    let says = Session::from_run(run.clone()).map(|session| {
+    let summary = Session::from_run(run.clone()).map(|session| {
         let headline = wording::plain(&session, &narration(&session, false).headline);
         let Some(violation) = session.sim().violations().first() else { return headline };
         let (property, _) = wording::language().property(wording::words(&session), violation.property);
         crate::label!("search-violated", property = property, headline = headline)
     });
-    let (acts, events) = (run.commands.len(), run.position);
-    Counterexample { run: run.to_link(), says: says.unwrap_or_default(), acts, events, needs: Vec::new() }
+    let (action_count, events) = (run.commands.len(), run.position);
+    Counterexample {
+        run: run.to_link(),
+        says: summary.unwrap_or_default(),
+        acts: action_count,
+        events,
+        needs: Vec::new(),
+    }
 }
 
-fn play(base: &Run, design: Design, report: &mut dyn FnMut(Report)) -> Result<(), InputError> {
+fn run_experiment(base: &Run, design: Design, report: &mut dyn FnMut(Report)) -> Result<(), InputError> {
     let mut results = experiment::Report::new(Study::of(base, design)?);
-    let last = loop {
+    let final_report = loop {
         match results.advance(REPORT_EVENTS) {
             Ok(false) => report(Report::Playing { trials: results.trials().len() }),
             Ok(true) => break Report::Results(results.trials().to_vec()),
             Err(error) => break Report::Rejected(error.to_string()),
         }
     };
-    report(last);
+    report(final_report);
     Ok(())
 }

@@ -10,13 +10,13 @@ use crate::app::places::assignments::ui::screen::focus_after;
 use crate::app::places::lessons::model::message::ListMsg;
 use crate::app::places::practice::model::AnswerMsg;
 use crate::app::places::practice::model::state::PracticeMsg;
-use crate::app::places::practice::ui::screen::FEEDBACK;
+use crate::app::places::practice::ui::screen::FEEDBACK_SELECTOR;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::effect::{Effect, Redraw};
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use gloo_utils::window;
 
 /// The selector of the glossary term or the rule to which a search result has led.
@@ -26,43 +26,50 @@ impl Root {
     /// Gives the model a message of the user's, and moves the focus accordingly.
     pub(super) fn send(&mut self, msg: impl Into<AppMsg>) -> Redraw {
         let (msg, page) = (msg.into(), self.app.page());
-        let (overlay, screen, practice) = (page.look.overlay(), page.screen(), self.app.places().practice_page.clone());
+        let (overlay, screen, practice) =
+            (page.look.overlay(), page.screen(), self.app.place_states().practice_page.clone());
         let (target, is_closing, is_link) =
-            (self.focus_after(&msg), msg.is_closing(), matches!(msg, AppMsg::Follow(_)));
+            (self.focus_after(&msg), msg.is_closing(), matches!(msg, AppMsg::FollowLink(_)));
         let selection @ (subject, _) = (page.look.subject(), page.look.event());
         // After a click, the focus stays nowhere, so that Space plays.
         let is_keyboard = subject.is_some()
-            && browser::has(".inspector:focus-visible, :is(.inspector, .action-menu) :focus-visible");
-        let was_in_tabs =
-            matches!(msg, AppMsg::Page(PageMsg::Effect(Effect::Protocol(_)))) && browser::has(".panel-tabs :focus");
+            && browser::has_element(".inspector:focus-visible, :is(.inspector, .action-menu) :focus-visible");
+        let was_in_tabs = matches!(msg, AppMsg::Page(PageMsg::Effect(Effect::Protocol(_))))
+            && browser::has_element(".panel-tabs :focus");
         let is_action = matches!(msg, AppMsg::Page(PageMsg::Effect(Effect::Perform(_))));
-        self.was_on_arrow |= browser::has(".by-hand .message:focus");
-        let draws = self.dispatch(msg);
+        self.had_arrow_focus |= browser::has_element(".by-hand .message:focus");
+        let redraw = self.dispatch(msg);
 
         let page = self.app.page();
-        if page.screen() != screen || self.app.places().practice_page != practice || is_link || target == Some("h1") {
-            (self.popup, self.wants_focus) = (None, Some(".screen h1, .by-hand h1, .log-replay .headline[tabindex]"));
+        if page.screen() != screen
+            || self.app.place_states().practice_page != practice
+            || is_link
+            || target == Some("h1")
+        {
+            (self.popup, self.pending_focus) = (None, Some(".screen h1, .by-hand h1, .log-replay .headline[tabindex]"));
             window().scroll_to_with_x_and_y(0.0, 0.0);
         }
         if page.look.has_selection() {
             // A list keeps the focus while the user goes through it.
-            let is_new = selection != (page.look.subject(), page.look.event())
-                || is_action && browser::has(".inspector .actions :focus");
-            if is_new && !browser::has(".next-events :focus, .pager :focus") {
-                self.wants_focus = Some(".inspector, .action-menu > *");
+            let is_new_selection = selection != (page.look.subject(), page.look.event())
+                || is_action && browser::has_element(".inspector .actions :focus");
+            if is_new_selection && !browser::has_element(".next-events :focus, .pager :focus") {
+                self.pending_focus = Some(".inspector, .action-menu > *");
             }
         } else if ![overlay, Overlay::None].contains(&page.look.overlay()) {
-            self.wants_focus = Some(".words [tabindex='-1'], .screen h1");
+            self.pending_focus = Some(".words [tabindex='-1'], .screen h1");
         }
         if was_in_tabs {
-            self.wants_focus = Some(".panel-tabs [aria-pressed=true]");
+            self.pending_focus = Some(".panel-tabs [aria-pressed=true]");
         }
         // A search result is marked only if it is part of a larger page.
-        let has_mark = page.look.found_term.is_some() || page.protocol.found_rule.is_some() && page.screen().is_none();
-        self.wants_focus = target.filter(|&it| it != SEARCH_TARGET || has_mark).or(self.wants_focus);
-        self.closed = Some(overlay).filter(|&before| is_closing && before != page.look.overlay()).or(self.closed);
-        self.left = subject.filter(|_| is_keyboard && !page.look.has_selection()).or(self.left);
-        draws
+        let has_search_mark =
+            page.look.found_term.is_some() || page.protocol_view.found_rule.is_some() && page.screen().is_none();
+        self.pending_focus = target.filter(|&text| text != SEARCH_TARGET || has_search_mark).or(self.pending_focus);
+        self.closed_panel =
+            Some(overlay).filter(|&before| is_closing && before != page.look.overlay()).or(self.closed_panel);
+        self.deselected = subject.filter(|_| is_keyboard && !page.look.has_selection()).or(self.deselected);
+        redraw
     }
 
     /// The selector of the element that should get the focus after a message, if that message has a specific one.
@@ -70,8 +77,9 @@ impl Root {
         match msg {
             AppMsg::Lessons(ListMsg::Show(_)) => Some(SEARCH_TARGET),
             // On a narrow screen, the chosen change is shown below all the cards.
-            AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::Choose(choice)))
-                if choice.name != self.app.page().what_if.choice.name || *choice == self.app.page().what_if.choice =>
+            AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::Choose(rule_change)))
+                if rule_change.name != self.app.page().what_if.rule_change.name
+                    || *rule_change == self.app.page().what_if.rule_change =>
             {
                 Some("#change")
             }
@@ -90,9 +98,9 @@ impl Root {
             ) => Some(
                 ".walkthrough-editor .steps [aria-current], .walkthrough-editor:not(:has(.steps [aria-current])) h1",
             ),
-            AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Submit | AnswerMsg::Back)) => Some(FEEDBACK),
+            AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Submit | AnswerMsg::Back)) => Some(FEEDBACK_SELECTOR),
             AppMsg::Assignment(msg) => focus_after(msg),
-            AppMsg::Page(PageMsg::Effect(Effect::SeeAs(Some(_)))) if self.app.page().look.has_selection() => {
+            AppMsg::Page(PageMsg::Effect(Effect::SetViewpoint(Some(_)))) if self.app.page().look.has_selection() => {
                 Some(".viewpoint [aria-pressed=true]")
             }
             AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Continue)) => Some("h1"),
@@ -102,17 +110,17 @@ impl Root {
     }
 
     /// Returns the focus to the node of an inspector that has closed, unless it went elsewhere.
-    pub(super) fn focus_back(&self, chosen: Selected) {
-        if browser::has_focus() && !browser::has(".inspector:focus") {
+    pub(super) fn focus_deselected(&self, selected: Selected) {
+        if browser::has_focus() && !browser::has_element(".inspector:focus") {
             return;
         }
-        if let Selected::Client(number) = chosen {
+        if let Selected::Client(number) = selected {
             browser::focus_first(&format!(".named-client[data-client='{number}']"));
         }
         if let (Selected::Node(id) | Selected::Message((_, id, ..)) | Selected::EntryOn(id, _), Some(scene)) =
-            (chosen, &self.app.page().scene)
-            && let Some(place) = scene.nodes.iter().position(|node| node.id == id)
-            && let Some(node) = self.main.motion.node(place).node.cast::<web_sys::Element>()
+            (selected, &self.app.page().scene)
+            && let Some(index) = scene.nodes.iter().position(|node| node.id == id)
+            && let Some(node) = self.main_viewport.motion.node_refs(index).node.cast::<web_sys::Element>()
         {
             browser::focus(&node);
         }

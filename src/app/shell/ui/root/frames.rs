@@ -11,9 +11,9 @@ use crate::app::shell::model::source::interface::Side;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::settings;
 use crate::app::shell::ui::sizes::Sizes;
-use crate::app::stage::callout::view::placement::place;
-use crate::app::stage::cluster::ui::term_colours::show_terms;
-use crate::app::stage::cluster::view::cargo::Cargoes;
+use crate::app::stage::callout::view::placement::place_bubble;
+use crate::app::stage::cluster::ui::term_colours::set_visible_terms;
+use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::playback::model::player::Pace;
 use crate::app::stage::run::model::effect::Redraw;
 use crate::app::stage::timeline;
@@ -28,9 +28,9 @@ use yew::prelude::*;
 /// milliseconds for each node.
 const PANEL_MS_PER_NODE: f64 = 20.0;
 /// During playback, sizes are read only this often, because reading them makes the browser recompute its styles.
-const MEASURE_MS: f64 = 200.0;
+const MEASURE_INTERVAL_MS: f64 = 200.0;
 /// During playback, the list of steps changes at most this often, so that it can be read.
-const STEPS_MS: f64 = 500.0;
+const STEPS_INTERVAL_MS: f64 = 500.0;
 
 impl Root {
     pub(super) fn redraw(&mut self) -> Redraw {
@@ -41,10 +41,11 @@ impl Root {
     /// Brings the text, the timeline and the panels up to date, unless a large cluster is playing and they are recent.
     /// Returns true if it did.
     fn refresh_panels(&mut self) -> bool {
-        let nodes = self.app.page().session().map_or(0, |session| session.sim().replicas());
-        let is_busy = nodes > 9 || self.app.page().time.pace() == Pace::Fast;
-        let is_recent = || is_busy && browser::now_ms() - self.panels_ms < PANEL_MS_PER_NODE * f64::from(nodes);
-        if !self.has_stale_panels || self.is_passing() && is_recent() {
+        let node_count = self.app.page().session().map_or(0, |session| session.sim().replicas());
+        let is_busy = node_count > 9 || self.app.page().time.pace() == Pace::Fast;
+        let is_recent =
+            || is_busy && browser::now_ms() - self.panels_refreshed_ms < PANEL_MS_PER_NODE * f64::from(node_count);
+        if !self.has_stale_panels || self.is_playing_through() && is_recent() {
             return false;
         }
         let source = self.app.page().source();
@@ -53,38 +54,40 @@ impl Root {
         let narration = source.narration().unwrap_or_default();
         if *self.narration != narration {
             // The text has changed, so the pointer may no longer be over the same node names.
-            self.pointed = ReplicaSet::default();
+            self.pointed_nodes = ReplicaSet::default();
             self.narration = Rc::new(narration);
         }
         self.timeline = source.timeline().unwrap_or_default();
-        (self.panels_ms, self.has_stale_panels, self.is_cluster_only) = (browser::now_ms(), false, false);
+        (self.panels_refreshed_ms, self.has_stale_panels, self.is_cluster_only) = (browser::now_ms(), false, false);
         true
     }
 
     /// Lists the steps again, unless the run is playing and the list is recent. Returns true if it has changed.
     fn refresh_steps(&mut self) -> bool {
-        if !self.has_stale_steps || self.is_passing() && browser::now_ms() - self.steps_ms < STEPS_MS {
+        if !self.has_stale_steps
+            || self.is_playing_through() && browser::now_ms() - self.steps_refreshed_ms < STEPS_INTERVAL_MS
+        {
             return false;
         }
         let steps = self.app.page().source().steps().map(Rc::from);
-        (self.steps_ms, self.has_stale_steps) = (browser::now_ms(), false);
+        (self.steps_refreshed_ms, self.has_stale_steps) = (browser::now_ms(), false);
         std::mem::replace(&mut self.steps, steps) != self.steps
     }
 
     /// Whether playback is about to leave this moment, so that its text may lag. It pauses at a
     /// [callout](crate::app::stage::callout), and the text must then match.
-    fn is_passing(&self) -> bool {
-        self.is_tick && self.app.page().is_moving() && self.app.page().callout.is_none()
+    fn is_playing_through(&self) -> bool {
+        self.is_in_frame && self.app.page().is_moving() && self.app.page().callout.is_none()
     }
 
     /// Recomputes the data that the components show.
     pub(super) fn refresh(&mut self) {
         settings::apply(self.app.page().choices);
         self.leave_guard = self.app.has_unsaved_work().then(browser::ask_before_leaving);
-        if !self.is_tick || !self.app.page().is_moving() {
+        if !self.is_in_frame || !self.app.page().is_moving() {
             document().set_title(&self.app.title());
         }
-        if self.app.places().practice_page.is_some() {
+        if self.app.place_states().practice_page.is_some() {
             return;
         }
         (self.has_stale_panels, self.has_stale_steps) = (true, true);
@@ -92,106 +95,127 @@ impl Root {
         self.is_cluster_only = !self.refresh_panels();
         let Some(scene) = &self.app.page().scene else { return };
         let source = self.app.page().source();
-        let is_animated = !self.is_tick && !self.prefers_reduced_motion();
+        let is_animated = !self.is_in_frame && !self.prefers_reduced_motion();
         let delivered = if is_animated { source.delivered_since(self.position) } else { Vec::new() };
         self.position = self.app.page().session().map_or(0, |session| session.begun());
         let at_us = self.app.page().playhead_us().unwrap_or(0);
         let is_fast = self.app.page().time.pace() == Pace::Fast && self.app.page().is_moving();
-        self.main.motion.load(if is_fast { Cargoes::new() } else { source.cargoes() });
-        self.main.badges = source.badges(Side::Main).into();
-        self.beside.badges = source.badges(Side::Compared).into();
-        self.main.motion.load_work(self.main.badges.iter().map(|badges| badges.work_us).collect());
-        self.main.clients = source.clients().into();
-        self.main.show(scene, at_us, &delivered);
-        let callout = self.app.page().callout.as_ref().zip(self.main.floor.as_ref());
-        self.bubble = callout
-            .and_then(|(callout, floor)| place(callout, scene, floor, &self.main.badges, &self.main.motion.arrows()));
-        if let Some(scene) = self.app.page().scene_beside() {
-            self.beside.show(scene, at_us, &[]);
+        self.main_viewport.motion.set_carried_entries(if is_fast {
+            CarriedEntriesByMessage::new()
+        } else {
+            source.carried_entries()
+        });
+        self.main_viewport.badges = source.badges(Side::Main).into();
+        self.compared_viewport.badges = source.badges(Side::Compared).into();
+        self.main_viewport
+            .motion
+            .set_work_periods(self.main_viewport.badges.iter().map(|badges| badges.work_us).collect());
+        self.main_viewport.clients = source.clients().into();
+        self.main_viewport.lay_out(scene, at_us, &delivered);
+        let callout = self.app.page().callout.as_ref().zip(self.main_viewport.layout.as_ref());
+        self.bubble = callout.and_then(|(callout, layout)| {
+            place_bubble(callout, scene, layout, &self.main_viewport.badges, &self.main_viewport.motion.arrows())
+        });
+        if let Some(scene) = self.app.page().compared_scene() {
+            self.compared_viewport.lay_out(scene, at_us, &[]);
         }
-        show_terms(self.terms_on_screen());
+        set_visible_terms(self.terms_on_screen());
     }
 
     /// The terms of the nodes, the logs, the messages and the timeline, in that order.
     fn terms_on_screen(&self) -> impl Iterator<Item = u32> {
-        let scenes = self.app.page().scene.iter().chain(self.app.page().scene_beside());
+        let scenes = self.app.page().scene.iter().chain(self.app.page().compared_scene());
         let nodes = scenes.clone().flat_map(|scene| &scene.nodes).map(|node| node.term);
         let entries = self.contents.table.iter().flat_map(|table| table.terms());
         let messages = scenes.flat_map(|scene| &scene.flights).map(|flight| flight.term);
-        let leaders = self.timeline.reigns.reigns.iter().rev().map(|reign| reign.term);
+        let leaders = self.timeline.leaders.reigns.iter().rev().map(|reign| reign.term);
         nodes.chain(entries).chain(messages).chain(leaders)
     }
 
     pub(super) fn prefers_reduced_motion(&self) -> bool {
-        self.app.page().choices.is_still.or(browser::matches("(prefers-reduced-motion: reduce)"))
+        self.app.page().choices.is_still.or(browser::matches_media("(prefers-reduced-motion: reduce)"))
     }
 
     /// Measures the elements whose drawings depend on their size. Returns true if a size has changed.
     pub(super) fn measure(&mut self) -> bool {
         let has_changed = std::mem::replace(&mut self.sizes, Sizes::measure()) != self.sizes;
-        let has_main = self.main.measure();
-        let has_beside = self.app.page().beside.is_some() && self.beside.measure();
-        has_changed || has_main || has_beside
+        let has_main_resized = self.main_viewport.measure();
+        let has_compared_resized = self.app.page().beside.is_some() && self.compared_viewport.measure();
+        has_changed || has_main_resized || has_compared_resized
     }
 
     /// Handles an animation frame. Returns true if the components have to render again.
     pub(super) fn next_frame(&mut self, ctx: &Context<Self>, now_ms: f64) -> bool {
-        self.frame = None;
+        self.requested_frame = None;
         // No time elapses in the first frame after an idle period.
-        let elapsed_ms = self.frame_ms.map_or(0.0, |last_ms| now_ms - last_ms);
-        self.frame_ms = Some(now_ms);
-        let is_due = !self.app.page().is_moving() || now_ms - self.measured_ms >= MEASURE_MS;
-        self.measured_ms = if is_due { now_ms } else { self.measured_ms };
-        let has_other_size = is_due && self.measure();
-        let mut draws =
+        let elapsed_ms = self.last_frame_ms.map_or(0.0, |last_ms| now_ms - last_ms);
+        self.last_frame_ms = Some(now_ms);
+        let is_measure_due = !self.app.page().is_moving() || now_ms - self.measured_ms >= MEASURE_INTERVAL_MS;
+        self.measured_ms = if is_measure_due { now_ms } else { self.measured_ms };
+        let has_other_size = is_measure_due && self.measure();
+        let mut redraw =
             if self.app.page().is_moving() { self.dispatch(PageMsg::Tick(elapsed_ms)) } else { Redraw::Motion };
         if has_other_size {
-            draws = self.redraw();
+            redraw = self.redraw();
         }
         if self.refresh_panels() {
-            show_terms(self.terms_on_screen());
-            draws = Redraw::All;
+            set_visible_terms(self.terms_on_screen());
+            redraw = Redraw::All;
         }
         if self.refresh_steps() {
-            draws = Redraw::All;
+            redraw = Redraw::All;
         }
-        if draws != Redraw::All {
+        if redraw != Redraw::All {
             self.animate(ctx, now_ms);
         }
-        draws == Redraw::All
+        redraw == Redraw::All
     }
 
     /// Moves the arrows, timers and clock, and requests another frame if they are still moving.
     pub(super) fn animate(&mut self, ctx: &Context<Self>, now_ms: f64) {
-        let mut goes_on = self.app.page().is_moving();
-        let is_still = self.prefers_reduced_motion();
-        if let (Some(at_us), Some(scene), Some(floor)) =
-            (self.app.page().playhead_us(), &self.app.page().scene, &self.main.floor)
+        let mut needs_frame = self.app.page().is_moving();
+        let has_reduced_motion = self.prefers_reduced_motion();
+        if let (Some(at_us), Some(scene), Some(layout)) =
+            (self.app.page().playhead_us(), &self.app.page().scene, &self.main_viewport.layout)
         {
-            self.main.motion.set_playing(goes_on);
-            self.beside.motion.set_playing(goes_on);
-            let shown_us = self.main.motion.glide(at_us, now_ms, !is_still && !goes_on);
-            goes_on |= self.main.motion.draw(scene, floor, shown_us, now_ms, is_still) || shown_us != at_us;
-            let now = self.timeline.clock.clone().unwrap_or_else(|| language().time(at_us));
-            self.main.motion.draw_time(
-                &now,
-                timeline::ui::bar::at(&self.timeline.reigns, self.sizes.timeline, self.sizes.rem, shown_us),
+            self.main_viewport.motion.set_playing(needs_frame);
+            self.compared_viewport.motion.set_playing(needs_frame);
+            let shown_us =
+                self.main_viewport.motion.smoothed_time_us(at_us, now_ms, !has_reduced_motion && !needs_frame);
+            needs_frame |= self.main_viewport.motion.draw(scene, layout, shown_us, now_ms, has_reduced_motion)
+                || shown_us != at_us;
+            let clock_text = self.timeline.clock.clone().unwrap_or_else(|| language().time(at_us));
+            self.main_viewport.motion.draw_time(
+                &clock_text,
+                timeline::ui::bar::x_at_time(
+                    &self.timeline.leaders,
+                    self.sizes.timeline_width,
+                    self.sizes.rem,
+                    shown_us,
+                ),
             );
         }
-        if let (Some(beside), Some(scene), Some(floor)) =
-            (&self.app.page().beside, self.app.page().scene_beside(), &self.beside.floor)
+        if let (Some(compared_run), Some(scene), Some(layout)) =
+            (&self.app.page().beside, self.app.page().compared_scene(), &self.compared_viewport.layout)
         {
-            goes_on |= self.beside.motion.draw(scene, floor, beside.session().playhead_us(), now_ms, is_still);
+            needs_frame |= self.compared_viewport.motion.draw(
+                scene,
+                layout,
+                compared_run.session().playhead_us(),
+                now_ms,
+                has_reduced_motion,
+            );
         }
-        if !goes_on {
-            self.frame_ms = None;
-            if self.app.page().share.is_active {
+        if !needs_frame {
+            self.last_frame_ms = None;
+            if self.app.page().recording.is_active {
                 self.dispatch(PageMsg::StopRecording);
-                Bridge::FilmEnd.send("");
+                Bridge::StopVideo.send("");
             }
-        } else if self.frame.is_none() {
+        } else if self.requested_frame.is_none() {
             let link = ctx.link().clone();
-            self.frame = Some(request_animation_frame(move |now_ms| link.send_message(RootMsg::Frame(now_ms))));
+            self.requested_frame =
+                Some(request_animation_frame(move |now_ms| link.send_message(RootMsg::Frame(now_ms))));
         }
     }
 }

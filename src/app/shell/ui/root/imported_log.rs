@@ -5,33 +5,33 @@ use crate::app::common::view::wording::language;
 use crate::app::places::check_logs::model::state::ImportedLogs;
 use crate::app::places::check_logs::ui::{report, sidebar};
 use crate::app::shell::model::message::PageMsg;
-use crate::app::stage::cluster::ui::drawing::Stage;
+use crate::app::stage::cluster::ui::drawing::ClusterView;
 use std::rc::Rc;
 use yew::prelude::*;
 
 impl Root {
-    pub(super) fn imported_log_view(&self, traced: &ImportedLogs) -> Html {
-        let on_trace = self.on.page.reform(PageMsg::CheckLogs);
-        let notice = self.on.notice(self.app.page());
-        let (Ok(replay), false) = (&traced.read, traced.shows_report) else {
+    pub(super) fn imported_log_view(&self, imported_logs: &ImportedLogs) -> Html {
+        let on_trace = self.callbacks.page.reform(PageMsg::CheckLogs);
+        let notice = self.callbacks.notice(self.app.page());
+        let (Ok(replay), false) = (&imported_logs.read, imported_logs.shows_report) else {
             return html! {
                 <main key={language().code()} class="screen log-report">
                     { self.header() }
-                    <div class="screen-body" key="report">{ report::report(traced, notice, &on_trace) }</div>
+                    <div class="screen-body" key="report">{ report::report(imported_logs, notice, &on_trace) }</div>
                 </main>
             };
         };
-        let stage = match (&self.app.page().scene, &self.main.floor) {
-            (Some(scene), Some(floor)) => html! {
-                <Stage names={Rc::from(replay.trace.names.as_slice())} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={None} pointed={self.pointed} flag={None}
+        let stage = match (&self.app.page().scene, &self.main_viewport.layout) {
+            (Some(scene), Some(layout)) => html! {
+                <ClusterView names={Rc::from(replay.trace.names.as_slice())} scene={Rc::new(scene.clone())} layout={layout.clone()} motion={self.main_viewport.motion.clone()} selected={None} pointed={self.pointed_nodes} answered_node={None}
                     is_asking=false on_press={Callback::noop()} />
             },
-            _ => html! { <svg class="stage" ref={self.main.motion.stage()} /> },
+            _ => html! { <svg class="stage" ref={self.main_viewport.motion.svg()} /> },
         };
         html! {
-            <main key={language().code()} class={classes!("page", "log-replay", self.layout_classes())} data-rows={self.rows().to_string()}>
+            <main key={language().code()} class={classes!("page", "log-replay", self.layout_classes())} data-rows={self.row_count().to_string()}>
                 { self.header() }
-                { sidebar::replay_sidebar(traced, replay, &self.narration, notice, &on_trace) }
+                { sidebar::replay_sidebar(imported_logs, replay, &self.narration, notice, &on_trace) }
                 { self.toolbar() }
                 { stage }
                 { self.footer() }

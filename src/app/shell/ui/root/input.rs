@@ -12,12 +12,12 @@ use crate::app::shell::model::shortcuts::{Key, Shortcut, key_message};
 use crate::app::shell::ui::header::{HeaderMsg, focus_target};
 use crate::app::shell::ui::settings;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::cluster::ui::svg::Press;
+use crate::app::stage::cluster::ui::svg::ClusterInput;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::{Effect, Redraw};
-use crate::app::stage::run::model::look::{Overlay, ViewMsg};
-use crate::app::stage::run::model::tools::ToolbarMsg;
+use crate::app::stage::run::model::toolbar::ToolbarMsg;
+use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::text::{Failure, Notice};
 use gloo_utils::document;
@@ -33,27 +33,27 @@ impl Root {
 
     /// Handles the pointer in the cluster view. Hovering highlights a message. A click selects its target, except that
     /// a node is given to the toolbar if an action there is waiting for one.
-    pub(super) fn handle_cluster_click(&mut self, press: Press) -> Redraw {
+    pub(super) fn handle_cluster_input(&mut self, press: ClusterInput) -> Redraw {
         let effect = match press {
-            Press::Point(message) if message == self.pointed_message => return Redraw::Nothing,
-            Press::Point(message) => {
+            ClusterInput::Hover(message) if message == self.pointed_message => return Redraw::Nothing,
+            ClusterInput::Hover(message) => {
                 self.pointed_message = message;
                 return Redraw::All;
             }
-            Press::Grab(message) => Effect::Inspect(message.into()),
-            Press::Choose(Selected::Node(id)) if self.app.page().toolbar.tool().is_some() => {
+            ClusterInput::Grab(message) => Effect::Inspect(message.into()),
+            ClusterInput::Select(Selected::Node(id)) if self.app.page().toolbar.tool().is_some() => {
                 Effect::Toolbar(ToolbarMsg::Pick(id))
             }
-            Press::Choose(chosen) => Effect::Look(ViewMsg::Choose(Some(chosen))),
-            Press::Act(act) => Effect::Act(act),
-            Press::Background => Effect::Look(ViewMsg::Choose(None)),
+            ClusterInput::Select(selected) => Effect::View(ViewMsg::Choose(Some(selected))),
+            ClusterInput::Act(action) => Effect::Act(action),
+            ClusterInput::Background => Effect::View(ViewMsg::Choose(None)),
         };
         self.send(effect)
     }
 
     /// Handles a key. Escape closes the header's pop-up first. If the model has no use for the key, Enter clicks the
     /// primary button, and a digit focuses that node.
-    pub(super) fn press(&mut self, key: Key) -> Redraw {
+    pub(super) fn handle_key(&mut self, key: Key) -> Redraw {
         match key {
             Key::Shortcut(Shortcut::Escape) if self.popup.take().is_some() => return Redraw::All,
             _ if key_message(self.app.page(), key).is_some() => return self.send(AppMsg::Key(key)),
@@ -68,20 +68,28 @@ impl Root {
                 }
             }
             Key::Shortcut(Shortcut::Digit(index)) => {
-                self.main.motion.node(index).node.cast::<web_sys::Element>().iter().for_each(browser::focus);
+                self.main_viewport
+                    .motion
+                    .node_refs(index)
+                    .node
+                    .cast::<web_sys::Element>()
+                    .iter()
+                    .for_each(browser::focus);
             }
             _ => {}
         }
         Redraw::Nothing
     }
 
-    pub(super) fn press_header(&mut self, msg: HeaderMsg) -> Redraw {
+    pub(super) fn handle_header(&mut self, msg: HeaderMsg) -> Redraw {
         match msg {
             HeaderMsg::Go(place) => {
                 self.popup = None;
                 self.send(AppMsg::Go(place));
             }
-            HeaderMsg::Open(popup) => self.wants_focus = focus_target(std::mem::replace(&mut self.popup, popup), popup),
+            HeaderMsg::Open(popup) => {
+                self.pending_focus = focus_target(std::mem::replace(&mut self.popup, popup), popup)
+            }
             HeaderMsg::ShareRun => {
                 self.popup = None;
                 self.send(Effect::Toggle(Overlay::Share));
@@ -100,8 +108,8 @@ impl Root {
 
     /// Does what the button in the current notice offers: for example, switching to another branch, or downloading work
     /// that could not be saved. By default, it returns to the previous run.
-    pub(super) fn follow_notice(&mut self) -> Redraw {
-        let msg = match &self.app.page().notice {
+    pub(super) fn handle_notice_button(&mut self) -> Redraw {
+        let effect = match &self.app.page().notice {
             Some(Notice::OtherFuture(branch)) => Effect::Branches(BranchMsg::Switch(*branch)),
             Some(Notice::Failed(Failure::EarlierState(id))) => Effect::Runs(RunsMsg::OpenSaved(id.clone())),
             Some(Notice::NotKept) => {
@@ -112,11 +120,11 @@ impl Root {
                 downloads::answers(self.app.page().context());
                 return Redraw::Nothing;
             }
-            Some(Notice::NotYet(_)) => Effect::Time(TimeMsg::WaitOn),
+            Some(Notice::NotYet(_)) => Effect::Playback(TimeMsg::WaitOn),
             Some(Notice::NoLesson | Notice::LessonOver) => Effect::Toggle(Overlay::Screen(Screen::Lessons)),
             Some(Notice::LeftLesson) => return self.send(PageMsg::Navigate(NavigationMsg::ResumeLesson)),
             _ => Effect::Runs(RunsMsg::Back),
         };
-        self.send(msg)
+        self.send(effect)
     }
 }

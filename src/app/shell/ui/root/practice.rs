@@ -1,26 +1,26 @@
 //! The place *Practice*: problems, worksheets and assignments.
 
 use crate::app::places::assignments::ui::screen::assignment_page;
-use crate::app::places::practice::ui::screen::{kinds, problem_or_worksheet};
-use crate::app::shell::model::app::{AppMsg, Download, Places, PracticePage};
+use crate::app::places::practice::ui::screen::{kind_switch, problem_or_worksheet};
+use crate::app::shell::model::app::{AppMsg, LessonDownload, PlaceStates, PracticePage};
 use crate::label;
 use yew::prelude::*;
 
-pub fn content(page: &PracticePage, places: &Places, on: &Callback<AppMsg>) -> Html {
+pub fn content(page: &PracticePage, place_states: &PlaceStates, send: &Callback<AppMsg>) -> Html {
     match page {
         PracticePage::Problems(request) => html! {
-            <>{ kinds(Some(request.kind)) }{ problem_or_worksheet(&places.practice, *request, &on.reform(AppMsg::Practice)) }</>
+            <>{ kind_switch(Some(request.kind)) }{ problem_or_worksheet(&place_states.practice, *request, &send.reform(AppMsg::Practice)) }</>
         },
         PracticePage::Assignment(page) => assignment_page(
-            &places.assignments,
+            &place_states.assignments,
             page,
-            &places.units,
-            places.download == Download::Wanted,
-            &on.reform(AppMsg::Assignment),
+            &place_states.units,
+            place_states.download == LessonDownload::Requested,
+            &send.reform(AppMsg::Assignment),
         ),
         PracticePage::Invalid(_, error) => html! {
             <>
-                { kinds(None) }
+                { kind_switch(None) }
                 <main><h1 tabindex="-1">{ label!("practice-bad-link") }</h1><p role="alert">{ error.clone() }</p></main>
             </>
         },

@@ -12,17 +12,17 @@ use crate::app::panels::share::model::links;
 use crate::app::places::lessons::ui::handout::lesson_sheet;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::footer::footer;
-use crate::app::stage::callout::ui::annotation;
-use crate::app::stage::cluster::ui::drawing::{Annotation, Stage};
+use crate::app::stage::callout::ui::callout_annotation;
+use crate::app::stage::cluster::ui::drawing::{Annotation, ClusterView};
 use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
-use crate::app::stage::node_table::view::run::{Request, node_table};
+use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::look::QuestionDraft;
-use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::run::model::protocol_view::Pane;
+use crate::app::stage::run::model::view_state::QuestionDraft;
 use crate::app::stage::steps::ui::StepList;
-use crate::app::stage::timeline::ui::bar::TimeLine;
+use crate::app::stage::timeline::ui::bar::TimelineBar;
 use crate::app::stage::toolbar::ui::bar::toolbar;
 use crate::app::stage::toolbar::ui::menu::action_menu;
 use crate::app::stage::viewpoint::ui::viewpoint_bar;
@@ -32,7 +32,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The width of the node table on paper.
-const PRINT_REM: f64 = 42.0;
+const PRINT_WIDTH_REM: f64 = 42.0;
 /// A table with at most this many rows has room for larger ones.
 const FEW_ROWS: usize = 3;
 
@@ -43,37 +43,45 @@ impl Root {
         if controls.is_by_hand {
             return Html::default();
         }
-        if let Some(bar) = controls.reveal_switch.and_then(|switch| viewpoint_bar(run, switch, &self.on.effect)) {
+        if let Some(bar) = controls.reveal_switch.and_then(|switch| viewpoint_bar(run, switch, &self.callbacks.effect))
+        {
             return bar;
         }
-        toolbar(run, source.tools(), controls, &self.on.effect, &self.on.page.reform(PageMsg::SwitchProtocol))
+        toolbar(
+            run,
+            source.tools(),
+            controls,
+            &self.callbacks.effect,
+            &self.callbacks.page.reform(PageMsg::SwitchProtocol),
+        )
     }
 
-    pub(super) fn stage(&self) -> Html {
-        let (Some(scene), Some(floor)) = (&self.app.page().scene, &self.main.floor) else {
-            return html! { <svg class="stage" ref={self.main.motion.stage()} /> };
+    pub(super) fn cluster_view(&self) -> Html {
+        let (Some(scene), Some(layout)) = (&self.app.page().scene, &self.main_viewport.layout) else {
+            return html! { <svg class="stage" ref={self.main_viewport.motion.svg()} /> };
         };
-        let (run, send) = (self.app.page().context(), &self.on.effect);
+        let (run, on_effect) = (self.app.page().context(), &self.callbacks.effect);
         let source = self.app.page().source();
         let session = self.app.page().session();
         let names: Rc<[String]> = session.map_or_else(Rc::default, |session| session.names().into());
         let table_rem = self.arrangement.shows(Pane::State).then(|| self.sizes.widths().table.width_rem);
-        let callout = run.callout.map(|callout| annotation(callout, self.bubble.as_ref(), scene, floor));
+        let callout = run.callout.map(|callout| callout_annotation(callout, self.bubble.as_ref(), scene, layout));
         let menu = source
             .menu()
-            .map(|menu| Annotation { foreground: action_menu(&menu, floor, send), ..Annotation::default() });
-        let receipts = self.main.clients.iter().map(|client| html! { <p>{ client.description() }</p> });
+            .map(|menu| Annotation { foreground: action_menu(&menu, layout, on_effect), ..Annotation::default() });
+        let client_descriptions =
+            self.main_viewport.clients.iter().map(|client| html! { <p>{ client.description() }</p> });
         let compared_table = table_rem.and_then(|width_rem| source.compared_table(width_rem));
 
         html! {
             <>
-                <Stage names={names.clone()} scene={Rc::new(scene.clone())} floor={floor.clone()} motion={self.main.motion.clone()} chosen={self.app.page().protocol.selected()} filtered={source.filtered_messages()} pointed={self.pointed.union(self.app.page().toolbar.picked())} flag={self.app.page().school.course().and_then(|course| course.flag())}
-                    annotation={menu.or(callout).unwrap_or_default()} clients={self.main.clients.clone()} groups={source.groups()}
+                <ClusterView names={names.clone()} scene={Rc::new(scene.clone())} layout={layout.clone()} motion={self.main_viewport.motion.clone()} selected={self.app.page().protocol_view.selected()} filtered_count={source.hidden_message_count()} pointed={self.pointed_nodes.union(self.app.page().toolbar.picked())} answered_node={self.app.page().school.course().and_then(|course| course.flag())}
+                    annotation={menu.or(callout).unwrap_or_default()} clients={self.main_viewport.clients.clone()} groups={source.bands()}
                     is_by_hand={source.controls().is_by_hand}
-                    badges={self.main.badges.clone()} pointed_message={self.pointed_message} referenced={self.app.page().context().references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()} on_press={self.on.press.clone()} />
-                if !self.main.clients.is_empty() { <div class="spoken receipts" aria-live="polite">{ for receipts }</div> }
+                    badges={self.main_viewport.badges.clone()} pointed_message={self.pointed_message} referenced={self.app.page().context().references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()} on_press={self.callbacks.press.clone()} />
+                if !self.main_viewport.clients.is_empty() { <div class="spoken receipts" aria-live="polite">{ for client_descriptions }</div> }
                 { comparison::current_heading(run) }
-                { comparison::compared_run_view(run, &self.beside, compared_table, source.controls(), self.pointed, send) }
+                { comparison::compared_run_view(run, &self.compared_viewport, compared_table, source.controls(), self.pointed_nodes, on_effect) }
             </>
         }
     }
@@ -81,31 +89,31 @@ impl Root {
     pub(super) fn step_list(&self) -> Html {
         let Some(steps) = self.steps.clone() else { return Html::default() };
         let current = steps.iter().map(|step| step.position).rfind(|&position| position <= self.position);
-        html! { <StepList {steps} {current} on_time={self.on.time.clone()} /> }
+        html! { <StepList {steps} {current} on_time={self.callbacks.time.clone()} /> }
     }
 
     pub(super) fn footer(&self) -> Html {
-        let (motion, controls) = (&self.main.motion, self.app.page().source().controls());
+        let (motion, controls) = (&self.main_viewport.motion, self.app.page().source().controls());
         if controls.hides_footer {
             return Html::default();
         }
         let session = self.app.page().session();
         let now_us = session.map(|it| it.sim().now_us()).or(self.app.page().playhead_us()).unwrap_or(0);
         let timeline = html! {
-            <TimeLine reigns={self.timeline.reigns.clone()} axis={self.timeline.axis.clone()} {now_us}
-                branches={self.timeline.branches.clone()} width={self.sizes.timeline} rem={self.sizes.rem}
-                now={motion.now()} past={motion.past()} on_go={self.on.time.reform(TimeMsg::GoTo)} />
+            <TimelineBar timeline={self.timeline.leaders.clone()} axis={self.timeline.axis.clone()} {now_us}
+                branches={self.timeline.branches.clone()} width={self.sizes.timeline_width} rem={self.sizes.rem}
+                playhead={motion.playhead()} past_clip={motion.past_clip()} on_seek={self.callbacks.time.reform(TimeMsg::GoTo)} />
         };
         let timeline = html! {
             <div class="timeline">
                 if controls.has_timeline_bar { { timeline } }
             </div>
         };
-        footer(self.app.page(), timeline, motion.clock(), &self.on.time, &self.on.effect)
+        footer(self.app.page(), timeline, motion.clock(), &self.callbacks.time, &self.callbacks.effect)
     }
 
     pub(super) fn panels(&self) -> Html {
-        let Self { arrangement, contents, sizes, on, .. } = self;
+        let Self { arrangement, contents, sizes, callbacks, .. } = self;
         let page = self.app.page();
         Panels {
             run: page.context(),
@@ -117,8 +125,8 @@ impl Root {
             rem: sizes.rem,
             is_slide: page.choices.is_projector,
             has_table_room: fits_workspace(sizes.screen_rem()) && page.session().is_some() && page.beside.is_none(),
-            on: &on.panels,
-            send: &on.effect,
+            on: &callbacks.panels,
+            on_effect: &callbacks.effect,
         }
         .view()
     }
@@ -131,13 +139,13 @@ impl Root {
             Arrangement::Simple(Some(Pane::State)) => "docked",
             // A challenge needs the cluster view for its actions.
             Arrangement::Simple(Some(Pane::Executor | Pane::Modes))
-                if run.references().is_some_and(|it| !it.is_challenge) =>
+                if run.references().is_some_and(|references| !references.is_challenge) =>
             {
                 "docked wide-dock executor-stage"
             }
             Arrangement::Simple(Some(_)) => "docked wide-dock",
             Arrangement::Tabs(Pane::Executor | Pane::Modes)
-                if run.toolbar.tool().is_none() && run.school.course().is_none() =>
+                if run.toolbar.tool().is_none() && run.lesson_player.course().is_none() =>
             {
                 "protocol docked tabbed executor-tab"
             }
@@ -146,13 +154,13 @@ impl Root {
         };
         classes!(
             arrangement,
-            (self.rows() <= FEW_ROWS).then_some("few-rows"),
-            (self.rows() > DETAILED_NODES_MAX).then_some("dense")
+            (self.row_count() <= FEW_ROWS).then_some("few-rows"),
+            (self.row_count() > DETAILED_NODES_MAX).then_some("dense")
         )
     }
 
     /// The number of table rows for which the styles reserve room.
-    pub(super) fn rows(&self) -> usize {
+    pub(super) fn row_count(&self) -> usize {
         self.app.page().scene.as_ref().map_or(0, |scene| scene.nodes.len())
     }
 
@@ -161,7 +169,8 @@ impl Root {
         if let Some(course) = self.app.page().school.latest().filter(|course| course.is_lesson()) {
             return lesson_sheet(course, session);
         }
-        let table = Rc::new(node_table(session, &Request { width_rem: PRINT_REM, ..Request::default() }));
+        let table =
+            Rc::new(node_table(session, &TableOptions { width_rem: PRINT_WIDTH_REM, ..TableOptions::default() }));
         let [link, _] = links::links(session, &browser::shared_address(), &QuestionDraft::default());
         html! {
             <section class="sheet">

@@ -8,7 +8,7 @@ use crate::app::common::ui::{address, manual};
 use crate::app::common::view::wording::language;
 use crate::app::panels::why;
 use crate::app::places::help::ui::legend::help_page;
-use crate::app::places::lessons::model::record::Record;
+use crate::app::places::lessons::model::record::StudentRecord;
 use crate::app::places::lessons::ui::list::Lessons;
 use crate::app::places::lessons::ui::path::path_end;
 use crate::app::places::welcome::ui::screen::Welcome;
@@ -17,7 +17,7 @@ use crate::app::shell::model::app::{AppMsg, PracticePage};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::shell::ui::embed::{OpenInFull, frame_warning};
-use crate::app::shell::ui::header::{Header, Shared};
+use crate::app::shell::ui::header::{Header, ShareTarget};
 use crate::app::shell::ui::history::is_framed;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::retained::Retained;
@@ -25,7 +25,7 @@ use crate::app::shell::ui::sidebar::{has_drawer, sidebar};
 use crate::app::stage::chapter::model::outline::outline;
 use crate::app::stage::chapter::ui::show_outline;
 use crate::app::stage::node_table::view::width::TableWidth;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::story::ui::{story_classes, story_regions};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -54,7 +54,7 @@ impl Root {
             return screen;
         }
         let inspection = self.contents.inspection.as_deref();
-        let is_asked = self.app.page().school.course().is_some() && !self.app.page().school.has_task();
+        let is_lesson_without_task = self.app.page().school.course().is_some() && !self.app.page().school.has_task();
         let outline = outline(self.app.page().context()).filter(|_| !self.app.page().look.is_close);
         let class = classes!(
             "page",
@@ -68,30 +68,30 @@ impl Root {
                 .then_some("authoring"),
             (self.app.page().look.overlay() == Overlay::STATE_EDITOR).then_some("setting-up"),
             self.app.page().school.has_task().then_some("with-task"),
-            is_asked.then_some("with-lesson"),
-            self.app.page().look.ending.map(|_| "with-question"),
+            is_lesson_without_task.then_some("with-lesson"),
+            self.app.page().look.question_ending.map(|_| "with-question"),
             self.app.page().school.passage().map(|_| "with-beats"),
-            self.app.page().beside.as_ref().filter(|it| it.is_pair()).map(|_| "pair"),
+            self.app.page().beside.as_ref().filter(|compared_run| compared_run.is_from_lesson()).map(|_| "pair"),
             (self.app.page().beside.is_some() && self.app.page().explanation().is_none()).then_some("two"),
             self.app.page().explanation().map(|_| "explaining"),
         );
-        let table_width = match self.app.page().node_table.width {
+        let table_width = match self.app.page().table_plan.width {
             TableWidth::Rem(width) => width.to_string(),
             TableWidth::Full => "full".to_owned(),
         };
         html! {
             // Components cache their text, so a new language remounts them.
-            <main key={language().code()} {class} data-rows={self.rows().to_string()} data-table-width={table_width}>
-                { self.region(|| self.header()) }
-                { self.region(|| sidebar(self.app.page(), &self.narration, inspection, self.bubble.is_some(), self.step_list(), &self.on)) }
-                { self.region(|| self.toolbar()) }
-                { self.stage() }
-                if let Some((open, context)) = self.app.page().explanation().zip(self.on.context(self.app.page())) {
-                    { why::ui::picture(open, &context, self.sizes.diagram, self.sizes.rem, &self.on.page.reform(PageMsg::Why)) }
+            <main key={language().code()} {class} data-rows={self.row_count().to_string()} data-table-width={table_width}>
+                { self.retained_region(|| self.header()) }
+                { self.retained_region(|| sidebar(self.app.page(), &self.narration, inspection, self.bubble.is_some(), self.step_list(), &self.callbacks)) }
+                { self.retained_region(|| self.toolbar()) }
+                { self.cluster_view() }
+                if let Some((open, context)) = self.app.page().explanation().zip(self.callbacks.panel_context(self.app.page())) {
+                    { why::ui::diagram_view(open, &context, self.sizes.diagram, self.sizes.rem, &self.callbacks.page.reform(PageMsg::Why)) }
                 }
                 if self.app.page().session().is_some() && !self.app.page().look.is_setting_up() {
-                    { self.region(|| self.footer()) }
-                    { self.region(|| self.panels()) }
+                    { self.retained_region(|| self.footer()) }
+                    { self.retained_region(|| self.panels()) }
                     { story_regions(self.app.page().context()) }
                     { outline.as_deref().map(show_outline) }
                 }
@@ -103,20 +103,20 @@ impl Root {
     }
 
     /// A region that stays as it is while only the cluster view is refreshed.
-    fn region(&self, view: impl FnOnce() -> Html) -> Html {
+    fn retained_region(&self, view: impl FnOnce() -> Html) -> Html {
         html! { <Retained content={(!self.is_cluster_only).then(view)} /> }
     }
 
     /// The screen that covers the run, if there is one.
     fn covering_screen(&self) -> Option<Html> {
-        let (page, places, on) = (self.app.page(), self.app.places(), &self.on);
-        if let Some(practice) = &places.practice_page {
+        let (page, place_states, callbacks) = (self.app.page(), self.app.place_states(), &self.callbacks);
+        if let Some(practice) = &place_states.practice_page {
             return Some(html! {
                 <div class="screen">
                     if !browser::is_embedded() { { self.header() } }
                     <div class="screen-body practice">
                         if matches!(practice, PracticePage::Assignment(_)) && is_framed() { { frame_warning() } }
-                        { super::practice::content(practice, places, &on.app) }
+                        { super::practice::content(practice, place_states, &callbacks.app) }
                         if !browser::is_embedded() { { manual::links(&[manual::PRACTICE, manual::ASSIGNMENTS]) } }
                     </div>
                 </div>
@@ -124,31 +124,42 @@ impl Root {
         }
         let (class, content) = match page.screen()? {
             Screen::LogReport | Screen::LogReplay => {
-                return page.traced.as_deref().map(|traced| self.imported_log_view(traced));
+                return page.traced.as_deref().map(|imported_logs| self.imported_log_view(imported_logs));
             }
             Screen::StateEditor => return None,
             Screen::Welcome => {
-                let on_sandbox =
-                    on.app.reform(|link: Option<String>| link.map_or(AppMsg::Go(Place::Sandbox), AppMsg::Follow));
-                let on_election = on.app.reform(|()| AppMsg::Follow(address::of(Subject::Election)));
-                ("welcome", html! { <Welcome is_still={self.prefers_reduced_motion()} {on_sandbox} {on_election} /> })
-            }
-            Screen::Help => ("sectioned", help_page(page.look.found_term)),
-            Screen::CheckLogs => ("log-start", check_logs::ui::start::screen(&on.effect)),
-            Screen::WhatIf => {
-                let (send, on_search) = (on.page.reform(PageMsg::WhatIf), on.page.reform(PageMsg::FindViolation));
+                let on_sandbox = callbacks
+                    .app
+                    .reform(|link: Option<String>| link.map_or(AppMsg::Go(Place::Sandbox), AppMsg::FollowLink));
+                let on_election = callbacks.app.reform(|()| AppMsg::FollowLink(address::of(Subject::Election)));
                 (
-                    "what-if",
-                    what_if::ui::screen::screen(&page.what_if, &page.hunting, &on.context(page)?, &send, on_search),
+                    "welcome",
+                    html! { <Welcome has_reduced_motion={self.prefers_reduced_motion()} {on_sandbox} {on_election} /> },
                 )
             }
-            Screen::PathEnd => ("sectioned lessons", path_end(&places.units, &Record::load(&Browser))),
+            Screen::Help => ("sectioned", help_page(page.look.found_term)),
+            Screen::CheckLogs => ("log-start", check_logs::ui::start::screen(&callbacks.effect)),
+            Screen::WhatIf => {
+                let (send, on_search) =
+                    (callbacks.page.reform(PageMsg::WhatIf), callbacks.page.reform(PageMsg::FindViolation));
+                (
+                    "what-if",
+                    what_if::ui::screen::screen(
+                        &page.what_if,
+                        &page.hunting,
+                        &callbacks.panel_context(page)?,
+                        &send,
+                        on_search,
+                    ),
+                )
+            }
+            Screen::PathEnd => ("sectioned lessons", path_end(&place_states.units, &StudentRecord::load(&Browser))),
             Screen::Lessons => {
                 let unfinished = page.school.open_course().filter(|course| !course.is_over());
                 let open = unfinished.map(|course| (course.title().to_owned(), course.section()));
                 let list = html! {
-                    <Lessons all={places.units.clone()} search={places.search.clone()} is_protocol_view={page.look.is_close}
-                        record={Record::load(&Browser)} earlier={Rc::from(page.runs.saved(&Browser))} {open} on={on.app.reform(AppMsg::Lessons)} />
+                    <Lessons units={place_states.units.clone()} search={place_states.search_text.clone()} is_protocol_view={page.look.is_close}
+                        student_record={StudentRecord::load(&Browser)} earlier_runs={Rc::from(page.runs.saved(&Browser))} open_lesson={open} send={callbacks.app.reform(AppMsg::Lessons)} />
                 };
                 ("sectioned lessons", list)
             }
@@ -156,7 +167,7 @@ impl Root {
         Some(html! {
             <main key={language().code()} class={classes!("screen", class)}>
                 { self.header() }
-                <div class="screen-body" key={class}>{ content }{ manual::links(manual_topics(page.screen()?)) }{ on.notice(page) }</div>
+                <div class="screen-body" key={class}>{ content }{ manual::links(manual_topics(page.screen()?)) }{ callbacks.notice(page) }</div>
             </main>
         })
     }
@@ -166,17 +177,17 @@ impl Root {
             return self.embed_header();
         }
         let shared = match self.app.shared_route() {
-            Some(route) => Shared::Link(address::shared(&route)),
-            None => Shared::Run { is_open: self.app.page().look.overlay() == Overlay::Share },
+            Some(route) => ShareTarget::Link(address::shared(&route)),
+            None => ShareTarget::Run { is_open: self.app.page().look.overlay() == Overlay::Share },
         };
-        let place = if self.app.awaits_lesson() { Place::Lessons } else { self.app.page().place() };
-        Header { place, popup: self.popup, choices: self.app.page().choices, shared }
-            .view(&self.on.root.reform(RootMsg::Header))
+        let place = if self.app.awaits_lesson() { Place::Lessons } else { self.app.page().current_place() };
+        Header { current_place: place, popup: self.popup, choices: self.app.page().choices, share_target: shared }
+            .view(&self.callbacks.root.reform(RootMsg::Header))
     }
 
     /// An embed has no places. Its header leads back from a screen, and to the full page.
     fn embed_header(&self) -> Html {
-        let close = self.on.page.reform(|_| PageMsg::Navigate(NavigationMsg::Show(None)));
+        let close = self.callbacks.page.reform(|_| PageMsg::Navigate(NavigationMsg::Show(None)));
         html! {
             <header class="embed-header">
                 if self.app.page().screen().is_some() {

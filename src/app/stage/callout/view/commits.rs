@@ -25,15 +25,15 @@ fn decided_end(Decision { outcome, checks, .. }: &Decision) -> Option<u64> {
 }
 
 /// The nodes that the leader counts as replicas of an entry.
-fn replicas(speaker: Speaker<'_>, voters: Voters, offset: u64) -> Option<ReplicaSet> {
+fn counted_replicas(speaker: Speaker<'_>, voters: Voters, offset: u64) -> Option<ReplicaSet> {
     let (Decision { node, checks, .. }, sim) = (speaker.decision, speaker.session.sim());
     let [earlier, current] = [speaker.before, sim].map(|sim| sim.replica(*node).and_then(Replica::peers));
     let (earlier, current) = (earlier.unwrap_or_default(), current?);
-    let confirmed = |id| match current.iter().find(|peer| peer.id == id) {
+    let matched_end = |id| match current.iter().find(|peer| peer.id == id) {
         // In KRaft, a node with another disk than the listed one is an observer.
-        Some(peer) => {
-            peer.matched.filter(|_| peer.is_voter || !speaker.words().pulls || speaker.has_change("only_voters"))
-        }
+        Some(peer) => peer
+            .matched
+            .filter(|_| peer.is_voter || !speaker.terminology().pulls || speaker.has_rule_change("only_voters")),
         // The commit has removed this node from the configuration.
         None => match checks.last(&[RuleName::MatchIndex]).filter(|check| check.node(&["follower"]) == Some(id)) {
             Some(check) => check.number(&["matchIndex"]),
@@ -43,10 +43,10 @@ fn replicas(speaker: Speaker<'_>, voters: Voters, offset: u64) -> Option<Replica
     let is_unsynced = sim.first_unsynced(*node, sim.now_us()).is_some_and(|first| first <= offset);
     let counts = |id| {
         voters.contains(id)
-            || speaker.has_change("only_voters")
-            || id == *node && speaker.has_change("removed_does_not_count")
+            || speaker.has_rule_change("only_voters")
+            || id == *node && speaker.has_rule_change("removed_does_not_count")
     };
-    let counted: ReplicaSet = sim.ids().filter(|&id| counts(id) && confirmed(id) > Some(offset)).collect();
+    let counted: ReplicaSet = sim.ids().filter(|&id| counts(id) && matched_end(id) > Some(offset)).collect();
     // A leader that waits for its own sync does not count itself yet.
     let awaits_sync = is_unsynced
         && speaker.decision.outcome == Outcome::AwaitReplicas
@@ -61,10 +61,11 @@ fn is_committed(sim: &Sim, node: ReplicaId, offset: u64) -> bool {
 }
 
 /// A leader has counted the replicas of an entry. Says whether that commits it, and why.
-pub(super) fn count(speaker: Speaker<'_>) -> Option<Statement> {
+pub(super) fn leader_commit(speaker: Speaker<'_>) -> Option<Statement> {
     let (decision, sim) = (speaker.decision, speaker.session.sim());
     let offset = decided_end(decision)?.checked_sub(1)?;
-    let count_among = |voters| Some((replicas(speaker, voters, offset)?, sim.settings().protocol.committers(voters)));
+    let count_among =
+        |voters| Some((counted_replicas(speaker, voters, offset)?, sim.settings().protocol.committers(voters)));
     let (mut counted, mut voters) = count_among(speaker.voters()?)?;
     // A leader can append a configuration and then count under it, in one event.
     if decision.checks.last(&[RuleName::AppendConfiguration, RuleName::LatestVoters]).is_some()
@@ -73,24 +74,30 @@ pub(super) fn count(speaker: Speaker<'_>) -> Option<Statement> {
         (counted, voters) = count_among(sim.votes(decision.node)?.voters)?;
     }
     let (have, all, need) = (counted.len(), voters.all().len(), voters.majority());
-    let (own, index) = (speaker.current_term()?, speaker.index(offset));
-    let is_older = decision.outcome != Outcome::AwaitReplicas && decision.check.has_failed();
+    let (own_term, index) = (speaker.current_term()?, speaker.index(offset));
+    let is_from_older_term = decision.outcome != Outcome::AwaitReplicas && decision.check.has_failed();
     // Another leader has committed the entry, and the picture shows that.
     let is_unaware = decision.outcome != Outcome::Commit && is_committed(sim, decision.node, offset);
     let term = || Some(speaker.term(entry_on(sim, decision.node, offset)?.epoch.into()));
-    let text = if is_unaware && is_older {
-        label!("callout-unaware-term", term = term()?, own = own)
+    let text = if is_unaware && is_from_older_term {
+        label!("callout-unaware-term", term = term()?, own = own_term)
     } else if is_unaware {
         label!("callout-unaware-count", have = have)
-    } else if is_older {
+    } else if is_from_older_term {
         let term = term()?;
-        label!("callout-earlier-term", have = have, all = voters.all().union(counted).len(), term = term, own = own)
+        label!(
+            "callout-earlier-term",
+            have = have,
+            all = voters.all().union(counted).len(),
+            term = term,
+            own = own_term
+        )
     } else if !counted.without(voters.all()).is_empty() {
         label!("callout-counts-non-voters", have = have, need = need)
     } else if let Some(text) = joint_count(counted, voters) {
         text
     } else if decision.outcome == Outcome::Commit {
-        label!(for speaker.phrases(), "callout-replicated", have = have, all = all, own = own)
+        label!(for speaker.phrases(), "callout-replicated", have = have, all = all, own = own_term)
     } else {
         label!(for speaker.phrases(), "callout-too-few-replicas", have = have, all = all, need = need)
     };
@@ -104,7 +111,7 @@ pub(super) fn count(speaker: Speaker<'_>) -> Option<Statement> {
 }
 
 /// A follower has learned from the leader that an entry is committed.
-pub(super) fn learn(speaker: Speaker<'_>) -> Option<Statement> {
+pub(super) fn follower_commit(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { node, check, .. } = speaker.decision;
     let offset = speaker.session.sim().status(*node)?.committed?.checked_sub(1)?;
     let reported = check.number(&["leaderCommit", "highWatermark"])?.checked_sub(1)?;

@@ -16,18 +16,18 @@ pub struct Callout {
     /// The node that speaks.
     pub node: ReplicaId,
     /// How a sentence names that node.
-    pub speaker: String,
+    pub speaker_name: String,
     /// The node whose message it responds to.
     pub peer: Option<ReplicaId>,
     pub outcome: Outcome,
     /// The change of role that preceded the result in the same event.
-    pub first_result: Option<String>,
+    pub role_change: Option<String>,
     /// What it has decided, such as granting a vote.
     pub result: String,
     pub reason: Reason,
     /// If the run changes a rule of the protocol: what the standard rules would have decided. `None` if the result or
     /// the reason already mentions the change.
-    pub departure: Option<String>,
+    pub standard_outcome: Option<String>,
 }
 
 impl Callout {
@@ -35,36 +35,36 @@ impl Callout {
     /// `None` if the last event decided nothing.
     pub fn last(session: &Session) -> Option<Self> {
         if let Some(leader) = rejected_change(session.sim()) {
-            return Some(Self::change_rejection(session, leader));
+            return Some(Self::membership_change_rejection(session, leader));
         }
         let replay = Replay::past(session, session.begun())?;
         let decision = replay.decision()?;
-        let sequel = decision.sequel(session.sim()).and_then(|sequel| Self::of(session, &replay, &sequel));
-        let mut callout = match sequel {
-            Some(sequel) => {
-                let speaker = Speaker { session, before: &replay.before, decision: &decision };
-                Self { first_result: elections::role_change(speaker), ..sequel }
+        let second = decision.follow_up(session.sim()).and_then(|second| Self::of(session, &replay, &second));
+        let mut callout = match second {
+            Some(second) => {
+                let speaker_name = Speaker { session, before: &replay.before, decision: &decision };
+                Self { role_change: elections::role_change(speaker_name), ..second }
             }
             None => Self::of(session, &replay, &decision)?,
         };
         let marker = label!("callout-changed-rule");
         if !callout.result.starts_with(&marker) && !callout.reason.text.starts_with(&marker) {
-            callout.departure = replay.departure(session, callout.node);
+            callout.standard_outcome = replay.departure(session, callout.node);
         }
         Some(callout)
     }
 
     /// The callout of a leader that rejects a membership change, because the previous one is unfinished.
-    fn change_rejection(session: &Session, node: ReplicaId) -> Self {
+    fn membership_change_rejection(session: &Session, node: ReplicaId) -> Self {
         Self {
             node,
-            speaker: wording::node(session, node),
+            speaker_name: wording::node(session, node),
             peer: None,
             outcome: Outcome::RejectRequest,
-            first_result: None,
+            role_change: None,
             result: label!("callout-reject-change"),
             reason: label!("callout-change-unfinished").into(),
-            departure: None,
+            standard_outcome: None,
         }
     }
 
@@ -76,32 +76,32 @@ impl Callout {
     }
 
     fn of(session: &Session, replay: &Replay, decision: &Decision) -> Option<Self> {
-        let speaker = Speaker { session, before: &replay.before, decision };
+        let speaker_name = Speaker { session, before: &replay.before, decision };
         let (result, reason) = match decision.outcome {
-            Outcome::GrantVote | Outcome::RejectVote => elections::vote(speaker),
-            Outcome::AwaitVotes | Outcome::WinPreVote | Outcome::Win => elections::tally(speaker),
-            Outcome::Concede | Outcome::StepDown => elections::step_down(speaker),
-            Outcome::Append => logs::append(speaker),
-            Outcome::RejectRequest => logs::rejection(speaker),
-            Outcome::Backtrack => logs::backtrack(speaker),
-            Outcome::Truncate => logs::truncation(speaker),
-            Outcome::InstallSnapshot => logs::installation(speaker),
-            Outcome::AwaitReplicas | Outcome::RefuseCommit | Outcome::Commit => commits::count(speaker),
-            Outcome::LearnCommit => commits::learn(speaker),
+            Outcome::GrantVote | Outcome::RejectVote => elections::vote(speaker_name),
+            Outcome::AwaitVotes | Outcome::WinPreVote | Outcome::Win => elections::tally(speaker_name),
+            Outcome::Concede | Outcome::StepDown => elections::step_down(speaker_name),
+            Outcome::Append => logs::append(speaker_name),
+            Outcome::RejectRequest => logs::rejection(speaker_name),
+            Outcome::Backtrack => logs::backtrack(speaker_name),
+            Outcome::Truncate => logs::truncation(speaker_name),
+            Outcome::InstallSnapshot => logs::snapshot_installation(speaker_name),
+            Outcome::AwaitReplicas | Outcome::RefuseCommit | Outcome::Commit => commits::leader_commit(speaker_name),
+            Outcome::LearnCommit => commits::follower_commit(speaker_name),
         }?;
         let Decision { node, peer, outcome, .. } = *decision;
-        let speaker = wording::node(session, node);
-        Some(Self { node, speaker, peer, outcome, first_result: None, result, reason, departure: None })
+        let speaker_name = wording::node(session, node);
+        Some(Self { node, speaker_name, peer, outcome, role_change: None, result, reason, standard_outcome: None })
     }
 
     /// Puts the change of role, if there is one, before `result`.
-    fn after_first_result(&self, result: String) -> String {
-        self.first_result.as_ref().map_or_else(|| result.clone(), |first| language().both(first, &result))
+    fn with_role_change(&self, result: String) -> String {
+        self.role_change.as_ref().map_or_else(|| result.clone(), |first| language().both(first, &result))
     }
 
     /// The results, with a check mark or a cross before a plain yes or no.
     pub fn heading(&self) -> String {
-        self.after_first_result(match self.outcome {
+        self.with_role_change(match self.outcome {
             Outcome::GrantVote | Outcome::Win | Outcome::Append | Outcome::Commit => format!("✓ {}", self.result),
             outcome if outcome.is_refusal() => format!("✗ {}", self.result),
             _ => self.result.clone(),
@@ -111,12 +111,14 @@ impl Callout {
     /// The text below the heading.
     pub fn explanation(&self) -> String {
         let reason = &self.reason.text;
-        self.departure.as_ref().map_or_else(|| reason.clone(), |departure| language().both(reason, departure))
+        self.standard_outcome
+            .as_ref()
+            .map_or_else(|| reason.clone(), |standard_outcome| language().both(reason, standard_outcome))
     }
 
     /// The callout with its speaker, for use outside the picture.
     pub fn quotation(&self) -> String {
-        let (node, result) = (self.speaker.as_str(), self.after_first_result(self.result.clone()));
+        let (node, result) = (self.speaker_name.as_str(), self.with_role_change(self.result.clone()));
         label!("callout-quotation", node = node, result = result, reason = self.explanation())
     }
 }

@@ -17,9 +17,9 @@ fn last_entries(speaker: Speaker<'_>) -> Option<Reason> {
     let lengths = check.compared(&["lastLogIndex", "lastOffset"])?;
     let [their_term, own_term] = [terms.theirs, terms.own].map(|term| speaker.term(term));
     let verdict = if check.has_failed() { label!("callout-log-behind") } else { label!("callout-log-ahead") };
-    let text = if speaker.has_change("longest_log_wins") {
+    let text = if speaker.has_rule_change("longest_log_wins") {
         label!("callout-only-lengths", theirs = lengths.theirs, own = lengths.own)
-    } else if speaker.has_change("last_term_only") {
+    } else if speaker.has_rule_change("last_term_only") {
         label!("callout-only-terms", theirs = terms.theirs, own = terms.own)
     } else {
         match (lengths.theirs, lengths.own) {
@@ -91,11 +91,11 @@ pub(super) fn vote(speaker: Speaker<'_>) -> Option<Statement> {
         RuleName::VoterKey => {
             return Some((label!("callout-reject", node = node), label!("callout-other-voter").into()));
         }
-        _ => return Some((label!("callout-reject", node = node), speaker.other_term()?)),
+        _ => return Some((label!("callout-reject", node = node), speaker.term_mismatch()?)),
     };
     let has_checked = |rules: &[RuleName]| decision.checks.last(rules).is_some();
     let is_pre_vote = has_checked(&[RuleName::PreVoteContact])
-        || speaker.words().pulls && !has_checked(&[RuleName::OneVote, RuleName::NoLeader]);
+        || speaker.terminology().pulls && !has_checked(&[RuleName::OneVote, RuleName::NoLeader]);
     let vote = if is_pre_vote { label!("callout-pre-vote") } else { label!("callout-vote") };
     let result = match decision.outcome {
         _ if decision.ignores_rule() => label!("callout-grant-anyway", vote = vote),
@@ -154,7 +154,7 @@ fn lost_quorum(speaker: Speaker<'_>) -> Option<Reason> {
 pub(super) fn step_down(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { outcome, check, checks, .. } = speaker.decision;
     let reason = match check.name {
-        RuleName::HigherTerm | RuleName::HigherEpoch => speaker.other_term()?,
+        RuleName::HigherTerm | RuleName::HigherEpoch => speaker.term_mismatch()?,
         RuleName::FollowLeader => known_leader(speaker)?.into(),
         RuleName::CheckQuorum => lost_quorum(speaker)?,
         RuleName::RemovedLeader => label!("callout-removed").into(),

@@ -23,7 +23,7 @@ fn previous_entry(speaker: Speaker<'_>) -> Option<Reason> {
             label!("callout-previous-differs", index = index, theirs = speaker.term(term), own = speaker.term(own))
         }
     };
-    Some(speaker.comparing(text, offset, term))
+    Some(speaker.entry_comparison(text, offset, term))
 }
 
 /// KRaft's consistency check, which the leader makes.
@@ -36,16 +36,16 @@ fn diverging_epoch(speaker: Speaker<'_>) -> Option<Reason> {
     } else {
         label!("callout-unknown-epoch", term = term, own = speaker.term(epochs.own), end = ends.own)
     };
-    Some(speaker.comparing(text, last, epochs.theirs))
+    Some(speaker.entry_comparison(text, last, epochs.theirs))
 }
 
 /// A follower appends entries.
 pub(super) fn append(speaker: Speaker<'_>) -> Option<Statement> {
-    let (decision, words) = (speaker.decision, speaker.words());
+    let (decision, terminology) = (speaker.decision, speaker.terminology());
     let count = decision.checks.last(&[RuleName::Append])?.number(&["entries", "records"])?;
     let reason = match (decision.check.name, decision.check.number(&["logEndOffset"])) {
         (RuleName::Consistency, _) => previous_entry(speaker)?,
-        (RuleName::LeaderTerm, _) => speaker.other_term()?,
+        (RuleName::LeaderTerm, _) => speaker.term_mismatch()?,
         (_, Some(end)) => {
             let text = label!("callout-continues-log", index = speaker.index(end - count));
             Reason { entries: vec![(decision.node, end - count)], ..text.into() }
@@ -55,7 +55,11 @@ pub(super) fn append(speaker: Speaker<'_>) -> Option<Statement> {
     let result = if decision.ignores_rule() {
         label!("callout-append-anyway")
     } else {
-        label!("callout-append", count = count, entries = if count == 1 { words.entry } else { words.entries })
+        label!(
+            "callout-append",
+            count = count,
+            entries = if count == 1 { terminology.entry } else { terminology.entries }
+        )
     };
     Some((result, reason))
 }
@@ -64,11 +68,11 @@ pub(super) fn append(speaker: Speaker<'_>) -> Option<Statement> {
 pub(super) fn rejection(speaker: Speaker<'_>) -> Option<Statement> {
     let node = speaker.peer_name()?;
     Some(match speaker.decision.check.name {
-        RuleName::Consistency if speaker.words().pulls => {
+        RuleName::Consistency if speaker.terminology().pulls => {
             (label!("callout-diverges", node = node), diverging_epoch(speaker)?)
         }
         RuleName::Consistency => (label!("callout-reject", node = node), previous_entry(speaker)?),
-        _ => (label!("callout-reject", node = node), speaker.other_term()?),
+        _ => (label!("callout-reject", node = node), speaker.term_mismatch()?),
     })
 }
 
@@ -88,13 +92,13 @@ pub(super) fn backtrack(speaker: Speaker<'_>) -> Option<Statement> {
 /// A follower deletes the end of its log.
 pub(super) fn truncation(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { node, check, .. } = speaker.decision;
-    let offset = check.number(&["index", "offset"])? - speaker.words().first;
+    let offset = check.number(&["index", "offset"])? - speaker.terminology().first;
     let (index, own) = (speaker.index(offset), speaker.term(entry_on(speaker.before, *node, offset)?.epoch.into()));
     if let Some(theirs) = check.number(&["term"]) {
         let text = label!("callout-conflict", theirs = speaker.term(theirs), own = own);
-        return Some((label!("callout-replace", index = index), speaker.comparing(text, offset, theirs)));
+        return Some((label!("callout-replace", index = index), speaker.entry_comparison(text, offset, theirs)));
     }
-    let text = if speaker.words().pulls {
+    let text = if speaker.terminology().pulls {
         label!("callout-leader-lacks", own = own)
     } else {
         label!("callout-always-truncates")
@@ -103,7 +107,7 @@ pub(super) fn truncation(speaker: Speaker<'_>) -> Option<Statement> {
     Some((label!("callout-truncate", index = index), Reason { entries, ..text.into() }))
 }
 
-pub(super) fn installation(speaker: Speaker<'_>) -> Option<Statement> {
+pub(super) fn snapshot_installation(speaker: Speaker<'_>) -> Option<Statement> {
     let (end, _) = speaker.session.sim().latest_snapshot(speaker.decision.node)?;
     let text = label!("callout-snapshot-covers", index = speaker.index(end.end_offset.checked_sub(1)?));
     Some((label!("callout-install-snapshot"), text.into()))

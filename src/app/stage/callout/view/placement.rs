@@ -10,7 +10,7 @@ use crate::app::stage::cluster::view::arrows::{Arrows, Rect};
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout};
 use crate::app::stage::cluster::view::partitions::CAPTION_HALF_REM;
-use crate::app::stage::cluster::view::placement::{Point, along, distance, distance_to_segment, float};
+use crate::app::stage::cluster::view::placement::{Point, distance, distance_to_segment, float, interpolate};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::text_width;
 
@@ -62,7 +62,7 @@ pub struct Bubble {
 
 /// What the bubble has to avoid.
 struct Surroundings<'a> {
-    floor: &'a SceneLayout,
+    layout: &'a SceneLayout,
     speaker: NodePosition,
     /// The areas that must stay visible, besides the nodes.
     reserved: Vec<Rect>,
@@ -72,62 +72,69 @@ struct Surroundings<'a> {
 
 impl Surroundings<'_> {
     /// Reserves the areas of the clients and of all text, apart from the labels of arrows.
-    fn add_marks(&mut self, scene: &Scene, badges: &[Badges]) {
-        let (floor, rem) = (self.floor, self.floor.ground().rem);
+    fn reserve_text(&mut self, scene: &Scene, badges: &[Badges]) {
+        let (layout, rem) = (self.layout, self.layout.ground().rem);
         let text_line = |centre, half_width_rem: f64| Rect { centre, half: (half_width_rem * rem, 0.45 * rem) };
-        for (place, node) in scene.nodes.iter().enumerate() {
-            self.reserved.extend(badges.get(node.id.index()).cloned().unwrap_or_default().text_areas(floor, place));
+        for (node_index, node) in scene.nodes.iter().enumerate() {
+            self.reserved
+                .extend(badges.get(node.id.index()).cloned().unwrap_or_default().text_areas(layout, node_index));
         }
-        self.reserved.extend(floor.ballot_areas().chain(floor.seated_areas()));
-        let half = (floor.client_radius() + 0.3 * rem, floor.client_radius() + 0.6 * rem);
-        let client = floor.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half });
-        let partition = floor.cuts.caption.map(|centre| text_line(centre, CAPTION_HALF_REM.0));
+        self.reserved.extend(layout.ballot_areas().chain(layout.client_areas()));
+        let half = (layout.client_radius() + 0.3 * rem, layout.client_radius() + 0.6 * rem);
+        let client = layout.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half });
+        let partition = layout.partition_lines.caption.map(|centre| text_line(centre, CAPTION_HALF_REM.0));
         let warning = (!scene.altered.is_empty()).then(|| text_line((0.0, rem), text_width(&scene.altered) + 1.0));
         self.reserved.extend([client, partition, warning].into_iter().flatten());
         let slow_links = scene.links.iter().filter(|link| link.takes.is_some());
-        self.reserved.extend(slow_links.filter_map(|link| floor.delay_place(scene, link)).map(|at| text_line(at, 1.3)));
+        self.reserved.extend(
+            slow_links.filter_map(|link| layout.latency_label_position(scene, link)).map(|at| text_line(at, 1.3)),
+        );
     }
 
-    fn add_arrows(&mut self, layout: &Arrows) {
-        let rem = self.floor.ground().rem;
-        for arrow in &layout.arrows {
-            let (drawn, step) = (arrow.progress(layout.at_us), ARROW_STEP_REM * rem / arrow.route.length().max(rem));
+    fn reserve_arrows(&mut self, arrows: &Arrows) {
+        let rem = self.layout.ground().rem;
+        for arrow in &arrows.arrows {
+            let (drawn, step) = (arrow.progress(arrows.at_us), ARROW_STEP_REM * rem / arrow.route.length().max(rem));
             // The entries that travel with an arrow are wider than its line.
             let margin = if arrow.flight.entries.is_empty() { (1.0, 1.0) } else { (3.5, 1.6) };
             let half = (margin.0 * ARROW_MARGIN_REM * rem, margin.1 * ARROW_MARGIN_REM * rem);
-            let around = |part| Rect { centre: arrow.route.at(part), half };
-            let parts = std::iter::successors(Some(0.0), |part| Some(part + step)).take_while(|&part| part < 1.0);
-            let (behind, ahead): (Vec<f64>, Vec<f64>) = parts.partition(|&part| part < drawn);
+            let around = |fraction| Rect { centre: arrow.route.at(fraction), half };
+            let fractions = std::iter::successors(Some(0.0), |fraction| Some(fraction + step))
+                .take_while(|&fraction| fraction < 1.0);
+            let (behind, ahead): (Vec<f64>, Vec<f64>) = fractions.partition(|&fraction| fraction < drawn);
             self.reserved.extend(behind.into_iter().chain([drawn]).map(around));
             self.reserved.extend(arrow.label.as_ref().map(|label| label.rect));
             self.routes_ahead
-                .extend(ahead.into_iter().map(|part| Rect { centre: arrow.route.at(part), half: (0.0, 0.0) }));
+                .extend(ahead.into_iter().map(|fraction| Rect { centre: arrow.route.at(fraction), half: (0.0, 0.0) }));
         }
     }
 
     /// The ends of the pointer from a bubble to its node.
     fn tail(&self, Rect { centre, half }: Rect) -> [Point; 2] {
-        let (node, inset) = (self.speaker.at, 0.7 * self.floor.ground().rem);
+        let (node, inset) = (self.speaker.at, 0.7 * self.layout.ground().rem);
         let nearest = |at: f64, centre: f64, half: f64| at.max(centre - half + inset).min(centre + half - inset);
         let root = (nearest(node.0, centre.0, half.0), nearest(node.1, centre.1, half.1));
-        [root, along(node, root, self.speaker.radius / distance(node, root))]
+        [root, interpolate(node, root, self.speaker.radius / distance(node, root))]
     }
 
     /// The sum of the penalties for a bubble in `rect`. `None` if the place is taken, or costs at least `limit`.
     fn cost(&self, rect: Rect, limit: f64) -> Option<f64> {
-        let (spots, rem, gap) = (&self.floor.spots, self.floor.ground().rem, rect.distance(self.speaker.at));
+        let (positions, rem, gap) = (&self.layout.spots, self.layout.ground().rem, rect.distance(self.speaker.at));
         let tail_rem = (gap - self.speaker.measures.ring) / rem - SHORTEST_TAIL_REM;
         let tail_cost = Some(tail_rem.max(-tail_rem * cost::SHORT_TAIL)).filter(|&cost| cost < limit)?;
-        let covers_node = spots.iter().any(|spot| rect.distance(spot.at) < OUTLINE * spot.measures.ring);
+        let covers_node =
+            positions.iter().any(|position| rect.distance(position.at) < OUTLINE * position.measures.ring);
         if covers_node || self.reserved.iter().any(|other| other.overlaps(&rect)) {
             return None;
         }
         let [root, tip] = self.tail(rect);
-        let others = || spots.iter().filter(|spot| spot.at != self.speaker.at);
-        let crossed = others().filter(|spot| distance_to_segment(spot.at, root, tip) < spot.measures.outer).count();
-        let nearer = others().filter(|spot| rect.distance(spot.at) < gap).count();
-        let is_passed =
-            |other: &&Rect| [0.25, 0.5, 0.75].iter().any(|&part| other.distance(along(root, tip, part)) < 2.0);
+        let others = || positions.iter().filter(|position| position.at != self.speaker.at);
+        let crossed =
+            others().filter(|position| distance_to_segment(position.at, root, tip) < position.measures.outer).count();
+        let nearer = others().filter(|position| rect.distance(position.at) < gap).count();
+        let is_passed = |other: &&Rect| {
+            [0.25, 0.5, 0.75].iter().any(|&fraction| other.distance(interpolate(root, tip, fraction)) < 2.0)
+        };
         let cost = tail_cost
             + float(crossed) * cost::TAIL_BEHIND_NODE
             + float(nearer) * cost::NEARER_NODE
@@ -138,13 +145,13 @@ impl Surroundings<'_> {
 
     /// The best place for a bubble of a size, if it costs less than `limit`.
     fn best_place(&self, half: Point, mut limit: f64) -> Option<(Rect, f64)> {
-        let ground = self.floor.ground();
+        let area = self.layout.ground();
         let centres = |half: f64, size: f64| {
-            let all = std::iter::successors(Some(half + 1.0), move |at| Some(at + GRID_REM * ground.rem));
+            let all = std::iter::successors(Some(half + 1.0), move |at| Some(at + GRID_REM * area.rem));
             all.take_while(move |at| at + half < size)
         };
         let mut best = None;
-        for centre in centres(half.1, ground.height).flat_map(|y| centres(half.0, ground.width).map(move |x| (x, y))) {
+        for centre in centres(half.1, area.height).flat_map(|y| centres(half.0, area.width).map(move |x| (x, y))) {
             let rect = Rect { centre, half };
             if let Some(cost) = self.cost(rect, limit) {
                 (best, limit) = (Some((rect, cost)), cost);
@@ -157,28 +164,28 @@ impl Surroundings<'_> {
 /// The narrowest heading and reason for each number of lines, the most lines first.
 fn wrappings(callout: &Callout) -> Vec<(Vec<String>, Vec<String>)> {
     let (heading, reason) = (callout.heading(), callout.explanation());
-    let mut all: Vec<_> =
+    let mut wrappings: Vec<_> =
         LINE_WIDTHS.map(|width| (wrap(&heading, width.into()), wrap(&reason, width.into()))).collect();
-    all.retain(|(heading, reason)| heading.len() + reason.len() <= LINES_MAX);
-    all.dedup_by_key(|(heading, reason)| (heading.len(), reason.len()));
-    all
+    wrappings.retain(|(heading, reason)| heading.len() + reason.len() <= LINES_MAX);
+    wrappings.dedup_by_key(|(heading, reason)| (heading.len(), reason.len()));
+    wrappings
 }
 
 /// Wraps and places a callout. `None` if the cluster view has no free place for the callout.
-pub fn place(
+pub fn place_bubble(
     callout: &Callout,
     scene: &Scene,
-    floor: &SceneLayout,
+    layout: &SceneLayout,
     badges: &[Badges],
     arrows: &Arrows,
 ) -> Option<Bubble> {
-    let speaker = *floor.spots.get(scene.nodes.iter().position(|node| node.id == callout.node)?)?;
-    let mut surroundings = Surroundings { floor, speaker, reserved: Vec::new(), routes_ahead: Vec::new() };
-    surroundings.add_marks(scene, badges);
-    surroundings.add_arrows(arrows);
+    let speaker = *layout.spots.get(scene.nodes.iter().position(|node| node.id == callout.node)?)?;
+    let mut surroundings = Surroundings { layout, speaker, reserved: Vec::new(), routes_ahead: Vec::new() };
+    surroundings.reserve_text(scene, badges);
+    surroundings.reserve_arrows(arrows);
     let (mut best, mut lowest_cost) = (None, cost::MAX);
-    let rem = floor.ground().rem;
-    let font_size = if floor.ring_width < NARROW_REM * rem { NARROW_FONT_REM } else { FONT_REM } * rem;
+    let rem = layout.ground().rem;
+    let font_size = if layout.ring_width < NARROW_REM * rem { NARROW_FONT_REM } else { FONT_REM } * rem;
     for (heading, reason) in wrappings(callout) {
         let widest = heading.iter().chain(&reason).map(|line| line_width(line)).fold(0.0, f64::max);
         let height = float(heading.len() + reason.len()) * LINE_HEIGHT;

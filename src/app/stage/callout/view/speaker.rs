@@ -43,7 +43,7 @@ pub(super) struct Speaker<'a> {
 }
 
 impl Speaker<'_> {
-    pub fn words(self) -> &'static Terminology {
+    pub fn terminology(self) -> &'static Terminology {
         wording::words(self.session)
     }
 
@@ -52,7 +52,7 @@ impl Speaker<'_> {
     }
 
     /// Whether the run alters the protocol in the named way, such as `longest_log_wins`.
-    pub fn has_change(self, name: &str) -> bool {
+    pub fn has_rule_change(self, name: &str) -> bool {
         self.session.base().protocol.changes().contains(&name)
     }
 
@@ -67,7 +67,7 @@ impl Speaker<'_> {
 
     /// A term as the protocol calls it: "term 3" or "epoch 3".
     pub fn term(self, term: u64) -> String {
-        format!("{} {term}", self.words().epoch)
+        format!("{} {term}", self.terminology().epoch)
     }
 
     pub fn current_term(self) -> Option<String> {
@@ -76,7 +76,7 @@ impl Speaker<'_> {
 
     /// The position of an entry as the protocol counts it, such as "index 3".
     pub fn index(self, offset: u64) -> String {
-        format!("{} {}", self.words().place, self.words().number(offset))
+        format!("{} {}", self.terminology().place, self.terminology().number(offset))
     }
 
     /// The voters with which it decided. The decision itself can change them.
@@ -91,13 +91,13 @@ impl Speaker<'_> {
     }
 
     /// A reason that compares the entries of both nodes at one offset.
-    pub fn comparing(self, text: String, offset: u64, peer_term: u64) -> Reason {
+    pub fn entry_comparison(self, text: String, offset: u64, peer_term: u64) -> Reason {
         let entries = [(self.decision.node, offset)].into_iter().chain(self.peer_entry(offset, peer_term)).collect();
         Reason { entries, ..text.into() }
     }
 
     /// The reason if the message's term differs from the node's.
-    pub fn other_term(self) -> Option<Reason> {
+    pub fn term_mismatch(self) -> Option<Reason> {
         let Compared { theirs, own } = self.decision.check.compared(&["term", "epoch"])?;
         let text = if theirs < own {
             label!("callout-older-term", theirs = self.term(theirs), own = self.term(own))

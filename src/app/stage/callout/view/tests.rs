@@ -2,7 +2,7 @@
 
 use super::content::Callout;
 use super::lines::wrap;
-use super::placement::{Bubble, LINES_MAX, place};
+use super::placement::{Bubble, LINES_MAX, place_bubble};
 use crate::app::stage::cluster::view::arrows::{Arrow, Arrows};
 use crate::app::stage::cluster::view::badges::badges;
 use crate::app::stage::cluster::view::ballot_layout::place_ballots;
@@ -47,12 +47,12 @@ fn a_callout_covers_no_node_arrow_label_or_ballot_and_fits_beside_empty_logs() {
             ..usual.clone()
         });
         for (area @ (width, height, rem), callout) in
-            AREAS.into_iter().flat_map(|area| long.iter().chain([&usual]).map(move |it| (area, it)))
+            AREAS.into_iter().flat_map(|area| long.iter().chain([&usual]).map(move |callout| (area, callout)))
         {
-            let ground = StageArea { width, height, rem, has_nav: false, has_client: true };
-            let mut floor = SceneLayout::with_clients(&scene, &ground, &[], width.min(508.0));
-            floor.ballots = place_ballots(&scene, &floor, &badges);
-            let layout = Arrows::new(&scene, &floor, session.playhead_us(), &Arrows::default());
+            let stage_area = StageArea { width, height, rem, has_nav: false, has_client: true };
+            let mut scene_layout = SceneLayout::with_clients(&scene, &stage_area, &[], width.min(508.0));
+            scene_layout.ballots = place_ballots(&scene, &scene_layout, &badges);
+            let layout = Arrows::new(&scene, &scene_layout, session.playhead_us(), &Arrows::default());
             let is_clear = |Bubble { rect, heading, reason, .. }: Bubble| {
                 let is_visible = |arrow: &Arrow| {
                     let mut drawn =
@@ -61,12 +61,12 @@ fn a_callout_covers_no_node_arrow_label_or_ballot_and_fits_beside_empty_logs() {
                         && arrow.label.as_ref().is_none_or(|label| !label.rect.overlaps(&rect))
                 };
                 heading.len() + reason.len() <= LINES_MAX
-                    && floor.spots.iter().all(|spot| rect.distance(spot.at) > spot.measures.ring)
-                    && floor.ballot_areas().all(|ballot| !ballot.overlaps(&rect))
+                    && scene_layout.spots.iter().all(|position| rect.distance(position.at) > position.measures.ring)
+                    && scene_layout.ballot_areas().all(|ballot| !ballot.overlaps(&rect))
                     && layout.arrows.iter().all(|arrow| is_visible(arrow))
             };
             let must_fit = area == AREAS[0] && *callout == usual && nodes <= 5;
-            if !place(callout, &scene, &floor, &badges, &layout).map_or(!must_fit, is_clear) {
+            if !place_bubble(callout, &scene, &scene_layout, &badges, &layout).map_or(!must_fit, is_clear) {
                 faults.push(format!("{nodes} nodes, {voter} to {candidate}, width {width}: {}", callout.result));
             }
         }

@@ -2,10 +2,10 @@
 //! time. Each sentence belongs to a [beat](crate::lesson::beat::Beat), and is shown below the earlier ones once the run
 //! has reached the event that it describes.
 
-use super::content::{BeatText, Button, Card, Style};
+use super::content::{BeatText, Button, ButtonStyle, Card};
 use crate::app::common::view::wording::{self, language};
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::passage::Passage;
 use crate::label;
 use crate::lesson::Course;
@@ -15,17 +15,18 @@ use crate::text::Sentence;
 /// The sentences that the run has reached. In the latest one, a phrase is highlighted and new glossary terms are
 /// linked.
 fn beat_text(passage: Passage<'_>, course: &Course, session: &Session) -> Option<BeatText> {
-    let Some(told) = passage.told_at(session.position()) else { return Some(BeatText::invitation()) };
+    let Some(reached) = passage.reached_at(session.position()) else { return Some(BeatText::placeholder()) };
     // On the way to the next beat, the picture no longer matches the last sentence, so no phrase is highlighted.
-    let (is_marked, passage) = (told.index == passage.index, told);
+    let (is_marked, passage) = (reached.index == passage.index, reached);
     let mut earlier = passage.sentences();
     let current = earlier.pop()?;
-    let number = passage.index + if passage.is_answer { course.beats().opening.len() } else { 0 };
-    let marked = course.beat_words().marked.get(number).filter(|&phrase| is_marked && current.contains(phrase));
+    let beat_index = passage.index + if passage.is_answer { course.beats().opening.len() } else { 0 };
+    let marked = course.beat_wording().marked.get(beat_index).filter(|&phrase| is_marked && current.contains(phrase));
     let marked = marked.cloned().unwrap_or_default();
     let (before, after) = current.split_once(&marked)?;
-    let known = [course.said_before(), earlier.clone()].concat();
-    let [before, after] = [before, after].map(|text| language().with_arts(wording::words(session), &known, text));
+    let earlier_text = [course.said_before(), earlier.clone()].concat();
+    let [before, after] =
+        [before, after].map(|text| language().with_arts(wording::words(session), &earlier_text, text));
     Some(BeatText { earlier: earlier.into_iter().map(str::to_owned).collect(), before, marked, after })
 }
 
@@ -36,31 +37,38 @@ pub fn with_beats(mut card: Card, passage: Passage<'_>, course: &Course, session
         return card;
     }
     if !passage.is_finished {
-        let skip = if course.is_open() { label!("lessons-skip-to-question") } else { label!("lessons-skip-to-result") };
+        let skip_label =
+            if course.is_open() { label!("lessons-skip-to-question") } else { label!("lessons-skip-to-result") };
         let buttons = vec![
-            Button { style: Style::Primary, text: label!("page-continue"), msg: Effect::Lesson(LessonMsg::Next) },
-            Button { style: Style::Secondary, text: skip, msg: Effect::SkipBeats },
+            Button {
+                style: ButtonStyle::Primary,
+                text: label!("page-continue"),
+                effect: Effect::Lesson(LessonMsg::Next),
+            },
+            Button { style: ButtonStyle::Secondary, text: skip_label, effect: Effect::SkipBeats },
         ];
-        let Card { title, number, progress, is_walkthrough, successor, lesson, skipped, .. } = card;
-        let asked = passage.is_answer.then(|| course.words().asks.clone());
+        let Card {
+            title, number: beat_index, progress, is_walkthrough, successor, lesson, skipped_note: skipped, ..
+        } = card;
+        let answered_question = passage.is_answer.then(|| course.words().asks.clone());
         card = Card {
             title,
-            number,
+            number: beat_index,
             progress,
             is_walkthrough,
             successor,
             lesson,
-            skipped,
-            asked,
+            skipped_note: skipped,
+            answered_question,
             buttons,
             button_set: "beats",
             ..Card::default()
         };
     }
     let has_previous = passage.is_answer || passage.index > 0 || course.chapter_index() > 0;
-    if has_previous && card.buttons.iter().all(|button| button.style != Style::Back) {
+    if has_previous && card.buttons.iter().all(|button| button.style != ButtonStyle::Back) {
         let text = label!("navigation-previous");
-        card.buttons.push(Button { style: Style::Back, text, msg: Effect::Lesson(LessonMsg::Back) });
+        card.buttons.push(Button { style: ButtonStyle::Back, text, effect: Effect::Lesson(LessonMsg::Back) });
     }
     Card { text: Sentence::default(), beat: beat_text(passage, course, session), ..card }
 }

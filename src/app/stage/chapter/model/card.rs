@@ -6,19 +6,19 @@
 
 use super::beats::with_beats;
 use super::challenge;
-use super::content::{Button, Card, Choice, Style, Verdict};
-use super::majorities::{add_majorities, remaining_majority};
-use crate::app::common::model::path::NextStep;
+use super::content::{Button, ButtonStyle, Card, Choice, Verdict};
+use super::majorities::{add_majority_feedback, remaining_majority};
+use crate::app::common::model::next_step::NextStep;
 use crate::app::common::view::changes::last_notable_change;
-use crate::app::common::view::counterexample::example;
+use crate::app::common::view::counterexample::counterexample_link;
 use crate::app::common::view::wording::{self, language};
-use crate::app::stage::narration::view::summary::{Narration, without_advice};
+use crate::app::stage::narration::view::summary::{Narration, headline_without_advice};
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg, missing_text};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::goal::goal_text;
-use crate::app::stage::run::model::panes::Pane;
+use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg, missing_lesson_text};
+use crate::app::stage::run::model::protocol_view::Pane;
 use crate::label;
 use crate::lesson::challenge::{Attempt, Outcome};
 use crate::lesson::walkthrough::Step;
@@ -33,79 +33,82 @@ const LINE_MAX: usize = 80;
 /// The most characters shown of a longer text that a user wrote.
 const TEXT_MAX: usize = 2_000;
 
-const fn button(style: Style, text: String, msg: LessonMsg) -> Button {
-    Button { style, text, msg: Effect::Lesson(msg) }
+const fn button(style: ButtonStyle, text: String, msg: LessonMsg) -> Button {
+    Button { style, text, effect: Effect::Lesson(msg) }
 }
 
 /// The card that replaces the narration, if any.
 pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
     let session = run.session?;
-    if let Some(course) = run.school.course() {
-        let is_playing = run.time.is_going() && !course.has_task();
+    if let Some(course) = run.lesson_player.course() {
+        let is_playing = run.playback.is_going() && !course.has_task();
         let is_resumed = course.has_task() && run.is_resumed_attempt;
         let has_tried = is_resumed
-            || course.has_task() && (run.to_undo().is_some() || run.attempt().is_some_and(|it| it.setting > 0));
+            || course.has_task()
+                && (run.to_undo().is_some() || run.challenge_attempt().is_some_and(|attempt| attempt.setting > 0));
         let mut card = LessonChapter { session, course, narration, is_playing, has_tried, is_resumed }.card();
         let rule = run.references().and_then(|references| references.rule);
-        card.counterexample = rule.map(|rule| example(Family::PAPER, rule));
+        card.counterexample = rule.map(|rule| counterexample_link(Family::PAPER, rule));
         // The executor's lanes replace the cluster, so there is no node to select.
         if matches!(run.references().and_then(|references| references.pane), Some(Pane::Executor | Pane::Modes)) {
             card.instruction = None;
         }
         if !is_playing {
-            add_majorities(&mut card, course, session);
+            add_majority_feedback(&mut card, course, session);
         }
-        return Some(match run.school.passage() {
+        return Some(match run.lesson_player.passage() {
             Some(passage) => with_beats(card, passage, course, session),
             None => card,
         });
     }
-    run.question().map(link_question).or_else(|| scenario_chapter(run, session, narration))
+    run.question().map(link_question_card).or_else(|| scenario_chapter_card(run, session, narration))
 }
 
 /// The line above the narration: the run's title, or the feedback on the question in its link.
 pub fn title(run: RunContext<'_>, session: &Session) -> String {
-    let [asked] = session.base().chapters.as_slice() else { return plain(&session.base().title, LINE_MAX) };
-    let choice = |index: usize| asked.choices.get(index).map(|text| plain(text, LINE_MAX));
-    let given = run.school.answer().and_then(choice);
-    let is_over = given.is_some() || session.begun() > asked.position;
-    match (given, asked.right.filter(|_| is_over).and_then(|index| choice(index.into()))) {
+    let [question] = session.base().chapters.as_slice() else { return plain(&session.base().title, LINE_MAX) };
+    let choice = |index: usize| question.choices.get(index).map(|text| plain(text, LINE_MAX));
+    let given = run.lesson_player.answer().and_then(choice);
+    let is_over = given.is_some() || session.begun() > question.position;
+    match (given, question.right.filter(|_| is_over).and_then(|index| choice(index.into()))) {
         (given, Some(correct)) => language().right_is(given.as_deref(), &correct),
         (Some(given), None) => language().you_said(&given),
-        (None, None) => plain(&asked.text, TEXT_MAX),
+        (None, None) => plain(&question.text, TEXT_MAX),
     }
 }
 
 /// The card for the unanswered question in a shared link.
-fn link_question(asked: &Chapter) -> Card {
+fn link_question_card(question: &Chapter) -> Card {
     let choice = |(index, text): (usize, &String)| Choice {
         text: plain(text, LINE_MAX),
         is_selected: false,
         is_correct: false,
-        msg: Effect::Lesson(LessonMsg::Answer(Some(index))),
+        effect: Effect::Lesson(LessonMsg::Answer(Some(index))),
     };
-    let skip = if asked.choices.is_empty() {
-        button(Style::Primary, label!("lessons-see-what-happens"), LessonMsg::Answer(None))
+    let skip = if question.choices.is_empty() {
+        button(ButtonStyle::Primary, label!("lessons-see-what-happens"), LessonMsg::Answer(None))
     } else {
-        button(Style::Secondary, label!("lessons-just-show-me"), LessonMsg::Answer(None))
+        button(ButtonStyle::Secondary, label!("lessons-just-show-me"), LessonMsg::Answer(None))
     };
     Card {
         title: label!("lessons-shared"),
         text: label!("lessons-shared").into(),
-        question: Some(plain(&asked.text, TEXT_MAX)),
-        choices: asked.choices.iter().enumerate().map(choice).collect(),
+        question: Some(plain(&question.text, TEXT_MAX)),
+        choices: question.choices.iter().enumerate().map(choice).collect(),
         buttons: vec![skip],
         ..Card::default()
     }
 }
 
 /// The card for the current caption of a scenario that has several chapters.
-fn scenario_chapter(run: RunContext<'_>, session: &Session, narration: &Narration) -> Option<Card> {
-    let (index, chapters) = (run.chapter()?, &session.base().chapters);
-    let turn = |is_next, style, text| Some(Button { style, text, msg: Effect::Time(run.turn_chapter(is_next)?) });
+fn scenario_chapter_card(run: RunContext<'_>, session: &Session, narration: &Narration) -> Option<Card> {
+    let (index, chapters) = (run.scenario_chapter()?, &session.base().chapters);
+    let chapter_button = |is_next, style, text| {
+        Some(Button { style, text, effect: Effect::Playback(run.adjacent_chapter_msg(is_next)?) })
+    };
     let buttons = [
-        turn(true, Style::Primary, label!("navigation-next-chapter")),
-        turn(false, Style::Back, label!("navigation-previous")),
+        chapter_button(true, ButtonStyle::Primary, label!("navigation-next-chapter")),
+        chapter_button(false, ButtonStyle::Back, label!("navigation-previous")),
     ];
     Some(Card {
         title: title(run, session),
@@ -137,7 +140,8 @@ impl LessonChapter<'_> {
         let next_lesson = NextStep::after(course).filter(|_| course.is_over() && !self.is_playing);
         let (verdict, headline) = self.verdict().unzip();
         let (text, rule) = self.text_and_rule();
-        let asks = course.goal().map_or_else(|| course.words().asks.clone(), |goal| goal_text(goal, self.session));
+        let question_text =
+            course.goal().map_or_else(|| course.words().asks.clone(), |goal| goal_text(goal, self.session));
         let mut card = Card {
             title: course.part_title().to_owned(),
             number: path::number(course.name()),
@@ -146,7 +150,7 @@ impl LessonChapter<'_> {
             note: match self.session.base().chapters.as_slice() {
                 [note] if course.is_goal() => Some(plain(&note.text, TEXT_MAX)),
                 _ if course.goal().is_some() => Some(course.words().says.clone()).filter(|it| !it.is_empty()),
-                _ => missing_text(course.origin()),
+                _ => missing_lesson_text(course.origin()),
             },
             headline: if self.is_playing {
                 self.narration.headline.plain(self.session.names())
@@ -158,8 +162,9 @@ impl LessonChapter<'_> {
             text,
             verdict,
             rule,
-            question: is_open.then(|| asks.clone()),
-            asked: Some(asks).filter(|it| !it.is_empty() && !is_open && course.stage() != Stage::Told),
+            question: is_open.then(|| question_text.clone()),
+            answered_question: Some(question_text)
+                .filter(|it| !it.is_empty() && !is_open && course.stage() != Stage::Told),
             short_answer: self.missed_choice().map(|answer| language().right_is(None, answer)),
             instruction: match course.selectable_choices() {
                 Some([Condition::Committed { .. }, ..]) => Some(label!("lessons-select-entry")),
@@ -174,7 +179,7 @@ impl LessonChapter<'_> {
                 let node = course.flag().map(|id| language().who(id)).unwrap_or_default();
                 text.replace("{node}", &wording::plain(self.session, &node))
             }),
-            skipped: Some(course.skipped_chapters())
+            skipped_note: Some(course.skipped_chapters())
                 .filter(|&count| count > 0)
                 .map(|count| label!("lessons-skipped", count = count)),
             lesson: course.is_lesson().then(|| course.name().to_owned()),
@@ -196,8 +201,8 @@ impl LessonChapter<'_> {
     /// lessons.
     fn is_title_screen(&self) -> bool {
         let course = self.course;
-        let is_lecture = course.walkthrough().is_some_and(|it| it.steps.iter().any(Step::is_lesson));
-        let is_note = course.step().is_some() && course.words().asks.is_empty() && course.goal().is_none();
+        let is_lecture = course.walkthrough().is_some_and(|walkthrough| walkthrough.steps.iter().any(Step::is_lesson));
+        let is_note = course.walkthrough_step().is_some() && course.words().asks.is_empty() && course.goal().is_none();
         is_lecture && is_note && matches!(course.place(), (0, _count))
     }
 
@@ -213,86 +218,88 @@ impl LessonChapter<'_> {
     }
 
     /// Whether the explanation opens with the answer, as that of every lesson does.
-    fn text_states(&self, answer: &str) -> bool {
+    fn text_starts_with_answer(&self, answer: &str) -> bool {
         let opening = self.course.words().then.split(['.', ',', '!', ':', '。', '，', '！', '：']).next();
-        self.course.chapter().is_some() || opening.is_some_and(|it| it.to_lowercase() == answer.to_lowercase())
+        self.course.chapter().is_some() || opening.is_some_and(|text| text.to_lowercase() == answer.to_lowercase())
     }
 
     /// The narration's headline. If it reports a [stall](crate::explain::stall::Stall), its advice is omitted, which
     /// may lead away from the task's goal.
-    fn situation(&self) -> Sentence {
-        without_advice(self.session).unwrap_or_else(|| self.narration.headline.clone())
+    fn headline_without_advice(&self) -> Sentence {
+        headline_without_advice(self.session).unwrap_or_else(|| self.narration.headline.clone())
     }
 
     /// Adds the state of a [challenge](crate::lesson::challenge::Challenge): its settings, its limits, and a hint or
     /// the reason why the attempt has failed.
     fn add_challenge(&self, card: &mut Card, attempt: &Attempt) {
-        let words = &self.course.notes().challenge;
-        let button = |style, text, msg| Button { style, text, msg: Effect::Challenge(msg) };
+        let wording = &self.course.notes().challenge;
+        let button = |style, text, msg| Button { style, text, effect: Effect::Challenge(msg) };
         let retry = |style| button(style, label!("challenge-retry"), ChallengeMsg::Retry);
         let is_graded = self.course.is_lesson() && self.course.graded_attempt().is_some();
         if !self.course.is_open() {
             card.has_ended_challenge = is_graded;
-            return card.buttons.push(retry(Style::Secondary));
+            return card.buttons.push(retry(ButtonStyle::Secondary));
         }
         let setting = |(index, text): (usize, &String)| {
-            (text.clone(), index == attempt.setting, Effect::Challenge(ChallengeMsg::Choose(index)))
+            (text.clone(), index == attempt.setting, Effect::Challenge(ChallengeMsg::ChooseSetting(index)))
         };
-        card.settings = words.settings.iter().enumerate().map(setting).collect();
-        let lack = challenge::unmet_goal(attempt, words, self.session);
+        card.settings = wording.settings.iter().enumerate().map(setting).collect();
+        let unmet_goal = challenge::unmet_goal(attempt, wording, self.session);
         if self.has_tried || attempt.hint > 0 || attempt.failure().is_some() {
-            card.premise = Some(words.says.clone()).filter(|it| !it.is_empty());
+            card.premise = Some(wording.says.clone()).filter(|text| !text.is_empty());
         }
         if let Some(outcome) = attempt.failure() {
-            let mut reason = challenge::failure(outcome, words, self.session);
+            let mut reason = challenge::failure(outcome, wording, self.session);
             if matches!(outcome, Outcome::OutOfTime | Outcome::OutOfActions) {
                 // Where the student only chooses a setting, the state of the cluster is the explanation.
-                let lack = lack.filter(|_| !attempt.challenge.tools.is_empty());
-                reason =
-                    language().both(&reason, &lack.unwrap_or_else(|| self.situation().plain(self.session.names())));
+                let unmet_goal = unmet_goal.filter(|_| !attempt.challenge.tools.is_empty());
+                reason = language().both(
+                    &reason,
+                    &unmet_goal.unwrap_or_else(|| self.headline_without_advice().plain(self.session.names())),
+                );
             }
-            if attempt.obstacle() == Some(self.session.position()) {
+            if attempt.obstacle_position() == Some(self.session.position()) {
                 reason = language().both(&reason, &label!("challenge-obstacle"));
             }
             (card.verdict, card.text) = (Some(Verdict::Incorrect), reason.into());
-            return card.buttons.insert(0, retry(Style::Primary));
+            return card.buttons.insert(0, retry(ButtonStyle::Primary));
         }
         card.limits = self.course.graded_attempt().map(|attempt| challenge::limits(attempt, self.session));
-        let lack = lack.filter(|_| self.has_tried);
-        if let Some(hint) = attempt.hint.checked_sub(1).and_then(|index| words.hints.get(index)) {
-            let text = lack.map_or_else(|| hint.clone(), |lack| language().both(&lack, hint));
+        let unmet_goal = unmet_goal.filter(|_| self.has_tried);
+        if let Some(hint) = attempt.hint.checked_sub(1).and_then(|index| wording.hints.get(index)) {
+            let text = unmet_goal.map_or_else(|| hint.clone(), |unmet_goal| language().both(&unmet_goal, hint));
             (card.verdict, card.text) = (Some(Verdict::Neutral), text.into());
-        } else if let Some(lack) = lack {
-            card.text = language().both(&label!("lessons-not-solved-yet"), &lack).into();
+        } else if let Some(unmet_goal) = unmet_goal {
+            card.text = language().both(&label!("lessons-not-solved-yet"), &unmet_goal).into();
         }
         let label = match attempt.hint {
             0 => "challenge-hint",
-            shown if shown < words.hints.len() => "challenge-next-hint",
+            shown if shown < wording.hints.len() => "challenge-next-hint",
             _ => "challenge-hide-hint",
         };
-        card.buttons.insert(0, button(Style::Secondary, label!(label), ChallengeMsg::Hint));
+        card.buttons.insert(0, button(ButtonStyle::Secondary, label!(label), ChallengeMsg::Hint));
     }
 
     /// The response to the user's answer or attempt, and its headline.
     fn verdict(&self) -> Option<(Verdict, String)> {
         let course = self.course;
-        let guess = match course.stage() {
+        let response = match course.stage() {
             _ if self.is_playing => return None,
             // The task remains the headline.
             _ if self.has_tried => return Some((Verdict::Neutral, String::new())),
-            Stage::Shown(guess) => guess,
+            Stage::Shown(response) => response,
             Stage::Told if course.correction().is_some() => return Some((Verdict::Incorrect, String::new())),
             Stage::Told | Stage::Guessed(_) => return None,
         };
         let ((correct, is_correct), verdict) = (course.outcome(), &course.notes().challenge.verdict);
         let graded = if is_correct { Verdict::Correct } else { Verdict::Incorrect };
-        Some(match (guess, correct) {
+        Some(match (response, correct) {
             _ if course.attempt().is_some() && !verdict.is_empty() => (Verdict::Neutral, verdict.clone()),
             (StudentResponse::Did, _) => (Verdict::Correct, label!("lessons-you-did-it")),
             (_, Some(answer)) if course.has_other_answers() && !is_correct => {
                 let [given, answer] =
-                    [guess, answer].map(|it| wording::plain(self.session, &language().guess(it, &[])));
-                match guess {
+                    [response, answer].map(|it| wording::plain(self.session, &language().guess(it, &[])));
+                match response {
                     StudentResponse::Node(_) => (graded, label!("quiz-nodes-wrong", guess = given, answer = answer)),
                     StudentResponse::ShowMe => (Verdict::Neutral, label!("quiz-nodes-answer", answer = answer)),
                     StudentResponse::Choice(_) | StudentResponse::Did => {
@@ -301,17 +308,20 @@ impl LessonChapter<'_> {
                 }
             }
             _ if course.is_about_nodes() => {
-                let node = |guess| if let StudentResponse::Node(id) = guess { Some(id) } else { None };
-                let given = (guess != StudentResponse::ShowMe).then(|| node(guess));
+                let node = |response| if let StudentResponse::Node(id) = response { Some(id) } else { None };
+                let given = (response != StudentResponse::ShowMe).then(|| node(response));
                 let sentence = language().guessed(given, correct.and_then(node), is_correct);
                 (if given.is_some() { graded } else { Verdict::Neutral }, wording::plain(self.session, &sentence))
             }
             (StudentResponse::Choice(_), Some(_)) if is_correct => (graded, label!("lessons-correct")),
             (_, Some(_)) => {
                 let answer = self.missed_choice()?;
-                let given =
-                    if let StudentResponse::Choice(index) = guess { course.words().choices.get(index) } else { None };
-                let headline = if self.text_states(answer) {
+                let given = if let StudentResponse::Choice(index) = response {
+                    course.words().choices.get(index)
+                } else {
+                    None
+                };
+                let headline = if self.text_starts_with_answer(answer) {
                     given.map(|given| language().you_said(given)).unwrap_or_default()
                 } else {
                     language().right_is(None, answer)
@@ -332,10 +342,12 @@ impl LessonChapter<'_> {
             let has_changed = last_notable_change(session).is_some_and(|(step, ..)| step > course.begins());
             return (if has_changed { narration.brief.clone() } else { Sentence::default() }, None);
         }
-        let whole = match course.stage() {
+        let full_text = match course.stage() {
             _ if self.has_tried => {
                 // "There is no leader" would read as success if the task is to prevent elections.
-                let situation = || if session.leader().is_none() { narration.brief.clone() } else { self.situation() };
+                let situation = || {
+                    if session.leader().is_none() { narration.brief.clone() } else { self.headline_without_advice() }
+                };
                 let result = remaining_majority(course, session).unwrap_or_else(situation);
                 language().both(&label!("lessons-not-solved-yet"), &result.plain(session.names()))
             }
@@ -343,15 +355,16 @@ impl LessonChapter<'_> {
             _ if course.goal().is_some() || course.correction().is_some() => String::new(),
             Stage::Told | Stage::Guessed(_) => course.words().says.clone(),
         };
-        if course.step().is_some() {
-            return (whole.into(), None);
+        if course.walkthrough_step().is_some() {
+            return (full_text.into(), None);
         }
-        let (text, rule) =
-            whole.split_once(&label!("lessons-rule")).map_or((&*whole, None), |(text, rule)| (text, Some(rule)));
-        let mut before = course.said_before();
-        let linked = language().with_arts(wording::words(session), &before, text.trim_end());
-        before.push(text);
-        (linked, rule.map(|rule| language().with_arts(wording::words(session), &before, rule)))
+        let (text, rule) = full_text
+            .split_once(&label!("lessons-rule"))
+            .map_or((&*full_text, None), |(text, rule)| (text, Some(rule)));
+        let mut earlier_text = course.said_before();
+        let linked = language().with_arts(wording::words(session), &earlier_text, text.trim_end());
+        earlier_text.push(text);
+        (linked, rule.map(|rule| language().with_arts(wording::words(session), &earlier_text, rule)))
     }
 
     /// The choices of a multiple-choice question. If they are to be put in order, those already placed are omitted.
@@ -359,18 +372,18 @@ impl LessonChapter<'_> {
         let (answer, _) = self.course.outcome();
         let (given, correct) = match self.course.stage() {
             Stage::Told => (None, None),
-            Stage::Guessed(guess) => (Some(guess), None),
-            Stage::Shown(guess) => (Some(guess), answer),
+            Stage::Guessed(response) => (Some(response), None),
+            Stage::Shown(response) => (Some(response), answer),
         };
-        let choice = |(guess, text): (StudentResponse, &String)| Choice {
+        let choice = |(response, text): (StudentResponse, &String)| Choice {
             text: text.clone(),
-            is_selected: given == Some(guess),
-            is_correct: correct == Some(guess),
-            msg: Effect::Lesson(LessonMsg::Guess(guess)),
+            is_selected: given == Some(response),
+            is_correct: correct == Some(response),
+            effect: Effect::Lesson(LessonMsg::Guess(response)),
         };
         let placed = self.course.ordering().unwrap_or_default().placed;
-        let open = self.course.words().choices.iter().enumerate().filter(|(index, _)| !placed.contains(index));
-        open.map(|(index, text)| choice((StudentResponse::Choice(index), text))).collect()
+        let unplaced = self.course.words().choices.iter().enumerate().filter(|(index, _)| !placed.contains(index));
+        unplaced.map(|(index, text)| choice((StudentResponse::Choice(index), text))).collect()
     }
 
     /// The button that leads on, followed by those that undo, retry and go back, where they apply.
@@ -378,36 +391,43 @@ impl LessonChapter<'_> {
         let (course, (index, count)) = (self.course, self.course.place());
         let next = |style, text| Some(button(style, text, LessonMsg::Next));
         let forward = if self.is_playing {
-            course.walkthrough().and(next(Style::Secondary, label!("walkthrough-skip")))
+            course.walkthrough().and(next(ButtonStyle::Secondary, label!("walkthrough-skip")))
         } else if course.is_goal() {
-            next(Style::Secondary, label!("lessons-explore"))
+            next(ButtonStyle::Secondary, label!("lessons-explore"))
         } else if course.waits_for_class() {
-            next(Style::Primary, label!("lessons-show-the-answer"))
+            next(ButtonStyle::Primary, label!("lessons-show-the-answer"))
         } else if course.can_reveal() {
-            Some(button(Style::Secondary, label!("lessons-just-show-me"), LessonMsg::Guess(StudentResponse::ShowMe)))
+            Some(button(
+                ButtonStyle::Secondary,
+                label!("lessons-just-show-me"),
+                LessonMsg::Guess(StudentResponse::ShowMe),
+            ))
         } else if course.is_open() && index + 1 < count {
-            next(Style::Secondary, label!("navigation-next-chapter"))
+            next(ButtonStyle::Secondary, label!("navigation-next-chapter"))
         } else if has_next_lesson || course.is_open() {
-            next(Style::Secondary, label!("lessons-explore"))
+            next(ButtonStyle::Secondary, label!("lessons-explore"))
         } else if course.precedes_challenge() {
-            next(Style::Primary, label!("challenge-start"))
+            next(ButtonStyle::Primary, label!("challenge-start"))
         } else if !course.words().button.is_empty() {
-            next(Style::Primary, course.words().button.clone())
+            next(ButtonStyle::Primary, course.words().button.clone())
         } else if index + 1 == count && !course.precedes_follow_up() {
-            next(Style::Primary, label!("lessons-explore"))
+            next(ButtonStyle::Primary, label!("lessons-explore"))
         } else {
-            next(Style::Primary, label!("navigation-next-chapter"))
+            next(ButtonStyle::Primary, label!("navigation-next-chapter"))
         };
-        let undo =
-            Button { style: Style::Secondary, text: label!("page-undo"), msg: Effect::Branches(BranchMsg::Undo) };
+        let undo = Button {
+            style: ButtonStyle::Secondary,
+            text: label!("page-undo"),
+            effect: Effect::Branches(BranchMsg::Undo),
+        };
         // A failed challenge has this button anyway.
-        let can_retry = self.is_resumed && course.attempt().is_none_or(|it| it.failure().is_none());
+        let can_retry = self.is_resumed && course.attempt().is_none_or(|attempt| attempt.failure().is_none());
         let retry = Button {
-            style: Style::Secondary,
+            style: ButtonStyle::Secondary,
             text: label!("challenge-retry"),
-            msg: Effect::Challenge(ChallengeMsg::Retry),
+            effect: Effect::Challenge(ChallengeMsg::Retry),
         };
-        let back = button(Style::Back, label!("navigation-previous"), LessonMsg::Back);
+        let back = button(ButtonStyle::Back, label!("navigation-previous"), LessonMsg::Back);
         [
             forward,
             (self.has_tried && self.session.to_undo().is_some()).then_some(undo),

@@ -5,14 +5,14 @@ use super::near_miss::near_miss;
 use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::lesson::challenge::{Attempt, Outcome};
-use crate::lesson::unit::ChallengeWords;
+use crate::lesson::unit::ChallengeWording;
 use crate::session::Session;
 
 /// The remaining actions and time.
 pub fn limits(attempt: &Attempt, session: &Session) -> String {
     let challenge = &attempt.challenge;
-    let left_us = challenge.deadline_us().saturating_sub(session.playhead_us().max(challenge.start_us()));
-    let seconds = left_us.div_ceil(1_000_000).to_string();
+    let remaining_us = challenge.deadline_us().saturating_sub(session.playhead_us().max(challenge.start_us()));
+    let seconds = remaining_us.div_ceil(1_000_000).to_string();
     match challenge.actions_left(session) {
         Some(count) => label!("challenge-actions-left", count = count, seconds = seconds),
         None => label!("challenge-time-left", seconds = seconds),
@@ -20,7 +20,7 @@ pub fn limits(attempt: &Attempt, session: &Session) -> String {
 }
 
 /// Why the goal can no longer be reached.
-pub fn failure(outcome: Outcome, words: &ChallengeWords, session: &Session) -> String {
+pub fn failure(outcome: Outcome, wording: &ChallengeWording, session: &Session) -> String {
     match outcome {
         Outcome::Solved => String::new(),
         Outcome::OutOfTime => label!("challenge-out-of-time"),
@@ -29,12 +29,15 @@ pub fn failure(outcome: Outcome, words: &ChallengeWords, session: &Session) -> S
         Outcome::Violation => (session.sim().violations().first())
             .map(|violation| wording::plain(session, &wording::violation(session, violation)))
             .unwrap_or_default(),
-        Outcome::Failed(index) => words.failures.get(index).cloned().unwrap_or_default(),
+        Outcome::Failed(index) => wording.failures.get(index).cloned().unwrap_or_default(),
     }
 }
 
 /// The unmet part of the goal, if the challenge has a text for it.
-pub fn unmet_goal(attempt: &Attempt, words: &ChallengeWords, session: &Session) -> Option<String> {
-    let lack = words.lacks.get(attempt.unmet(session)?)?;
-    Some(near_miss(&attempt.challenge, session).map_or_else(|| lack.clone(), |reason| language().both(lack, &reason)))
+pub fn unmet_goal(attempt: &Attempt, wording: &ChallengeWording, session: &Session) -> Option<String> {
+    let unmet_text = wording.lacks.get(attempt.unmet_check(session)?)?;
+    Some(
+        near_miss(&attempt.challenge, session)
+            .map_or_else(|| unmet_text.clone(), |reason| language().both(unmet_text, &reason)),
+    )
 }

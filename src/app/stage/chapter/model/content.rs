@@ -1,6 +1,6 @@
 //! The card beside the cluster during a lesson, as plain data that is ready to be drawn.
 
-use crate::app::common::model::path::NextStep;
+use crate::app::common::model::next_step::NextStep;
 use crate::app::stage::run::model::effect::Effect;
 use crate::lesson::unit::Successor;
 use crate::text::Sentence;
@@ -27,7 +27,7 @@ pub struct Card {
     /// Set if the headline and the text respond to an answer.
     pub verdict: Option<Verdict>,
     /// The question, once it has been answered or skipped.
-    pub asked: Option<String>,
+    pub answered_question: Option<String>,
     /// Why the given answer is wrong.
     pub mistake: Option<String>,
     /// A headline that states the correct answer. It is used when presentation mode hides `text`.
@@ -63,7 +63,7 @@ pub struct Card {
     /// Whether the lesson's graded challenge is over, so that the primary button can return to the assignment.
     pub has_ended_challenge: bool,
     /// Says that the chapters before this one were skipped.
-    pub skipped: Option<String>,
+    pub skipped_note: Option<String>,
     pub buttons: Vec<Button>,
     /// A key for the current group of buttons. The focus never passes between buttons of different sets, so a repeated
     /// Enter cannot reveal an answer.
@@ -82,7 +82,7 @@ pub struct BeatText {
 
 impl BeatText {
     /// The placeholder for the first sentence, until the run has reached its event.
-    pub fn invitation() -> Self {
+    pub fn placeholder() -> Self {
         let after = crate::label!("lessons-watch").into();
         Self { earlier: Vec::new(), before: Sentence::default(), marked: String::new(), after }
     }
@@ -91,7 +91,7 @@ impl BeatText {
 impl Card {
     /// The card in presentation mode. Without its prose, it keeps the question, the answer and the buttons.
     #[must_use]
-    pub fn presented(mut self, hides_prose: bool) -> Self {
+    pub fn for_presentation(mut self, hides_prose: bool) -> Self {
         self.is_prose_hidden = Some(hides_prose);
         if hides_prose {
             (self.rule, self.mistake, self.premise, self.beat) = (None, None, None, None);
@@ -119,11 +119,11 @@ pub struct Choice {
     pub is_selected: bool,
     /// False until the answer is revealed.
     pub is_correct: bool,
-    pub msg: Effect,
+    pub effect: Effect,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Style {
+pub enum ButtonStyle {
     Primary,
     Secondary,
     Back,
@@ -133,7 +133,7 @@ pub enum Style {
 
 #[derive(Debug)]
 pub struct Button {
-    pub style: Style,
+    pub style: ButtonStyle,
     pub text: String,
-    pub msg: Effect,
+    pub effect: Effect,
 }

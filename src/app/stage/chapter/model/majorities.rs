@@ -3,7 +3,7 @@
 //! In one, the student must leave the cluster without a majority. In the other, the student selects one majority that
 //! stores an entry (the holders) and another that votes, and finds that the two always overlap.
 
-use super::content::{Card, Style};
+use super::content::{ButtonStyle, Card};
 use crate::app::common::view::wording;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::label;
@@ -13,7 +13,7 @@ use crate::raft::ReplicaSet;
 use crate::session::{Condition, Session};
 use crate::text::Sentence;
 
-fn names(nodes: ReplicaSet, session: &Session) -> String {
+fn node_names(nodes: ReplicaSet, session: &Session) -> String {
     wording::plain(session, &wording::phrases(session).nodes(nodes))
 }
 
@@ -24,41 +24,42 @@ pub fn remaining_majority(course: &Course, session: &Session) -> Option<Sentence
     let mut sides = running().map(|id| running().filter(|&other| !sim.groups().are_apart(id, other)).collect());
     let side =
         sides.find(|&side| sim.voters().is_majority(side)).filter(|_| course.task() == [Condition::NoMajority])?;
-    Some(label!("lessons-still-a-majority", nodes = names(side, session)).into())
+    Some(label!("lessons-still-a-majority", nodes = node_names(side, session)).into())
 }
 
 /// Says how many nodes are left to select, or gives the result of the student's choice.
-pub fn add_majorities(card: &mut Card, course: &Course, session: &Session) {
-    let Some((group, choice)) = course.majorities().filter(|_| course.is_open()) else { return };
-    let (chosen, shared) = (choice.nodes(group), choice.shared());
-    if !choice.is_complete(group) {
-        let count = MAJORITY - chosen.len();
-        card.instruction = Some(if chosen.is_empty() {
+pub fn add_majority_feedback(card: &mut Card, course: &Course, session: &Session) {
+    let Some((group, majorities)) = course.majorities().filter(|_| course.is_open()) else { return };
+    let (selected, overlap) = (majorities.nodes(group), majorities.overlap());
+    if !majorities.is_complete(group) {
+        let count = MAJORITY - selected.len();
+        card.instruction = Some(if selected.is_empty() {
             label!("lessons-select-three")
         } else {
-            label!("lessons-select-more", nodes = names(chosen, session), count = count)
+            label!("lessons-select-more", nodes = node_names(selected, session), count = count)
         });
         return;
     }
     card.instruction = Some(label!("lessons-select-other-nodes"));
-    let Some(candidate) = choice.candidate().filter(|_| group == Group::Voters) else { return };
-    let candidate = names(ReplicaSet::only(candidate), session);
-    card.text = if shared == chosen {
+    let Some(candidate) = majorities.candidate().filter(|_| group == Group::Voters) else { return };
+    let candidate = node_names(ReplicaSet::only(candidate), session);
+    card.text = if overlap == selected {
         label!("lessons-all-voters-store", candidate = candidate)
     } else {
-        label!("lessons-groups-share", nodes = names(shared, session), candidate = candidate)
+        label!("lessons-groups-share", nodes = node_names(overlap, session), candidate = candidate)
     }
     .into();
-    if let Some(reveal) = card.buttons.first_mut() {
-        (reveal.style, reveal.text) = (Style::Primary, label!("lessons-impossible"));
+    if let Some(reveal_button) = card.buttons.first_mut() {
+        (reveal_button.style, reveal_button.text) = (ButtonStyle::Primary, label!("lessons-impossible"));
     }
 }
 
 /// The coloured bands that show the selected holders and voters in the cluster view.
 pub fn bands(course: &Course, session: &Session) -> Vec<Band> {
-    let Some((group, choice)) = course.majorities() else { return Vec::new() };
-    let band = |nodes, name: String| Band { nodes, description: format!("{name}: {}", names(nodes, session)), name };
-    let voters = (group == Group::Voters).then(|| band(choice.voters, label!("lessons-band-voters")));
-    let all = [band(choice.holders, label!("lessons-band-holders"))].into_iter().chain(voters);
-    all.filter(|band| !band.nodes.is_empty()).collect()
+    let Some((group, majorities)) = course.majorities() else { return Vec::new() };
+    let band =
+        |nodes, name: String| Band { nodes, description: format!("{name}: {}", node_names(nodes, session)), name };
+    let voters = (group == Group::Voters).then(|| band(majorities.voters, label!("lessons-band-voters")));
+    let bands = [band(majorities.holders, label!("lessons-band-holders"))].into_iter().chain(voters);
+    bands.filter(|band| !band.nodes.is_empty()).collect()
 }

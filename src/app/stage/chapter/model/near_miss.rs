@@ -18,7 +18,7 @@ fn latest_committed_value(sim: &Sim) -> Option<u64> {
 
 /// Says why the client's last read was not stale. A read violates nothing if it has every write that was committed when
 /// it began.
-fn last_read(sim: &Sim) -> Option<String> {
+fn explain_last_read(sim: &Sim) -> Option<String> {
     let value = sim.clients().first()?.requests().rfind(|request| request.want == ClientOperation::Read)?.result?;
     let latest = latest_committed_value(sim)?;
     Some(if value == latest {
@@ -35,7 +35,7 @@ pub fn near_miss(challenge: &Challenge, session: &Session) -> Option<String> {
     if !challenge.goal.contains(&Check::Is(Condition::Broken)) || !sim.violations().is_empty() {
         None
     } else if challenge.tools.contains(&Tool::Read) {
-        last_read(sim)
+        explain_last_read(sim)
     } else {
         (leaders(sim).count() > 1).then(|| label!("near-miss-terms"))
     }

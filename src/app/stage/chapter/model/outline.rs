@@ -23,26 +23,29 @@ pub struct Line<'a> {
 /// Whether the result of the chapter and of its exercise is on display.
 fn is_chapter_finished(run: RunContext<'_>, course: &Course) -> bool {
     let awaits_result = course.is_open() || matches!(course.stage(), Stage::Guessed(_));
-    !awaits_result && !course.precedes_exercise() && run.school.unfinished_passage().is_none() && !run.time.is_going()
+    !awaits_result
+        && !course.precedes_exercise()
+        && run.lesson_player.unfinished_passage().is_none()
+        && !run.playback.is_going()
 }
 
 /// The lines of the outline; `None` if the lesson has none. In the exercise in which the student puts the steps of the
 /// proof in order, they are the steps placed so far.
 pub fn outline(run: RunContext<'_>) -> Option<Vec<Line<'_>>> {
-    let course = run.school.course().filter(|course| !course.notes().outline.is_empty())?;
+    let course = run.lesson_player.course().filter(|course| !course.notes().outline.is_empty())?;
     if let Some(ordering) = course.ordering().filter(|_| course.is_open()) {
         let line =
             |index: usize| Line { text: &course.words().choices[index], state: LineState::Established, is_case: false };
         return Some(ordering.placed.into_iter().map(line).collect());
     }
-    let number = course.chapter().map(|(_lesson, index)| index + 1)?;
-    let finished = if is_chapter_finished(run, course) { number } else { number - 1 };
+    let current_chapter = course.chapter().map(|(_lesson, index)| index + 1)?;
+    let finished_chapters = if is_chapter_finished(run, course) { current_chapter } else { current_chapter - 1 };
     let lines =
         course.notes().outline.iter().map(|OutlineLine { chapters: [first, last], question, result, is_case }| {
-            let (text, state) = if *last <= finished {
+            let (text, state) = if *last <= finished_chapters {
                 (result, LineState::Established)
             } else {
-                (question, if *first <= number { LineState::Current } else { LineState::Ahead })
+                (question, if *first <= current_chapter { LineState::Current } else { LineState::Ahead })
             };
             Line { text, state, is_case: *is_case }
         });

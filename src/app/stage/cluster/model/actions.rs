@@ -84,20 +84,21 @@ pub enum ClusterAction {
 /// Builds the command that moves each node, and the first `clients` clients, to a side of a partition. `new_group` maps
 /// an id and its current group to its new group. The groups are then renumbered without gaps, largest first, so a
 /// client that joins later is on the largest side.
-fn regroup(session: &Session, clients: usize, put: impl Fn(ReplicaId, u8) -> u8) -> Command {
+fn regroup(session: &Session, clients: usize, new_group: impl Fn(ReplicaId, u8) -> u8) -> Command {
     let (sim, old) = (session.sim(), session.sim().groups());
     let clients = (0..clients).filter_map(|client| u8::try_from(client).ok()).map(client_id);
-    let wanted: Vec<(ReplicaId, u8)> = sim.ids().chain(clients).map(|id| (id, put(id, old.of(id)))).collect();
+    let assignments: Vec<(ReplicaId, u8)> =
+        sim.ids().chain(clients).map(|id| (id, new_group(id, old.of(id)))).collect();
     let mut numbers: Vec<u8> = Vec::new();
-    for &(_, group) in &wanted {
+    for &(_, group) in &assignments {
         if !numbers.contains(&group) {
             numbers.push(group);
         }
     }
-    let size = |group: u8| wanted.iter().filter(|(id, it)| *it == group && client_number(*id).is_none()).count();
+    let size = |group: u8| assignments.iter().filter(|(id, it)| *it == group && client_number(*id).is_none()).count();
     numbers.sort_by_key(|&group| std::cmp::Reverse(size(group)));
     let mut groups = Groups::default();
-    for (id, group) in wanted {
+    for (id, group) in assignments {
         let number = numbers.iter().position(|&known| known == group).unwrap_or(0);
         groups.put(id, u8::try_from(number).unwrap_or(0));
     }
@@ -106,16 +107,17 @@ fn regroup(session: &Session, clients: usize, put: impl Fn(ReplicaId, u8) -> u8)
 
 /// Converts an action into the commands that perform it, in order. Reads and writes use the first client.
 #[must_use]
-pub fn commands(session: &Session, act: ClusterAction) -> Vec<Command> {
-    commands_for_client(session, act, 0)
+pub fn commands(session: &Session, action: ClusterAction) -> Vec<Command> {
+    commands_for_client(session, action, 0)
 }
 
 /// Like [`commands`], with the client that reads or writes.
-pub(crate) fn commands_for_client(session: &Session, act: ClusterAction, client: u8) -> Vec<Command> {
+pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, client: u8) -> Vec<Command> {
     let sim = session.sim();
     let value = next_value(sim);
-    let join_first = || sim.clients().is_empty().then(|| Command::AddClient { options: ClientOptions::default() });
-    match act {
+    let add_first_client =
+        || sim.clients().is_empty().then(|| Command::AddClient { options: ClientOptions::default() });
+    match action {
         ClusterAction::Crash(replica) => vec![Command::Crash { replica, keep_unflushed: false }],
         ClusterAction::Start { node: replica, is_wiped } => vec![Command::Restart { replica, is_wiped }],
         ClusterAction::Resume(replica) => vec![Command::Resume { replica }],
@@ -123,44 +125,47 @@ pub(crate) fn commands_for_client(session: &Session, act: ClusterAction, client:
             sim.campaign(replica).map(|event| Command::RunNow { event }).into_iter().collect()
         }
         ClusterAction::SetVoter { node: voter, votes } => {
-            let how = if votes { MemberChange::Add } else { MemberChange::Remove };
-            let leader =
-                sim.leader().map(|(replica, _)| Command::ChangeMembers { replica, how, who: ReplicaSet::only(voter) });
+            let change = if votes { MemberChange::Add } else { MemberChange::Remove };
+            let leader = sim.leader().map(|(replica, _)| Command::ChangeMembers {
+                replica,
+                how: change,
+                who: ReplicaSet::only(voter),
+            });
             leader.into_iter().collect()
         }
         ClusterAction::Replace { node, by } => {
             let who = sim.voters().all().without(ReplicaSet::only(node)).union(ReplicaSet::only(by));
-            let how = MemberChange::Replace;
-            sim.leader().map(|(replica, _)| Command::ChangeMembers { replica, how, who }).into_iter().collect()
+            let change = MemberChange::Replace;
+            sim.leader().map(|(replica, _)| Command::ChangeMembers { replica, how: change, who }).into_iter().collect()
         }
         ClusterAction::HandOver(to) => {
             sim.leader().map(|(replica, _)| Command::Transfer { replica, to: Some(to) }).into_iter().collect()
         }
-        ClusterAction::Read => join_first().into_iter().chain([Command::ClientRead { client, key: 0 }]).collect(),
+        ClusterAction::Read => add_first_client().into_iter().chain([Command::ClientRead { client, key: 0 }]).collect(),
         ClusterAction::CutOff { nodes, with_client } => {
-            let own = sim.groups().last() + 1;
-            let goes = |id: ReplicaId| if client_number(id).is_some() { with_client } else { nodes.contains(id) };
+            let new_side = sim.groups().last() + 1;
+            let moves = |id: ReplicaId| if client_number(id).is_some() { with_client } else { nodes.contains(id) };
             // If there is no client yet, one is added now so that it can be put on this side.
             let clients = sim.clients().len().max(usize::from(with_client));
-            let cut = regroup(session, clients, |id, group| if goes(id) { own } else { group });
-            join_first().filter(|_| with_client).into_iter().chain([cut]).collect()
+            let partition = regroup(session, clients, |id, group| if moves(id) { new_side } else { group });
+            add_first_client().filter(|_| with_client).into_iter().chain([partition]).collect()
         }
         ClusterAction::Join { node, with } => {
             let groups = sim.groups();
-            let (mine, theirs) = (groups.of(node), groups.of(with));
+            let (old_side, new_side) = (groups.of(node), groups.of(with));
             // The clients move with the last node of their side, because they could otherwise reach no node.
-            let is_last = sim.ids().all(|id| id == node || groups.of(id) != mine);
-            let goes = |id: ReplicaId, group: u8| id == node || is_last && group == mine;
-            vec![regroup(session, sim.clients().len(), |id, group| if goes(id, group) { theirs } else { group })]
+            let is_last = sim.ids().all(|id| id == node || groups.of(id) != old_side);
+            let moves = |id: ReplicaId, group: u8| id == node || is_last && group == old_side;
+            vec![regroup(session, sim.clients().len(), |id, group| if moves(id, group) { new_side } else { group })]
         }
         ClusterAction::WriteHere(replica) => vec![Command::Append { replica, key: 0, value, count: 1 }],
         ClusterAction::Write => {
             let write = Command::ClientRequest { client, key: 0, value };
-            join_first().into_iter().chain([write]).collect()
+            add_first_client().into_iter().chain([write]).collect()
         }
         ClusterAction::WriteSteadily(is_on) => {
             let rate = Command::SetRate { client, every_us: if is_on { WRITE_INTERVAL_US } else { 0 } };
-            join_first().into_iter().chain([rate]).collect()
+            add_first_client().into_iter().chain([rate]).collect()
         }
         ClusterAction::Deliver((from, to, number, is_copy)) => {
             vec![Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } }]

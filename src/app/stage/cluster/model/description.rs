@@ -2,7 +2,7 @@
 //! it is in its current state.
 
 use super::actions::Selected;
-use crate::app::common::view::flights::find;
+use crate::app::common::view::flights::find_flight;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::view::scene::client;
 use crate::explain::Question;
@@ -18,14 +18,14 @@ pub struct Description {
 }
 
 /// The nodes on each side of a partition. A connected cluster has one side.
-pub fn sides(sim: &Sim) -> Vec<ReplicaSet> {
+pub fn partition_sides(sim: &Sim) -> Vec<ReplicaSet> {
     let groups = sim.groups();
     let side = |group| sim.ids().filter(|&id| groups.of(id) == group).collect::<ReplicaSet>();
     (0..=groups.last()).map(side).filter(|side| !side.is_empty()).collect()
 }
 
 /// Describes the step that sent a message, if its trace is still kept.
-fn origin(session: &Session, (from, to, number, _): FlightName) -> Option<Sentence> {
+fn describe_sending(session: &Session, (from, to, number, _): FlightName) -> Option<Sentence> {
     let sends = |event: &TraceEvent| match event.what {
         TraceEventKind::Sent { to: receiver, number: sent, .. } => {
             (event.replica, receiver, sent) == (from, to, number)
@@ -38,14 +38,14 @@ fn origin(session: &Session, (from, to, number, _): FlightName) -> Option<Senten
 
 /// Describes the selection. `None` if the subject no longer exists.
 pub fn describe(session: &Session, subject: Selected) -> Option<Description> {
-    let (sim, words) = (session.sim(), wording::words(session));
-    let entry = |offset| format!("{} {}", capital(words.entry), words.number(offset));
+    let (sim, terminology) = (session.sim(), wording::words(session));
+    let entry = |offset| format!("{} {}", capital(terminology.entry), terminology.number(offset));
     let (name, reason) = match subject {
         Selected::Node(id) => (wording::node(session, id), wording::node_reason(session, id)),
         Selected::Message(message @ (from, to, ..)) => {
-            let summary = find(sim, message)?.message.summary();
+            let summary = find_flight(sim, message)?.message.summary();
             let name = wording::plain(session, &language().pending(&message.into(), Some(&summary)));
-            (name, origin(session, message).unwrap_or_else(|| language().sender_and_receiver(from, to)))
+            (name, describe_sending(session, message).unwrap_or_else(|| language().sender_and_receiver(from, to)))
         }
         Selected::Entry(offset) => (entry(offset), wording::answer(session, Question::WhyNotCommitted { offset })),
         Selected::EntryOn(id, offset) => (entry(offset), wording::entry(session, id, offset)?),
@@ -58,7 +58,7 @@ pub fn describe(session: &Session, subject: Selected) -> Option<Description> {
             (name.clone(), name.into())
         }
         Selected::PARTITION => {
-            let sides = Some(sides(sim)).filter(|sides| sides.len() > 1)?;
+            let sides = Some(partition_sides(sim)).filter(|sides| sides.len() > 1)?;
             (label!("page-heal-partition"), language().water(&sides))
         }
     };

@@ -6,13 +6,13 @@
 //! arrows share one path per term (`bundles.rs`).
 
 use super::bundles::Bundles;
-use super::cargo::Shipments;
-use super::frames::{STEP_MS, ease, mark, set};
+use super::entry_animation::EntryAnimations;
+use super::frames::{STEP_MS, ease_out, set_attribute, toggle_attribute};
 use crate::app::common::ui::browser;
 use crate::app::common::view::disk_work::percent;
 use crate::app::common::view::rpc::MessageId;
-use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, DETAILED_NODES_MAX, Key};
-use crate::app::stage::cluster::view::cargo::Cargoes;
+use crate::app::stage::cluster::view::arrows::{Arrow, ArrowKey, Arrows, DETAILED_NODES_MAX};
+use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::cluster::view::scene::Scene;
@@ -34,13 +34,13 @@ const EXPIRING_FRACTION: f64 = 0.34;
 
 /// The animated elements of a node.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct TimerRefs {
+pub struct NodeRefs {
     /// The node itself, which can receive the focus.
     pub node: NodeRef,
     /// The arc of its timer.
-    pub line: NodeRef,
+    pub timer_arc: NodeRef,
     /// The marker at the end of the arc.
-    pub spark: NodeRef,
+    pub timer_tip: NodeRef,
     /// The bar that shows the progress of its slow work, such as a disk sync.
     pub work: NodeRef,
 }
@@ -73,12 +73,12 @@ struct ArrowAnimation {
 
 /// The state that the animation keeps between frames.
 #[derive(Debug, Default)]
-struct Parts {
-    nodes: Vec<TimerRefs>,
-    burning: Vec<TimerAnimation>,
+struct AnimationState {
+    nodes: Vec<NodeRefs>,
+    timers: Vec<TimerAnimation>,
     /// The start and the end of each node's work, by id.
     work_us: Vec<Option<(u64, u64)>>,
-    flights: BTreeMap<Key, ArrowAnimation>,
+    flights: BTreeMap<ArrowKey, ArrowAnimation>,
     /// The scene and the layout for which `arrows` was computed.
     prepared: Option<(Scene, Rc<SceneLayout>)>,
     arrows: Rc<Arrows>,
@@ -87,35 +87,35 @@ struct Parts {
     /// When a node was last added.
     rearranged_ms: Option<f64>,
     /// The log entries that move with the arrows.
-    shipments: Shipments,
+    entry_animations: EntryAnimations,
     /// The entries of the messages in the scene that is prepared next.
-    cargoes: Cargoes,
+    entries_by_message: CarriedEntriesByMessage,
     bundles: Bundles,
     is_playing: bool,
     /// The virtual time on screen, which follows a step with a short delay: from, to, and since when.
-    glide: Option<(u64, u64, f64)>,
+    time_transition: Option<(u64, u64, f64)>,
 }
 
 /// References to all animated elements, with their animation state. Clones share both.
 #[derive(Clone, Debug, Default)]
 pub struct Motion {
-    stage: NodeRef,
+    svg: NodeRef,
     clock: NodeRef,
-    now: NodeRef,
-    past: NodeRef,
-    parts: Rc<RefCell<Parts>>,
+    playhead: NodeRef,
+    past_clip: NodeRef,
+    state: Rc<RefCell<AnimationState>>,
 }
 
 impl PartialEq for Motion {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.parts, &other.parts)
+        Rc::ptr_eq(&self.state, &other.state)
     }
 }
 
 impl Motion {
     /// The SVG element of the cluster view.
-    pub fn stage(&self) -> NodeRef {
-        self.stage.clone()
+    pub fn svg(&self) -> NodeRef {
+        self.svg.clone()
     }
 
     pub fn clock(&self) -> NodeRef {
@@ -123,37 +123,37 @@ impl Motion {
     }
 
     /// The playhead of the timeline.
-    pub fn now(&self) -> NodeRef {
-        self.now.clone()
+    pub fn playhead(&self) -> NodeRef {
+        self.playhead.clone()
     }
 
     /// The clipping rectangle of the timeline. The past, inside it, is drawn solid, and the rest pale.
-    pub fn past(&self) -> NodeRef {
-        self.past.clone()
+    pub fn past_clip(&self) -> NodeRef {
+        self.past_clip.clone()
     }
 
     /// The elements of the node with this index in the scene.
-    pub fn node(&self, place: usize) -> TimerRefs {
-        self.parts.borrow().nodes.get(place).cloned().unwrap_or_default()
+    pub fn node_refs(&self, node_index: usize) -> NodeRefs {
+        self.state.borrow().nodes.get(node_index).cloned().unwrap_or_default()
     }
 
     pub fn arrows(&self) -> Rc<Arrows> {
-        self.parts.borrow().arrows.clone()
+        self.state.borrow().arrows.clone()
     }
 
     pub fn arriving(&self) -> Vec<(Rc<Arrow>, FlightRefs)> {
-        self.parts.borrow().arriving.iter().map(|(arrow, moving)| (arrow.clone(), moving.refs.clone())).collect()
+        self.state.borrow().arriving.iter().map(|(arrow, animation)| (arrow.clone(), animation.refs.clone())).collect()
     }
 
     /// The messages within `reach` of a point, nearest first, each with its [rank](Arrow::hit_rank).
     pub fn messages_at(&self, at: Point, reach: f64) -> Vec<(f64, FlightName)> {
-        let parts = self.parts.borrow();
-        let mut near: Vec<_> = parts
+        let state = self.state.borrow();
+        let mut near: Vec<_> = state
             .arrows
             .arrows
             .iter()
             .filter_map(|arrow| {
-                Some((arrow.remoteness(at, parts.flights.get(&arrow.key())?.progress, reach)?, arrow.flight.name?))
+                Some((arrow.hit_rank(at, state.flights.get(&arrow.key())?.progress, reach)?, arrow.flight.name?))
             })
             .collect();
         near.sort_by(|(one, _), (other, _)| one.total_cmp(other));
@@ -162,80 +162,90 @@ impl Motion {
 
     /// With reduced motion, timers and arrows advance in coarse steps during playback, and are exact otherwise.
     pub fn set_playing(&self, is_playing: bool) {
-        self.parts.borrow_mut().is_playing = is_playing;
+        self.state.borrow_mut().is_playing = is_playing;
     }
 
     /// The elements of an arrow.
-    pub fn flight(&self, arrow: &Arrow) -> FlightRefs {
-        self.parts.borrow().flights.get(&arrow.key()).map(|moving| moving.refs.clone()).unwrap_or_default()
+    pub fn flight_refs(&self, arrow: &Arrow) -> FlightRefs {
+        self.state.borrow().flights.get(&arrow.key()).map(|animation| animation.refs.clone()).unwrap_or_default()
     }
 
     /// Whether the nodes are moving to new positions because a node has been added.
     pub fn is_rearranging(&self) -> bool {
-        self.parts.borrow().rearranged_ms.is_some_and(|since_ms| browser::now_ms() - since_ms < REARRANGE_MS)
+        self.state.borrow().rearranged_ms.is_some_and(|since_ms| browser::now_ms() - since_ms < REARRANGE_MS)
     }
 
     /// Renders the log entries that move with the arrows.
-    pub fn shipments(&self) -> Html {
-        self.parts.borrow().shipments.view()
+    pub fn entry_animations(&self) -> Html {
+        self.state.borrow().entry_animations.view()
     }
 
     /// The shared paths of the arrows that have no elements of their own.
     pub fn bundles(&self) -> Html {
-        self.parts.borrow().bundles.view()
+        self.state.borrow().bundles.view()
     }
 
     /// Sets the entries that the messages of the next scene carry.
-    pub fn load(&self, cargoes: Cargoes) {
-        self.parts.borrow_mut().cargoes = cargoes;
+    pub fn set_carried_entries(&self, entries_by_message: CarriedEntriesByMessage) {
+        self.state.borrow_mut().entries_by_message = entries_by_message;
     }
 
     /// Sets the start and the end of each node's work.
-    pub fn load_work(&self, work_us: Vec<Option<(u64, u64)>>) {
-        self.parts.borrow_mut().work_us = work_us;
+    pub fn set_work_periods(&self, work_us: Vec<Option<(u64, u64)>>) {
+        self.state.borrow_mut().work_us = work_us;
     }
 
     /// Lays out the arrows of a scene, before it is drawn. `delivered` are the messages whose arrival is to be
     /// animated.
-    pub fn prepare(&self, scene: &Scene, floor: &Rc<SceneLayout>, at_us: u64, delivered: &[MessageId]) {
-        let parts = &mut *self.parts.borrow_mut();
-        let same_floor = parts.prepared.as_ref().filter(|(_, known)| known.spots == floor.spots);
-        if same_floor.is_some_and(|(known, _)| known == scene) {
+    pub fn prepare(&self, scene: &Scene, layout: &Rc<SceneLayout>, at_us: u64, delivered: &[MessageId]) {
+        let state = &mut *self.state.borrow_mut();
+        let same_layout = state.prepared.as_ref().filter(|(_, known)| known.spots == layout.spots);
+        if same_layout.is_some_and(|(known, _)| known == scene) {
             return;
         }
-        let previous = same_floor.map(|_| parts.arrows.clone()).unwrap_or_default();
+        let previous = same_layout.map(|_| state.arrows.clone()).unwrap_or_default();
         // The arrows of a new layout appear without animation.
-        let since_ms = same_floor.is_none().then_some(f64::MIN);
-        if parts.prepared.as_ref().is_some_and(|(_, known)| known.spots.len() + 1 == floor.spots.len()) {
-            parts.rearranged_ms = Some(browser::now_ms());
+        let since_ms = same_layout.is_none().then_some(f64::MIN);
+        if state.prepared.as_ref().is_some_and(|(_, known)| known.spots.len() + 1 == layout.spots.len()) {
+            state.rearranged_ms = Some(browser::now_ms());
         }
-        parts.prepared = Some((scene.clone(), floor.clone()));
-        parts.arrows = Rc::new(Arrows::new(scene, floor, at_us, &previous));
-        parts.nodes.resize_with(scene.nodes.len(), TimerRefs::default);
-        parts.burning.resize(scene.nodes.len(), TimerAnimation::default());
-        let mut gone = std::mem::take(&mut parts.flights);
-        let keys = parts.arrows.arrows.iter().map(|arrow| arrow.key());
-        parts.flights = keys
+        state.prepared = Some((scene.clone(), layout.clone()));
+        state.arrows = Rc::new(Arrows::new(scene, layout, at_us, &previous));
+        state.nodes.resize_with(scene.nodes.len(), NodeRefs::default);
+        state.timers.resize(scene.nodes.len(), TimerAnimation::default());
+        let mut old_animations = std::mem::take(&mut state.flights);
+        let keys = state.arrows.arrows.iter().map(|arrow| arrow.key());
+        state.flights = keys
             .map(|key| {
-                (key, gone.remove(&key).unwrap_or_else(|| ArrowAnimation { since_ms, ..ArrowAnimation::default() }))
+                (
+                    key,
+                    old_animations
+                        .remove(&key)
+                        .unwrap_or_else(|| ArrowAnimation { since_ms, ..ArrowAnimation::default() }),
+                )
             })
             .collect();
-        let arrived =
-            previous.arrows.iter().filter(|it| delivered.contains(&(it.flight.from, it.flight.to, it.flight.number)));
-        parts.arriving = arrived
-            .filter_map(|it| {
+        let arrived = previous
+            .arrows
+            .iter()
+            .filter(|arrow| delivered.contains(&(arrow.flight.from, arrow.flight.to, arrow.flight.number)));
+        state.arriving = arrived
+            .filter_map(|arrow| {
                 Some((
-                    it.clone(),
-                    ArrowAnimation { progress: gone.get(&it.key())?.progress, ..ArrowAnimation::default() },
+                    arrow.clone(),
+                    ArrowAnimation {
+                        progress: old_animations.get(&arrow.key())?.progress,
+                        ..ArrowAnimation::default()
+                    },
                 ))
             })
             .collect();
         let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
-        parts.bundles.prepare(if is_crowded { &parts.arrows.arrows } else { &[] });
+        state.bundles.prepare(if is_crowded { &state.arrows.arrows } else { &[] });
         let is_forward = since_ms.is_none() && at_us >= previous.at_us;
-        parts.shipments.prepare(
-            if is_crowded { &[] } else { &parts.arrows.arrows },
-            &parts.cargoes,
+        state.entry_animations.prepare(
+            if is_crowded { &[] } else { &state.arrows.arrows },
+            &state.entries_by_message,
             delivered,
             is_forward,
         );
@@ -246,8 +256,8 @@ impl Motion {
         if let Some(clock) = self.clock.cast::<web_sys::Element>() {
             clock.set_text_content(Some(time));
         }
-        set(&self.now, "transform", &translation((x, 0.0)));
-        set(&self.past, "width", &x.max(0.0).to_string());
+        set_attribute(&self.playhead, "transform", &translation((x, 0.0)));
+        set_attribute(&self.past_clip, "width", &x.max(0.0).to_string());
     }
 
     /// The time to draw: a jump forward is spread over a moment if `is_smooth`.
@@ -257,99 +267,102 @@ impl Motion {
         clippy::cast_sign_loss,
         reason = "a part of a short gap"
     )]
-    pub fn glide(&self, at_us: u64, now_ms: f64, is_smooth: bool) -> u64 {
-        let glide = &mut self.parts.borrow_mut().glide;
+    pub fn smoothed_time_us(&self, at_us: u64, now_ms: f64, is_smooth: bool) -> u64 {
+        let glide = &mut self.state.borrow_mut().time_transition;
         let (from_us, _, since_ms) = *glide.insert(match *glide {
             Some(known @ (_, to_us, _)) if is_smooth && to_us == at_us => known,
             Some((_, before_us, _)) if is_smooth && before_us < at_us => (before_us, at_us, now_ms),
             _ => (at_us, at_us, now_ms),
         });
-        at_us - ((at_us - from_us) as f64 * (1.0 - ease((now_ms - since_ms) / STEP_MS))) as u64
+        at_us - ((at_us - from_us) as f64 * (1.0 - ease_out((now_ms - since_ms) / STEP_MS))) as u64
     }
 
     /// Positions all animated elements for the virtual time `at_us`. `now_ms` is real time, and `is_still` turns
     /// transitions off. Returns true if an animation is still running, so that another frame is needed even while the
     /// run is paused.
-    pub fn draw(&self, scene: &Scene, floor: &SceneLayout, at_us: u64, now_ms: f64, is_still: bool) -> bool {
-        let mut parts = self.parts.borrow_mut();
-        let mut goes_on = false;
-        let is_coarse = is_still && parts.is_playing;
-        let is_busy = parts.is_playing && scene.nodes.len() > DETAILED_NODES_MAX;
-        for (node, refs) in scene.nodes.iter().zip(&parts.nodes) {
-            if let Some(&Some((start_us, end_us))) = parts.work_us.get(node.id.index()) {
-                set(&refs.work, "stroke-dasharray", &format!("{} 100", percent(start_us, end_us, at_us)));
+    pub fn draw(&self, scene: &Scene, layout: &SceneLayout, at_us: u64, now_ms: f64, is_still: bool) -> bool {
+        let mut state = self.state.borrow_mut();
+        let mut is_animating = false;
+        let is_coarse = is_still && state.is_playing;
+        let skips_small_changes = state.is_playing && scene.nodes.len() > DETAILED_NODES_MAX;
+        for (node, refs) in scene.nodes.iter().zip(&state.nodes) {
+            if let Some(&Some((start_us, end_us))) = state.work_us.get(node.id.index()) {
+                set_attribute(&refs.work, "stroke-dasharray", &format!("{} 100", percent(start_us, end_us, at_us)));
             }
         }
-        for (place, node) in scene.nodes.iter().enumerate() {
-            let (Some(it), Some(refs), Some(spot)) =
-                (node.fuse, parts.nodes.get(place).cloned(), floor.spots.get(place))
+        for (node_index, node) in scene.nodes.iter().enumerate() {
+            let (Some(timer_ring), Some(refs), Some(position)) =
+                (node.fuse, state.nodes.get(node_index).cloned(), layout.spots.get(node_index))
             else {
                 continue;
             };
-            let burning = &mut parts.burning[place];
-            if it.due_us != burning.due_us {
+            let timer_animation = &mut state.timers[node_index];
+            if timer_ring.due_us != timer_animation.due_us {
                 // A node's first timer appears without animation.
-                let since_ms = if burning.due_us == 0 { f64::MIN } else { now_ms };
-                *burning = TimerAnimation { due_us: it.due_us, since_ms, drawn: 0.0 };
+                let since_ms = if timer_animation.due_us == 0 { f64::MIN } else { now_ms };
+                *timer_animation = TimerAnimation { due_us: timer_ring.due_us, since_ms, drawn: 0.0 };
             }
-            let unrolled = if is_still { 1.0 } else { ease((now_ms - burning.since_ms) / TIMER_GROW_MS) };
-            goes_on |= unrolled < 1.0;
-            let left =
-                if is_coarse { (it.left(at_us) * 4.0).ceil() / 4.0 } else { it.left(at_us) * unrolled }.max(0.004);
-            let (ring, radius) = (spot.measures.ring, spot.radius);
+            let growth = if is_still { 1.0 } else { ease_out((now_ms - timer_animation.since_ms) / TIMER_GROW_MS) };
+            is_animating |= growth < 1.0;
+            let remaining =
+                if is_coarse { (timer_ring.left(at_us) * 4.0).ceil() / 4.0 } else { timer_ring.left(at_us) * growth }
+                    .max(0.004);
+            let (ring, radius) = (position.measures.ring, position.radius);
             // Among many small timers, a change of less than a pixel is not worth a repaint.
-            if is_busy && (left - burning.drawn).abs() * std::f64::consts::TAU * ring < 1.0 {
+            if skips_small_changes && (remaining - timer_animation.drawn).abs() * std::f64::consts::TAU * ring < 1.0 {
                 continue;
             }
-            burning.drawn = left;
-            set(&refs.line, "d", &timer_arc(ring, radius, left));
-            set(&refs.spark, "transform", &translation(polar_point(ring, 1.0 - left)));
-            for element in [&refs.line, &refs.spark] {
-                mark(element, "data-soon", it.left(at_us) < EXPIRING_FRACTION);
+            timer_animation.drawn = remaining;
+            set_attribute(&refs.timer_arc, "d", &timer_arc(ring, radius, remaining));
+            set_attribute(&refs.timer_tip, "transform", &translation(polar_point(ring, 1.0 - remaining)));
+            for element in [&refs.timer_arc, &refs.timer_tip] {
+                toggle_attribute(element, "data-soon", timer_ring.left(at_us) < EXPIRING_FRACTION);
             }
         }
-        let head_size = (floor.radius * 0.33).clamp(9.0, 1.1 * floor.ground().rem.max(9.0));
-        goes_on |= parts.draw_arrows(head_size, at_us, now_ms, is_still);
-        let Parts { flights, shipments, .. } = &mut *parts;
-        let progress = |key: &Key| flights.get(key).map(|moving| (moving.progress, moving.since_ms.unwrap_or(now_ms)));
-        shipments.draw(&self.stage, &progress, head_size, now_ms, is_still) || goes_on
+        let head_size = (layout.radius * 0.33).clamp(9.0, 1.1 * layout.ground().rem.max(9.0));
+        is_animating |= state.draw_arrows(head_size, at_us, now_ms, is_still);
+        let AnimationState { flights, entry_animations, .. } = &mut *state;
+        let progress = |key: &ArrowKey| {
+            flights.get(key).map(|animation| (animation.progress, animation.since_ms.unwrap_or(now_ms)))
+        };
+        entry_animations.draw(&self.svg, &progress, head_size, now_ms, is_still) || is_animating
     }
 }
 
-impl Parts {
+impl AnimationState {
     /// Extends each arrow to its message's progress. Returns true while an arrow is still growing or arriving.
     fn draw_arrows(&mut self, head_size: f64, at_us: u64, now_ms: f64, is_still: bool) -> bool {
         let draw = |arrow: &Arrow, refs: &FlightRefs, progress: f64| {
-            set(&refs.trail, "d", &arrow.route.path(progress));
-            set(&refs.head, "d", &arrow.route.head(progress, head_size));
+            set_attribute(&refs.trail, "d", &arrow.route.path(progress));
+            set_attribute(&refs.head, "d", &arrow.route.head(progress, head_size));
         };
-        let mut goes_on = false;
+        let mut is_animating = false;
         // A reply leaves after its request has arrived.
         let delay_ms = if self.arriving.is_empty() { 0.0 } else { STEP_MS };
         for arrow in &self.arrows.arrows {
-            let Some(moving) = self.flights.get_mut(&arrow.key()) else { continue };
-            let since_ms = *moving.since_ms.get_or_insert(now_ms + delay_ms);
+            let Some(animation) = self.flights.get_mut(&arrow.key()) else { continue };
+            let since_ms = *animation.since_ms.get_or_insert(now_ms + delay_ms);
             let grown = if is_still || arrow.flight.lost.flatten().is_some() {
                 1.0
             } else {
-                ease((now_ms - since_ms) / GROW_MS)
+                ease_out((now_ms - since_ms) / GROW_MS)
             };
-            goes_on |= grown < 1.0;
-            moving.progress = arrow.progress(if is_still && self.is_playing { self.arrows.at_us } else { at_us })
+            is_animating |= grown < 1.0;
+            animation.progress = arrow.progress(if is_still && self.is_playing { self.arrows.at_us } else { at_us })
                 * (0.25 + 0.75 * grown);
-            if moving.refs.trail.get().is_some() {
-                draw(arrow, &moving.refs, moving.progress);
+            if animation.refs.trail.get().is_some() {
+                draw(arrow, &animation.refs, animation.progress);
             } else {
-                self.bundles.add(arrow, moving.progress, head_size);
+                self.bundles.add(arrow, animation.progress, head_size);
             }
         }
         self.bundles.flush();
-        self.arriving.retain_mut(|(arrow, moving)| {
-            let part = ((now_ms - *moving.since_ms.get_or_insert(now_ms)) / STEP_MS).clamp(0.0, 1.0);
-            draw(arrow, &moving.refs, moving.progress + (1.0 - moving.progress) * part);
-            mark(&moving.refs.head, "data-arrived", part >= 1.0);
-            part < 1.0
+        self.arriving.retain_mut(|(arrow, animation)| {
+            let fraction = ((now_ms - *animation.since_ms.get_or_insert(now_ms)) / STEP_MS).clamp(0.0, 1.0);
+            draw(arrow, &animation.refs, animation.progress + (1.0 - animation.progress) * fraction);
+            toggle_attribute(&animation.refs.head, "data-arrived", fraction >= 1.0);
+            fraction < 1.0
         });
-        goes_on || !self.arriving.is_empty()
+        is_animating || !self.arriving.is_empty()
     }
 }

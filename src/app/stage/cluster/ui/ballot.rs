@@ -3,28 +3,28 @@
 //! outline, so they do not depend on colour.
 
 use super::svg::px;
-use super::term_colours::hue;
-use crate::app::stage::cluster::view::ballot::{Mark, MarkKind, PlacedBallot, Response};
+use super::term_colours::term_class;
+use crate::app::stage::cluster::view::ballot::{BallotMark, BallotMarkKind, PlacedBallot, Response};
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::Rect;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::{point, translation};
 use yew::prelude::*;
 
-fn mark(Mark { kind, text, rect: Rect { centre, half: (half_width, half_height) } }: &Mark) -> Html {
+fn mark(BallotMark { kind, text, rect: Rect { centre, half: (half_width, half_height) } }: &BallotMark) -> Html {
     let state = match kind {
-        MarkKind::Voter(response) | MarkKind::Count(response) => match response {
+        BallotMarkKind::Voter(response) | BallotMarkKind::Count(response) => match response {
             Response::Granted => "granted",
             Response::Rejected => "rejected",
             Response::NotHeard => "not-heard",
         },
-        MarkKind::SetName => "set-name",
+        BallotMarkKind::SetName => "set-name",
     };
-    let is_rejection = matches!(kind, MarkKind::Voter(Response::Rejected));
+    let is_rejection = matches!(kind, BallotMarkKind::Voter(Response::Rejected));
     let corner_radius = if is_rejection { 0.2 * half_height } else { *half_height };
     html! {
         <g class={classes!("vote", state)} transform={translation(*centre)}>
-            if *kind != MarkKind::SetName {
+            if *kind != BallotMarkKind::SetName {
                 <rect x={px(-half_width)} y={px(-half_height)} width={px(2.0 * half_width)} height={px(2.0 * half_height)} rx={px(corner_radius)} />
             }
             if is_rejection {
@@ -36,11 +36,11 @@ fn mark(Mark { kind, text, rect: Rect { centre, half: (half_width, half_height) 
 }
 
 /// Draws all ballots. A screen reader gets each ballot from the description of its node.
-pub fn ballots(scene: &Scene, floor: &SceneLayout) -> Html {
-    let drawn = scene.nodes.iter().zip(&floor.ballots).filter_map(|(node, ballot)| {
+pub fn ballots(scene: &Scene, layout: &SceneLayout) -> Html {
+    let drawn = scene.nodes.iter().zip(&layout.ballots).filter_map(|(node, ballot)| {
         let PlacedBallot { rect, marks } = ballot.as_ref()?;
         Some(html! {
-            <g key={node.id.0} class={classes!("tally", hue(node.term))} transform={translation(rect.centre)}>{ for marks.iter().map(mark) }</g>
+            <g key={node.id.0} class={classes!("tally", term_class(node.term))} transform={translation(rect.centre)}>{ for marks.iter().map(mark) }</g>
         })
     });
     html! { <g class="ballots" aria-hidden="true">{ for drawn }</g> }

@@ -1,7 +1,7 @@
 //! Draws groups of nodes as coloured bands, so that a node in two groups lies where they overlap.
 
 use super::svg::px;
-use crate::app::stage::cluster::view::bands::{Band, route};
+use crate::app::stage::cluster::view::bands::{Band, order_along_band};
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::point;
@@ -12,20 +12,21 @@ const WIDTH: f64 = 3.3;
 const NARROWING: f64 = 0.5;
 
 /// Draws at most two bands, with their names in the upper corners.
-pub fn bands(all: &[Band], scene: &Scene, floor: &SceneLayout) -> Html {
-    let ground = floor.ground();
+pub fn bands(groups: &[Band], scene: &Scene, layout: &SceneLayout) -> Html {
+    let area = layout.ground();
     let draw = |(band, index): (&Band, u8)| {
-        let members = scene.nodes.iter().zip(&floor.spots).filter(|(node, _)| band.nodes.contains(node.id));
-        let points: Vec<_> = route(members.map(|(_, spot)| spot.at).collect()).into_iter().map(point).collect();
-        let width = (WIDTH - NARROWING * f64::from(index)) * floor.radius;
-        let x = if index == 0 { ground.width - 0.75 * ground.rem } else { 0.75 * ground.rem };
+        let members = scene.nodes.iter().zip(&layout.spots).filter(|(node, _)| band.nodes.contains(node.id));
+        let points: Vec<_> =
+            order_along_band(members.map(|(_, position)| position.at).collect()).into_iter().map(point).collect();
+        let width = (WIDTH - NARROWING * f64::from(index)) * layout.radius;
+        let x = if index == 0 { area.width - 0.75 * area.rem } else { 0.75 * area.rem };
         html! {
             <g class={classes!("node-band", format!("band-{index}"))} role="img" aria-label={band.description.clone()}>
                 // The last segment has no length, so that a single node gets a disc.
                 <path d={format!("M{}h0", points.join("L"))} stroke-width={px(width)} />
-                <text x={px(x)} y={px(1.5 * ground.rem)}>{ band.name.clone() }</text>
+                <text x={px(x)} y={px(1.5 * area.rem)}>{ band.name.clone() }</text>
             </g>
         }
     };
-    all.iter().zip(0..).map(draw).collect()
+    groups.iter().zip(0..).map(draw).collect()
 }

@@ -1,8 +1,8 @@
 //! Draws the arrows of a large cluster as a few shared paths. The browser styles and paints each element separately,
 //! which is too slow for a hundred moving arrows.
 
-use super::frames::set;
-use crate::app::stage::cluster::ui::term_colours::hue;
+use super::frames::set_attribute;
+use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::arrows::{Arrow, ENTRY_WIDTH};
 use crate::app::stage::cluster::view::messages::MessageStyle;
 use crate::app::stage::cluster::view::shapes::{cross_at, polygon_path};
@@ -20,31 +20,33 @@ struct Bundle {
 /// The bundles by term, and by whether they are responses.
 #[derive(Debug, Default)]
 pub struct Bundles {
-    all: BTreeMap<(u32, bool), Bundle>,
+    by_key: BTreeMap<(u32, bool), Bundle>,
     /// The crosses of the lost messages.
-    lost: String,
+    lost_path: String,
 }
 
 /// The key of an arrow's bundle: its term, and whether it is a response.
-fn style(arrow: &Arrow) -> (u32, bool) {
+fn bundle_key(arrow: &Arrow) -> (u32, bool) {
     (arrow.flight.term, matches!(arrow.flight.manner, MessageStyle::RESPONSE | MessageStyle::HEARTBEAT_RESPONSE))
 }
 
 impl Bundles {
     /// Creates the bundles that a new scene's arrows need, and removes the others.
     pub fn prepare(&mut self, arrows: &[Rc<Arrow>]) {
-        self.all.retain(|&known, _| arrows.iter().any(|arrow| style(arrow) == known));
+        self.by_key.retain(|&known, _| arrows.iter().any(|arrow| bundle_key(arrow) == known));
         for arrow in arrows {
-            self.all.entry(style(arrow)).or_default();
+            self.by_key.entry(bundle_key(arrow)).or_default();
         }
-        let lost = arrows.iter().filter(|arrow| arrow.flight.lost.is_some());
-        self.lost = lost.map(|arrow| cross_at(arrow.route.at(arrow.end), 5.0)).collect();
+        let lost_path = arrows.iter().filter(|arrow| arrow.flight.lost.is_some());
+        self.lost_path = lost_path.map(|arrow| cross_at(arrow.route.at(arrow.end), 5.0)).collect();
     }
 
     /// Appends an arrow to its bundle's paths for this frame. A small square behind its head stands for any log
     /// entries.
     pub fn add(&mut self, arrow: &Arrow, progress: f64, head_size: f64) {
-        let Some(Bundle { trails: (_, trails), heads: (_, heads) }) = self.all.get_mut(&style(arrow)) else { return };
+        let Some(Bundle { trails: (_, trails), heads: (_, heads) }) = self.by_key.get_mut(&bundle_key(arrow)) else {
+            return;
+        };
         trails.push_str(&arrow.route.path(progress));
         heads.push_str(&arrow.route.head(progress, head_size));
         if !arrow.flight.entries.is_empty() {
@@ -61,8 +63,8 @@ impl Bundles {
 
     /// Draws the arrows that were added since the last call.
     pub fn flush(&mut self) {
-        for (element, path) in self.all.values_mut().flat_map(|bundle| [&mut bundle.trails, &mut bundle.heads]) {
-            set(element, "d", path);
+        for (element, path) in self.by_key.values_mut().flat_map(|bundle| [&mut bundle.trails, &mut bundle.heads]) {
+            set_attribute(element, "d", path);
             path.clear();
         }
     }
@@ -70,7 +72,7 @@ impl Bundles {
     pub fn view(&self) -> Html {
         let bundle = |(&(term, is_response), bundle): (&(u32, bool), &Bundle)| {
             html! {
-                <g key={2 * u64::from(term) + u64::from(is_response)} class={classes!("bundle", hue(term), is_response.then_some("answer"))}>
+                <g key={2 * u64::from(term) + u64::from(is_response)} class={classes!("bundle", term_class(term), is_response.then_some("answer"))}>
                     <path class="trail" ref={bundle.trails.0.clone()} />
                     <path class="arrowhead" ref={bundle.heads.0.clone()} />
                 </g>
@@ -78,8 +80,8 @@ impl Bundles {
         };
         html! {
             <g aria-hidden="true">
-                <g>{ for self.all.iter().map(bundle) }</g>
-                if !self.lost.is_empty() { <path class="lost" d={self.lost.clone()} /> }
+                <g>{ for self.by_key.iter().map(bundle) }</g>
+                if !self.lost_path.is_empty() { <path class="lost" d={self.lost_path.clone()} /> }
             </g>
         }
     }

@@ -3,7 +3,7 @@
 //! cluster has told them.
 
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::cluster::ui::svg::{Press, px};
+use crate::app::stage::cluster::ui::svg::{ClusterInput, px};
 use crate::app::stage::cluster::view::clients::{NamedClient, Receipt, ReceiptState};
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::{Point, float};
@@ -15,7 +15,7 @@ use yew::prelude::*;
 /// Half the size of the figure before it is scaled.
 const FIGURE_RADIUS: f64 = 18.0;
 /// The smallest area that selects the client, in pixels.
-const TARGET: f64 = 28.0;
+const TARGET_SIZE_MIN: f64 = 28.0;
 
 /// The height of a line of a receipt, and what its frame adds, in units of the font size.
 const RECEIPT_LINE: f64 = 1.15;
@@ -31,30 +31,30 @@ fn figure(radius: f64) -> Html {
 }
 
 /// The receipts as a stack whose lower edge is at the origin.
-fn receipts(all: &[Receipt], size: f64) -> Html {
+fn receipts(receipts: &[Receipt], font_size: f64) -> Html {
     let mut bottom = 0.0;
     let receipt = |Receipt { lines, state }: &Receipt| {
-        let width = (lines.iter().map(|line| text_width(line)).fold(0.0, f64::max) + 1.0) * size;
-        let height = (float(lines.len()) * RECEIPT_LINE + RECEIPT_PADDING) * size;
+        let width = (lines.iter().map(|line| text_width(line)).fold(0.0, f64::max) + 1.0) * font_size;
+        let height = (float(lines.len()) * RECEIPT_LINE + RECEIPT_PADDING) * font_size;
         let top = bottom - height;
-        bottom = top - 0.2 * size;
+        bottom = top - 0.2 * font_size;
         let class = match state {
-            ReceiptState::Open => "receipt open",
+            ReceiptState::Pending => "receipt open",
             ReceiptState::Saved => "receipt saved",
             ReceiptState::Broken => "receipt broken",
         };
         let line = |(index, text): (usize, &String)| {
-            html! { <text y={px(top + (float(index) * RECEIPT_LINE + 1.08) * size)} font-size={px(size)}>{ text.clone() }</text> }
+            html! { <text y={px(top + (float(index) * RECEIPT_LINE + 1.08) * font_size)} font-size={px(font_size)}>{ text.clone() }</text> }
         };
         // A changed receipt is a new element, so that it fades in.
         html! {
             <g {class} key={lines.concat()}>
-                <rect x={px(-width / 2.0)} y={px(top)} width={px(width)} height={px(height)} rx={px(0.6 * size)} />
+                <rect x={px(-width / 2.0)} y={px(top)} width={px(width)} height={px(height)} rx={px(0.6 * font_size)} />
                 { for lines.iter().enumerate().map(line) }
             </g>
         }
     };
-    all.iter().rev().map(receipt).collect()
+    receipts.iter().rev().map(receipt).collect()
 }
 
 /// Draws a named client. In a corner of the picture, it has its receipts above it and its name on its outer side.
@@ -62,29 +62,31 @@ fn receipts(all: &[Receipt], size: f64) -> Html {
 pub fn named_client(
     client: &NamedClient,
     number: u8,
-    floor: &SceneLayout,
-    is_chosen: bool,
-    on: &Callback<Press>,
+    layout: &SceneLayout,
+    is_selected: bool,
+    send: &Callback<ClusterInput>,
 ) -> Html {
-    let (radius, is_seated) = (floor.client_radius(), floor.seating.is_some());
-    let size = floor.seating.map_or(0.8125 * floor.ground().rem, |seating| seating.font_size);
-    let beside = (0.8 * radius + (text_width(&client.name) / 2.0 + 0.5) * size) * if number == 0 { -1.0 } else { 1.0 };
-    let name_at = if is_seated { (beside, 0.55 * radius) } else { (0.0, 0.7 * radius + size) };
-    let receipts_y = if is_seated { -1.1 * radius } else { 0.7 * radius + 3.0 * size };
+    let (radius, is_in_corner) = (layout.client_radius(), layout.client_placement.is_some());
+    let font_size =
+        layout.client_placement.map_or(0.8125 * layout.ground().rem, |client_placement| client_placement.font_size);
+    let name_x =
+        (0.8 * radius + (text_width(&client.name) / 2.0 + 0.5) * font_size) * if number == 0 { -1.0 } else { 1.0 };
+    let name_at = if is_in_corner { (name_x, 0.55 * radius) } else { (0.0, 0.7 * radius + font_size) };
+    let receipts_y = if is_in_corner { -1.1 * radius } else { 0.7 * radius + 3.0 * font_size };
     let onclick = client.is_selectable.then(|| {
-        on.reform(move |event: MouseEvent| {
+        send.reform(move |event: MouseEvent| {
             event.stop_propagation();
-            Press::Choose(Selected::Client(number))
+            ClusterInput::Select(Selected::Client(number))
         })
     });
-    let class = classes!("named-client", is_chosen.then_some("chosen"), client.is_referenced.then_some("referenced"));
+    let class = classes!("named-client", is_selected.then_some("chosen"), client.is_referenced.then_some("referenced"));
     html! {
-        <g {class} transform={floor.client_place(number).map(translation)} role={if client.is_selectable { "button" } else { "img" }}
+        <g {class} transform={layout.client_position(number).map(translation)} role={if client.is_selectable { "button" } else { "img" }}
             tabindex={client.is_selectable.then_some("0")} aria-label={client.description()} data-client={number.to_string()} {onclick}>
             <circle class="target" cy={px(-0.1 * radius)} r={px((1.1 * radius).max(22.0))} />
             { figure(radius) }
-            <text class="name" transform={translation(name_at)} font-size={px(size)}>{ client.name.clone() }</text>
-            <g transform={translation((0.0, receipts_y))}>{ receipts(&client.receipts, size) }</g>
+            <text class="name" transform={translation(name_at)} font-size={px(font_size)}>{ client.name.clone() }</text>
+            <g transform={translation((0.0, receipts_y))}>{ receipts(&client.receipts, font_size) }</g>
         </g>
     }
 }
@@ -95,23 +97,23 @@ pub struct ClientProps {
     pub at: Point,
     pub radius: f64,
     pub rem: f64,
-    pub is_chosen: bool,
-    pub on_press: Callback<Press>,
+    pub is_selected: bool,
+    pub on_press: Callback<ClusterInput>,
 }
 
 /// The anonymous client. It shows "…" while it waits, and "?" if the outcome of its last request is unknown.
 #[component]
 pub fn Client(props: &ClientProps) -> Html {
-    let ClientProps { client, at, radius, rem, is_chosen, on_press } = props;
+    let ClientProps { client, at, radius, rem, is_selected, on_press } = props;
     let onclick = on_press.reform(|event: MouseEvent| {
         event.stop_propagation();
-        Press::Choose(Selected::Client(0))
+        ClusterInput::Select(Selected::Client(0))
     });
     let state = if client.is_unsure { Some("?") } else { client.waits.then_some("…") };
     html! {
-        <g class={classes!("client", is_chosen.then_some("chosen"))} transform={translation(*at)}>
+        <g class={classes!("client", is_selected.then_some("chosen"))} transform={translation(*at)}>
             <g class="client-figure" role="button" tabindex="0" aria-label={client.name.clone()} {onclick}>
-                <circle class="target" r={px(radius.max(TARGET / 2.0))} />
+                <circle class="target" r={px(radius.max(TARGET_SIZE_MIN / 2.0))} />
                 { figure(*radius) }
                 if *radius >= 0.9 * rem {
                     <text class="owner-name" y={px(0.7 * radius + 0.75 * rem)}>{ label!("page-client") }</text>

@@ -4,7 +4,7 @@
 //! again selects the next arrow there.
 
 use super::animation::Motion;
-use super::svg::{Press, px};
+use super::svg::{ClusterInput, px};
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::view::arrows::Route;
 use crate::app::stage::cluster::view::layout::SceneLayout;
@@ -18,25 +18,25 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// How near to an arrow a mouse and a finger select it, and how far they move before a press is a drag, in pixels.
-const MOUSE_REACH: f64 = 7.0;
-const FINGER_REACH: f64 = 22.0;
+const MOUSE_TOLERANCE: f64 = 7.0;
+const FINGER_TOLERANCE: f64 = 22.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct DragProps {
-    pub floor: Rc<SceneLayout>,
+    pub layout: Rc<SceneLayout>,
     pub scene: Rc<Scene>,
     pub motion: Motion,
     pub selected: Option<Selected>,
     /// Whether this is an [election by hand](crate::app::stage::election). The arrows are then the main targets, so a
     /// near miss counts.
     pub is_by_hand: bool,
-    pub on_press: Callback<Press>,
+    pub on_press: Callback<ClusterInput>,
 }
 
 /// One press of the pointer, which becomes a click or a drag.
 struct Gesture {
     start: Point,
-    reach: f64,
+    tolerance: f64,
     /// The messages at the start, nearest first.
     messages: Vec<FlightName>,
     /// A drag that starts beside the arrows draws a partition instead.
@@ -54,9 +54,9 @@ struct Gesture {
 pub struct MessageDrag {
     gesture: Option<Gesture>,
     /// The place of the last selection.
-    tapped: Option<Point>,
+    last_tap: Option<Point>,
     /// The message that a click would select.
-    pointed: Option<FlightName>,
+    hovered: Option<FlightName>,
     _listeners: [EventListener; 6],
 }
 
@@ -68,22 +68,22 @@ fn ancestor(event: &Event, selector: &str) -> Option<Element> {
 impl DragProps {
     fn position(&self, event: &Event) -> Option<Point> {
         let (event, origin) =
-            (event.dyn_ref::<MouseEvent>()?, self.motion.stage().cast::<Element>()?.get_bounding_client_rect());
+            (event.dyn_ref::<MouseEvent>()?, self.motion.svg().cast::<Element>()?.get_bounding_client_rect());
         Some((f64::from(event.client_x()) - origin.left(), f64::from(event.client_y()) - origin.top()))
     }
 
-    fn reach(&self, pointer: &PointerEvent) -> f64 {
-        if pointer.pointer_type() == "mouse" && !self.is_by_hand { MOUSE_REACH } else { FINGER_REACH }
+    fn tolerance(&self, pointer: &PointerEvent) -> f64 {
+        if pointer.pointer_type() == "mouse" && !self.is_by_hand { MOUSE_TOLERANCE } else { FINGER_TOLERANCE }
     }
 
     /// The messages at the pointer, nearest first. `None` on a node, and outside this cluster view.
     fn messages_at(&self, pointer: &PointerEvent) -> Option<Vec<FlightName>> {
-        ancestor(pointer, ".stage").filter(|stage| Some(stage) == self.motion.stage().cast().as_ref())?;
+        ancestor(pointer, ".stage").filter(|stage| Some(stage) == self.motion.svg().cast().as_ref())?;
         let at = self.position(pointer)?;
-        let near = self.motion.messages_at(at, self.reach(pointer));
+        let near = self.motion.messages_at(at, self.tolerance(pointer));
         // A node's target is larger than its body, and browsers also give it the taps that are merely close.
         let is_nearer_than_nodes = |&(gap, _): &(f64, FlightName)| {
-            self.floor.spots.iter().all(|spot| gap.max(0.0) < distance(at, spot.at) - spot.radius)
+            self.layout.spots.iter().all(|position| gap.max(0.0) < distance(at, position.at) - position.radius)
         };
         let is_for_arrow =
             ancestor(pointer, ".node").is_none() || self.is_by_hand && near.first().is_some_and(is_nearer_than_nodes);
@@ -91,7 +91,7 @@ impl DragProps {
     }
 
     /// Starts a gesture, if the primary button was pressed in this cluster view and is not meant for a node.
-    fn begin(&self, event: &Event, on_click: Callback<Event>) -> Option<Gesture> {
+    fn begin_gesture(&self, event: &Event, on_click: Callback<Event>) -> Option<Gesture> {
         let pointer = event.dyn_ref::<PointerEvent>().filter(|it| it.is_primary() && it.button() == 0)?;
         let messages = self.messages_at(pointer)?;
         let click_guard = (self.is_by_hand && !messages.is_empty()).then(|| {
@@ -105,7 +105,7 @@ impl DragProps {
         });
         Some(Gesture {
             start: self.position(event)?,
-            reach: self.reach(pointer),
+            tolerance: self.tolerance(pointer),
             messages,
             can_drag: self.is_by_hand || ancestor(event, ".message, .message-label, .client").is_some(),
             can_select: ancestor(event, ".client, .partition").is_none(),
@@ -116,18 +116,18 @@ impl DragProps {
     }
 
     /// The centre and the radius of the area in which a message can be dropped.
-    fn receiver(&self, (_, to, ..): FlightName) -> Option<(Point, f64)> {
-        self.floor.end(&self.scene, to).map(|(at, _)| (at, 1.45 * self.floor.radius))
+    fn drop_area(&self, (_, to, ..): FlightName) -> Option<(Point, f64)> {
+        self.layout.endpoint(&self.scene, to).map(|(at, _)| (at, 1.45 * self.layout.radius))
     }
 
     /// The dragged message whose receiver is under the pointer.
-    fn arrived(&self, gesture: &Gesture) -> Option<FlightName> {
+    fn message_at_receiver(&self, gesture: &Gesture) -> Option<FlightName> {
         let at = gesture.dragged_to.filter(|_| gesture.can_drag)?;
         gesture
             .messages
             .iter()
             .copied()
-            .find(|&it| self.receiver(it).is_some_and(|(centre, radius)| distance(at, centre) <= radius))
+            .find(|&it| self.drop_area(it).is_some_and(|(centre, radius)| distance(at, centre) <= radius))
     }
 }
 
@@ -135,18 +135,18 @@ impl MessageDrag {
     /// Highlights the arrow that a click would select.
     fn hover(&mut self, event: &Event, props: &DragProps) {
         let pointer = event.dyn_ref::<PointerEvent>().filter(|pointer| pointer.pointer_type() != "touch");
-        let pointed = pointer.and_then(|pointer| props.messages_at(pointer)?.first().copied());
-        if std::mem::replace(&mut self.pointed, pointed) != pointed {
-            props.on_press.emit(Press::Point(pointed));
+        let hovered = pointer.and_then(|pointer| props.messages_at(pointer)?.first().copied());
+        if std::mem::replace(&mut self.hovered, hovered) != hovered {
+            props.on_press.emit(ClusterInput::Hover(hovered));
         }
     }
 
     /// Selects the nearest message, or the next one if the same place is clicked again.
-    fn tap(&mut self, Gesture { start, reach, messages, .. }: &Gesture, props: &DragProps) {
-        let is_repeated = self.tapped.replace(*start).is_some_and(|last| distance(last, *start) <= *reach);
+    fn tap(&mut self, Gesture { start, tolerance, messages, .. }: &Gesture, props: &DragProps) {
+        let is_repeated = self.last_tap.replace(*start).is_some_and(|last| distance(last, *start) <= *tolerance);
         let current = messages.iter().position(|&it| is_repeated && props.selected == Some(Selected::Message(it)));
         let next = messages.get(current.map_or(0, |index| (index + 1) % messages.len()));
-        props.on_press.emit(next.map_or(Press::Background, |&it| Press::Choose(Selected::Message(it))));
+        props.on_press.emit(next.map_or(ClusterInput::Background, |&it| ClusterInput::Select(Selected::Message(it))));
     }
 }
 
@@ -160,13 +160,13 @@ impl Component for MessageDrag {
             EventListener::new(&gloo_utils::document(), name, move |event| link.send_message(event.clone()))
         };
         let names = ["pointerdown", "pointermove", "pointerup", "click", "pointercancel", "keydown"];
-        Self { gesture: None, tapped: None, pointed: None, _listeners: names.map(listen) }
+        Self { gesture: None, last_tap: None, hovered: None, _listeners: names.map(listen) }
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         let props = ctx.props();
         match (event.type_().as_str(), &mut self.gesture) {
-            ("pointerdown", _) => self.gesture = props.begin(&event, ctx.link().callback(|click| click)),
+            ("pointerdown", _) => self.gesture = props.begin_gesture(&event, ctx.link().callback(|click| click)),
             ("pointermove", None | Some(Gesture { is_down: false, .. })) => {
                 self.hover(&event, props);
                 return false;
@@ -174,21 +174,22 @@ impl Component for MessageDrag {
             (_, None) => return false,
             ("pointermove", Some(gesture)) => {
                 let was_dragging = gesture.dragged_to.is_some();
-                gesture.dragged_to =
-                    props.position(&event).filter(|&at| was_dragging || distance(at, gesture.start) > gesture.reach);
+                gesture.dragged_to = props
+                    .position(&event)
+                    .filter(|&at| was_dragging || distance(at, gesture.start) > gesture.tolerance);
                 if let Some(&message) = gesture
                     .messages
                     .first()
                     .filter(|_| gesture.can_drag && !was_dragging && gesture.dragged_to.is_some())
                 {
-                    props.on_press.emit(Press::Grab(message));
+                    props.on_press.emit(ClusterInput::Grab(message));
                 }
             }
             ("pointerup", Some(gesture)) => {
                 gesture.is_down = false;
-                if let Some(message) = props.arrived(gesture) {
-                    props.on_press.emit(Press::Grab(message));
-                    props.on_press.emit(Press::Act(ClusterAction::Deliver(message)));
+                if let Some(message) = props.message_at_receiver(gesture) {
+                    props.on_press.emit(ClusterInput::Grab(message));
+                    props.on_press.emit(ClusterInput::Act(ClusterAction::Deliver(message)));
                 }
             }
             (name, gesture) => {
@@ -205,8 +206,9 @@ impl Component for MessageDrag {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let draw = |gesture: &Gesture| {
-            let (route, arrived) = (Route::straight(gesture.start, gesture.dragged_to?), props.arrived(gesture));
-            let (centre, radius) = props.receiver(arrived.or(gesture.messages.first().copied())?)?;
+            let (route, arrived) =
+                (Route::straight(gesture.start, gesture.dragged_to?), props.message_at_receiver(gesture));
+            let (centre, radius) = props.drop_area(arrived.or(gesture.messages.first().copied())?)?;
             Some(html! {
                 <g class={classes!("dragged", arrived.map(|_| "arrived"))}>
                     <circle cx={px(centre.0)} cy={px(centre.1)} r={px(radius)} />
@@ -214,6 +216,6 @@ impl Component for MessageDrag {
                 </g>
             })
         };
-        self.gesture.as_ref().filter(|it| it.is_down && it.can_drag).and_then(draw).unwrap_or_default()
+        self.gesture.as_ref().filter(|gesture| gesture.is_down && gesture.can_drag).and_then(draw).unwrap_or_default()
     }
 }

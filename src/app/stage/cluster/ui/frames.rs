@@ -5,20 +5,20 @@ use yew::NodeRef;
 /// How long a step or a manual delivery is animated, in milliseconds.
 pub const STEP_MS: f64 = 280.0;
 
-pub fn set(element: &NodeRef, name: &str, value: &str) {
+pub fn set_attribute(element: &NodeRef, name: &str, value: &str) {
     if let Some(element) = element.cast::<web_sys::Element>() {
         let _ = element.set_attribute(name, value);
     }
 }
 
 /// Adds or removes an attribute for the styles.
-pub fn mark(element: &NodeRef, name: &str, is_on: bool) {
+pub fn toggle_attribute(element: &NodeRef, name: &str, is_on: bool) {
     if let Some(element) = element.cast::<web_sys::Element>() {
         let _ = element.toggle_attribute_with_force(name, is_on);
     }
 }
 
 /// Maps the elapsed fraction of an animation to its progress, so that it slows down towards the end.
-pub fn ease(part: f64) -> f64 {
-    1.0 - (1.0 - part.clamp(0.0, 1.0)).powi(3)
+pub fn ease_out(fraction: f64) -> f64 {
+    1.0 - (1.0 - fraction.clamp(0.0, 1.0)).powi(3)
 }

@@ -14,21 +14,21 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The least distance that the pointer must move to draw a line, in pixels.
-const SHORTEST: f64 = 30.0;
+const LINE_LENGTH_MIN: f64 = 30.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct LassoProps {
-    pub floor: Rc<SceneLayout>,
+    pub layout: Rc<SceneLayout>,
     pub scene: Rc<Scene>,
     /// Receives the nodes to partition from the rest, and whether the client is on their side.
-    pub on_cut: Callback<(ReplicaSet, bool)>,
+    pub on_partition: Callback<(ReplicaSet, bool)>,
 }
 
 pub enum LassoMsg {
     Down(PointerEvent),
     Move(PointerEvent),
     Up,
-    Drop,
+    Cancel,
 }
 
 /// The line that the user is drawing.
@@ -47,13 +47,13 @@ impl Component for Lasso {
             let link = ctx.link().clone();
             let options = EventListenerOptions::enable_prevent_default();
             EventListener::new_with_options(&gloo_utils::document(), name, options, move |event| {
-                message(event).into_iter().for_each(|it| link.send_message(it));
+                message(event).into_iter().for_each(|msg| link.send_message(msg));
             })
         };
         let _listeners = [
             listen("pointerdown", |event| {
                 let Some(event) = event.dyn_ref::<PointerEvent>().filter(|event| is_on_background(event)) else {
-                    return Some(LassoMsg::Drop);
+                    return Some(LassoMsg::Cancel);
                 };
                 // Otherwise the browser would select the words that the line passes.
                 event.prevent_default();
@@ -61,9 +61,9 @@ impl Component for Lasso {
             }),
             listen("pointermove", |event| event.dyn_ref::<PointerEvent>().cloned().map(LassoMsg::Move)),
             listen("pointerup", |_| Some(LassoMsg::Up)),
-            listen("pointercancel", |_| Some(LassoMsg::Drop)),
+            listen("pointercancel", |_| Some(LassoMsg::Cancel)),
             listen("keydown", |event| {
-                event.dyn_ref::<KeyboardEvent>().is_some_and(|it| it.key() == "Escape").then_some(LassoMsg::Drop)
+                event.dyn_ref::<KeyboardEvent>().is_some_and(|it| it.key() == "Escape").then_some(LassoMsg::Cancel)
             }),
         ];
         Self { line: Vec::new(), element: NodeRef::default(), _listeners }
@@ -72,18 +72,21 @@ impl Component for Lasso {
     fn update(&mut self, ctx: &Context<Self>, message: LassoMsg) -> bool {
         match message {
             LassoMsg::Down(event) if self.stage() != stage_of(&event) => return false,
-            LassoMsg::Down(event) => self.line = self.at(&event).into_iter().collect(),
+            LassoMsg::Down(event) => self.line = self.pointer_position(&event).into_iter().collect(),
             LassoMsg::Move(_) if self.line.is_empty() => return false,
-            LassoMsg::Move(event) => self.line.extend(self.at(&event)),
+            LassoMsg::Move(event) => self.line.extend(self.pointer_position(&event)),
             LassoMsg::Up => {
                 let line = std::mem::take(&mut self.line);
-                let far = |&(x, y): &Point| line.first().map_or(0.0, |first| (first.0 - x).hypot(first.1 - y));
-                if line.iter().any(|point| far(point) > SHORTEST) {
-                    let LassoProps { floor, scene, on_cut } = ctx.props();
-                    separated_nodes(scene, floor, &line).into_iter().for_each(|caught| on_cut.emit(caught));
+                let distance_from_start =
+                    |&(x, y): &Point| line.first().map_or(0.0, |first| (first.0 - x).hypot(first.1 - y));
+                if line.iter().any(|point| distance_from_start(point) > LINE_LENGTH_MIN) {
+                    let LassoProps { layout, scene, on_partition } = ctx.props();
+                    separated_nodes(scene, layout, &line)
+                        .into_iter()
+                        .for_each(|separated| on_partition.emit(separated));
                 }
             }
-            LassoMsg::Drop => self.line.clear(),
+            LassoMsg::Cancel => self.line.clear(),
         }
         true
     }
@@ -102,9 +105,9 @@ impl Lasso {
     }
 
     /// The pointer's position within the cluster view.
-    fn at(&self, event: &PointerEvent) -> Option<Point> {
-        let place = self.stage()?.get_bounding_client_rect();
-        Some((f64::from(event.client_x()) - place.left(), f64::from(event.client_y()) - place.top()))
+    fn pointer_position(&self, event: &PointerEvent) -> Option<Point> {
+        let bounds = self.stage()?.get_bounding_client_rect();
+        Some((f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top()))
     }
 }
 
@@ -114,16 +117,16 @@ fn stage_of(event: &Event) -> Option<Element> {
 
 /// Whether a line can start here: in a cluster view, and not on a button or a message label.
 fn is_on_background(event: &PointerEvent) -> bool {
-    let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
-    let is_thing =
-        target.is_some_and(|it| it.closest("[role=button], .message-label").is_ok_and(|thing| thing.is_some()));
-    event.is_primary() && event.button() == 0 && !is_thing && stage_of(event).is_some()
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    let is_on_control = target
+        .is_some_and(|element| element.closest("[role=button], .message-label").is_ok_and(|thing| thing.is_some()));
+    event.is_primary() && event.button() == 0 && !is_on_control && stage_of(event).is_some()
 }
 
 /// The nodes that a line separates from the rest, and whether the client is on their side. `None` if that would be no
 /// node or all nodes.
-fn separated_nodes(scene: &Scene, floor: &SceneLayout, line: &[Point]) -> Option<(ReplicaSet, bool)> {
-    let (places, with_client) = floor.caught(line);
-    let nodes: ReplicaSet = places.into_iter().map(|place| scene.nodes[place].id).collect();
-    (!nodes.is_empty() && floor.spots.len() > nodes.len() as usize).then_some((nodes, with_client))
+fn separated_nodes(scene: &Scene, layout: &SceneLayout, line: &[Point]) -> Option<(ReplicaSet, bool)> {
+    let (node_indices, with_client) = layout.caught(line);
+    let nodes: ReplicaSet = node_indices.into_iter().map(|node_index| scene.nodes[node_index].id).collect();
+    (!nodes.is_empty() && layout.spots.len() > nodes.len() as usize).then_some((nodes, with_client))
 }

@@ -3,8 +3,8 @@
 
 use super::animation::FlightRefs;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::cluster::ui::svg::{Press, px};
-use crate::app::stage::cluster::ui::term_colours::hue;
+use crate::app::stage::cluster::ui::svg::{ClusterInput, px};
+use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::arrows::Arrow;
 use crate::app::stage::cluster::view::messages::MessageStyle;
 use crate::app::stage::cluster::view::shapes::{cross, translation};
@@ -17,30 +17,30 @@ pub struct MessageProps {
     #[prop_or_default]
     pub refs: FlightRefs,
     #[prop_or_default]
-    pub is_chosen: bool,
+    pub is_selected: bool,
     #[prop_or_default]
     pub is_pointed: bool,
     /// Whether the message has been delivered, and only finishes its animation.
     #[prop_or_default]
     pub is_arriving: bool,
-    pub on_press: Callback<Press>,
+    pub on_press: Callback<ClusterInput>,
 }
 
 impl MessageProps {
-    fn classes(&self, own: &'static str) -> Classes {
+    fn classes(&self, base_class: &'static str) -> Classes {
         let flight = &self.arrow.flight;
-        let manner = match flight.manner {
+        let style_class = match flight.manner {
             MessageStyle::REQUEST => "ask",
             MessageStyle::RESPONSE => "answer",
             MessageStyle::HEARTBEAT => "heartbeat",
             MessageStyle::HEARTBEAT_RESPONSE => "heard",
         };
         classes!(
-            own,
-            manner,
-            hue(flight.term),
+            base_class,
+            style_class,
+            term_class(flight.term),
             flight.is_quiet.then_some("routine"),
-            self.is_chosen.then_some("chosen"),
+            self.is_selected.then_some("chosen"),
             self.is_pointed.then_some("pointed"),
             (flight.is_touched || flight.held.is_some()).then_some("yours")
         )
@@ -52,7 +52,7 @@ impl MessageProps {
         let (name, on_press) = (self.arrow.flight.name.filter(|_| !self.is_arriving)?, self.on_press.clone());
         Some(Callback::from(move |event: MouseEvent| {
             if event.detail() == 0 {
-                on_press.emit(Press::Choose(Selected::Message(name)));
+                on_press.emit(ClusterInput::Select(Selected::Message(name)));
             }
         }))
     }
@@ -94,11 +94,11 @@ pub fn MessageHead(props: &MessageProps) -> Html {
 #[component]
 pub fn MessageLabel(props: &MessageProps) -> Html {
     let Some(label) = &props.arrow.label else { return html! {} };
-    let (flight, (x, y)) = (&props.arrow.flight, label.rect.half);
+    let (flight, (half_width, half_height)) = (&props.arrow.flight, label.rect.half);
     html! {
         <g class={props.classes("message-label")} transform={translation(label.rect.centre)} font-size={px(label.font_size)}
             data-link={format!("{}→{}", flight.from, flight.to)}>
-            <rect x={px(-x)} y={px(-y)} width={px(2.0 * x)} height={px(2.0 * y)} rx={px(y)} />
+            <rect x={px(-half_width)} y={px(-half_height)} width={px(2.0 * half_width)} height={px(2.0 * half_height)} rx={px(half_height)} />
             <text y={px(0.33 * label.font_size)}>{ format!("{} {}", label.detail, label.title).trim().to_owned() }</text>
         </g>
     }

@@ -2,11 +2,11 @@
 //! term. Its [badges](crate::app::stage::cluster::view::badges::Badges), such as its vote or its clock rate, appear as
 //! a caption or as *plates*: small framed labels stacked above it.
 
-use super::animation::TimerRefs;
+use super::animation::NodeRefs;
 use crate::app::common::view::wording::term_letter;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::cluster::ui::svg::{Press, px, role_class};
-use crate::app::stage::cluster::ui::term_colours::hue;
+use crate::app::stage::cluster::ui::svg::{ClusterInput, px, role_class};
+use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::badges::{Badges, PLATE_REM};
 use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
 use crate::app::stage::cluster::view::layout::NodePosition;
@@ -30,7 +30,7 @@ pub struct NodeProps {
     pub vote: Option<String>,
     /// Whether there is room for a caption outside the node.
     pub has_margin: bool,
-    pub spot: NodePosition,
+    pub position: NodePosition,
     pub rem: f64,
     /// Whether it is in the upper half of the ring, and has room for a caption above it.
     pub is_upper: bool,
@@ -38,13 +38,13 @@ pub struct NodeProps {
     pub has_room_below: bool,
     /// The letter of its side of a partition.
     pub side: Option<char>,
-    pub refs: TimerRefs,
-    pub is_chosen: bool,
+    pub refs: NodeRefs,
+    pub is_selected: bool,
     /// Whether the text of a lesson is about it.
     pub is_referenced: bool,
     /// Set if the student chose it as the answer in a lesson. The value says whether its flag points to the left.
-    pub flag: Option<bool>,
-    pub on_press: Callback<Press>,
+    pub answer_flag: Option<bool>,
+    pub on_press: Callback<ClusterInput>,
 }
 
 #[component]
@@ -55,38 +55,38 @@ pub fn Node(props: &NodeProps) -> Html {
         badges,
         vote,
         has_margin,
-        spot,
+        position,
         rem,
         is_upper,
         has_room_below,
         side,
         refs,
-        is_chosen,
+        is_selected,
         is_referenced,
-        flag,
+        answer_flag: flag,
         on_press,
     } = props;
-    let (radius, rem, it) = (spot.radius, *rem, &spot.measures);
-    let has_word = radius >= WORDS_FROM_REM * rem;
+    let (radius, rem, measures) = (position.radius, *rem, &position.measures);
+    let has_room_for_words = radius >= WORDS_FROM_REM * rem;
     let word_y = radius * 0.04 + (rem * 0.78).max(radius * 0.38);
-    let tag_y = if has_word { radius.max(word_y + rem * 0.8) } else { radius.max(rem * 1.15) };
-    let tag = if has_word {
+    let tag_y = if has_room_for_words { radius.max(word_y + rem * 0.8) } else { radius.max(rem * 1.15) };
+    let term_tag = if has_room_for_words {
         format!("{} {}", node.term_word, node.term)
     } else {
         format!("{}{}", term_letter(node.term_word), node.term)
     };
-    let chosen = Selected::Node(node.id);
-    let press = on_press.reform(move |event: MouseEvent| {
+    let selected = Selected::Node(node.id);
+    let onclick = on_press.reform(move |event: MouseEvent| {
         event.stop_propagation();
-        Press::Choose(chosen)
+        ClusterInput::Select(selected)
     });
-    let outline = shape(node.role, if node.fuse.is_some() { it.ring + radius * 0.14 } else { radius * 1.13 });
+    let outline = shape(node.role, if node.fuse.is_some() { measures.ring + radius * 0.14 } else { radius * 1.13 });
     let class = classes!(
         "node",
         role_class(node.role),
-        hue(node.term),
+        term_class(node.term),
         node.is_observer.then_some("observes"),
-        is_chosen.then_some("chosen"),
+        is_selected.then_some("chosen"),
         is_referenced.then_some("referenced"),
         node.is_broken.then_some("broken"),
         badges.last_heard.as_ref().map(|_| "remote"),
@@ -94,7 +94,7 @@ pub fn Node(props: &NodeProps) -> Html {
     let voted_for = vote.clone().map(|name| label!("node-voted-for", node = name));
     let caption_text = badges.caption.map(Caption::text);
     let reserve = badges.reserve.as_ref().map(|(name, value)| format!("{name} {value}"));
-    let hints = [
+    let description_parts = [
         voted_for.as_ref(),
         Some(&node.hint),
         Some(&badges.tally),
@@ -106,7 +106,8 @@ pub fn Node(props: &NodeProps) -> Html {
         badges.note.as_ref(),
         reserve.as_ref(),
     ];
-    let description = hints.into_iter().flatten().filter(|it| !it.is_empty()).cloned().collect::<Vec<_>>().join(", ");
+    let description =
+        description_parts.into_iter().flatten().filter(|text| !text.is_empty()).cloned().collect::<Vec<_>>().join(", ");
     // The badges are stacked upwards from the node's upper edge.
     let nameplate = Some(name).filter(|name| !name.is_empty() && **name != node.label);
     let plates =
@@ -117,39 +118,40 @@ pub fn Node(props: &NodeProps) -> Html {
     };
     let has_tally = node.votes.is_some() || badges.ballot.is_some();
     let word_width = text_width(node.word) * TEXT_REM * rem;
-    let word_fits = has_word && word_width <= 2.3 * radius;
+    let word_fits = has_room_for_words && word_width <= 2.3 * radius;
     // A word that is slightly too wide is condensed.
     let word_length = (word_width > 1.7 * radius).then(|| px(1.7 * radius));
     // The caption says what has no room inside the node.
-    let role = Some(node.word).filter(|_| has_word && !word_fits && !node.is_paused);
+    let role = Some(node.word).filter(|_| has_room_for_words && !word_fits && !node.is_paused);
     let is_shown =
-        |caption: Caption| caption == Caption::You || has_word && !(word_fits && caption.is_implied_by(node));
+        |caption: Caption| caption == Caption::You || has_room_for_words && !(word_fits && caption.is_implied_by(node));
     // Small nodes are too close together for the longest caption, and omitting the time means the same.
-    let last_heard = badges.last_heard.filter(|&heard| has_word || heard != LastHeard::Never);
+    let last_heard = badges.last_heard.filter(|&heard| has_room_for_words || heard != LastHeard::Never);
     let caption = caption_text.as_deref().filter(|_| badges.caption.is_some_and(is_shown)).or(role);
     // A vote is the caption, or else a plate above the node.
     let vote_caption = voted_for.as_deref().filter(|_| *has_margin && caption.is_none());
     let vote_plate = vote.as_ref().filter(|_| vote_caption.is_none());
-    let vote_plate = vote_plate
-        .map(|name| if has_word { label!("inspector-vote-for", node = name.as_str()) } else { format!("→{name}") });
+    let vote_plate = vote_plate.map(|name| {
+        if has_room_for_words { label!("inspector-vote-for", node = name.as_str()) } else { format!("→{name}") }
+    });
     let caption = caption.or(vote_caption);
     let has_plate = !plates.is_empty() || vote_plate.is_some() || badges.work.is_some() || badges.note.is_some();
-    let caption_y = if *is_upper && !has_plate && !has_tally { -it.ring - 0.3 * rem } else { tag_y + 1.4 * rem };
+    let caption_y = if *is_upper && !has_plate && !has_tally { -measures.ring - 0.3 * rem } else { tag_y + 1.4 * rem };
     let id_size = (radius * (0.76 - 0.13 * (text_columns(&node.label) - 2.0).max(0.0))).max(TEXT_REM * rem);
     html! {
-        <g {class} ref={refs.node.clone()} transform={translation(spot.at)} role="button" tabindex="0" aria-label={node.name.clone()}
-            aria-description={description} data-node={node.id.to_string()} onclick={press}>
-            <circle class="target" r={px(it.outer.max(22.0))} />
+        <g {class} ref={refs.node.clone()} transform={translation(position.at)} role="button" tabindex="0" aria-label={node.name.clone()}
+            aria-description={description} data-node={node.id.to_string()} onclick={onclick}>
+            <circle class="target" r={px(measures.outer.max(22.0))} />
             if node.fuse.is_some() {
-                <path class="fuse" ref={refs.line.clone()} />
-                <path class="timer-tip" ref={refs.spark.clone()} d={timer_tip(radius)} />
+                <path class="fuse" ref={refs.timer_arc.clone()} />
+                <path class="timer-tip" ref={refs.timer_tip.clone()} d={timer_tip(radius)} />
             }
             <path class="outline" d={outline} />
             // A new shape is a new element, so that its entry animation plays.
             <path key={node.word} class="body" d={shape(node.role, radius)} />
-            <text class="id" font-size={px(id_size)} y={px(if has_word { radius * 0.02 } else { id_size * 0.28 })}>{ node.label.clone() }</text>
+            <text class="id" font-size={px(id_size)} y={px(if has_room_for_words { radius * 0.02 } else { id_size * 0.28 })}>{ node.label.clone() }</text>
             if node.is_paused {
-                <path class="pause-bars" transform={translation(if has_word { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) })} d={pause_bars(radius * 0.3)} />
+                <path class="pause-bars" transform={translation(if has_room_for_words { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) })} d={pause_bars(radius * 0.3)} />
             } else if word_fits {
                 <text class="role-caption" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, (0.8125 * rem).max(0.22 * radius)))} y={px(word_y)}
                     textLength={word_length} lengthAdjust="spacingAndGlyphs">{ node.word }</text>
@@ -158,16 +160,16 @@ pub fn Node(props: &NodeProps) -> Html {
                 <text class="caption" y={px(if *is_upper { -radius - 0.4 * rem } else { radius + 0.85 * rem })}>{ when.text() }</text>
             }
             if let Some(value) = &badges.value {
-                { value_box(value, spot, rem, *has_room_below) }
+                { value_box(value, position, rem, *has_room_below) }
             }
             if let Some((name, value)) = &badges.reserve {
                 { reserve_box(name, value, radius, rem) }
             }
             if let Some(note) = &badges.note {
-                <g class="nameplate fact" transform={translation((0.0, -it.ring.max(radius + 0.7 * rem) - 0.75 * rem))}>{ plate(note, 1.1 * rem, false) }</g>
+                <g class="nameplate fact" transform={translation((0.0, -measures.ring.max(radius + 0.7 * rem) - 0.75 * rem))}>{ plate(note, 1.1 * rem, false) }</g>
             }
             if node.term != NO_TERM {
-                <g class="term-tag" transform={translation((0.0, tag_y))}>{ plate(&tag, rem, true) }</g>
+                <g class="term-tag" transform={translation((0.0, tag_y))}>{ plate(&term_tag, rem, true) }</g>
             }
             { for plates.iter().enumerate().map(|(index, &(class, text))| html! {
                 <g {class} transform={level(index)}>
@@ -191,7 +193,7 @@ pub fn Node(props: &NodeProps) -> Html {
                 <g class="vote" transform={level(plates.len() + usize::from(badges.work.is_some()))}>{ plate(text, rem, true) }</g>
             }
             if let Some(points_left) = *flag {
-                { answer_flag(spot, rem, points_left) }
+                { answer_flag(position, rem, points_left) }
             }
         </g>
     }
@@ -225,10 +227,10 @@ fn plate(text: &str, rem: f64, is_round: bool) -> Html {
 }
 
 /// The value that a node stores, below the node or on its lower edge.
-fn value_box(value: &str, spot: &NodePosition, rem: f64, is_below: bool) -> Html {
-    let size = (0.36 * spot.radius).max(0.8125 * rem);
+fn value_box(value: &str, position: &NodePosition, rem: f64, is_below: bool) -> Html {
+    let size = (0.36 * position.radius).max(0.8125 * rem);
     let (x, y) = if is_below { (2.1 * size, 0.9 * size) } else { ((text_width(value) / 2.0 + 0.5) * size, 0.7 * size) };
-    let centre = if is_below { spot.measures.ring + 0.5 * size + y } else { spot.radius + 0.2 * size };
+    let centre = if is_below { position.measures.ring + 0.5 * size + y } else { position.radius + 0.2 * size };
     html! {
         <g class="stored-value" transform={translation((0.0, centre))}>
             <rect x={px(-x)} y={px(-y)} width={px(2.0 * x)} height={px(2.0 * y)} rx={px(0.4 * size)} />
@@ -265,14 +267,14 @@ fn work_plate(text: &str, has_progress: bool, bar: &NodeRef, rem: f64) -> Html {
 }
 
 /// The flag on the node that the student chose. Near the top edge it is drawn lower, so that it is not clipped.
-fn answer_flag(spot: &NodePosition, rem: f64, points_left: bool) -> Html {
+fn answer_flag(position: &NodePosition, rem: f64, points_left: bool) -> Html {
     let (side, d, x) = if points_left {
         (-1.0, "M0 0V-54H-46L-39 -44L-46 -34H0", "-20")
     } else {
         (1.0, "M0 0V-54H46L39 -44L46 -34H0", "20")
     };
-    let (radius, scale) = (spot.radius, rem / 16.0);
-    let foot = (-radius * 0.39).max(56.0 * scale - spot.at.1);
+    let (radius, scale) = (position.radius, rem / 16.0);
+    let foot = (-radius * 0.39).max(56.0 * scale - position.at.1);
     let transform = format!("translate({} {}) scale({})", px(side * radius.max(2.0 * rem) * 0.92), px(foot), px(scale));
     html! { <g class="guess-flag" {transform}><path {d} /><text {x} y="-39.5">{ label!("lessons-you") }</text></g> }
 }

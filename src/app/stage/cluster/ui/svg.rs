@@ -6,12 +6,12 @@ use crate::sim::FlightName;
 
 /// A gesture in the cluster view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Press {
+pub enum ClusterInput {
     /// Selects a subject.
-    Choose(Selected),
+    Select(Selected),
     Act(ClusterAction),
     /// The pointer is on this message, or has left it.
-    Point(Option<FlightName>),
+    Hover(Option<FlightName>),
     /// The user has begun to drag a message.
     Grab(FlightName),
     /// Clears the selection.

@@ -28,9 +28,9 @@ impl Palette {
     /// Gives a colour to each term that has none, as long as some are free. Only terms that must borrow one do so.
     fn with(mut self, terms: &[u32]) -> Self {
         // The first pass tries only each term's usual colour, and the second tries all.
-        for reach in [1, COLOURS] {
+        for colours_to_try in [1, COLOURS] {
             for &term in terms.iter().filter(|&&term| term > 0) {
-                let mut colours = (0..reach).map(|step| (usual_colour(term) + step) % COLOURS);
+                let mut colours = (0..colours_to_try).map(|step| (usual_colour(term) + step) % COLOURS);
                 if let Some(free) =
                     colours.find(|&colour| self.0[colour].is_none()).filter(|_| !self.0.contains(&Some(term)))
                 {
@@ -55,17 +55,17 @@ impl Palette {
 }
 
 /// Declares the terms of a screen, the most important first. Call it before the screen is rendered.
-pub fn show_terms(terms: impl Iterator<Item = u32>) {
+pub fn set_visible_terms(terms: impl Iterator<Item = u32>) {
     PALETTE.set(PALETTE.get().only(terms));
 }
 
 /// Declares further terms, such as those of a standalone table.
-pub fn add_terms(terms: impl Iterator<Item = u32>) {
+pub fn add_visible_terms(terms: impl Iterator<Item = u32>) {
     PALETTE.set(PALETTE.get().with(&terms.collect::<Vec<_>>()));
 }
 
 /// The class that gives an element the colour of a term.
-pub fn hue(term: u32) -> String {
+pub fn term_class(term: u32) -> String {
     format!("t{}", if term == 0 { 0 } else { PALETTE.get().colour(term) + 1 })
 }
 

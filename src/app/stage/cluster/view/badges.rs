@@ -71,18 +71,19 @@ impl Badges {
     }
 
     /// Estimates the areas of the text around a node, apart from its ballot, so that other labels can avoid them.
-    pub fn text_areas(&self, floor: &SceneLayout, place: usize) -> Vec<Rect> {
-        let (NodePosition { at: (x, y), radius, measures, .. }, rem) = (floor.spots[place], floor.ground().rem);
+    pub fn text_areas(&self, layout: &SceneLayout, node_index: usize) -> Vec<Rect> {
+        let (NodePosition { at: (x, y), radius, measures, .. }, rem) = (layout.spots[node_index], layout.ground().rem);
         let line = |offset: f64, half_rem: f64| Rect { centre: (x, y + offset), half: (half_rem * rem, 0.5 * rem) };
         let has_words = radius >= WORDS_FROM_REM * rem;
         let tag_y = radius.max(if has_words { 1.6 } else { 1.15 } * rem);
         let has_caption = self.caption.is_some() || self.last_heard.is_some();
-        let is_vote_caption = self.vote.is_some() && floor.has_margin(place) && !has_caption;
+        let is_vote_caption = self.vote.is_some() && layout.has_margin(node_index) && !has_caption;
         let plates = (self.plates_rem() + if self.vote.is_some() && !is_vote_caption { PLATE_REM } else { 0.0 }) * rem;
-        let is_caption_above = floor.is_upper(place) && plates == 0.0 && self.note.is_none() && self.ballot.is_none();
+        let is_caption_above =
+            layout.is_upper(node_index) && plates == 0.0 && self.note.is_none() && self.ballot.is_none();
         let caption_y = if is_caption_above { -measures.ring - 0.6 * rem } else { tag_y + 1.1 * rem };
         let plates_half = (if self.plates_rem() > 0.0 { 3.0 } else { 1.2 } * rem, plates / 2.0);
-        let has_value_below = self.value.is_some() && floor.spots.len() <= 2;
+        let has_value_below = self.value.is_some() && layout.spots.len() <= 2;
         let areas = [
             Some(line(tag_y, if has_words { 1.7 } else { 0.8 })),
             (has_caption || is_vote_caption).then(|| line(caption_y, if has_caption { 2.5 } else { 2.2 })),
@@ -102,7 +103,8 @@ pub fn are_captioned(badges: &[Badges]) -> bool {
 /// The other node that a node has voted for, while that term has no leader.
 pub fn open_vote(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
     let own = sim.replica(id)?.status();
-    let knows_leader = |other| sim.status(other).is_some_and(|it| it.epoch >= own.epoch && it.leader.is_some());
+    let knows_leader =
+        |other| sim.status(other).is_some_and(|status| status.epoch >= own.epoch && status.leader.is_some());
     own.voted.filter(|&other| other != id && own.leader.is_none() && !sim.ids().any(knows_leader))
 }
 

@@ -23,7 +23,7 @@ pub struct Ballot {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum MarkKind {
+pub enum BallotMarkKind {
     /// One voter, by its label.
     Voter(Response),
     /// The number of voters with one response.
@@ -34,8 +34,8 @@ pub enum MarkKind {
 
 /// One small box of a drawn ballot.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Mark {
-    pub kind: MarkKind,
+pub struct BallotMark {
+    pub kind: BallotMarkKind,
     pub text: String,
     /// Relative to the centre of the ballot.
     pub rect: Rect,
@@ -45,7 +45,7 @@ pub struct Mark {
 #[derive(Clone, Debug, PartialEq)]
 pub struct PlacedBallot {
     pub rect: Rect,
-    pub marks: Vec<Mark>,
+    pub marks: Vec<BallotMark>,
 }
 
 /// Whether a node takes a role in the step with this trace.
@@ -63,7 +63,7 @@ impl Ballot {
     }
 
     /// The ballot of a node that is requesting votes or pre-votes.
-    pub fn open(sim: &Sim, id: ReplicaId) -> Option<Self> {
+    pub fn in_progress(sim: &Sim, id: ReplicaId) -> Option<Self> {
         let (role, tally) = (sim.status(id)?.role, sim.votes(id)?);
         matches!(role, RoleKind::Candidate | RoleKind::Prospective)
             .then(|| Self::new(tally.voters, tally.granted, tally.refused))
@@ -99,7 +99,7 @@ impl Ballot {
         if is_leader && (keeps_winner || becomes(session.last_step(), id, RoleKind::Leader)) {
             Self::winning(session, id)
         } else {
-            Self::open(session.sim(), id)
+            Self::in_progress(session.sim(), id)
         }
     }
 

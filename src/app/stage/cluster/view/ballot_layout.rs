@@ -2,9 +2,9 @@
 //! voter's response. It tries eight places around the candidate, and takes the one that covers the least.
 
 use super::badges::Badges;
-use super::ballot::{Ballot, Mark, MarkKind, PlacedBallot, Response};
+use super::ballot::{Ballot, BallotMark, BallotMarkKind, PlacedBallot, Response};
 use super::layout::{NodePosition, SceneLayout};
-use super::placement::{CLEAR_LINKS_MAX, Point, Rect, along, float};
+use super::placement::{CLEAR_LINKS_MAX, Point, Rect, float, interpolate};
 use super::scene::Scene;
 use super::shapes::text_width;
 use crate::label;
@@ -36,13 +36,13 @@ mod cost {
     pub const LINK: f64 = 6.0;
 }
 
-type Row = Vec<(MarkKind, String)>;
+type Row = Vec<(BallotMarkKind, String)>;
 
 /// A summary such as `3✓ 1✗ 5?`, for a set with too many voters to show each.
 fn counts(ballot: Ballot, set: ReplicaSet) -> Row {
     let count = |(response, sign)| {
         let voters = set.iter().filter(|&voter| ballot.response(voter) == response).count();
-        (MarkKind::Count(response), format!("{voters}{sign}"))
+        (BallotMarkKind::Count(response), format!("{voters}{sign}"))
     };
     [(Response::Granted, '✓'), (Response::Rejected, '✗'), (Response::NotHeard, '?')].map(count).into()
 }
@@ -52,29 +52,32 @@ fn rows(ballot: Ballot, scene: &Scene, rows_max: usize) -> Vec<Row> {
     let label = |id: ReplicaId| {
         scene.nodes.iter().find(|node| node.id == id).map_or_else(|| id.to_string(), |node| node.label.clone())
     };
-    let marks = |set: ReplicaSet, most: usize| {
-        let voters: Row = set.iter().map(|id| (MarkKind::Voter(ballot.response(id)), label(id))).collect();
-        if voters.len() <= most { voters } else { counts(ballot, set) }
+    let marks = |set: ReplicaSet, marks_max: usize| {
+        let voters: Row = set.iter().map(|id| (BallotMarkKind::Voter(ballot.response(id)), label(id))).collect();
+        if voters.len() <= marks_max { voters } else { counts(ballot, set) }
     };
     if let Some(sets) = ballot.voters.both() {
         let names = [label!("ballot-old"), label!("ballot-new")];
         let named = names
             .into_iter()
             .zip(sets)
-            .map(|(name, set)| [vec![(MarkKind::SetName, name)], marks(set, ROW_MAX)].concat());
+            .map(|(name, set)| [vec![(BallotMarkKind::SetName, name)], marks(set, ROW_MAX)].concat());
         return named.collect();
     }
-    let all = marks(ballot.voters.all(), rows_max * ROW_MAX);
-    all.chunks(all.len().div_ceil(all.len().div_ceil(ROW_MAX).max(1)).max(1)).map(<[_]>::to_vec).collect()
+    let all_marks = marks(ballot.voters.all(), rows_max * ROW_MAX);
+    all_marks
+        .chunks(all_marks.len().div_ceil(all_marks.len().div_ceil(ROW_MAX).max(1)).max(1))
+        .map(<[_]>::to_vec)
+        .collect()
 }
 
 /// The marks in left-aligned rows, and half the size of them all.
-fn arrange(rows: Vec<Row>, rem: f64) -> (Vec<Mark>, Point) {
+fn arrange(rows: Vec<Row>, rem: f64) -> (Vec<BallotMark>, Point) {
     let text_rem = |text: &str| text_width(text) * TEXT_REM + 0.45;
     let name_rem = rows
         .iter()
         .flatten()
-        .filter(|(kind, _)| *kind == MarkKind::SetName)
+        .filter(|(kind, _)| *kind == BallotMarkKind::SetName)
         .map(|(_, name)| text_rem(name))
         .fold(0.0, f64::max);
     let (mut marks, mut width) = (Vec::new(), 0.0_f64);
@@ -82,71 +85,73 @@ fn arrange(rows: Vec<Row>, rem: f64) -> (Vec<Mark>, Point) {
     for (index, row) in rows.into_iter().enumerate() {
         let (mut left, y) = (0.0, (float(index) * (MARK_REM + GAP_REM) + MARK_REM / 2.0) * rem);
         for (kind, text) in row {
-            let mark_width = if kind == MarkKind::SetName { name_rem } else { text_rem(&text).max(MARK_REM) } * rem;
+            let mark_width =
+                if kind == BallotMarkKind::SetName { name_rem } else { text_rem(&text).max(MARK_REM) } * rem;
             let rect = Rect { centre: (left + mark_width / 2.0, y), half: (mark_width / 2.0, MARK_REM * rem / 2.0) };
-            marks.push(Mark { kind, text, rect });
+            marks.push(BallotMark { kind, text, rect });
             width = width.max(left + mark_width);
             left += mark_width + GAP_REM * rem;
         }
     }
     let half = (width / 2.0, height / 2.0);
-    for Mark { rect: Rect { centre: (x, y), .. }, .. } in &mut marks {
+    for BallotMark { rect: Rect { centre: (x, y), .. }, .. } in &mut marks {
         (*x, *y) = (*x - half.0, *y - half.1);
     }
     (marks, half)
 }
 
 /// The places around a node, the preferred one first. A place at the edge is moved into the picture.
-fn places(floor: &SceneLayout, place: usize, badges: &Badges, half: Point) -> [Rect; 8] {
-    let (NodePosition { at: (x, y), measures, .. }, ground) = (floor.spots[place], floor.ground());
-    let outward = if x < ground.width / 2.0 - 1.0 { -1.0 } else { 1.0 };
-    let top = y - measures.ring - 2.0 - half.1 - badges.plates_rem() * ground.rem;
+fn possible_places(layout: &SceneLayout, node_index: usize, badges: &Badges, half: Point) -> [Rect; 8] {
+    let (NodePosition { at: (x, y), measures, .. }, area) = (layout.spots[node_index], layout.ground());
+    let outward = if x < area.width / 2.0 - 1.0 { -1.0 } else { 1.0 };
+    let top = y - measures.ring - 2.0 - half.1 - badges.plates_rem() * area.rem;
     let (above, below) = ((x, top), (x, y + measures.foot + half.1 + 1.0));
     let [outside, inside] = [outward, -outward].map(|side| (x + side * (1.1 * measures.outer + half.0 + 2.0), y));
     let [above_outside, below_outside] = [above, below].map(|(x, y)| (x + outward * 0.7 * half.0, y));
     let [corner_outside, corner_inside] = [outside, inside].map(|(x, _)| (x, y - 0.7 * measures.ring));
-    let centres = if y < 0.5 * ground.height {
+    let centres = if y < 0.5 * area.height {
         [above, above_outside, outside, corner_outside, below_outside, corner_inside, below, inside]
     } else {
         [outside, below, below_outside, corner_outside, above_outside, above, corner_inside, inside]
     };
     let within = |at: f64, half: f64, size: f64| at.min(size - half - EDGE).max(half + EDGE);
-    centres.map(|(x, y)| Rect { centre: (within(x, half.0, ground.width), within(y, half.1, ground.height)), half })
+    centres.map(|(x, y)| Rect { centre: (within(x, half.0, area.width), within(y, half.1, area.height)), half })
 }
 
 /// How many of the straight lines between nodes pass close to a rectangle. They are ignored in a large cluster.
-fn crossed_links(floor: &SceneLayout, rect: Rect) -> usize {
-    let spots = if floor.spots.len() <= CLEAR_LINKS_MAX { &floor.spots[..] } else { &[] };
+fn crossed_links(layout: &SceneLayout, rect: Rect) -> usize {
+    let spots = if layout.spots.len() <= CLEAR_LINKS_MAX { &layout.spots[..] } else { &[] };
     let links = spots.iter().enumerate().flat_map(|(index, from)| spots[..index].iter().map(move |to| (from, to)));
     let crosses = |(from, to): &(&NodePosition, &NodePosition)| {
-        let points = (1..LINK_SAMPLES).map(|step| along(from.at, to.at, f64::from(step) / f64::from(LINK_SAMPLES)));
-        points.into_iter().any(|point| rect.distance(point) < 0.25 * floor.radius)
+        let points =
+            (1..LINK_SAMPLES).map(|step| interpolate(from.at, to.at, f64::from(step) / f64::from(LINK_SAMPLES)));
+        points.into_iter().any(|point| rect.distance(point) < 0.25 * layout.radius)
     };
     links.filter(crosses).count()
 }
 
 /// The ballot of each node of the scene. Its place does not depend on who has responded, so it holds still.
-pub fn place_ballots(scene: &Scene, floor: &SceneLayout, badges: &[Badges]) -> Vec<Option<PlacedBallot>> {
+pub fn place_ballots(scene: &Scene, layout: &SceneLayout, badges: &[Badges]) -> Vec<Option<PlacedBallot>> {
     if badges.iter().all(|node| node.ballot.is_none()) {
         return Vec::new();
     }
-    let rem = floor.ground().rem;
-    let scale = (floor.radius / (USUAL_RADIUS_REM * rem)).clamp(1.0, SCALE_MAX);
-    let rows_max = if floor.ground().height >= TWO_ROWS_FROM_REM * rem { 2 } else { 1 };
-    let mut texts: Vec<Rect> = floor.seated_areas().collect();
-    for (place, node) in scene.nodes.iter().enumerate() {
-        let Some(own) = badges.get(node.id.index()) else { continue };
+    let rem = layout.ground().rem;
+    let scale = (layout.radius / (USUAL_RADIUS_REM * rem)).clamp(1.0, SCALE_MAX);
+    let rows_max = if layout.ground().height >= TWO_ROWS_FROM_REM * rem { 2 } else { 1 };
+    let mut text_areas: Vec<Rect> = layout.client_areas().collect();
+    for (node_index, node) in scene.nodes.iter().enumerate() {
+        let Some(node_badges) = badges.get(node.id.index()) else { continue };
         // Any node without a ballot may get a vote to show.
-        let may_vote = Badges { vote: own.ballot.is_none().then_some(node.id), ..own.clone() };
-        texts.extend(may_vote.text_areas(floor, place));
+        let may_vote = Badges { vote: node_badges.ballot.is_none().then_some(node.id), ..node_badges.clone() };
+        text_areas.extend(may_vote.text_areas(layout, node_index));
     }
     let mut placed: Vec<Rect> = Vec::new();
-    let mut place_one = |place: usize, id: ReplicaId| {
-        let own = badges.get(id.index())?;
-        let (marks, half) = arrange(rows(own.ballot?, scene, rows_max), scale * rem);
+    let mut place_one = |node_index: usize, id: ReplicaId| {
+        let node_badges = badges.get(id.index())?;
+        let (marks, half) = arrange(rows(node_badges.ballot?, scene, rows_max), scale * rem);
         let cost = |(rank, rect): (usize, Rect)| {
-            let nodes = floor.spots.iter().filter(|spot| rect.distance(spot.at) < spot.radius).count();
-            let covered = texts.iter().filter(|text| text.overlaps(&rect)).count();
+            let nodes = layout.spots.iter().filter(|position| rect.distance(position.at) < position.radius).count();
+            let covered = text_areas.iter().filter(|text| text.overlaps(&rect)).count();
             let ballots_within = |margin: f64| {
                 let wider = Rect { half: (rect.half.0 + margin, rect.half.1 + margin), ..rect };
                 float(placed.iter().filter(|other| other.overlaps(&wider)).count())
@@ -155,13 +160,13 @@ pub fn place_ballots(scene: &Scene, floor: &SceneLayout, badges: &[Badges]) -> V
                 + float(nodes) * cost::NODE
                 + float(covered) * cost::TEXT
                 + ballots_within(rem) * cost::NEIGHBOURING_BALLOT
-                + float(crossed_links(floor, rect)) * cost::LINK;
+                + float(crossed_links(layout, rect)) * cost::LINK;
             (cost + float(rank), rect)
         };
-        let costs = places(floor, place, own, half).into_iter().enumerate().map(cost);
+        let costs = possible_places(layout, node_index, node_badges, half).into_iter().enumerate().map(cost);
         let (_, rect) = costs.min_by(|(one, _), (other, _)| one.total_cmp(other))?;
         placed.push(rect);
         Some(PlacedBallot { rect, marks })
     };
-    scene.nodes.iter().enumerate().map(|(place, node)| place_one(place, node.id)).collect()
+    scene.nodes.iter().enumerate().map(|(node_index, node)| place_one(node_index, node.id)).collect()
 }

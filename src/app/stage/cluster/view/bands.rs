@@ -12,7 +12,7 @@ pub struct Band {
 }
 
 /// Orders points on a ring so that the line through them omits the longest gap.
-pub fn route(mut points: Vec<Point>) -> Vec<Point> {
+pub fn order_along_band(mut points: Vec<Point>) -> Vec<Point> {
     let gap_before = |index: usize| distance(points[index], points[(index + points.len() - 1) % points.len()]);
     let first = (0..points.len()).max_by(|&one, &other| gap_before(one).total_cmp(&gap_before(other)));
     points.rotate_left(first.unwrap_or(0));

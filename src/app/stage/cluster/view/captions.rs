@@ -43,15 +43,16 @@ impl Caption {
 }
 
 /// A node's part in the cluster's configuration; `None` for an ordinary voter.
-pub fn membership(sim: &Sim, words: &Terminology, id: ReplicaId) -> Option<Caption> {
-    let informed = sim.leader().map(|(leader, _)| leader).into_iter().chain([id]).find_map(|it| sim.replica(it));
+pub fn membership(sim: &Sim, terminology: &Terminology, id: ReplicaId) -> Option<Caption> {
+    let leader_or_self =
+        sim.leader().map(|(leader, _)| leader).into_iter().chain([id]).find_map(|node| sim.replica(node));
     Some(match sim.voters().both().map(|sets| sets.map(|set| set.contains(id))) {
         Some([true, true]) => Caption::OldAndNewVoter,
         Some([true, false]) => Caption::OldVoter,
         Some([false, true]) => Caption::NewVoter,
         _ if is_voter(sim, id) => return None,
-        _ if words.pulls => Caption::Observer,
-        _ if informed.is_some_and(|it| it.learners().contains(id)) => Caption::Learner,
+        _ if terminology.pulls => Caption::Observer,
+        _ if leader_or_self.is_some_and(|replica| replica.learners().contains(id)) => Caption::Learner,
         _ => Caption::NonMember,
     })
 }

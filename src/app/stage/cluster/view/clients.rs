@@ -5,7 +5,7 @@ use crate::raft::ReplicaId;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReceiptState {
     /// The request has not been acknowledged.
-    Open,
+    Pending,
     /// The request has been acknowledged.
     Saved,
     /// The client was told something that is not true.

@@ -5,13 +5,13 @@
 //! Some public fields are no longer used by the page, and remain because they are released.
 
 use super::ballot::PlacedBallot;
+use super::client_placement::ClientPlacement;
 use super::clients::NamedClient;
 use super::messages::Flight;
 use super::partitions::{Group, PartitionLines, SideOutlines};
 use super::placement::{Measures, Point, Rect, SMALL_RADIUS, StageArea, default_measures};
 use super::ring::{CAPTIONS_FROM_REM, VOTES_FROM_REM, arrange_within};
 use super::scene::{Link, Scene};
-use super::seating::ClientPlacement;
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::client_number;
 use std::f64::consts::TAU;
@@ -46,16 +46,16 @@ pub struct Track {
 impl Track {
     /// The position of the head at a fraction of the path, from 0 to 1.
     #[must_use]
-    pub fn head(&self, gone: f64) -> Point {
-        let gone = gone.min(self.ends);
-        (self.first.0 + (self.last.0 - self.first.0) * gone, self.first.1 + (self.last.1 - self.first.1) * gone)
+    pub fn head(&self, progress: f64) -> Point {
+        let progress = progress.min(self.ends);
+        (self.first.0 + (self.last.0 - self.first.0) * progress, self.first.1 + (self.last.1 - self.first.1) * progress)
     }
 }
 
 /// The inputs of a layout.
 #[derive(Clone, Debug, PartialEq)]
-struct Plan {
-    ground: StageArea,
+struct LayoutInputs {
+    area: StageArea,
     /// The position of each node of the scene on the ring, which follows their ids and not their roles.
     positions: Vec<usize>,
     groups: Vec<Group>,
@@ -65,7 +65,7 @@ struct Plan {
 /// The positions of everything in a scene but its messages.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SceneLayout {
-    plan: Plan,
+    inputs: LayoutInputs,
     /// The nodes, in the order of the scene.
     pub spots: Vec<NodePosition>,
     /// The radius of a node.
@@ -80,9 +80,9 @@ pub struct SceneLayout {
     pub lists: Vec<String>,
     /// A free place for a button that heals the partition, and which of its two texts fits there.
     pub mend: Option<(usize, Point)>,
-    pub(crate) cuts: PartitionLines,
+    pub(crate) partition_lines: PartitionLines,
     /// The nodes that show their clock rate or their work, which labels must not cover.
-    pub(crate) badged: ReplicaSet,
+    pub(crate) nodes_with_plates: ReplicaSet,
     /// Whether every node has a caption even without a margin, as in the view of one node.
     pub(crate) is_captioned: bool,
     /// The width for which the ring is laid out.
@@ -90,14 +90,14 @@ pub struct SceneLayout {
     /// The ballot of each node of the scene. Empty if there is none.
     pub(crate) ballots: Vec<Option<PlacedBallot>>,
     /// Set if two clients are drawn beside the nodes, instead of one inside their ring.
-    pub(crate) seating: Option<ClientPlacement>,
+    pub(crate) client_placement: Option<ClientPlacement>,
 }
 
-impl Plan {
-    fn of(scene: &Scene, ground: &StageArea) -> Self {
+impl LayoutInputs {
+    fn of(scene: &Scene, area: &StageArea) -> Self {
         let position = |id: ReplicaId| scene.nodes.iter().filter(|other| other.id < id).count();
         Self {
-            ground: *ground,
+            area: *area,
             positions: scene.nodes.iter().map(|node| position(node.id)).collect(),
             groups: scene.groups.clone(),
             has_client: scene.client.is_some(),
@@ -111,17 +111,17 @@ impl Plan {
         for (side, group) in self.groups.iter().enumerate() {
             group.nodes.iter().for_each(|&node| sides[self.positions[node]] = side);
         }
-        let open = if self.has_client && !self.groups.is_empty() {
+        let inner_side = if self.has_client && !self.groups.is_empty() {
             self.groups.iter().position(|group| group.has_client).unwrap_or(usize::MAX)
         } else {
             (0..self.groups.len()).rev().max_by_key(|&side| self.groups[side].nodes.len()).unwrap_or(0)
         };
-        (sides, open)
+        (sides, inner_side)
     }
 }
 
 /// The distance from the centre of a node at which a line in some direction is clear of its timer and its tag.
-pub(crate) fn rim((x, y): Point, ring: f64, radius: f64) -> f64 {
+pub(crate) fn clear_distance((x, y): Point, ring: f64, radius: f64) -> f64 {
     let below = if y > 0.0 { (0.9 / x.abs()).min(1.35 / y) } else { 0.0 };
     radius * ring.max(below) + radius * 0.08 + 3.0
 }
@@ -133,63 +133,63 @@ const DIVIDING_LINE_MIN: f64 = 0.35;
 const PATH_OFFSET_MIN: f64 = 6.0;
 
 impl SceneLayout {
-    pub(crate) fn new(scene: &Scene, ground: &StageArea) -> Self {
-        Self::with_clients(scene, ground, &[], ground.width)
+    pub(crate) fn new(scene: &Scene, area: &StageArea) -> Self {
+        Self::with_clients(scene, area, &[], area.width)
     }
 
     /// The ring is laid out for `ring_width`, and centred in the drawing area.
-    pub(crate) fn with_clients(scene: &Scene, ground: &StageArea, clients: &[NamedClient], ring_width: f64) -> Self {
-        let plan = Plan::of(scene, ground);
-        let (sides, open) = plan.sides();
-        let (places, cuts, seating) = if let [left, right] = clients {
-            let (seating, places) = ClientPlacement::arrange(sides.len(), ground);
+    pub(crate) fn with_clients(scene: &Scene, area: &StageArea, clients: &[NamedClient], ring_width: f64) -> Self {
+        let inputs = LayoutInputs::of(scene, area);
+        let (sides, inner_side) = inputs.sides();
+        let (placement, partition_lines, client_placement) = if let [left, right] = clients {
+            let (client_placement, placement) = ClientPlacement::arrange(sides.len(), area);
             let client_sides = [left, right].map(|client| sides.get(client.neighbour.index()).copied().unwrap_or(0));
-            let cuts = seating.cuts(&sides, client_sides, &places, ground);
-            (places, cuts, Some(seating))
+            let partition_lines = client_placement.partition_lines(&sides, client_sides, &placement, area);
+            (placement, partition_lines, Some(client_placement))
         } else {
-            let (places, ring) = arrange_within(sides.len(), ground, ring_width);
-            let mut cuts = PartitionLines::new(&sides, open, ring.as_ref(), &places, ground);
-            if sides.len() == 2 && !plan.has_client {
-                cuts.straighten();
+            let (placement, ring) = arrange_within(sides.len(), area, ring_width);
+            let mut partition_lines = PartitionLines::new(&sides, inner_side, ring.as_ref(), &placement, area);
+            if sides.len() == 2 && !inputs.has_client {
+                partition_lines.straighten();
             }
-            (places, cuts, None)
+            (placement, partition_lines, None)
         };
-        let (radius, rem) = (places.radius, ground.rem);
+        let (radius, rem) = (placement.radius, area.rem);
         let spot = |&position: &usize| {
-            let (x, y) = places.spots[position];
-            let (dx, dy) = (x - ground.width / 2.0, ground.height / 2.0 - y);
+            let (x, y) = placement.spots[position];
+            let (dx, dy) = (x - area.width / 2.0, area.height / 2.0 - y);
             let outward = if dx.abs() < 5.0 { 0.875 } else { dx.atan2(dy) / TAU };
             // A flag beside the node needs room for three letters.
-            let is_left = if dx < -5.0 { x - radius > rem * 3.0 } else { x + radius + rem * 3.0 > ground.width };
+            let is_left = if dx < -5.0 { x - radius > rem * 3.0 } else { x + radius + rem * 3.0 > area.width };
             NodePosition { at: (x, y), radius, measures: default_measures(radius, rem), outward, is_left }
         };
         Self {
-            spots: plan.positions.iter().map(spot).collect(),
+            spots: inputs.positions.iter().map(spot).collect(),
             radius,
             low_radius: radius,
-            client: places.client,
+            client: placement.client,
             islands: SideOutlines::default(),
             lists: Vec::new(),
             mend: None,
-            cuts,
-            badged: ReplicaSet::default(),
+            partition_lines,
+            nodes_with_plates: ReplicaSet::default(),
             is_captioned: false,
             ring_width,
             ballots: Vec::new(),
-            seating,
-            plan,
+            client_placement,
+            inputs,
         }
     }
 
     /// The letter of the side that a node of the scene is on, if the partition needs letters.
-    pub(crate) fn letter(&self, node: usize) -> Option<char> {
-        self.cuts.letters.get(*self.plan.positions.get(node)?).copied()
+    pub(crate) fn side_letter(&self, node: usize) -> Option<char> {
+        self.partition_lines.letters.get(*self.inputs.positions.get(node)?).copied()
     }
 
     /// Whether a node is in the upper half of the ring, and has room for a caption above it.
     pub(crate) fn is_upper(&self, node: usize) -> bool {
-        let (NodePosition { at: (_, y), measures, .. }, ground) = (self.spots[node], self.ground());
-        y < 0.45 * ground.height && y - measures.ring >= ground.rem
+        let (NodePosition { at: (_, y), measures, .. }, area) = (self.spots[node], self.ground());
+        y < 0.45 * area.height && y - measures.ring >= area.rem
     }
 
     /// Whether there is room for a caption outside each node.
@@ -206,13 +206,14 @@ impl SceneLayout {
 
     /// Half the size of the client's figure.
     pub(crate) fn client_radius(&self) -> f64 {
-        let inside_ring = (0.45 * self.radius).clamp(10.0, 1.1 * self.plan.ground.rem.max(10.0));
-        self.seating.map_or(inside_ring, |seating| seating.figure_radius())
+        let inside_ring = (0.45 * self.radius).clamp(10.0, 1.1 * self.inputs.area.rem.max(10.0));
+        self.client_placement.map_or(inside_ring, |client_placement| client_placement.figure_radius())
     }
 
     /// The centre of a client's figure. Unless two clients are drawn in the corners, all share one.
-    pub(crate) fn client_place(&self, number: u8) -> Option<Point> {
-        self.seating.map_or(self.client, |seating| seating.clients.get(usize::from(number)).copied())
+    pub(crate) fn client_position(&self, number: u8) -> Option<Point> {
+        self.client_placement
+            .map_or(self.client, |client_placement| client_placement.clients.get(usize::from(number)).copied())
     }
 
     pub(crate) fn ballot_areas(&self) -> impl Iterator<Item = Rect> {
@@ -220,26 +221,26 @@ impl SceneLayout {
     }
 
     /// The areas that the two clients and their receipts can cover.
-    pub(crate) fn seated_areas(&self) -> impl Iterator<Item = Rect> {
-        self.seating.iter().flat_map(ClientPlacement::areas)
+    pub(crate) fn client_areas(&self) -> impl Iterator<Item = Rect> {
+        self.client_placement.iter().flat_map(ClientPlacement::areas)
     }
 
     /// Whether this layout is still valid for a scene and a drawing area.
     #[must_use]
-    pub fn suits(&self, scene: &Scene, ground: &StageArea) -> bool {
-        self.plan == Plan::of(scene, ground)
+    pub fn suits(&self, scene: &Scene, area: &StageArea) -> bool {
+        self.inputs == LayoutInputs::of(scene, area)
     }
 
     /// The size of the drawing area, and the font size.
     #[must_use]
     pub const fn ground(&self) -> &StageArea {
-        &self.plan.ground
+        &self.inputs.area
     }
 
     /// The centre of a node or a client, and the radius of its outline as a multiple of the node radius.
-    pub(crate) fn end(&self, scene: &Scene, id: ReplicaId) -> Option<(Point, f64)> {
+    pub(crate) fn endpoint(&self, scene: &Scene, id: ReplicaId) -> Option<(Point, f64)> {
         if let Some(number) = client_number(id) {
-            return self.client_place(number).map(|at| (at, 0.7));
+            return self.client_position(number).map(|at| (at, 0.7));
         }
         let node = scene.nodes.iter().position(|node| node.id == id)?;
         Some((self.spots[node].at, if scene.nodes[node].fuse.is_some() { 1.27 } else { 1.05 }))
@@ -248,9 +249,9 @@ impl SceneLayout {
     /// The path of a message; `None` if an endpoint is not drawn, or if both are at the same position.
     #[must_use]
     pub fn track(&self, scene: &Scene, flight: &Flight) -> Option<Track> {
-        let (from, to) = (self.end(scene, flight.from)?, self.end(scene, flight.to)?);
+        let (from, to) = (self.endpoint(scene, flight.from)?, self.endpoint(scene, flight.to)?);
         let is_wide = self.radius >= SMALL_RADIUS && (!flight.says.is_empty() || !flight.entries.is_empty());
-        let track = line(from, to, self.radius, if is_wide { self.radius * 0.25 } else { PATH_OFFSET_MIN })?;
+        let track = straight_track(from, to, self.radius, if is_wide { self.radius * 0.25 } else { PATH_OFFSET_MIN })?;
         let ends = match flight.lost {
             None => 1.0,
             Some(Some(thousandths)) => f64::from(thousandths) / 1_000.0,
@@ -261,18 +262,19 @@ impl SceneLayout {
 
     /// The fraction of its path at which a lost message disappears: at a partition line, or else just after halfway.
     pub(crate) fn lost_at(&self, from: Point, to: Point) -> f64 {
-        self.cuts.crossings(from, to).reduce(f64::min).unwrap_or(0.6)
+        self.partition_lines.crossings(from, to).reduce(f64::min).unwrap_or(0.6)
     }
 
     /// The ends of a link between two nodes.
     #[must_use]
     pub fn link(&self, scene: &Scene, from: ReplicaId, to: ReplicaId) -> Option<(Point, Point)> {
-        let track = line((self.end(scene, from)?.0, 1.3), (self.end(scene, to)?.0, 1.3), self.radius, 0.0)?;
+        let track =
+            straight_track((self.endpoint(scene, from)?.0, 1.3), (self.endpoint(scene, to)?.0, 1.3), self.radius, 0.0)?;
         Some((track.from, track.last))
     }
 
     /// Where the delay of a slow link is written.
-    pub(crate) fn delay_place(&self, scene: &Scene, link: &Link) -> Option<Point> {
+    pub(crate) fn latency_label_position(&self, scene: &Scene, link: &Link) -> Option<Point> {
         let (from, to) = self.link(scene, link.from, link.to)?;
         Some((from.0 + (to.0 - from.0) * 0.72, from.1 + (to.1 - from.1) * 0.72))
     }
@@ -282,19 +284,19 @@ impl SceneLayout {
     /// side.
     #[must_use]
     pub fn caught(&self, line: &[Point]) -> (Vec<usize>, bool) {
-        let all = |is_it: &dyn Fn(Point, f64) -> bool| -> (Vec<usize>, bool) {
-            let spots = self.spots.iter().enumerate().filter(|(_, spot)| is_it(spot.at, spot.radius));
-            (spots.map(|(node, _)| node).collect(), self.client.is_some_and(|at| is_it(at, self.low_radius)))
+        let nodes_where = |matches: &dyn Fn(Point, f64) -> bool| -> (Vec<usize>, bool) {
+            let spots = self.spots.iter().enumerate().filter(|(_, position)| matches(position.at, position.radius));
+            (spots.map(|(node, _)| node).collect(), self.client.is_some_and(|at| matches(at, self.low_radius)))
         };
-        let around = all(&|at, radius| is_inside(line, at) || touches(line, at, radius));
-        let (Some(&from), Some(&to)) = (line.first(), line.last()) else { return around };
-        let StageArea { width, height, .. } = self.plan.ground;
+        let enclosed = nodes_where(&|at, radius| is_inside(line, at) || touches(line, at, radius));
+        let (Some(&from), Some(&to)) = (line.first(), line.last()) else { return enclosed };
+        let StageArea { width, height, .. } = self.inputs.area;
         let is_long = (to.0 - from.0).hypot(to.1 - from.1) > width.min(height) * DIVIDING_LINE_MIN;
-        if !around.0.is_empty() || !is_long {
-            return around;
+        if !enclosed.0.is_empty() || !is_long {
+            return enclosed;
         }
         let is_left = |at: Point, _| (to.0 - from.0) * (at.1 - from.1) - (to.1 - from.1) * (at.0 - from.0) > 0.0;
-        let (left, right) = (all(&is_left), all(&|at, radius| !is_left(at, radius)));
+        let (left, right) = (nodes_where(&is_left), nodes_where(&|at, radius| !is_left(at, radius)));
         if left.0.len() < right.0.len() { left } else { right }
     }
 }
@@ -302,8 +304,8 @@ impl SceneLayout {
 /// Whether a polygon contains a point.
 fn is_inside(line: &[Point], (x, y): Point) -> bool {
     let mut is_inside = false;
-    for (place, &(ax, ay)) in line.iter().enumerate() {
-        let (bx, by) = line[(place + 1) % line.len()];
+    for (index, &(ax, ay)) in line.iter().enumerate() {
+        let (bx, by) = line[(index + 1) % line.len()];
         if (ay > y) != (by > y) && x < (bx - ax) * (y - ay) / (by - ay) + ax {
             is_inside = !is_inside;
         }
@@ -318,16 +320,21 @@ fn touches(line: &[Point], (x, y): Point, radius: f64) -> bool {
 
 /// The straight path between two ends, each given as a centre and the radius of its outline in node radii.
 /// `head_margin` keeps the message's head that far from both. `None` if the ends are in the same place.
-fn line((a, a_ring): (Point, f64), (b, b_ring): (Point, f64), radius: f64, wide: f64) -> Option<Track> {
+fn straight_track(
+    (a, a_ring): (Point, f64),
+    (b, b_ring): (Point, f64),
+    radius: f64,
+    head_margin: f64,
+) -> Option<Track> {
     let ((ax, ay), (bx, by)) = (a, b);
-    let whole = (bx - ax).hypot(by - ay);
-    if whole < 1.0 {
+    let length = (bx - ax).hypot(by - ay);
+    if length < 1.0 {
         return None;
     }
-    let (x, y) = ((bx - ax) / whole, (by - ay) / whole);
-    let aside = (radius * 0.14).max(PATH_OFFSET_MIN);
-    let start = rim((x, y), a_ring, radius);
-    let end = whole - rim((-x, -y), b_ring, radius) - wide;
-    let at = |far: f64| (ax - y * aside + x * far, ay + x * aside + y * far);
-    Some(Track { from: at(start), first: at(start + wide), last: at(end.max(start + wide)), ends: 1.0 })
+    let (x, y) = ((bx - ax) / length, (by - ay) / length);
+    let offset = (radius * 0.14).max(PATH_OFFSET_MIN);
+    let start = clear_distance((x, y), a_ring, radius);
+    let end = length - clear_distance((-x, -y), b_ring, radius) - head_margin;
+    let at = |distance: f64| (ax - y * offset + x * distance, ay + x * offset + y * distance);
+    Some(Track { from: at(start), first: at(start + head_margin), last: at(end.max(start + head_margin)), ends: 1.0 })
 }

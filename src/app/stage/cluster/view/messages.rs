@@ -1,9 +1,9 @@
 //! Collects the messages that the cluster view draws as arrows. Each becomes a [`Flight`], whether it is still
 //! travelling, was lost by the network, or has just been dropped by the user.
 
-use crate::app::common::view::checks::Check;
+use crate::app::common::view::consistency_check::ConsistencyCheck;
 use crate::app::common::view::message_filter::kind;
-use crate::app::common::view::rpc::{Namer, Rpc, carried_entries, describe};
+use crate::app::common::view::rpc::{MessageNamer, Rpc, carried_entries, describe};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic, Verdict};
 use crate::session::Session;
@@ -67,8 +67,8 @@ impl Flight {
             return f64::from(thousandths) / 1_000.0;
         }
         let (sent_us, arrives_us) = self.flight_us;
-        let whole_us = arrives_us.saturating_sub(sent_us).max(1) as f64;
-        (at_us.saturating_sub(sent_us) as f64 / whole_us).min(1.0)
+        let duration_us = arrives_us.saturating_sub(sent_us).max(1) as f64;
+        (at_us.saturating_sub(sent_us) as f64 / duration_us).min(1.0)
     }
 }
 
@@ -83,7 +83,7 @@ fn message_style(summary: &MessageSummary<AnyKind>) -> MessageStyle {
 }
 
 /// A message with only what its summary says. The caller adds its name, its entries, and whether it is lost or held.
-pub(crate) fn flight(
+pub(crate) fn basic_flight(
     rpc: &Rpc,
     (from, to): (ReplicaId, ReplicaId),
     number: u32,
@@ -125,68 +125,70 @@ fn was_manipulated(session: &Session, name: FlightName) -> bool {
 
 /// The messages that an action has just dropped. They stay until the next event that is not a drop, but no longer than
 /// until they would have arrived.
-fn dropped(session: &Session) -> impl Iterator<Item = Flight> {
+fn dropped_flights(session: &Session) -> impl Iterator<Item = Flight> {
     let now_us = session.playhead_us();
     let past = session.actions().iter().rev().skip_while(|placed| placed.step >= session.position());
-    let last = past.zip((0..session.position()).rev()).take_while(|(placed, step)| {
+    let latest_drops = past.zip((0..session.position()).rev()).take_while(|(placed, step)| {
         placed.step == *step && matches!(placed.command.as_command(), Some(Command::Drop { .. }))
     });
-    last.take(RECENT_ACTIONS_MAX).filter_map(move |(placed, _)| {
+    latest_drops.take(RECENT_ACTIONS_MAX).filter_map(move |(placed, _)| {
         let Command::Drop { from, to, number, is_copy: false } = placed.command.as_command()? else { return None };
         let sent = session.sent().find_map(|event| match event.what {
-            TraceEventKind::Sent { to: whom, number: n, at_us, summary, .. }
-                if (event.replica, whom, n) == (from, to, number) =>
+            TraceEventKind::Sent { to: receiver, number: sent_number, at_us, summary, .. }
+                if (event.replica, receiver, sent_number) == (from, to, number) =>
             {
                 Some((event.at_us, at_us, summary))
             }
             _ => None,
         });
         let (sent_us, arrives_us, summary) = sent.filter(|&(_, arrives_us, _)| arrives_us > now_us)?;
-        let part = placed.at_us.saturating_sub(sent_us) * 1_000 / arrives_us.saturating_sub(sent_us).max(1);
-        let lost = Some(Some(u16::try_from(part).unwrap_or(1_000)));
-        let rpc = Namer::since(session, sent_us).summary((from, to, number), &summary);
-        Some(Flight { lost, ..flight(&rpc, (from, to), number, &summary, (sent_us, arrives_us)) })
+        let thousandths = placed.at_us.saturating_sub(sent_us) * 1_000 / arrives_us.saturating_sub(sent_us).max(1);
+        let lost = Some(Some(u16::try_from(thousandths).unwrap_or(1_000)));
+        let rpc = MessageNamer::since(session, sent_us).name_summary((from, to, number), &summary);
+        Some(Flight { lost, ..basic_flight(&rpc, (from, to), number, &summary, (sent_us, arrives_us)) })
     })
 }
 
 /// All messages in the cluster view, in order of arrival.
 pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
     let sim = session.sim();
-    let namer = Namer::in_flight(session);
-    let mut all: Vec<Flight> = sim
+    let namer = MessageNamer::in_flight(session);
+    let mut flights: Vec<Flight> = sim
         .flights()
-        .map(|(key, it)| {
-            let summary = it.message.summary();
+        .map(|(key, flight)| {
+            let summary = flight.message.summary();
             // A message that waits for a paused node is drawn as if it had arrived there.
-            let arrives_us = it.door_us.unwrap_or(key.at_us);
-            let held = it.held.map(|(since_us, left_us)| {
-                let flown_us = since_us.saturating_sub(it.sent_us);
+            let arrives_us = flight.door_us.unwrap_or(key.at_us);
+            let held = flight.held.map(|(since_us, left_us)| {
+                let flown_us = since_us.saturating_sub(flight.sent_us);
                 u16::try_from(flown_us * 1_000 / (flown_us + left_us).max(1)).unwrap_or(1_000)
             });
-            let rpc = namer.name_message((key.from, key.to, key.number), &it.message);
-            let mut flies = flight(&rpc, (key.from, key.to), key.number, &summary, (it.sent_us, arrives_us));
-            if let Some(check) = flies.is_no.then(|| Check::of(sim, key.from, key.to, &it.message)).flatten() {
-                flies.says = format!("{}\n{}", rpc.title, label!("arrow-no-match", index = check.offset + 1));
+            let rpc = namer.name_message((key.from, key.to, key.number), &flight.message);
+            let mut basic = basic_flight(&rpc, (key.from, key.to), key.number, &summary, (flight.sent_us, arrives_us));
+            if let Some(check) =
+                basic.is_no.then(|| ConsistencyCheck::of(sim, key.from, key.to, &flight.message)).flatten()
+            {
+                basic.says = format!("{}\n{}", rpc.title, label!("arrow-no-match", index = check.offset + 1));
             }
             let name = (key.from, key.to, key.number, key.is_copy);
             let is_touched = was_manipulated(session, name);
-            let records = carried_entries(&it.message, key.from);
+            let records = carried_entries(&flight.message, key.from);
             let entries = records.iter().flat_map(|records| records.entries()).map(|entry| entry.epoch).collect();
             let label = describe(session, &rpc, key.from, key.to);
-            Flight { name: Some(name), is_touched, label, held, entries, ..flies }
+            Flight { name: Some(name), is_touched, label, held, entries, ..basic }
         })
         .collect();
     for lost in session.lost() {
         if let TraceEventKind::Sent { to, number, at_us, summary, .. } = lost.sent.what {
-            let rpc = namer.summary((lost.sent.replica, to, number), &summary);
-            let flies = flight(&rpc, (lost.sent.replica, to), number, &summary, (lost.sent.at_us, at_us));
-            all.push(Flight { lost: Some(None), ..flies });
+            let rpc = namer.name_summary((lost.sent.replica, to, number), &summary);
+            let basic = basic_flight(&rpc, (lost.sent.replica, to), number, &summary, (lost.sent.at_us, at_us));
+            flights.push(Flight { lost: Some(None), ..basic });
         }
     }
-    all.extend(dropped(session));
-    all.sort_by_key(|flight| {
+    flights.extend(dropped_flights(session));
+    flights.sort_by_key(|flight| {
         // A lost message has no name, and a duplicate follows its original.
         (flight.flight_us.1, flight.from, flight.to, flight.number, flight.name.map(|(.., is_copy)| is_copy))
     });
-    all.into_iter().map(Rc::new).collect()
+    flights.into_iter().map(Rc::new).collect()
 }

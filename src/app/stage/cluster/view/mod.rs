@@ -6,7 +6,8 @@ pub mod ballot;
 pub mod ballot_layout;
 pub mod bands;
 pub mod captions;
-pub mod cargo;
+pub mod carried_entries;
+pub mod client_placement;
 pub mod clients;
 pub mod layout;
 pub mod messages;
@@ -16,7 +17,6 @@ pub mod placement;
 pub mod receipts;
 pub mod ring;
 pub mod scene;
-pub mod seating;
 pub mod shapes;
 
 #[cfg(test)]

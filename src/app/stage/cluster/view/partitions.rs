@@ -3,7 +3,7 @@
 //! The nodes keep their places on the ring, and a cut curves around each arc of neighbours that are on the same side.
 //! If one cut is not enough to tell the sides apart, each node also gets the letter of its side.
 
-use super::placement::{Placement, Point, StageArea, along, distance, float};
+use super::placement::{Placement, Point, StageArea, distance, float, interpolate};
 use super::ring::Ring;
 use super::shapes::{point, polar_point};
 use std::f64::consts::TAU;
@@ -28,7 +28,7 @@ pub struct Group {
 #[derive(Clone, Debug, PartialEq)]
 pub struct SideOutline {
     pub(crate) line: Vec<Point>,
-    pub(crate) moat: Vec<Point>,
+    pub(crate) margin_line: Vec<Point>,
 }
 
 /// The outlines of all sides, the largest first.
@@ -50,11 +50,12 @@ pub struct PartitionLines {
 }
 
 /// The Bézier curve of some control points.
-pub(super) fn curve(controls: &[Point]) -> Vec<Point> {
+pub(super) fn bezier_curve(controls: &[Point]) -> Vec<Point> {
     let at = |step: usize| {
         let mut points = controls.to_vec();
         while points.len() > 1 {
-            points = points.windows(2).map(|pair| along(pair[0], pair[1], float(step) / float(SEGMENTS))).collect();
+            points =
+                points.windows(2).map(|pair| interpolate(pair[0], pair[1], float(step) / float(SEGMENTS))).collect();
         }
         points[0]
     };
@@ -62,60 +63,68 @@ pub(super) fn curve(controls: &[Point]) -> Vec<Point> {
 }
 
 /// The line from `start` to `end` that separates the nodes clockwise between them from the client's place.
-fn around(ring: &Ring, start: Point, end: Point) -> Vec<Point> {
-    let hub = ring.hub();
-    let turn = |(x, y): Point| ((x - hub.0) / ring.half.0).atan2((hub.1 - y) / ring.half.1) / TAU;
+fn cut_around_arc(ring: &Ring, start: Point, end: Point) -> Vec<Point> {
+    let client_position = ring.client_position();
+    let turn =
+        |(x, y): Point| ((x - client_position.0) / ring.half.0).atan2((client_position.1 - y) / ring.half.1) / TAU;
     let span = (turn(end) - turn(start)).rem_euclid(1.0);
     if span <= WIDE_TURN {
-        return curve(&[start, hub, end]);
+        return bezier_curve(&[start, client_position, end]);
     }
     let bend = |step: usize| {
         let (x, y) = polar_point(0.2 + 0.4 * span, turn(start) + 0.1 + (span - 0.2) * float(step) / 3.0);
-        (hub.0 + x * ring.half.0, hub.1 + y * ring.half.1)
+        (client_position.0 + x * ring.half.0, client_position.1 + y * ring.half.1)
     };
-    curve(&[start, bend(0), bend(1), bend(2), bend(3), end])
+    bezier_curve(&[start, bend(0), bend(1), bend(2), bend(3), end])
 }
 
 impl PartitionLines {
     /// Computes the cuts. `sides` has the side of each position on the ring. Each arc gets a cut, except those on
     /// `inner_side`, which stay connected to the client in the middle. If no node is on that side, the client gets a
     /// circle, and the largest side stays uncut. Without a `ring`, the nodes are in rows, and only get letters.
-    pub fn new(sides: &[usize], open: usize, ring: Option<&Ring>, places: &Placement, ground: &StageArea) -> Self {
-        let (count, is_client_alone) = (sides.len(), !sides.contains(&open));
+    pub fn new(
+        sides: &[usize],
+        inner_side: usize,
+        ring: Option<&Ring>,
+        placement: &Placement,
+        area: &StageArea,
+    ) -> Self {
+        let (count, is_client_alone) = (sides.len(), !sides.contains(&inner_side));
         let size = |side: &usize| sides.iter().filter(|&it| it == side).count();
-        let open = sides.iter().copied().max_by_key(size).filter(|_| is_client_alone).unwrap_or(open);
-        let starts: Vec<usize> = (0..count).filter(|&at| sides[at] != sides[(at + count - 1) % count]).collect();
+        let inner_side = sides.iter().copied().max_by_key(size).filter(|_| is_client_alone).unwrap_or(inner_side);
+        let arc_starts: Vec<usize> = (0..count).filter(|&at| sides[at] != sides[(at + count - 1) % count]).collect();
         let mut seen = Vec::new();
         let mut letter = |&side: &usize| {
             seen.extend((!seen.contains(&side)).then_some(side));
             ('A'..).zip(&seen).find_map(|(letter, &it)| (it == side).then_some(letter)).unwrap_or('A')
         };
-        let needs_letters = starts.len() > if ring.is_some() { 2 } else { 0 };
+        let needs_letters = arc_starts.len() > if ring.is_some() { 2 } else { 0 };
         let letters = if needs_letters { sides.iter().map(&mut letter).collect() } else { Vec::new() };
         let Some(ring) = ring.filter(|_| count > 0) else { return Self { letters, ..Self::default() } };
 
         let edge = |position: usize| {
-            let (x, y) = ring.at(float(position) - 0.5, 1.0 + 1.1 * places.radius / ring.half.1);
-            (x.min(ground.width - 10.0).max(10.0), y.min(ground.height - 10.0).max(10.0))
+            let (x, y) = ring.at(float(position) - 0.5, 1.0 + 1.1 * placement.radius / ring.half.1);
+            (x.min(area.width - 10.0).max(10.0), y.min(area.height - 10.0).max(10.0))
         };
-        let stretches = starts.iter().zip(starts.iter().cycle().skip(1)).filter(|&(&start, _)| sides[start] != open);
-        let mut lines: Vec<_> = stretches.map(|(&start, &next)| around(ring, edge(start), edge(next))).collect();
+        let arcs =
+            arc_starts.iter().zip(arc_starts.iter().cycle().skip(1)).filter(|&(&start, _)| sides[start] != inner_side);
+        let mut lines: Vec<_> = arcs.map(|(&start, &next)| cut_around_arc(ring, edge(start), edge(next))).collect();
         if is_client_alone {
-            let (hub, size) = (ring.hub(), 0.75 * places.radius);
+            let (client_position, size) = (ring.client_position(), 0.75 * placement.radius);
             let circle = (0..=SEGMENTS).map(|step| polar_point(size, float(step) / float(SEGMENTS)));
-            lines.push(circle.map(|(x, y)| (hub.0 + x, hub.1 + y)).collect());
+            lines.push(circle.map(|(x, y)| (client_position.0 + x, client_position.1 + y)).collect());
         }
-        Self { letters, ..Self::of_lines(lines, places, ground) }
+        Self { letters, ..Self::of_lines(lines, placement, area) }
     }
 
-    pub(super) fn of_lines(lines: Vec<Vec<Point>>, places: &Placement, ground: &StageArea) -> Self {
-        Self { caption: caption_place(&lines, places, ground), lines, letters: Vec::new() }
+    pub(super) fn of_lines(lines: Vec<Vec<Point>>, placement: &Placement, area: &StageArea) -> Self {
+        Self { caption: caption_place(&lines, placement, area), lines, letters: Vec::new() }
     }
 
     /// Straightens the cut between two nodes, if there is no client to bend around.
     pub(super) fn straighten(&mut self) {
         for line in &mut self.lines {
-            *line = curve(&[line[0], line[SEGMENTS]]);
+            *line = bezier_curve(&[line[0], line[SEGMENTS]]);
         }
     }
 
@@ -141,15 +150,14 @@ impl PartitionLines {
 }
 
 /// The end of a cut at which the caption is clear of all nodes.
-fn caption_place(lines: &[Vec<Point>], places: &Placement, ground: &StageArea) -> Option<Point> {
-    let half = (CAPTION_HALF_REM.0 * ground.rem, CAPTION_HALF_REM.1 * ground.rem);
+fn caption_place(lines: &[Vec<Point>], placement: &Placement, area: &StageArea) -> Option<Point> {
+    let half = (CAPTION_HALF_REM.0 * area.rem, CAPTION_HALF_REM.1 * area.rem);
     let ends = lines.iter().flat_map(|line| [line[0], line[SEGMENTS]]);
-    let inside =
-        ends.map(|(x, y)| (x.min(ground.width - half.0).max(half.0), y.min(ground.height - half.1).max(half.1)));
-    let space = |(x, y): Point| {
+    let inside = ends.map(|(x, y)| (x.min(area.width - half.0).max(half.0), y.min(area.height - half.1).max(half.1)));
+    let clearance = |(x, y): Point| {
         let to = |&(a, b): &Point| distance((a, b), (a.clamp(x - half.0, x + half.0), b.clamp(y - half.1, y + half.1)));
-        places.spots.iter().chain(&places.client).map(to).fold(f64::INFINITY, f64::min)
+        placement.spots.iter().chain(&placement.client).map(to).fold(f64::INFINITY, f64::min)
     };
-    let best = inside.reduce(|best, other| if space(other) > space(best) + 1.0 { other } else { best });
-    best.filter(|&at| space(at) > 1.3 * places.radius + 0.5 * ground.rem)
+    let best = inside.reduce(|best, other| if clearance(other) > clearance(best) + 1.0 { other } else { best });
+    best.filter(|&at| clearance(at) > 1.3 * placement.radius + 0.5 * area.rem)
 }

@@ -76,14 +76,14 @@ pub struct Measures {
 /// small ones.
 #[must_use]
 pub fn measures(radius: f64, rem: f64, has_large_entries: bool) -> Measures {
-    let place = radius * if has_large_entries { 0.42 } else { 0.31 };
+    let entry_size = radius * if has_large_entries { 0.42 } else { 0.31 };
     let ring = radius * 1.27;
     let strip = ring + rem * 0.95;
     Measures {
         ring,
         outer: radius * 1.33,
         strip,
-        place,
+        place: entry_size,
         step: radius * if has_large_entries { 0.49 } else { 0.36 },
         half: radius.min(rem * 1.7),
         foot: (radius * 1.33).max(radius.max(rem * 1.15) + rem * 0.6),
@@ -107,14 +107,14 @@ pub(crate) fn distance(a: Point, b: Point) -> f64 {
 }
 
 /// The point at a fraction of the way from `a` to `b`.
-pub(crate) fn along(a: Point, b: Point, part: f64) -> Point {
-    (a.0 + (b.0 - a.0) * part, a.1 + (b.1 - a.1) * part)
+pub(crate) fn interpolate(a: Point, b: Point, fraction: f64) -> Point {
+    (a.0 + (b.0 - a.0) * fraction, a.1 + (b.1 - a.1) * fraction)
 }
 
 pub(crate) fn distance_to_segment((x, y): Point, a: Point, b: Point) -> f64 {
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
-    let part = ((x - a.0) * dx + (y - a.1) * dy) / (dx * dx + dy * dy).max(f64::EPSILON);
-    let nearest = along(a, b, part.clamp(0.0, 1.0));
+    let fraction = ((x - a.0) * dx + (y - a.1) * dy) / (dx * dx + dy * dy).max(f64::EPSILON);
+    let nearest = interpolate(a, b, fraction.clamp(0.0, 1.0));
     ((x - nearest.0).powi(2) + (y - nearest.1).powi(2)).sqrt()
 }
 

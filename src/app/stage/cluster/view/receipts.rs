@@ -8,27 +8,31 @@ use crate::raft::ReplicaId;
 use crate::sim::{ClientOperation, ClientRequest, Outcome, Property, Sim, client_id};
 
 fn receipt(request: &ClientRequest, sim: &Sim) -> Receipt {
-    let asked = match request.want {
+    let request_text = match request.want {
         ClientOperation::Set => language().write(request.key, request.value),
         ClientOperation::Add { .. } => label!("receipt-add", amount = request.value),
         ClientOperation::Read => label!("receipt-read"),
         ClientOperation::Register => label!("receipt-register"),
     };
     let is_stale = sim.violations().iter().any(|violation| violation.property == Property::LinearizableReads);
-    let (answer, state) = match (request.outcome, request.result.filter(|_| request.want == ClientOperation::Read)) {
-        (Outcome::Acknowledged { .. }, Some(value)) if is_stale => {
-            (label!("receipt-stale", value = language().write(request.key, value)), ReceiptState::Broken)
-        }
-        (Outcome::Acknowledged { .. }, Some(value)) => (language().write(request.key, value), ReceiptState::Saved),
-        (Outcome::Acknowledged { .. }, None) => (label!("client-committed"), ReceiptState::Saved),
-        (Outcome::Waits | Outcome::Asked, _) => (label!("client-no-response-yet"), ReceiptState::Open),
-        (Outcome::Refused, _) => (label!("client-rejected"), ReceiptState::Open),
-        (Outcome::Unknown, _) => (label!("client-unknown"), ReceiptState::Open),
-    };
+    let (response_text, state) =
+        match (request.outcome, request.result.filter(|_| request.want == ClientOperation::Read)) {
+            (Outcome::Acknowledged { .. }, Some(value)) if is_stale => {
+                (label!("receipt-stale", value = language().write(request.key, value)), ReceiptState::Broken)
+            }
+            (Outcome::Acknowledged { .. }, Some(value)) => (language().write(request.key, value), ReceiptState::Saved),
+            (Outcome::Acknowledged { .. }, None) => (label!("client-committed"), ReceiptState::Saved),
+            (Outcome::Waits | Outcome::Asked, _) => (label!("client-no-response-yet"), ReceiptState::Pending),
+            (Outcome::Refused, _) => (label!("client-rejected"), ReceiptState::Pending),
+            (Outcome::Unknown, _) => (label!("client-unknown"), ReceiptState::Pending),
+        };
     // A single client is drawn inside the ring, where there is space for one line.
     let is_single = sim.clients().len() == 1;
-    let lines =
-        if is_single { vec![label!("receipt-line", asked = asked, answer = answer)] } else { vec![asked, answer] };
+    let lines = if is_single {
+        vec![label!("receipt-line", asked = request_text, answer = response_text)]
+    } else {
+        vec![request_text, response_text]
+    };
     Receipt { lines, state }
 }
 
@@ -38,7 +42,7 @@ pub fn named_clients(sim: &Sim, referenced: Option<u8>) -> Vec<NamedClient> {
     // it is waiting.
     let has_arrow =
         sim.clients().len() == 1 && sim.flights().any(|(key, _)| [key.from, key.to].contains(&client_id(0)));
-    let is_shown = |receipt: &Receipt| !has_arrow || receipt.state != ReceiptState::Open;
+    let is_shown = |receipt: &Receipt| !has_arrow || receipt.state != ReceiptState::Pending;
     let named = sim.clients().iter().zip(0..).map(|(client, number)| NamedClient {
         name: if sim.clients().len() == 1 {
             label!("page-client")

@@ -32,27 +32,27 @@ pub(crate) struct Ring {
 
 impl Ring {
     /// The largest ring on which nodes of a radius stay inside the area.
-    fn fit(count: usize, ground: &StageArea, radius: f64, stretch: f64) -> Option<Self> {
-        let StageArea { width, height, rem, .. } = *ground;
-        let it = default_measures(radius, rem);
+    fn fit(count: usize, area: &StageArea, radius: f64, aspect_max: f64) -> Option<Self> {
+        let StageArea { width, height, rem, .. } = *area;
+        let measures = default_measures(radius, rem);
         let caption = if height >= CAPTIONS_FROM_REM * rem { 1.1 * rem } else { 2.0 };
         // The lowest nodes keep room for a vote even in a smaller area.
         let bottom = if height >= VOTES_FROM_REM * rem { caption.max(0.8 * rem) } else { caption };
-        let (top, side) = (it.outer.max(radius + 0.8 * rem) + caption, it.outer.max(1.9 * rem) + 4.0);
-        let (wide, high) = (width - 2.0 * side, height - top - it.foot - bottom);
+        let (top, side) = (measures.outer.max(radius + 0.8 * rem) + caption, measures.outer.max(1.9 * rem) + 4.0);
+        let (free_width, free_height) = (width - 2.0 * side, height - top - measures.foot - bottom);
         // Measure how far the nodes and the client extend on a ring of radius 1, and scale that to the free space.
         let unit = Self { count, centre: (0.0, 0.0), half: (1.0, 1.0) };
-        let points = unit.spots().into_iter().chain([unit.hub()]);
+        let points = unit.node_centres().into_iter().chain([unit.client_position()]);
         let (right, up, down) =
             points.fold((0.5, 0.0, 0.0), |(right, up, down), (x, y)| (x.max(right), y.min(up), y.max(down)));
         // Two nodes need no more distance than three.
-        let half_width = (wide / (2.0 * right)).min(5.0 * radius + if count > 3 { width } else { 0.0 });
-        let half_height = (high / (down - up)).min(half_width);
-        let centre = (width / 2.0, top + (high - half_height * (down + up)) / 2.0);
+        let half_width = (free_width / (2.0 * right)).min(5.0 * radius + if count > 3 { width } else { 0.0 });
+        let half_height = (free_height / (down - up)).min(half_width);
+        let centre = (width / 2.0, top + (free_height - half_height * (down + up)) / 2.0);
         (half_height > 0.0).then_some(Self {
             count,
             centre,
-            half: (half_width.min(stretch * half_height), half_height),
+            half: (half_width.min(aspect_max * half_height), half_height),
         })
     }
 
@@ -66,12 +66,12 @@ impl Ring {
         (self.centre.0 + x * self.half.0, self.centre.1 + y * self.half.1)
     }
 
-    fn spots(&self) -> Vec<Point> {
+    fn node_centres(&self) -> Vec<Point> {
         (0..self.count).map(|index| self.at(float(index), 1.0)).collect()
     }
 
     /// The place of the client, from which a link reaches each node. It avoids the links between opposite nodes.
-    pub fn hub(&self) -> Point {
+    pub fn client_position(&self) -> Point {
         let scale = match self.count {
             4 => 0.3,
             6 | 8 => 0.26,
@@ -82,22 +82,25 @@ impl Ring {
 }
 
 /// Places nodes in rows, as large as they fit.
-fn rows(count: usize, ground: &StageArea) -> Placement {
-    let StageArea { width, height, rem, .. } = *ground;
+fn arrange_in_rows(count: usize, area: &StageArea) -> Placement {
+    let StageArea { width, height, rem, .. } = *area;
     let grid = |columns: usize| {
         let cell = (width / float(columns), height / float(count.div_ceil(columns)));
         let fits = |&radius: &f64| {
-            let it = default_measures(radius, rem);
-            2.0 * it.outer + 4.0 <= cell.0 && it.outer + it.foot + 4.0 <= cell.1
+            let measures = default_measures(radius, rem);
+            2.0 * measures.outer + 4.0 <= cell.0 && measures.outer + measures.foot + 4.0 <= cell.1
         };
         (radii(SMALL_RADIUS - 0.5, 1.0).find(fits).unwrap_or(1.0), columns, cell)
     };
     let (radius, columns, cell) = (2..=count).map(grid).fold(grid(1), |best, it| if it.0 > best.0 { it } else { best });
-    let it = default_measures(radius, rem);
-    let spot = |index: usize| {
-        ((float(index % columns) + 0.5) * cell.0, (float(index / columns) + 0.5) * cell.1 + (it.outer - it.foot) / 2.0)
+    let measures = default_measures(radius, rem);
+    let centre = |index: usize| {
+        (
+            (float(index % columns) + 0.5) * cell.0,
+            (float(index / columns) + 0.5) * cell.1 + (measures.outer - measures.foot) / 2.0,
+        )
     };
-    Placement { spots: (0..count).map(spot).collect(), radius, low_radius: radius, client: None }
+    Placement { spots: (0..count).map(centre).collect(), radius, low_radius: radius, client: None }
 }
 
 /// The radii from `largest` down to `smallest`.
@@ -107,65 +110,68 @@ fn radii(largest: f64, smallest: f64) -> impl Iterator<Item = f64> {
 
 /// Whether neighbours leave room for an arrow, and in a small cluster, whether every link passes clear of other nodes.
 fn has_room(ring: &Ring, radius: f64, rem: f64) -> bool {
-    let spots = ring.spots();
-    let (count, it) = (spots.len(), default_measures(radius, rem));
+    let centres = ring.node_centres();
+    let (count, measures) = (centres.len(), default_measures(radius, rem));
     let is_small = count <= CLEAR_LINKS_MAX;
-    let apart = it.outer + it.foot.min(it.outer + 4.0) + if is_small { 0.7 * radius } else { 0.0 };
+    let distance_min =
+        measures.outer + measures.foot.min(measures.outer + 4.0) + if is_small { 0.7 * radius } else { 0.0 };
     (0..count).all(|index| {
-        let [before, node, after] = [count - 1, 0, 1].map(|step| spots[(index + step) % count]);
-        let links = [(before, after), (ring.hub(), before), (ring.hub(), after)];
+        let [before, node, after] = [count - 1, 0, 1].map(|step| centres[(index + step) % count]);
+        let links = [(before, after), (ring.client_position(), before), (ring.client_position(), after)];
         let is_clear =
             || links.iter().all(|&(from, to)| distance_to_segment(node, from, to) >= clearance(radius) + 5.0);
-        count < 2 || distance(node, after) >= apart && (count < 3 || !is_small || is_clear())
+        count < 2 || distance(node, after) >= distance_min && (count < 3 || !is_small || is_clear())
     })
 }
 
 /// The ring with the largest nodes, among those that are at most `aspect_max` times as wide as high.
-fn largest_ring(count: usize, ground: &StageArea, stretch: f64) -> Option<(Ring, f64)> {
-    let share = match count {
+fn largest_ring(count: usize, area: &StageArea, aspect_max: f64) -> Option<(Ring, f64)> {
+    let radius_share = match count {
         0..3 => 0.17,
         3 => 0.11,
         4 | 5 => 0.088,
         6 | 7 => 0.075,
         _ => 0.064,
     };
-    let readable = (ground.height / 9.0).max(WORDS_FROM_REM * ground.rem).min(1.8 * ground.rem);
-    let largest = (share * ground.width.min(ground.height)).max(readable);
+    let readable = (area.height / 9.0).max(WORDS_FROM_REM * area.rem).min(1.8 * area.rem);
+    let largest = (radius_share * area.width.min(area.height)).max(readable);
     radii(largest, if count > CLEAR_LINKS_MAX { RING_RADIUS_MIN } else { 0.75 * RING_RADIUS_MIN }).find_map(|radius| {
-        let ring = Ring::fit(count, ground, radius, stretch)?;
-        has_room(&ring, radius, ground.rem).then_some((ring, radius))
+        let ring = Ring::fit(count, area, radius, aspect_max)?;
+        has_room(&ring, radius, area.rem).then_some((ring, radius))
     })
 }
 
 /// Places nodes clockwise on a ring, or in rows if no ring fits.
-fn arrange(count: usize, ground: &StageArea) -> (Placement, Option<Ring>) {
-    let mut best = largest_ring(count, ground, 1.0);
+fn arrange(count: usize, area: &StageArea) -> (Placement, Option<Ring>) {
+    let mut best = largest_ring(count, area, 1.0);
     // A ring is round, unless the area is so low that its arrows would be too short to read.
-    if count <= CLEAR_LINKS_MAX && best.is_none_or(|(ring, _)| ring.half.1 < ROUND_FROM_REM * ground.rem) {
-        for stretch in [1.3, 1.6, 2.0, 2.5] {
-            let is_as_large = |&(_, radius): &(Ring, f64)| best.is_none_or(|(_, known)| radius >= known);
-            best = largest_ring(count, ground, stretch).filter(is_as_large).or(best);
+    if count <= CLEAR_LINKS_MAX && best.is_none_or(|(ring, _)| ring.half.1 < ROUND_FROM_REM * area.rem) {
+        for aspect_max in [1.3, 1.6, 2.0, 2.5] {
+            let is_as_large = |&(_, radius): &(Ring, f64)| best.is_none_or(|(_, best_radius)| radius >= best_radius);
+            best = largest_ring(count, area, aspect_max).filter(is_as_large).or(best);
         }
     }
-    let Some((ring, radius)) = best else { return (rows(count, ground), None) };
-    (Placement { spots: ring.spots(), radius, low_radius: radius, client: Some(ring.hub()) }, Some(ring))
+    let Some((ring, radius)) = best else { return (arrange_in_rows(count, area), None) };
+    (
+        Placement { spots: ring.node_centres(), radius, low_radius: radius, client: Some(ring.client_position()) },
+        Some(ring),
+    )
 }
 
 /// Like [`arrange`], but uses only `width` in the middle of the drawing area.
-pub(super) fn arrange_within(count: usize, ground: &StageArea, width: f64) -> (Placement, Option<Ring>) {
-    let margin = (ground.width - width).max(0.0) / 2.0;
-    let (mut places, mut ring) = arrange(count, &StageArea { width: width.min(ground.width), ..*ground });
+pub(super) fn arrange_within(count: usize, area: &StageArea, width: f64) -> (Placement, Option<Ring>) {
+    let margin = (area.width - width).max(0.0) / 2.0;
+    let (mut placement, mut ring) = arrange(count, &StageArea { width: width.min(area.width), ..*area });
     let centre = ring.as_mut().map(|ring| &mut ring.centre);
-    places.spots.iter_mut().chain(&mut places.client).chain(centre).for_each(|(x, _)| *x += margin);
-    (places, ring)
+    placement.spots.iter_mut().chain(&mut placement.client).chain(centre).for_each(|(x, _)| *x += margin);
+    (placement, ring)
 }
 
 /// Places all nodes.
 #[must_use]
-pub fn place(crowd: &NodesToPlace, ground: &StageArea) -> Placement {
-    let top = if ground.has_nav { ground.rem * NAV_HEIGHT } else { 0.0 };
-    let (mut places, _) =
-        arrange(crowd.voters + crowd.observers, &StageArea { height: ground.height - top, ..*ground });
-    places.spots.iter_mut().chain(&mut places.client).for_each(|(_, y)| *y += top);
-    places
+pub fn place(nodes: &NodesToPlace, area: &StageArea) -> Placement {
+    let top = if area.has_nav { area.rem * NAV_HEIGHT } else { 0.0 };
+    let (mut placement, _) = arrange(nodes.voters + nodes.observers, &StageArea { height: area.height - top, ..*area });
+    placement.spots.iter_mut().chain(&mut placement.client).for_each(|(_, y)| *y += top);
+    placement
 }

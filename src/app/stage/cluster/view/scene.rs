@@ -201,11 +201,11 @@ fn node_timer(sim: &Sim, id: ReplicaId) -> Option<TimerRing> {
 fn hint(session: &Session, id: ReplicaId, timer: Option<TimerRing>) -> String {
     let sim = session.sim();
     let groups = sim.groups();
-    let with = || sim.ids().filter(|other| groups.of(*other) == groups.of(id)).collect();
-    let timeout = timer.map(|fuse| language().patience(fuse.due_us));
-    let island = (groups.last() > 0).then(|| language().island(with()));
-    let all: Vec<String> = timeout.iter().chain(&island).map(|says| wording::plain(session, says)).collect();
-    all.join(", ")
+    let same_side = || sim.ids().filter(|other| groups.of(*other) == groups.of(id)).collect();
+    let timeout = timer.map(|timer_ring| language().patience(timer_ring.due_us));
+    let side = (groups.last() > 0).then(|| language().island(same_side()));
+    let parts: Vec<String> = timeout.iter().chain(&side).map(|sentence| wording::plain(session, sentence)).collect();
+    parts.join(", ")
 }
 
 /// The text in a node: its number, or its name if that is short.
@@ -238,7 +238,7 @@ pub(crate) fn blank_node(session: &Session, id: ReplicaId, name: String) -> Node
 pub(super) fn is_voter(sim: &Sim, id: ReplicaId) -> bool {
     let lists_node = |other| sim.votes(other).is_some_and(|votes| votes.voters.contains(id));
     let leader = sim.status(id).filter(|_| !language().words_of(sim).pulls).and_then(|status| status.leader);
-    let is_leading = |other| sim.replica(other).is_some_and(|it| it.status().role == RoleKind::Leader);
+    let is_leading = |other| sim.replica(other).is_some_and(|replica| replica.status().role == RoleKind::Leader);
     sim.is_voter(id) || lists_node(id) && leader.is_some_and(|leader| is_leading(leader) && lists_node(leader))
 }
 
@@ -246,14 +246,14 @@ pub(super) fn is_voter(sim: &Sim, id: ReplicaId) -> bool {
 fn node(session: &Session, id: ReplicaId) -> Node {
     let sim = session.sim();
     let timer = node_timer(sim, id).filter(|_| sim.voters().contains(id));
-    let is_broken = sim.violations().iter().any(|it| it.replica == id || it.other == Some(id));
+    let is_broken = sim.violations().iter().any(|violation| violation.replica == id || violation.other == Some(id));
     Node { hint: hint(session, id, timer), is_broken, fuse: timer, ..local_node(session, id, is_voter(sim, id)) }
 }
 
 /// A node, as far as its own state determines it.
 pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> Node {
     let sim = session.sim();
-    let words = language().words_of(sim);
+    let terminology = language().words_of(sim);
     let replica = sim.replica(id);
     let status = sim.status(id);
     let role = replica.map(|replica| replica.status().role);
@@ -264,7 +264,7 @@ pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> No
         None if sim.fault(id).is_some() => {
             crate::text::fluent::constant(wording::selected_language().code, "value-failed")
         }
-        _ => language().condition(words, role, sim.ended(id)),
+        _ => language().condition(terminology, role, sim.ended(id)),
     };
     let votes = match (role, replica) {
         (Some(RoleKind::Candidate | RoleKind::Prospective), Some(replica)) => {
@@ -273,14 +273,14 @@ pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> No
         }
         _ => None,
     };
-    let name = language().replica_name(words, id, word, Some(term), sim.is_paused(id), None);
+    let name = language().replica_name(terminology, id, word, Some(term), sim.is_paused(id), None);
     Node {
         role,
         word,
         is_observer,
         is_paused: sim.is_paused(id),
         term,
-        term_word: words.epoch,
+        term_word: terminology.epoch,
         fuse: node_timer(sim, id).filter(|_| is_voter),
         votes,
         ..blank_node(session, id, wording::plain(session, &name))
@@ -288,7 +288,7 @@ pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> No
 }
 
 /// The nodes in the order of the scene: first the voters, then the observers.
-fn order(sim: &Sim) -> Vec<ReplicaId> {
+fn node_order(sim: &Sim) -> Vec<ReplicaId> {
     let voters = sim.voters().all();
     voters.iter().chain(sim.ids().filter(|&id| !voters.contains(id))).collect()
 }
@@ -300,7 +300,7 @@ fn groups(sim: &Sim, order: &[ReplicaId]) -> Vec<Group> {
         return Vec::new();
     }
     let group = |number: u8| Group {
-        nodes: (0..order.len()).filter(|&place| groups.of(order[place]) == number).collect(),
+        nodes: (0..order.len()).filter(|&node_index| groups.of(order[node_index]) == number).collect(),
         has_client: groups.of(client_id(0)) == number,
     };
     (0..=groups.last()).map(group).filter(|group| !group.nodes.is_empty()).collect()
@@ -332,30 +332,30 @@ pub fn next_value(sim: &Sim) -> u64 {
             _ => None,
         })
     });
-    let asked = sim.clients().iter().flat_map(|client| client.requests());
-    in_logs.chain(asked.filter(|request| request.key == 0).map(|request| request.value)).max().unwrap_or(0) + 1
+    let requests = sim.clients().iter().flat_map(|client| client.requests());
+    in_logs.chain(requests.filter(|request| request.key == 0).map(|request| request.value)).max().unwrap_or(0) + 1
 }
 
 /// The client with this number, from 0. `None` until there has been a leader or a client has been added.
 pub(crate) fn client(session: &Session, number: u8) -> Option<Client> {
     let sim = session.sim();
-    let has_led = session.last_before(Jump::Election).is_some()
+    let has_had_leader = session.last_before(Jump::Election).is_some()
         || sim.leader().is_some()
         || sim.ids().any(|id| log_of(sim, id).is_some_and(|log| log.end_offset() > 0));
-    if !has_led && sim.clients().is_empty() {
+    if !has_had_leader && sim.clients().is_empty() {
         return None;
     }
-    let last = sim.clients().get(usize::from(number)).and_then(|client| client.requests().next_back());
-    let outcome = last.map(|request| request.outcome);
+    let last_request = sim.clients().get(usize::from(number)).and_then(|client| client.requests().next_back());
+    let outcome = last_request.map(|request| request.outcome);
     let next = language().write(0, next_value(sim));
-    let name = match last.map(|request| (request.want, request)) {
+    let name = match last_request.map(|request| (request.want, request)) {
         Some((ClientOperation::Read, _)) => crate::label!("client-last-read"),
         Some((ClientOperation::Register, _)) | None => language().client_knows(None),
-        Some((ClientOperation::Add { .. }, it)) => {
-            language().client_knows(Some((crate::label!("client-increment"), it.outcome)))
+        Some((ClientOperation::Add { .. }, request)) => {
+            language().client_knows(Some((crate::label!("client-increment"), request.outcome)))
         }
-        Some((ClientOperation::Set, it)) => {
-            language().client_knows(Some((language().write(it.key, it.value), it.outcome)))
+        Some((ClientOperation::Set, request)) => {
+            language().client_knows(Some((language().write(request.key, request.value), request.outcome)))
         }
     };
     Some(Client {
@@ -370,7 +370,7 @@ pub(crate) fn client(session: &Session, number: u8) -> Option<Client> {
 #[must_use]
 pub fn scene(session: &Session) -> Scene {
     let sim = session.sim();
-    let order = order(sim);
+    let order = node_order(sim);
     let nodes: Vec<Rc<Node>> = order.iter().map(|&id| Rc::new(node(session, id))).collect();
     let observers = nodes.iter().filter(|node| node.is_observer).count();
     let groups = groups(sim, &order);

@@ -112,14 +112,14 @@ pub fn timer_tip(radius: f64) -> String {
 pub fn rays(ring: f64, outward: f64) -> String {
     let ray =
         |turn: f64| format!("M{}L{}", point(polar_point(ring + 10.0, turn)), point(polar_point(ring + 22.0, turn)));
-    [-0.045, 0.0, 0.045].map(|aside| ray(outward + aside)).concat()
+    [-0.045, 0.0, 0.045].map(|offset| ray(outward + offset)).concat()
 }
 
 /// The two bars that mark a paused node. `size` is their height.
 #[must_use]
 pub fn pause_bars(size: f64) -> String {
-    let (aside, high) = (px(size * 0.33), px(size));
-    format!("M{} 0v{high}M{aside} 0v{high}", -aside)
+    let (offset, height) = (px(size * 0.33), px(size));
+    format!("M{} 0v{height}M{offset} 0v{height}", -offset)
 }
 
 /// A cross. `half` is half of its width.

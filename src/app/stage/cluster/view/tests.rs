@@ -37,9 +37,9 @@ fn elected(family: Family, replicas: u8) -> Session {
     session
 }
 
-fn places(scene: &Scene, floor: &SceneLayout) -> Vec<(ReplicaId, Point, f64)> {
+fn places(scene: &Scene, layout: &SceneLayout) -> Vec<(ReplicaId, Point, f64)> {
     let mut all: Vec<_> =
-        scene.nodes.iter().zip(&floor.spots).map(|(node, spot)| (node.id, spot.at, spot.radius)).collect();
+        scene.nodes.iter().zip(&layout.spots).map(|(node, position)| (node.id, position.at, position.radius)).collect();
     all.sort_by_key(|&(id, ..)| id);
     all
 }
@@ -47,10 +47,10 @@ fn places(scene: &Scene, floor: &SceneLayout) -> Vec<(ReplicaId, Point, f64)> {
 #[test]
 fn the_ring_is_round_and_its_nodes_have_the_size_of_the_design() {
     for (replicas, least) in [(3, 50.0), (5, 40.0), (9, 28.0), (25, 16.0)] {
-        let floor = SceneLayout::new(&scene(&elected(Family::PAPER, replicas)), &ground(AREAS[0]));
-        let from_centre = |index: usize| distance(floor.spots[index].at, floor.client.unwrap());
+        let layout = SceneLayout::new(&scene(&elected(Family::PAPER, replicas)), &ground(AREAS[0]));
+        let from_centre = |index: usize| distance(layout.spots[index].at, layout.client.unwrap());
         assert!((0..replicas.into()).all(|index| (from_centre(index) - from_centre(0)).abs() < 0.01), "{replicas}");
-        assert!(floor.radius >= least, "{replicas} nodes: {}", floor.radius);
+        assert!(layout.radius >= least, "{replicas} nodes: {}", layout.radius);
     }
 }
 
@@ -60,18 +60,18 @@ fn no_arrow_passes_through_a_third_node() {
     let cases = (3..=9).flat_map(|replicas| AREAS.map(|area| (replicas, area)));
     for (replicas, area) in cases.filter(|&(replicas, (_, height))| replicas <= 7 || height > 200.0) {
         let mut scene = scene(&elected(Family::PAPER, replicas));
-        let (floor, template) = (SceneLayout::new(&scene, &ground(area)), (*scene.flights[0]).clone());
+        let (layout, template) = (SceneLayout::new(&scene, &ground(area)), (*scene.flights[0]).clone());
         let ends = || (0..replicas).map(ReplicaId).chain([client_id(0)]);
         let links = ends().flat_map(|from| ends().map(move |to| (from, to))).filter(|(from, to)| from != to);
         let flights = links.flat_map(|(from, to)| (0..3).map(move |number| (from, to, number)));
         scene.flights = flights
             .map(|(from, to, number)| Rc::new(super::messages::Flight { from, to, number, ..template.clone() }))
             .collect();
-        let layout = Arrows::new(&scene, &floor, 0, &Arrows::default());
-        assert_eq!(layout.arrows.len(), scene.flights.len(), "{replicas} nodes in {area:?}");
-        for arrow in &layout.arrows {
+        let arrows = Arrows::new(&scene, &layout, 0, &Arrows::default());
+        assert_eq!(arrows.arrows.len(), scene.flights.len(), "{replicas} nodes in {area:?}");
+        for arrow in &arrows.arrows {
             let (from, to) = (arrow.flight.from, arrow.flight.to);
-            for (id, at, radius) in places(&scene, &floor).into_iter().filter(|&(id, ..)| id != from && id != to) {
+            for (id, at, radius) in places(&scene, &layout).into_iter().filter(|&(id, ..)| id != from && id != to) {
                 let is_clear = (0..=100).all(|step| distance(arrow.route.at(f64::from(step) / 100.0), at) > radius);
                 assert!(is_clear, "{replicas} nodes in {area:?}: {from}→{to} #{} crosses {id}", arrow.flight.number);
             }
@@ -92,18 +92,18 @@ fn every_partition_leaves_the_nodes_in_place_and_blocks_exactly_its_links() {
             let mut session = whole.clone();
             session.act(Command::Partition { groups }).unwrap();
             let scene = scene(&session);
-            let (floor, context) =
+            let (layout, context) =
                 (SceneLayout::new(&scene, &ground(area)), format!("{replicas} nodes in {area:?}, sides {code}"));
-            assert_eq!(places(&scene, &floor), before, "{context}");
-            for (one, spot) in floor.spots.iter().enumerate() {
-                let crossings = |to: Point| floor.cuts.crossings(spot.at, to).count();
-                assert_eq!(crossings(floor.client.unwrap()) == 0, side(one) == 0, "{context}: client and {one}");
+            assert_eq!(places(&scene, &layout), before, "{context}");
+            for (one, position) in layout.spots.iter().enumerate() {
+                let crossings = |to: Point| layout.partition_lines.crossings(position.at, to).count();
+                assert_eq!(crossings(layout.client.unwrap()) == 0, side(one) == 0, "{context}: client and {one}");
                 for other in 0..one {
                     let is_together = side(one) == side(other);
-                    assert!(is_together || crossings(floor.spots[other].at) > 0, "{context}: {one} and {other}");
-                    match floor.letter(one) {
-                        Some(letter) => assert_eq!(floor.letter(other) == Some(letter), is_together, "{context}"),
-                        None => assert!(!is_together || crossings(floor.spots[other].at) % 2 == 0, "{context}"),
+                    assert!(is_together || crossings(layout.spots[other].at) > 0, "{context}: {one} and {other}");
+                    match layout.side_letter(one) {
+                        Some(letter) => assert_eq!(layout.side_letter(other) == Some(letter), is_together, "{context}"),
+                        None => assert!(!is_together || crossings(layout.spots[other].at) % 2 == 0, "{context}"),
                     }
                 }
             }
@@ -122,13 +122,16 @@ fn the_ballots_of_any_two_candidates_cover_neither_each_other_nor_a_node() {
                 session.act(Command::RunNow { event: session.sim().campaign(id).unwrap() }).unwrap();
             }
             let (scene, context) = (scene(&session), format!("{pair:?} of {replicas} in {area:?}"));
-            let floor = SceneLayout::new(&scene, &ground(area));
+            let layout = SceneLayout::new(&scene, &ground(area));
             let ballots: Vec<_> =
-                place_ballots(&scene, &floor, &badges(&session, false)).into_iter().flatten().collect();
+                place_ballots(&scene, &layout, &badges(&session, false)).into_iter().flatten().collect();
             let [one, other] = &ballots[..] else { panic!("{context}") };
             assert!(!one.rect.overlaps(&other.rect), "{context}");
             assert!(
-                floor.spots.iter().all(|spot| ballots.iter().all(|it| it.rect.distance(spot.at) >= spot.radius)),
+                layout
+                    .spots
+                    .iter()
+                    .all(|position| ballots.iter().all(|ballot| ballot.rect.distance(position.at) >= position.radius)),
                 "{context}"
             );
         }
@@ -163,15 +166,15 @@ fn a_picture_has_one_name_for_a_message_type() {
     let mut pairs = 0;
     for (family, area) in Family::ALL.into_iter().flat_map(|family| [AREAS[0], AREAS[4]].map(|area| (family, area))) {
         let mut session = Session::from_run(Run::of(family).resized(5)).unwrap();
-        let mut layout = Arrows::default();
+        let mut arrows = Arrows::default();
         for turn in 0..300 {
             match session.leader().filter(|_| turn % 25 == 0) {
                 Some((replica, _)) => drop(session.act(Command::Append { replica, key: 0, value: turn, count: 1 })),
                 None => drop(session.step()),
             }
             let scene = scene(&session);
-            layout = Arrows::new(&scene, &SceneLayout::new(&scene, &ground(area)), 0, &layout);
-            let labels = layout.arrows.iter().filter_map(|arrow| Some((&arrow.flight, &arrow.label.as_ref()?.title)));
+            arrows = Arrows::new(&scene, &SceneLayout::new(&scene, &ground(area)), 0, &arrows);
+            let labels = arrows.arrows.iter().filter_map(|arrow| Some((&arrow.flight, &arrow.label.as_ref()?.title)));
             let requests: Vec<_> = labels.filter(|(flight, _)| !flight.says.contains('\n')).collect();
             let first_word = |text: &str| text.split(' ').next().unwrap().to_owned();
             for (index, (flight, title)) in requests.iter().enumerate() {

@@ -5,14 +5,14 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::sentence::{SentenceMsg, render_sentence};
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::language;
-use crate::app::stage::narration::model::{is_line_replaced, offered_safeguard, repeated_outcome};
+use crate::app::stage::narration::model::{is_line_replaced_by_callout, offered_safeguard, repeated_outcome};
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::controls::Controls;
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
 use crate::session::Edit;
@@ -23,13 +23,13 @@ use yew::prelude::*;
 const LONG_HEADLINE_BYTES: usize = 75;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct NarrationProps {
+pub struct NarrationPanelProps {
     pub title: String,
     pub narration: Rc<summary::Narration>,
     /// The names of the nodes, by id.
     pub names: Rc<[String]>,
     /// Whether the run is playing, in which case only the brief description is shown.
-    pub is_going: bool,
+    pub is_playing: bool,
     /// Whether a callout says the same as the line below the headline.
     pub is_line_replaced: bool,
     /// Whether a node has a [speech bubble](crate::app::stage::callout), which a screen reader then announces instead
@@ -38,7 +38,7 @@ pub struct NarrationProps {
     /// A summary of the last step, if it covered a series of identical outcomes.
     pub repeats: Option<crate::text::Sentence>,
     /// The definition of the glossary term that the user has selected.
-    pub explained: Option<String>,
+    pub definition: Option<String>,
     /// Whether the run is at its start, where the primary action is to begin playback.
     pub is_start: bool,
     /// Whether an event has happened, so that *Why?* has something to explain.
@@ -48,42 +48,42 @@ pub struct NarrationProps {
     /// Whether the run has stopped at the answer to that question.
     pub is_answer: bool,
     /// Whether to say how a message is delivered by hand.
-    pub invites: bool,
+    pub shows_delivery_hint: bool,
     /// Whether there is a paused lesson to resume.
     pub has_lesson: bool,
     /// The label of the *Undo* button, if there is an edit to undo.
     pub undo: Option<String>,
     /// The option with which the run can be replayed.
     pub safeguard: Option<Safeguard>,
-    pub on: Callback<Effect>,
+    pub on_effect: Callback<Effect>,
     pub on_sentence: Callback<SentenceMsg>,
     pub on_request: Callback<NarrationRequest>,
 }
 
 #[component]
-pub fn Narration(props: &NarrationProps) -> Html {
-    let NarrationProps {
+pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
+    let NarrationPanelProps {
         title,
         narration,
         names,
-        is_going,
+        is_playing,
         is_line_replaced,
         has_callout,
         repeats,
-        explained,
+        definition,
         is_start,
         has_past,
         has_question,
         is_answer,
-        invites,
+        shows_delivery_hint,
         has_lesson,
         undo,
         safeguard,
-        on,
+        on_effect,
         on_sentence,
         on_request,
     } = props;
-    let says = |sentence: &crate::text::Sentence| {
+    let render = |sentence: &crate::text::Sentence| {
         html! {
             { render_sentence(sentence, names, on_sentence) }
         }
@@ -92,51 +92,51 @@ pub fn Narration(props: &NarrationProps) -> Html {
     html! {
         <>
             <p class={classes!("title", has_question.then_some("asked"))}>{ title.clone() }</p>
-            <h1 class={classes!("headline", narration.broken.map(|_| "alarm"), is_long.then_some("long"))} aria-live="polite">{ says(&narration.headline) }</h1>
+            <h1 class={classes!("headline", narration.broken.map(|_| "alarm"), is_long.then_some("long"))} aria-live="polite">{ render(&narration.headline) }</h1>
             if let Some(step) = narration.broken.filter(|_| !narration.is_at_break) {
-                <p class="do"><Button onclick={on.reform(move |_| Effect::Time(TimeMsg::GoToStep(step)))}>{ label!("page-go-there") }</Button></p>
+                <p class="do"><Button onclick={on_effect.reform(move |_| Effect::Playback(TimeMsg::GoToStep(step)))}>{ label!("page-go-there") }</Button></p>
             }
             if *is_line_replaced {
                 <p class="says" aria-live="polite" />
             } else if narration.brief.is_empty() {
-                <p class="says" aria-live={if *has_callout { "off" } else { "polite" }}>{ says(&narration.full) }</p>
+                <p class="says" aria-live={if *has_callout { "off" } else { "polite" }}>{ render(&narration.full) }</p>
             } else {
                 // During playback, a screen reader announces only the headline.
-                <p class="says" aria-live={if *is_going { "off" } else { "polite" }}>{ says(&narration.brief) }</p>
+                <p class="says" aria-live={if *is_playing { "off" } else { "polite" }}>{ render(&narration.brief) }</p>
             }
             if let Some(repeats) = repeats {
-                <p class="says repeats">{ says(repeats) }</p>
+                <p class="says repeats">{ render(repeats) }</p>
             }
-            if let Some(explained) = explained {
-                <p class="note" role="status">{ explained.clone() }</p>
+            if let Some(definition) = definition {
+                <p class="note" role="status">{ definition.clone() }</p>
             }
             <p class="do">
                 if *is_start {
-                    <Button kind={ButtonKind::Primary} onclick={on.reform(|_| Effect::Time(TimeMsg::PlayPause))}>{ label!("page-run-the-election") }</Button>
+                    <Button kind={ButtonKind::Primary} onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}>{ label!("page-run-the-election") }</Button>
                 }
                 if let Some(safeguard) = safeguard {
                     <Button onclick={on_request.reform(|_| NarrationRequest::ReplayWithSafeguard)}>{ label!("page-replay-with", option = safeguard.name()) }</Button>
                 }
-                if *has_past && !*is_going {
+                if *has_past && !*is_playing {
                     <Button kind={ButtonKind::primary_if(*is_answer)} onclick={on_request.reform(|_| NarrationRequest::Why)}>{ label!("page-why") }</Button>
                 }
                 if *has_question {
-                    <Button onclick={on.reform(|_| Effect::BackToQuestion)}>{ label!("page-back-to-the-question") }</Button>
+                    <Button onclick={on_effect.reform(|_| Effect::BackToQuestion)}>{ label!("page-back-to-the-question") }</Button>
                 }
                 if *is_answer {
-                    <Button onclick={on.reform(|_| Effect::Time(TimeMsg::PlayPause))}>{ label!("page-continue") }</Button>
+                    <Button onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}>{ label!("page-continue") }</Button>
                 }
                 if let Some(undo) = undo {
-                    <Button onclick={on.reform(|_| Effect::Branches(BranchMsg::Undo))}>{ undo.clone() }</Button>
+                    <Button onclick={on_effect.reform(|_| Effect::Branches(BranchMsg::Undo))}>{ undo.clone() }</Button>
                 }
-                if let Some(name) = narration.lesson.filter(|_| !*is_going && !browser::is_embedded()) {
+                if let Some(name) = narration.lesson.filter(|_| !*is_playing && !browser::is_embedded()) {
                     <Button href={address::of_lesson(name)}>{ label!("lessons-related-lesson") }</Button>
                 }
                 if *has_lesson {
-                    <Button onclick={on.reform(|_| Effect::Lesson(LessonMsg::Resume))}>{ label!("lessons-back-to-the-lesson") }</Button>
+                    <Button onclick={on_effect.reform(|_| Effect::Lesson(LessonMsg::Resume))}>{ label!("lessons-back-to-the-lesson") }</Button>
                 }
             </p>
-            if *invites {
+            if *shows_delivery_hint {
                 <p class="note invitation">{ label!("inspector-invitation") }</p>
             }
         </>
@@ -153,11 +153,11 @@ pub enum NarrationRequest {
 /// Draws the narration of a run. `definition` explains the term that the user selected. `has_lesson` offers the way
 /// back to a paused lesson.
 pub fn panel(
-    &PanelContext { run, session, send, on_sentence }: &PanelContext<'_>,
+    &PanelContext { run, session, on_effect, on_sentence }: &PanelContext<'_>,
     controls: Controls,
     title: String,
     narration: &Rc<summary::Narration>,
-    explained: Option<String>,
+    definition: Option<String>,
     has_lesson: bool,
     on_request: &Callback<NarrationRequest>,
 ) -> Html {
@@ -168,17 +168,17 @@ pub fn panel(
     });
 
     let is_answer = has_buttons && run.is_at_ending();
-    let invites = has_buttons
+    let shows_delivery_hint = has_buttons
         && !is_answer
-        && !run.time.is_going()
-        && !run.look.is_close
+        && !run.playback.is_going()
+        && !run.view_state.is_close
         && session.sim().flights().next().is_some();
     let repeats = repeated_outcome(run);
     html! {
-        <Narration {repeats} has_callout={run.callout.is_some()} is_line_replaced={is_line_replaced(run)} {invites} {title} narration={narration.clone()} names={Rc::from(session.names())}
-            is_going={run.time.is_going()} {explained} is_start={has_buttons && run.is_at_start()} has_past={has_buttons && session.position() > 0} {undo} {has_lesson}
+        <NarrationPanel {repeats} has_callout={run.callout.is_some()} is_line_replaced={is_line_replaced_by_callout(run)} {shows_delivery_hint} {title} narration={narration.clone()} names={Rc::from(session.names())}
+            is_playing={run.playback.is_going()} {definition} is_start={has_buttons && run.is_at_start()} has_past={has_buttons && session.position() > 0} {undo} {has_lesson}
             has_question={has_buttons && run.can_return_to_question()} {is_answer}
             safeguard={offered_safeguard(run, controls)}
-            on={send.clone()} on_sentence={on_sentence.clone()} on_request={on_request.clone()} />
+            on_effect={on_effect.clone()} on_sentence={on_sentence.clone()} on_request={on_request.clone()} />
     }
 }

@@ -59,9 +59,14 @@ impl Answer {
 
     fn commit(session: &Session, WriteFate { offset, entry, .. }: WriteFate) -> Self {
         let (sim, phrases) = (session.sim(), wording::phrases(session));
-        let (term, latest) = (phrases.term(entry.epoch), sim.committed_log().last_epoch());
-        let explanation = if latest > entry.epoch {
-            tr!("answer-committed-later", term = term, later = phrases.term(latest), entry_word = phrases.terminology.entry)
+        let (term, latest_term) = (phrases.term(entry.epoch), sim.committed_log().last_epoch());
+        let explanation = if latest_term > entry.epoch {
+            tr!(
+                "answer-committed-later",
+                term = term,
+                later = phrases.term(latest_term),
+                entry_word = phrases.terminology.entry
+            )
         } else {
             tr!("answer-committed", term = term, count = holders(sim, offset, entry).len())
         };
@@ -72,7 +77,7 @@ impl Answer {
 /// Whether a timer alone caused the last event.
 fn is_timeout(session: &Session) -> bool {
     let events = || session.last_step().iter().map(|event| &event.what);
-    events().any(|what| matches!(what, TraceEventKind::Fired { .. })) && !events().any(is_message)
+    events().any(|kind| matches!(kind, TraceEventKind::Fired { .. })) && !events().any(is_message)
 }
 
 /// Describes the last event, which has decided the election.

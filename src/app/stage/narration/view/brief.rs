@@ -15,8 +15,10 @@ use crate::tr;
 
 /// Whether a running node knows that another entry is committed at this entry's offset.
 pub(crate) fn is_lost(sim: &Sim, offset: u64, entry: Entry) -> bool {
-    let knows = |id: &ReplicaId| sim.replica(*id).and_then(|it| it.status().committed).is_some_and(|end| end > offset);
-    let committed = sim.ids().find(knows).and_then(|id| sim.log(id)?.get(offset));
+    let knows_commit = |id: &ReplicaId| {
+        sim.replica(*id).and_then(|replica| replica.status().committed).is_some_and(|end| end > offset)
+    };
+    let committed = sim.ids().find(knows_commit).and_then(|id| sim.log(id)?.get(offset));
     committed.is_some_and(|it| (it.epoch, it.payload) != (entry.epoch, entry.payload))
 }
 
@@ -60,17 +62,18 @@ pub(super) fn change_context(session: &Session, step: u64, change: Change) -> Ch
         Some((offset, Entry { payload: Payload::Set { key, value }, .. })) => Some(Write { key, value, offset }),
         _ => None,
     };
-    let knows = status.and_then(|status| status.leader);
-    let runs = |leader: &ReplicaId| sim.replica(*leader).is_some();
-    let left: ReplicaSet = sim.ids().filter(|&id| runs(&id) && !sim.is_paused(id) && sim.is_voter(id)).collect();
+    let known_leader = status.and_then(|status| status.leader);
+    let is_running = |leader: &ReplicaId| sim.replica(*leader).is_some();
+    let active_voters: ReplicaSet =
+        sim.ids().filter(|&id| is_running(&id) && !sim.is_paused(id) && sim.is_voter(id)).collect();
     ChangeContext {
-        need: voters.needed_with(left),
+        need: voters.needed_with(active_voters),
         of: voters.all().len(),
-        left: left.len(),
+        left: active_voters.len(),
         role: changed_node(change).and_then(|id| sim.replica(id)).map(|replica| replica.status().role),
         epoch: status.map_or(0, |status| status.epoch),
-        leader: knows.filter(runs),
-        late: knows.filter(|leader| !runs(leader)),
+        leader: known_leader.filter(is_running),
+        late: known_leader.filter(|leader| !is_running(leader)),
         write,
         is_in_vain: newest.is_some_and(|(offset, entry)| is_lost(sim, offset, entry)),
         has_new_voters: matches!(
@@ -80,7 +83,7 @@ pub(super) fn change_context(session: &Session, step: u64, change: Change) -> Ch
         is_whole: sim.is_whole(),
         // Commands that came with a link or a lesson are not the user's, and cannot be undone.
         is_by_hand: session.to_undo().is_some()
-            && session.trace_at(step).is_some_and(|it| is_forced_timeout(it.events)),
+            && session.trace_at(step).is_some_and(|trace| is_forced_timeout(trace.events)),
     }
 }
 
@@ -94,9 +97,9 @@ fn network_brief(sim: &Sim, trace: &[TraceEvent]) -> Option<Sentence> {
         let language = wording::language();
         Some(tr!(message, from = language.who(from), to = language.who(to)))
     };
-    let ends: Vec<_> = sim.ids().chain((0..).take(sim.clients().len()).map(client_id)).collect();
+    let endpoints: Vec<_> = sim.ids().chain((0..).take(sim.clients().len()).map(client_id)).collect();
     let any_link = |test: &dyn Fn(ReplicaId, ReplicaId) -> bool| {
-        sim.ids().any(|node| ends.iter().any(|&end| node != end && (test(node, end) || test(end, node))))
+        sim.ids().any(|node| endpoints.iter().any(|&end| node != end && (test(node, end) || test(end, node))))
     };
     match link {
         _ if sim.is_whole() => None,
@@ -112,13 +115,14 @@ fn network_brief(sim: &Sim, trace: &[TraceEvent]) -> Option<Sentence> {
 /// How many of the other running nodes follow a leader in a term.
 fn followers(sim: &Sim, leader: ReplicaId, term: u32) -> Sentence {
     let others = sim.ids().filter(|&id| id != leader).filter_map(|id| Some(sim.replica(id)?.status()));
-    let follows: Vec<bool> =
-        others.map(|it| (it.role, it.leader, it.epoch) == (RoleKind::Follower, Some(leader), term)).collect();
-    let (count, leader) = (follows.iter().filter(|&&it| it).count(), wording::language().who(leader));
-    if count == follows.len() {
+    let is_following: Vec<bool> = others
+        .map(|status| (status.role, status.leader, status.epoch) == (RoleKind::Follower, Some(leader), term))
+        .collect();
+    let (count, leader) = (is_following.iter().filter(|&&it| it).count(), wording::language().who(leader));
+    if count == is_following.len() {
         tr!("brief-all-follow", leader = leader)
     } else {
-        tr!("brief-some-follow", count = count, all = follows.len(), leader = leader)
+        tr!("brief-some-follow", count = count, all = is_following.len(), leader = leader)
     }
 }
 
@@ -132,26 +136,31 @@ fn is_first_start(session: &Session, id: ReplicaId) -> bool {
 }
 
 /// Whether a node receives a message, or handles one that has waited in its queue.
-pub(super) const fn is_message(what: &TraceEventKind) -> bool {
-    matches!(what, TraceEventKind::Delivered { .. } | TraceEventKind::Task { kind: TaskKind::Message(_), .. })
+pub(super) const fn is_message(kind: &TraceEventKind) -> bool {
+    matches!(kind, TraceEventKind::Delivered { .. } | TraceEventKind::Task { kind: TaskKind::Message(_), .. })
 }
 
 /// The brief for a change that the general wording would misreport, such as a pre-vote or an election that no timeout
 /// started.
-fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], around: &ChangeContext) -> Option<Sentence> {
+fn specific_brief(
+    session: &Session,
+    change: Change,
+    trace: &[TraceEvent],
+    context: &ChangeContext,
+) -> Option<Sentence> {
     let language = wording::language();
-    let words = wording::words(session);
+    let terminology = wording::words(session);
     let phrases = wording::step_phrases(session, trace);
     let mut notes =
         trace.iter().filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None });
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
-    let has = |is_it: fn(&TraceEventKind) -> bool| trace.iter().any(|event| is_it(&event.what));
+    let trace_has = |predicate: fn(&TraceEventKind) -> bool| trace.iter().any(|event| predicate(&event.what));
     let is_joint = |id| session.sim().votes(id).is_some_and(|votes| votes.voters.both().is_some());
     let has_two_sets = session.sim().voters().both().is_some();
     let between = |message, node, voter| tr!(message, node = language.who(node), voter = language.who(voter));
-    let about = |message, id| phrases.about(message, ReplicaSet::only(id));
+    let about = |message, id| phrases.about_nodes(message, ReplicaSet::only(id));
     let brief = match change {
-        _ if has(|what| matches!(what, TraceEventKind::Failed(..))) => {
+        _ if trace_has(|kind| matches!(kind, TraceEventKind::Failed(..))) => {
             wording::describe(session, StepTrace::new(trace, &[]), false)
         }
         Change::Vote { by, to, is_yes } if is_pre_vote => {
@@ -165,12 +174,12 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
             let (node, term) = (language.who(id), phrases.term(role.epoch));
             match role.to {
                 RoleKind::Candidate if is_pre_vote => tr!("brief-pre-vote-won", node = node, term = term),
-                _ if has(is_message) => phrases.note(id, &note),
+                _ if trace_has(is_message) => phrases.note(id, &note),
                 // A message that has waited for a busy node has ended the election in the same event.
                 RoleKind::Follower | RoleKind::Unattached => phrases.note(id, &note),
                 RoleKind::Prospective => tr!(for phrases, "brief-pre-vote-starts", node = node, term = term),
                 // A follower that fetches has a fetch timeout instead of an election timeout.
-                _ if words.pulls && !is_forced_timeout(trace) => tr!("brief-timed-out", node = node, term = term),
+                _ if terminology.pulls && !is_forced_timeout(trace) => tr!("brief-timed-out", node = node, term = term),
                 _ => return None,
             }
         }
@@ -188,27 +197,27 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
             if matches!(entry, Some(Entry { payload: Payload::Set { .. }, .. })) {
                 return None;
             }
-            tr!(for phrases, "brief-committed-entry", need = around.need, voters = around.of, entry = phrases.entry(offset))
+            tr!(for phrases, "brief-committed-entry", need = context.need, voters = context.of, entry = phrases.entry(offset))
         }
         // Records that wait for their batch, and the chunks of a snapshot, do not change the log yet.
         Change::Log(id) if !notes.clone().any(|note| note.is_append()) => phrases.note(
             id,
             &notes.find(|note| matches!(note.summary().theme, NoteCategory::Log | NoteCategory::WRITE_ACCEPTED))?,
         ),
-        Change::Deposed(id) if around.role == Some(RoleKind::Resigned) => {
+        Change::Deposed(id) if context.role == Some(RoleKind::Resigned) => {
             phrases.note(id, &notes.rfind(|note| note.role_change().is_some())?)
         }
-        Change::Role(_) if around.role == Some(RoleKind::Follower) => {
-            followers(session.sim(), around.leader?, around.epoch)
+        Change::Role(_) if context.role == Some(RoleKind::Follower) => {
+            followers(session.sim(), context.leader?, context.epoch)
         }
         Change::Started(id) if is_first_start(session, id) => about("brief-new-node", id),
         Change::Network => network_brief(session.sim(), trace)?,
-        Change::Stopped(id) if has(|what| matches!(what, TraceEventKind::Command(Command::Pause { .. }))) => {
+        Change::Stopped(id) if trace_has(|kind| matches!(kind, TraceEventKind::Command(Command::Pause { .. }))) => {
             about("brief-paused", id)
         }
         Change::Stopped(id) if has_two_sets => about("brief-down", id),
         Change::Started(id)
-            if has(|what| matches!(what, TraceEventKind::Command(Command::Restart { is_wiped: true, .. }))) =>
+            if trace_has(|kind| matches!(kind, TraceEventKind::Command(Command::Restart { is_wiped: true, .. }))) =>
         {
             about("brief-wiped", id)
         }
@@ -219,8 +228,8 @@ fn specific_brief(session: &Session, change: Change, trace: &[TraceEvent], aroun
 
 /// Describes the change that the step with this trace made.
 pub(super) fn brief(session: &Session, step: u64, change: Change, trace: &[TraceEvent]) -> Sentence {
-    let around = change_context(session, step, change);
-    let loss = session.trace_at(step).and_then(|trace| disks::loss(wording::phrases(session), trace));
-    loss.or_else(|| specific_brief(session, change, trace, &around))
-        .unwrap_or_else(|| wording::step_phrases(session, trace).brief(change, &around))
+    let context = change_context(session, step, change);
+    let loss = session.trace_at(step).and_then(|trace| disks::describe_loss(wording::phrases(session), trace));
+    loss.or_else(|| specific_brief(session, change, trace, &context))
+        .unwrap_or_else(|| wording::step_phrases(session, trace).brief(change, &context))
 }

@@ -7,10 +7,12 @@ use crate::text::{Phrases, Sentence};
 use crate::tr;
 
 /// For a cluster that makes no progress because nodes are slow: the cause as a clause, and the advice as a sentence.
-pub(super) fn explanation(phrases: Phrases<'_>, slow: SlowNodes) -> (Sentence, Sentence) {
-    let (nodes, duration) = (phrases.nodes(slow.nodes), phrases.duration(slow.duration_us.into()));
-    match slow.slowness {
-        Slowness::Stalled => (tr!("slow-stalled", nodes = nodes, count = slow.nodes.len()), tr!("slow-end-stall")),
+pub(super) fn explanation(phrases: Phrases<'_>, slow_nodes: SlowNodes) -> (Sentence, Sentence) {
+    let (nodes, duration) = (phrases.nodes(slow_nodes.nodes), phrases.duration(slow_nodes.duration_us.into()));
+    match slow_nodes.slowness {
+        Slowness::Stalled => {
+            (tr!("slow-stalled", nodes = nodes, count = slow_nodes.nodes.len()), tr!("slow-end-stall"))
+        }
         Slowness::Duration(WorkKind::Apply) => (
             tr!("slow-apply", nodes = nodes, duration = duration, entry_word = phrases.terminology.entry),
             tr!("slow-shorten-apply"),
@@ -27,13 +29,13 @@ pub(super) fn remark(sim: &Sim, phrases: Phrases<'_>, now_us: u64) -> Sentence {
     if let Some(violation) = sim.violations().first() {
         return phrases.disk_losses(sim, violation.step);
     }
-    let slow = SlowNodes::find(sim, |id| current_slowness(sim, now_us, id));
-    let explanation = slow.map(|slow| explanation(phrases, slow));
+    let slow_nodes = SlowNodes::find(sim, |id| current_slowness(sim, now_us, id));
+    let explanation = slow_nodes.map(|slow_nodes| explanation(phrases, slow_nodes));
     explanation.map(|(cause, _advice)| tr!("slow-remark", cause = cause).capital()).unwrap_or_default()
 }
 
 /// Describes the data that a disk lost in a step.
-pub(super) fn loss(phrases: Phrases<'_>, trace: StepTrace<'_>) -> Option<Sentence> {
+pub(super) fn describe_loss(phrases: Phrases<'_>, trace: StepTrace<'_>) -> Option<Sentence> {
     let is_loss = |note| {
         matches!(
             note,

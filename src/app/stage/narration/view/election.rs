@@ -3,7 +3,7 @@
 //! pre-vote.
 
 use crate::app::common::view::wording::{self, language};
-use crate::outcome::standing::{CandidateStatus, VoteObstacle, standing};
+use crate::outcome::candidate_status::{CandidateStatus, VoteObstacle, candidate_status};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
 use crate::text::{Phrases, Sentence};
@@ -14,16 +14,19 @@ const NAMED_VOTERS_MAX: u32 = 4;
 
 /// The Fluent message with this id, about some nodes.
 fn about(phrases: Phrases<'_>, message: &str, nodes: ReplicaSet) -> Sentence {
-    tr!(message, nodes = phrases.each_node(nodes), count = nodes.len()).capital()
+    tr!(message, nodes = phrases.nodes_with_and(nodes), count = nodes.len()).capital()
 }
 
 /// A clause that says why these voters will not vote for a candidate.
-fn reason(session: &Session, hindrance: VoteObstacle, voters: ReplicaSet) -> Sentence {
+fn obstacle_clause(session: &Session, obstacle: VoteObstacle, voters: ReplicaSet) -> Sentence {
     let (phrases, count) = (wording::phrases(session), voters.len());
-    let nodes =
-        if count <= NAMED_VOTERS_MAX { phrases.each_node(voters) } else { tr!("headline-voter-count", count = count) };
+    let nodes = if count <= NAMED_VOTERS_MAX {
+        phrases.nodes_with_and(voters)
+    } else {
+        tr!("headline-voter-count", count = count)
+    };
     let rivals: ReplicaSet = voters.iter().filter_map(|voter| session.sim().status(voter)?.voted).collect();
-    let message = match hindrance {
+    let message = match obstacle {
         VoteObstacle::VotedForRival if rivals.len() == 1 => {
             return tr!("election-voted-for", nodes = nodes, rival = phrases.nodes(rivals));
         }
@@ -40,10 +43,10 @@ fn reason(session: &Session, hindrance: VoteObstacle, voters: ReplicaSet) -> Sen
 }
 
 /// Says that a candidate cannot win, with all the reasons.
-fn one_defeat(session: &Session, role: RoleKind, id: ReplicaId, standing: &CandidateStatus) -> Sentence {
-    let reasons = match standing {
+fn one_defeat(session: &Session, role: RoleKind, id: ReplicaId, status: &CandidateStatus) -> Sentence {
+    let reasons = match status {
         CandidateStatus::TooFewVotes(reasons) => {
-            let clauses = reasons.iter().map(|&(hindrance, voters)| reason(session, hindrance, voters));
+            let clauses = reasons.iter().map(|&(obstacle, voters)| obstacle_clause(session, obstacle, voters));
             clauses.reduce(|first, second| tr!("election-and", first = first, second = second)).unwrap_or_default()
         }
         _ => tr!("election-log-behind"),
@@ -55,16 +58,16 @@ fn one_defeat(session: &Session, role: RoleKind, id: ReplicaId, standing: &Candi
 
 /// Says that these candidates cannot win. Only a single one gets detailed reasons.
 fn defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, CandidateStatus)]) -> Sentence {
-    if let [(id, standing)] = losers {
-        return one_defeat(session, role, *id, standing);
+    if let [(id, status)] = losers {
+        return one_defeat(session, role, *id, status);
     }
-    let are_behind = losers.iter().all(|(_, standing)| *standing == CandidateStatus::LogBehind);
+    let are_behind = losers.iter().all(|(_, status)| *status == CandidateStatus::LogBehind);
     let message = if are_behind { "election-logs-behind" } else { "election-too-few-left" };
     about(wording::phrases(session), message, losers.iter().map(|&(id, _)| id).collect())
 }
 
 /// How many votes each of the candidates needs, if that is one number.
-fn requirement(session: &Session, candidates: ReplicaSet) -> Option<Sentence> {
+fn votes_needed(session: &Session, candidates: ReplicaSet) -> Option<Sentence> {
     let mut sets = candidates.iter().filter_map(|id| session.sim().votes(id)).map(|tally| tally.voters);
     let voters = sets.next().filter(|first| first.both().is_none() && sets.all(|other| other == *first))?;
     Some(tr!("election-each-needs", need = voters.majority()))
@@ -81,18 +84,18 @@ fn prospects(phrases: Phrases<'_>, role: RoleKind, nodes: ReplicaSet, can_all_wi
 }
 
 /// Says which of the nodes in `role` can still win, and which cannot. `None` if their tally says all that is known.
-pub(super) fn standings(session: &Session, role: RoleKind) -> Option<Sentence> {
+pub(super) fn election_headline(session: &Session, role: RoleKind) -> Option<Sentence> {
     let (sim, phrases) = (session.sim(), wording::phrases(session));
     let contenders =
-        sim.ids().filter(|&id| sim.replica(id).is_some() && sim.status(id).is_some_and(|it| it.role == role));
-    let (open, losers): (Vec<_>, Vec<_>) = contenders
-        .map(|id| (id, standing(session, id)))
-        .partition(|(_, standing)| matches!(standing, CandidateStatus::CanWin | CandidateStatus::Unknown));
-    let can_all_win = open.iter().all(|(_, standing)| *standing == CandidateStatus::CanWin);
-    let remaining: ReplicaSet = open.iter().map(|&(id, _)| id).collect();
+        sim.ids().filter(|&id| sim.replica(id).is_some() && sim.status(id).is_some_and(|status| status.role == role));
+    let (undefeated, losers): (Vec<_>, Vec<_>) = contenders
+        .map(|id| (id, candidate_status(session, id)))
+        .partition(|(_, status)| matches!(status, CandidateStatus::CanWin | CandidateStatus::Unknown));
+    let can_all_win = undefeated.iter().all(|(_, status)| *status == CandidateStatus::CanWin);
+    let remaining: ReplicaSet = undefeated.iter().map(|&(id, _)| id).collect();
     let second = match losers.as_slice() {
         [] if remaining.len() < 2 || !can_all_win => return None,
-        [] => requirement(session, remaining).unwrap_or_default(),
+        [] => votes_needed(session, remaining).unwrap_or_default(),
         [(one, first), (other, second)] if remaining.is_empty() => {
             phrases.join([one_defeat(session, role, *one, first), one_defeat(session, role, *other, second)])
         }

@@ -5,7 +5,7 @@
 //! that are not voters, and the two voter sets of a joint configuration.
 
 use super::disks;
-use super::election::standings;
+use super::election::election_headline;
 use super::lost_write::LostWrite;
 use super::stall;
 use crate::app::common::view::wording::{self, language};
@@ -29,8 +29,8 @@ pub(super) struct Summary {
 }
 
 /// For the old and the new voters: how many of `nodes` are among them, how many they are, and their majority.
-fn joint_counts(voters: Voters, some: ReplicaSet) -> Option<[[u32; 3]; 2]> {
-    Some(voters.both()?.map(|set| [set.intersection(some).len(), set.len(), Voters::new(set).majority()]))
+fn joint_counts(voters: Voters, nodes: ReplicaSet) -> Option<[[u32; 3]; 2]> {
+    Some(voters.both()?.map(|set| [set.intersection(nodes).len(), set.len(), Voters::new(set).majority()]))
 }
 
 /// A candidate's votes among the old and the new voters. `None` outside joint consensus.
@@ -42,21 +42,21 @@ fn joint_tally(sim: &Sim, message: &str, node: ReplicaId) -> Option<Sentence> {
 
 /// The progress of an uncommitted write, if the cluster has non-voters or a joint configuration. `is_old` means that
 /// the write is from an earlier term.
-fn replication(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: bool) -> Option<Sentence> {
+fn replication_progress(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: bool) -> Option<Sentence> {
     let (voters, term_word) = (sim.committers(), phrases.terminology.epoch);
     if voters.both().is_none() && sim.ids().all(|id| sim.is_voter(id)) {
         return None;
     }
-    let all = holders(sim, write.offset, sim.log(sim.leader()?.0)?.get(write.offset)?);
-    let voting: ReplicaSet = all.iter().filter(|&id| sim.is_voter(id)).collect();
+    let all_holders = holders(sim, write.offset, sim.log(sim.leader()?.0)?.get(write.offset)?);
+    let voting_holders: ReplicaSet = all_holders.iter().filter(|&id| sim.is_voter(id)).collect();
     let name = language().write(write.key, write.value);
     let write = Sentence::from(Part::Thing(Referent::Entry(write.offset), name.into()));
-    let copies = if all == voting {
-        tr!("headline-voter-count", count = voting.len())
+    let copies = if all_holders == voting_holders {
+        tr!("headline-voter-count", count = voting_holders.len())
     } else {
-        tr!("headline-mixed-count", all = all.len(), count = voting.len())
+        tr!("headline-mixed-count", all = all_holders.len(), count = voting_holders.len())
     };
-    Some(match (joint_counts(voters, voting), voters.is_majority(voting), is_old) {
+    Some(match (joint_counts(voters, voting_holders), voters.is_majority(voting_holders), is_old) {
         (Some([[old, old_size, old_need], [new, new_size, new_need]]), false, false) => tr!(
             "headline-joint-replicating",
             write = write,
@@ -76,32 +76,35 @@ fn replication(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: bool) -> O
 }
 
 /// The progress of the write that a node has just appended, which the sentence below the headline names.
-fn appended(sim: &Sim, node: ReplicaId) -> Option<Headline> {
+fn appended_write_progress(sim: &Sim, node: ReplicaId) -> Option<Headline> {
     let (leader, term) = sim.leader()?;
     let offset = sim.log(node)?.end_offset().checked_sub(1)?;
     let entry = sim.log(node)?.get(offset).filter(|entry| entry.epoch == term)?;
     let Payload::Set { key, value } = entry.payload else { return None };
-    let voting: ReplicaSet = holders(sim, offset, entry).iter().filter(|&id| sim.is_voter(id)).collect();
-    let is_uncommitted = sim.status(leader)?.committed.unwrap_or(0) <= offset && voting.contains(leader);
+    let voting_holders: ReplicaSet = holders(sim, offset, entry).iter().filter(|&id| sim.is_voter(id)).collect();
+    let is_uncommitted = sim.status(leader)?.committed.unwrap_or(0) <= offset && voting_holders.contains(leader);
     is_uncommitted.then(|| Headline::Waits {
         write: Write { key, value, offset },
-        on: voting.len(),
-        need: sim.committers().needed_with(voting),
+        on: voting_holders.len(),
+        need: sim.committers().needed_with(voting_holders),
         is_old: false,
     })
 }
 
 /// A write that an earlier leader committed, and that this one cannot apply because it has no entry of its own term.
-fn unapplied(sim: &Sim, phrases: Phrases<'_>, leader: ReplicaId, term: u32) -> Option<Sentence> {
-    let (log, known) = (sim.log(leader)?, sim.status(leader)?.committed.unwrap_or(0));
+fn unapplied_write(sim: &Sim, phrases: Phrases<'_>, leader: ReplicaId, term: u32) -> Option<Sentence> {
+    let (log, committed_end) = (sim.log(leader)?, sim.status(leader)?.committed.unwrap_or(0));
     let is_newest = sim.ids().filter_map(|id| sim.status(id)).all(|status| status.epoch <= term);
     if log.last_epoch() >= term || !is_newest || !sim.settings().protocol.changes().is_empty() {
         return None;
     }
-    let write = (known..sim.committed_log().end_offset()).rev().find_map(|offset| match log.get(offset)?.payload {
-        Payload::Set { key, value } => Some(Part::Thing(Referent::Entry(offset), language().write(key, value).into())),
-        _ => None,
-    })?;
+    let write =
+        (committed_end..sim.committed_log().end_offset()).rev().find_map(|offset| match log.get(offset)?.payload {
+            Payload::Set { key, value } => {
+                Some(Part::Thing(Referent::Entry(offset), language().write(key, value).into()))
+            }
+            _ => None,
+        })?;
     let (write, leader) = (Sentence::from(write), language().who(leader));
     Some(tr!("headline-unapplied", write = write, leader = leader, term = phrases.term(term)))
 }
@@ -110,7 +113,9 @@ fn unapplied(sim: &Sim, phrases: Phrases<'_>, leader: ReplicaId, term: u32) -> O
 fn violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
     let Violation { property, step, replica, other, offset, .. } = *sim.violations().first()?;
     let violation = match property {
-        Property::StateMachineSafety if other.is_some() => tr!("violated-same-state", entries_word = phrases.terminology.entries),
+        Property::StateMachineSafety if other.is_some() => {
+            tr!("violated-same-state", entries_word = phrases.terminology.entries)
+        }
         Property::HighWatermarkOnMajority if sim.first_discard_of_committed() == Some(step) => {
             tr!("violated-discarded", node = language().who(replica), entry = phrases.entry(offset?.checked_sub(1)?))
         }
@@ -127,39 +132,41 @@ pub(crate) fn first_violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentenc
 }
 
 /// Names all candidates of a candidate's term, if there are several.
-fn rivals(sim: &Sim, phrases: Phrases<'_>, candidate: ReplicaId) -> Option<Sentence> {
+fn rival_candidates(sim: &Sim, phrases: Phrases<'_>, candidate: ReplicaId) -> Option<Sentence> {
     let (term, need) = (sim.status(candidate)?.epoch, sim.votes(candidate)?.voters.majority());
     let is_rival = |&id: &ReplicaId| {
-        sim.replica(id).is_some() && sim.status(id).is_some_and(|it| (it.role, it.epoch) == (RoleKind::Candidate, term))
+        sim.replica(id).is_some()
+            && sim.status(id).is_some_and(|status| (status.role, status.epoch) == (RoleKind::Candidate, term))
     };
     let candidates: ReplicaSet = sim.ids().filter(is_rival).collect();
-    let needs_same = |id| sim.votes(id).is_some_and(|it| it.voters.both().is_none() && it.voters.majority() == need);
+    let needs_same =
+        |id| sim.votes(id).is_some_and(|votes| votes.voters.both().is_none() && votes.voters.majority() == need);
     (candidates.len() > 1).then(|| {
         if candidates.iter().all(needs_same) {
             phrases.headline(&Headline::Rivals { candidates, need })
         } else {
-            phrases.about("headline-joint-candidates", candidates)
+            phrases.about_nodes("headline-joint-candidates", candidates)
         }
     })
 }
 
 /// A more precise sentence than the general one for `headline`, if one is needed.
-fn specific(sim: &Sim, phrases: Phrases<'_>, headline: &Headline) -> Option<Sentence> {
+fn specific_headline(sim: &Sim, phrases: Phrases<'_>, headline: &Headline) -> Option<Sentence> {
     match *headline {
         Headline::Broken { .. } => violation(sim, phrases).map(Sentence::capital),
-        Headline::Waits { write, is_old, .. } => replication(sim, phrases, write, is_old),
-        Headline::Asks { candidate, .. } => rivals(sim, phrases, candidate)
+        Headline::Waits { write, is_old, .. } => replication_progress(sim, phrases, write, is_old),
+        Headline::Asks { candidate, .. } => rival_candidates(sim, phrases, candidate)
             .or_else(|| joint_tally(sim, "headline-joint-candidate", candidate).map(Sentence::capital)),
         Headline::PreVote { candidates, .. } if candidates.len() == 1 => {
             joint_tally(sim, "headline-joint-pre-vote", candidates.iter().next()?).map(Sentence::capital)
         }
-        Headline::Rivals { candidates, .. } => rivals(sim, phrases, candidates.iter().next()?),
+        Headline::Rivals { candidates, .. } => rival_candidates(sim, phrases, candidates.iter().next()?),
         _ => None,
     }
 }
 
 /// The id of the lesson that explains why the cluster makes no progress.
-const fn lesson(stall: Stall) -> Option<&'static str> {
+const fn lesson_for(stall: Stall) -> Option<&'static str> {
     match stall.cause {
         Cause::TooFewRunning { set: Some(_), .. } => Some("joint-consensus"),
         Cause::TooFewRunning { .. } | Cause::Partitioned => Some("how-many-may-fail"),
@@ -172,17 +179,17 @@ const fn lesson(stall: Stall) -> Option<&'static str> {
 
 /// Builds the headline. A [stall](crate::explain::stall::Stall) takes precedence over a lost write, that over an
 /// unapplied write, and that over the usual wording. A safety violation is always reported.
-pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
+pub(super) fn summary(session: &Session, last_change: Option<Change>) -> Summary {
     let (sim, phrases) = (session.sim(), wording::phrases(session));
     let (marks, commands) = (session.marks(), session.actions());
     let past = Past {
         now_us: session.playhead_us(),
         marks: &marks[..marks.partition_point(|mark| mark.step <= session.position())],
-        commands: &commands[..commands.partition_point(|placed| placed.step < session.position())],
+        actions: &commands[..commands.partition_point(|placed| placed.step < session.position())],
     };
-    let headline = match (headline(sim, last), last) {
+    let headline = match (headline(sim, last_change), last_change) {
         (first @ Headline::Waits { is_old: false, .. }, Some(Change::Log(node))) => {
-            appended(sim, node).unwrap_or(first)
+            appended_write_progress(sim, node).unwrap_or(first)
         }
         (Headline::Waits { write, on, need, .. }, _) if on < need && commits_older_by_count(sim) => {
             Headline::Waits { write, on, need, is_old: false }
@@ -198,28 +205,29 @@ pub(super) fn summary(session: &Session, last: Option<Change>) -> Summary {
         return Summary {
             text: phrases
                 .join([stall::describe(phrases, stall), stall::waiting_read(session, stall).unwrap_or_default()]),
-            lesson: lesson(stall),
+            lesson: lesson_for(stall),
             loss: None,
             stall: Some(stall),
         };
     }
-    let is_calm = matches!(headline, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));
-    if let Some(lost) = is_calm.then(|| LostWrite::find(session)).flatten() {
+    let has_nothing_pending = matches!(headline, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));
+    if let Some(lost) = has_nothing_pending.then(|| LostWrite::find(session)).flatten() {
         let loss = Some(lost.explanation(sim, phrases));
         let text = phrases.join([lost.headline(), disks::remark(sim, phrases, past.now_us)]);
         return Summary { text, lesson: Some("two-leaders"), loss, stall: None };
     }
     if let Headline::Leads { leader, epoch, .. } = headline
-        && let Some(text) = unapplied(sim, phrases, leader, epoch)
+        && let Some(text) = unapplied_write(sim, phrases, leader, epoch)
     {
         return Summary { text, lesson: Some("old-entry"), loss: None, stall: None };
     }
     let election = match headline {
-        Headline::Asks { .. } | Headline::Rivals { .. } => standings(session, RoleKind::Candidate),
-        Headline::PreVote { .. } => standings(session, RoleKind::Prospective),
+        Headline::Asks { .. } | Headline::Rivals { .. } => election_headline(session, RoleKind::Candidate),
+        Headline::PreVote { .. } => election_headline(session, RoleKind::Prospective),
         _ => None,
     };
-    let text = election.or_else(|| specific(sim, phrases, &headline)).unwrap_or_else(|| phrases.headline(&headline));
+    let text =
+        election.or_else(|| specific_headline(sim, phrases, &headline)).unwrap_or_else(|| phrases.headline(&headline));
     let text = phrases.join([text, disks::remark(sim, phrases, past.now_us)]);
     Summary { text, lesson: headline.lesson(), loss: None, stall: None }
 }

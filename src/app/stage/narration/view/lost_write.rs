@@ -25,8 +25,8 @@ enum Status {
 
 impl Status {
     fn held_by(sim: &Sim, holder: ReplicaId) -> Self {
-        let is_apart = sim.leader().is_some_and(|(leader, _)| sim.groups().are_apart(leader, holder));
-        if is_apart { Self::AwaitsHeal } else { Self::AwaitsRepair }
+        let is_partitioned = sim.leader().is_some_and(|(leader, _)| sim.groups().are_apart(leader, holder));
+        if is_partitioned { Self::AwaitsHeal } else { Self::AwaitsRepair }
     }
 }
 
@@ -38,13 +38,13 @@ pub(crate) struct LostWrite {
 }
 
 /// The write in an entry, as text; `None` for other kinds of entry.
-fn name(entry: Entry) -> Option<String> {
+fn write_name(entry: Entry) -> Option<String> {
     if let Payload::Set { key, value } = entry.payload { Some(language().write(key, value)) } else { None }
 }
 
 /// The name of a write, linked to its entry.
 pub(super) fn linked_name(offset: u64, entry: Entry) -> Sentence {
-    Part::Thing(Referent::Entry(offset), name(entry).unwrap_or_default().into()).into()
+    Part::Thing(Referent::Entry(offset), write_name(entry).unwrap_or_default().into()).into()
 }
 
 /// The first write at the end of a log that can never commit.
@@ -53,14 +53,16 @@ fn first_lost(sim: &Sim, log: &Log) -> Option<(u64, Entry)> {
     let (first, _) = entries.take_while(|&(offset, entry)| is_superseded(sim, offset, entry)).last()?;
     let offsets = first..log.end_offset().min(first + ENTRIES_MAX);
     let mut entries = offsets.filter_map(|offset| Some((offset, log.get(offset)?)));
-    entries.find(|(_, it)| matches!(it.payload, Payload::Set { .. }) && !may_commit_elsewhere(sim, first, it.payload))
+    entries.find(|(_, entry)| {
+        matches!(entry.payload, Payload::Set { .. }) && !may_commit_elsewhere(sim, first, entry.payload)
+    })
 }
 
 /// The last truncation and its step, unless an action, an election or a fault has followed it.
 fn last_truncation(session: &Session) -> Option<(u64, ReplicaId)> {
-    let here = session.begun();
-    for (step, trace) in session.recent().rev().skip_while(|&(step, _)| step > here) {
-        if step + STEPS_BACK <= here || trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_))) {
+    let position = session.begun();
+    for (step, trace) in session.recent().rev().skip_while(|&(step, _)| step > position) {
+        if step + STEPS_BACK <= position || trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_))) {
             return None;
         }
         match change_at(session, step, trace) {
@@ -111,8 +113,10 @@ impl LostWrite {
     /// Says what was committed instead.
     pub(super) fn explanation(self, sim: &Sim, phrases: Phrases<'_>) -> Sentence {
         let term = phrases.term(self.entry.epoch);
-        match committed_entry(sim, self.offset).and_then(name) {
-            Some(other) => tr!("brief-lost-to-write", term = term, other = other, index_word = phrases.terminology.place),
+        match committed_entry(sim, self.offset).and_then(write_name) {
+            Some(other) => {
+                tr!("brief-lost-to-write", term = term, other = other, index_word = phrases.terminology.place)
+            }
             None => tr!("brief-lost", term = term, entries_word = phrases.terminology.entries),
         }
     }

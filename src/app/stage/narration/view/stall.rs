@@ -40,7 +40,12 @@ fn advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
         Repair::Start { down, paused } if down.union(paused).is_empty() => tr!("stall-no-known-repair"),
         Repair::Start { down, paused } => {
             let steps = [("stall-restart", down), ("stall-resume", paused)];
-            phrases.join(steps.into_iter().filter(|(_, nodes)| !nodes.is_empty()).map(|(id, it)| phrases.about(id, it)))
+            phrases.join(
+                steps
+                    .into_iter()
+                    .filter(|(_, nodes)| !nodes.is_empty())
+                    .map(|(id, nodes)| phrases.about_nodes(id, nodes)),
+            )
         }
         Repair::HealPartition => tr!("stall-heal"),
         Repair::RestoreLinks => tr!("stall-restore-links"),
@@ -50,10 +55,10 @@ fn advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
 
 /// The cause as a clause, and the advice as a sentence.
 fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
-    let (language, words) = (phrases.language, phrases.terminology);
+    let (language, terminology) = (phrases.language, phrases.terminology);
     let about = |message, nodes: ReplicaSet| tr!(message, nodes = phrases.nodes(nodes), count = nodes.len());
     let advise = |repair| advice(phrases, repair);
-    let with_option = |repair, is_enabled: bool, message: &str| {
+    let advise_with_option = |repair, is_enabled: bool, message: &str| {
         phrases.join([advise(repair)].into_iter().chain((!is_enabled).then(|| tr!(message))))
     };
     match cause {
@@ -70,7 +75,7 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
         Cause::Disconnected(repair) => (tr!(for phrases, "stall-disconnected"), advise(repair)),
         Cause::IsolatedLeader { leader, has_check_quorum, repair } => (
             tr!(for phrases, "stall-isolated-leader", node = language.who(leader)),
-            with_option(repair, has_check_quorum, "stall-check-quorum"),
+            advise_with_option(repair, has_check_quorum, "stall-check-quorum"),
         ),
         Cause::NoSuccessor { leader, .. } => {
             (tr!(for phrases, "stall-no-successor", node = language.who(leader)), tr!("stall-wait"))
@@ -82,7 +87,7 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
         Cause::UnawareVoters(nodes) => (about("stall-unaware-voters", nodes), about("stall-restart", nodes)),
         Cause::Disruptive { leader, node, has_pre_vote, repair } => (
             tr!("stall-disruptive", leader = language.who(leader), node = language.who(node)),
-            with_option(repair, has_pre_vote, "stall-pre-vote"),
+            advise_with_option(repair, has_pre_vote, "stall-pre-vote"),
         ),
         Cause::RemovedNode(node) => {
             (tr!("stall-removed-node", node = language.who(node)), tr!("stall-crash", node = language.who(node)))
@@ -94,7 +99,7 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
         Cause::SlowAcknowledgements { round_trip } => {
             (tr!("stall-slow-acknowledgements", trip = round_trip), tr!("stall-reduce-latency"))
         }
-        Cause::IdleInterval { interval, timeout } if words.pulls => {
+        Cause::IdleInterval { interval, timeout } if terminology.pulls => {
             (tr!("stall-fetch-wait", interval = interval, timeout = timeout), tr!("stall-shorten-fetch-wait"))
         }
         Cause::IdleInterval { interval, timeout } => {
@@ -145,7 +150,7 @@ pub(super) fn waiting_read(session: &Session, stall: Stall) -> Option<Sentence> 
 }
 
 /// The symptom and the cause, without the advice.
-pub(crate) fn finding(phrases: Phrases<'_>, stall: Stall) -> Sentence {
+pub(crate) fn describe_without_advice(phrases: Phrases<'_>, stall: Stall) -> Sentence {
     let (cause, _advice) = explanation(phrases, stall.cause);
     tr!("cause-stalled", symptom = symptom(stall.symptom), cause = cause)
 }

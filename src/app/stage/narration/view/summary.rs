@@ -3,7 +3,7 @@
 
 use super::brief::{brief, change_context};
 use super::headline::{Summary, summary};
-use super::stall::{Safeguard, finding};
+use super::stall::{Safeguard, describe_without_advice};
 use crate::app::common::view::changes::last_notable_change;
 use crate::app::common::view::wording;
 use crate::explain::Change;
@@ -40,12 +40,12 @@ pub(crate) fn explains_lost_write(session: &Session) -> bool {
 }
 
 /// The headline without its advice, if it reports a stall.
-pub(crate) fn without_advice(session: &Session) -> Option<Sentence> {
-    stall(session).map(|stall| finding(wording::phrases(session), stall))
+pub(crate) fn headline_without_advice(session: &Session) -> Option<Sentence> {
+    stall(session).map(|stall| describe_without_advice(wording::phrases(session), stall))
 }
 
 /// The disabled option, PreVote or CheckQuorum, that the headline recommends.
-pub(crate) fn safeguard(session: &Session) -> Option<Safeguard> {
+pub(crate) fn recommended_safeguard(session: &Session) -> Option<Safeguard> {
     Safeguard::against(stall(session)?.cause)
 }
 
@@ -53,24 +53,25 @@ pub(crate) fn safeguard(session: &Session) -> Option<Safeguard> {
 /// that event, even if it is routine.
 #[must_use]
 pub fn narration(session: &Session, is_single: bool) -> Narration {
-    let (language, words) = (wording::language(), wording::words(session));
-    let last = last_notable_change(session);
-    let Summary { text: headline, lesson, loss, .. } = summary(session, last.map(|(_, change, _)| change));
+    let (language, terminology) = (wording::language(), wording::words(session));
+    let last_change = last_notable_change(session);
+    let Summary { text: headline, lesson, loss, .. } = summary(session, last_change.map(|(_, change, _)| change));
     let broken = session.sim().violations().first().map(|violation| violation.step);
-    let trace = if is_single { Some(session.last_trace()) } else { last.and_then(|(step, ..)| session.trace_at(step)) };
-    let is_open = is_single && session.is_open();
-    let sentence = trace.map(|trace| wording::describe(session, trace, is_open));
+    let trace =
+        if is_single { Some(session.last_trace()) } else { last_change.and_then(|(step, ..)| session.trace_at(step)) };
+    let is_step_unfinished = is_single && session.is_open();
+    let sentence = trace.map(|trace| wording::describe(session, trace, is_step_unfinished));
     // The usual sentence about replication or a commit would seem to describe the lost write.
-    let loss = loss.filter(|_| match last {
+    let loss = loss.filter(|_| match last_change {
         None | Some((_, Change::Committed { .. } | Change::Role(_), _)) => true,
         Some((step, change @ Change::Log(_), _)) => !change_context(session, step, change).is_in_vain,
         Some(_) => false,
     });
-    let brief = match last {
+    let brief = match last_change {
         _ if is_single => Sentence::default(),
         _ if loss.is_some() => loss.unwrap_or_default(),
         Some((step, change, trace)) => brief(session, step, change, trace),
-        None if session.begun() == 0 => language.start(words, session.sim().voters().all().len()),
+        None if session.begun() == 0 => language.start(terminology, session.sim().voters().all().len()),
         None => Sentence::default(),
     };
     Narration {

@@ -3,14 +3,14 @@
 
 use super::legend::{appearance, mark_class, mark_name};
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::send;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::cluster::ui::term_colours::hue;
-use crate::app::stage::node_table::view::columns::State;
-use crate::app::stage::node_table::view::table::{Cell, Mark, Row};
+use crate::app::stage::cluster::ui::term_colours::term_class;
+use crate::app::stage::node_table::view::columns::SlotState;
+use crate::app::stage::node_table::view::table::{Cell, CellMark, Row};
 use crate::app::stage::node_table::view::variables::{ABSENT, StateCell};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::ViewMsg;
+use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::label;
 use crate::raft::ReplicaId;
 use std::rc::Rc;
@@ -21,9 +21,9 @@ const OLD_VALUE_MAX: usize = 4;
 
 /// How the entries of a table are worded.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Style {
+pub struct EntryStyle {
     /// Whether followers fetch entries, as in KRaft.
-    pub pulls: bool,
+    pub is_kraft: bool,
     pub term_prefix: char,
     /// The word for a term, if an entry has two lines.
     pub term_word: Option<&'static str>,
@@ -37,20 +37,20 @@ pub struct RowProps {
     /// Whether a lesson's text is about this node.
     pub is_referenced: bool,
     /// The index of the variable to highlight, because it decides how the node handles a message.
-    pub deciding: Option<usize>,
-    pub style: Style,
+    pub deciding_variable: Option<usize>,
+    pub style: EntryStyle,
     /// The number of empty columns after the last entry.
-    pub spare: usize,
+    pub spare_columns: usize,
     /// Without it, nothing can be selected.
-    pub on: Option<Callback<Effect>>,
+    pub send: Option<Callback<Effect>>,
 }
 
-fn select(chosen: Selected, on: &Callback<Effect>) -> Callback<MouseEvent> {
-    send(Effect::Look(ViewMsg::Choose(Some(chosen))), on)
+fn select(selected: Selected, on_effect: &Callback<Effect>) -> Callback<MouseEvent> {
+    click_handler(Effect::View(ViewMsg::Choose(Some(selected))), on_effect)
 }
 
 /// The cell of a variable. If the last event changed it, it is highlighted, as in `1 → 2`.
-fn variable(cell: &StateCell, class: Classes) -> Html {
+fn variable_cell(cell: &StateCell, class: Classes) -> Html {
     let is_short =
         |old: &&String| *old != ABSENT && old.len().max(cell.value.len()) <= OLD_VALUE_MAX && !cell.value.contains('=');
     match &cell.old {
@@ -68,31 +68,31 @@ struct CellProps {
     cell: Cell,
     /// Each row has one tab stop. The arrow keys reach its other entries.
     is_tab_stop: bool,
-    style: Style,
-    on: Option<Callback<Effect>>,
+    style: EntryStyle,
+    send: Option<Callback<Effect>>,
 }
 
 #[component]
-fn LogCell(CellProps { id, cell, is_tab_stop, style, on }: &CellProps) -> Html {
+fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html {
     let (state, name) = appearance(cell.slot.state);
-    let marks = cell.marks.iter().filter_map(|&mark| mark_name(mark, style.pulls));
-    let spoken = name.map(|name| label!(name)).into_iter().chain(marks).collect::<Vec<_>>().join(", ");
-    let class = classes!("entry", state, cell.slot.term.map(hue));
+    let marks = cell.marks.iter().filter_map(|&mark| mark_name(mark, style.is_kraft));
+    let screen_reader_text = name.map(|name| label!(name)).into_iter().chain(marks).collect::<Vec<_>>().join(", ");
+    let class = classes!("entry", state, cell.slot.term.map(term_class));
     let content = match (cell.slot.term, cell.slot.state) {
         (Some(term), _) => match style.term_word.filter(|_| !cell.command.is_empty()) {
             Some(word) => html! { <><b>{ cell.command.clone() }</b><small>{ format!("{word} {term}") }</small></> },
             None => format!("{}{term} {}", style.term_prefix, cell.command).trim_end().to_owned().into(),
         },
-        (None, State::Missing | State::Compacted | State::Empty) => Html::default(),
+        (None, SlotState::Missing | SlotState::Compacted | SlotState::Empty) => Html::default(),
         (None, _) => Html::from(if cell.column.is_fold { "…" } else { "?" }),
     };
-    let drawn = cell.marks.iter().filter(|&&mark| mark != Mark::Changed);
+    let drawn = cell.marks.iter().filter(|&&mark| mark != CellMark::Changed);
     html! {
-        <td class={classes!("slot", cell.marks.contains(&Mark::Changed).then_some("changed"))}
+        <td class={classes!("slot", cell.marks.contains(&CellMark::Changed).then_some("changed"))}
             data-offset={(!cell.column.is_fold).then(|| cell.column.first.to_string())} data-term={cell.slot.term.map(|term| term.to_string())}>
-            if let Some(on) = on.as_ref().filter(|_| cell.slot.term.is_some()) {
+            if let Some(on_effect) = send.as_ref().filter(|_| cell.slot.term.is_some()) {
                 <Button kind={ButtonKind::Cell} {class} tabindex={if *is_tab_stop { "0" } else { "-1" }}
-                    onclick={select(Selected::EntryOn(*id, cell.column.first), on)}>{ content }</Button>
+                    onclick={select(Selected::EntryOn(*id, cell.column.first), on_effect)}>{ content }</Button>
             } else {
                 <span {class}>{ content }</span>
             }
@@ -100,36 +100,38 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, on }: &CellProps) -> Html {
             if state == "conflicting" && (style.term_word.is_some() || !cell.command.is_empty()) {
                 <i class="conflict" aria-hidden="true">{ "≠" }</i>
             }
-            <span class="spoken">{ spoken }</span>
+            <span class="spoken">{ screen_reader_text }</span>
             { for drawn.map(|&mark| html! { <i class={mark_class(mark)} /> }) }
         </td>
     }
 }
 
 #[component]
-pub fn NodeRow(RowProps { row, is_active, is_referenced, deciding, style, spare, on }: &RowProps) -> Html {
+pub fn NodeRow(
+    RowProps { row, is_active, is_referenced, deciding_variable, style, spare_columns, send }: &RowProps,
+) -> Html {
     let value = |(index, cell)| {
-        variable(
+        variable_cell(
             cell,
             classes!(
                 "value",
                 (index < row.leading.len()).then_some("leading"),
-                (*deciding == Some(index)).then_some("deciding")
+                (*deciding_variable == Some(index)).then_some("deciding")
             ),
         )
     };
     let last_entry = row.cells.iter().rposition(|cell| cell.slot.term.is_some());
     let cell = |(index, cell): (usize, &Cell)| {
-        html! { <LogCell key={cell.column.first} id={row.id} cell={cell.clone()} is_tab_stop={last_entry == Some(index)} style={*style} on={on.clone()} /> }
+        html! { <LogCell key={cell.column.first} id={row.id} cell={cell.clone()} is_tab_stop={last_entry == Some(index)} style={*style} send={send.clone()} /> }
     };
     html! {
         <tr data-row={row.id.to_string()} class={classes!(is_active.then_some("active"), is_referenced.then_some("referenced"))}>
             // The keyboard selects a node in the cluster view.
-            <th scope="row" onclick={on.as_ref().map(|on| select(Selected::Node(row.id), on))}><span>{ row.name.clone() }</span></th>
-            { for row.role.iter().map(|cell| variable(cell, classes!("value", "role"))) }
+            <th scope="row" onclick={send.as_ref().map(|on_effect| select(Selected::Node(row.id), on_effect))}><span>{ row.name.clone() }</span></th>
+            { for row.role.iter().map(|cell| variable_cell(cell, classes!("value", "role"))) }
             { for row.leading.iter().enumerate().map(value) }
             <>{ for row.cells.iter().enumerate().map(cell) }</>
-            <>{ for (0..*spare).map(|_| html! { <td class="slot"><span class="entry vacant" /></td> }) }</>
+            <>{ for (0..*spare_columns).map(|_| html! { <td class="slot"><span class="entry vacant" /></td> }) }</>
             <td class="filler" aria-hidden="true" />
             { for (row.leading.len()..).zip(&row.trailing).map(value) }
         </tr>

@@ -1,14 +1,14 @@
 //! Draws a node table, and keeps the node of the last event in view.
 
-use super::row::{NodeRow, Style};
+use super::row::{EntryStyle, NodeRow};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::{reveal, send};
-use crate::app::stage::cluster::ui::term_colours::add_terms;
+use crate::app::common::ui::controls::{click_handler, reveal};
+use crate::app::stage::cluster::ui::term_colours::add_visible_terms;
 use crate::app::stage::node_table::view::columns::Column;
 use crate::app::stage::node_table::view::table::{Heading, NodeTable, Row, heading_lines};
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::panes::ProtocolMsg;
+use crate::app::stage::run::model::protocol_view::ProtocolMsg;
 use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet};
 use std::rc::Rc;
@@ -40,7 +40,7 @@ pub struct TableProps {
     pub is_playing: bool,
     /// Without it, nothing can be selected or unfolded.
     #[prop_or_default]
-    pub on: Option<Callback<Effect>>,
+    pub send: Option<Callback<Effect>>,
 }
 
 /// Moves the focus to the neighbouring entry in a row.
@@ -50,12 +50,15 @@ fn move_focus(event: &KeyboardEvent) {
         "ArrowLeft" => false,
         _ => return,
     };
-    let entry = event.target_dyn_into::<web_sys::Element>().filter(|it| it.matches(".entry").unwrap_or(false));
-    let Some(cell) = entry.and_then(|it| it.parent_element()) else { return };
+    let entry =
+        event.target_dyn_into::<web_sys::Element>().filter(|element| element.matches(".entry").unwrap_or(false));
+    let Some(cell) = entry.and_then(|element| element.parent_element()) else { return };
     event.prevent_default();
-    let step = |it: &web_sys::Element| if is_next { it.next_element_sibling() } else { it.previous_element_sibling() };
+    let step = |element: &web_sys::Element| {
+        if is_next { element.next_element_sibling() } else { element.previous_element_sibling() }
+    };
     if let Some(other) =
-        std::iter::successors(step(&cell), step).find_map(|it| it.query_selector("button.entry").ok()?)
+        std::iter::successors(step(&cell), step).find_map(|element| element.query_selector("button.entry").ok()?)
     {
         browser::focus(&other);
     }
@@ -68,7 +71,7 @@ fn log_caption(table: &NodeTable, offset: u64) -> Option<String> {
 }
 
 /// The heading of a log column: its index, or for a folded range of entries, a button that unfolds it.
-fn position(column: Column, props: &TableProps) -> Html {
+fn column_heading(column: Column, props: &TableProps) -> Html {
     let (first, last) = (column.first + props.table.first_index(), column.last + props.table.first_index());
     let text = if first == last { first.to_string() } else { format!("{first}–{last}") };
     let is_referenced = props.highlights.offsets.iter().any(|&offset| column.contains(offset));
@@ -76,9 +79,9 @@ fn position(column: Column, props: &TableProps) -> Html {
     let target = if column.first == 0 { column.last } else { column.first };
     html! {
         <th key={column.first} scope="col" data-caption={log_caption(&props.table, column.first)} data-entry={(!column.is_fold).then(|| text.clone())} class={classes!("position", is_referenced.then_some("referenced"))}>
-            if let Some(on) = props.on.as_ref().filter(|_| column.is_fold) {
+            if let Some(on_effect) = props.send.as_ref().filter(|_| column.is_fold) {
                 <Button kind={ButtonKind::Term} title={label!("table-unfold")}
-                    onclick={send(Effect::Protocol(ProtocolMsg::FirstEntry(Some(target))), on)}>{ text }</Button>
+                    onclick={click_handler(Effect::Protocol(ProtocolMsg::FirstEntry(Some(target))), on_effect)}>{ text }</Button>
             } else {
                 { text }
             }
@@ -88,9 +91,9 @@ fn position(column: Column, props: &TableProps) -> Html {
 
 #[component]
 pub fn Table(props: &TableProps) -> Html {
-    let TableProps { table, highlights, selectable, is_playing, on } = props;
+    let TableProps { table, highlights, selectable, is_playing, send } = props;
     let element = use_node_ref();
-    add_terms(table.terms());
+    add_visible_terms(table.terms());
     // Scrolling forces a layout, so during playback only some tables follow the active node.
     let followed = table.active.filter(|_| !is_playing || FOLLOWED_ROWS.contains(&table.rows.len()));
     use_effect_with((followed, highlights.nodes, table.rows.len()), {
@@ -102,8 +105,8 @@ pub fn Table(props: &TableProps) -> Html {
         let (first, second) = heading_lines(text);
         html! { <th scope="col" {class} data-variable={*key}><span>{ first.to_owned() }</span><span>{ second.to_owned() }</span></th> }
     };
-    let style = Style {
-        pulls: table.is_kraft(),
+    let style = EntryStyle {
+        is_kraft: table.is_kraft(),
         term_prefix: table.term_prefix,
         term_word: table.is_large.then_some(table.term_word),
     };
@@ -115,7 +118,7 @@ pub fn Table(props: &TableProps) -> Html {
         let deciding = table.leading.iter().chain(&table.trailing).position(|heading| keys.contains(&heading.key));
         html! {
             <NodeRow key={row.id.0} row={row.clone()} is_active={table.active == Some(row.id)}
-                is_referenced={highlights.nodes.contains(row.id)} {deciding} {style} spare={table.spare} on={on.clone().filter(|_| selectable.contains(row.id))} />
+                is_referenced={highlights.nodes.contains(row.id)} deciding_variable={deciding} {style} spare_columns={table.spare_columns} send={send.clone().filter(|_| selectable.contains(row.id))} />
         }
     };
     html! {
@@ -129,8 +132,8 @@ pub fn Table(props: &TableProps) -> Html {
                             <th scope="col" data-variable="role"><span class="spoken">{ label!("state-role") }</span></th>
                         }
                         { for table.leading.iter().map(heading) }
-                        <>{ for table.columns.iter().map(|&column| position(column, props)) }</>
-                        <>{ for (end..).take(table.spare).map(spare) }</>
+                        <>{ for table.columns.iter().map(|&column| column_heading(column, props)) }</>
+                        <>{ for (end..).take(table.spare_columns).map(spare) }</>
                         <td class="filler" aria-hidden="true" />
                         { for table.trailing.iter().map(heading) }
                     </tr>

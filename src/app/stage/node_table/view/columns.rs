@@ -22,7 +22,7 @@ const TERM_CHANGES_MAX: usize = 6;
 
 /// The state of a position in a node's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum State {
+pub enum SlotState {
     /// The node knows that the entry is committed.
     Committed,
     /// The entry is committed, but this node does not know that.
@@ -56,7 +56,7 @@ pub enum State {
 /// What one node has at one offset. `term` is `None` if no entry is shown there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Slot {
-    pub state: State,
+    pub state: SlotState,
     pub term: Option<u32>,
 }
 
@@ -102,8 +102,8 @@ pub fn text_rem(text: &str) -> f64 {
 /// Adds the offsets in `low + 1..=high` at which `key` changes, latest first, until there are `limit`.
 ///
 /// States and terms never return to an earlier value along a log, so a range with equal ends has no change.
-fn changes<K: PartialEq>(key: &impl Fn(u64) -> K, low: u64, high: u64, most: usize, found: &mut Vec<u64>) {
-    if found.len() >= most || key(low) == key(high) {
+fn find_changes<K: PartialEq>(key: &impl Fn(u64) -> K, low: u64, high: u64, limit: usize, found: &mut Vec<u64>) {
+    if found.len() >= limit || key(low) == key(high) {
         return;
     }
     if high == low + 1 {
@@ -111,8 +111,8 @@ fn changes<K: PartialEq>(key: &impl Fn(u64) -> K, low: u64, high: u64, most: usi
         return;
     }
     let middle = low.midpoint(high);
-    changes(key, middle, high, most, found);
-    changes(key, low, middle, most, found);
+    find_changes(key, middle, high, limit, found);
+    find_changes(key, low, middle, limit, found);
 }
 
 /// The offsets at which the logs begin to differ or change state, most important first, and those at which a term
@@ -121,19 +121,19 @@ fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
     let (mut states, mut terms) = (BTreeSet::new(), BTreeSet::new());
     for row in 0..logs.rows() {
         let mut found = Vec::new();
-        changes(&|offset| logs.slot(row, offset).state, 0, end, usize::from(u8::MAX), &mut found);
+        find_changes(&|offset| logs.slot(row, offset).state, 0, end, usize::from(u8::MAX), &mut found);
         for offset in found.into_iter().chain([0]) {
             // Each offset gets a rank, where 0 is the most important.
             states.extend(match logs.slot(row, offset).state {
-                State::Conflicting | State::Superseded | State::Extra => Some((0, offset)),
-                State::Missing => Some((2, offset)),
+                SlotState::Conflicting | SlotState::Superseded | SlotState::Extra => Some((0, offset)),
+                SlotState::Missing => Some((2, offset)),
                 _ if offset == 0 => None,
-                State::Empty => Some((1, offset - 1)),
+                SlotState::Empty => Some((1, offset - 1)),
                 _ => Some((3, offset)),
             });
         }
         let mut found = Vec::new();
-        changes(&|offset| logs.slot(row, offset).term, 0, end - 1, TERM_CHANGES_MAX, &mut found);
+        find_changes(&|offset| logs.slot(row, offset).term, 0, end - 1, TERM_CHANGES_MAX, &mut found);
         terms.extend(found);
     }
     let mut states: Vec<_> = states.into_iter().collect();
@@ -151,12 +151,12 @@ pub struct LogSpace {
 
 /// The columns that fit.
 #[derive(Debug, Default)]
-pub struct Choice {
+pub struct ColumnLayout {
     pub columns: Vec<Column>,
     /// Whether the entries have room for their commands, such as `x=3`, besides their terms.
     pub has_commands: bool,
     /// How many further entries would fit.
-    pub spare: usize,
+    pub spare_columns: usize,
     /// The width of the entries at their usual size.
     pub used_rem: f64,
 }
@@ -166,7 +166,7 @@ struct Selection<'a> {
     logs: &'a dyn Logs,
     end: u64,
     has_commands: bool,
-    room: LogSpace,
+    space: LogSpace,
     widths: BTreeMap<u64, f64>,
 }
 
@@ -192,7 +192,7 @@ impl Selection<'_> {
             let term = self.logs.slot(row, offset).term;
             if let Some(number) = term.filter(|_| term != previous) {
                 let command = self.logs.command(row, offset, self.has_commands);
-                widest = widest.max(match self.room.is_large && !command.is_empty() {
+                widest = widest.max(match self.space.is_large && !command.is_empty() {
                     true => (text_rem(&command) * LARGE_COMMAND).max(text_rem(&format!("epoch {number}"))),
                     false => text_rem(format!("t{number} {command}").trim_end()),
                 });
@@ -203,7 +203,7 @@ impl Selection<'_> {
     }
 
     /// Adds an offset if there is room. Returns true if it was added.
-    fn add(&mut self, offset: u64) -> bool {
+    fn try_add(&mut self, offset: u64) -> bool {
         if offset >= self.end || self.widths.len() >= COLUMNS_MAX || self.widths.contains_key(&offset) {
             return false;
         }
@@ -213,7 +213,7 @@ impl Selection<'_> {
             Column { is_fold: false, first, .. } => self.widths[&first],
             Column { first, last, .. } => (0.45 * (digits(first) + digits(last)) + 0.65).max(ENTRY_MIN_REM),
         };
-        let fits = self.widths.len() == 1 || self.columns().into_iter().map(width).sum::<f64>() <= self.room.width_rem;
+        let fits = self.widths.len() == 1 || self.columns().into_iter().map(width).sum::<f64>() <= self.space.width_rem;
         if !fits {
             self.widths.remove(&offset);
         }
@@ -221,23 +221,23 @@ impl Selection<'_> {
     }
 
     /// Adds neighbours of the anchors, nearest first, for as long as any fits.
-    fn widen(&mut self, anchors: &[u64]) {
+    fn add_neighbours(&mut self, anchors: &[u64]) {
         let mut frontier: Vec<u64> = anchors.iter().copied().filter(|it| self.widths.contains_key(it)).collect();
         while !frontier.is_empty() {
             let neighbours = frontier.iter().flat_map(|&offset| [offset.saturating_sub(1), offset + 1]);
-            frontier = neighbours.filter(|&offset| self.add(offset)).collect();
+            frontier = neighbours.filter(|&offset| self.try_add(offset)).collect();
         }
     }
 }
 
 /// Chooses the columns for the offsets below `end`. The offsets in `focus` take precedence. If `is_browsing`, the user
 /// has scrolled to the first of them, and only its neighbourhood is shown.
-pub fn choose(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, room: LogSpace) -> Choice {
+pub fn choose_columns(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, space: LogSpace) -> ColumnLayout {
     let spare = |used_rem: f64| {
-        (1..=COLUMNS_MAX).take_while(|&count| used_rem + ENTRY_REM * float(count as u64) <= room.width_rem).count()
+        (1..=COLUMNS_MAX).take_while(|&count| used_rem + ENTRY_REM * float(count as u64) <= space.width_rem).count()
     };
     if end == 0 {
-        return Choice { spare: spare(0.0), ..Choice::default() };
+        return ColumnLayout { spare_columns: spare(0.0), ..ColumnLayout::default() };
     }
     let (states, terms) = boundaries(logs, end);
     let mut anchors: Vec<u64> = Vec::new();
@@ -247,37 +247,42 @@ pub fn choose(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, room:
         }
     }
     let select = |has_commands: bool| {
-        let mut selection = Selection { logs, end, has_commands, room, widths: BTreeMap::new() };
+        let mut selection = Selection { logs, end, has_commands, space, widths: BTreeMap::new() };
         // A fold can be wider than the entries that it replaces, so a log that fits is taken whole.
         if end <= COLUMNS_MAX as u64 {
             let all: BTreeMap<u64, f64> = (0..end).map(|offset| (offset, selection.width_rem(offset))).collect();
-            if all.values().sum::<f64>() <= room.width_rem {
+            if all.values().sum::<f64>() <= space.width_rem {
                 return Selection { widths: all, ..selection };
             }
         }
         let anchors = if is_browsing { &anchors[..1] } else { &anchors[..] };
         for &offset in anchors {
-            selection.add(offset);
+            selection.try_add(offset);
         }
-        selection.widen(anchors);
+        selection.add_neighbours(anchors);
         selection
     };
-    let full = select(true);
+    let with_commands = select(true);
     let count = |selection: &Selection<'_>| anchors.iter().filter(|it| selection.widths.contains_key(it)).count();
     // When logs diverge, seeing where matters more than seeing the commands.
     let is_divergent = |&offset: &u64| {
-        (0..logs.rows()).any(|row| matches!(logs.slot(row, offset).state, State::Conflicting | State::Superseded))
+        (0..logs.rows())
+            .any(|row| matches!(logs.slot(row, offset).state, SlotState::Conflicting | SlotState::Superseded))
     };
-    let needs_more =
-        !is_browsing && count(&full) < anchors.len() && (end <= 16 || states.first().is_some_and(is_divergent));
-    let selection = needs_more.then(|| select(false)).filter(|short| count(short) > count(&full)).unwrap_or(full);
+    let needs_more = !is_browsing
+        && count(&with_commands) < anchors.len()
+        && (end <= 16 || states.first().is_some_and(is_divergent));
+    let selection = needs_more
+        .then(|| select(false))
+        .filter(|without_commands| count(without_commands) > count(&with_commands))
+        .unwrap_or(with_commands);
     let columns = selection.columns();
     let used_rem = selection.widths.values().map(|width| width.max(ENTRY_REM)).sum();
     let is_whole = selection.has_commands && columns.iter().all(|column| !column.is_fold);
-    Choice {
+    ColumnLayout {
         columns,
         has_commands: selection.has_commands,
-        spare: if is_whole { spare(used_rem) } else { 0 },
+        spare_columns: if is_whole { spare(used_rem) } else { 0 },
         used_rem,
     }
 }

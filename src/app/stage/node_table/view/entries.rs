@@ -2,7 +2,7 @@
 //! and a state such as committed or conflicting, from a comparison with the leader's log and with the committed
 //! entries.
 
-use super::columns::{Logs, Slot, State};
+use super::columns::{Logs, Slot, SlotState};
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::{committed_entry, entry_on, is_same, stored_log};
@@ -18,7 +18,7 @@ struct NodeLog<'a> {
     /// The offset below which the node knows that entries are committed.
     committed: u64,
     /// The state of its entries past the end of the log that it is compared with.
-    tail: State,
+    tail_state: SlotState,
 }
 
 pub struct RunLogs<'a> {
@@ -35,7 +35,8 @@ impl<'a> RunLogs<'a> {
         let sim = session.sim();
         // A KRaft leader that resigns forgets its high watermark, but what it has applied was committed.
         let committed = |id: ReplicaId| {
-            sim.replica(id).map_or(0, |it| it.status().committed.unwrap_or_else(|| it.listener().next_offset()))
+            sim.replica(id)
+                .map_or(0, |replica| replica.status().committed.unwrap_or_else(|| replica.listener().next_offset()))
         };
         let leader = sim.leader().map(|(id, _)| id);
         let committed_end = sim.ids().map(committed).fold(sim.committed_log().end_offset(), u64::max);
@@ -43,10 +44,11 @@ impl<'a> RunLogs<'a> {
         let mut logs = Self { session, nodes: Vec::new(), leader, reference_end, withheld: Withheld::Nothing };
         let node = |id: ReplicaId| {
             let log = stored_log(sim, id)?;
-            let shared = reference_end.checked_sub(1).and_then(|last| Some((last, log.get(last)?)));
-            let conflict = shared.and_then(|(last, entry)| logs.conflict(last, entry));
-            let tail = conflict.unwrap_or(if leader.is_some() { State::Extra } else { State::Uncommitted });
-            Some(NodeLog { log, committed: committed(id), tail })
+            let last_compared = reference_end.checked_sub(1).and_then(|last| Some((last, log.get(last)?)));
+            let conflict = last_compared.and_then(|(last, entry)| logs.conflict(last, entry));
+            let tail_state =
+                conflict.unwrap_or(if leader.is_some() { SlotState::Extra } else { SlotState::Uncommitted });
+            Some(NodeLog { log, committed: committed(id), tail_state })
         };
         logs.nodes = sim.ids().map(node).collect();
         logs
@@ -58,28 +60,28 @@ impl<'a> RunLogs<'a> {
     }
 
     /// The state of an entry that differs from the leader's or from the committed one; otherwise `None`.
-    fn conflict(&self, offset: u64, entry: Entry) -> Option<State> {
+    fn conflict(&self, offset: u64, entry: Entry) -> Option<SlotState> {
         let sim = self.session.sim();
         let differs = |other: Option<Entry>| other.is_some_and(|other| !is_same(other, entry));
         if differs(self.leader.and_then(|leader| entry_on(sim, leader, offset))) {
-            Some(State::Conflicting)
+            Some(SlotState::Conflicting)
         } else {
-            differs(committed_entry(sim, offset)).then_some(State::Superseded)
+            differs(committed_entry(sim, offset)).then_some(SlotState::Superseded)
         }
     }
 
-    fn state(&self, node: &NodeLog<'_>, offset: u64, entry: Entry) -> State {
+    fn state(&self, node: &NodeLog<'_>, offset: u64, entry: Entry) -> SlotState {
         if offset < node.committed {
-            State::Committed
+            SlotState::Committed
         } else if committed_entry(self.session.sim(), offset).is_some_and(|it| is_same(it, entry)) {
-            State::Unannounced
+            SlotState::Unannounced
         } else {
-            let otherwise = if offset < self.reference_end { State::Uncommitted } else { node.tail };
+            let otherwise = if offset < self.reference_end { SlotState::Uncommitted } else { node.tail_state };
             self.conflict(offset, entry).unwrap_or(otherwise)
         }
     }
 
-    fn list(&self, nodes: ReplicaSet) -> String {
+    fn node_list(&self, nodes: ReplicaSet) -> String {
         nodes.iter().map(|id| wording::short_node_name(self.session, id)).collect::<Vec<_>>().join(",")
     }
 
@@ -96,7 +98,7 @@ impl<'a> RunLogs<'a> {
 
     /// The text of a Raft configuration entry: `C_new` if it ends joint consensus, the learners if only they have
     /// changed, and otherwise the voters.
-    fn configuration(&self, log: &Log, offset: u64, voters: ReplicaSet, learners: ReplicaSet) -> String {
+    fn configuration_text(&self, log: &Log, offset: u64, voters: ReplicaSet, learners: ReplicaSet) -> String {
         let mut earlier = (offset.saturating_sub(SEARCH_MAX)..offset).rev().map_while(|it| log.get(it));
         let previous = earlier.find_map(|entry| match entry.payload {
             Payload::Members { voters, old, .. } => Some((voters, !old.is_empty())),
@@ -106,9 +108,9 @@ impl<'a> RunLogs<'a> {
         match previous.unwrap_or_else(|| (sim.settings().protocol.voters(sim.replicas()).all(), false)) {
             (_, true) => "C_new".to_owned(),
             (before, _) if before == voters && !learners.is_empty() => {
-                label!("table-learners", nodes = self.list(learners))
+                label!("table-learners", nodes = self.node_list(learners))
             }
-            _ => label!("table-voters", nodes = self.list(voters)),
+            _ => label!("table-voters", nodes = self.node_list(voters)),
         }
     }
 }
@@ -127,19 +129,19 @@ impl Logs for RunLogs<'_> {
         let entry = node.and_then(|node| node.log.get(offset));
         let state = match node.zip(entry) {
             Some((node, entry)) => self.state(node, offset, entry),
-            None if node.is_some_and(|node| offset < node.log.start().end_offset) => State::Compacted,
-            None if offset < self.reference_end => State::Missing,
-            None => State::Empty,
+            None if node.is_some_and(|node| offset < node.log.start().end_offset) => SlotState::Compacted,
+            None if offset < self.reference_end => SlotState::Missing,
+            None => SlotState::Empty,
         };
-        Slot { state: self.withheld.state(state), term: entry.map(|entry| entry.epoch) }
+        Slot { state: self.withheld.displayed_state(state), term: entry.map(|entry| entry.epoch) }
     }
 
     fn command(&self, row: usize, offset: u64, is_full: bool) -> String {
         let Some(log) = self.nodes[row].as_ref().map(|node| node.log) else { return String::new() };
         match log.get(offset).map(|entry| entry.payload) {
             Some(Payload::Members { old, .. }) if !old.is_empty() => "C_old,new".to_owned(),
-            Some(Payload::Members { voters, learners, .. }) => self.configuration(log, offset, voters, learners),
-            Some(Payload::Voters { members, .. }) => label!("table-voters", nodes = self.list(members)),
+            Some(Payload::Members { voters, learners, .. }) => self.configuration_text(log, offset, voters, learners),
+            Some(Payload::Voters { members, .. }) => label!("table-voters", nodes = self.node_list(members)),
             Some(Payload::LeaderChange { leader, .. }) if is_full => {
                 label!("table-leader-change", node = wording::short_node_name(self.session, leader))
             }

@@ -2,10 +2,10 @@
 //! the logs, and marks the entries that matter at the moment, such as those that the last event changed.
 
 use super::entries::RunLogs;
-use super::table::{Mark, NodeTable, Outline};
-use super::variables::Reader;
+use super::table::{CellMark, NodeTable, TableSpec};
+use super::variables::VariableReader;
 use crate::app::common::view::changes::last_notable_change;
-use crate::app::common::view::checks::{Check, current_check};
+use crate::app::common::view::consistency_check::{ConsistencyCheck, current_check};
 use crate::app::common::view::rpc::carried_entries;
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::common::view::wording::{self, language};
@@ -23,7 +23,7 @@ const NARROW_REM: f64 = 26.0;
 
 /// The options of the table, and its content besides the logs and the state machines.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Request<'a> {
+pub struct TableOptions<'a> {
     pub width_rem: f64,
     /// Whether the rows are high enough for entries of two lines.
     pub is_large: bool,
@@ -41,7 +41,7 @@ pub struct Request<'a> {
     /// The offsets that must not be folded.
     pub offsets: &'a [u64],
     /// The offset to which the user has scrolled.
-    pub browsed: Option<u64>,
+    pub scrolled_offset: Option<u64>,
     /// The selected message.
     pub message: Option<FlightName>,
     /// The entries that a [speech bubble](crate::app::stage::callout) or a lesson's sentence is about, as nodes and
@@ -86,42 +86,42 @@ fn last_log_change(session: &Session) -> Option<ReplicaId> {
 }
 
 /// The entries that a message carries from the sender's log.
-fn message_marks(sim: &Sim, name @ (from, ..): FlightName) -> Vec<(ReplicaId, u64, Mark)> {
+fn message_marks(sim: &Sim, name @ (from, ..): FlightName) -> Vec<(ReplicaId, u64, CellMark)> {
     let Some((_, flight)) = sim.flights().find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == name) else {
         return Vec::new();
     };
     let entries = carried_entries(&flight.message, from)
         .map(|records| records.base()..records.base() + records.entries().len() as u64);
-    entries.into_iter().flatten().map(|offset| (from, offset, Mark::Carried)).collect()
+    entries.into_iter().flatten().map(|offset| (from, offset, CellMark::Carried)).collect()
 }
 
 /// Marks the leader's nextIndex and matchIndex in each follower's log, if those variables are wanted.
-fn progress_marks(sim: &Sim, wanted: &dyn Fn(&str) -> bool) -> Vec<(ReplicaId, u64, Mark)> {
+fn progress_marks(sim: &Sim, is_wanted: &dyn Fn(&str) -> bool) -> Vec<(ReplicaId, u64, CellMark)> {
     let Some((leader, _)) = sim.leader() else { return Vec::new() };
     let peers = sim.replica(leader).and_then(Replica::peers).unwrap_or_default();
-    let (has_next, has_matched) = (wanted("nextIndex"), wanted("matchIndex") || wanted("fetchOffset"));
+    let (has_next, has_matched) = (is_wanted("nextIndex"), is_wanted("matchIndex") || is_wanted("fetchOffset"));
     let marks = peers.into_iter().filter(|peer| peer.id != leader).flat_map(|peer| {
-        let next = peer.next.filter(|_| has_next).map(|offset| (peer.id, offset, Mark::Next));
+        let next = peer.next.filter(|_| has_next).map(|offset| (peer.id, offset, CellMark::Next));
         let last = peer.matched.filter(|_| has_matched).and_then(|end| end.checked_sub(1));
-        next.into_iter().chain(last.map(|offset| (peer.id, offset, Mark::Matched)))
+        next.into_iter().chain(last.map(|offset| (peer.id, offset, CellMark::Matched)))
     });
     marks.collect()
 }
 
 /// The first entry that each node has not synced, and the latest ones after it.
-fn unsynced_marks(session: &Session) -> Vec<(ReplicaId, u64, Mark)> {
+fn unsynced_marks(session: &Session) -> Vec<(ReplicaId, u64, CellMark)> {
     let sim = session.sim();
     let tail = |id| Some((id, sim.first_unsynced(id, session.playhead_us())?, sim.log(id)?.end_offset()));
     let marks = sim.ids().filter_map(tail).flat_map(|(id, first, end)| {
         let latest = end.saturating_sub(CHANGES_MAX).max(first + 1)..end;
-        [first].into_iter().chain(latest).map(move |offset| (id, offset, Mark::Unsynced))
+        [first].into_iter().chain(latest).map(move |offset| (id, offset, CellMark::Unsynced))
     });
     marks.collect()
 }
 
 /// During joint consensus, how many old and new voters store the entry that the leader needs to commit next.
-fn tallies(session: &Session) -> Vec<String> {
-    let (sim, words) = (session.sim(), wording::words(session));
+fn joint_consensus_notes(session: &Session) -> Vec<String> {
+    let (sim, terminology) = (session.sim(), wording::words(session));
     let Some([old, new]) = sim.voters().both() else { return Vec::new() };
     let sets = [(false, old), (true, new)];
     let next = sim.leader().and_then(|(leader, _)| {
@@ -139,92 +139,91 @@ fn tallies(session: &Session) -> Vec<String> {
         let id = if is_new { "table-tally-new" } else { "table-tally-old" };
         label!(id, mark = mark, has = holders.intersection(set).len(), all = set.len())
     });
-    vec![label!("table-tally", index = words.number(offset), old = old, new = new)]
+    vec![label!("table-tally", index = terminology.number(offset), old = old, new = new)]
 }
 
 /// Describes a consistency check for the legend, with a result such as "term 2 ≠ term 3 ✗".
-fn check_sentence(session: &Session, check: &Check) -> String {
-    let words = wording::words(session);
-    let (place, number) = (words.place, words.number(check.offset));
+fn check_sentence(session: &Session, check: &ConsistencyCheck) -> String {
+    let terminology = wording::words(session);
+    let (place, number) = (terminology.place, terminology.number(check.offset));
     let (expected_term, found_term) = check.terms;
-    let (own, node) = (format!("{} {expected_term}", words.epoch), wording::short_node_name(session, check.checker));
-    let result = match found_term.map(|term| format!("{} {term}", words.epoch)) {
-        _ if !check.is_answered => label!("table-check-pending", node = node, term = own),
+    let (expected, node) =
+        (format!("{} {expected_term}", terminology.epoch), wording::short_node_name(session, check.checker));
+    let result = match found_term.map(|term| format!("{} {term}", terminology.epoch)) {
+        _ if !check.is_answered => label!("table-check-pending", node = node, term = expected),
         None => label!("table-check-missing", node = node),
-        Some(other) if check.passes() => format!("{own} = {other} ✓"),
-        Some(other) => format!("{own} ≠ {other} ✗"),
+        Some(other) if check.passes() => format!("{expected} = {other} ✓"),
+        Some(other) => format!("{expected} ≠ {other} ✗"),
     };
     label!("table-check", place = place, number = number, result = result)
 }
 
-pub fn node_table(session: &Session, request: &Request<'_>) -> NodeTable {
-    let (sim, reader) = (session.sim(), Reader { session, before: request.before });
-    let wanted = |key: &str| request.has_all_variables || request.variables.contains(&key);
-    let keys = if request.width_rem < NARROW_REM { 2 } else { 3 };
+pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
+    let (sim, reader) = (session.sim(), VariableReader { session, before: options.before });
+    let is_wanted = |key: &str| options.has_all_variables || options.variables.contains(&key);
+    let machine_keys_max = if options.width_rem < NARROW_REM { 2 } else { 3 };
 
-    let mut outline = Outline { nodes: reader.nodes(), roles: Some(reader.roles()), ..Outline::default() };
-    outline.leading.extend(reader.membership().map(|it| ("membership", it)));
-    outline.roles.take_if(|_| !outline.leading.is_empty());
-    outline.leading.extend(reader.snapshots(keys - 1).map(|it| ("snapshot", it)));
-    outline.trailing = reader.protocol(&wanted);
+    let mut spec = TableSpec { nodes: reader.nodes(), roles: Some(reader.roles()), ..TableSpec::default() };
+    spec.leading.extend(reader.membership().map(|variable| ("membership", variable)));
+    spec.roles.take_if(|_| !spec.leading.is_empty());
+    spec.leading.extend(reader.snapshots(machine_keys_max - 1).map(|variable| ("snapshot", variable)));
+    spec.trailing = reader.protocol_variables(&is_wanted);
     // Snapshots and memberships need that room on a phone.
-    if request.has_votes
-        && !request.has_all_variables
-        && (outline.leading.is_empty() || request.width_rem >= NARROW_REM)
-    {
-        outline.leading.splice(..0, reader.election());
-        outline.trailing.retain(|(key, _)| outline.leading.iter().all(|(other, _)| key != other));
+    if options.has_votes && !options.has_all_variables && (spec.leading.is_empty() || options.width_rem >= NARROW_REM) {
+        spec.leading.splice(..0, reader.term_and_vote());
+        spec.trailing.retain(|(key, _)| spec.leading.iter().all(|(other, _)| key != other));
     }
     // On a phone, the variables that a lesson is about take the place of the state machine.
-    let is_about_votes = request.variables.contains(&"votedFor") && !request.has_all_variables;
-    let has_logs = !(request.omits_empty_logs || is_about_votes) || expects_entries(session);
-    if wanted("machine") || has_logs && (outline.trailing.len() < 2 || request.width_rem >= NARROW_REM) {
-        outline.trailing.insert(0, ("machine", reader.machine(label!("table-machine"), keys)));
+    let is_about_votes = options.variables.contains(&"votedFor") && !options.has_all_variables;
+    let has_logs = !(options.omits_empty_logs || is_about_votes) || expects_entries(session);
+    if is_wanted("machine") || has_logs && (spec.trailing.len() < 2 || options.width_rem >= NARROW_REM) {
+        spec.trailing.insert(0, ("machine", reader.state_machine(label!("table-machine"), machine_keys_max)));
     }
     // The marker on the log says the same as the column.
-    if !request.has_all_variables && request.width_rem < NARROW_REM && outline.trailing.len() > 2 {
-        outline.trailing.retain(|&(key, _)| key != "nextIndex");
+    if !options.has_all_variables && options.width_rem < NARROW_REM && spec.trailing.len() > 2 {
+        spec.trailing.retain(|&(key, _)| key != "nextIndex");
     }
-    outline.may_scroll = request.has_all_variables;
-    outline.may_omit = request.prefers_logs && !wanted("machine");
+    spec.may_scroll = options.has_all_variables;
+    spec.may_omit_machine = options.prefers_logs && !is_wanted("machine");
     let initial = sim.settings().protocol.voters(sim.replicas());
-    let is_reconfigured = || sim.ids().filter_map(|id| sim.votes(id)).any(|it| it.voters != initial);
-    if request.variables.contains(&"voters") || request.has_all_variables && is_reconfigured() {
-        outline.trailing.push(("voters", reader.voters()));
+    let is_reconfigured = || sim.ids().filter_map(|id| sim.votes(id)).any(|votes| votes.voters != initial);
+    if options.variables.contains(&"voters") || options.has_all_variables && is_reconfigured() {
+        spec.trailing.push(("voters", reader.voters()));
     }
-    if wanted("directoryId") && sim.settings().protocol.knows_disks() {
-        outline.trailing.push(("directoryId", reader.directories()));
+    if is_wanted("directoryId") && sim.settings().protocol.knows_disks() {
+        spec.trailing.push(("directoryId", reader.directories()));
     }
 
-    request.withheld.hide_variables(&mut outline);
+    options.withheld.hide_variables(&mut spec);
 
     // In a large cluster some repair is nearly always under way, so only the selected message counts.
-    let is_pointed_out =
-        request.message.is_some() || request.framed.is_none() && usize::from(sim.replicas()) <= DETAILED_NODES_MAX;
-    let check = is_pointed_out.then(|| current_check(sim, request.message, last_log_change(session))).flatten();
-    let checked = check.iter().flat_map(|it| [it.checker, it.asker].map(|id| (id, it.offset, Mark::Checked)));
-    let framed = request.framed.into_iter().flatten().map(|&(id, offset)| (id, offset, Mark::Framed));
-    let message: Vec<_> =
-        checked.chain(framed).chain(request.message.into_iter().flat_map(|name| message_marks(sim, name))).collect();
-    let changed = request.before.map(|before| changed_entries(session, before)).unwrap_or_default();
-    let changed: Vec<_> = changed.into_iter().map(|(id, offset)| (id, offset, Mark::Changed)).collect();
-    let first = message.iter().take(3).chain(changed.first()).map(|&(_, offset, _)| offset);
-    outline.focus = request.browsed.into_iter().chain(request.offsets.iter().copied()).chain(first).collect();
-    outline.is_large = request.is_large;
-    outline.is_browsing = request.browsed.is_some();
-    outline.marks = [message, changed, progress_marks(sim, &wanted), unsynced_marks(session)].concat();
+    let shows_check =
+        options.message.is_some() || options.framed.is_none() && usize::from(sim.replicas()) <= DETAILED_NODES_MAX;
+    let check = shows_check.then(|| current_check(sim, options.message, last_log_change(session))).flatten();
+    let checked = check.iter().flat_map(|it| [it.checker, it.asker].map(|id| (id, it.offset, CellMark::Checked)));
+    let framed = options.framed.into_iter().flatten().map(|&(id, offset)| (id, offset, CellMark::Framed));
+    let highlights: Vec<_> =
+        checked.chain(framed).chain(options.message.into_iter().flat_map(|name| message_marks(sim, name))).collect();
+    let changed = options.before.map(|before| changed_entries(session, before)).unwrap_or_default();
+    let changed: Vec<_> = changed.into_iter().map(|(id, offset)| (id, offset, CellMark::Changed)).collect();
+    let marked_offsets = highlights.iter().take(3).chain(changed.first()).map(|&(_, offset, _)| offset);
+    spec.focus =
+        options.scrolled_offset.into_iter().chain(options.offsets.iter().copied()).chain(marked_offsets).collect();
+    spec.is_large = options.is_large;
+    spec.is_browsing = options.scrolled_offset.is_some();
+    spec.marks = [highlights, changed, progress_marks(sim, &is_wanted), unsynced_marks(session)].concat();
 
-    let logs = RunLogs::new(session).withholding(request.withheld);
-    let table = NodeTable::new(wording::words(session), outline, &logs, request.width_rem);
+    let logs = RunLogs::new(session).withholding(options.withheld);
+    let table = NodeTable::new(wording::words(session), spec, &logs, options.width_rem);
     let check = check.map(|check| check_sentence(session, &check));
     NodeTable {
         active: session.last_step().first().map(|event| event.replica).filter(|id| id.0 < sim.replicas()),
-        notes: tallies(session)
+        notes: joint_consensus_notes(session)
             .into_iter()
             .chain(check)
             .chain((!has_logs).then(|| label!("table-no-entries")))
             .collect(),
-        spare: if has_logs { table.spare } else { 0 },
+        spare_columns: if has_logs { table.spare_columns } else { 0 },
         ..table
     }
 }

@@ -1,7 +1,9 @@
 //! The [node table](crate::app::stage::node_table) as plain data, and how it divides its width between the logs and the
 //! variables. Entries that do not fit are collapsed into *folds*, columns that stand for a range of offsets.
 
-use super::columns::{Choice, Column, ENTRY_MIN_REM, ENTRY_REM, LogSpace, Logs, Slot, State, choose, float, text_rem};
+use super::columns::{
+    Column, ColumnLayout, ENTRY_MIN_REM, ENTRY_REM, LogSpace, Logs, Slot, SlotState, choose_columns, float, text_rem,
+};
 use super::variables::{ABSENT, StateCell, Variable};
 use crate::app::common::view::table_parts::TERM_KEYS;
 use crate::app::common::view::wording::term_prefix;
@@ -24,7 +26,7 @@ const WHOLE_LOG_MAX: u64 = 13;
 
 /// A reason to draw attention to a cell.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mark {
+pub enum CellMark {
     /// The last event changed it.
     Changed,
     /// The selected message carries this entry.
@@ -47,7 +49,7 @@ pub struct Cell {
     /// For a fold, the state that all its entries share, without a term.
     pub slot: Slot,
     pub command: String,
-    pub marks: Vec<Mark>,
+    pub marks: Vec<CellMark>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -84,7 +86,7 @@ pub struct NodeTable {
     /// Statements that belong to the legend, such as the quorums of a joint configuration.
     pub notes: Vec<String>,
     /// The number of empty columns after the last entry, which keep entries the same size as the logs grow.
-    pub spare: usize,
+    pub spare_columns: usize,
     /// Whether an entry has two lines, and the protocol's word for a term on the second.
     pub is_large: bool,
     pub term_word: &'static str,
@@ -95,7 +97,7 @@ pub struct NodeTable {
 
 /// What a table should show besides the logs, before it is fitted to a width. Each variable comes with its key.
 #[derive(Debug, Default)]
-pub struct Outline {
+pub struct TableSpec {
     pub nodes: Vec<(ReplicaId, String)>,
     pub roles: Option<Variable>,
     pub leading: Vec<(&'static str, Variable)>,
@@ -103,8 +105,8 @@ pub struct Outline {
     /// Whether all variables but the first trailing one may move out of view, to leave room for the log.
     pub may_scroll: bool,
     /// Whether the state machine may be omitted, if short logs that diverge then fit whole.
-    pub may_omit: bool,
-    pub marks: Vec<(ReplicaId, u64, Mark)>,
+    pub may_omit_machine: bool,
+    pub marks: Vec<(ReplicaId, u64, CellMark)>,
     /// The offsets that must not be folded, most important first.
     pub focus: Vec<u64>,
     /// Whether the user has scrolled to the first offset of `focus`, so that it needs its neighbours most.
@@ -128,74 +130,76 @@ fn column_rem((key, variable): &(&str, Variable)) -> f64 {
 impl NodeTable {
     /// Fits a table to `width_rem`. It first decides which variables stay in view, then gives the remaining width to
     /// the log, and finally builds the rows.
-    pub fn new(words: &Terminology, mut outline: Outline, logs: &dyn Logs, width_rem: f64) -> Self {
-        let names = outline.nodes.iter().map(|(_, name)| text_rem(name).min(8.0)).fold(NAMES_MIN_REM, f64::max);
-        let total = |all: &[(&str, Variable)]| all.iter().map(column_rem).sum::<f64>();
-        let marked_end = outline.marks.iter().map(|&(_, offset, _)| offset + 1).max().unwrap_or(0);
+    pub fn new(terminology: &Terminology, mut spec: TableSpec, logs: &dyn Logs, width_rem: f64) -> Self {
+        let names_rem = spec.nodes.iter().map(|(_, name)| text_rem(name).min(8.0)).fold(NAMES_MIN_REM, f64::max);
+        let total_rem = |all: &[(&str, Variable)]| all.iter().map(column_rem).sum::<f64>();
+        let marked_end = spec.marks.iter().map(|&(_, offset, _)| offset + 1).max().unwrap_or(0);
         let end = logs.end().max(marked_end);
-        let (mut free, variables) = (width_rem - 0.75 - names, total(&outline.leading) + total(&outline.trailing));
+        let (mut free_rem, variables_rem) =
+            (width_rem - 0.75 - names_rem, total_rem(&spec.leading) + total_rem(&spec.trailing));
         // The roles are omitted if that lets the whole log fit.
-        let spare = free - variables - ENTRY_MIN_REM * float(end);
-        let log_rem = if outline.may_scroll { LOG_ROOMY_REM } else { LOG_ROOMY_REM.min(ENTRY_REM * float(end)) };
-        let has_room = !outline.is_browsing && free - variables - ROLES_REM >= log_rem;
-        let has_room = has_room && (spare >= 0.0 || outline.leading.is_empty());
-        let mut roles = outline.roles.take().filter(|_| has_room && !(0.0..ROLES_REM).contains(&spare));
-        free -= if roles.is_some() { ROLES_REM } else { 0.0 };
-        let mut room = free - variables;
-        if room < LOG_MIN_REM && outline.may_scroll {
-            outline.trailing.append(&mut outline.leading);
-            room = free - total(&outline.trailing[..outline.trailing.len().min(1)]);
+        let slack_rem = free_rem - variables_rem - ENTRY_MIN_REM * float(end);
+        let log_rem = if spec.may_scroll { LOG_ROOMY_REM } else { LOG_ROOMY_REM.min(ENTRY_REM * float(end)) };
+        let has_room_for_roles = !spec.is_browsing && free_rem - variables_rem - ROLES_REM >= log_rem;
+        let has_room_for_roles = has_room_for_roles && (slack_rem >= 0.0 || spec.leading.is_empty());
+        let mut roles = spec.roles.take().filter(|_| has_room_for_roles && !(0.0..ROLES_REM).contains(&slack_rem));
+        free_rem -= if roles.is_some() { ROLES_REM } else { 0.0 };
+        let mut log_space_rem = free_rem - variables_rem;
+        if log_space_rem < LOG_MIN_REM && spec.may_scroll {
+            spec.trailing.append(&mut spec.leading);
+            log_space_rem = free_rem - total_rem(&spec.trailing[..spec.trailing.len().min(1)]);
         }
         // Short logs that diverge are shown whole, as in Figure 7, even if some variables move out of view.
         let diverges = |offset: u64| {
             let mut terms = (0..logs.rows()).filter_map(|row| logs.slot(row, offset).term);
             terms.next().is_some_and(|first| terms.any(|term| term != first))
         };
-        let whole = ENTRY_MIN_REM * float(end) + 0.5;
-        if room < whole && end <= WHOLE_LOG_MAX && (0..end).any(diverges) {
-            let without_roles = free + if roles.is_some() { ROLES_REM } else { 0.0 } - total(&outline.leading);
-            let others = outline.trailing.iter().filter(|(key, _)| *key != "machine");
+        let whole_log_rem = ENTRY_MIN_REM * float(end) + 0.5;
+        if log_space_rem < whole_log_rem && end <= WHOLE_LOG_MAX && (0..end).any(diverges) {
+            let without_roles = free_rem + if roles.is_some() { ROLES_REM } else { 0.0 } - total_rem(&spec.leading);
+            let others = spec.trailing.iter().filter(|(key, _)| *key != "machine");
             let without_machine = without_roles - others.map(column_rem).sum::<f64>();
-            if outline.may_scroll {
-                room = room.max(whole.min(free));
-            } else if outline.may_omit && whole <= without_machine + 0.5 {
-                outline.trailing.retain(|(key, _)| *key != "machine");
-                (roles, room) = (None, without_machine.max(whole));
+            if spec.may_scroll {
+                log_space_rem = log_space_rem.max(whole_log_rem.min(free_rem));
+            } else if spec.may_omit_machine && whole_log_rem <= without_machine + 0.5 {
+                spec.trailing.retain(|(key, _)| *key != "machine");
+                (roles, log_space_rem) = (None, without_machine.max(whole_log_rem));
             }
         }
-        let room = LogSpace { width_rem: room, is_large: outline.is_large };
-        let Choice { columns, has_commands, spare, used_rem } =
-            choose(logs, end, &outline.focus, outline.is_browsing, room);
-        let content_rem = width_rem - room.width_rem + used_rem;
+        let space = LogSpace { width_rem: log_space_rem, is_large: spec.is_large };
+        let ColumnLayout { columns, has_commands, spare_columns, used_rem } =
+            choose_columns(logs, end, &spec.focus, spec.is_browsing, space);
+        let content_rem = width_rem - space.width_rem + used_rem;
         // Directly after the number of its node, a bare term would read as part of it.
-        if let Some((_, terms)) =
-            outline.leading.first_mut().filter(|(key, _)| roles.is_none() && TERM_KEYS.contains(key))
+        if let Some((_, terms)) = spec.leading.first_mut().filter(|(key, _)| roles.is_none() && TERM_KEYS.contains(key))
         {
             for cell in terms.cells.iter_mut().filter(|cell| cell.value != ABSENT) {
-                cell.value.insert(0, term_prefix(words));
+                cell.value.insert(0, term_prefix(terminology));
             }
         }
 
         let row = |(row, (id, name)): (usize, &(ReplicaId, String))| {
             let cell = |&column: &Column| {
                 let (slot, last) = (logs.slot(row, column.first), logs.slot(row, column.last));
-                let is_here = |&&(node, offset, _): &&(ReplicaId, u64, Mark)| node == *id && column.contains(offset);
-                let mut marks: Vec<Mark> = outline.marks.iter().filter(is_here).map(|&(.., mark)| mark).collect();
+                let is_here =
+                    |&&(node, offset, _): &&(ReplicaId, u64, CellMark)| node == *id && column.contains(offset);
+                let mut marks: Vec<CellMark> = spec.marks.iter().filter(is_here).map(|&(.., mark)| mark).collect();
                 marks.dedup();
                 if column.is_fold {
-                    let state = if slot.state == last.state { slot.state } else { State::Mixed };
+                    let state = if slot.state == last.state { slot.state } else { SlotState::Mixed };
                     let term = slot.term.filter(|_| column.first == column.last);
                     return Cell { column, slot: Slot { state, term }, command: String::new(), marks };
                 }
                 Cell { column, slot, command: logs.command(row, column.first, has_commands), marks }
             };
-            let values = |all: &[(&str, Variable)]| all.iter().map(|(_, it)| it.cells[row].clone()).collect();
+            let values =
+                |all: &[(&str, Variable)]| all.iter().map(|(_, variable)| variable.cells[row].clone()).collect();
             Rc::new(Row {
                 id: *id,
                 name: name.clone(),
                 role: roles.as_ref().map(|roles| roles.cells[row].clone()),
-                leading: values(&outline.leading),
-                trailing: values(&outline.trailing),
+                leading: values(&spec.leading),
+                trailing: values(&spec.trailing),
                 cells: columns.iter().map(cell).collect(),
             })
         };
@@ -203,29 +207,34 @@ impl NodeTable {
             all.iter().map(|(key, variable)| Heading { key, text: variable.name.clone() }).collect()
         };
         Self {
-            numbering: (words.place, words.first),
-            leading: headings(&outline.leading),
-            trailing: headings(&outline.trailing),
-            rows: outline.nodes.iter().enumerate().map(row).collect(),
+            numbering: (terminology.place, terminology.first),
+            leading: headings(&spec.leading),
+            trailing: headings(&spec.trailing),
+            rows: spec.nodes.iter().enumerate().map(row).collect(),
             columns,
             active: None,
             notes: Vec::new(),
-            spare,
-            is_large: outline.is_large,
-            term_word: words.epoch,
-            term_prefix: term_prefix(words),
+            spare_columns,
+            is_large: spec.is_large,
+            term_word: terminology.epoch,
+            term_prefix: term_prefix(terminology),
             content_rem,
         }
     }
 
     /// A table of bare terms, as in an exam question. Each log has a name and the offset of its first entry.
-    pub fn of_terms(words: &Terminology, logs: &[(String, u64, &[u32])]) -> Self {
+    pub fn of_terms(terminology: &Terminology, logs: &[(String, u64, &[u32])]) -> Self {
         let nodes = (0..).map(ReplicaId).zip(logs.iter().map(|(name, ..)| name.clone())).collect();
-        let terms = Terms(logs);
+        let terms = TermLogs(logs);
         // Nothing may be folded, because the reader has no other way to see it.
-        let table = Self::new(words, Outline { nodes, ..Outline::default() }, &terms, 20.0 + 4.0 * float(terms.end()));
+        let table = Self::new(
+            terminology,
+            TableSpec { nodes, ..TableSpec::default() },
+            &terms,
+            20.0 + 4.0 * float(terms.end()),
+        );
         debug_assert!(table.columns.iter().all(|column| !column.is_fold));
-        Self { spare: 0, ..table }
+        Self { spare_columns: 0, ..table }
     }
 
     /// The number of the first entry of a log: 1 in Raft, and 0 in KRaft.
@@ -247,9 +256,9 @@ impl NodeTable {
 }
 
 /// Logs that consist only of terms: each has a name, the offset of its first entry, and the terms.
-struct Terms<'a>(&'a [(String, u64, &'a [u32])]);
+struct TermLogs<'a>(&'a [(String, u64, &'a [u32])]);
 
-impl Logs for Terms<'_> {
+impl Logs for TermLogs<'_> {
     fn rows(&self) -> usize {
         self.0.len()
     }
@@ -261,6 +270,6 @@ impl Logs for Terms<'_> {
     fn slot(&self, row: usize, offset: u64) -> Slot {
         let (_, first, terms) = &self.0[row];
         let term = offset.checked_sub(*first).and_then(|index| terms.get(usize::try_from(index).ok()?)).copied();
-        Slot { state: if term.is_some() { State::Stored } else { State::Empty }, term }
+        Slot { state: if term.is_some() { SlotState::Stored } else { SlotState::Empty }, term }
     }
 }

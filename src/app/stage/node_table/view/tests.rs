@@ -1,8 +1,8 @@
 //! Checks the table against the raw state of seeded random runs, without the product's comparisons.
 
-use super::columns::State;
-use super::run::{Request, node_table};
-use super::table::{Mark, NodeTable};
+use super::columns::SlotState;
+use super::run::{TableOptions, node_table};
+use super::table::{CellMark, NodeTable};
 use crate::raft::{Entry, Family, Log, Payload, Replica, ReplicaId, RoleKind};
 use crate::scenario::Run;
 use crate::seeds::{is_quick, sample};
@@ -15,7 +15,7 @@ fn log(sim: &Sim, id: ReplicaId) -> &Log {
 }
 
 fn known_commit(sim: &Sim, id: ReplicaId) -> u64 {
-    sim.replica(id).map_or(0, |it| it.status().committed.unwrap_or_else(|| it.listener().next_offset()))
+    sim.replica(id).map_or(0, |replica| replica.status().committed.unwrap_or_else(|| replica.listener().next_offset()))
 }
 
 /// Calls `check` along runs with writes, crashes, partitions and snapshots. It also gets the entries that any node has
@@ -58,7 +58,7 @@ fn random_runs(mut check: impl FnMut(&Session, &BTreeMap<u64, Entry>, &str)) {
 }
 
 /// Whether a state is a true description of a position in a node's log.
-fn is_true(state: State, sim: &Sim, committed: &BTreeMap<u64, Entry>, id: ReplicaId, offset: u64) -> bool {
+fn is_true(state: SlotState, sim: &Sim, committed: &BTreeMap<u64, Entry>, id: ReplicaId, offset: u64) -> bool {
     let term = |offset: u64| log(sim, id).get(offset).map(|entry| entry.epoch);
     let leader = sim.leader().map(|(leader, _)| log(sim, leader));
     let committed_term = |offset: u64| committed.get(&offset).map(|entry| entry.epoch);
@@ -73,25 +73,25 @@ fn is_true(state: State, sim: &Sim, committed: &BTreeMap<u64, Entry>, id: Replic
     let is_absent = offset >= log(sim, id).end_offset();
     let is_expected = leader.map_or(committed.contains_key(&offset), |leader| offset < leader.end_offset());
     match state {
-        State::Unconfirmed | State::Unknown | State::Omitted => panic!("the whole cluster is known"),
-        State::Committed => is_committed && offset < known_commit(sim, id),
-        State::Unannounced => is_committed && offset >= known_commit(sim, id),
-        State::Uncommitted => term(offset).is_some() && !is_committed && !diverges(&leaders_term),
-        State::Conflicting => term(offset).is_some() && !is_committed && diverges(&leaders_term),
-        State::Superseded => term(offset).is_some() && diverges(&committed_term),
-        State::Extra => {
+        SlotState::Unconfirmed | SlotState::Unknown | SlotState::Omitted => panic!("the whole cluster is known"),
+        SlotState::Committed => is_committed && offset < known_commit(sim, id),
+        SlotState::Unannounced => is_committed && offset >= known_commit(sim, id),
+        SlotState::Uncommitted => term(offset).is_some() && !is_committed && !diverges(&leaders_term),
+        SlotState::Conflicting => term(offset).is_some() && !is_committed && diverges(&leaders_term),
+        SlotState::Superseded => term(offset).is_some() && diverges(&committed_term),
+        SlotState::Extra => {
             term(offset).is_some() && !is_committed && leader.is_some() && !is_expected && !diverges(&leaders_term)
         }
-        State::Missing => is_absent && is_expected,
-        State::Empty => is_absent && !is_expected,
-        State::Compacted => offset < log(sim, id).start().end_offset,
-        State::Mixed => true,
-        State::Stored | State::Withheld => false,
+        SlotState::Missing => is_absent && is_expected,
+        SlotState::Empty => is_absent && !is_expected,
+        SlotState::Compacted => offset < log(sim, id).start().end_offset,
+        SlotState::Mixed => true,
+        SlotState::Stored | SlotState::Withheld => false,
     }
 }
 
 fn table(session: &Session, width_rem: f64) -> NodeTable {
-    node_table(session, &Request { width_rem, ..Request::default() })
+    node_table(session, &TableOptions { width_rem, ..TableOptions::default() })
 }
 
 #[test]
@@ -116,7 +116,7 @@ fn every_cell_and_state_machine_is_true_of_the_run() {
                     folds += usize::from(cell.column.is_fold);
                 }
                 let mut values = BTreeMap::new();
-                let applied = sim.replica(row.id).map(|it| it.listener().next_offset());
+                let applied = sim.replica(row.id).map(|replica| replica.listener().next_offset());
                 for (_, entry) in committed.range(..applied.unwrap_or(0)) {
                     if let Payload::Set { key, value } = entry.payload {
                         values.insert(["x", "y"][usize::from(key)], value);
@@ -135,12 +135,12 @@ fn every_cell_and_state_machine_is_true_of_the_run() {
         }
     });
     let expected = [
-        State::Committed,
-        State::Unannounced,
-        State::Uncommitted,
-        State::Conflicting,
-        State::Missing,
-        State::Compacted,
+        SlotState::Committed,
+        SlotState::Unannounced,
+        SlotState::Uncommitted,
+        SlotState::Conflicting,
+        SlotState::Missing,
+        SlotState::Compacted,
     ];
     assert!(is_quick() || (folds > 0 && expected.iter().all(|state| seen.contains(state))), "{seen:?}");
 }
@@ -157,8 +157,8 @@ fn the_leader_is_not_behind_a_longer_log_and_the_first_conflict_is_in_view() {
     let (leader, _) = session.leader().unwrap();
     for width_rem in [19.0, 23.0, 40.0, 64.0] {
         let table = table(&session, width_rem);
-        assert!(table.rows[leader.index()].cells.iter().all(|cell| cell.slot.state != State::Missing));
-        let first = table.cells().find(|cell| cell.slot.state == State::Conflicting).unwrap();
+        assert!(table.rows[leader.index()].cells.iter().all(|cell| cell.slot.state != SlotState::Missing));
+        let first = table.cells().find(|cell| cell.slot.state == SlotState::Conflicting).unwrap();
         assert_eq!((first.column.first, first.column.is_fold), (4, false), "{width_rem} rem");
     }
 }
@@ -169,13 +169,13 @@ fn a_selected_message_marks_its_entries_and_the_position_that_it_checks() {
     let sim = session.sim();
     let (key, _) = sim.flights().find(|(_, flight)| flight.message.summary().entries > 0).unwrap();
     let message = Some((key.from, key.to, key.number, key.is_copy));
-    let table = node_table(&session, &Request { width_rem: 64.0, message, ..Request::default() });
-    let marked = |id: ReplicaId, mark: Mark| -> Vec<u64> {
+    let table = node_table(&session, &TableOptions { width_rem: 64.0, message, ..TableOptions::default() });
+    let marked = |id: ReplicaId, mark: CellMark| -> Vec<u64> {
         let cells = table.rows[id.index()].cells.iter().filter(|cell| cell.marks.contains(&mark));
         cells.flat_map(|cell| cell.column.first..=cell.column.last).collect()
     };
-    assert_eq!((marked(key.to, Mark::Checked), marked(key.from, Mark::Checked)), (vec![3], vec![3]));
-    assert_eq!(marked(key.from, Mark::Carried), (4..12).collect::<Vec<_>>());
+    assert_eq!((marked(key.to, CellMark::Checked), marked(key.from, CellMark::Checked)), (vec![3], vec![3]));
+    assert_eq!(marked(key.from, CellMark::Carried), (4..12).collect::<Vec<_>>());
 }
 
 #[test]
@@ -190,8 +190,12 @@ fn any_entry_of_a_long_log_can_be_reached() {
         session.step();
     }
     for offset in [0, 17, 250] {
-        let table = node_table(&session, &Request { width_rem: 23.0, browsed: Some(offset), ..Request::default() });
-        let shown: Vec<u64> = table.columns.iter().filter(|it| !it.is_fold).map(|it| it.first).collect();
+        let table = node_table(
+            &session,
+            &TableOptions { width_rem: 23.0, scrolled_offset: Some(offset), ..TableOptions::default() },
+        );
+        let shown: Vec<u64> =
+            table.columns.iter().filter(|column| !column.is_fold).map(|column| column.first).collect();
         assert!(shown.contains(&offset) && shown.contains(&(offset + 1)) && shown.len() < 10, "{shown:?}");
     }
 }
@@ -201,7 +205,7 @@ fn a_consistency_check_marks_two_entries_and_states_their_terms() {
     let mut seen = BTreeSet::new();
     random_runs(|session, committed, context| {
         let table = table(session, 64.0);
-        let is_checked = |cell: &&super::table::Cell| cell.marks.contains(&Mark::Checked);
+        let is_checked = |cell: &&super::table::Cell| cell.marks.contains(&CellMark::Checked);
         let marked: Vec<_> = table
             .rows
             .iter()
@@ -209,14 +213,15 @@ fn a_consistency_check_marks_two_entries_and_states_their_terms() {
             .collect();
         let Some(note) = table.notes.first() else { return assert!(marked.is_empty(), "{context}") };
         let [(one, offset), (other, same)] = marked[..] else { panic!("{context}: {marked:?}") };
-        let words = crate::app::common::view::wording::words(session);
-        assert!(offset == same && note.contains(&format!(" {}:", offset + words.first)), "{context}: {note}");
+        let terminology = crate::app::common::view::wording::words(session);
+        assert!(offset == same && note.contains(&format!(" {}:", offset + terminology.first)), "{context}: {note}");
         let terms = [one, other].map(|id| {
             let log = log(session.sim(), id);
             (if offset < log.start().end_offset { committed.get(&offset).copied() } else { log.get(offset) })
-                .map(|it| it.epoch)
+                .map(|entry| entry.epoch)
         });
-        let names = |term: Option<u32>| term.is_some_and(|term| note.contains(&format!("{} {term}", words.epoch)));
+        let names =
+            |term: Option<u32>| term.is_some_and(|term| note.contains(&format!("{} {term}", terminology.epoch)));
         let result = note.chars().last().unwrap();
         let is_true = match result {
             '✓' => terms[0] == terms[1] && names(terms[0]),

@@ -35,20 +35,20 @@ pub struct StateTable {
 
 /// Reads variables from the current state, and compares them with the state before the last event.
 #[derive(Clone, Copy)]
-pub struct Reader<'a> {
+pub struct VariableReader<'a> {
     pub session: &'a Session,
     pub before: Option<&'a Sim>,
 }
 
 /// The first `keys_max` keys of a state machine: `x=3 y=4`.
-fn contents(map: &[(u16, u64)], most: usize) -> String {
+fn contents(map: &[(u16, u64)], keys_max: usize) -> String {
     let pair = |&(key, value): &(u16, u64)| language().short_payload(Payload::Set { key, value });
-    let rest = (map.len() > most).then(|| format!("+{}", map.len() - most));
-    let parts: Vec<String> = map.iter().take(most).map(pair).chain(rest).collect();
+    let rest = (map.len() > keys_max).then(|| format!("+{}", map.len() - keys_max));
+    let parts: Vec<String> = map.iter().take(keys_max).map(pair).chain(rest).collect();
     if parts.is_empty() { label!("table-empty") } else { parts.join(" ") }
 }
 
-impl Reader<'_> {
+impl VariableReader<'_> {
     /// Builds a column by calling `read` for each node, before and after the last event.
     fn read(self, name: String, read: impl Fn(&Sim, ReplicaId) -> Option<String>) -> Variable {
         let cell = |id: ReplicaId| {
@@ -64,29 +64,33 @@ impl Reader<'_> {
     }
 
     pub fn roles(self) -> Variable {
-        let words = wording::words(self.session);
+        let terminology = wording::words(self.session);
         self.read(label!("state-role"), |sim, id| {
-            Some(language().condition(words, sim.replica(id).map(|it| it.status().role), sim.ended(id)).to_owned())
+            Some(
+                language()
+                    .condition(terminology, sim.replica(id).map(|replica| replica.status().role), sim.ended(id))
+                    .to_owned(),
+            )
         })
     }
 
     /// The contents of each node's state machine, limited to `keys_max` keys.
-    pub fn machine(self, name: String, keys: usize) -> Variable {
-        self.read(name, |sim, id| Some(contents(sim.replica(id)?.listener().map(), keys)))
+    pub fn state_machine(self, name: String, keys_max: usize) -> Variable {
+        self.read(name, |sim, id| Some(contents(sim.replica(id)?.listener().map(), keys_max)))
     }
 
     /// The last index, the term and the content of each node's snapshot; `None` if no node has one.
-    pub fn snapshots(self, keys: usize) -> Option<Variable> {
-        let (now, words) = (self.session.sim(), wording::words(self.session));
+    pub fn snapshots(self, keys_max: usize) -> Option<Variable> {
+        let (now, terminology) = (self.session.sim(), wording::words(self.session));
         now.ids().find_map(|id| now.latest_snapshot(id))?;
         Some(self.read(label!("table-snapshot"), |sim, id| {
             let (end, map) = sim.latest_snapshot(id)?;
-            let last = words.number(end.end_offset.saturating_sub(1));
-            let term = format!("{}{}", wording::term_prefix(words), end.epoch);
+            let last = terminology.number(end.end_offset.saturating_sub(1));
+            let term = format!("{}{}", wording::term_prefix(terminology), end.epoch);
             Some(label!(
                 "table-snapshot-content",
-                content = contents(map, keys),
-                place = words.place,
+                content = contents(map, keys_max),
+                place = terminology.place,
                 last = last,
                 term = term
             ))
@@ -95,12 +99,12 @@ impl Reader<'_> {
 
     /// Each node's part in the cluster's configuration; `None` if all nodes are plain voters.
     pub fn membership(self) -> Option<Variable> {
-        let (now, words) = (self.session.sim(), wording::words(self.session));
+        let (now, terminology) = (self.session.sim(), wording::words(self.session));
         if now.voters().both().is_none() && now.ids().all(|id| now.is_voter(id)) {
             return None;
         }
         let name =
-            |sim: &Sim, id| Some(membership(sim, words, id).map_or_else(|| label!("table-voter"), Caption::text));
+            |sim: &Sim, id| Some(membership(sim, terminology, id).map_or_else(|| label!("table-voter"), Caption::text));
         Some(self.read(label!("table-membership"), name))
     }
 
@@ -122,39 +126,39 @@ impl Reader<'_> {
     }
 
     /// The term and the vote under plain names. A change is not marked, because that would widen their columns.
-    pub fn election(self) -> Vec<(&'static str, Variable)> {
-        let mut all =
-            Self { before: None, ..self }.protocol(&|key| TERM_KEYS.contains(&key) || VOTE_KEYS.contains(&key));
+    pub fn term_and_vote(self) -> Vec<(&'static str, Variable)> {
+        let mut variables = Self { before: None, ..self }
+            .protocol_variables(&|key| TERM_KEYS.contains(&key) || VOTE_KEYS.contains(&key));
         let names = [wording::words(self.session).epoch.to_owned(), label!("table-voted-for")];
-        for ((_, variable), name) in all.iter_mut().zip(names) {
+        for ((_, variable), name) in variables.iter_mut().zip(names) {
             variable.name = name;
         }
-        all
+        variables
     }
 
     /// The protocol's own variables whose key is `wanted`.
-    pub fn protocol(self, wanted: &dyn Fn(&str) -> bool) -> Vec<(&'static str, Variable)> {
+    pub fn protocol_variables(self, wanted: &dyn Fn(&str) -> bool) -> Vec<(&'static str, Variable)> {
         let session = self.session;
-        let (now, words, settings) = (session.sim(), wording::words(session), &session.base().protocol);
-        let is_paper = settings.family() == Family::PAPER;
-        let mut all = Vec::new();
+        let (now, terminology, settings) = (session.sim(), wording::words(session), &session.base().protocol);
+        let is_raft = settings.family() == Family::PAPER;
+        let mut variables = Vec::new();
         let mut add = |key: &'static str, name: Option<String>, read: &dyn Fn(&Sim, ReplicaId) -> Option<String>| {
             if wanted(key) {
-                all.push((key, self.read(name.unwrap_or_else(|| key.to_owned()), read)));
+                variables.push((key, self.read(name.unwrap_or_else(|| key.to_owned()), read)));
             }
         };
         let node = |id: Option<ReplicaId>| value(session, Value::Node(id));
         let running = |sim: &Sim, id: ReplicaId| sim.replica(id).map(Replica::status);
         let keeps_vote = !settings.switched_off().contains(&"vote_on_disk");
 
-        add(if is_paper { "currentTerm" } else { "leaderEpoch" }, None, &|sim, id| {
+        add(if is_raft { "currentTerm" } else { "leaderEpoch" }, None, &|sim, id| {
             Some(sim.status(id)?.epoch.to_string())
         });
-        add(if is_paper { "votedFor" } else { "votedId" }, None, &|sim, id| {
+        add(if is_raft { "votedFor" } else { "votedId" }, None, &|sim, id| {
             Some(node(if keeps_vote { sim.status(id) } else { running(sim, id) }?.voted))
         });
         let committed = |sim: &Sim, id: ReplicaId| Some(running(sim, id)?.committed?.to_string());
-        if is_paper {
+        if is_raft {
             add("commitIndex", None, &committed);
             add("lastApplied", None, &|sim, id| Some(sim.replica(id)?.listener().next_offset().to_string()));
         } else {
@@ -182,12 +186,14 @@ impl Reader<'_> {
                 let leader = leader.filter(|_| leaders.len() > 1)?;
                 Some(label!("state-of-leader", variable = key, leader = wording::short_node_name(session, leader)))
             };
-            if is_paper {
-                add("nextIndex", name("nextIndex"), &|sim, id| Some(words.number(peer(sim, id)?.next?).to_string()));
+            if is_raft {
+                add("nextIndex", name("nextIndex"), &|sim, id| {
+                    Some(terminology.number(peer(sim, id)?.next?).to_string())
+                });
             }
-            let key = if is_paper { "matchIndex" } else { "fetchOffset" };
+            let key = if is_raft { "matchIndex" } else { "fetchOffset" };
             add(key, name(key), &|sim, id| Some(peer(sim, id)?.matched?.to_string()));
         }
-        all
+        variables
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! There are only a few widths, so that the nodes seldom move as the logs grow.
 
-use super::run::{Request, longest_log, node_table};
+use super::run::{TableOptions, longest_log, node_table};
 use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
 use crate::session::Session;
 
@@ -22,12 +22,12 @@ pub enum TableWidth {
 
 impl TableWidth {
     /// The narrowest width that shows all of a table with these columns.
-    pub fn of(session: &Session, request: Request<'_>) -> Self {
+    pub fn of(session: &Session, options: TableOptions<'_>) -> Self {
         // A large cluster has too many events to measure its table at each.
         if longest_log(session) > ENTRIES_MAX || usize::from(session.sim().replicas()) > DETAILED_NODES_MAX {
             return Self::Full;
         }
-        let needed_rem = node_table(session, &Request { width_rem: 100.0, is_large: true, ..request }).content_rem;
+        let needed_rem = node_table(session, &TableOptions { width_rem: 100.0, is_large: true, ..options }).content_rem;
         let fits = |&width: &u8| f64::from(width) >= needed_rem + MARGINS_REM;
         WIDTHS_REM.into_iter().find(fits).map_or(Self::Full, Self::Rem)
     }

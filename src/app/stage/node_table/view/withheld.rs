@@ -2,8 +2,8 @@
 //! question, such as which entries are committed or conflict. The entries themselves stay, because the student reasons
 //! from them.
 
-use super::columns::State;
-use super::table::Outline;
+use super::columns::SlotState;
+use super::table::TableSpec;
 use super::variables::StateCell;
 use crate::app::common::view::table_parts::Withheld;
 
@@ -12,18 +12,20 @@ const COMMIT_KEYS: [&str; 4] = ["commitIndex", "highWatermark", "lastApplied", "
 
 impl Withheld {
     /// The state to display instead of an entry's real one.
-    pub(super) const fn state(self, state: State) -> State {
+    pub(super) const fn displayed_state(self, state: SlotState) -> SlotState {
         match (self, state) {
-            (Self::Nothing, _) | (_, State::Empty | State::Compacted) => state,
-            (_, State::Missing) => State::Empty,
-            (Self::Commits, _) => State::Withheld,
-            (Self::Conflicts, State::Conflicting | State::Superseded | State::Extra) => State::Uncommitted,
+            (Self::Nothing, _) | (_, SlotState::Empty | SlotState::Compacted) => state,
+            (_, SlotState::Missing) => SlotState::Empty,
+            (Self::Commits, _) => SlotState::Withheld,
+            (Self::Conflicts, SlotState::Conflicting | SlotState::Superseded | SlotState::Extra) => {
+                SlotState::Uncommitted
+            }
             (Self::Conflicts, _) => state,
         }
     }
 
-    pub(super) fn hide_variables(self, outline: &mut Outline) {
-        for (key, variable) in &mut outline.trailing {
+    pub(super) fn hide_variables(self, spec: &mut TableSpec) {
+        for (key, variable) in &mut spec.trailing {
             if self == Self::Commits && COMMIT_KEYS.contains(key) {
                 variable.cells.fill(StateCell { value: "?".to_owned(), old: None });
             }

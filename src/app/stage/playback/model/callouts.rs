@@ -19,9 +19,9 @@ pub struct CalloutPauses {
 }
 
 /// How long the callout of the last event takes to read.
-pub fn callout_ms(session: &Session) -> Option<f64> {
+pub fn callout_reading_ms(session: &Session) -> Option<f64> {
     Callout::last(session).map(|callout| {
-        let first = callout.first_result.as_deref().unwrap_or_default();
+        let first = callout.role_change.as_deref().unwrap_or_default();
         reading_ms(format!("{first} {} {}", callout.result, callout.explanation()).trim())
     })
 }
@@ -29,7 +29,7 @@ pub fn callout_ms(session: &Session) -> Option<f64> {
 impl CalloutPauses {
     /// Records a notable decision, and returns whether it deserves a pause. One that repeats in the same term does not,
     /// such as each further commit.
-    pub(super) fn admit(&mut self, decision: &Decision, session: &Session) -> bool {
+    pub(super) fn record_if_new(&mut self, decision: &Decision, session: &Session) -> bool {
         let term = session.sim().status(decision.node).map_or(0, |status| status.epoch);
         decision.is_notable() && self.shown.insert((decision.outcome, decision.check.name, term))
     }

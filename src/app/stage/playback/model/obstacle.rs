@@ -51,9 +51,9 @@ fn succession(session: &Session, start: u64) -> Option<Obstacle> {
     let mut wins = wins(session);
     let (new, old) = (wins.next().filter(|win| win.step > start)?, wins.next()?);
     let mut between = past_marks(session).iter().filter(|mark| old.step < mark.step && mark.step < new.step);
-    let end = between
+    let end_of_leadership = between
         .find(|mark| mark.replica == old.replica && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped))?;
-    (end.what != MarkKind::Stopped && old.replica != new.replica)
+    (end_of_leadership.what != MarkKind::Stopped && old.replica != new.replica)
         .then_some(Obstacle::Succession { old: old.replica, new: new.replica })
 }
 
@@ -97,17 +97,19 @@ impl Obstacle {
 
     pub fn sentence(self, phrases: Phrases<'_>) -> Sentence {
         let (language, terminology) = (phrases.language, phrases.terminology);
-        let who = |node| language.who(node);
+        let node_name = |node| language.who(node);
         let sentence = match self {
-            Self::Succession { old, new } if terminology.pulls => tr!("skip-resigned", old = who(old), new = who(new)),
-            Self::Succession { old, new } => tr!("skip-stepped-down", old = who(old), new = who(new)),
+            Self::Succession { old, new } if terminology.pulls => {
+                tr!("skip-resigned", old = node_name(old), new = node_name(new))
+            }
+            Self::Succession { old, new } => tr!("skip-stepped-down", old = node_name(old), new = node_name(new)),
             Self::PeriodicWrites => tr!("skip-periodic-writes"),
             Self::NoMajority => tr!("skip-no-majority"),
-            Self::InMinority(node) => tr!("skip-in-minority", node = who(node)),
-            Self::CutOff(nodes) => tr!("skip-cut-off", nodes = phrases.each_node(nodes)),
+            Self::InMinority(node) => tr!("skip-in-minority", node = node_name(node)),
+            Self::CutOff(nodes) => tr!("skip-cut-off", nodes = phrases.nodes_with_and(nodes)),
             Self::NoLeader => tr!("skip-no-leader"),
-            Self::SameLeader(node) => tr!("skip-same-leader", node = who(node)),
-            Self::NewLeader(node) => tr!("skip-new-leader", node = who(node)),
+            Self::SameLeader(node) => tr!("skip-same-leader", node = node_name(node)),
+            Self::NewLeader(node) => tr!("skip-new-leader", node = node_name(node)),
         };
         sentence.capital()
     }
@@ -116,7 +118,7 @@ impl Obstacle {
 /// Whether the cluster has had time to react to its last change, and no delayed message will disturb it.
 fn has_settled(session: &Session) -> bool {
     let (now_us, timeout_us) = (session.playhead_us(), session.base().protocol.longest_timeout_us());
-    let last_change_us = wins(session).next().map(|win| win.at_us).max(session.actions().last().map(|it| it.at_us));
+    let last_change_us = wins(session).next().map(|win| win.at_us).max(session.actions().last().map(|card| card.at_us));
     let has_delayed_message = session.sim().flights().any(|(key, flight)| {
         flight.held.is_none() && flight.door_us.is_none() && key.at_us > now_us.saturating_add(timeout_us)
     });
@@ -130,7 +132,7 @@ fn loses_messages_at_random(sim: &Sim) -> bool {
 /// Whether anything can still remove the obstacle without a new action of the user.
 pub(super) fn can_waiting_help(session: &Session, condition: Option<Condition>, obstacle: Obstacle) -> bool {
     let sim = session.sim();
-    if !session.scheduled().is_empty() || session.actions().last().is_some_and(|it| it.step >= session.position()) {
+    if !session.scheduled().is_empty() || session.actions().last().is_some_and(|card| card.step >= session.position()) {
         return true;
     }
     let is_about_leaders = matches!(condition, Some(Condition::Leaders(_) | Condition::Next(Jump::Election)));

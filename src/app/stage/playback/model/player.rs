@@ -4,9 +4,9 @@
 //! Playback speeds up while the cluster is idle, slows down while messages are in flight, and pauses briefly at each
 //! notable [`Change`]. The player has no clock: [`PlaybackState::tick`] receives the elapsed real time.
 
-use super::callouts::{CalloutPauses, callout_ms};
+use super::callouts::{CalloutPauses, callout_reading_ms};
 use super::skip::{Skip, SkipFailure, Target};
-use super::speed::{change_pause_ms, float, speed, words_ms};
+use super::speed::{adaptive_speed, change_pause_ms, float, words_ms};
 use super::stepping::{step_back, step_back_over_repeats, step_forward, step_over_repeats};
 use crate::app::common::view::changes::change_at;
 use crate::app::common::view::observation::{is_event_of, previous_event};
@@ -64,9 +64,9 @@ impl Pace {
 
 /// Where playback stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Goal {
+enum StopCondition {
     /// When the user pauses.
-    Ever,
+    UserPause,
     /// At the target of a skip, or else back at its start.
     Skip(Skip),
     /// At this position.
@@ -110,27 +110,27 @@ pub enum TimeMsg {
 #[derive(Clone, Debug, Default)]
 pub struct PlaybackState {
     /// `None` while paused.
-    goal: Option<Goal>,
+    stop_condition: Option<StopCondition>,
     pace: Pace,
     /// The rest of the current automatic pause.
-    stands_ms: f64,
+    pause_left_ms: f64,
     /// Virtual microseconds per real millisecond.
     speed: f64,
     /// Whether the last command moved by one event, which the narration then describes.
     is_single: bool,
     /// Whether the target position is far enough away to fast-forward.
-    hurries: bool,
+    is_fast_forwarding: bool,
     /// Whether every event on the way to a position must be seen.
-    pub(crate) never_hurries: bool,
+    pub(crate) forbids_fast_forward: bool,
     /// The real time spent playing towards the target position.
-    watched_ms: f64,
+    played_ms: f64,
     last_skip: Option<Skip>,
     /// Why that skip has failed.
     pub(crate) skip_failure: Option<String>,
     /// The node to whose events steps and pauses are limited.
     pub(crate) viewer: Option<ReplicaId>,
     /// The pauses in which the user reads a node's speech bubble.
-    pub(crate) callouts: CalloutPauses,
+    pub(crate) callout_pauses: CalloutPauses,
     /// Whether one step covers consecutive events with the same outcome, such as several rejected votes.
     pub(crate) groups_repeats: bool,
     /// The next virtual time at which the scene changes without an event.
@@ -149,13 +149,13 @@ impl PlaybackState {
     /// Whether playback continues until the user pauses it.
     #[must_use]
     pub const fn is_playing(&self) -> bool {
-        matches!(self.goal, Some(Goal::Ever))
+        matches!(self.stop_condition, Some(StopCondition::UserPause))
     }
 
     /// Whether playback, a skip or a timed pause is in progress, so that ticks are needed.
     #[must_use]
     pub const fn is_going(&self) -> bool {
-        self.goal.is_some()
+        self.stop_condition.is_some()
     }
 
     /// The selected playback speed.
@@ -176,16 +176,16 @@ impl PlaybackState {
 
     /// Stops playback or a skip.
     pub const fn stop(&mut self) {
-        self.hurries = false;
-        self.goal = None;
-        self.callouts.position = None;
+        self.is_fast_forwarding = false;
+        self.stop_condition = None;
+        self.callout_pauses.position = None;
         self.speed = 0.0;
-        self.stands_ms = 0.0;
+        self.pause_left_ms = 0.0;
     }
 
     /// Pauses briefly after a user action, so that the user can look at the cluster before playback continues.
     pub const fn look_first(&mut self) {
-        self.stands_ms = ACTION_PAUSE_MS;
+        self.pause_left_ms = ACTION_PAUSE_MS;
         self.speed = 0.0;
         self.is_single = false;
     }
@@ -193,40 +193,41 @@ impl PlaybackState {
     /// Stays at the current moment for a time, and then stops.
     pub(crate) const fn wait(&mut self, duration_ms: f64) {
         self.stop();
-        (self.goal, self.stands_ms) = (Some(Goal::EndOfPause), duration_ms);
+        (self.stop_condition, self.pause_left_ms) = (Some(StopCondition::EndOfPause), duration_ms);
     }
 
     /// Pauses briefly after the user's action, or long enough to read its [callout](crate::app::stage::callout) if it
     /// delivered a message. Decisions that were already shown get callouts again.
-    pub(crate) fn follow_action(&mut self, session: &Session) {
+    pub(crate) fn pause_after_action(&mut self, session: &Session) {
         self.look_first();
-        self.callouts.shown.clear();
-        if self.callouts.is_enabled && self.is_going() {
+        self.callout_pauses.shown.clear();
+        if self.callout_pauses.is_enabled && self.is_going() {
             self.pause_for_callout(session);
         }
     }
 
     fn pause_for_callout(&mut self, session: &Session) {
-        if let Some(duration_ms) = callout_ms(session) {
-            (self.callouts.position, self.stands_ms, self.speed) = (Some(session.position()), duration_ms, 0.0);
+        if let Some(duration_ms) = callout_reading_ms(session) {
+            (self.callout_pauses.position, self.pause_left_ms, self.speed) =
+                (Some(session.position()), duration_ms, 0.0);
         }
     }
 
     pub(crate) fn is_paused_for_callout(&self, session: &Session) -> bool {
-        self.callouts.position == Some(session.position())
+        self.callout_pauses.position == Some(session.position())
     }
 
     /// Starts playback that continues until the user pauses it, replacing any other destination.
     pub const fn play(&mut self) {
-        self.hurries = false;
-        self.goal = Some(Goal::Ever);
+        self.is_fast_forwarding = false;
+        self.stop_condition = Some(StopCondition::UserPause);
         self.look_first();
     }
 
     /// Handles a playback command, and returns the notice to show, if any.
     pub fn update(&mut self, msg: TimeMsg, session: &mut Session) -> Option<Notice> {
         if matches!(msg, TimeMsg::Back { .. } | TimeMsg::GoTo(_) | TimeMsg::GoToStep(_) | TimeMsg::Last(_)) {
-            self.callouts.shown.clear();
+            self.callout_pauses.shown.clear();
         }
         match msg {
             TimeMsg::PlayPause if self.is_going() => self.stop(),
@@ -254,9 +255,9 @@ impl PlaybackState {
             }
             TimeMsg::PlayTo(step) => {
                 self.play();
-                self.watched_ms = 0.0;
-                self.hurries = step.saturating_sub(session.position()) > FAST_FORWARD_ABOVE_EVENTS;
-                self.goal = Some(Goal::Position(step));
+                self.played_ms = 0.0;
+                self.is_fast_forwarding = step.saturating_sub(session.position()) > FAST_FORWARD_ABOVE_EVENTS;
+                self.stop_condition = Some(StopCondition::Position(step));
             }
             TimeMsg::Task => {
                 self.stop();
@@ -268,9 +269,9 @@ impl PlaybackState {
                 self.is_single = false;
                 session.seek(session.last_before(jump).unwrap_or(0));
             }
-            TimeMsg::Until(until) => self.start_skip(Skip::new(Target::Condition(until), session), session),
+            TimeMsg::Until(condition) => self.start_skip(Skip::new(Target::Condition(condition), session), session),
             TimeMsg::UntilRule(rule) => self.start_skip(Skip::new(Target::Rule(rule), session), session),
-            TimeMsg::WaitOn => self.start_skip(self.last_skip?.longer(session), session),
+            TimeMsg::WaitOn => self.start_skip(self.last_skip?.with_doubled_limit(session), session),
             TimeMsg::Pace(pace) => self.pace = pace,
         }
         None
@@ -281,7 +282,7 @@ impl PlaybackState {
         self.stop();
         self.is_single = false;
         session.mark_place();
-        (self.last_skip, self.goal) = (Some(skip), Some(Goal::Skip(skip)));
+        (self.last_skip, self.stop_condition) = (Some(skip), Some(StopCondition::Skip(skip)));
     }
 
     /// Goes to the next change, or to the next event, at once. The view animates the difference afterwards.
@@ -301,88 +302,89 @@ impl PlaybackState {
 
     /// Advances playback by `elapsed_ms` of real time. `scene` is the scene on screen; `word_count` is the number of
     /// words in the narration.
-    pub fn tick(&mut self, elapsed_ms: f64, session: &mut Session, scene: &Scene, words: usize) -> FrameResult {
-        if let Some(Goal::Skip(skip)) = self.goal {
+    pub fn tick(&mut self, elapsed_ms: f64, session: &mut Session, scene: &Scene, word_count: usize) -> FrameResult {
+        if let Some(StopCondition::Skip(skip)) = self.stop_condition {
             return FrameResult { has_stepped: true, notice: self.continue_skip(skip, session) };
         }
-        if matches!(self.goal, Some(Goal::Position(_))) && self.callouts.position.is_none() {
-            self.watched_ms += elapsed_ms;
-            self.hurries |= self.watched_ms > FAST_FORWARD_AFTER_MS;
+        if matches!(self.stop_condition, Some(StopCondition::Position(_))) && self.callout_pauses.position.is_none() {
+            self.played_ms += elapsed_ms;
+            self.is_fast_forwarding |= self.played_ms > FAST_FORWARD_AFTER_MS;
         }
-        let mut ticked = FrameResult::default();
+        let mut result = FrameResult::default();
         let mut left_ms = elapsed_ms.min(TICK_MAX_MS);
         let mut steps = 0;
-        while let Some(goal) = self.goal.filter(|_| left_ms > 0.0) {
-            if self.stands_ms > 0.0 {
-                let stood_ms = self.stands_ms.min(left_ms);
-                self.stands_ms -= stood_ms;
-                left_ms -= stood_ms;
+        while let Some(stop_condition) = self.stop_condition.filter(|_| left_ms > 0.0) {
+            if self.pause_left_ms > 0.0 {
+                let paused_ms = self.pause_left_ms.min(left_ms);
+                self.pause_left_ms -= paused_ms;
+                left_ms -= paused_ms;
                 continue;
             }
-            self.callouts.position = None;
-            if goal == Goal::EndOfPause {
+            self.callout_pauses.position = None;
+            if stop_condition == StopCondition::EndOfPause {
                 self.stop();
                 break;
             }
-            let (here_us, due_us) = (session.playhead_us(), session.next_due_us());
+            let (now_us, due_us) = (session.playhead_us(), session.next_due_us());
             if due_us == NEVER || session.is_full() {
                 self.stop();
-                ticked.notice = Some(if session.is_full() { Notice::Full } else { Notice::NothingLeft });
+                result.notice = Some(if session.is_full() { Notice::Full } else { Notice::NothingLeft });
                 break;
             }
             // The event may have sent messages that need another speed, so the scene is rebuilt before time advances.
-            if ticked.has_stepped && !self.is_fast() && due_us > here_us {
+            if result.has_stepped && !self.is_fast() && due_us > now_us {
                 break;
             }
-            let wanted = match self.viewer {
+            let target_speed = match self.viewer {
                 _ if self.is_fast() => FAST_FORWARD_US_PER_MS,
                 Some(_) => float(session.base().protocol.longest_timeout_us()) / VIEWER_TIMEOUT_MS,
-                None => speed(session, scene),
+                None => adaptive_speed(session, scene),
             };
-            self.approach_speed(wanted, left_ms);
-            let redraw_us = self.redraw_us.filter(|&at_us| here_us < at_us && at_us < due_us);
-            let gap_us = float(redraw_us.unwrap_or(due_us).saturating_sub(here_us));
-            let reach_us = left_ms * self.speed;
-            if reach_us < gap_us {
+            self.approach_speed(target_speed, left_ms);
+            let redraw_us = self.redraw_us.filter(|&at_us| now_us < at_us && at_us < due_us);
+            let gap_us = float(redraw_us.unwrap_or(due_us).saturating_sub(now_us));
+            let advance_us = left_ms * self.speed;
+            if advance_us < gap_us {
                 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "less than a gap")]
-                session.set_playhead(here_us + reach_us as u64);
+                session.set_playhead(now_us + advance_us as u64);
                 break;
             }
             if let Some(at_us) = redraw_us {
                 session.set_playhead(at_us);
-                ticked.has_stepped = true;
+                result.has_stepped = true;
                 break;
             }
             left_ms -= gap_us / self.speed.max(f64::MIN_POSITIVE);
-            let broken = session.sim().violations().len();
-            let watches_decisions = self.callouts.is_enabled && !self.is_fast();
+            let violations_before = session.sim().violations().len();
+            let watches_decisions = self.callout_pauses.is_enabled && !self.is_fast();
             let (has_stepped, decision) =
                 if watches_decisions { Decision::step(session) } else { (session.step(), None) };
             if !has_stepped {
                 continue;
             }
-            ticked.has_stepped = true;
+            result.has_stepped = true;
             steps += 1;
             let change = change_at(session, session.begun(), session.last_step());
-            let is_there = matches!(goal, Goal::Position(step) if session.position() >= step);
+            let has_arrived = matches!(stop_condition, StopCondition::Position(step) if session.position() >= step);
             // A safety violation stops playback, except towards a position, because a lesson's answer may come later.
-            let is_break = session.sim().violations().len() > broken && !matches!(goal, Goal::Position(_));
-            if is_there || is_break && self.viewer.is_none() {
+            let stops_at_violation = session.sim().violations().len() > violations_before
+                && !matches!(stop_condition, StopCondition::Position(_));
+            if has_arrived || stops_at_violation && self.viewer.is_none() {
                 session.look_back();
                 self.stop();
             } else if let Some(node) = self.viewer {
-                self.stands_ms =
+                self.pause_left_ms =
                     if is_event_of(session.last_step(), node) && !self.is_fast() { VIEWER_PAUSE_MS } else { 0.0 };
-            } else if decision.is_some_and(|decision| self.callouts.admit(&decision, session)) {
+            } else if decision.is_some_and(|decision| self.callout_pauses.record_if_new(&decision, session)) {
                 self.pause_for_callout(session);
             } else if let Some(change) = change.filter(|_| !self.is_fast()) {
-                self.pause_at_change(change, words);
+                self.pause_at_change(change, word_count);
             }
             if steps >= STEPS_PER_TICK {
                 break;
             }
         }
-        ticked
+        result
     }
 
     /// Runs one frame of a skip. Returns a notice if the skip has failed.
@@ -400,24 +402,24 @@ impl PlaybackState {
     }
 
     const fn is_fast(&self) -> bool {
-        matches!(self.pace, Pace::Fast) || self.hurries && !self.never_hurries
+        matches!(self.pace, Pace::Fast) || self.is_fast_forwarding && !self.forbids_fast_forward
     }
 
     /// Starts the automatic pause at a change.
-    fn pause_at_change(&mut self, change: Change, words: usize) {
-        self.stands_ms = change_pause_ms(change);
-        if self.stands_ms > 0.0 {
+    fn pause_at_change(&mut self, change: Change, word_count: usize) {
+        self.pause_left_ms = change_pause_ms(change);
+        if self.pause_left_ms > 0.0 {
             self.speed = 0.0;
         }
-        if self.pace == Pace::Reading && self.stands_ms > 0.0 {
-            self.stands_ms = self.stands_ms.max(words_ms(words));
+        if self.pace == Pace::Reading && self.pause_left_ms > 0.0 {
+            self.pause_left_ms = self.pause_left_ms.max(words_ms(word_count));
         }
     }
 
     /// Approaches `target_speed`. Playback slows down immediately, but accelerates gradually.
-    fn approach_speed(&mut self, wanted: f64, left_ms: f64) {
-        let part = 1.0 - (-left_ms / SPEED_UP_MS).exp();
-        self.speed = wanted.min(self.speed + (wanted - self.speed) * part);
+    fn approach_speed(&mut self, target_speed: f64, left_ms: f64) {
+        let fraction = 1.0 - (-left_ms / SPEED_UP_MS).exp();
+        self.speed = target_speed.min(self.speed + (target_speed - self.speed) * fraction);
     }
 }
 
@@ -427,12 +429,12 @@ mod tests {
     use crate::app::stage::cluster::view::scene::scene;
 
     /// Plays until a time has passed or something holds, in frames of 16 ms; how long it took, in milliseconds.
-    fn play(time: &mut PlaybackState, session: &mut Session, until: impl Fn(&Session) -> bool) -> f64 {
+    fn play(playback: &mut PlaybackState, session: &mut Session, until: impl Fn(&Session) -> bool) -> f64 {
         let mut lasted_ms = 0.0;
         while !until(session) {
             assert!(lasted_ms < 60_000.0, "nothing came of it in a minute");
             let drawn = scene(session);
-            time.tick(16.0, session, &drawn, 10);
+            playback.tick(16.0, session, &drawn, 10);
             lasted_ms += 16.0;
         }
         lasted_ms
@@ -440,40 +442,40 @@ mod tests {
 
     #[test]
     fn the_first_election_can_be_followed() {
-        let (mut time, mut session) = (PlaybackState::default(), Session::newcomer());
-        time.update(TimeMsg::PlayPause, &mut session);
-        let waited = play(&mut time, &mut session, |it| it.sim().flights().next().is_some());
+        let (mut playback, mut session) = (PlaybackState::default(), Session::newcomer());
+        playback.update(TimeMsg::PlayPause, &mut session);
+        let waited = play(&mut playback, &mut session, |it| it.sim().flights().next().is_some());
         assert!((1_000.0..4_000.0).contains(&waited), "somebody asks after {waited} ms");
-        let elected = play(&mut time, &mut session, |it| it.leader().is_some());
+        let elected = play(&mut playback, &mut session, |it| it.leader().is_some());
         assert!((1_800.0..8_000.0).contains(&elected), "and is elected {elected} ms later");
     }
 
     #[test]
     fn a_step_goes_to_the_next_moment_and_stands_there_and_back_goes_where_it_came_from() {
-        let (mut time, mut session) = (PlaybackState::default(), Session::newcomer());
+        let (mut playback, mut session) = (PlaybackState::default(), Session::newcomer());
         let mut moments = vec![session.position()];
         for _ in 0..12 {
-            time.update(TimeMsg::Step { is_event: false }, &mut session);
+            playback.update(TimeMsg::Step { is_event: false }, &mut session);
             let drawn = scene(&session);
-            while time.is_going() {
-                time.tick(50.0, &mut session, &drawn, 10);
+            while playback.is_going() {
+                playback.tick(50.0, &mut session, &drawn, 10);
             }
             assert!(session.position() > moments[moments.len() - 1]);
             moments.push(session.position());
         }
         while let Some(here) = moments.pop() {
             assert_eq!(session.position(), here);
-            time.update(TimeMsg::Back { is_event: false }, &mut session);
+            playback.update(TimeMsg::Back { is_event: false }, &mut session);
         }
         assert_eq!(session.position(), 0);
     }
 
     #[test]
     fn ten_presses_are_ten_events_without_waiting() {
-        let (mut time, mut session) = (PlaybackState::default(), Session::newcomer());
+        let (mut playback, mut session) = (PlaybackState::default(), Session::newcomer());
         for _ in 0..10 {
-            time.update(TimeMsg::Step { is_event: true }, &mut session);
+            playback.update(TimeMsg::Step { is_event: true }, &mut session);
         }
-        assert_eq!((session.position(), time.is_going()), (10, false));
+        assert_eq!((session.position(), playback.is_going()), (10, false));
     }
 }

@@ -11,7 +11,7 @@ use crate::sim::{TraceEvent, TraceEventKind};
 
 /// The outcome that consecutive events share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Repeat {
+pub enum RepeatedOutcome {
     PreVoteGranted,
     /// A voter rejects a request, for this reason.
     Rejected {
@@ -31,7 +31,7 @@ fn is_rejection(event: &TraceEvent) -> bool {
     matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused)
 }
 
-impl Repeat {
+impl RepeatedOutcome {
     /// Classifies an event by its change and its trace. `None` if it must have a step of its own.
     fn of(change: Change, trace: &[TraceEvent]) -> Option<Self> {
         let mut notes = trace
@@ -39,13 +39,13 @@ impl Repeat {
             .filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None });
         let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
         // A user's command is never grouped, and neither is a node that gives up a role.
-        let is_plain = !trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)))
+        let can_be_grouped = !trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)))
             && notes
                 .clone()
                 .filter_map(|note| note.role_change())
                 .all(|change| change.from != Some(RoleKind::Candidate));
         match change {
-            _ if !is_plain => None,
+            _ if !can_be_grouped => None,
             Change::Role(_) if trace.iter().any(is_rejection) => None,
             Change::Vote { is_yes: true, .. } => is_pre_vote.then_some(Self::PreVoteGranted),
             Change::Vote { .. } => Some(Self::Rejected { is_pre_vote, reason: notes.find_map(|note| note.ballot())? }),
@@ -64,11 +64,12 @@ impl Repeat {
 
     /// The node of each change in the series that ends with the last event, latest first.
     pub fn nodes(session: &Session) -> Vec<ReplicaId> {
-        let (kind, here) = (Self::last(session), session.begun());
-        let past = session.recent().rev().skip_while(|&(step, _)| step > here);
-        let near = past.take_while(|&(step, _)| step + STEPS_BACK > here);
-        let changes = near.filter_map(|(step, trace)| Some((change_at(session, step, trace)?, trace)));
-        let run = changes.take_while(|&(change, trace)| kind.is_some() && Self::of(change, trace) == kind);
-        run.filter_map(|(_, trace)| Some(trace.first()?.replica)).collect()
+        let (last_outcome, position) = (Self::last(session), session.begun());
+        let past = session.recent().rev().skip_while(|&(step, _)| step > position);
+        let recent = past.take_while(|&(step, _)| step + STEPS_BACK > position);
+        let changes = recent.filter_map(|(step, trace)| Some((change_at(session, step, trace)?, trace)));
+        let series =
+            changes.take_while(|&(change, trace)| last_outcome.is_some() && Self::of(change, trace) == last_outcome);
+        series.filter_map(|(_, trace)| Some(trace.first()?.replica)).collect()
     }
 }

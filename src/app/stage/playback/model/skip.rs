@@ -27,7 +27,7 @@ pub(super) enum Target {
 pub(super) struct Skip {
     pub target: Target,
     /// The position at which it began.
-    start: u64,
+    start_position: u64,
     start_us: u64,
     limit_us: u64,
 }
@@ -41,11 +41,11 @@ pub(super) struct SkipFailure {
 
 impl Skip {
     pub const fn new(target: Target, session: &Session) -> Self {
-        Self { target, start: session.position(), start_us: session.playhead_us(), limit_us: LIMIT_US }
+        Self { target, start_position: session.position(), start_us: session.playhead_us(), limit_us: LIMIT_US }
     }
 
     /// The same skip from the current moment, with twice the time limit.
-    pub const fn longer(self, session: &Session) -> Self {
+    pub const fn with_doubled_limit(self, session: &Session) -> Self {
         Self { limit_us: self.limit_us.saturating_mul(2), ..Self::new(self.target, session) }
     }
 
@@ -58,17 +58,17 @@ impl Skip {
     ///
     /// The caller must have called [`Session::mark_place`] at the start, because a failure returns there.
     pub fn run_frame(self, session: &mut Session) -> ControlFlow<Option<SkipFailure>> {
-        let violations = session.sim().violations().len();
+        let violations_before = session.sim().violations().len();
         for _ in 0..SEARCH_STEPS_PER_FRAME {
             let mut step = || session.next_due_us() <= self.end_us() && session.step();
             let (has_stepped, has_arrived) = match self.target {
-                Target::Condition(condition) => (step(), session.holds(condition, self.start)),
+                Target::Condition(condition) => (step(), session.holds(condition, self.start_position)),
                 Target::Rule(rule) => {
                     let (has_stepped, checks) = record(step);
                     (has_stepped, checks.iter().any(|check| check.rule == rule))
                 }
             };
-            if has_arrived || session.sim().violations().len() > violations {
+            if has_arrived || session.sim().violations().len() > violations_before {
                 session.look_back();
                 return ControlFlow::Break(None);
             }
@@ -88,7 +88,7 @@ impl Skip {
             notice: if can_wait { Notice::NotYet(self.limit_us) } else { Notice::Never },
             text: Some(wording::plain(session, &text)),
         };
-        if session.position() == self.start && (session.is_full() || session.next_due_us() == NEVER) {
+        if session.position() == self.start_position && (session.is_full() || session.next_due_us() == NEVER) {
             return SkipFailure {
                 notice: if session.is_full() { Notice::Full } else { Notice::NothingLeft },
                 text: None,
@@ -98,7 +98,7 @@ impl Skip {
             return failed(tr!("skip-full"), false);
         }
         let condition = if let Target::Condition(condition) = self.target { Some(condition) } else { None };
-        let (obstacle, phrases) = (Obstacle::find(session, condition, self.start), wording::phrases(session));
+        let (obstacle, phrases) = (Obstacle::find(session, condition, self.start_position), wording::phrases(session));
         let limit = tr!("notice-not-yet", seconds = self.limit_us / 1_000_000);
         failed(phrases.join([limit, obstacle.sentence(phrases)]), can_waiting_help(session, condition, obstacle))
     }

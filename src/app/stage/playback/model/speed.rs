@@ -43,25 +43,29 @@ pub(crate) const fn float(us: u64) -> f64 {
 }
 
 /// The playback speed for the current moment, in virtual microseconds per real millisecond.
-pub(crate) fn speed(session: &Session, scene: &Scene) -> f64 {
+pub(crate) fn adaptive_speed(session: &Session, scene: &Scene) -> f64 {
     let now_us = session.playhead_us();
-    let flying = || scene.flights.iter().filter(|it| it.flight_us.1 > now_us && it.held.is_none());
-    let shortest = |all: &mut dyn Iterator<Item = &Rc<Flight>>| {
-        all.map(|it| it.flight_us).map(|(sent_us, arrives_us)| arrives_us.saturating_sub(sent_us)).min().map(float)
+    let in_flight = || scene.flights.iter().filter(|flight| flight.flight_us.1 > now_us && flight.held.is_none());
+    let shortest_flight_us = |flights: &mut dyn Iterator<Item = &Rc<Flight>>| {
+        flights
+            .map(|flight| flight.flight_us)
+            .map(|(sent_us, arrives_us)| arrives_us.saturating_sub(sent_us))
+            .min()
+            .map(float)
     };
-    let has_led = session.marks().iter().any(|mark| {
+    let has_had_leader = session.marks().iter().any(|mark| {
         mark.step < session.position() && matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
     });
-    if let Some(flight_us) = shortest(&mut flying().filter(|it| is_worth_watching(it))) {
-        return flight_us / if has_led { FLIGHT_MS } else { FIRST_ELECTION_FLIGHT_MS };
+    if let Some(flight_us) = shortest_flight_us(&mut in_flight().filter(|flight| is_worth_watching(flight))) {
+        return flight_us / if has_had_leader { FLIGHT_MS } else { FIRST_ELECTION_FLIGHT_MS };
     }
-    if let Some(flight_us) = shortest(&mut flying()) {
+    if let Some(flight_us) = shortest_flight_us(&mut in_flight()) {
         return flight_us / ROUTINE_FLIGHT_MS;
     }
     let gap_us = float(session.next_due_us().saturating_sub(session.sim().now_us()));
     // With a leader, the next event is usually a heartbeat.
-    let most_ms = IDLE_MAX_MS[usize::from(session.leader().is_some())];
-    gap_us / (gap_us / 1_000.0 * IDLE_SLOWDOWN).min(most_ms).max(1.0)
+    let idle_max_ms = IDLE_MAX_MS[usize::from(session.leader().is_some())];
+    gap_us / (gap_us / 1_000.0 * IDLE_SLOWDOWN).min(idle_max_ms).max(1.0)
 }
 
 /// How long a reader needs for this many words, in milliseconds.

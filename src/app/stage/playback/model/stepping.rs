@@ -1,7 +1,7 @@
 //! Implements *Step* and *Back*. They pass over routine events such as heartbeats, and stop at a notable
 //! [change](crate::explain::Change) or [decision](crate::decision::Decision), such as a vote or a commit.
 
-use super::repeats::Repeat;
+use super::repeats::RepeatedOutcome;
 use crate::app::common::view::changes::{STEPS_BACK, change_at, last_notable_change};
 use crate::app::common::view::observation::is_event_of;
 use crate::decision::Decision;
@@ -14,7 +14,7 @@ pub(super) const SEARCH_STEPS_PER_FRAME: u32 = 4_000;
 /// Goes to the next change, notable decision or safety violation. With `only_node`, it goes to that node's next event
 /// instead. Returns false if no event is left.
 pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) -> bool {
-    let (start, violations) = (session.position(), session.sim().violations().len());
+    let (start, violations_before) = (session.position(), session.sim().violations().len());
     // A healthy cluster sends only heartbeats, so a step ends after the longest timeout at the latest.
     let latest_us = session.playhead_us().saturating_add(session.base().protocol.longest_timeout_us());
     for _ in 0..=SEARCH_STEPS_PER_FRAME {
@@ -24,7 +24,7 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) 
             None => {
                 change_at(session, session.begun(), session.last_step()).is_some()
                     || decision.is_some_and(|decision| decision.is_notable())
-                    || session.sim().violations().len() > violations
+                    || session.sim().violations().len() > violations_before
             }
         };
         if is_of_interest || session.playhead_us() >= latest_us {
@@ -46,25 +46,25 @@ pub(super) fn step_back(session: &mut Session) {
 
 /// Continues for as long as the next step would repeat the outcome of the last one.
 pub(super) fn step_over_repeats(session: &mut Session) {
-    let Some(kind) = Repeat::last(session) else { return };
+    let Some(outcome) = RepeatedOutcome::last(session) else { return };
     // Stepping the session itself would record events that the user has not seen.
-    let (mut probe, mut end) = (session.clone(), session.position());
-    let violations = session.sim().violations().len();
-    while probe.position() < session.position() + u64::from(SEARCH_STEPS_PER_FRAME)
-        && step_forward(&mut probe, None)
-        && Repeat::last(&probe) == Some(kind)
-        && probe.sim().violations().len() == violations
+    let (mut lookahead, mut end) = (session.clone(), session.position());
+    let violations_before = session.sim().violations().len();
+    while lookahead.position() < session.position() + u64::from(SEARCH_STEPS_PER_FRAME)
+        && step_forward(&mut lookahead, None)
+        && RepeatedOutcome::last(&lookahead) == Some(outcome)
+        && lookahead.sim().violations().len() == violations_before
     {
-        end = probe.position();
+        end = lookahead.position();
     }
     while session.position() < end && step_forward(session, None) {}
 }
 
 /// Goes back to before the last change, and before those that it has repeated.
 pub(super) fn step_back_over_repeats(session: &mut Session) {
-    let kind = Repeat::last(session);
+    let outcome = RepeatedOutcome::last(session);
     step_back(session);
-    while kind.is_some() && Repeat::last(session) == kind && session.position() > 0 {
+    while outcome.is_some() && RepeatedOutcome::last(session) == outcome && session.position() > 0 {
         step_back(session);
     }
 }

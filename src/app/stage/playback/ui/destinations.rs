@@ -1,7 +1,7 @@
 //! The menu beside *Step*. It advances by one event, runs until a condition holds, or returns to the start.
 
 use crate::app::common::ui::button::ButtonKind;
-use crate::app::common::ui::controls::send;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::dropdown::{Dropdown, item};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::label;
@@ -16,16 +16,16 @@ const CONDITIONS: [(Condition, &str); 3] = [
 ];
 
 /// `can_search` says whether playback can run until a condition holds.
-pub fn destinations(can_search: bool, on: &Callback<TimeMsg>) -> Html {
+pub fn destination_menu(can_search: bool, send: &Callback<TimeMsg>) -> Html {
     let caption = html! { <span class="spoken">{ label!("navigation-go-to") }</span> };
     html! {
         <Dropdown kind={ButtonKind::Secondary} class="destinations" title={label!("navigation-go-to")} {caption}>
-            { item(label!("page-next-event"), send(TimeMsg::Step { is_event: true }, on)) }
+            { item(label!("page-next-event"), click_handler(TimeMsg::Step { is_event: true }, send)) }
             if can_search {
-                { for CONDITIONS.map(|(until, id)| item(label!(id), send(TimeMsg::Until(until), on))) }
+                { for CONDITIONS.map(|(condition, id)| item(label!(id), click_handler(TimeMsg::Until(condition), send))) }
             }
             <hr />
-            { item(label!("page-go-to-start"), send(TimeMsg::GoToStep(0), on)) }
+            { item(label!("page-go-to-start"), click_handler(TimeMsg::GoToStep(0), send)) }
         </Dropdown>
     }
 }

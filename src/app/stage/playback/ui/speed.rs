@@ -6,24 +6,24 @@ use crate::label;
 use yew::prelude::*;
 
 /// The entries of the menu, each with the Fluent id of its label.
-const SPEEDS: [(Pace, &str); 3] =
+const ADAPTIVE_SPEEDS: [(Pace, &str); 3] =
     [(Pace::Flowing, "speed-adaptive"), (Pace::Reading, "page-guided"), (Pace::Fast, "speed-fast")];
 /// The entries for an imported log, which plays at a fixed multiple of real time.
 const CONSTANT_SPEEDS: [(Pace, &str); 3] =
     [(Pace::Reading, "speed-log-slow"), (Pace::Flowing, "page-real-time"), (Pace::Fast, "speed-log-fast")];
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct SpeedProps {
+pub struct SpeedMenuProps {
     pub pace: Pace,
     /// Whether playback adapts its speed to the events.
     pub is_adaptive: bool,
-    pub on: Callback<TimeMsg>,
+    pub send: Callback<TimeMsg>,
 }
 
 #[component]
-pub fn Speed(SpeedProps { pace, is_adaptive, on }: &SpeedProps) -> Html {
-    let send = |msg: TimeMsg| on.reform(move |_: MouseEvent| msg);
-    let speeds = if *is_adaptive { SPEEDS } else { CONSTANT_SPEEDS };
+pub fn SpeedMenu(SpeedMenuProps { pace, is_adaptive, send }: &SpeedMenuProps) -> Html {
+    let send = |msg: TimeMsg| send.reform(move |_: MouseEvent| msg);
+    let speeds = if *is_adaptive { ADAPTIVE_SPEEDS } else { CONSTANT_SPEEDS };
     let current = speeds.iter().find(|(other, _)| other == pace).map(|(_, id)| label!(id));
     html! {
         <Dropdown class="speed" title={label!("page-speed")} caption={Html::from(current.unwrap_or_default())}>

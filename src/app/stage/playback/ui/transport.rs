@@ -15,22 +15,24 @@ pub struct TransportProps {
     pub is_playing: bool,
     /// Whether *Play* is the primary button.
     #[prop_or_default]
-    pub is_next: bool,
+    pub is_play_primary: bool,
     /// Whether *Step* is the primary button.
     #[prop_or_default]
-    pub is_stepping: bool,
+    pub is_step_primary: bool,
     /// For a recording of fixed length: the current frame and the last one.
     #[prop_or_default]
     pub frames: Option<(usize, usize)>,
-    pub on: Callback<TimeMsg>,
+    pub send: Callback<TimeMsg>,
     /// A menu that is attached to *Step*.
     #[prop_or_default]
     pub children: Html,
 }
 
 #[component]
-pub fn Transport(TransportProps { is_playing, is_next, is_stepping, frames, on, children }: &TransportProps) -> Html {
-    let press = |msg: TimeMsg| on.reform(move |_: MouseEvent| msg);
+pub fn Transport(
+    TransportProps { is_playing, is_play_primary, is_step_primary, frames, send, children }: &TransportProps,
+) -> Html {
+    let press = |msg: TimeMsg| send.reform(move |_: MouseEvent| msg);
     let (is_first, is_last) = frames.map_or((false, false), |(current, last)| (current == 0, current == last));
     let (name, shape) = if *is_playing {
         (label!("page-pause"), "M3.5 2H6.5V14H3.5ZM9.5 2H12.5V14H9.5Z")
@@ -43,11 +45,11 @@ pub fn Transport(TransportProps { is_playing, is_next, is_stepping, frames, on, 
                 onclick={press(TimeMsg::Back { is_event: false })}>
                 { button_icon("M12 2V14L5 8ZM3 2H5V14H3Z") }<span class="caption">{ label!("control-back") }</span>
             </Button>
-            <Button kind={ButtonKind::primary_if(*is_next)} class={classes!("play", is_next.then_some("next"))} label={name.clone()}
+            <Button kind={ButtonKind::primary_if(*is_play_primary)} class={classes!("play", is_play_primary.then_some("next"))} label={name.clone()}
                 onclick={press(TimeMsg::PlayPause)}>
                 { button_icon(shape) }<span class="caption">{ name }</span>
             </Button>
-            <Button kind={ButtonKind::primary_if(*is_stepping)} class={classes!(is_stepping.then_some("next"))} label={label!("page-step")}
+            <Button kind={ButtonKind::primary_if(*is_step_primary)} class={classes!(is_step_primary.then_some("next"))} label={label!("page-step")}
                 unavailable={is_last} onclick={press(TimeMsg::Step { is_event: false })}>
                 <span class="caption">{ label!("page-step") }</span>{ button_icon("M4 2V14L11 8ZM11 2H13V14H11Z") }
             </Button>

@@ -38,7 +38,7 @@ pub enum Phase {
 
 /// Why no node can be added.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Refusal {
+pub enum AdditionRefusal {
     /// The cluster has the maximum number of nodes.
     Full,
     FixedVoters,
@@ -51,13 +51,13 @@ pub enum Refusal {
     Rejected(ActError),
 }
 
-impl From<ActError> for Refusal {
+impl From<ActError> for AdditionRefusal {
     fn from(error: ActError) -> Self {
         Self::Rejected(error)
     }
 }
 
-impl Refusal {
+impl AdditionRefusal {
     #[must_use]
     pub fn text(&self, session: &Session) -> String {
         match self {
@@ -87,45 +87,47 @@ pub struct Addition {
 
 impl Addition {
     /// Starts a node in a copy of the run, and returns the copy at that moment, with the remaining steps ahead of it.
-    pub fn plan(session: &Session) -> Result<(Session, Self), Refusal> {
-        check(session)?;
+    pub fn plan(session: &Session) -> Result<(Session, Self), AdditionRefusal> {
+        check_preconditions(session)?;
         let mut started = session.clone();
         let node = started.start_new_node()?;
-        let attempt = |is_learner_first| {
-            let (mut run, mut addition) = (started.clone(), Self { node, phases: Vec::new(), end: 0 });
-            addition.simulate(&mut run, is_learner_first)?;
-            run.seek(started.position());
-            Ok((run, addition))
+        let try_plan = |is_learner_first| {
+            let (mut lookahead, mut addition) = (started.clone(), Self { node, phases: Vec::new(), end: 0 });
+            addition.simulate(&mut lookahead, is_learner_first)?;
+            lookahead.seek(started.position());
+            Ok((lookahead, addition))
         };
         // On a slow network, a Raft leader gives up on a joining node. A learner has no deadline for catching up.
-        match attempt(false) {
-            Err(Refusal::Stuck(Phase::CatchUp)) if is_raft(session) => attempt(true),
+        match try_plan(false) {
+            Err(AdditionRefusal::Stuck(Phase::CatchUp)) if is_raft(session) => try_plan(true),
             outcome => outcome,
         }
     }
 
     /// Runs until the node is a voter, sends each request when it is due, and records the phases. With
     /// `is_learner_first`, the node joins as a learner and is then promoted.
-    fn simulate(&mut self, run: &mut Session, is_learner_first: bool) -> Result<(), Refusal> {
-        let timeout_us = run.base().protocol.longest_timeout_us();
-        let (last_us, last_position) = (run.playhead_us() + TIMEOUTS_MAX * timeout_us, run.position() + EVENTS_MAX);
+    fn simulate(&mut self, session: &mut Session, is_learner_first: bool) -> Result<(), AdditionRefusal> {
+        let timeout_us = session.base().protocol.longest_timeout_us();
+        let (deadline_us, last_position) =
+            (session.playhead_us() + TIMEOUTS_MAX * timeout_us, session.position() + EVENTS_MAX);
         // The last request with its leader and term, and its time.
-        let mut asked = None;
+        let mut last_request = None;
         loop {
-            let Some((phase, request)) = next_step(run, self.node, is_learner_first) else {
-                self.end = run.position();
+            let Some((phase, request)) = next_step(session, self.node, is_learner_first) else {
+                self.end = session.position();
                 return Ok(());
             };
             if self.phases.last().is_none_or(|&(_, last)| last != phase) {
-                self.phases.push((run.position(), phase));
+                self.phases.push((session.position(), phase));
             }
-            let (now_us, asking) = (run.playhead_us(), (run.leader(), request));
-            let is_pending = |&(last, at_us): &(_, u64)| last == asking && now_us < at_us + RETRY_TIMEOUTS * timeout_us;
-            if let Some(request) = request.filter(|_| !asked.as_ref().is_some_and(is_pending)) {
-                run.perform_without_undo(request)?;
-                asked = Some((asking, now_us));
-            } else if now_us > last_us || run.position() > last_position || !run.step() {
-                return Err(Refusal::Stuck(phase));
+            let (now_us, current_request) = (session.playhead_us(), (session.leader(), request));
+            let is_pending =
+                |&(last, at_us): &(_, u64)| last == current_request && now_us < at_us + RETRY_TIMEOUTS * timeout_us;
+            if let Some(request) = request.filter(|_| !last_request.as_ref().is_some_and(is_pending)) {
+                session.perform_without_undo(request)?;
+                last_request = Some((current_request, now_us));
+            } else if now_us > deadline_us || session.position() > last_position || !session.step() {
+                return Err(AdditionRefusal::Stuck(phase));
             }
         }
     }
@@ -151,51 +153,51 @@ impl Addition {
 }
 
 /// Rejects an addition that is known to fail without simulating it.
-fn check(session: &Session) -> Result<(), Refusal> {
+fn check_preconditions(session: &Session) -> Result<(), AdditionRefusal> {
     let (sim, protocol) = (session.sim(), &session.base().protocol);
     let events = || session.branches().iter().map(|branch| branch.length).sum::<u64>();
     if sim.replicas() == REPLICAS_MAX {
-        Err(Refusal::Full)
+        Err(AdditionRefusal::Full)
     } else if !protocol.changes_voters() || protocol.quorum().is_some() {
-        Err(Refusal::FixedVoters)
+        Err(AdditionRefusal::FixedVoters)
     } else if sim.groups().last() > 0 {
-        Err(Refusal::Partitioned)
+        Err(AdditionRefusal::Partitioned)
     } else if without_quorum(sim).is_some_and(|stall| matches!(stall.cause, Cause::TooFewRunning { .. })) {
-        Err(Refusal::NoQuorum)
+        Err(AdditionRefusal::NoQuorum)
     } else if sim.next_reserve().is_none() && events() > REPLAY_MAX {
-        Err(Refusal::TooLong)
+        Err(AdditionRefusal::TooLong)
     } else {
         Ok(())
     }
 }
 
 /// The current phase and the request that advances it, if one is due. `None` once the node's membership is committed.
-fn next_step(run: &Session, node: ReplicaId, is_learner_first: bool) -> Option<(Phase, Option<Command>)> {
-    let sim = run.sim();
-    let members = Membership::of(run).filter(|members| !sim.is_paused(members.leader));
-    let Some((members, leader)) = members.and_then(|it| Some((it.clone(), sim.replica(it.leader)?))) else {
+fn next_step(session: &Session, node: ReplicaId, is_learner_first: bool) -> Option<(Phase, Option<Command>)> {
+    let sim = session.sim();
+    let membership = Membership::of(session).filter(|membership| !sim.is_paused(membership.leader));
+    let Some((membership, leader)) = membership.and_then(|it| Some((it.clone(), sim.replica(it.leader)?))) else {
         return Some((Phase::Election, None));
     };
     let (end, committed) = (leader.log().end_offset(), leader.status().committed.unwrap_or(0));
-    if let Some(offset) = members.awaited_offset {
-        let write = Command::Append { replica: members.leader, key: 0, value: next_value(sim), count: 1 };
+    if let Some(offset) = membership.awaited_offset {
+        let write = Command::Append { replica: membership.leader, key: 0, value: next_value(sim), count: 1 };
         return Some((Phase::FirstCommit, (end <= offset).then_some(write)));
     }
     let is_changing =
-        (committed..end).filter_map(|offset| leader.log().get(offset)).any(|it| is_configuration(it.payload));
-    if members.voters.contains(node) {
+        (committed..end).filter_map(|offset| leader.log().get(offset)).any(|entry| is_configuration(entry.payload));
+    if membership.voters.contains(node) {
         return is_changing.then_some((Phase::Configuration, None));
     }
     // A Raft leader brings a new node up to date when asked to add it. An observer or a learner must have the log
     // first.
-    let is_unknown = is_raft(run) && !members.learners.contains(node);
+    let is_unknown = is_raft(session) && !membership.learners.contains(node);
     let is_ready = is_unknown || sim.status(node).is_some_and(|status| status.end_offset >= committed);
-    let how = if is_unknown && is_learner_first { MemberChange::Learn } else { MemberChange::Add };
-    Some((Phase::CatchUp, (is_ready && !is_changing).then(|| members.change(how, ReplicaSet::only(node)))))
+    let change = if is_unknown && is_learner_first { MemberChange::Learn } else { MemberChange::Add };
+    Some((Phase::CatchUp, (is_ready && !is_changing).then(|| membership.change(change, ReplicaSet::only(node)))))
 }
 
-fn is_raft(run: &Session) -> bool {
-    run.base().protocol.family() == Family::PAPER
+fn is_raft(session: &Session) -> bool {
+    session.base().protocol.family() == Family::PAPER
 }
 
 const fn is_configuration(payload: Payload) -> bool {

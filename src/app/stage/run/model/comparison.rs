@@ -26,23 +26,23 @@ pub enum ComparisonTarget {
 /// A second run, shown side by side with the current one.
 #[derive(Clone, Debug)]
 pub struct ComparedRun {
-    which: ComparisonTarget,
+    target: ComparisonTarget,
     session: Box<Session>,
     scene: Scene,
     /// Whether it has yet to catch up with the current run.
     is_behind: bool,
     /// Whether a lesson has supplied the run, instead of the user selecting a target.
-    is_pair: bool,
+    is_from_lesson: bool,
 }
 
 /// Opens the target as a session of its own. `None` if the branch does not exist, or the run is invalid under the other
 /// protocol.
-fn open(session: &Session, which: ComparisonTarget) -> Option<Session> {
-    match which {
+fn open_target(session: &Session, target: ComparisonTarget) -> Option<Session> {
+    match target {
         ComparisonTarget::Future(id) => session.beside(id),
         ComparisonTarget::Protocol => {
-            let record = session.run();
-            Session::from_run(record.under(record.protocol.family().other()).into_new_run()).ok()
+            let run = session.run();
+            Session::from_run(run.under(run.protocol.family().other()).into_new_run()).ok()
         }
     }
 }
@@ -50,27 +50,33 @@ fn open(session: &Session, which: ComparisonTarget) -> Option<Session> {
 impl ComparedRun {
     /// Opens the second run and advances it towards the playhead of `session`. Returns `None` if it cannot be opened.
     #[must_use]
-    pub fn new(session: &Session, which: ComparisonTarget) -> Option<Self> {
-        let other = open(session, which)?;
-        let mut beside =
-            Self { which, scene: scene(&other), session: Box::new(other), is_behind: false, is_pair: false };
-        beside.follow(session.playhead_us());
-        Some(beside)
+    pub fn new(session: &Session, target: ComparisonTarget) -> Option<Self> {
+        let other = open_target(session, target)?;
+        let mut compared_run =
+            Self { target, scene: scene(&other), session: Box::new(other), is_behind: false, is_from_lesson: false };
+        compared_run.follow(session.playhead_us());
+        Some(compared_run)
     }
 
     /// Wraps the run that a lesson's chapter shows beside its own.
-    pub(crate) fn pair(other: Session) -> Self {
-        Self { which: UNUSED_TARGET, scene: scene(&other), session: Box::new(other), is_behind: false, is_pair: true }
+    pub(crate) fn from_lesson(other: Session) -> Self {
+        Self {
+            target: UNUSED_TARGET,
+            scene: scene(&other),
+            session: Box::new(other),
+            is_behind: false,
+            is_from_lesson: true,
+        }
     }
 
-    pub(crate) const fn is_pair(&self) -> bool {
-        self.is_pair
+    pub(crate) const fn is_from_lesson(&self) -> bool {
+        self.is_from_lesson
     }
 
     /// The branch or protocol that is being compared.
     #[must_use]
     pub const fn which(&self) -> ComparisonTarget {
-        self.which
+        self.target
     }
 
     /// The second run.
@@ -94,14 +100,14 @@ impl ComparedRun {
     /// Moves the second run towards a virtual time. One call simulates a limited number of steps, so call it again
     /// while [`is_behind`](Self::is_behind) is true.
     pub fn follow(&mut self, at_us: u64) {
-        self.advance(at_us);
+        self.advance_to(at_us);
         self.scene = self.cluster_scene();
     }
 
     /// Builds the content of the second run's cluster view. A lesson's run is drawn without its client.
     pub(crate) fn cluster_scene(&self) -> Scene {
         let mut scene = scene(&self.session);
-        scene.client.take_if(|_| self.is_pair);
+        scene.client.take_if(|_| self.is_from_lesson);
         scene
     }
 
@@ -111,28 +117,28 @@ impl ComparedRun {
     }
 
     /// Like [`follow`](Self::follow), but leaves the scene to the caller.
-    pub(crate) fn advance(&mut self, at_us: u64) {
+    pub(crate) fn advance_to(&mut self, at_us: u64) {
         let other = &mut self.session;
         // Seek within the events that have been simulated already, and then simulate any further ones.
         if at_us < other.playhead_us() || other.has_future() {
             other.seek_time(at_us);
         }
-        let is_due = |other: &Session| other.next_due_us() <= at_us && other.next_due_us() != NEVER;
+        let has_due_event = |other: &Session| other.next_due_us() <= at_us && other.next_due_us() != NEVER;
         for _ in 0..STEPS_PER_CALL {
-            if !is_due(other) || !other.step() {
+            if !has_due_event(other) || !other.step() {
                 break;
             }
         }
-        self.is_behind = is_due(other) && !other.is_full();
+        self.is_behind = has_due_event(other) && !other.is_full();
         other.set_playhead(at_us);
     }
 
     /// Rebuilds the other protocol's run so that it has the same actions as `session`. A compared branch is unaffected.
     pub fn renew(&mut self, session: &Session) {
-        if self.which == ComparisonTarget::Protocol
-            && let Some(beside) = Self::new(session, ComparisonTarget::Protocol)
+        if self.target == ComparisonTarget::Protocol
+            && let Some(compared_run) = Self::new(session, ComparisonTarget::Protocol)
         {
-            *self = beside;
+            *self = compared_run;
         }
     }
 }

@@ -2,10 +2,10 @@
 //! playback, the selection, the open lesson and the toolbar. Other files of this folder add further queries to it.
 
 use super::comparison::ComparedRun;
-use super::course::LessonPlayer;
-use super::look::ViewState;
-use super::panes::ProtocolView;
-use super::tools::Toolbar;
+use super::lesson_player::LessonPlayer;
+use super::protocol_view::ProtocolView;
+use super::toolbar::Toolbar;
+use super::view_state::ViewState;
 use crate::app::common::view::wording;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::playback::model::player::PlaybackState;
@@ -22,15 +22,15 @@ use crate::sim::Action;
 pub struct RunContext<'a> {
     /// `None` while a run is opening, or an imported log hides it.
     pub session: Option<&'a Session>,
-    pub time: &'a PlaybackState,
-    pub look: &'a ViewState,
-    pub protocol: &'a ProtocolView,
-    pub school: &'a LessonPlayer,
+    pub playback: &'a PlaybackState,
+    pub view_state: &'a ViewState,
+    pub protocol_view: &'a ProtocolView,
+    pub lesson_player: &'a LessonPlayer,
     pub toolbar: &'a Toolbar,
     /// The run that is shown side by side.
-    pub beside: Option<&'a ComparedRun>,
+    pub compared_run: Option<&'a ComparedRun>,
     /// The virtual time for which the next action is scheduled.
-    pub later_us: Option<u64>,
+    pub schedule_at_us: Option<u64>,
     /// The speech bubble that is on display.
     pub callout: Option<&'a Callout>,
     /// Whether playback is advancing.
@@ -42,12 +42,15 @@ pub struct RunContext<'a> {
 impl<'a> RunContext<'a> {
     /// The node to whose knowledge the screen is limited.
     pub(crate) fn viewer(&self) -> Option<ReplicaId> {
-        self.look.viewpoint.filter(|it| !it.is_revealed && self.session.is_some()).map(|it| it.node)
+        self.view_state
+            .viewpoint
+            .filter(|viewpoint| !viewpoint.is_revealed && self.session.is_some())
+            .map(|viewpoint| viewpoint.node)
     }
 
     /// The current chapter of the [story](crate::app::stage::story), *Invent Raft*, if that is shown.
     pub(crate) fn story(&self) -> Option<StoryPlace<'a>> {
-        self.session.and(self.school.course())?.story()
+        self.session.and(self.lesson_player.course())?.story()
     }
 
     /// The edit that *Undo* would revert.
@@ -58,26 +61,26 @@ impl<'a> RunContext<'a> {
 
     /// The settings of the current run, without its actions.
     pub(crate) fn run_at_start(&self) -> Run {
-        let record = self.session.map_or_else(Run::newcomer, |session| session.base().clone());
-        record.at_start(record.seed)
+        let run = self.session.map_or_else(Run::newcomer, |session| session.base().clone());
+        run.at_start(run.seed)
     }
 
     /// The student's attempt at the lesson's [challenge](crate::lesson::challenge::Challenge), while that is unsolved.
     /// A challenge restricts the allowed actions.
-    pub(crate) fn attempt(&self) -> Option<&'a Attempt> {
-        self.school.course().filter(|course| course.is_open())?.attempt()
+    pub(crate) fn challenge_attempt(&self) -> Option<&'a Attempt> {
+        self.lesson_player.course().filter(|course| course.is_open())?.attempt()
     }
 
     /// Whether an open challenge, if there is one, allows any of these kinds of action.
     pub(crate) fn allows_any(&self, tools: &[Tool]) -> bool {
-        self.attempt().is_none_or(|attempt| tools.iter().any(|tool| attempt.challenge.tools.contains(tool)))
+        self.challenge_attempt().is_none_or(|attempt| tools.iter().any(|tool| attempt.challenge.tools.contains(tool)))
     }
 
     /// Why the open challenge rejects these actions now.
     pub(crate) fn challenge_refusal(&self, actions: &[Action]) -> Option<String> {
-        let (attempt, session) = self.attempt().zip(self.session)?;
+        let (attempt, session) = self.challenge_attempt().zip(self.session)?;
         let challenge = &attempt.challenge;
-        Some(if self.later_us.is_some() || !actions.iter().all(|&action| challenge.allows(action)) {
+        Some(if self.schedule_at_us.is_some() || !actions.iter().all(|&action| challenge.allows(action)) {
             label!("challenge-not-allowed")
         } else if attempt.failure().is_some() || challenge.actions_left(session) == Some(0) {
             label!("challenge-is-over")
@@ -89,15 +92,15 @@ impl<'a> RunContext<'a> {
     }
 
     /// Whether a question awaits its answer. The page then hides everything that would give the answer away.
-    pub(crate) fn is_asking(&self) -> bool {
+    pub(crate) fn has_open_question(&self) -> bool {
         self.question().is_some()
-            || self.school.course().is_some_and(|course| course.has_question() || course.waits_for_class())
+            || self.lesson_player.course().is_some_and(|course| course.has_question() || course.waits_for_class())
     }
 
     /// The walkthrough that is being played.
     #[must_use]
     pub fn walkthrough(&self) -> Option<&'a Walkthrough> {
-        self.school.course()?.walkthrough()
+        self.lesson_player.course()?.walkthrough()
     }
 
     /// The offsets of the entries that the current chapter of a lesson names.

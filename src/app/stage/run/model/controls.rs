@@ -1,7 +1,7 @@
 //! Says which controls the [stage](crate::app::stage) offers, apart from the toolbar's actions. That depends on what it
 //! shows: a simulated run has more controls than an imported log, for example.
 
-use super::look::Viewpoint;
+use super::view_state::Viewpoint;
 
 /// The optional controls. By default, all are off.
 #[derive(Clone, Copy, Debug, Default)]
@@ -30,7 +30,7 @@ pub struct Controls {
 
 /// The state of the playback controls.
 #[derive(Clone, Copy, Debug)]
-pub struct Playback {
+pub struct PlaybackControls {
     pub is_playing: bool,
     /// Whether playing or stepping is the primary action on the page.
     pub is_primary: bool,

@@ -2,13 +2,13 @@
 //! applies them.
 
 use super::branch_message::BranchMsg;
-use super::course::{ChallengeMsg, LessonMsg};
-use super::look::{Overlay, ViewMsg};
-use super::panes::{Pane, ProtocolMsg};
-use super::tools::ToolbarMsg;
+use super::lesson_player::{ChallengeMsg, LessonMsg};
+use super::protocol_view::{Pane, ProtocolMsg};
+use super::toolbar::ToolbarMsg;
+use super::view_state::{Overlay, ViewMsg};
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::look::Viewpoint;
+use crate::app::stage::run::model::view_state::Viewpoint;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::lesson::story::Bidder;
 use crate::lesson::walkthrough::{Step, Walkthrough};
@@ -32,7 +32,7 @@ pub enum Redraw {
 #[derive(Clone, Debug)]
 pub enum Effect {
     /// Plays, steps or seeks.
-    Time(TimeMsg),
+    Playback(TimeMsg),
     /// Moves the clock to the next event, without running that event.
     AdvanceClock,
     /// Opens a link, a file or a saved run, or deletes a saved run.
@@ -40,10 +40,10 @@ pub enum Effect {
     /// Starts a new run.
     Begin(Box<Run>),
     /// Shows the moment of a walkthrough's step, in the user's own run if that contains it.
-    ShowStep(Box<Step>),
+    ShowWalkthroughStep(Box<Step>),
     PlayWalkthrough(Box<Walkthrough>),
     /// Goes to a step of the walkthrough that is being played, counted from 1.
-    GoToStep(usize),
+    GoToWalkthroughStep(usize),
     /// Starts the chapter with this index.
     GoToChapter(usize),
     /// Starts the optional challenge of a chapter.
@@ -63,7 +63,7 @@ pub enum Effect {
     /// Plays `session` as a new branch that starts at the position `from`, or else at the present moment.
     PlayBranch {
         from: Option<u64>,
-        run: Box<Session>,
+        session: Box<Session>,
         name: String,
     },
     /// An action on a node, message, client or partition.
@@ -82,7 +82,7 @@ pub enum Effect {
     Lesson(LessonMsg),
     Challenge(ChallengeMsg),
     /// Changes the selection, a filter or the view.
-    Look(ViewMsg),
+    View(ViewMsg),
     Show(Overlay),
     /// Opens an overlay, or closes it if it is open.
     Toggle(Overlay),
@@ -99,7 +99,7 @@ pub enum Effect {
     /// Goes to a position, and inspects an event there.
     InspectAt(u64, EventName),
     /// Shows the run as one node sees it, or leaves that view.
-    SeeAs(Option<Viewpoint>),
+    SetViewpoint(Option<Viewpoint>),
     Notify(Notice),
 }
 

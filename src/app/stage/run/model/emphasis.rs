@@ -3,7 +3,7 @@
 //! not to give away the answer to an open question.
 
 use super::context::RunContext;
-use crate::app::common::view::flights::find;
+use crate::app::common::view::flights::find_flight;
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::lesson::beat::Beat;
@@ -14,36 +14,35 @@ use crate::session::Session;
 impl<'a> RunContext<'a> {
     /// Whether the user drives the run, rather than a chapter.
     pub(crate) fn is_free_run(&self) -> bool {
-        self.school.course().is_none_or(Course::has_task) && self.chapter().is_none()
+        self.lesson_player.course().is_none_or(Course::has_task) && self.scenario_chapter().is_none()
     }
 
     /// The [beat](crate::lesson::beat::Beat) of the lesson's current sentence, if the run is at the event that it
     /// describes.
     pub(crate) fn reached_beat(&self) -> Option<&'a Beat> {
-        let (beat, session) = (self.school.passage()?.beat(), self.session?);
+        let (beat, session) = (self.lesson_player.passage()?.beat(), self.session?);
         (beat.position == session.position()).then_some(beat)
     }
 
     /// Whether a decision in the last event gets a callout.
     pub(crate) fn shows_callout(&self, session: &Session) -> bool {
         // While a message in flight is selected, the table points at the check that it will cause instead.
-        let is_looking_ahead =
-            matches!(self.protocol.selected(), Some(Selected::Message(name)) if find(session.sim(), name).is_some());
-        if is_looking_ahead || self.beside.is_some() || self.look.is_setting_up() {
+        let is_message_selected = matches!(self.protocol_view.selected(), Some(Selected::Message(name)) if find_flight(session.sim(), name).is_some());
+        if is_message_selected || self.compared_run.is_some() || self.view_state.is_setting_up() {
             return false;
         }
         if let Some(beat) = self.reached_beat() {
             return beat.is_decision;
         }
-        if self.time.is_going() {
-            return self.time.is_paused_for_callout(session);
+        if self.playback.is_going() {
+            return self.playback.is_paused_for_callout(session);
         }
         // The text of a chapter without beats is not about one event.
-        let is_chapter_moment = self.school.course().is_some_and(|course| match course.attempt() {
+        let is_chapter_moment = self.lesson_player.course().is_some_and(|course| match course.attempt() {
             Some(attempt) => session.playhead_us() < attempt.challenge.start_us(),
             None => session.position() == course.position() && course.majorities().is_none(),
         });
-        session.playhead_us() == session.sim().now_us() && !is_chapter_moment && !self.is_asking()
+        session.playhead_us() == session.sim().now_us() && !is_chapter_moment && !self.has_open_question()
     }
 
     /// The entries to frame in the table, as nodes and offsets: those that the beat names, or else those that the
@@ -58,12 +57,13 @@ impl<'a> RunContext<'a> {
 
     /// What the table must hide until the open question has been answered.
     pub(crate) fn withheld(&self) -> Withheld {
-        let Some(course) = self.school.course() else {
-            return if self.is_asking() { Withheld::Conflicts } else { Withheld::Nothing };
+        let Some(course) = self.lesson_player.course() else {
+            return if self.has_open_question() { Withheld::Conflicts } else { Withheld::Nothing };
         };
         // A follow-up asks for the reason of something that the student has already seen.
-        let is_revealed = course.is_at_follow_up() || course.stage() != Stage::Told && self.school.beat.is_some();
-        if is_revealed || !self.is_asking() || course.words().asks.is_empty() {
+        let is_revealed =
+            course.is_at_follow_up() || course.stage() != Stage::Told && self.lesson_player.beat_index.is_some();
+        if is_revealed || !self.has_open_question() || course.words().asks.is_empty() {
             Withheld::Nothing
         } else if course.asks_about_current_commits() {
             Withheld::Commits

@@ -17,7 +17,7 @@ const QUIET_EVENTS_MAX: u64 = 200;
 pub struct Ending {
     pub position: u64,
     /// Whether the link names the position.
-    pub is_chosen: bool,
+    pub is_from_link: bool,
     /// The write that is committed or lost at this position, if the question is about one.
     pub fate: Option<WriteFate>,
     /// The run for which the ending was computed.
@@ -29,13 +29,13 @@ pub struct Ending {
 pub struct RunIdentity {
     pub generation: u64,
     pub branch: u32,
-    pub actions: usize,
+    pub action_count: usize,
 }
 
 impl Ending {
     /// The value of the URL parameter `until`; `None` for a default ending.
     pub fn parameter(self) -> Option<String> {
-        self.is_chosen.then(|| self.position.to_string())
+        self.is_from_link.then(|| self.position.to_string())
     }
 }
 
@@ -51,14 +51,14 @@ impl Outcomes {
     /// Simulates ahead from a question. It is taken to be about the writes that are undecided at `question_position`.
     /// If there are none, it is about what the sender's last action leaves undecided: writes first, and then an
     /// election.
-    pub fn of(session: &Session, asked: u64) -> Self {
-        let last_action = session.actions().last().map(|action| action.step).filter(|&step| step >= asked);
-        let starts = [asked].into_iter().chain(last_action.map(|step| step + 1));
+    pub fn of(session: &Session, question_position: u64) -> Self {
+        let last_action = session.actions().last().map(|action| action.step).filter(|&step| step >= question_position);
+        let starts = [question_position].into_iter().chain(last_action.map(|step| step + 1));
         starts
             .map(|start| WriteFates::after(session, start))
             .find_map(|writes| Some(Self { default_ending: writes.end()?, fates: writes.fates }))
             .unwrap_or_else(|| Self {
-                default_ending: ending_without_writes(session, last_action.unwrap_or(asked)),
+                default_ending: ending_without_writes(session, last_action.unwrap_or(question_position)),
                 fates: Vec::new(),
             })
     }
@@ -70,15 +70,15 @@ impl Outcomes {
 
 /// The result of the next election after `start`, or else any milestone, or else the end of one timeout.
 fn ending_without_writes(session: &Session, start: u64) -> u64 {
-    let mut future = session.clone();
+    let mut lookahead = session.clone();
     for advance in [Milestone::advance_to_election_result, Milestone::advance_to_next] {
-        future.seek(start);
-        if advance(&mut future).is_some() {
-            return future.position();
+        lookahead.seek(start);
+        if advance(&mut lookahead).is_some() {
+            return lookahead.position();
         }
     }
-    future.seek(start);
-    let latest_us = future.playhead_us().saturating_add(future.base().protocol.longest_timeout_us());
-    while future.step() && future.next_due_us() <= latest_us && future.position() < start + QUIET_EVENTS_MAX {}
-    future.position()
+    lookahead.seek(start);
+    let latest_us = lookahead.playhead_us().saturating_add(lookahead.base().protocol.longest_timeout_us());
+    while lookahead.step() && lookahead.next_due_us() <= latest_us && lookahead.position() < start + QUIET_EVENTS_MAX {}
+    lookahead.position()
 }

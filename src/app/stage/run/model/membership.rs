@@ -24,7 +24,7 @@ impl Membership {
     }
 
     #[must_use]
-    pub const fn change(&self, how: MemberChange, who: ReplicaSet) -> Command {
-        Command::ChangeMembers { replica: self.leader, how, who }
+    pub const fn change(&self, change: MemberChange, who: ReplicaSet) -> Command {
+        Command::ChangeMembers { replica: self.leader, how: change, who }
     }
 }

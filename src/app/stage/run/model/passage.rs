@@ -3,7 +3,7 @@
 //! A [`Beat`] ties one sentence to one event of the run. A *passage* is a series of beats. A chapter has up to two: its
 //! opening, which leads to its question, and its answer, which plays after the student has responded.
 
-use super::course::LessonPlayer;
+use super::lesson_player::LessonPlayer;
 use crate::label;
 use crate::lesson::beat::{Beat, sentences};
 use crate::lesson::{Stage, StudentResponse};
@@ -36,7 +36,7 @@ impl<'a> Passage<'a> {
 
     /// The passage at the latest beat whose sentence may be shown at `position`. While the run is still playing towards
     /// the current beat, that is the previous one, or `None` if there is none.
-    pub fn told_at(self, position: u64) -> Option<Self> {
+    pub fn reached_at(self, position: u64) -> Option<Self> {
         if self.is_finished || position >= self.beat().position {
             return Some(self);
         }
@@ -52,7 +52,7 @@ impl<'a> Passage<'a> {
 
 /// A place within a chapter, as the URL parameter `beat` names it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BeatLink {
+pub enum BeatParameter {
     /// The opening beat with this index.
     Index(usize),
     /// The end of the opening, where the question or the task is open.
@@ -61,7 +61,7 @@ pub enum BeatLink {
     FollowUp,
 }
 
-impl BeatLink {
+impl BeatParameter {
     pub fn parse(text: &str) -> Option<Self> {
         match text {
             "last" => Some(Self::Last),
@@ -90,13 +90,13 @@ impl LessonPlayer {
         let is_answer = match course.stage() {
             Stage::Told => false,
             // A class votes before the answer starts to play.
-            Stage::Guessed(_) => self.beat.is_some(),
+            Stage::Guessed(_) => self.beat_index.is_some(),
             // The student has solved the task, and the beats would describe the lesson's solution instead.
             Stage::Shown(StudentResponse::Did) => return None,
             Stage::Shown(_) => true,
         };
         let (beats, text) = if is_answer {
-            (&course.beats().answer, &course.beat_words().shows)
+            (&course.beats().answer, &course.beat_wording().shows)
         } else {
             (&course.beats().opening, &course.words().says)
         };
@@ -104,10 +104,10 @@ impl LessonPlayer {
         Some(Passage {
             beats,
             text,
-            index: self.beat.unwrap_or(last).min(last),
+            index: self.beat_index.unwrap_or(last).min(last),
             is_answer,
-            ends_by_itself: !is_answer || course.beat_words().ends_with_result,
-            is_finished: self.beat.is_none(),
+            ends_by_itself: !is_answer || course.beat_wording().ends_with_result,
+            is_finished: self.beat_index.is_none(),
         })
     }
 
@@ -117,12 +117,12 @@ impl LessonPlayer {
     }
 
     /// Selects the beat for a position that the user has reached with the playback controls.
-    pub(crate) fn follow_position(&mut self, session: &mut Session) {
+    pub(crate) fn sync_beat_with_position(&mut self, session: &mut Session) {
         let position = session.position();
         let Some(passage) = self.unfinished_passage().filter(|passage| passage.beat().position != position) else {
             return;
         };
-        self.beat = passage.beats.iter().position(|beat| beat.position >= position);
+        self.beat_index = passage.beats.iter().position(|beat| beat.position >= position);
         self.arrive(session);
     }
 }

@@ -3,10 +3,10 @@
 //! [challenge](crate::lesson::challenge::Challenge) forbids.
 
 use super::offer::Offer;
-use crate::app::common::view::flights::{duplicate, find};
+use crate::app::common::view::flights::{duplicate, find_flight};
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
-use crate::app::stage::cluster::model::description::sides;
+use crate::app::stage::cluster::model::description::partition_sides;
 use crate::app::stage::cluster::view::scene::client;
 use crate::label;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
@@ -17,16 +17,16 @@ use crate::sim::{FlightName, Sim};
 const JOINS_MAX: usize = 2;
 
 /// An action with the Fluent id of its label, and its keyboard shortcut.
-fn offer(id: &str, key: char, act: ClusterAction) -> Offer<ClusterAction> {
-    Offer::with_key(label!(id), key, act)
+fn offer(id: &str, key: char, action: ClusterAction) -> Offer<ClusterAction> {
+    Offer::with_key(label!(id), key, action)
 }
 
 pub fn possible_actions(session: &Session, subject: Selected) -> Vec<Offer<ClusterAction>> {
     match subject {
-        Selected::Node(id) => on_node(session, id),
-        Selected::Message(name) => on_message(session.sim(), name),
-        Selected::Client(number) if client(session, number).is_some() => on_client(session, number),
-        Selected::PARTITION if sides(session.sim()).len() > 1 => {
+        Selected::Node(id) => node_actions(session, id),
+        Selected::Message(name) => message_actions(session.sim(), name),
+        Selected::Client(number) if client(session, number).is_some() => client_actions(session, number),
+        Selected::PARTITION if partition_sides(session.sim()).len() > 1 => {
             vec![offer("page-heal-partition", 'M', ClusterAction::HEAL)]
         }
         Selected::Client(_) | Selected::PARTITION | Selected::Entry(_) | Selected::EntryOn(..) | Selected::Link(..) => {
@@ -36,20 +36,20 @@ pub fn possible_actions(session: &Session, subject: Selected) -> Vec<Offer<Clust
 }
 
 /// Adds or removes a voter. The leader does that, so the node itself may be down.
-fn change_voter(sim: &Sim, node: ReplicaId) -> Option<Offer<ClusterAction>> {
+fn voter_change_offer(sim: &Sim, node: ReplicaId) -> Option<Offer<ClusterAction>> {
     let is_voter = sim.voters().contains(node);
     let id = if is_voter { "action-remove-voter" } else { "action-add-voter" };
     let is_possible = sim.leader().is_some() && sim.settings().protocol.changes_voters();
     is_possible.then(|| offer(id, 'V', ClusterAction::SetVoter { node, votes: !is_voter }))
 }
 
-fn on_stopped_node(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>> {
+fn stopped_node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>> {
     let sim = session.sim();
     let mut offers = vec![
         offer("action-restart", 'S', ClusterAction::Start { node, is_wiped: false }),
         offer("action-restart-with-an-empty-disk", 'E', ClusterAction::Start { node, is_wiped: true }),
     ];
-    if let Some(removal) = change_voter(sim, node).filter(|_| sim.voters().contains(node)) {
+    if let Some(removal) = voter_change_offer(sim, node).filter(|_| sim.voters().contains(node)) {
         offers.push(removal);
         let spare = sim.ids().find(|&other| !sim.voters().contains(other) && sim.replica(other).is_some());
         if let Some(by) = spare.filter(|_| sim.settings().protocol.answers_clients()) {
@@ -60,16 +60,16 @@ fn on_stopped_node(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterActio
     offers
 }
 
-fn on_node(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>> {
+fn node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>> {
     let sim = session.sim();
-    let Some(replica) = sim.replica(node) else { return on_stopped_node(session, node) };
+    let Some(replica) = sim.replica(node) else { return stopped_node_actions(session, node) };
     let mut offers = vec![offer("action-crash", 'C', ClusterAction::Crash(node))];
     if sim.is_paused(node) {
         offers.insert(0, offer("action-resume", 'G', ClusterAction::Resume(node)));
     } else if replica.campaigns_on().is_some() {
         offers.push(offer("action-force-timeout", 'T', ClusterAction::TimeOut(node)));
     }
-    let sides = sides(sim);
+    let sides = partition_sides(sim);
     if sides.iter().any(|side| side.contains(node) && side.len() > 1) {
         let isolate = ClusterAction::CutOff { nodes: ReplicaSet::only(node), with_client: false };
         offers.push(offer("action-isolate", 'X', isolate));
@@ -87,12 +87,12 @@ fn on_node(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>> {
     {
         offers.push(offer("action-transfer-leadership", 'O', ClusterAction::HandOver(node)));
     }
-    offers.extend(change_voter(sim, node));
+    offers.extend(voter_change_offer(sim, node));
     offers
 }
 
-fn on_message(sim: &Sim, message: FlightName) -> Vec<Offer<ClusterAction>> {
-    let Some(flight) = find(sim, message) else { return Vec::new() };
+fn message_actions(sim: &Sim, message: FlightName) -> Vec<Offer<ClusterAction>> {
+    let Some(flight) = find_flight(sim, message) else { return Vec::new() };
     let is_held = flight.held.is_some();
     let (hold, key) = if is_held { ("action-release", 'L') } else { ("action-hold", 'H') };
     let mut offers = vec![
@@ -104,7 +104,7 @@ fn on_message(sim: &Sim, message: FlightName) -> Vec<Offer<ClusterAction>> {
     offers
 }
 
-fn on_client(session: &Session, number: u8) -> Vec<Offer<ClusterAction>> {
+fn client_actions(session: &Session, number: u8) -> Vec<Offer<ClusterAction>> {
     let is_writing = session.sim().clients().get(usize::from(number)).is_some_and(|client| client.every_us() > 0);
     let toggle = if is_writing { "action-stop-writing" } else { "action-write-continuously" };
     let mut offers = vec![

@@ -14,26 +14,27 @@ impl<'a> RunContext<'a> {
     /// The question that came with a link, while it is unanswered.
     #[must_use]
     pub fn question(&self) -> Option<&'a Chapter> {
-        let (session, asked) = (self.session?, question_of(self.session?)?);
+        let (session, question) = (self.session?, question_of(self.session?)?);
         // A question can be asked between two tasks of an event.
-        let is_at_link = (session.position(), session.sim().tasks_into()) == (asked.position, session.base().tasks);
-        let is_there = session.begun() == asked.position || is_at_link;
-        (is_there && self.school.answer().is_none() && !self.time.is_going()).then_some(asked)
+        let is_at_link = (session.position(), session.sim().tasks_into()) == (question.position, session.base().tasks);
+        let is_at_question = session.begun() == question.position || is_at_link;
+        (is_at_question && self.lesson_player.answer().is_none() && !self.playback.is_going()).then_some(question)
     }
 
     /// The ending, while the run is between the question and it.
     pub(crate) fn ending_ahead(&self) -> Option<u64> {
-        let (session, ending) = self.session.zip(self.look.ending)?;
+        let (session, ending) = self.session.zip(self.view_state.question_ending)?;
         (question_of(session)?.position..ending.position).contains(&session.position()).then_some(ending.position)
     }
 
     /// Whether the run is paused at the answer to its question.
     pub(crate) fn is_at_ending(&self) -> bool {
-        let both = self.session.zip(self.look.ending);
-        both.is_some_and(|(session, ending)| session.position() == ending.position) && !self.time.is_going()
+        let session_and_ending = self.session.zip(self.view_state.question_ending);
+        session_and_ending.is_some_and(|(session, ending)| session.position() == ending.position)
+            && !self.playback.is_going()
     }
 
     pub(crate) fn can_return_to_question(&self) -> bool {
-        self.look.ending.is_some() && self.question().is_none() && !self.time.is_going()
+        self.view_state.question_ending.is_some() && self.question().is_none() && !self.playback.is_going()
     }
 }

@@ -4,7 +4,7 @@
 //! entry-3` opens the node table with that column and highlights entry 3, and `as-2` shows the run as node 2 sees it.
 
 use super::context::RunContext;
-use super::panes::Pane;
+use super::protocol_view::Pane;
 use crate::lesson::beat::TaskMark;
 use crate::lesson::story::{Activity, Vocabulary};
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -33,7 +33,7 @@ const VARIABLES: [&str; 15] = [
 
 /// For each lesson, the references of each chapter and of the challenge, as words separated by spaces. Those of a
 /// chapter's exercise follow a `|`.
-static ALL: LazyLock<BTreeMap<&str, Vec<&str>>> =
+static KEYWORDS_BY_LESSON: LazyLock<BTreeMap<&str, Vec<&str>>> =
     LazyLock::new(|| serde_json::from_str(include_str!("references.json")).unwrap_or_default());
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -50,7 +50,7 @@ pub struct References {
     /// The node in whose view the chapter opens.
     pub viewer: Option<ReplicaId>,
     /// Whether the lesson's next run is shown beside the chapter's own.
-    pub has_pair: bool,
+    pub has_compared_run: bool,
     /// Whether the clients are drawn with the responses that they have received.
     pub has_receipts: bool,
     /// Whether the executor picture shows Kafka's polling threads instead.
@@ -63,15 +63,15 @@ pub struct References {
 
 impl References {
     /// Reads a chapter's keywords. It ignores those for things that the cluster view always shows.
-    fn parse(words: &'static str) -> Self {
-        let mut references = Self { has_votes: words.split(' ').any(|word| word == "votes"), ..Self::default() };
+    fn parse(keywords: &'static str) -> Self {
+        let mut references = Self { has_votes: keywords.split(' ').any(|word| word == "votes"), ..Self::default() };
         // A prefix says whether a thing exists before or after the answer. Its column stays for the whole chapter.
-        for word in words.split_whitespace().map(|word| word.trim_start_matches(['<', '>'])) {
+        for word in keywords.split_whitespace().map(|word| word.trim_start_matches(['<', '>'])) {
             let entry = word.strip_prefix("entry-").and_then(|number| number.parse::<u64>().ok());
             let variable = Some(word).filter(|word| VARIABLES.contains(word));
             let viewer = word.strip_prefix("as-").and_then(|number| number.parse::<u8>().ok()?.checked_sub(1));
             references.viewer = references.viewer.or(viewer.map(ReplicaId));
-            references.has_pair |= word == "pair";
+            references.has_compared_run |= word == "pair";
             references.has_threads |= word == "threads";
             references.has_receipts |= word == "receipts";
             references.rule = references.rule.or(word.strip_prefix("without-"));
@@ -90,8 +90,8 @@ impl References {
 }
 
 /// The nodes with these numbers, counted from 1.
-fn node_set(numbers: &[u8]) -> ReplicaSet {
-    numbers.iter().filter_map(|number| number.checked_sub(1)).map(ReplicaId).collect()
+fn node_set(node_numbers: &[u8]) -> ReplicaSet {
+    node_numbers.iter().filter_map(|number| number.checked_sub(1)).map(ReplicaId).collect()
 }
 
 impl RunContext<'_> {
@@ -102,33 +102,41 @@ impl RunContext<'_> {
 
     /// The references of the current chapter; `None` outside a lesson.
     pub(crate) fn references(&self) -> Option<References> {
-        let course = self.school.course()?;
-        if let Some(place) = course.story() {
-            let words = match place.chapter.activity {
+        let course = self.lesson_player.course()?;
+        if let Some(story_place) = course.story() {
+            let keywords = match story_place.chapter.activity {
                 Activity::Compare(_) => "as-2 pair",
                 Activity::Summary => "",
-                _ if place.clip.vocabulary >= Vocabulary::Logs => "log",
-                _ if place.clip.vocabulary >= Vocabulary::Roles => "votes",
+                _ if story_place.clip.vocabulary >= Vocabulary::Logs => "log",
+                _ if story_place.clip.vocabulary >= Vocabulary::Roles => "votes",
                 _ => "",
             };
-            let numbers = self.reached_beat().map_or(&[][..], |beat| &beat.nodes);
-            return Some(References { nodes: node_set(numbers), ..References::parse(words) });
+            let node_numbers = self.reached_beat().map_or(&[][..], |beat| &beat.nodes);
+            return Some(References { nodes: node_set(node_numbers), ..References::parse(keywords) });
         }
         let (lesson, index) = course.chapter()?;
-        let chapters = ALL.get(lesson).map_or(&["log"][..], Vec::as_slice);
-        let words = chapters.get(index).copied().unwrap_or("log");
-        let (chapter, exercise) = words.split_once(" | ").unwrap_or((words, words));
-        let own = References::parse(if course.attempt().is_some() { exercise } else { chapter });
+        let chapters = KEYWORDS_BY_LESSON.get(lesson).map_or(&["log"][..], Vec::as_slice);
+        let keywords = chapters.get(index).copied().unwrap_or("log");
+        let (chapter, exercise) = keywords.split_once(" | ").unwrap_or((keywords, keywords));
+        let chapter_references = References::parse(if course.attempt().is_some() { exercise } else { chapter });
         // A panel that any chapter needs is there from the start, so that the cluster does not move.
-        let pane = own.pane.or_else(|| chapters.iter().find_map(|words| References::parse(words).pane));
+        let pane =
+            chapter_references.pane.or_else(|| chapters.iter().find_map(|keywords| References::parse(keywords).pane));
         let position = self.session.map_or(0, Session::position);
         // `None` if the chapter has no beats, and `Some(None)` while the run is still playing towards the current one.
-        let beat = self.school.passage().map(|passage| {
-            Some(passage.beat()).filter(|_| passage.told_at(position).is_some_and(|told| told.index == passage.index))
+        let beat = self.lesson_player.passage().map(|passage| {
+            Some(passage.beat())
+                .filter(|_| passage.reached_at(position).is_some_and(|reached| reached.index == passage.index))
         });
-        let numbers = beat.map_or(course.looks_at(), |reached| reached.map_or(&[], |beat| &beat.nodes));
+        let node_numbers = beat.map_or(course.looks_at(), |reached| reached.map_or(&[], |beat| &beat.nodes));
         let task = beat.flatten().and_then(|beat| beat.task);
-        Some(References { pane, nodes: node_set(numbers), task, is_challenge: index + 1 == chapters.len(), ..own })
+        Some(References {
+            pane,
+            nodes: node_set(node_numbers),
+            task,
+            is_challenge: index + 1 == chapters.len(),
+            ..chapter_references
+        })
     }
 }
 
@@ -136,24 +144,29 @@ impl RunContext<'_> {
 mod tests {
     use super::*;
     use crate::app::common::view::wording;
-    use crate::app::stage::node_table::view::run::{Request, node_table};
-    use crate::app::stage::node_table::view::table::Mark;
+    use crate::app::stage::node_table::view::run::{TableOptions, node_table};
+    use crate::app::stage::node_table::view::table::CellMark;
     use crate::lesson::{Lesson, LessonWording};
 
     fn lessons() -> Vec<(Lesson, LessonWording)> {
         let read = |path: &str| std::fs::read_to_string(path).unwrap();
         let mut all = crate::lesson::all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap();
-        all.retain(|(_, words)| !words.chapters.is_empty());
+        all.retain(|(_, wording)| !wording.chapters.is_empty());
         all
     }
 
     #[test]
     fn a_chapter_declares_the_variables_and_panels_that_its_text_names() {
-        assert_eq!(lessons().len(), ALL.len());
-        for (lesson, words) in lessons() {
+        assert_eq!(lessons().len(), KEYWORDS_BY_LESSON.len());
+        for (lesson, wording) in lessons() {
             let challenges = usize::from(!lesson.chapters.is_empty());
-            assert_eq!(ALL[lesson.name.as_str()].len(), words.chapters.len() + challenges, "{}", lesson.name);
-            for (declared, chapter) in ALL[lesson.name.as_str()].iter().zip(&words.chapters) {
+            assert_eq!(
+                KEYWORDS_BY_LESSON[lesson.name.as_str()].len(),
+                wording.chapters.len() + challenges,
+                "{}",
+                lesson.name
+            );
+            for (declared, chapter) in KEYWORDS_BY_LESSON[lesson.name.as_str()].iter().zip(&wording.chapters) {
                 let (references, text) =
                     (References::parse(declared), [&*chapter.says, &chapter.asks, &chapter.then].join(" "));
                 let context = format!("{}: {text}", lesson.name);
@@ -175,11 +188,13 @@ mod tests {
 
     #[test]
     fn every_named_rule_has_a_counterexample() {
-        let rules: Vec<_> = ALL.values().flatten().filter_map(|words| References::parse(words).rule).collect();
+        let rules: Vec<_> =
+            KEYWORDS_BY_LESSON.values().flatten().filter_map(|words| References::parse(words).rule).collect();
         assert!(!rules.is_empty());
         for rule in rules {
             assert!(
-                crate::app::common::view::counterexample::stored(crate::raft::Family::PAPER, rule).is_some(),
+                crate::app::common::view::counterexample::stored_counterexample(crate::raft::Family::PAPER, rule)
+                    .is_some(),
                 "{rule}"
             );
         }
@@ -190,7 +205,7 @@ mod tests {
         for (lesson, _) in lessons() {
             for variant in &lesson.variants {
                 for ((chapter, declared), &(asked, answered)) in
-                    lesson.chapters.iter().zip(&ALL[lesson.name.as_str()]).zip(&variant.places)
+                    lesson.chapters.iter().zip(&KEYWORDS_BY_LESSON[lesson.name.as_str()]).zip(&variant.places)
                 {
                     let references = References::parse(declared.split(" | ").next().unwrap());
                     if references.pane != Some(Pane::State) {
@@ -199,18 +214,19 @@ mod tests {
                     let session = variant.at(chapter, answered.unwrap_or(asked)).unwrap();
                     let offsets: Vec<u64> =
                         references.entries.iter().map(|it| it - wording::words(&session).first).collect();
-                    let request = Request {
+                    let request = TableOptions {
                         width_rem: 23.0,
                         variables: &references.variables,
                         offsets: &offsets,
-                        ..Request::default()
+                        ..TableOptions::default()
                     };
                     let (table, context) = (node_table(&session, &request), format!("{}: {declared}", lesson.name));
-                    let is_shown = |&offset: &u64| table.columns.iter().any(|it| !it.is_fold && it.first == offset);
+                    let is_shown =
+                        |&offset: &u64| table.columns.iter().any(|column| !column.is_fold && column.first == offset);
                     assert!(offsets.iter().all(is_shown), "{context}");
                     let keys: Vec<&str> =
                         table.leading.iter().chain(&table.trailing).map(|heading| heading.key).collect();
-                    let has_marker = table.cells().any(|cell| cell.marks.contains(&Mark::Next));
+                    let has_marker = table.cells().any(|cell| cell.marks.contains(&CellMark::Next));
                     let is_listed = |key: &&str| keys.contains(key) || *key == "nextIndex" && has_marker;
                     assert!(references.variables.iter().all(is_listed), "{context}: {keys:?}");
                 }

@@ -7,27 +7,27 @@ use crate::app::stage::playback::model::player::TimeMsg;
 impl RunContext<'_> {
     /// The current chapter, from 0, if the run has several. A single chapter is a question that came with a link.
     #[must_use]
-    pub fn chapter(&self) -> Option<usize> {
+    pub fn scenario_chapter(&self) -> Option<usize> {
         let session = self.session?;
         let chapters = &session.base().chapters;
-        let begun = chapters.iter().take_while(|chapter| chapter.position <= session.position()).count();
-        (chapters.len() > 1).then(|| begun.saturating_sub(1))
+        let begun_count = chapters.iter().take_while(|chapter| chapter.position <= session.position()).count();
+        (chapters.len() > 1).then(|| begun_count.saturating_sub(1))
     }
 
     /// The message that leads to the next or the previous chapter.
     #[must_use]
-    pub fn turn_chapter(&self, is_next: bool) -> Option<TimeMsg> {
-        let here = self.chapter()?;
-        let there = if is_next { here + 1 } else { here.checked_sub(1)? };
-        let position = self.session?.base().chapters.get(there)?.position;
+    pub fn adjacent_chapter_msg(&self, is_next: bool) -> Option<TimeMsg> {
+        let current = self.scenario_chapter()?;
+        let target = if is_next { current + 1 } else { current.checked_sub(1)? };
+        let position = self.session?.base().chapters.get(target)?.position;
         Some(if is_next { TimeMsg::PlayTo(position) } else { TimeMsg::GoToStep(position) })
     }
 
     /// Whether a lesson, a chapter, a question or the start of a run offers the primary action, instead of *Play*.
     #[must_use]
     pub fn has_primary_action(&self) -> bool {
-        self.school.course().is_some()
-            || self.turn_chapter(/* is_next */ true).is_some()
+        self.lesson_player.course().is_some()
+            || self.adjacent_chapter_msg(/* is_next */ true).is_some()
             || self.is_at_start()
             || self.is_at_ending()
             || self.question().is_some()
@@ -36,9 +36,9 @@ impl RunContext<'_> {
     /// Whether a run without chapters is paused at its start, in the simple view.
     #[must_use]
     pub fn is_at_start(&self) -> bool {
-        !self.look.is_close
+        !self.view_state.is_close
             && self.session.is_some_and(|session| session.begun() == 0)
-            && self.chapter().is_none()
-            && !self.time.is_going()
+            && self.scenario_chapter().is_none()
+            && !self.playback.is_going()
     }
 }

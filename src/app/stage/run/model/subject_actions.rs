@@ -35,7 +35,8 @@ fn challenge_actions(replica: ReplicaId) -> [Offer<Vec<Command>>; 4] {
 impl RunContext<'_> {
     /// Whether an open challenge, if there is one, allows all of these commands.
     pub(crate) fn allows(&self, commands: &[Command]) -> bool {
-        self.attempt().is_none_or(|attempt| commands.iter().all(|&command| attempt.challenge.allows(command.into())))
+        self.challenge_attempt()
+            .is_none_or(|attempt| commands.iter().all(|&command| attempt.challenge.allows(command.into())))
     }
 
     /// The actions that are both possible and allowed.
@@ -45,14 +46,15 @@ impl RunContext<'_> {
         let client = if let Selected::Client(number) = subject { number } else { 0 };
         let usual = possible_actions(session, subject)
             .into_iter()
-            .map(|offer| offer.map(|act| actions::commands_for_client(session, act, client)));
-        let running = node.filter(|&id| self.attempt().is_some() && session.sim().replica(id).is_some());
-        let disk = node.filter(|_| self.offers_actions() && self.allows_any(&DISK_TOOLS));
+            .map(|offer| offer.map(|action| actions::commands_for_client(session, action, client)));
+        let challenge_node =
+            node.filter(|&id| self.challenge_attempt().is_some() && session.sim().replica(id).is_some());
+        let disk_node = node.filter(|_| self.offers_actions() && self.allows_any(&DISK_TOOLS));
         usual
-            .chain(running.into_iter().flat_map(challenge_actions))
+            .chain(challenge_node.into_iter().flat_map(challenge_actions))
             .filter(|offer| self.allows(&offer.effect))
             .map(|offer| offer.map(Effect::perform))
-            .chain(disk.map(|id| Offer::with_key(label!("disks-menu"), 'K', Effect::ShowDisk(Some(id)))))
+            .chain(disk_node.map(|id| Offer::with_key(label!("disks-menu"), 'K', Effect::ShowDisk(Some(id)))))
             .collect()
     }
 }

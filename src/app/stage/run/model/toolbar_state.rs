@@ -3,25 +3,25 @@
 
 use super::addition::Addition;
 use super::context::RunContext;
-use super::tools::Tool;
+use super::toolbar::NodeTool;
 use crate::app::common::view::wording;
 use crate::label;
-use crate::lesson::challenge::Tool as ChallengeTool;
+use crate::lesson::challenge::Tool;
 
 impl<'a> RunContext<'a> {
     /// Whether playback waits for the user, who is reading a panel or the inspector, or choosing a target.
     pub(crate) const fn suspends_playback(&self) -> bool {
-        self.look.holds_time() || self.toolbar.tool.is_some()
+        self.view_state.holds_time() || self.toolbar.tool.is_some()
     }
 
     /// Whether the toolbar offers actions. A lesson allows them only during a task.
     pub(crate) fn offers_actions(&self) -> bool {
-        self.is_sandbox() || self.session.is_some() && !self.look.is_setting_up() && self.school.has_task()
+        self.is_sandbox() || self.session.is_some() && !self.view_state.is_setting_up() && self.lesson_player.has_task()
     }
 
     /// Whether a run is shown outside a lesson.
     pub(crate) fn is_sandbox(&self) -> bool {
-        self.session.is_some() && self.school.course().is_none() && !self.look.is_setting_up()
+        self.session.is_some() && self.lesson_player.course().is_none() && !self.view_state.is_setting_up()
     }
 
     /// The addition of a node that is under way at the current position.
@@ -34,19 +34,19 @@ impl<'a> RunContext<'a> {
     pub(crate) fn toolbar_hint(&self) -> Option<String> {
         let (toolbar, session) = (&self.toolbar, self.session.filter(|_| self.offers_actions())?);
         let instruction = toolbar.tool.map(|tool| match tool {
-            Tool::OnNode(ChallengeTool::Timeout) => label!("toolbar-hint-timeout"),
-            Tool::OnNode(_) => label!("toolbar-hint-node"),
-            Tool::Write => label!("toolbar-hint-write"),
-            Tool::Crash
-                if !self.allows_any(&[ChallengeTool::Restart])
+            NodeTool::OnNode(Tool::Timeout) => label!("toolbar-hint-timeout"),
+            NodeTool::OnNode(_) => label!("toolbar-hint-node"),
+            NodeTool::Write => label!("toolbar-hint-write"),
+            NodeTool::Crash
+                if !self.allows_any(&[Tool::Restart])
                     || session.sim().ids().all(|id| session.sim().replica(id).is_some()) =>
             {
                 label!("toolbar-hint-crash")
             }
-            Tool::Crash => label!("toolbar-hint-crash-or-restart"),
-            Tool::Partition if toolbar.picked.is_empty() => label!("toolbar-hint-partition"),
-            Tool::Partition => {
-                wording::plain(session, &wording::phrases(session).about("toolbar-hint-selected", toolbar.picked))
+            NodeTool::Crash => label!("toolbar-hint-crash-or-restart"),
+            NodeTool::Partition if toolbar.picked.is_empty() => label!("toolbar-hint-partition"),
+            NodeTool::Partition => {
+                wording::plain(session, &wording::phrases(session).about_nodes("toolbar-hint-selected", toolbar.picked))
             }
         });
         toolbar.refusal.clone().or(instruction)
@@ -54,7 +54,7 @@ impl<'a> RunContext<'a> {
 
     /// Whether the selected nodes are some of the nodes, but not all.
     pub(crate) fn can_split(&self) -> bool {
-        let nodes = self.session.map_or(0, |session| session.sim().replicas().into());
-        (1..nodes).contains(&self.toolbar.picked.len())
+        let node_count = self.session.map_or(0, |session| session.sim().replicas().into());
+        (1..node_count).contains(&self.toolbar.picked.len())
     }
 }

@@ -5,7 +5,7 @@
 //! is a *guest*: it is saved only once the user edits it. Each saved run has its own entry in the [`store`].
 
 use super::opening::{Progress, Replay};
-use super::store::{Identity, SavedRun, Snapshot};
+use super::store::{EncodedRun, SaveState, SavedRun};
 use super::{input, store};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::scenario;
@@ -38,10 +38,10 @@ pub enum Run {
 
 /// An open run with the state of its storage entry, as it is kept in memory while another one is shown.
 #[derive(Clone, Debug)]
-struct Previous {
+struct OpenRun {
     session: Box<Session>,
     is_guest: bool,
-    identity: Identity,
+    save_state: SaveState,
 }
 
 /// Opens or deletes a run.
@@ -78,12 +78,12 @@ pub struct Runs {
     /// Whether the guest is an election by hand, which stays a guest when it is edited.
     is_election: bool,
     /// The replay of the run that is being opened, with its origin and its storage entry.
-    pending: Option<(Replay, Source, Identity)>,
+    pending_replay: Option<(Replay, Source, SaveState)>,
     /// The user's own run, while a guest run is shown.
-    own: Option<Previous>,
-    previous: Vec<Previous>,
+    own: Option<OpenRun>,
+    previous: Vec<OpenRun>,
     /// The storage entry of the current run.
-    identity: Identity,
+    save_state: SaveState,
     /// Whether the current run came from the link in the URL.
     is_from_address: bool,
     /// Counts the runs that have been shown.
@@ -98,10 +98,10 @@ impl Default for Runs {
             is_attempt: false,
             is_resumed: false,
             is_election: false,
-            pending: None,
+            pending_replay: None,
             own: None,
             previous: Vec::new(),
-            identity: Identity::default(),
+            save_state: SaveState::default(),
             is_from_address: false,
             generation: 0,
         }
@@ -134,7 +134,7 @@ impl Runs {
 
     /// The number of runs shown so far, and whether another is being opened. If input changes neither, it was rejected.
     pub(crate) const fn generation(&self) -> (u64, bool) {
-        (self.generation, self.pending.is_some())
+        (self.generation, self.pending_replay.is_some())
     }
 
     /// Whether the run is a guest: it came from a link or a lesson, for example, and is not saved until the user edits
@@ -146,34 +146,35 @@ impl Runs {
 
     /// Whether there is another run to go back to.
     #[must_use]
-    pub fn has_back(&self, outside: &dyn PageEnvironment) -> bool {
+    pub fn has_back(&self, environment: &dyn PageEnvironment) -> bool {
         let is_away = self.is_guest || self.session().is_none();
-        let is_kept = || store::load_latest(outside).is_some_and(|(run, _)| run.branches().is_ok());
-        !self.previous.is_empty() || is_away && (self.own.is_some() || is_kept())
+        let has_saved_run =
+            || store::load_latest(environment).is_some_and(|(encoded_run, _)| encoded_run.branches().is_ok());
+        !self.previous.is_empty() || is_away && (self.own.is_some() || has_saved_run())
     }
 
     /// The progress of the replay, once it has lasted long enough to be shown or needs confirmation.
     #[must_use]
     pub fn progress(&self) -> Option<Progress> {
-        self.pending.as_ref().and_then(|(replay, ..)| replay.progress())
+        self.pending_replay.as_ref().and_then(|(replay, ..)| replay.progress())
     }
 
     /// Whether a replay is in progress and is not waiting for confirmation.
     #[must_use]
     pub fn is_replaying(&self) -> bool {
-        self.pending.as_ref().is_some_and(|(replay, ..)| replay.may_continue())
+        self.pending_replay.as_ref().is_some_and(|(replay, ..)| replay.may_continue())
     }
 
     /// The saved runs other than the current one, including unreadable ones.
     #[must_use]
-    pub fn saved(&self, outside: &dyn PageEnvironment) -> Vec<SavedRun> {
-        store::list(outside).into_iter().filter(|run| Some(run.id.as_str()) != self.id()).collect()
+    pub fn saved(&self, environment: &dyn PageEnvironment) -> Vec<SavedRun> {
+        store::list(environment).into_iter().filter(|run| Some(run.id.as_str()) != self.id()).collect()
     }
 
     /// The id under which the current run is saved.
     #[must_use]
     pub fn id(&self) -> Option<&str> {
-        self.identity.id()
+        self.save_state.id()
     }
 
     /// The user's own run, even while a guest is shown.
@@ -183,18 +184,18 @@ impl Runs {
 
     /// The id under which [that run](Self::own_session) is saved.
     pub(crate) fn own_id(&self) -> Option<&str> {
-        self.id().or_else(|| self.own.as_ref()?.identity.id())
+        self.id().or_else(|| self.own.as_ref()?.save_state.id())
     }
 
     /// The runs of this visit whose last save failed.
     pub fn unsaved(&self) -> impl Iterator<Item = &Session> {
-        let others = self.own.iter().chain(&self.previous).filter(|run| run.identity.has_failed());
-        self.session().filter(|_| self.identity.has_failed()).into_iter().chain(others.map(|run| &*run.session))
+        let others = self.own.iter().chain(&self.previous).filter(|run| run.save_state.has_failed());
+        self.session().filter(|_| self.save_state.has_failed()).into_iter().chain(others.map(|run| &*run.session))
     }
 
     /// Whether the last save of the current run failed.
     pub(crate) const fn is_unsaved(&self) -> bool {
-        self.identity.has_failed()
+        self.save_state.has_failed()
     }
 
     /// A warning if a run could not be saved.
@@ -203,36 +204,36 @@ impl Runs {
     }
 
     /// Handles a message, and returns the notice to show, if any.
-    pub fn update(&mut self, msg: RunsMsg, outside: &mut dyn PageEnvironment) -> Option<Notice> {
+    pub fn update(&mut self, msg: RunsMsg, environment: &mut dyn PageEnvironment) -> Option<Notice> {
         match msg {
-            RunsMsg::Address(fragment) => self.open_fragment(&fragment, outside),
-            RunsMsg::Given(text) => self.open_text(&text, outside),
-            RunsMsg::Answer(goes_on) => self.answer(goes_on, outside),
-            RunsMsg::Begin(record) => Some(self.start((*record).into(), outside)),
-            RunsMsg::Back => self.go_back(outside),
-            RunsMsg::Earlier(place) => {
-                let run = self.saved(outside).into_iter().nth(place)?;
-                self.update(RunsMsg::OpenSaved(run.id), outside)
+            RunsMsg::Address(fragment) => self.open_fragment(&fragment, environment),
+            RunsMsg::Given(text) => self.open_text(&text, environment),
+            RunsMsg::Answer(should_continue) => self.confirm_replay(should_continue, environment),
+            RunsMsg::Begin(record) => Some(self.start((*record).into(), environment)),
+            RunsMsg::Back => self.go_back(environment),
+            RunsMsg::Earlier(index) => {
+                let run = self.saved(environment).into_iter().nth(index)?;
+                self.update(RunsMsg::OpenSaved(run.id), environment)
             }
-            RunsMsg::OpenSaved(id) => self.open_saved(store::load(&id, outside)?, Source::Given, outside),
+            RunsMsg::OpenSaved(id) => self.open_saved(store::load(&id, environment)?, Source::Given, environment),
             RunsMsg::DeleteSaved(id) => {
-                if !store::delete(&id, outside) {
+                if !store::delete(&id, environment) {
                     return Some(Notice::Failed(Failure::NotDeleted));
                 }
-                self.own.take_if(|run| run.identity.id() == Some(&id));
-                self.previous.retain(|run| run.identity.id() != Some(&id));
+                self.own.take_if(|run| run.save_state.id() == Some(&id));
+                self.previous.retain(|run| run.save_state.id() != Some(&id));
                 // There may now be space for a run that did not fit.
-                self.keep(outside);
+                self.keep(environment);
                 self.warning()
             }
         }
     }
 
     /// Replaces the current run with a new one, unless that is invalid.
-    pub(crate) fn start(&mut self, run: scenario::Run, outside: &mut dyn PageEnvironment) -> Notice {
+    pub(crate) fn start(&mut self, run: scenario::Run, environment: &mut dyn PageEnvironment) -> Notice {
         match Session::from_run(run) {
             Ok(session) => {
-                self.begin(session, outside);
+                self.begin(session, environment);
                 self.warning().unwrap_or(Notice::Replaced)
             }
             Err(error) => Notice::CannotOpen(error.into()),
@@ -241,18 +242,18 @@ impl Runs {
 
     fn open_saved(
         &mut self,
-        (run, identity): (Snapshot, Identity),
+        (encoded_run, save_state): (EncodedRun, SaveState),
         source: Source,
-        outside: &mut dyn PageEnvironment,
+        environment: &mut dyn PageEnvironment,
     ) -> Option<Notice> {
-        match run.branches() {
-            Ok(branches) => self.open(branches, source, identity, outside),
-            Err(error) => self.fail(source, error),
+        match encoded_run.branches() {
+            Ok(branches) => self.open(branches, source, save_state, environment),
+            Err(error) => self.report_open_error(source, error),
         }
     }
 
     /// The current run, if the user has worked on a task in it.
-    pub(crate) fn attempt(&self) -> Option<&Session> {
+    pub(crate) fn task_attempt(&self) -> Option<&Session> {
         self.session().filter(|_| self.is_attempt)
     }
 
@@ -285,9 +286,9 @@ impl Runs {
     pub(crate) fn return_to_sandbox(
         &mut self,
         shared: Option<Session>,
-        outside: &mut dyn PageEnvironment,
+        environment: &mut dyn PageEnvironment,
     ) -> Option<Notice> {
-        (self.pending, self.is_from_address) = (None, shared.is_some());
+        (self.pending_replay, self.is_from_address) = (None, shared.is_some());
         let notice = match shared {
             Some(session) => {
                 self.visit(session);
@@ -295,20 +296,20 @@ impl Runs {
             }
             None => {
                 self.set_aside();
-                self.open_own(outside)
+                self.open_own(environment)
             }
         };
-        self.keep(outside);
+        self.keep(environment);
         notice
     }
 
-    fn open_fragment(&mut self, fragment: &str, outside: &mut dyn PageEnvironment) -> Option<Notice> {
+    fn open_fragment(&mut self, fragment: &str, environment: &mut dyn PageEnvironment) -> Option<Notice> {
         self.is_from_address = false;
-        self.keep(outside);
-        self.pending = None;
+        self.keep(environment);
+        self.pending_replay = None;
         match input::decode_fragment(fragment) {
-            Ok(Some(record)) => self.open(vec![record.into()], Source::Address, Identity::default(), outside),
-            Ok(None) => self.open_own(outside),
+            Ok(Some(run)) => self.open(vec![run.into()], Source::Address, SaveState::default(), environment),
+            Ok(None) => self.open_own(environment),
             Err(error) => {
                 self.show_link_error(error);
                 None
@@ -316,33 +317,33 @@ impl Runs {
         }
     }
 
-    fn open_text(&mut self, text: &str, outside: &mut dyn PageEnvironment) -> Option<Notice> {
+    fn open_text(&mut self, text: &str, environment: &mut dyn PageEnvironment) -> Option<Notice> {
         match input::branches(text) {
-            Ok(branches) => self.open(branches, Source::Given, Identity::default(), outside),
+            Ok(branches) => self.open(branches, Source::Given, SaveState::default(), environment),
             Err(error) => Some(Notice::CannotOpen(error)),
         }
     }
 
     /// Opens the user's own run: the one in memory, or else the latest saved one, or else a new one.
-    fn open_own(&mut self, outside: &mut dyn PageEnvironment) -> Option<Notice> {
+    fn open_own(&mut self, environment: &mut dyn PageEnvironment) -> Option<Notice> {
         if let Some(own) = self.own.take() {
-            self.put(own);
+            self.set_current(own);
             return None;
         }
         if self.session().is_some() && !self.is_guest {
             return None;
         }
-        let Some(saved) = store::load_latest(outside) else {
+        let Some(saved) = store::load_latest(environment) else {
             self.show_default_run(/* is_guest */ false);
             return None;
         };
-        self.open_saved(saved, Source::Kept, outside)
+        self.open_saved(saved, Source::Kept, environment)
     }
 
     fn show_default_run(&mut self, is_guest: bool) {
         let session =
             Session::from_run(scenario::Run::newcomer().into_new_run()).expect("the default cluster is valid");
-        self.put(Previous { session: Box::new(session), is_guest, identity: Identity::default() });
+        self.set_current(OpenRun { session: Box::new(session), is_guest, save_state: SaveState::default() });
     }
 
     /// Shows the error of an invalid link instead of a run.
@@ -353,23 +354,23 @@ impl Runs {
 
     /// Removes the current run. If it is the user's own, it is kept in memory so that the user can return to it.
     fn set_aside(&mut self) {
-        if let Some(run) = self.take().filter(|run| !run.is_guest) {
+        if let Some(run) = self.take_current().filter(|run| !run.is_guest) {
             self.own = Some(run);
         }
     }
 
     /// Removes and returns the current run.
-    fn take(&mut self) -> Option<Previous> {
-        let identity = std::mem::take(&mut self.identity);
+    fn take_current(&mut self) -> Option<OpenRun> {
+        let save_state = std::mem::take(&mut self.save_state);
         let Run::Shown(session) = std::mem::replace(&mut self.run, Run::Opening) else { return None };
-        Some(Previous { session, is_guest: self.is_guest, identity })
+        Some(OpenRun { session, is_guest: self.is_guest, save_state })
     }
 
     /// Makes a run the current one.
-    fn put(&mut self, Previous { session, is_guest, identity }: Previous) {
+    fn set_current(&mut self, OpenRun { session, is_guest, save_state }: OpenRun) {
         self.generation += 1;
         (self.is_attempt, self.is_resumed, self.is_election) = (false, false, false);
-        (self.run, self.is_guest, self.identity) = (Run::Shown(session), is_guest, identity);
+        (self.run, self.is_guest, self.save_state) = (Run::Shown(session), is_guest, save_state);
     }
 
     /// Starts to replay a run. A short one is shown at once, and a longer one by a later [`tick`](Self::tick).
@@ -377,59 +378,59 @@ impl Runs {
         &mut self,
         branches: Vec<SavedBranch>,
         source: Source,
-        identity: Identity,
-        outside: &mut dyn PageEnvironment,
+        save_state: SaveState,
+        environment: &mut dyn PageEnvironment,
     ) -> Option<Notice> {
         match Replay::new(branches) {
             Ok(replay) => {
-                self.pending = Some((replay, source, identity));
-                self.tick(0.0, outside)
+                self.pending_replay = Some((replay, source, save_state));
+                self.tick(0.0, environment)
             }
-            Err(error) => self.fail(source, error.into()),
+            Err(error) => self.report_open_error(source, error.into()),
         }
     }
 
     /// Advances the pending replay by one frame's worth of steps, and shows its run when it finishes.
-    pub fn tick(&mut self, elapsed_ms: f64, outside: &mut dyn PageEnvironment) -> Option<Notice> {
-        let (replay, ..) = self.pending.as_mut().filter(|(replay, ..)| replay.may_continue())?;
-        let whole = replay.advance(elapsed_ms);
-        if whole == Ok(false) {
+    pub fn tick(&mut self, elapsed_ms: f64, environment: &mut dyn PageEnvironment) -> Option<Notice> {
+        let (replay, ..) = self.pending_replay.as_mut().filter(|(replay, ..)| replay.may_continue())?;
+        let is_complete = replay.advance(elapsed_ms);
+        if is_complete == Ok(false) {
             return None;
         }
-        let (replay, source, identity) = self.pending.take()?;
-        match whole.and_then(|_| replay.finish()) {
+        let (replay, source, save_state) = self.pending_replay.take()?;
+        match is_complete.and_then(|_| replay.finish()) {
             Ok(session) => {
-                let commands = session.actions().len();
-                let differs = session.difference().map(|first| Notice::Differs(first, commands));
-                self.show(session, source, identity, outside);
+                let action_count = session.actions().len();
+                let differs = session.difference().map(|first| Notice::Differs(first, action_count));
+                self.show_replayed(session, source, save_state, environment);
                 differs.or_else(|| self.warning())
             }
-            Err(error) => self.fail(source, error.into()),
+            Err(error) => self.report_open_error(source, error.into()),
         }
     }
 
     /// Continues or cancels a long replay, as the user has chosen.
-    fn answer(&mut self, goes_on: bool, outside: &mut dyn PageEnvironment) -> Option<Notice> {
-        if let Some((replay, ..)) = self.pending.as_mut().filter(|_| goes_on) {
-            replay.allow();
+    fn confirm_replay(&mut self, should_continue: bool, environment: &mut dyn PageEnvironment) -> Option<Notice> {
+        if let Some((replay, ..)) = self.pending_replay.as_mut().filter(|_| should_continue) {
+            replay.confirm();
             return None;
         }
-        let (_, source, _) = self.pending.take()?;
+        let (_, source, _) = self.pending_replay.take()?;
         if source == Source::Address {
-            outside.clear_address();
+            environment.clear_address();
         }
         if self.session().is_none() {
             if source == Source::Kept {
                 self.show_default_run(/* is_guest */ true);
             } else {
-                self.open_own(outside);
+                self.open_own(environment);
             }
         }
         Some(Notice::NotOpened)
     }
 
     /// Reports a run that cannot be opened, in the way that suits its origin.
-    pub(crate) fn fail(&mut self, source: Source, error: LinkError) -> Option<Notice> {
+    pub(crate) fn report_open_error(&mut self, source: Source, error: LinkError) -> Option<Notice> {
         match source {
             Source::Address => {
                 self.show_link_error(error);
@@ -444,85 +445,92 @@ impl Runs {
     }
 
     /// Shows a run whose replay has finished.
-    fn show(&mut self, session: Session, source: Source, mut identity: Identity, outside: &mut dyn PageEnvironment) {
-        identity.replayed_as(&session);
+    fn show_replayed(
+        &mut self,
+        session: Session,
+        source: Source,
+        mut save_state: SaveState,
+        environment: &mut dyn PageEnvironment,
+    ) {
+        save_state.record_replay(&session);
         self.is_from_address = source == Source::Address;
         if source == Source::Given {
-            self.replace(session, identity, outside);
+            self.replace(session, save_state, environment);
         } else {
             self.set_aside();
-            self.put(Previous { session: Box::new(session), is_guest: source == Source::Address, identity });
+            self.set_current(OpenRun { session: Box::new(session), is_guest: source == Source::Address, save_state });
         }
     }
 
     /// Shows a run as a guest, such as the run of a lesson.
     pub fn visit(&mut self, session: Session) {
-        self.pending = None;
+        self.pending_replay = None;
         self.set_aside();
-        self.put(Previous { session: Box::new(session), is_guest: true, identity: Identity::default() });
+        self.set_current(OpenRun { session: Box::new(session), is_guest: true, save_state: SaveState::default() });
     }
 
     /// Replaces a guest with the user's own run, if that run contains the moment shown.
     pub(crate) fn return_to_own_moment(&mut self) {
-        let both = self.own.as_ref().zip(self.session());
-        if let Some(session) = both.and_then(|(own, guest)| own.session.find_moment(guest))
+        let own_and_guest = self.own.as_ref().zip(self.session());
+        if let Some(session) = own_and_guest.and_then(|(own, guest)| own.session.find_moment(guest))
             && let Some(own) = self.own.take()
         {
-            self.put(Previous { session: Box::new(session), ..own });
+            self.set_current(OpenRun { session: Box::new(session), ..own });
         }
     }
 
     /// Shows a run and makes it the user's own. The user can return to the previous one.
-    pub fn begin(&mut self, session: Session, outside: &mut dyn PageEnvironment) {
-        self.replace(session, Identity::default(), outside);
+    pub fn begin(&mut self, session: Session, environment: &mut dyn PageEnvironment) {
+        self.replace(session, SaveState::default(), environment);
     }
 
-    fn replace(&mut self, session: Session, mut identity: Identity, outside: &mut dyn PageEnvironment) {
-        self.pending = None;
-        self.keep(outside);
-        for run in [self.own.take(), self.take()].into_iter().flatten() {
+    fn replace(&mut self, session: Session, mut save_state: SaveState, environment: &mut dyn PageEnvironment) {
+        self.pending_replay = None;
+        self.keep(environment);
+        for run in [self.own.take(), self.take_current()].into_iter().flatten() {
             self.remember(run);
         }
         // Going back must not revive an outdated copy of this run.
-        self.previous
-            .retain(|run| run.identity.has_failed() || identity.id().is_none() || run.identity.id() != identity.id());
-        identity.touch();
-        self.put(Previous { session: Box::new(session), is_guest: false, identity });
-        outside.clear_address();
-        self.keep(outside);
+        self.previous.retain(|run| {
+            run.save_state.has_failed() || save_state.id().is_none() || run.save_state.id() != save_state.id()
+        });
+        save_state.touch();
+        self.set_current(OpenRun { session: Box::new(session), is_guest: false, save_state });
+        environment.clear_address();
+        self.keep(environment);
     }
 
     /// Keeps a run in memory. One that could not be saved is never dropped.
-    fn remember(&mut self, previous: Previous) {
+    fn remember(&mut self, previous: OpenRun) {
         self.previous.push(previous);
         let excess = self.previous.len().saturating_sub(PREVIOUS_MAX);
-        self.previous.extract_if(..excess, |run| !run.identity.has_failed()).for_each(drop);
+        self.previous.extract_if(..excess, |run| !run.save_state.has_failed()).for_each(drop);
     }
 
-    fn go_back(&mut self, outside: &mut dyn PageEnvironment) -> Option<Notice> {
-        self.pending = None;
-        outside.clear_address();
+    fn go_back(&mut self, environment: &mut dyn PageEnvironment) -> Option<Notice> {
+        self.pending_replay = None;
+        environment.clear_address();
         if self.is_guest || self.session().is_none() {
             self.run = Run::Opening;
-            return self.open_own(outside);
+            return self.open_own(environment);
         }
         let mut previous = self.previous.pop()?;
-        self.keep(outside);
-        match self.take() {
-            Some(left) if previous.is_guest => self.own = Some(left),
-            Some(left) if left.identity.has_failed() => self.previous.insert(0, left),
+        self.keep(environment);
+        match self.take_current() {
+            Some(outgoing) if previous.is_guest => self.own = Some(outgoing),
+            Some(outgoing) if outgoing.save_state.has_failed() => self.previous.insert(0, outgoing),
             _ => {}
         }
-        previous.identity.touch();
-        self.put(previous);
-        self.keep(outside);
+        previous.save_state.touch();
+        self.set_current(previous);
+        self.keep(environment);
         self.warning()
     }
 
     /// Saves the run after an edit; a guest becomes the user's own. Returns false if the edit could not be saved.
-    pub fn acted(&mut self, outside: &mut dyn PageEnvironment) -> bool {
+    pub fn acted(&mut self, environment: &mut dyn PageEnvironment) -> bool {
         if self.is_election {
-            return self.keep(outside);
+            return self.keep(environment);
         }
         (self.is_attempt, self.is_resumed) = (false, false);
         if std::mem::take(&mut self.is_guest)
@@ -530,24 +538,24 @@ impl Runs {
         {
             self.remember(own);
         }
-        self.keep(outside);
-        !self.identity.has_failed()
+        self.keep(environment);
+        !self.save_state.has_failed()
     }
 
     /// Passes the run's link to the crash screen, and saves the run unless it is a guest. Returns false if this save
     /// failed and the previous one did not.
-    pub fn keep(&mut self, outside: &mut dyn PageEnvironment) -> bool {
-        let Some(run) = self.session().map(Snapshot::of) else { return true };
-        outside.hand_over(run.link());
+    pub fn keep(&mut self, environment: &mut dyn PageEnvironment) -> bool {
+        let Some(encoded_run) = self.session().map(EncodedRun::of) else { return true };
+        environment.hand_over(encoded_run.link());
         if self.is_guest {
             return true;
         }
-        let (had_failed, is_new) = (self.identity.has_failed(), self.id().is_none());
-        self.identity.save(run, outside);
+        let (had_failed, is_new) = (self.save_state.has_failed(), self.id().is_none());
+        self.save_state.save(encoded_run, environment);
         // Otherwise a reload would show the sender's run again instead of the edited one.
-        if is_new && self.is_from_address && self.identity.survives_reload(outside) {
-            outside.clear_address();
+        if is_new && self.is_from_address && self.save_state.survives_reload(environment) {
+            environment.clear_address();
         }
-        had_failed || !self.identity.has_failed()
+        had_failed || !self.save_state.has_failed()
     }
 }

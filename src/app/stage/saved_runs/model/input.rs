@@ -1,6 +1,6 @@
 //! Finds the run in a URL fragment, a pasted text or a file.
 
-use super::store::Snapshot;
+use super::store::EncodedRun;
 use crate::lesson::walkthrough::Walkthrough;
 use crate::scenario::Run;
 use crate::scenario::link::{self, LinkError};
@@ -21,7 +21,7 @@ fn without_suffix(fragment: &str) -> String {
 pub(crate) fn decode_fragment(fragment: &str) -> Result<Option<Run>, LinkError> {
     match Run::from_link(fragment) {
         Err(LinkError::Damaged) => Run::from_link(&without_suffix(fragment)),
-        whole => whole,
+        result => result,
     }
 }
 
@@ -68,7 +68,7 @@ pub(crate) fn branches(text: &str) -> Result<Vec<SavedBranch>, LinkError> {
     if !text.starts_with('{') {
         return Ok(vec![decode_link(text)?.ok_or(LinkError::Damaged)?.into()]);
     }
-    match Snapshot::from_file(text) {
+    match EncodedRun::from_file(text) {
         Some(backup) => backup?.branches(),
         None => Ok(vec![Run::from_json(text)?.into()]),
     }

@@ -1,7 +1,7 @@
 //! Opens a run by replaying a few thousand events per frame, so that the page stays responsive. A long replay asks for
 //! confirmation.
 
-use super::store::Snapshot;
+use super::store::EncodedRun;
 use crate::scenario::InputError;
 use crate::session::{Opening, SavedBranch, Session};
 
@@ -33,12 +33,12 @@ pub(crate) struct Replay {
     lasted_ms: f64,
     /// Whether the replay is waiting for confirmation, and whether the user has already given it.
     is_asking: bool,
-    was_asked: bool,
+    is_confirmed: bool,
 }
 
 impl Replay {
     pub(crate) fn new(branches: Vec<SavedBranch>) -> Result<Self, InputError> {
-        let mut replay = Self { branches: Vec::new(), lasted_ms: 0.0, is_asking: false, was_asked: false };
+        let mut replay = Self { branches: Vec::new(), lasted_ms: 0.0, is_asking: false, is_confirmed: false };
         for saved in branches {
             let opening = Opening::of(saved.run.clone())?.through(saved.length);
             replay.branches.push((saved, opening));
@@ -64,31 +64,31 @@ impl Replay {
     /// The progress, once the replay has lasted long enough to be shown or needs confirmation.
     pub(crate) fn progress(&self) -> Option<Progress> {
         let (done, all) = self.steps();
-        let is_noticed = self.is_asking || self.lasted_ms > PROGRESS_DELAY_MS;
-        is_noticed.then_some(Progress { done, all, is_asking: self.is_asking })
+        let is_shown = self.is_asking || self.lasted_ms > PROGRESS_DELAY_MS;
+        is_shown.then_some(Progress { done, all, is_asking: self.is_asking })
     }
 
     /// Records the user's confirmation. The replay does not ask again.
-    pub(crate) const fn allow(&mut self) {
-        (self.is_asking, self.was_asked) = (false, true);
+    pub(crate) const fn confirm(&mut self) {
+        (self.is_asking, self.is_confirmed) = (false, true);
     }
 
     /// Replays one tick's worth of steps. Returns true if the replay is complete.
     pub(crate) fn advance(&mut self, elapsed_ms: f64) -> Result<bool, InputError> {
         self.lasted_ms += elapsed_ms;
-        let (mut budget, mut is_whole) = (STEPS_PER_TICK, true);
+        let (mut budget, mut is_complete) = (STEPS_PER_TICK, true);
         for (_, opening) in &mut self.branches {
             let (done, all) = opening.progress();
-            is_whole = done == all || opening.go_on(budget)?;
-            if !is_whole {
+            is_complete = done == all || opening.go_on(budget)?;
+            if !is_complete {
                 break;
             }
             budget = budget.saturating_sub(all - done);
         }
         // Past the middle, the rest takes less time than the user has already waited.
         let (done, all) = self.steps();
-        self.is_asking = !is_whole && !self.was_asked && self.lasted_ms > CONFIRM_AFTER_MS && done < all / 2;
-        Ok(is_whole)
+        self.is_asking = !is_complete && !self.is_confirmed && self.lasted_ms > CONFIRM_AFTER_MS && done < all / 2;
+        Ok(is_complete)
     }
 
     /// Joins the replayed branches into one session.
@@ -106,8 +106,8 @@ impl Replay {
 }
 
 /// Replays a stored run at once. `None` if it is invalid, or so long that opening it would need confirmation.
-pub(crate) fn open_now(run: &Snapshot) -> Option<Session> {
-    let mut replay = Replay::new(run.branches().ok()?).ok().filter(Replay::may_continue)?;
+pub(crate) fn open_now(encoded_run: &EncodedRun) -> Option<Session> {
+    let mut replay = Replay::new(encoded_run.branches().ok()?).ok().filter(Replay::may_continue)?;
     while !replay.advance(0.0).ok()? {}
     replay.finish().ok()
 }

@@ -13,46 +13,46 @@ use crate::scenario::plain;
 use crate::text::Phrases;
 use yew::prelude::*;
 
-pub fn saved_runs(runs: &[SavedRun], on: &Callback<RunsMsg>) -> Html {
-    let row = |run: &SavedRun| html! { <Row key={run.id.clone()} run={run.clone()} on={on.clone()} /> };
+pub fn saved_runs(runs: &[SavedRun], send: &Callback<RunsMsg>) -> Html {
+    let row = |saved_run: &SavedRun| html! { <Row key={saved_run.id.clone()} saved_run={saved_run.clone()} send={send.clone()} /> };
     html! { <ul class="rows saved-runs" tabindex="-1">{ for runs.iter().map(row) }</ul> }
 }
 
 #[derive(PartialEq, Properties)]
 struct RowProps {
-    run: SavedRun,
-    on: Callback<RunsMsg>,
+    saved_run: SavedRun,
+    send: Callback<RunsMsg>,
 }
 
 #[component]
-fn Row(RowProps { run, on }: &RowProps) -> Html {
+fn Row(RowProps { saved_run, send }: &RowProps) -> Html {
     let is_confirming = use_state_eq(|| false);
-    let title = run.run.as_ref().map(|record| plain(&record.title, 80)).unwrap_or_default();
-    let summary = match &run.run {
-        Some(record) => label!(
+    let title = saved_run.run.as_ref().map(|run| plain(&run.title, 80)).unwrap_or_default();
+    let summary = match &saved_run.run {
+        Some(run) => label!(
             "saved-summary",
-            run = Phrases::standard(language(), language().words(record.protocol.family())).run(record),
-            branches = run.branches
+            run = Phrases::standard(language(), language().words(run.protocol.family())).run(run),
+            branches = saved_run.branches
         ),
         None => label!("saved-unreadable"),
     };
     let name = if title.is_empty() { summary.clone() } else { title.clone() };
-    let date = run.saved_ms.map(|ms| {
+    let date = saved_run.saved_ms.map(|ms| {
         let options = js_sys::JSON::parse(r#"{ "dateStyle": "medium", "timeStyle": "short" }"#).unwrap_or_default();
         String::from(js_sys::Date::new(&float(ms).into()).to_locale_string(language().code(), &options))
     });
-    let size = run.run.as_ref().map(|record| label!("saved-nodes", count = record.replicas));
-    let facts = [Some(summary).filter(|_| !title.is_empty()), size, date];
-    let (id, file) = (run.id.clone(), format!("{}.json", file_name(&title)));
-    let save = Callback::from(move |_| {
+    let size = saved_run.run.as_ref().map(|run| label!("saved-nodes", count = run.replicas));
+    let details = [Some(summary).filter(|_| !title.is_empty()), size, date];
+    let (id, download_name) = (saved_run.id.clone(), format!("{}.json", file_name(&title)));
+    let on_download = Callback::from(move |_| {
         if let Some(text) = store::export(&id, &Browser) {
-            download(&file, "application/json", &text);
+            download(&download_name, "application/json", &text);
         }
     });
-    let id = run.id.clone();
-    let open = on.reform(move |_| RunsMsg::OpenSaved(id.clone()));
-    let id = run.id.clone();
-    let delete = on.reform(move |_| {
+    let id = saved_run.id.clone();
+    let open = send.reform(move |_| RunsMsg::OpenSaved(id.clone()));
+    let id = saved_run.id.clone();
+    let delete = send.reform(move |_| {
         browser::focus_first(".saved-runs");
         RunsMsg::DeleteSaved(id.clone())
     });
@@ -65,10 +65,10 @@ fn Row(RowProps { run, on }: &RowProps) -> Html {
         <li>
             <Button kind={ButtonKind::Row} size={ButtonSize::Large} onclick={open}>
                 { name.clone() }
-                <span>{ facts.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</span>
+                <span>{ details.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</span>
             </Button>
             <p>
-                { action(label!("saved-download"), save) }
+                { action(label!("saved-download"), on_download) }
                 { action(if *is_confirming { label!("saved-cancel") } else { label!("saved-delete") }, toggle) }
                 if *is_confirming { { action(label!("saved-confirm-delete"), delete) } }
             </p>

@@ -9,8 +9,8 @@ use crate::scenario::link::LinkError;
 use yew::prelude::*;
 
 /// Shows the progress of a replay. A long one asks for confirmation.
-pub fn opening(Progress { done, all, is_asking }: Progress, on: &Callback<RunsMsg>) -> Html {
-    let answer = |goes_on: bool| on.reform(move |_: MouseEvent| RunsMsg::Answer(goes_on));
+pub fn replay_progress(Progress { done, all, is_asking }: Progress, send: &Callback<RunsMsg>) -> Html {
+    let answer = |should_continue: bool| send.reform(move |_: MouseEvent| RunsMsg::Answer(should_continue));
     html! {
         <div class="opening" role={is_asking.then_some("alert")}>
             <p>{ if is_asking { label!("page-long-replay") } else { label!("page-replaying") } }</p>
@@ -26,20 +26,20 @@ pub fn opening(Progress { done, all, is_asking }: Progress, on: &Callback<RunsMs
 }
 
 /// Shows why a link is invalid. No other run is shown instead.
-pub fn bad_link(error: &LinkError, has_back: bool, on: &Callback<RunsMsg>) -> Html {
-    let (heading, says) = language().bad_link(error);
+pub fn bad_link(error: &LinkError, has_back: bool, send: &Callback<RunsMsg>) -> Html {
+    let (heading, explanation) = language().bad_link(error);
     #[expect(deprecated, reason = "the released message holds a `Record`")]
-    let newcomer =
-        on.reform(|_: MouseEvent| RunsMsg::Begin(Box::new(crate::scenario::Record::newcomer().into_new_run())));
+    let start_default_run =
+        send.reform(|_: MouseEvent| RunsMsg::Begin(Box::new(crate::scenario::Record::newcomer().into_new_run())));
     html! {
         <div role="alert">
             <h1 class="headline" tabindex="-1">{ heading }</h1>
-            <p class="says">{ says }</p>
+            <p class="says">{ explanation }</p>
             <p class="do">
                 if has_back {
-                    <Button kind={ButtonKind::Primary} onclick={on.reform(|_| RunsMsg::Back)}>{ label!("page-back-to-your-run") }</Button>
+                    <Button kind={ButtonKind::Primary} onclick={send.reform(|_| RunsMsg::Back)}>{ label!("page-back-to-your-run") }</Button>
                 }
-                <Button kind={ButtonKind::primary_if(!has_back)} onclick={newcomer}>{ label!("page-start-a-new-run") }</Button>
+                <Button kind={ButtonKind::primary_if(!has_back)} onclick={start_default_run}>{ label!("page-start-a-new-run") }</Button>
             </p>
         </div>
     }

@@ -4,7 +4,7 @@
 
 use super::names::{name_of_action, name_of_win, step_name};
 use crate::app::common::view::changes::{STEPS_BACK, change_at};
-use crate::app::common::view::rpc::Namer;
+use crate::app::common::view::rpc::MessageNamer;
 use crate::raft::RoleKind;
 use crate::session::Session;
 use crate::sim::{Action, Command, MarkKind, StepTrace, TraceEventKind};
@@ -21,16 +21,19 @@ pub struct ListedStep {
 }
 
 /// Prepares the names of the messages in the recent steps.
-fn namer(session: &Session) -> Namer {
+fn message_namer(session: &Session) -> MessageNamer {
     let first = session.trace_at(session.begun().saturating_sub(STEPS_BACK));
-    Namer::since(session, first.and_then(StepTrace::at_us).unwrap_or(0))
+    MessageNamer::since(session, first.and_then(StepTrace::at_us).unwrap_or(0))
 }
 
 /// The time and the name of the last event.
 pub(crate) fn last_event(session: &Session) -> Option<(u64, String)> {
-    let here = session.begun();
-    let trace = session.trace_at(here).filter(|_| here > 0)?;
-    Some((trace.at_us()?, step_name(session, &namer(session), change_at(session, here, trace.events), trace)))
+    let current = session.begun();
+    let trace = session.trace_at(current).filter(|_| current > 0)?;
+    Some((
+        trace.at_us()?,
+        step_name(session, &message_namer(session), change_at(session, current, trace.events), trace),
+    ))
 }
 
 /// Whether the user asked for an action. The page adds a client by itself, before the user's first request.
@@ -71,19 +74,19 @@ pub struct StepFilter {
 
 /// The steps near the present, oldest first.
 pub fn listed_steps(session: &Session, filter: StepFilter) -> Vec<ListedStep> {
-    let (here, namer) = (session.begun(), namer(session));
+    let (current, namer) = (session.begun(), message_namer(session));
     let listed = |(position, trace): (u64, StepTrace<'_>)| {
         let change = change_at(session, position, trace.events);
-        let is_listed = filter.has_last_event && position == here || change.is_some() || has_user_action(trace);
+        let is_listed = filter.has_last_event && position == current || change.is_some() || has_user_action(trace);
         (is_listed && trace.at_us().is_some())
             .then(|| ListedStep { position, name: step_name(session, &namer, change, trace) })
     };
-    let early_end = here.saturating_sub(STEPS_BACK);
-    let past = session.traces().rev().filter(|&(position, _)| early_end < position && position <= here);
+    let early_end = current.saturating_sub(STEPS_BACK);
+    let past = session.traces().rev().filter(|&(position, _)| early_end < position && position <= current);
     let mut steps: Vec<_> = past.filter_map(listed).take(STEPS_MAX).collect();
     steps.extend(early_steps(session, early_end, STEPS_MAX - steps.len()));
     steps.reverse();
-    let future = session.traces().filter(|&(position, _)| filter.has_future && position > here);
+    let future = session.traces().filter(|&(position, _)| filter.has_future && position > current);
     steps.extend(future.filter_map(listed).take(STEPS_MAX));
     steps
 }

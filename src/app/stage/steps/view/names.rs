@@ -2,7 +2,7 @@
 //! notable [`Change`], such as a vote; or else the message, timer or task that triggered the step.
 
 use crate::app::common::view::flights::subject_of;
-use crate::app::common::view::rpc::Namer;
+use crate::app::common::view::rpc::MessageNamer;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::Change;
 use crate::raft::{NoteCategory, ReplicaId, RoleKind, StateMachineRequest, TaskKind, Verdict};
@@ -14,9 +14,9 @@ use crate::text::Sentence;
 use crate::{label, tr};
 
 /// The Fluent id of a sentence, the node that it is about, and a second node. With only one node, that is given twice.
-type Name = (&'static str, ReplicaId, ReplicaId);
+type NameTemplate = (&'static str, ReplicaId, ReplicaId);
 
-fn command_name(command: Command) -> Option<Name> {
+fn command_name(command: Command) -> Option<NameTemplate> {
     let id = match command {
         Command::RunNow { .. } => return None,
         Command::Crash { .. } => "step-crashes",
@@ -65,7 +65,7 @@ fn command_name(command: Command) -> Option<Name> {
 }
 
 #[deny(clippy::wildcard_enum_match_arm)]
-fn action_name(action: Action) -> Option<Name> {
+fn action_name(action: Action) -> Option<NameTemplate> {
     let id = match action {
         Action::Command(command) => return command_name(command),
         Action::SetSyncInterval { .. } => "step-sync-interval",
@@ -91,39 +91,39 @@ fn ends_prospective(trace: &[TraceEvent]) -> bool {
     roles.rfind(|role| matches!(role, RoleKind::Prospective | RoleKind::Candidate)) == Some(RoleKind::Prospective)
 }
 
-fn change_name(change: Change, trace: &[TraceEvent]) -> Option<Name> {
+fn change_name(change: Change, trace: &[TraceEvent]) -> Option<NameTemplate> {
     let is_pre_vote = trace.iter().any(|event| matches!(event.what, TraceEventKind::Note(note) if note.is_pre_vote()));
     let is_timeout = matches!(subject_of(trace), Some(EventName::Timer { .. }));
-    let alone = |id, node| (id, node, node);
+    let about_one = |id, node| (id, node, node);
     Some(match change {
-        Change::Elected { leader, .. } => alone("step-wins", leader),
-        Change::Campaigns(node) if is_timeout => alone("step-times-out", node),
-        Change::Campaigns(node) if ends_prospective(trace) => alone("step-starts-pre-vote", node),
-        Change::Campaigns(node) => alone("step-campaigns", node),
+        Change::Elected { leader, .. } => about_one("step-wins", leader),
+        Change::Campaigns(node) if is_timeout => about_one("step-times-out", node),
+        Change::Campaigns(node) if ends_prospective(trace) => about_one("step-starts-pre-vote", node),
+        Change::Campaigns(node) => about_one("step-campaigns", node),
         Change::Vote { by, to, is_yes: false } => ("step-rejects", by, to),
         Change::Vote { by, to, .. } if is_pre_vote => ("step-pre-votes", by, to),
         Change::Vote { by, to, .. } => ("step-votes", by, to),
         Change::Counted { candidate, from, is_yes: false } => ("step-counts-rejection", candidate, from),
         Change::Counted { candidate, from, .. } if is_pre_vote => ("step-counts-pre-vote", candidate, from),
         Change::Counted { candidate, from, .. } => ("step-counts", candidate, from),
-        Change::Deposed(node) => alone("step-steps-down", node),
-        Change::Stopped(node) => alone("step-stops", node),
-        Change::Started(node) => alone("step-starts", node),
-        Change::Committed { leader, .. } => alone("step-commits", leader),
+        Change::Deposed(node) => about_one("step-steps-down", node),
+        Change::Stopped(node) => about_one("step-stops", node),
+        Change::Started(node) => about_one("step-starts", node),
+        Change::Committed { leader, .. } => about_one("step-commits", leader),
         Change::Log(node)
             if trace.iter().any(
-                |it| matches!(it.what, TraceEventKind::Note(note) if note.summary().theme == NoteCategory::Log),
+                |event| matches!(event.what, TraceEventKind::Note(note) if note.summary().theme == NoteCategory::Log),
             ) =>
         {
-            alone("step-appends", node)
+            about_one("step-appends", node)
         }
-        Change::Cut(node) => alone("step-truncates", node),
+        Change::Cut(node) => about_one("step-truncates", node),
         _ => return None,
     })
 }
 
 /// The name of a step in which a node finishes slow work, such as a disk sync, or is busy with it.
-const fn work_name((node, note): (ReplicaId, ExtendedNote)) -> Option<Name> {
+const fn work_name((node, note): (ReplicaId, ExtendedNote)) -> Option<NameTemplate> {
     let id = match note {
         ExtendedNote::WorkFinished { work: WorkKind::Apply, .. } => "step-applied",
         ExtendedNote::WorkFinished { work: WorkKind::Snapshot, .. } => "step-snapshot-finished",
@@ -135,12 +135,12 @@ const fn work_name((node, note): (ReplicaId, ExtendedNote)) -> Option<Name> {
     Some((id, node, node))
 }
 
-fn sentence((id, node, other): Name) -> Sentence {
+fn sentence((id, node, other): NameTemplate) -> Sentence {
     tr!(id, node = language().who(node), other = language().who(other))
 }
 
 /// The name of a delivery, a timer or a task.
-fn trigger_name(session: &Session, namer: &Namer, event: &TraceEvent) -> Option<Sentence> {
+fn trigger_name(session: &Session, namer: &MessageNamer, event: &TraceEvent) -> Option<Sentence> {
     let node = language().who(match event.what {
         TraceEventKind::Command(Command::RunNow { event: EventName::Client { client, .. } }) => client_id(client),
         _ => event.replica,
@@ -148,7 +148,7 @@ fn trigger_name(session: &Session, namer: &Namer, event: &TraceEvent) -> Option<
     let task = |kind| wording::plain(session, &language().task(kind));
     let timer = match event.what {
         TraceEventKind::Delivered { from, number, summary, .. } => {
-            let rpc = summary.kind.rpc().map(|_| namer.summary((from, event.replica, number), &summary).name);
+            let rpc = summary.kind.rpc().map(|_| namer.name_summary((from, event.replica, number), &summary).name);
             let message = match (rpc, summary.verdict) {
                 (Some(rpc), Verdict::REQUEST) => rpc,
                 (Some(rpc), _) => label!("step-response", rpc = rpc),
@@ -171,12 +171,17 @@ fn trigger_name(session: &Session, namer: &Namer, event: &TraceEvent) -> Option<
     Some(tr!("step-timer", node = node, name = timer))
 }
 
-pub(crate) fn step_name(session: &Session, namer: &Namer, change: Option<Change>, trace: StepTrace<'_>) -> String {
-    let command = trace.events.iter().find_map(|event| match event.what {
+pub(crate) fn step_name(
+    session: &Session,
+    namer: &MessageNamer,
+    change: Option<Change>,
+    trace: StepTrace<'_>,
+) -> String {
+    let action = trace.events.iter().find_map(|event| match event.what {
         TraceEventKind::Command(command) => Some(command.into()),
         _ => None,
     });
-    let notable = trace.action().or(command).and_then(action_name).or_else(|| change_name(change?, trace.events));
+    let notable = trace.action().or(action).and_then(action_name).or_else(|| change_name(change?, trace.events));
     let trigger = || trace.events.iter().find_map(|event| trigger_name(session, namer, event));
     let work = || trace.notes().find_map(work_name).map(sentence);
     let ends_work = trace.notes().any(|(_, note)| matches!(note, ExtendedNote::WorkFinished { .. }));

@@ -5,8 +5,8 @@ use crate::app::stage::cluster::model::actions::{ClusterAction, Selected, comman
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::offer::{Menu, Offer};
-use crate::app::stage::story::view::bidders::{obstacle, reachable_leaders};
-use crate::app::stage::story::view::words::{price, who};
+use crate::app::stage::story::view::bidders::{bidding_obstacle, reachable_leaders};
+use crate::app::stage::story::view::names::{node_name, price};
 use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::lesson::story::{Bidder, Vocabulary, next_bid};
@@ -19,7 +19,7 @@ fn bid_offers(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> Vec<
         (reachable_leaders(session.sim(), bidder).collect(), price(next_bid(session, bidder)));
     let text = |node| match leaders.len() {
         1 => label!("story-bid", price = price.as_str()),
-        _ => label!("story-bid-at", price = price.as_str(), who = who(node, vocabulary).to_lowercase()),
+        _ => label!("story-bid-at", price = price.as_str(), who = node_name(node, vocabulary).to_lowercase()),
     };
     leaders.iter().map(|&node| Offer::new(text(node), Effect::Bid(bidder, node))).collect()
 }
@@ -37,18 +37,19 @@ fn node_actions(session: &Session, node: ReplicaId) -> Vec<(&'static str, Cluste
 /// The allowed actions for the selection. `None` if nothing is selected, or a bidder is selected in a task without
 /// bids.
 pub fn menu(run: RunContext<'_>, session: &Session, vocabulary: Vocabulary) -> Option<Menu> {
-    let subject = run.look.chosen?;
+    let subject = run.view_state.chosen?;
     let mut note = label!("story-no-actions");
     let offers = if let Selected::Client(number) = subject {
         let bidder = *Bidder::ALL.get(usize::from(number)).filter(|_| run.allows_any(&[Tool::Write]))?;
-        note = obstacle(session, bidder, vocabulary).map_or(note, |receipt| receipt.lines.concat());
+        note = bidding_obstacle(session, bidder, vocabulary).map_or(note, |receipt| receipt.lines.concat());
         bid_offers(session, bidder, vocabulary)
     } else {
-        let own = if let Selected::Node(node) = subject { node_actions(session, node) } else { Vec::new() };
+        let on_node = if let Selected::Node(node) = subject { node_actions(session, node) } else { Vec::new() };
         // Before terms, the story has no rule for two primaries that meet.
         let can_heal = session.sim().groups().last() > 0 && vocabulary >= Vocabulary::Terms;
-        let all = own.into_iter().chain(can_heal.then_some(("page-heal-partition", ClusterAction::HEAL)));
-        all.map(|(id, act)| (id, commands(session, act)))
+        let actions = on_node.into_iter().chain(can_heal.then_some(("page-heal-partition", ClusterAction::HEAL)));
+        actions
+            .map(|(id, action)| (id, commands(session, action)))
             .filter(|(_, commands)| !commands.is_empty() && run.allows(commands))
             .map(|(id, commands)| Offer::new(label!(id), Effect::perform(commands)))
             .collect()

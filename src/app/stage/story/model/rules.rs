@@ -15,24 +15,28 @@ pub struct InventedRule<'a> {
 
 /// Whether the current chapter's rule is listed yet. It is once the chapter is complete, or once the run of the correct
 /// repair has reached the [beat](crate::lesson::beat::Beat) at which the rule takes effect.
-fn has_own_rule(run: RunContext<'_>, place: StoryPlace<'_>) -> bool {
-    let Some(passage) = run.school.unfinished_passage() else { return place.is_complete };
-    let is_sound_trial = place.trial.is_some() && place.clip.flaw.is_none();
-    let is_reached =
-        passage.index > place.clip.deciding || passage.index == place.clip.deciding && run.reached_beat().is_some();
-    is_sound_trial && is_reached
+fn is_current_rule_revealed(run: RunContext<'_>, story_place: StoryPlace<'_>) -> bool {
+    let Some(passage) = run.lesson_player.unfinished_passage() else { return story_place.is_complete };
+    let is_correct_repair = story_place.trial.is_some() && story_place.clip.flaw.is_none();
+    let is_reached = passage.index > story_place.clip.deciding
+        || passage.index == story_place.clip.deciding && run.reached_beat().is_some();
+    is_correct_repair && is_reached
 }
 
-pub fn invented_rules<'a>(run: RunContext<'_>, place: StoryPlace<'a>) -> Vec<InventedRule<'a>> {
-    let past = place.story.chapters.iter().take(place.index + usize::from(has_own_rule(run, place)));
+pub fn invented_rules<'a>(run: RunContext<'_>, story_place: StoryPlace<'a>) -> Vec<InventedRule<'a>> {
+    let chapters = story_place
+        .story
+        .chapters
+        .iter()
+        .take(story_place.index + usize::from(is_current_rule_revealed(run, story_place)));
     let rules: Vec<_> =
-        past.filter_map(|chapter| Some((chapter, place.story.text_of(chapter).rule.as_deref()?))).collect();
-    let suspends = rules.last().is_some_and(|(chapter, _)| chapter.suspends_rule);
+        chapters.filter_map(|chapter| Some((chapter, story_place.story.text_of(chapter).rule.as_deref()?))).collect();
+    let last_suspends_previous = rules.last().is_some_and(|(chapter, _)| chapter.suspends_rule);
     (rules.iter().enumerate())
         .map(|(index, &(chapter, text))| InventedRule {
             text,
-            is_new: chapter.id == place.chapter.id,
-            is_suspended: suspends && index + 2 == rules.len(),
+            is_new: chapter.id == story_place.chapter.id,
+            is_suspended: last_suspends_previous && index + 2 == rules.len(),
         })
         .collect()
 }

@@ -2,7 +2,7 @@
 //! [story](crate::app::stage::story), such as a stored auction price or a vote. Each kind appears only once the
 //! [`Vocabulary`], the concepts introduced so far, includes it.
 
-use super::words::price;
+use super::names::price;
 use crate::app::stage::cluster::view::badges::{Badges, open_vote};
 use crate::app::stage::cluster::view::ballot::Ballot;
 use crate::app::stage::cluster::view::scene::Scene;
@@ -14,7 +14,7 @@ use crate::sim::{Action, Command};
 
 /// The name and the content of a box beside a server: the spare machine that is going to replace it, or the archive of
 /// its disk.
-fn reserve(session: &Session, id: ReplicaId) -> Option<(String, String)> {
+fn spare_or_archive(session: &Session, id: ReplicaId) -> Option<(String, String)> {
     session.actions().iter().find_map(|placed| match placed.command {
         Action::Command(Command::Restart { replica, is_wiped: true }) if replica == id => {
             (placed.step >= session.position()).then(|| (label!("story-spare"), label!("story-empty")))
@@ -47,7 +47,7 @@ pub fn story_badges(session: &Session, vocabulary: Vocabulary, keeps_tally: bool
             vote: open_vote(sim, id).filter(|_| vocabulary >= Vocabulary::Terms),
             value: has_values.then(|| values(sim, id).last().map_or_else(|| label!("story-empty"), price)),
             note: volatile_vote(session, id),
-            reserve: reserve(session, id),
+            reserve: spare_or_archive(session, id),
             ..Badges::of_ballot(session, ballot)
         }
     };
@@ -55,7 +55,7 @@ pub fn story_badges(session: &Session, vocabulary: Vocabulary, keeps_tally: bool
 }
 
 /// Writes the remaining time beside each timer that runs by itself. It is accurate only while the run is paused.
-pub fn add_times(badges: &mut [Badges], scene: &Scene, session: &Session, vocabulary: Vocabulary) {
+pub fn add_remaining_times(badges: &mut [Badges], scene: &Scene, session: &Session, vocabulary: Vocabulary) {
     let is_random = session.base().protocol.timing().timeout_spread_ms > Some(0);
     let id = match (is_random, vocabulary) {
         (true, _) => "story-random-time-left",

@@ -5,7 +5,7 @@
 //! The simulation appends a bid instantly, without a message. This file adds an arrow for the [`BID_LATENCY_US`] before
 //! that event, and one for the answer after the commit.
 
-use super::words::{bidder_name, price, who};
+use super::names::{bidder_name, node_name, price};
 use crate::app::stage::cluster::view::clients::{NamedClient, RECEIPT_LINES_MAX, Receipt, ReceiptState};
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::NO_TERM;
@@ -23,11 +23,11 @@ pub fn reachable_leaders(sim: &Sim, bidder: Bidder) -> impl Iterator<Item = Repl
 
 fn receipt(story::Receipt { bid, status }: story::Receipt, vocabulary: Vocabulary) -> Receipt {
     let price = price(bid.value);
-    let node = |id| who(id, vocabulary).to_lowercase();
-    let broken = |why| (vec![label!("story-promised", price = price.as_str()), why], ReceiptState::Broken);
+    let node = |id| node_name(id, vocabulary).to_lowercase();
+    let broken = |reason| (vec![label!("story-promised", price = price.as_str()), reason], ReceiptState::Broken);
     let (lines, state) = match status {
-        Status::Waiting => (vec![label!("story-waiting", price = price.as_str())], ReceiptState::Open),
-        Status::Unanswered => (vec![label!("story-unanswered", price = price.as_str())], ReceiptState::Open),
+        Status::Waiting => (vec![label!("story-waiting", price = price.as_str())], ReceiptState::Pending),
+        Status::Unanswered => (vec![label!("story-unanswered", price = price.as_str())], ReceiptState::Pending),
         Status::Saved => (vec![label!("story-saved", value = price.as_str())], ReceiptState::Saved),
         Status::Unavailable => broken(label!("story-unavailable")),
         Status::MissingOn(id) | Status::ReplacedOn(id) => broken(label!("story-missing", who = node(id))),
@@ -36,7 +36,7 @@ fn receipt(story::Receipt { bid, status }: story::Receipt, vocabulary: Vocabular
 }
 
 /// A label that says why a bidder cannot simply bid: it reaches no leader, or several.
-pub fn obstacle(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> Option<Receipt> {
+pub fn bidding_obstacle(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> Option<Receipt> {
     let text = match (reachable_leaders(session.sim(), bidder).count(), vocabulary) {
         // The tour shows its servers before it introduces leaders.
         (0, Vocabulary::Server) if session.sim().replicas() > 1 => return None,
@@ -46,7 +46,7 @@ pub fn obstacle(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> Op
         (2.., _) if Flaw::TwoLeaders.holds(session) => label!("story-which-leader"),
         _ => return None,
     };
-    Some(Receipt { lines: vec![text], state: ReceiptState::Open })
+    Some(Receipt { lines: vec![text], state: ReceiptState::Pending })
 }
 
 /// As many receipts as fit, in their order. Broken promises take precedence, and then the latest.
@@ -62,7 +62,7 @@ fn most_important(all: Vec<Receipt>) -> Vec<Receipt> {
 /// Shows the client's latest pending receipt as a failure, for a run in which no answer will ever come.
 pub fn mark_endless_wait(client: &mut NamedClient) {
     let mut receipts = std::mem::take(&mut client.receipts);
-    if let Some(waiting) = receipts.iter_mut().rfind(|receipt| receipt.state == ReceiptState::Open) {
+    if let Some(waiting) = receipts.iter_mut().rfind(|receipt| receipt.state == ReceiptState::Pending) {
         waiting.lines.push(label!("story-bidding-stopped"));
         waiting.state = ReceiptState::Broken;
     }
@@ -71,7 +71,7 @@ pub fn mark_endless_wait(client: &mut NamedClient) {
 
 pub fn named_bidder(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> NamedClient {
     let own = receipts(session).into_iter().filter(|receipt| receipt.bid.bidder == bidder);
-    let all = own.map(|it| receipt(it, vocabulary)).chain(obstacle(session, bidder, vocabulary));
+    let all = own.map(|it| receipt(it, vocabulary)).chain(bidding_obstacle(session, bidder, vocabulary));
     NamedClient {
         name: bidder_name(bidder),
         receipts: most_important(all.collect()),
@@ -101,9 +101,9 @@ fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
 }
 
 /// The arrow of a bid, or of its acknowledgement.
-fn flight(bid: Bid, node: ReplicaId, manner: MessageStyle, sent_us: u64, vocabulary: Vocabulary) -> Flight {
-    let mut ends = [(client_id(bid.bidder as u8), bidder_name(bid.bidder)), (node, who(node, vocabulary))];
-    let says = if manner == MessageStyle::REQUEST {
+fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabulary: Vocabulary) -> Flight {
+    let mut ends = [(client_id(bid.bidder as u8), bidder_name(bid.bidder)), (node, node_name(node, vocabulary))];
+    let text = if style == MessageStyle::REQUEST {
         label!("story-arrow-bid", price = price(bid.value))
     } else {
         ends.reverse();
@@ -115,9 +115,9 @@ fn flight(bid: Bid, node: ReplicaId, manner: MessageStyle, sent_us: u64, vocabul
         from,
         to,
         number: u32::try_from(bid.value).unwrap_or(u32::MAX),
-        manner,
-        label: label!("story-message", name = says.trim(), from = sender, to = receiver),
-        says,
+        manner: style,
+        label: label!("story-message", name = text.trim(), from = sender, to = receiver),
+        says: text,
         is_touched: false,
         entries: Vec::new(),
         term: NO_TERM,

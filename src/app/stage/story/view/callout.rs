@@ -5,7 +5,7 @@
 //! The story's early protocols are Raft with rules disabled. The usual bubble would call such a rule changed, but here
 //! it has not been invented yet. The values still come from the usual bubble and its check.
 
-use super::words::{price, who};
+use super::names::{node_name, price};
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::callout::view::speaker::Reason;
 use crate::decision::{Decision, Outcome};
@@ -26,11 +26,11 @@ type Statement = (String, String);
 
 impl Narrator<'_> {
     fn name(&self, id: ReplicaId) -> String {
-        who(id, self.vocabulary)
+        node_name(id, self.vocabulary)
     }
 
     /// Whether the run alters Raft in the named way, such as `longest_log_wins`.
-    fn has_change(&self, name: &str) -> bool {
+    fn has_rule_change(&self, name: &str) -> bool {
         self.session.base().protocol.changes().contains(&name)
     }
 
@@ -39,7 +39,7 @@ impl Narrator<'_> {
     }
 
     /// How many copies the leader has counted, and how many it needs.
-    fn copies(&self, leader: ReplicaId, have: u32) -> Option<String> {
+    fn copy_count_text(&self, leader: ReplicaId, have: u32) -> Option<String> {
         let sim = self.session.sim();
         let need = sim.settings().protocol.committers(sim.votes(leader)?.voters).majority();
         let machines = label!(if self.vocabulary < Vocabulary::Roles { "story-servers" } else { "story-nodes" });
@@ -51,7 +51,7 @@ impl Narrator<'_> {
     }
 
     /// Says that a price is not saved or committed yet.
-    fn refusal(&self, price: &str) -> String {
+    fn not_saved_text(&self, price: &str) -> String {
         label!(
             if self.vocabulary < Vocabulary::Logs { "story-says-not-saved" } else { "story-says-no-commit" },
             price = price
@@ -69,15 +69,15 @@ impl Narrator<'_> {
             _ if values(self.session.sim(), *node).nth(offset.try_into().ok()?).is_some_and(is_saved) => {
                 label!("story-says-unaware", price = price)
             }
-            _ => self.refusal(&price),
+            _ => self.not_saved_text(&price),
         };
         if *outcome == Outcome::AwaitReplicas || !decision.check.has_failed() {
-            return Some((result, self.copies(*node, have)?));
+            return Some((result, self.copy_count_text(*node, have)?));
         }
         let sim = self.session.sim();
         let (term, own) = (sim.log(*node)?.get(offset)?.epoch, sim.status(*node)?.epoch);
         let text = match outcome {
-            _ if self.vocabulary < Vocabulary::Logs => self.copies(*node, have)?,
+            _ if self.vocabulary < Vocabulary::Logs => self.copy_count_text(*node, have)?,
             Outcome::Commit => label!("story-says-any-term", have = have, term = term, own = own),
             _ => label!("story-says-old-term", have = have, term = term, own = own),
         };
@@ -93,7 +93,7 @@ impl Narrator<'_> {
         } else {
             label!("story-says-deny", who = candidate.to_lowercase())
         };
-        let earlier = || {
+        let earlier_vote = || {
             Some(if check.node(&["votedFor"])? == callout.node {
                 label!("story-myself")
             } else {
@@ -102,16 +102,18 @@ impl Narrator<'_> {
         };
         let lengths = check.compared(&["lastLogIndex"]);
         let text = match check.name {
-            RuleName::OneVote if is_granted => label!("story-says-second-vote", who = earlier()?),
-            RuleName::OneVote if self.vocabulary < Vocabulary::Terms => label!("story-says-voted", who = earlier()?),
+            RuleName::OneVote if is_granted => label!("story-says-second-vote", who = earlier_vote()?),
+            RuleName::OneVote if self.vocabulary < Vocabulary::Terms => {
+                label!("story-says-voted", who = earlier_vote()?)
+            }
             _ if self.vocabulary < Vocabulary::Terms => is_granted.then(|| label!("story-says-asked"))?,
             RuleName::UpToDate if self.vocabulary < Vocabulary::Logs => {
                 label!("story-says-first-vote", term = self.session.sim().status(callout.node)?.epoch)
             }
-            RuleName::UpToDate if self.has_change("longest_log_wins") => {
+            RuleName::UpToDate if self.has_rule_change("longest_log_wins") => {
                 label!("story-says-only-lengths", theirs = lengths?.theirs, own = lengths?.own)
             }
-            RuleName::UpToDate if self.has_change("last_term_only") => {
+            RuleName::UpToDate if self.has_rule_change("last_term_only") => {
                 let terms = check.compared(&["lastLogTerm"])?;
                 label!("story-says-only-terms", theirs = terms.theirs, own = terms.own)
             }
@@ -150,7 +152,7 @@ impl Narrator<'_> {
     }
 
     /// Rewords the usual callout. `None` if the story has not introduced this kind of decision.
-    fn decision(&self, callout: Callout, decision: &Decision) -> Option<Callout> {
+    fn reword(&self, callout: Callout, decision: &Decision) -> Option<Callout> {
         let (result, text) = match callout.outcome {
             Outcome::Commit | Outcome::RefuseCommit | Outcome::AwaitReplicas => self.commit(&callout, decision)?,
             Outcome::GrantVote | Outcome::RejectVote => self.vote(&callout, decision)?,
@@ -166,14 +168,14 @@ impl Narrator<'_> {
         // A node that counts only itself needs no mark.
         let counted = Some(callout.reason.counted).filter(|nodes| nodes.len() > 1).unwrap_or_default();
         let reason = Reason { text, counted, ..callout.reason };
-        Some(Callout { speaker: self.name(callout.node), result, reason, ..callout })
+        Some(Callout { speaker_name: self.name(callout.node), result, reason, ..callout })
     }
 
     /// The callout for an event without a recorded decision: a node has become a candidate, or a leader has received a
     /// bid that it cannot save yet.
-    fn wait(&self) -> Option<Callout> {
+    fn waiting_callout(&self) -> Option<Callout> {
         let (session, sim) = (self.session, self.session.sim());
-        let is_candidacy = |what| matches!(what, TraceEventKind::Note(note) if note.role_change().is_some_and(|it| it.to == RoleKind::Candidate));
+        let is_candidacy = |kind| matches!(kind, TraceEventKind::Note(note) if note.role_change().is_some_and(|change| change.to == RoleKind::Candidate));
         let (node, outcome, result, reason) = match sim.last_step().iter().find(|event| is_candidacy(event.what)) {
             Some(event) if self.vocabulary >= Vocabulary::Votes => (
                 event.replica,
@@ -184,21 +186,21 @@ impl Narrator<'_> {
             _ => {
                 let receipt = receipts(session)
                     .pop()
-                    .filter(|it| it.status == Status::Waiting && it.bid.at_us == sim.now_us())?;
+                    .filter(|receipt| receipt.status == Status::Waiting && receipt.bid.at_us == sim.now_us())?;
                 let (node, offset) = (receipt.bid.node, offset_of(sim, receipt.bid.value)? as u64);
-                let reason = Reason { entries: vec![(node, offset)], ..self.copies(node, 1)?.into() };
-                (node, Outcome::AwaitReplicas, self.refusal(&price(receipt.bid.value)), reason)
+                let reason = Reason { entries: vec![(node, offset)], ..self.copy_count_text(node, 1)?.into() };
+                (node, Outcome::AwaitReplicas, self.not_saved_text(&price(receipt.bid.value)), reason)
             }
         };
         Some(Callout {
             node,
-            speaker: self.name(node),
+            speaker_name: self.name(node),
             peer: None,
             outcome,
-            first_result: None,
+            role_change: None,
             result,
             reason,
-            departure: None,
+            standard_outcome: None,
         })
     }
 }
@@ -206,6 +208,6 @@ impl Narrator<'_> {
 /// The callout for the last event. `None` if the last event has nothing that the story can tell yet.
 pub fn story_callout(session: &Session, vocabulary: Vocabulary) -> Option<Callout> {
     let narrator = Narrator { session, vocabulary };
-    let decided = Callout::with_decision(session).and_then(|(callout, decision)| narrator.decision(callout, &decision));
-    decided.or_else(|| narrator.wait())
+    let decided = Callout::with_decision(session).and_then(|(callout, decision)| narrator.reword(callout, &decision));
+    decided.or_else(|| narrator.waiting_callout())
 }

@@ -4,6 +4,6 @@
 pub mod badges;
 pub mod bidders;
 pub mod callout;
+pub mod names;
 pub mod scene;
 pub mod table;
-pub mod words;

@@ -2,10 +2,10 @@
 //! which builds up Raft one concept at a time. Whatever is not yet in the [`Vocabulary`] is hidden or renamed: at
 //! first, a leader is a "primary", AppendEntries is a "copy", and there are no terms.
 
-use super::words::{price, who};
+use super::names::{node_name, price};
 use crate::app::common::view::rpc::carried_entries;
 use crate::app::common::view::wording::language;
-use crate::app::stage::cluster::view::cargo::Cargoes;
+use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::{NO_TERM, Node, Scene};
 use crate::label;
@@ -25,7 +25,7 @@ fn message_name(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
     let is_vote = flight.kind == Traffic::Votes as usize;
     let for_candidate =
         |message: &str, id: ReplicaId| label!(message, vote = label!("callout-vote"), node = id.to_string());
-    let (needs, name) = match flight.manner {
+    let (required, name) = match flight.manner {
         _ if flight.is_no && is_vote => {
             (Vocabulary::Votes, format!("\n✗ {}", for_candidate("arrow-no-vote-for", flight.to)))
         }
@@ -41,26 +41,33 @@ fn message_name(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
         MessageStyle::REQUEST => (Vocabulary::Backups, label!("story-arrow-copy")),
         MessageStyle::RESPONSE => (Vocabulary::Confirmations, format!("\n✓ {}", label!("story-arrow-confirmed"))),
     };
-    (vocabulary >= needs).then_some(name)
+    (vocabulary >= required).then_some(name)
 }
 
 /// The simplified message, or `None` to hide it. Its name is removed so that it cannot be selected, because the story
 /// has no inspector. Only a duplicate keeps the name, which tells it from its original.
-fn message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
+fn simplify_message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
     let flight = Flight { name: flight.name.filter(|&(.., is_copy)| is_copy), ..flight.clone() };
     if vocabulary == Vocabulary::Rpcs {
         return Some(flight);
     }
-    let says = message_name(&flight, vocabulary)?;
-    let end = |id| if client_number(id).is_some() { label!("page-client") } else { who(id, vocabulary) };
-    let label = label!("story-message", name = says.trim(), from = end(flight.from), to = end(flight.to));
-    Some(Flight { says, label, term: if vocabulary >= Vocabulary::Terms { flight.term } else { NO_TERM }, ..flight })
+    let text = message_name(&flight, vocabulary)?;
+    let endpoint_name =
+        |id| if client_number(id).is_some() { label!("page-client") } else { node_name(id, vocabulary) };
+    let label =
+        label!("story-message", name = text.trim(), from = endpoint_name(flight.from), to = endpoint_name(flight.to));
+    Some(Flight {
+        says: text,
+        label,
+        term: if vocabulary >= Vocabulary::Terms { flight.term } else { NO_TERM },
+        ..flight
+    })
 }
 
 /// Labels the entries in flight with the auction prices that they hold.
-pub fn with_prices(mut cargoes: Cargoes, session: &Session) -> Cargoes {
+pub fn with_prices(mut entries_by_message: CarriedEntriesByMessage, session: &Session) -> CarriedEntriesByMessage {
     for (key, flight) in session.sim().flights() {
-        if let Some(cargo) = cargoes.get_mut(&(key.from, key.to, key.number))
+        if let Some(cargo) = entries_by_message.get_mut(&(key.from, key.to, key.number))
             && let Some(records) = carried_entries(&flight.message, key.from)
         {
             let prices = records.entries().iter().filter_map(|entry| match entry.payload {
@@ -70,10 +77,10 @@ pub fn with_prices(mut cargoes: Cargoes, session: &Session) -> Cargoes {
             cargo.text = prices.collect::<Vec<_>>().join(" ");
         }
     }
-    cargoes
+    entries_by_message
 }
 
-pub struct Retelling {
+pub struct SceneSimplifier {
     vocabulary: Vocabulary,
     /// Whether the run shows a safety failure, so that the nodes involved are marked.
     is_unsafe: bool,
@@ -81,25 +88,25 @@ pub struct Retelling {
     viewer: Option<ReplicaId>,
 }
 
-impl Retelling {
+impl SceneSimplifier {
     pub fn new(session: &Session, vocabulary: Vocabulary, viewer: Option<ReplicaId>) -> Self {
         Self { vocabulary, is_unsafe: Flaw::UNSAFE.iter().any(|flaw| flaw.holds(session)), viewer }
     }
 
-    pub fn scene(&self, scene: Scene) -> Scene {
+    pub fn simplify(&self, scene: Scene) -> Scene {
         let Scene { nodes, observers, flights, groups, links, client, .. } = scene;
         // A heartbeat is hidden if its link has a more important message.
-        let gives_way = |flight: &Flight| {
+        let is_hidden = |flight: &Flight| {
             flight.manner == MessageStyle::HEARTBEAT
                 && flights.iter().any(|other| !other.is_quiet && (other.from, other.to) == (flight.from, flight.to))
         };
-        let shown = flights.iter().filter(|flight| !gives_way(flight));
-        let flights = shown.filter_map(|flight| message(flight, self.vocabulary)).map(Rc::new).collect();
-        let nodes = nodes.iter().map(|node| Rc::new(self.node(node))).collect();
+        let shown = flights.iter().filter(|flight| !is_hidden(flight));
+        let flights = shown.filter_map(|flight| simplify_message(flight, self.vocabulary)).map(Rc::new).collect();
+        let nodes = nodes.iter().map(|node| Rc::new(self.simplify_node(node))).collect();
         Scene { observers, flights, groups, links, client, ..Scene::of_nodes(nodes) }
     }
 
-    fn node(&self, node: &Node) -> Node {
+    fn simplify_node(&self, node: &Node) -> Node {
         let vocabulary = self.vocabulary;
         let is_broken =
             self.is_unsafe && (node.is_broken || vocabulary < Vocabulary::Logs && node.role == Some(RoleKind::Leader));
@@ -107,9 +114,10 @@ impl Retelling {
             return Node { is_broken, ..node.clone() };
         }
         let word = self.role_word(node);
-        let name = format!("{}, {word}", who(node.id, vocabulary));
-        let fuse = node.fuse.filter(|fuse| vocabulary >= Vocabulary::Roles || fuse.whole_us <= TAKEOVER_MAX_US);
-        Node { name, hint: String::new(), word, is_broken, term: NO_TERM, fuse, ..node.clone() }
+        let name = format!("{}, {word}", node_name(node.id, vocabulary));
+        let timer_ring =
+            node.fuse.filter(|timer_ring| vocabulary >= Vocabulary::Roles || timer_ring.whole_us <= TAKEOVER_MAX_US);
+        Node { name, hint: String::new(), word, is_broken, term: NO_TERM, fuse: timer_ring, ..node.clone() }
     }
 
     /// The word inside a node, such as "server", "primary" or "backup".

@@ -1,9 +1,9 @@
 //! Simplifies the [node table](crate::app::stage::node_table) for the [story](crate::app::stage::story), whose log
 //! entries are bids in an auction. It keeps the column widths of the full table.
 
-use super::words::price;
-use crate::app::stage::node_table::view::columns::State;
-use crate::app::stage::node_table::view::table::{Mark, NodeTable};
+use super::names::price;
+use crate::app::stage::node_table::view::columns::SlotState;
+use crate::app::stage::node_table::view::table::{CellMark, NodeTable};
 use crate::lesson::story::{committed_values, values};
 use crate::sim::Sim;
 use std::rc::Rc;
@@ -12,18 +12,22 @@ use std::rc::Rc;
 pub fn only_logs(mut table: NodeTable, sim: &Sim) -> NodeTable {
     for row in table.rows.iter_mut().map(Rc::make_mut) {
         row.trailing.clear();
-        let known = committed_values(sim, row.id).count() as u64;
+        let committed_end = committed_values(sim, row.id).count() as u64;
         for cell in &mut row.cells {
-            cell.marks.retain(|&mark| matches!(mark, Mark::Changed | Mark::Framed));
+            cell.marks.retain(|&mark| matches!(mark, CellMark::Changed | CellMark::Framed));
             if !cell.command.is_empty() {
                 let value = usize::try_from(cell.column.first).ok().and_then(|offset| values(sim, row.id).nth(offset));
                 cell.command = value.map(price).unwrap_or_default();
             }
             cell.slot.state = match cell.slot.state {
-                State::Unannounced => State::Committed,
-                State::Conflicting | State::Superseded | State::Extra if cell.column.last < known => State::Committed,
-                State::Conflicting | State::Superseded | State::Extra => State::Uncommitted,
-                State::Missing => State::Empty,
+                SlotState::Unannounced => SlotState::Committed,
+                SlotState::Conflicting | SlotState::Superseded | SlotState::Extra
+                    if cell.column.last < committed_end =>
+                {
+                    SlotState::Committed
+                }
+                SlotState::Conflicting | SlotState::Superseded | SlotState::Extra => SlotState::Uncommitted,
+                SlotState::Missing => SlotState::Empty,
                 state => state,
             };
         }

@@ -2,10 +2,10 @@
 //! the times of an imported log. Dragging on it seeks.
 
 use crate::app::stage::cluster::ui::svg::px;
-use crate::app::stage::cluster::ui::term_colours::hue;
+use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::shapes::{shape, text_columns, translation};
 use crate::app::stage::playback::model::speed::float;
-use crate::app::stage::timeline::view::reigns::{Axis, LeaderPeriod, LeaderTimeline};
+use crate::app::stage::timeline::view::leader_timeline::{Axis, LeaderPeriod, LeaderTimeline};
 use crate::label;
 use crate::raft::RoleKind;
 use std::rc::Rc;
@@ -19,15 +19,15 @@ const BAR_TOP: f64 = 10.0;
 const BAR_HEIGHT: f64 = 17.0;
 const BAR_BOTTOM: f64 = BAR_TOP + BAR_HEIGHT;
 /// The height of the strip for a leader that has a successor, but has not stepped down.
-const STRIP: f64 = 4.0;
+const STRIP_HEIGHT: f64 = 4.0;
 /// The depths below the bar at which branches are drawn, in turn.
 const BRANCH_DEPTHS: [f64; 3] = [2.5, 5.0, 7.5];
 /// The width of a label of the axis.
 const TICK_WIDTH: f64 = 72.0;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct TimeLineProps {
-    pub reigns: Rc<LeaderTimeline>,
+pub struct TimelineBarProps {
+    pub timeline: Rc<LeaderTimeline>,
     /// The labels for an imported log.
     pub axis: Option<Rc<Axis>>,
     /// The start and the end of each other branch.
@@ -36,30 +36,30 @@ pub struct TimeLineProps {
     pub width: f64,
     pub rem: f64,
     /// The playhead, which each animation frame moves.
-    pub now: NodeRef,
+    pub playhead: NodeRef,
     /// The clipping rectangle, which each animation frame extends to the playhead.
-    pub past: NodeRef,
+    pub past_clip: NodeRef,
     /// Seeks to a time, in microseconds.
-    pub on_go: Callback<u64>,
+    pub on_seek: Callback<u64>,
 }
 
 /// The horizontal position of a time.
-pub fn at(reigns: &LeaderTimeline, width: f64, rem: f64, us: u64) -> f64 {
+pub fn x_at_time(timeline: &LeaderTimeline, width: f64, rem: f64, us: u64) -> f64 {
     let margin = MARGIN * rem / 16.0;
-    margin + float(us.min(reigns.until_us)) / float(reigns.until_us.max(1)) * (width - 2.0 * margin).max(1.0)
+    margin + float(us.min(timeline.until_us)) / float(timeline.until_us.max(1)) * (width - 2.0 * margin).max(1.0)
 }
 
 /// The time at a horizontal position.
 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a time of a run, not below 0")]
-fn time_at(reigns: &LeaderTimeline, width: f64, rem: f64, x: f64) -> u64 {
+fn time_at(timeline: &LeaderTimeline, width: f64, rem: f64, x: f64) -> u64 {
     let margin = MARGIN * rem / 16.0;
-    let part = (x - margin) / (width - 2.0 * margin).max(1.0);
-    ((part.clamp(0.0, 1.0) * float(reigns.until_us)) as u64).min(reigns.known_us)
+    let fraction = (x - margin) / (width - 2.0 * margin).max(1.0);
+    ((fraction.clamp(0.0, 1.0) * float(timeline.until_us)) as u64).min(timeline.known_us)
 }
 
-impl TimeLineProps {
+impl TimelineBarProps {
     fn x(&self, us: u64) -> f64 {
-        at(&self.reigns, self.width, self.rem, us)
+        x_at_time(&self.timeline, self.width, self.rem, us)
     }
 
     fn scaled(&self, length: f64) -> f64 {
@@ -72,40 +72,42 @@ impl TimeLineProps {
     }
 
     /// The longest of the texts that fits into a period.
-    fn fitting<'a>(&self, texts: &'a [String], (from_us, to_us): (u64, u64)) -> Option<&'a String> {
+    fn fitting_text<'a>(&self, texts: &'a [String], (from_us, to_us): (u64, u64)) -> Option<&'a String> {
         texts.iter().find(|text| self.scaled(text_columns(text) * 6.0 + 14.0) < self.x(to_us) - self.x(from_us))
     }
 
     /// Draws the periods of leadership with an extra CSS class. Each has the full bar until the next leader is elected,
     /// and a thin strip from then on. They are drawn twice: pale for the whole run, and solid up to the playhead.
-    fn leaders(&self, when: &'static str) -> Html {
-        let all = &self.reigns.reigns;
-        let replaced_us = |index: usize| all.get(index + 1).map_or(u64::MAX, |next| next.span_us.0);
-        let bar = |(index, it): (usize, &LeaderPeriod)| {
-            let span = (it.span_us.0, it.span_us.1.min(replaced_us(index)));
+    fn leaders(&self, extra_class: &'static str) -> Html {
+        let periods = &self.timeline.reigns;
+        let replaced_us = |index: usize| periods.get(index + 1).map_or(u64::MAX, |next| next.span_us.0);
+        let bar = |(index, period): (usize, &LeaderPeriod)| {
+            let span = (period.span_us.0, period.span_us.1.min(replaced_us(index)));
             let (x, y) = (self.x(span.0) + self.scaled(8.0), self.scaled(BAR_TOP + 12.5));
             html! {
                 <>
-                    { self.rect(classes!("leadership", hue(it.term), when), span, BAR_TOP, BAR_HEIGHT) }
-                    if let Some(text) = self.fitting(&it.says, span) {
-                        <text class={classes!("owner-name", hue(it.term), when)} x={px(x)} y={px(y)}>{ text.clone() }</text>
+                    { self.rect(classes!("leadership", term_class(period.term), extra_class), span, BAR_TOP, BAR_HEIGHT) }
+                    if let Some(text) = self.fitting_text(&period.says, span) {
+                        <text class={classes!("owner-name", term_class(period.term), extra_class)} x={px(x)} y={px(y)}>{ text.clone() }</text>
                     }
                 </>
             }
         };
-        let strip = |(index, it): (usize, &LeaderPeriod)| {
-            let (span, class) =
-                ((replaced_us(index), it.span_us.1), classes!("leadership", "stale", hue(it.term), when));
-            (span.0 < span.1).then(|| self.rect(class, span, BAR_BOTTOM - STRIP, STRIP))
+        let strip = |(index, period): (usize, &LeaderPeriod)| {
+            let (span, class) = (
+                (replaced_us(index), period.span_us.1),
+                classes!("leadership", "stale", term_class(period.term), extra_class),
+            );
+            (span.0 < span.1).then(|| self.rect(class, span, BAR_BOTTOM - STRIP_HEIGHT, STRIP_HEIGHT))
         };
-        all.iter().enumerate().map(bar).chain(all.iter().enumerate().filter_map(strip)).collect()
+        periods.iter().enumerate().map(bar).chain(periods.iter().enumerate().filter_map(strip)).collect()
     }
 
     /// A flag for each action, except those that would cover the previous one.
-    fn flags(&self) -> String {
+    fn action_flags(&self) -> String {
         let (mut path, mut last) = (String::new(), f64::MIN);
         let [top, foot, width, height] = [1.5, BAR_TOP, 7.0, 3.0].map(|length| px(self.scaled(length)));
-        for x in self.reigns.acts_us.iter().map(|&us| self.x(us)) {
+        for x in self.timeline.acts_us.iter().map(|&us| self.x(us)) {
             if x - last >= self.scaled(9.0) {
                 path += &format!("M{} {foot}V{top}l{width} {height}l-{width} {height}", px(x));
                 last = x;
@@ -118,12 +120,12 @@ impl TimeLineProps {
     fn marks(&self) -> Html {
         html! {
             <>
-                { for self.reigns.campaigns.iter().map(|it| html! {
-                    <path class={classes!("asked", hue(it.term), (it.at_us > self.now_us).then_some("ahead"))}
-                        transform={translation((self.x(it.at_us), self.scaled(5.0)))} d={shape(Some(RoleKind::Candidate), self.scaled(4.0))} />
+                { for self.timeline.campaigns.iter().map(|campaign| html! {
+                    <path class={classes!("asked", term_class(campaign.term), (campaign.at_us > self.now_us).then_some("ahead"))}
+                        transform={translation((self.x(campaign.at_us), self.scaled(5.0)))} d={shape(Some(RoleKind::Candidate), self.scaled(4.0))} />
                 }) }
-                <path class="action-flag" d={self.flags()} />
-                if let Some(us) = self.reigns.broken_us {
+                <path class="action-flag" d={self.action_flags()} />
+                if let Some(us) = self.timeline.broken_us {
                     <path class="alarm" d={format!("M{} 0V{}", px(self.x(us)), px(self.scaled(BAR_BOTTOM)))} />
                 }
             </>
@@ -141,48 +143,51 @@ impl TimeLineProps {
 
     /// The times of an imported log, and its periods without a leader.
     fn labels(&self, axis: &Axis) -> Html {
-        let is_crowded = self.x(self.reigns.every_us) - self.x(0) < self.scaled(TICK_WIDTH);
-        let tick = |(mark, text): (u64, &String)| {
-            let us = mark * self.reigns.every_us;
-            let anchor =
-                if mark == 0 { Some("first-tick") } else { (us >= self.reigns.until_us).then_some("last-tick") };
+        let is_crowded = self.x(self.timeline.every_us) - self.x(0) < self.scaled(TICK_WIDTH);
+        let tick = |(tick_index, text): (u64, &String)| {
+            let us = tick_index * self.timeline.every_us;
+            let anchor = if tick_index == 0 {
+                Some("first-tick")
+            } else {
+                (us >= self.timeline.until_us).then_some("last-tick")
+            };
             let y = self.scaled(BAR_BOTTOM + 12.0);
-            (!is_crowded || mark % 3 == 1)
+            (!is_crowded || tick_index % 3 == 1)
                 .then(|| html! { <text class={anchor} x={px(self.x(us))} y={px(y)}>{ text.clone() }</text> })
         };
         let outage = |&(span, ref texts): &((u64, u64), [String; 2])| {
             let (x, y) = (self.x(span.0.midpoint(span.1)), self.scaled(BAR_TOP + 12.5));
-            Some(html! { <text class="outage" x={px(x)} y={px(y)}>{ self.fitting(texts, span)?.clone() }</text> })
+            Some(html! { <text class="outage" x={px(x)} y={px(y)}>{ self.fitting_text(texts, span)?.clone() }</text> })
         };
         (0..).zip(&axis.ticks).filter_map(tick).chain(axis.outages.iter().filter_map(outage)).collect()
     }
 }
 
 #[component]
-pub fn TimeLine(props: &TimeLineProps) -> Html {
-    let TimeLineProps { reigns, axis, width, rem, now, past, on_go, .. } = props;
-    let line = use_node_ref();
-    let go = {
-        let (reigns, on_go, width, rem, line) = (reigns.clone(), on_go.clone(), *width, *rem, line.clone());
+pub fn TimelineBar(props: &TimelineBarProps) -> Html {
+    let TimelineBarProps { timeline, axis, width, rem, playhead, past_clip, on_seek, .. } = props;
+    let svg = use_node_ref();
+    let seek = {
+        let (timeline, on_seek, width, rem, svg) = (timeline.clone(), on_seek.clone(), *width, *rem, svg.clone());
         Callback::from(move |event: PointerEvent| {
             // Seeking continues while the button is down, even outside the timeline.
-            let Some(line) = line.cast::<web_sys::Element>().filter(|_| event.buttons() & 1 == 1) else { return };
-            let _ = line.set_pointer_capture(event.pointer_id());
-            let x = f64::from(event.client_x()) - line.get_bounding_client_rect().left();
-            on_go.emit(time_at(&reigns, width, rem, x));
+            let Some(svg) = svg.cast::<web_sys::Element>().filter(|_| event.buttons() & 1 == 1) else { return };
+            let _ = svg.set_pointer_capture(event.pointer_id());
+            let x = f64::from(event.client_x()) - svg.get_bounding_client_rect().left();
+            on_seek.emit(time_at(&timeline, width, rem, x));
         })
     };
     let [top, bottom, half] = [BAR_TOP - 3.0, BAR_BOTTOM + 2.0, 4.0].map(|length| px(props.scaled(length)));
     html! {
-        <svg class="time" ref={line} role="img" aria-label={label!("page-timeline")} onpointerdown={go.clone()} onpointermove={go}>
-            { props.rect(classes!("axis"), (0, reigns.until_us), BAR_TOP, BAR_HEIGHT) }
+        <svg class="time" ref={svg} role="img" aria-label={label!("page-timeline")} onpointerdown={seek.clone()} onpointermove={seek}>
+            { props.rect(classes!("axis"), (0, timeline.until_us), BAR_TOP, BAR_HEIGHT) }
             <g aria-hidden="true">{ props.leaders("ahead") }</g>
-            <clipPath id="past"><rect ref={past.clone()} height="100%" /></clipPath>
+            <clipPath id="past"><rect ref={past_clip.clone()} height="100%" /></clipPath>
             <g clip-path="url(#past)">{ props.leaders("") }</g>
             <g>{ props.marks() }</g>
             <g>{ props.branch_lines() }</g>
             <g>{ for axis.iter().map(|axis| props.labels(axis)) }</g>
-            <path class="now" ref={now.clone()} d={format!("M0 {top}V{bottom}m-{half} {half}l{half} -{half}l{half} {half}z")} />
+            <path class="now" ref={playhead.clone()} d={format!("M0 {top}V{bottom}m-{half} {half}l{half} -{half}l{half} {half}z")} />
         </svg>
     }
 }

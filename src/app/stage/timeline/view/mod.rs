@@ -1,4 +1,4 @@
 //! Computes the timeline as plain data.
 
 pub mod content;
-pub mod reigns;
+pub mod leader_timeline;

@@ -2,7 +2,7 @@
 
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::stage::run::model::tools::{Tool, ToolbarMsg};
+use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::label;
 use yew::prelude::*;
 
@@ -10,16 +10,16 @@ use yew::prelude::*;
 pub struct HintProps {
     pub text: Option<String>,
     /// The action that is waiting for the user to select nodes.
-    pub tool: Option<Tool>,
+    pub tool: Option<NodeTool>,
     /// Whether the selected nodes can be partitioned from the others.
     pub can_split: bool,
     /// The ways to force several timeouts at once, each with its label.
-    pub contests: Vec<(ToolbarMsg, String)>,
-    pub on: Callback<ToolbarMsg>,
+    pub election_presets: Vec<(ToolbarMsg, String)>,
+    pub send: Callback<ToolbarMsg>,
 }
 
 #[component]
-pub fn Hint(HintProps { text, tool, can_split, contests, on }: &HintProps) -> Html {
+pub fn Hint(HintProps { text, tool, can_split, election_presets, send }: &HintProps) -> Html {
     // An action that was started by keyboard moves the focus to the nodes, and back to its button when it ends.
     use_effect_with(*tool, |&tool| {
         let button = tool.and_then(|_| gloo_utils::document().query_selector(".tools :focus").ok()?);
@@ -32,16 +32,16 @@ pub fn Hint(HintProps { text, tool, can_split, contests, on }: &HintProps) -> Ht
     html! {
         <div class="toolbar-hint">
             <p role="status">{ text.clone().unwrap_or_default() }</p>
-            if *tool == Some(Tool::Partition) {
-                <Button kind={ButtonKind::Primary} disabled={!can_split} onclick={on.reform(|_| ToolbarMsg::Split)}>
+            if *tool == Some(NodeTool::Partition) {
+                <Button kind={ButtonKind::Primary} disabled={!can_split} onclick={send.reform(|_| ToolbarMsg::Split)}>
                     { label!("toolbar-split") }
                 </Button>
             }
-            { for contests.iter().cloned().map(|(msg, text)| html! {
-                <Button class="contest" onclick={on.reform(move |_| msg)}>{ text }</Button>
+            { for election_presets.iter().cloned().map(|(msg, text)| html! {
+                <Button class="contest" onclick={send.reform(move |_| msg)}>{ text }</Button>
             }) }
             if text.is_some() {
-                <Button class="dismiss" onclick={on.reform(|_| ToolbarMsg::Dismiss)}>{ dismiss }</Button>
+                <Button class="dismiss" onclick={send.reform(|_| ToolbarMsg::Dismiss)}>{ dismiss }</Button>
             }
         </div>
     }

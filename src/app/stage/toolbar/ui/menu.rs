@@ -14,44 +14,45 @@ use yew::prelude::*;
 const ROW_REM: f64 = 2.75;
 
 /// The top left corner of a menu of a given size. The menu is on the inner side of its subject, and within the view.
-fn corner(subject: Selected, (width, height): Point, floor: &SceneLayout) -> Point {
-    let ground = floor.ground();
-    let middle = (ground.width / 2.0, ground.height / 2.0);
+fn top_left_corner(subject: Selected, (width, height): Point, layout: &SceneLayout) -> Point {
+    let area = layout.ground();
+    let middle = (area.width / 2.0, area.height / 2.0);
     let ((x, y), radius) = match subject {
-        Selected::Node(id) => floor.spots.get(id.index()).map_or((middle, 0.0), |spot| (spot.at, spot.measures.outer)),
-        Selected::Client(number) => (floor.client_place(number).unwrap_or(middle), floor.client_radius()),
+        Selected::Node(id) => {
+            layout.spots.get(id.index()).map_or((middle, 0.0), |position| (position.at, position.measures.outer))
+        }
+        Selected::Client(number) => (layout.client_position(number).unwrap_or(middle), layout.client_radius()),
         _ => (middle, 0.0),
     };
     let left = if x > middle.0 + 1.0 { x - radius - 6.0 - width } else { x + radius + 6.0 };
-    let top = y - ROW_REM * ground.rem / 2.0;
-    (left.min(ground.width - width - 2.0).max(2.0), top.min(ground.height - height - 2.0).max(2.0))
+    let top = y - ROW_REM * area.rem / 2.0;
+    (left.min(area.width - width - 2.0).max(2.0), top.min(area.height - height - 2.0).max(2.0))
 }
 
-pub fn action_menu(Menu { subject, offers, note }: &Menu, floor: &SceneLayout, on: &Callback<Effect>) -> Html {
-    let rem = floor.ground().rem;
+pub fn action_menu(Menu { subject, offers, note }: &Menu, layout: &SceneLayout, on_effect: &Callback<Effect>) -> Html {
+    let rem = layout.ground().rem;
     let widest =
         offers.iter().map(|offer| text_width(&offer.text)).reduce(f64::max).unwrap_or_else(|| text_width(note));
-    let (width, row) = ((widest + 2.5).max(6.0) * rem, ROW_REM * rem);
-    let height = float(offers.len().max(1)) * row;
-    let text =
-        |text: &str| html! { <text x={px(width / 2.0)} y={px(row / 2.0 + 0.35 * rem)}>{ text.to_owned() }</text> };
+    let (width, row_height) = ((widest + 2.5).max(6.0) * rem, ROW_REM * rem);
+    let height = float(offers.len().max(1)) * row_height;
+    let text = |text: &str| html! { <text x={px(width / 2.0)} y={px(row_height / 2.0 + 0.35 * rem)}>{ text.to_owned() }</text> };
     let item = |(index, offer): (usize, &Offer)| {
         let effect = offer.effect.clone();
-        let onclick = on.reform(move |event: MouseEvent| {
+        let onclick = on_effect.reform(move |event: MouseEvent| {
             event.stop_propagation();
             effect.clone()
         });
         html! {
-            <g role="button" tabindex="0" transform={translation((0.0, float(index) * row))} {onclick}>
-                <rect y="1" width={px(width)} height={px(row - 2.0)} rx="8" />
+            <g role="button" tabindex="0" transform={translation((0.0, float(index) * row_height))} {onclick}>
+                <rect y="1" width={px(width)} height={px(row_height - 2.0)} rx="8" />
                 { text(&offer.text) }
             </g>
         }
     };
     html! {
-        <g class="action-menu" role="group" aria-label={label!("details-actions")} transform={translation(corner(*subject, (width, height), floor))}>
+        <g class="action-menu" role="group" aria-label={label!("details-actions")} transform={translation(top_left_corner(*subject, (width, height), layout))}>
             if offers.is_empty() {
-                <g role="note" tabindex="-1"><rect width={px(width)} height={px(row)} rx="8" />{ text(note) }</g>
+                <g role="note" tabindex="-1"><rect width={px(width)} height={px(row_height)} rx="8" />{ text(note) }</g>
             }
             <>{ for offers.iter().enumerate().map(item) }</>
         </g>

@@ -1,12 +1,12 @@
 //! The *Set up* menu. In a narrow toolbar it is called *More*, and also holds the controls that do not fit.
 
 use crate::app::common::ui::browser;
-use crate::app::common::ui::controls::send;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::dropdown::{Dropdown, item, option};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::look::Overlay;
-use crate::app::stage::run::model::tools::ToolbarMsg;
+use crate::app::stage::run::model::toolbar::ToolbarMsg;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 use yew::prelude::*;
 
@@ -16,21 +16,21 @@ pub type SwitchOption = (String, bool, Callback<()>);
 type Switch = (String, Vec<SwitchOption>);
 
 /// The menu items that open a panel of settings.
-fn panels(on: &Callback<Effect>) -> Html {
-    let panel = |text, id| item(text, send(Effect::Show(id), on));
+fn panel_items(on_effect: &Callback<Effect>) -> Html {
+    let panel = |text, overlay| item(text, click_handler(Effect::Show(overlay), on_effect));
     html! {
         <>
             { panel(label!("page-new-cluster"), Overlay::NewCluster) }
             { panel(label!("panel-network-and-clients"), Overlay::Network) }
-            { item(label!("disks"), send(Effect::ShowDisk(None), on)) }
+            { item(label!("disks"), click_handler(Effect::ShowDisk(None), on_effect)) }
             { panel(label!("members"), Overlay::Membership) }
         </>
     }
 }
 
-pub fn setup(run: RunContext<'_>, switches: &[Switch], on: &Callback<Effect>) -> Html {
+pub fn setup_menu(run: RunContext<'_>, switches: &[Switch], on_effect: &Callback<Effect>) -> Html {
     let has_panels = run.is_sandbox() && !browser::is_embedded();
-    let action = |text, msg| item(text, send(Effect::Toolbar(msg), on));
+    let action = |text, msg| item(text, click_handler(Effect::Toolbar(msg), on_effect));
     let switch = |(name, options): &Switch| {
         let choice = |(text, is_on, select): &SwitchOption| {
             option(text.clone(), *is_on, if *is_on { Callback::noop() } else { select.reform(|_| ()) })
@@ -47,7 +47,7 @@ pub fn setup(run: RunContext<'_>, switches: &[Switch], on: &Callback<Effect>) ->
                 { action(label!("toolbar-add-node"), ToolbarMsg::AddNode) }
                 if has_panels { <hr /> }
             </div>
-            if has_panels { { panels(on) } }
+            if has_panels { { panel_items(on_effect) } }
             { for switches.iter().map(switch) }
         </Dropdown>
     }

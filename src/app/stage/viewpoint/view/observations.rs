@@ -16,7 +16,7 @@ pub struct Observation {
     pub step: u64,
     pub at_us: u64,
     /// The trigger of the event, and the notes of its change, from which it is named.
-    pub lines: Vec<TraceEvent>,
+    pub trace: Vec<TraceEvent>,
     pub change: Option<Change>,
     /// The sender and the content of the message that arrived.
     pub received: Option<(ReplicaId, MessageSummary<AnyKind>)>,
@@ -36,23 +36,27 @@ pub struct Observations {
 
 impl Observations {
     pub fn new(session: &Session, node: ReplicaId) -> Self {
-        let mut all = Self { node, base: session.base().clone(), actions: Vec::new(), position: 0, events: Vec::new() };
-        all.follow(session, node);
-        all
+        let mut observations =
+            Self { node, base: session.base().clone(), actions: Vec::new(), position: 0, events: Vec::new() };
+        observations.catch_up(session, node);
+        observations
     }
 
     /// Catches up with a session, and replays only the steps that are new.
-    pub fn follow(&mut self, session: &Session, node: ReplicaId) {
+    pub fn catch_up(&mut self, session: &Session, node: ReplicaId) {
         if node != self.node || *session.base() != self.base {
             return *self = Self::new(session, node);
         }
         // The recorded events stay valid up to the first action that differs, as after an undo or in another branch.
-        let shared = self.actions.iter().zip(session.actions()).take_while(|(old, new)| old == new).count();
-        let forks = [self.actions.get(shared), session.actions().get(shared)].into_iter().flatten().map(|it| it.step);
-        let valid = forks.fold(self.position.min(session.position()), u64::min);
-        self.events.truncate(self.events.partition_point(|event| event.step <= valid));
-        if valid < session.position() {
-            session.visit(valid + 1, session.position(), &mut |step, trace| {
+        let shared_count = self.actions.iter().zip(session.actions()).take_while(|(old, new)| old == new).count();
+        let differing_steps = [self.actions.get(shared_count), session.actions().get(shared_count)]
+            .into_iter()
+            .flatten()
+            .map(|card| card.step);
+        let valid_until = differing_steps.fold(self.position.min(session.position()), u64::min);
+        self.events.truncate(self.events.partition_point(|event| event.step <= valid_until));
+        if valid_until < session.position() {
+            session.visit(valid_until + 1, session.position(), &mut |step, trace| {
                 self.events.extend(observation(step, trace, node));
             });
         }
@@ -65,7 +69,7 @@ impl Observations {
     }
 
     /// The number of events that preceded the node's last stop.
-    pub fn forgotten(&self) -> usize {
+    pub fn forgotten_count(&self) -> usize {
         self.events.iter().rposition(|event| event.is_stop).unwrap_or(0)
     }
 
@@ -82,33 +86,33 @@ impl Observations {
     /// The node's part of the trace of its last event.
     pub fn last_trace(&self, session: &Session) -> Vec<TraceEvent> {
         let step = self.events.last().map_or(0, |event| event.step);
-        let mut own = Vec::new();
+        let mut own_trace = Vec::new();
         if step > 0 {
-            session.visit(step, step, &mut |_, trace| own = observed(trace, self.node));
+            session.visit(step, step, &mut |_, trace| own_trace = observed(trace, self.node));
         }
-        own
+        own_trace
     }
 }
 
 /// What a node observes of one step; `None` if the step is not its own.
 fn observation(step: u64, trace: &[TraceEvent], node: ReplicaId) -> Option<Observation> {
-    let own = is_event_of(trace, node).then(|| observed(trace, node))?;
-    let received = own.iter().find_map(|event| match event.what {
+    let own_trace = is_event_of(trace, node).then(|| observed(trace, node))?;
+    let received = own_trace.iter().find_map(|event| match event.what {
         TraceEventKind::Delivered { from, summary, .. } => Some((from, summary)),
         _ => None,
     });
-    let is_stop = own.iter().any(|event| {
+    let is_stop = own_trace.iter().any(|event| {
         matches!(
             event.what,
             TraceEventKind::Command(Command::Crash { .. }) | TraceEventKind::Failed(..) | TraceEventKind::Ended(_)
         )
     });
-    let change = change(&own, true);
-    let notes = own[1..].iter().filter(|event| change.is_some() && matches!(event.what, TraceEventKind::Note(_)));
+    let change = change(&own_trace, true);
+    let notes = own_trace[1..].iter().filter(|event| change.is_some() && matches!(event.what, TraceEventKind::Note(_)));
     Some(Observation {
         step,
-        at_us: own[0].at_us,
-        lines: own[..1].iter().chain(notes).copied().collect(),
+        at_us: own_trace[0].at_us,
+        trace: own_trace[..1].iter().chain(notes).copied().collect(),
         change,
         received: received.filter(|_| !is_stop),
         is_stop,

@@ -1,14 +1,14 @@
 //! The cluster view [as one node sees it](crate::app::stage::viewpoint). That node is drawn in full. The others keep
 //! their positions, but show only when they were last heard, and the role that their last message implied.
 
-use crate::app::common::view::flights::find;
-use crate::app::common::view::rpc::{Namer, describe};
+use crate::app::common::view::flights::find_flight;
+use crate::app::common::view::rpc::{MessageNamer, describe};
 use crate::app::common::view::wording;
 use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::ballot::Ballot;
 use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
-use crate::app::stage::cluster::view::messages::{Flight, flight};
+use crate::app::stage::cluster::view::messages::{Flight, basic_flight};
 use crate::app::stage::cluster::view::picture::Picture;
 use crate::app::stage::cluster::view::scene::{Client, Node, Scene, blank_node, local_node};
 use crate::app::stage::viewpoint::view::observations::Observations;
@@ -60,26 +60,26 @@ fn other_node(
     heard: Option<(MessageSummary<AnyKind>, u64)>,
     latest: LatestClaims,
 ) -> (Node, Badges) {
-    let (words, name) = (wording::words(session), wording::node(session, id));
+    let (terminology, name) = (wording::words(session), wording::node(session, id));
     let claim = heard.and_then(|(message, _)| Claim::of(&message));
-    let past = claim.filter(|_| claim < latest.heard);
-    let last_heard = match (past, heard) {
-        (Some(Claim { term, is_leader: true }), _) => LastHeard::AsLeader(words.epoch, term),
+    let outdated_claim = claim.filter(|_| claim < latest.heard);
+    let last_heard = match (outdated_claim, heard) {
+        (Some(Claim { term, is_leader: true }), _) => LastHeard::AsLeader(terminology.epoch, term),
         (Some(_), _) => LastHeard::AsCandidate,
         (None, Some((_, at_us))) => LastHeard::after(session.playhead_us().saturating_sub(at_us)),
         (None, None) => LastHeard::Never,
     };
-    let when = last_heard.text();
+    let last_heard_text = last_heard.text();
     let word = heard
         .and_then(|(message, _)| claimed_role(&message))
         .filter(|_| claim >= latest.heard.max(latest.own))
-        .map_or("", |role| language().condition(words, Some(role), None));
-    let mut name = format!("{name}, {}", format!("{word} {when}").trim_start());
+        .map_or("", |role| language().condition(terminology, Some(role), None));
+    let mut name = format!("{name}, {}", format!("{word} {last_heard_text}").trim_start());
     if let Some((message, _)) = heard {
         name = label!(
             "viewpoint-heard",
             node = name,
-            message = Namer::without_history(session).summary((id, id, 0), &message).line()
+            message = MessageNamer::without_history(session).name_summary((id, id, 0), &message).line()
         );
     }
     (Node { word, ..blank_node(session, id, name) }, Badges { last_heard: Some(last_heard), ..Badges::default() })
@@ -87,26 +87,26 @@ fn other_node(
 
 fn own_node(session: &Session, id: ReplicaId) -> (Node, Badges) {
     let tally = session.sim().votes(id);
-    let mut node = local_node(session, id, tally.is_none_or(|it| it.voters.contains(id)));
+    let mut node = local_node(session, id, tally.is_none_or(|votes| votes.voters.contains(id)));
     node.name = format!("{}, {}", node.name, label!("viewpoint-you"));
-    (node, Badges { caption: Some(Caption::You), ..Badges::of_ballot(session, Ballot::open(session.sim(), id)) })
+    (node, Badges { caption: Some(Caption::You), ..Badges::of_ballot(session, Ballot::in_progress(session.sim(), id)) })
 }
 
 /// The arrows for the messages in one event, numbered from `number`. A received message is drawn up to the node. A sent
 /// one stops halfway, because the node cannot know whether it arrives.
 fn arrows(session: &Session, trace: &[TraceEvent], number: u32) -> Vec<Rc<Flight>> {
-    let namer = Namer::without_history(session);
+    let namer = MessageNamer::without_history(session);
     let arrow = |(number, event): (u32, &TraceEvent)| {
         let (from, to, summary, flight_us) = match event.what {
             TraceEventKind::Delivered { from, summary, .. } => (from, event.replica, summary, (0, 0)),
             TraceEventKind::Sent { to, summary, .. } => (event.replica, to, summary, (event.at_us, NEVER)),
             _ => return None,
         };
-        let rpc = namer.summary((from, to, number), &summary);
+        let rpc = namer.name_summary((from, to, number), &summary);
         Some(Rc::new(Flight {
             label: describe(session, &rpc, from, to),
             is_quiet: false,
-            ..flight(&rpc, (from, to), number, &summary, flight_us)
+            ..basic_flight(&rpc, (from, to), number, &summary, flight_us)
         }))
     };
     (number..).zip(trace).filter_map(arrow).collect()
@@ -114,29 +114,33 @@ fn arrows(session: &Session, trace: &[TraceEvent], number: u32) -> Vec<Rc<Flight
 
 impl Picture {
     /// The node's view, with the messages of its last event.
-    pub fn observed(session: &Session, seen: &Observations) -> Self {
-        Self::with_messages(session, seen, &seen.last_trace(session), None)
+    pub fn observed(session: &Session, observations: &Observations) -> Self {
+        Self::with_messages(session, observations, &observations.last_trace(session), None)
     }
 
     /// The view with a message that has arrived, but is not yet handled. Its sender keeps the role that it claims,
     /// because the node has not judged that claim yet.
-    pub fn receiving(session: &Session, seen: &Observations, name @ (from, to, ..): FlightName) -> Option<Self> {
-        let what = TraceEventKind::Delivered {
+    pub fn receiving(
+        session: &Session,
+        observations: &Observations,
+        name @ (from, to, ..): FlightName,
+    ) -> Option<Self> {
+        let kind = TraceEventKind::Delivered {
             from,
             number: 0,
-            summary: find(session.sim(), name)?.message.summary(),
+            summary: find_flight(session.sim(), name)?.message.summary(),
             is_wasted: false,
         };
-        let trace = [TraceEvent { at_us: session.playhead_us(), replica: to, what }];
-        Some(Self::with_messages(session, seen, &trace, Some(from)))
+        let trace = [TraceEvent { at_us: session.playhead_us(), replica: to, what: kind }];
+        Some(Self::with_messages(session, observations, &trace, Some(from)))
     }
 
     /// The node's view, with the messages in `trace`. The claim of `unhandled_sender` is shown even if it is outdated.
     fn with_messages(
         session: &Session,
-        seen: &Observations,
+        observations: &Observations,
         trace: &[TraceEvent],
-        unjudged: Option<ReplicaId>,
+        unhandled_sender: Option<ReplicaId>,
     ) -> Self {
         let heard = |id| {
             trace
@@ -145,23 +149,30 @@ impl Picture {
                     TraceEventKind::Delivered { from, summary, .. } if from == id => Some((summary, event.at_us)),
                     _ => None,
                 })
-                .or_else(|| seen.last_heard(id))
-                .filter(|_| session.sim().replica(seen.node).is_some())
+                .or_else(|| observations.last_heard(id))
+                .filter(|_| session.sim().replica(observations.node).is_some())
         };
-        let own =
-            session.sim().status(seen.node).map(|it| Claim { term: it.epoch, is_leader: it.role == RoleKind::Leader });
+        let own = session
+            .sim()
+            .status(observations.node)
+            .map(|status| Claim { term: status.epoch, is_leader: status.role == RoleKind::Leader });
         let latest = LatestClaims { heard: session.sim().ids().filter_map(|id| Claim::of(&heard(id)?.0)).max(), own };
         let node = |id| {
-            if id == seen.node {
+            if id == observations.node {
                 own_node(session, id)
             } else {
-                other_node(session, id, heard(id), if Some(id) == unjudged { LatestClaims::default() } else { latest })
+                other_node(
+                    session,
+                    id,
+                    heard(id),
+                    if Some(id) == unhandled_sender { LatestClaims::default() } else { latest },
+                )
             }
         };
         let (nodes, badges) = session.sim().ids().map(node).map(|(node, badges)| (Rc::new(node), badges)).unzip();
         // The arrows of each event have numbers of their own, so that they are animated as new ones.
-        let flights = arrows(session, trace, u32::try_from(seen.events().len() * 128).unwrap_or(0));
-        let has_client = flights.iter().any(|it| client_number(it.from.max(it.to)).is_some());
+        let flights = arrows(session, trace, u32::try_from(observations.events().len() * 128).unwrap_or(0));
+        let has_client = flights.iter().any(|flight| client_number(flight.from.max(flight.to)).is_some());
         let client = has_client.then(|| Client {
             next: String::new(),
             name: label!("page-client"),

@@ -1,10 +1,10 @@
 //! The node table as one node sees it. A leader also knows how much of its log each follower has confirmed.
 
 use crate::app::common::view::wording;
-use crate::app::stage::node_table::view::columns::{LogSpace, Logs, Slot, State};
+use crate::app::stage::node_table::view::columns::{LogSpace, Logs, Slot, SlotState};
 use crate::app::stage::node_table::view::entries::RunLogs;
-use crate::app::stage::node_table::view::table::{NodeTable, Outline};
-use crate::app::stage::node_table::view::variables::{Reader, Variable};
+use crate::app::stage::node_table::view::table::{NodeTable, TableSpec};
+use crate::app::stage::node_table::view::variables::{Variable, VariableReader};
 use crate::explain::stored_log;
 use crate::label;
 use crate::raft::{Log, PeerView, Replica, ReplicaId};
@@ -12,7 +12,7 @@ use crate::session::Session;
 
 /// The logs as far as `node` knows them. `log`, `committed` and `peers` are its own state.
 struct KnownLogs<'a> {
-    all: RunLogs<'a>,
+    run_logs: RunLogs<'a>,
     node: ReplicaId,
     log: Option<&'a Log>,
     committed: u64,
@@ -32,7 +32,7 @@ impl KnownLogs<'_> {
 
 impl Logs for KnownLogs<'_> {
     fn rows(&self) -> usize {
-        self.all.rows()
+        self.run_logs.rows()
     }
 
     /// One more column shows that the other logs may be longer.
@@ -44,39 +44,44 @@ impl Logs for KnownLogs<'_> {
         let term =
             self.log.filter(|_| self.knows(row, offset)).and_then(|log| log.get(offset)).map(|entry| entry.epoch);
         let state = match term {
-            Some(_) if offset < self.committed => State::Committed,
-            Some(_) => State::Unconfirmed,
-            None if row != self.node.index() => State::Unknown,
-            None if offset < self.own_end() => State::Compacted,
-            None => State::Empty,
+            Some(_) if offset < self.committed => SlotState::Committed,
+            Some(_) => SlotState::Unconfirmed,
+            None if row != self.node.index() => SlotState::Unknown,
+            None if offset < self.own_end() => SlotState::Compacted,
+            None => SlotState::Empty,
         };
         Slot { state, term }
     }
 
     fn command(&self, row: usize, offset: u64, is_full: bool) -> String {
-        if self.knows(row, offset) { self.all.command(self.node.index(), offset, is_full) } else { String::new() }
+        if self.knows(row, offset) { self.run_logs.command(self.node.index(), offset, is_full) } else { String::new() }
     }
 }
 
 /// The table with a question mark for everything that `node` cannot know. `has_votes` adds the columns for the term and
 /// the vote.
-pub fn known_table(session: &Session, node: ReplicaId, room: LogSpace, has_votes: bool) -> NodeTable {
-    let (reader, replica) = (Reader { session, before: None }, session.sim().replica(node));
-    let own = |mut variable: Variable| {
+pub fn known_table(session: &Session, node: ReplicaId, space: LogSpace, has_votes: bool) -> NodeTable {
+    let (reader, replica) = (VariableReader { session, before: None }, session.sim().replica(node));
+    let hide_others = |mut variable: Variable| {
         let others = variable.cells.iter_mut().enumerate().filter(|&(row, _)| row != node.index());
         others.for_each(|(_, cell)| "?".clone_into(&mut cell.value));
         variable
     };
-    let outline = Outline {
+    let spec = TableSpec {
         nodes: reader.nodes(),
-        roles: Some(own(reader.roles())),
-        leading: reader.election().into_iter().filter(|_| has_votes).map(|(key, it)| (key, own(it))).collect(),
-        trailing: vec![("machine", own(reader.machine(label!("table-machine"), 2)))],
-        is_large: room.is_large,
-        ..Outline::default()
+        roles: Some(hide_others(reader.roles())),
+        leading: reader
+            .term_and_vote()
+            .into_iter()
+            .filter(|_| has_votes)
+            .map(|(key, variable)| (key, hide_others(variable)))
+            .collect(),
+        trailing: vec![("machine", hide_others(reader.state_machine(label!("table-machine"), 2)))],
+        is_large: space.is_large,
+        ..TableSpec::default()
     };
     let logs = KnownLogs {
-        all: RunLogs::new(session),
+        run_logs: RunLogs::new(session),
         node,
         log: stored_log(session.sim(), node),
         committed: replica.map_or(0, |it| it.status().committed.unwrap_or_else(|| it.listener().next_offset())),
@@ -85,7 +90,7 @@ pub fn known_table(session: &Session, node: ReplicaId, room: LogSpace, has_votes
     // Spare columns would draw the other logs as empty.
     NodeTable {
         active: Some(node),
-        spare: 0,
-        ..NodeTable::new(wording::words(session), outline, &logs, room.width_rem)
+        spare_columns: 0,
+        ..NodeTable::new(wording::words(session), spec, &logs, space.width_rem)
     }
 }

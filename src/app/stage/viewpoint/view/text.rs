@@ -28,13 +28,13 @@ fn headline(session: &Session, id: ReplicaId) -> Sentence {
     }
 }
 
-pub fn own_narration(session: &Session, seen: &Observations) -> Narration {
-    let brief = match seen.events() {
+pub fn own_narration(session: &Session, observations: &Observations) -> Narration {
+    let brief = match observations.events() {
         [] => tr!("viewpoint-start"),
-        _ => wording::describe(session, StepTrace::new(&seen.last_trace(session), &[]), false),
+        _ => wording::describe(session, StepTrace::new(&observations.last_trace(session), &[]), false),
     };
     Narration {
-        headline: headline(session, seen.node).capital(),
+        headline: headline(session, observations.node).capital(),
         lesson: Some(LESSON),
         full: brief.clone(),
         brief,

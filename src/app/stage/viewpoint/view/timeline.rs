@@ -1,22 +1,25 @@
 //! The list of steps and the timeline in the [view of one node](crate::app::stage::viewpoint). They have only that
 //! node's events and elections, and only those since it last stopped.
 
-use crate::app::common::view::rpc::Namer;
+use crate::app::common::view::rpc::MessageNamer;
 use crate::app::stage::steps::view::list::{ListedStep, STEPS_MAX};
 use crate::app::stage::steps::view::names::step_name;
-use crate::app::stage::timeline::view::reigns::LeaderTimeline;
+use crate::app::stage::timeline::view::leader_timeline::LeaderTimeline;
 use crate::app::stage::viewpoint::view::observations::{Observation, Observations};
 use crate::raft::ReplicaId;
 use crate::session::Session;
 use crate::sim::{Mark, MarkKind, StepTrace};
 
 /// The node's latest events, oldest first.
-pub fn own_steps(session: &Session, seen: &Observations) -> Vec<ListedStep> {
-    let namer = Namer::without_history(session);
-    let latest = seen.events().iter().skip(seen.events().len().saturating_sub(STEPS_MAX).max(seen.forgotten()));
+pub fn own_steps(session: &Session, observations: &Observations) -> Vec<ListedStep> {
+    let namer = MessageNamer::without_history(session);
+    let latest = observations
+        .events()
+        .iter()
+        .skip(observations.events().len().saturating_sub(STEPS_MAX).max(observations.forgotten_count()));
     let step = |event: &Observation| ListedStep {
         position: event.step,
-        name: step_name(session, &namer, event.change, StepTrace::new(&event.lines, &[])),
+        name: step_name(session, &namer, event.change, StepTrace::new(&event.trace, &[])),
     };
     latest.map(step).collect()
 }

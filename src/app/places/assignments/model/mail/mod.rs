@@ -28,13 +28,13 @@ fn is_intact(symbols: &str) -> bool {
     symbols.strip_suffix(END).and_then(verified).is_some()
 }
 
-fn in_text(bytes: &[u8]) -> Vec<Item> {
+fn results_in_text(bytes: &[u8]) -> Vec<Item> {
     scan(&String::from_utf8_lossy(bytes)).into_iter().map(|(_, symbols)| (String::new(), symbols)).collect()
 }
 
 /// Puts the name of a mail or an attachment before the origin of its items. If it has none, this adds a placeholder, so
 /// that the lecturer sees that it had no result.
-fn within(name: &str, mut items: Vec<Item>) -> Vec<Item> {
+fn with_origin(name: &str, mut items: Vec<Item>) -> Vec<Item> {
     if items.is_empty() {
         items.push((String::new(), NO_RESULT.to_owned()));
     }
@@ -46,33 +46,37 @@ fn within(name: &str, mut items: Vec<Item>) -> Vec<Item> {
 
 /// Decodes a Base64 part that the library has left undecoded, because it is truncated or followed by other text, such
 /// as a mailing list's footer.
-fn salvaged(part: &MessagePart<'_>) -> Option<Vec<u8>> {
-    part.content_transfer_encoding().filter(|it| part.is_encoding_problem && it.eq_ignore_ascii_case("base64"))?;
+fn salvage_base64(part: &MessagePart<'_>) -> Option<Vec<u8>> {
+    part.content_transfer_encoding().filter(|text| part.is_encoding_problem && text.eq_ignore_ascii_case("base64"))?;
     let is_base64 = |line: &&str| line.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/=".contains(&byte));
     base64_decode(part.text_contents()?.lines().take_while(is_base64).collect::<String>().as_bytes())
 }
 
-fn in_part(part: &MessagePart<'_>, depth: usize) -> Vec<Item> {
-    let intact = |items: &Vec<Item>| items.iter().filter(|(_, symbols)| is_intact(symbols)).count();
+fn results_in_part(part: &MessagePart<'_>, depth: usize) -> Vec<Item> {
+    let intact_count = |items: &Vec<Item>| items.iter().filter(|(_, symbols)| is_intact(symbols)).count();
     let mut items = match &part.body {
         PartType::Multipart(_) => return Vec::new(),
-        PartType::Message(message) => return in_message(message, depth + 1),
+        PartType::Message(message) => return results_in_message(message, depth + 1),
         PartType::Html(html) => {
             // The library drops a result in unescaped angle brackets.
-            let readings = [html, html_to_text(html).as_str()].map(|text| in_text(text.as_bytes()));
-            readings.into_iter().max_by_key(|items| (intact(items), items.len())).unwrap_or_default()
+            let readings = [html, html_to_text(html).as_str()].map(|text| results_in_text(text.as_bytes()));
+            readings.into_iter().max_by_key(|items| (intact_count(items), items.len())).unwrap_or_default()
         }
         // A saved mail is often attached as an ordinary file.
-        _ if split::has_source(part.contents()) => {
-            in_source(part.contents(), depth + 1).into_iter().map(|(origin, _, symbols)| (origin, symbols)).collect()
-        }
-        _ => in_text(part.contents()),
+        _ if split::has_source(part.contents()) => results_in_source(part.contents(), depth + 1)
+            .into_iter()
+            .map(|(origin, _, symbols)| (origin, symbols))
+            .collect(),
+        _ => results_in_text(part.contents()),
     };
-    items.extend(salvaged(part).iter().flat_map(|bytes| in_text(bytes)));
-    let media_type = part.content_type().map(|it| format!("{}/{}", it.ctype(), it.subtype().unwrap_or_default()));
-    let is_attached = !part.is_text() || part.content_disposition().is_some_and(|it| it.is_attachment());
+    items.extend(salvage_base64(part).iter().flat_map(|bytes| results_in_text(bytes)));
+    let media_type = part
+        .content_type()
+        .map(|content_type| format!("{}/{}", content_type.ctype(), content_type.subtype().unwrap_or_default()));
+    let is_attached =
+        !part.is_text() || part.content_disposition().is_some_and(|content_type| content_type.is_attachment());
     match part.attachment_name().or(media_type.as_deref().filter(|_| is_attached)) {
-        Some(name) => within(&plain(name, NAME_MAX), items),
+        Some(name) => with_origin(&plain(name, NAME_MAX), items),
         None => items,
     }
 }
@@ -80,17 +84,18 @@ fn in_part(part: &MessagePart<'_>, depth: usize) -> Vec<Item> {
 /// A picture that the HTML body shows, such as the logo of a signature. A mail without a result is listed anyway.
 fn is_inline_image(part: &MessagePart<'_>) -> bool {
     part.content_id().is_some()
-        && part.content_type().is_some_and(|it| it.ctype() == "image")
-        && !part.content_disposition().is_some_and(|it| it.is_attachment())
+        && part.content_type().is_some_and(|content_type| content_type.ctype() == "image")
+        && !part.content_disposition().is_some_and(|content_type| content_type.is_attachment())
 }
 
-fn in_message(message: &Message<'_>, depth: usize) -> Vec<Item> {
+fn results_in_message(message: &Message<'_>, depth: usize) -> Vec<Item> {
     if depth > DEPTH_MAX {
         return vec![(String::new(), UNDECODED.to_owned())];
     }
     let mut items = Vec::<Item>::new();
     // The text and the HTML version repeat each other.
-    for item in message.parts.iter().filter(|part| !is_inline_image(part)).flat_map(|part| in_part(part, depth)) {
+    for item in message.parts.iter().filter(|part| !is_inline_image(part)).flat_map(|part| results_in_part(part, depth))
+    {
         let (_, symbols) = &item;
         if symbols == NO_RESULT || !items.contains(&item) {
             items.push(item);
@@ -100,36 +105,36 @@ fn in_message(message: &Message<'_>, depth: usize) -> Vec<Item> {
         }
     }
     // A subject may repeat only the start of the body's result.
-    let mut in_subject = in_text(message.subject().unwrap_or_default().as_bytes());
+    let mut in_subject = results_in_text(message.subject().unwrap_or_default().as_bytes());
     in_subject.retain(|(_, start)| !items.iter().any(|(_, symbols)| symbols.starts_with(start)));
     items.append(&mut in_subject);
-    let sender = message.from().and_then(|from| from.first()).and_then(|it| it.address().or(it.name()));
+    let sender = message.from().and_then(|from| from.first()).and_then(|address| address.address().or(address.name()));
     let names: Vec<_> = sender.into_iter().chain(message.subject()).map(|name| plain(name, NAME_MAX)).collect();
-    within(&names.join(" · "), items)
+    with_origin(&names.join(" · "), items)
 }
 
-fn in_mail(source: &[u8], depth: usize) -> Vec<Item> {
+fn results_in_mail(source: &[u8], depth: usize) -> Vec<Item> {
     let mut items = MessageParser::new()
         .parse(split::without_separator(source))
-        .map(|it| in_message(&it, depth))
+        .map(|message| results_in_message(&message, depth))
         .unwrap_or_default();
     // Text that was pasted around a mail belongs to none of its parts.
-    items.append(&mut in_text(split::epilogue(source)));
-    let mut outside = in_text(source);
-    outside.retain(|(_, symbols)| is_intact(symbols) && !items.iter().any(|(_, known)| known == symbols));
-    items.append(&mut outside);
-    within("", items)
+    items.append(&mut results_in_text(split::epilogue(source)));
+    let mut outside_parts = results_in_text(source);
+    outside_parts.retain(|(_, symbols)| is_intact(symbols) && !items.iter().any(|(_, known)| known == symbols));
+    items.append(&mut outside_parts);
+    with_origin("", items)
 }
 
 /// The results in a text that may hold several mails, and other text before them.
-fn in_source(bytes: &[u8], depth: usize) -> Vec<Received> {
+fn results_in_source(bytes: &[u8], depth: usize) -> Vec<Received> {
     let bytes = split::normalized(bytes);
-    let mut starts = split::starts(&bytes).peekable();
+    let mut starts = split::mail_starts(&bytes).peekable();
     let end = |next: Option<&(usize, usize)>| next.map_or(bytes.len(), |&(_, offset)| offset);
     let before = scan(&String::from_utf8_lossy(&bytes[..end(starts.peek())]));
     let mut found: Vec<_> = before.into_iter().map(|(line, symbols)| (String::new(), line, symbols)).collect();
     while let Some((line, start)) = starts.next().filter(|_| found.len() <= ENTRIES_MAX) {
-        let items = in_mail(&bytes[start..end(starts.peek())], depth);
+        let items = results_in_mail(&bytes[start..end(starts.peek())], depth);
         found.extend(items.into_iter().map(|(origin, symbols)| (origin, line, symbols)));
     }
     found
@@ -138,5 +143,5 @@ fn in_source(bytes: &[u8], depth: usize) -> Vec<Received> {
 /// Each result, and each mail or attachment without one: its origin, the first line of its mail, and its symbols.
 #[must_use]
 pub fn read(bytes: &[u8]) -> Vec<Received> {
-    in_source(bytes, 0)
+    results_in_source(bytes, 0)
 }

@@ -18,7 +18,7 @@ fn header_name(line: &[u8]) -> Option<&[u8]> {
 }
 
 fn is_source_header(line: &[u8]) -> bool {
-    header_name(line).is_some_and(|name| SOURCE_HEADERS.iter().any(|it| name.eq_ignore_ascii_case(it.as_bytes())))
+    header_name(line).is_some_and(|name| SOURCE_HEADERS.iter().any(|text| name.eq_ignore_ascii_case(text.as_bytes())))
 }
 
 /// The indentation or the quotation marks of the first source header.
@@ -69,14 +69,14 @@ fn closing_line(headers: &[u8]) -> Option<String> {
 }
 
 /// The line number and the offset of each mail in a normalized text. Attached mails stay inside their mail.
-pub fn starts(bytes: &[u8]) -> impl Iterator<Item = (usize, usize)> {
-    let (mut next, mut block_end, mut is_after_separator) = (0, 0, true);
+pub fn mail_starts(bytes: &[u8]) -> impl Iterator<Item = (usize, usize)> {
+    let (mut next_offset, mut block_end, mut is_after_separator) = (0, 0, true);
     let mut closing = None::<String>;
     (1..).zip(lines(bytes)).filter_map(move |(number, line)| {
-        let offset = next;
-        next += line.len();
+        let offset = next_offset;
+        next_offset += line.len();
         let is_separated = std::mem::replace(&mut is_after_separator, line.starts_with(b"From "));
-        closing.take_if(|it| line.starts_with(it.as_bytes()));
+        closing.take_if(|text| line.starts_with(text.as_bytes()));
         if offset < block_end || header_name(line).is_none() {
             return None;
         }

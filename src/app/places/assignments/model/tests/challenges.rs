@@ -1,19 +1,19 @@
 //! Challenges in an assignment, from the lesson to the lecturer's table.
 
-use super::{Storage, id};
+use super::{Storage, student_id};
 use crate::app::places::assignments::model::assignment::{Assignment, ChallengeFormat, challenge_key};
 use crate::app::places::assignments::model::challenges::{claim, is_solved};
 use crate::app::places::assignments::model::collection::{Collection, Content};
 use crate::app::places::assignments::model::report::Report;
 use crate::app::places::assignments::model::table::{Cell, Table};
-use crate::app::places::assignments::model::work::Work;
+use crate::app::places::assignments::model::work::StudentWork;
 use crate::app::places::practice::model::review;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::tests::lessons::{UNITS, unit};
 use crate::app::stage::cluster::model::actions::ClusterAction;
-use crate::app::stage::run::model::course::{ChallengeMsg, LessonMsg};
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
 use crate::lesson::{LessonStart, StudentResponse};
 use crate::practice::Kind;
 use crate::raft::ReplicaId;
@@ -30,7 +30,7 @@ fn solve_first_challenge(before: &[Effect], storage: &mut Storage) -> Option<Not
     for effect in before {
         page.handle(effect.clone().into(), 0, storage);
     }
-    let roles = page.context().attempt().unwrap().challenge.roles.clone();
+    let roles = page.context().challenge_attempt().unwrap().challenge.roles.clone();
     let node = |index: u8| ReplicaId(roles.get(usize::from(index)).map_or(index, |number| number - 1));
     let restart = |index| ClusterAction::Start { node: node(index), is_wiped: false };
     for act in [restart(3), restart(4), ClusterAction::TimeOut(node(3))] {
@@ -45,12 +45,12 @@ fn solve_first_challenge(before: &[Effect], storage: &mut Storage) -> Option<Not
 #[test]
 fn a_solution_counts_from_a_new_tab_and_with_full_storage_but_not_after_the_student_has_left() {
     let assignment = Assignment::new(&[], &[challenge_key("who-leads")], 7).unwrap();
-    let outcome = |change: fn(Work, &mut Storage)| {
+    let outcome = |change: fn(StudentWork, &mut Storage)| {
         let storage = &mut Storage::default();
-        claim(&assignment, &id("ada"), "", storage);
-        change(Work::open(assignment, id("ada"), storage), storage);
+        claim(&assignment, &student_id("ada"), "", storage);
+        change(StudentWork::open(assignment, student_id("ada"), storage), storage);
         let is_warned = matches!(solve_first_challenge(&[], storage), Some(Notice::Failed(Failure::SolutionNotSaved)));
-        let work = Work::open(assignment, id("ada"), storage);
+        let work = StudentWork::open(assignment, student_id("ada"), storage);
         (work.answered(), work.is_saved, is_warned)
     };
     assert_eq!(outcome(|_, storage| storage.session.borrow_mut().clear()), (1, true, false));
@@ -62,18 +62,18 @@ fn a_solution_counts_from_a_new_tab_and_with_full_storage_but_not_after_the_stud
 fn a_solved_challenge_reaches_the_lecturer_and_counts_only_for_its_student() {
     let keys = ["who-leads", "timing"].map(challenge_key);
     let assignment = Assignment::from_code("2-0000000000-0000078769108916-A0440665").unwrap();
-    assert_eq!(assignment.challenges(), keys);
+    assert_eq!(assignment.challenge_keys(), keys);
     assert_eq!(Assignment::from_code(&assignment.code()), Ok(assignment));
     let storage = &mut Storage::default();
-    let before = Work::open(assignment, id("ada"), storage).result();
-    claim(&assignment, &id("ada"), "", storage);
+    let before = StudentWork::open(assignment, student_id("ada"), storage).result_text();
+    claim(&assignment, &student_id("ada"), "", storage);
     solve_first_challenge(&[], storage);
-    let after = Work::resume(assignment, storage).unwrap().result();
-    let other = Work::open(assignment, id("bo"), storage).result();
+    let after = StudentWork::resume(assignment, storage).unwrap().result_text();
+    let other = StudentWork::open(assignment, student_id("bo"), storage).result_text();
 
     let mut collection = Collection::open(assignment, storage);
     assert_eq!(collection.add(&[(String::new(), Content::Text([before, after, other].join("\n")))], storage), Ok(3));
-    while collection.step(&UNITS) {}
+    while collection.grade_next(&UNITS) {}
     let rows = Report::new(&collection).students.rows;
     let scores: Vec<Vec<_>> = rows.iter().map(|row| row[..4].iter().map(Cell::text).collect()).collect();
     assert_eq!(scores, [["ada", "1", "1", "1"], ["bo", "0", "0", "0"]]);
@@ -89,7 +89,7 @@ fn grading_replays_the_actions_and_trusts_nothing_else() {
             assignment.format = format;
             let (case, seed) = challenge.rounds(!assignment.is_varied())[1];
             let [solved, untouched] =
-                [case.solve(seed).unwrap().0, case.start(0, seed).unwrap()].map(|it| it.run().to_link());
+                [case.solve(seed).unwrap().0, case.start(0, seed).unwrap()].map(|session| session.run().to_link());
             assert!(is_solved(&assignment, 0, &solved, &UNITS), "{}", unit.lesson.name);
             assert!(!is_solved(&assignment, 0, &untouched, &UNITS), "{}", unit.lesson.name);
             assignment.format = other;
@@ -109,7 +109,7 @@ fn grading_replays_the_actions_and_trusts_nothing_else() {
 #[test]
 fn keys_are_distinct_and_every_marked_rule_has_a_lesson() {
     assert_eq!(UNITS.iter().map(|unit| challenge_key(&unit.lesson.name)).collect::<BTreeSet<_>>().len(), UNITS.len());
-    for rule in Kind::ALL.into_iter().flat_map(Kind::marked_rules) {
+    for rule in Kind::SINGLE_QUESTION.into_iter().flat_map(Kind::marked_rules) {
         assert!(unit(review::lesson(rule).unwrap()).challenge.is_some());
     }
     assert!(Assignment::new(&[], &[1; 11], 7).unwrap_err().contains("at most 10"));
@@ -130,16 +130,16 @@ fn the_lecturer_sees_the_help_that_a_student_had_before_solving() {
     let help = [retry.clone(), hint.clone(), hint, Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)), retry];
     let storage = &mut Storage::default();
     let results = [("ada", &help[..]), ("bo", &[])].map(|(name, before)| {
-        claim(&assignment, &id(name), "", storage);
-        assert_eq!(Work::open(assignment, id(name), storage).unanswered(0), Some(0));
+        claim(&assignment, &student_id(name), "", storage);
+        assert_eq!(StudentWork::open(assignment, student_id(name), storage).next_unanswered(0), Some(0));
         solve_first_challenge(before, storage);
         solve_first_challenge(&help, storage);
-        Work::open(assignment, id(name), storage).result()
+        StudentWork::open(assignment, student_id(name), storage).result_text()
     });
     assert!(results[0].contains("X2A1-"));
     let mut collection = Collection::open(assignment, storage);
     assert_eq!(collection.add(&[(String::new(), Content::Text(results.join("\n")))], storage), Ok(2));
-    while collection.step(&UNITS) {}
+    while collection.grade_next(&UNITS) {}
     let Table { columns, rows } = Report::new(&collection).students;
     assert_eq!(columns[4..6], ["Hints read", "Solutions shown"]);
     let cells: Vec<Vec<_>> = rows.iter().map(|row| row[3..6].iter().map(Cell::text).collect()).collect();

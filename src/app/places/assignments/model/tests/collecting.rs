@@ -19,7 +19,7 @@ fn paste(collection: &mut Collection, text: &str, storage: &mut Storage) -> Resu
 }
 
 fn report(collection: &mut Collection) -> Report {
-    while collection.step(&[]) {}
+    while collection.grade_next(&[]) {}
     let (graded, total) = collection.progress();
     assert_eq!(graded, total);
     Report::new(collection)
@@ -30,7 +30,7 @@ fn lines(table: &Table) -> Vec<String> {
 }
 
 fn ids(collection: &Collection) -> Vec<&str> {
-    collection.entries.iter().map(|entry| entry.id.as_ref().unwrap().text()).collect()
+    collection.entries.iter().map(|entry| entry.student_id.as_ref().unwrap().text()).collect()
 }
 
 fn with_wrong_term(mut result: Submission) -> Submission {
@@ -49,7 +49,7 @@ fn results_are_graded_by_student_and_by_the_rule_behind_each_field() {
     let results =
         [solved(assignment, "Zoë"), with_wrong_term(solved(assignment, "007")), without(4, solved(assignment, "7"))];
     let mut collection = Collection::open(assignment, storage);
-    assert_eq!(paste(&mut collection, &results.map(|it| it.encode()).join(" "), storage), Ok(3));
+    assert_eq!(paste(&mut collection, &results.map(|submission| submission.encode()).join(" "), storage), Ok(3));
     assert_eq!(collection.progress(), (0, 15));
     let Report { students, rules, .. } = report(&mut collection);
     assert_eq!(
@@ -64,7 +64,7 @@ fn results_are_graded_by_student_and_by_the_rule_behind_each_field() {
 
 #[test]
 fn every_rule_has_a_name() {
-    for rule in Kind::ALL.into_iter().flat_map(Kind::marked_rules) {
+    for rule in Kind::SINGLE_QUESTION.into_iter().flat_map(Kind::marked_rules) {
         assert!(!rule_name(rule).contains(rule.id));
     }
 }
@@ -75,8 +75,11 @@ fn everything_that_is_not_counted_is_named() {
     let file = |name: &str, text: String| (name.to_owned(), Content::Text(text));
     let whole = |typed| solved(small(), typed);
     let files = [
-        file("a.txt", [without(1, whole("ann")), whole("Ann"), whole("A N N")].map(|it| it.encode()).join("\r\n")),
-        file("b.txt", [with_wrong_term(whole("bo")), whole("bo")].map(|it| it.encode()).join("\n\n")),
+        file(
+            "a.txt",
+            [without(1, whole("ann")), whole("Ann"), whole("A N N")].map(|submission| submission.encode()).join("\r\n"),
+        ),
+        file("b.txt", [with_wrong_term(whole("bo")), whole("bo")].map(|submission| submission.encode()).join("\n\n")),
         file("c.txt", whole("cy").encode()[..30].to_owned()),
         file("d.txt", solved(assignment([1, 0, 0, 0, 0]), "di").encode()),
         file("e.txt", "See the attachment.".into()),
@@ -85,7 +88,7 @@ fn everything_that_is_not_counted_is_named() {
     ];
     let mut collection = Collection::open(small(), storage);
     assert_eq!(collection.add(&files, storage), Ok(7));
-    let Report { students, notices, noticed, .. } = report(&mut collection);
+    let Report { students, notices, notice_entries: noticed, .. } = report(&mut collection);
     let expected = [
         ("|No result was found", "File e.txt"),
         ("|No result was found", "File f.zip"),

@@ -1,19 +1,19 @@
 //! Failed attempts at an assigned challenge, and the ready homework.
 
-use super::{Storage, id};
+use super::{Storage, student_id};
 use crate::app::places::assignments::model::assignment::{Assignment, ChallengeFormat, challenge_key};
 use crate::app::places::assignments::model::challenges::{self, claim};
 use crate::app::places::assignments::model::collection::{Collection, Content};
 use crate::app::places::assignments::model::report::Report;
 use crate::app::places::assignments::model::table::Table;
-use crate::app::places::assignments::model::work::Work;
+use crate::app::places::assignments::model::work::StudentWork;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::shell::model::tests::lessons::{UNITS, unit};
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::run::model::branch_message::BranchMsg;
-use crate::app::stage::run::model::course::ChallengeMsg;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::lesson_player::ChallengeMsg;
 use crate::lesson::LessonStart;
 use crate::raft::ReplicaId;
 
@@ -29,7 +29,7 @@ fn open_challenge(storage: &mut Storage) -> Page {
 
 /// Forces the timeout of the node that the challenge's text calls `{role}`.
 fn time_out(page: &mut Page, role: usize, storage: &mut Storage) {
-    let node = ReplicaId(page.context().attempt().unwrap().challenge.roles[role - 1] - 1);
+    let node = ReplicaId(page.context().challenge_attempt().unwrap().challenge.roles[role - 1] - 1);
     page.handle(Effect::Act(ClusterAction::TimeOut(node)).into(), 0, storage);
     while page.time.is_going() {
         page.handle(PageMsg::Tick(250.0), 0, storage);
@@ -41,39 +41,39 @@ fn guess_until_solved(format: ChallengeFormat) -> Table {
     let mut assignment = Assignment::new(&[], &[challenge_key(LESSON)], 7).unwrap();
     assignment.format = format;
     let storage = &mut Storage::default();
-    claim(&assignment, &id("ada"), "", storage);
+    claim(&assignment, &student_id("ada"), "", storage);
     let mut page = open_challenge(storage);
     time_out(&mut page, 1, storage);
     page.handle(Effect::Branches(BranchMsg::Undo).into(), 0, storage);
     time_out(&mut page, 2, storage);
-    let early = Work::open(assignment, id("ada"), storage).result();
+    let early = StudentWork::open(assignment, student_id("ada"), storage).result_text();
 
     let mut page = open_challenge(storage);
-    assert!(page.context().attempt().unwrap().failure().is_some());
+    assert!(page.context().challenge_attempt().unwrap().failure().is_some());
     page.handle(Effect::Challenge(ChallengeMsg::Retry).into(), 0, storage);
     time_out(&mut page, 3, storage);
-    let results = [early, Work::open(assignment, id("ada"), storage).result()].join("\n");
+    let results = [early, StudentWork::open(assignment, student_id("ada"), storage).result_text()].join("\n");
 
     let mut collection = Collection::open(assignment, storage);
     assert_eq!(collection.add(&[(String::new(), Content::Text(results))], storage), Ok(2));
-    while collection.step(&UNITS) {}
+    while collection.grade_next(&UNITS) {}
     Report::new(&collection).students
 }
 
 fn cell(table: &Table, column: &str) -> Option<String> {
-    Some(table.rows[0][table.columns.iter().position(|it| it.starts_with(column))?].text())
+    Some(table.rows[0][table.columns.iter().position(|text| text.starts_with(column))?].text())
 }
 
 #[test]
 fn each_wrong_guess_is_reported_once_and_does_not_lower_the_grade() {
     let table = guess_until_solved(ChallengeFormat::WithFailures);
-    assert_eq!(["Correct", "Failed attempts"].map(|it| cell(&table, it).unwrap()), ["1", "2"]);
+    assert_eq!(["Correct", "Failed attempts"].map(|text| cell(&table, text).unwrap()), ["1", "2"]);
 }
 
 #[test]
 fn an_earlier_assignment_reports_no_failed_attempts() {
     let table = guess_until_solved(ChallengeFormat::Varied);
-    assert_eq!(["Correct", "Failed attempts"].map(|it| cell(&table, it)), [Some("1".to_owned()), None]);
+    assert_eq!(["Correct", "Failed attempts"].map(|text| cell(&table, text)), [Some("1".to_owned()), None]);
 }
 
 #[test]
@@ -82,6 +82,7 @@ fn the_ready_homework_counts_failures_and_its_challenge_takes_several_actions() 
     let code = tutorial.split("&assignment=").nth(1).unwrap().split(')').next().unwrap();
     let homework = Assignment::from_code(code).unwrap();
     assert_eq!(homework.format, ChallengeFormat::WithFailures);
-    let challenge = challenges::unit(homework.challenges()[0], &UNITS).unwrap().challenge.as_ref().unwrap();
+    let challenge =
+        challenges::challenge_unit(homework.challenge_keys()[0], &UNITS).unwrap().challenge.as_ref().unwrap();
     assert!(challenge.rounds(false).iter().all(|(case, _)| case.solution.len() >= 4));
 }

@@ -5,7 +5,7 @@ use super::super::checksum::checksum;
 use super::super::scan::scan;
 use super::super::student_id::{LENGTH_MAX, StudentId};
 use super::super::submission::{Submission, Unreadable};
-use super::{assignment, id, solved};
+use super::{assignment, solved, student_id};
 use crate::practice::{Kind, RandomStream};
 
 fn read(text: &str) -> Vec<Result<Submission, Unreadable>> {
@@ -15,12 +15,13 @@ fn read(text: &str) -> Vec<Result<Submission, Unreadable>> {
 #[test]
 fn recorded_links_give_the_same_problems_and_results() {
     let lines =
-        include_str!("../../../../../../tests/golden/assignments.txt").lines().filter(|it| !it.starts_with('#'));
+        include_str!("../../../../../../tests/golden/assignments.txt").lines().filter(|text| !text.starts_with('#'));
     let lines: Vec<_> = lines.map(|line| line.split('\t').collect::<Vec<_>>()).collect();
     assert!(lines.len() >= 6);
     for line in lines {
         let assignment = Assignment::from_code(line[0]).unwrap();
-        let seeds = assignment.seeds(&id(line[1])).into_iter().map(|(kind, seed)| format!("{}:{seed}", kind.name()));
+        let seeds =
+            assignment.seeds(&student_id(line[1])).into_iter().map(|(kind, seed)| format!("{}:{seed}", kind.name()));
         let result = solved(assignment, line[1]);
         assert_eq!([&assignment.code(), line[1], &seeds.collect::<Vec<_>>().join(" "), &result.encode()], line[..]);
         assert_eq!(read(line[3]), [Ok(result)]);
@@ -59,7 +60,7 @@ fn invalid_counts_and_codes_are_named() {
 
 #[test]
 fn spellings_of_an_id_share_their_problems_and_other_ids_do_not() {
-    let seeds = |typed| assignment([2; 5]).seeds(&id(typed));
+    let seeds = |typed| assignment([2; 5]).seeds(&student_id(typed));
     for [one, other] in
         [["ab007", " ＡＢ　０07\t"], ["张伟", "\u{feff}张 伟\u{200b}"], ["Οδός", "ΟΔΌΣ"], ["Weiß", "WEISS"]]
     {
@@ -68,8 +69,8 @@ fn spellings_of_an_id_share_their_problems_and_other_ids_do_not() {
     for [one, other] in [["007", "7"], ["1e5", "100000"], ["12345678901234567890", "12345678901234567891"]] {
         assert!(seeds(one).iter().all(|seed| !seeds(other).contains(seed)), "{one}");
     }
-    assert_ne!(seeds("007"), Assignment::new(&["2"; 5].map(String::from), &[], 1).unwrap().seeds(&id("007")));
-    assert_eq!(id("  Ｌi   Ming ").text(), "Li Ming");
+    assert_ne!(seeds("007"), Assignment::new(&["2"; 5].map(String::from), &[], 1).unwrap().seeds(&student_id("007")));
+    assert_eq!(student_id("  Ｌi   Ming ").text(), "Li Ming");
     for typed in ["", " \u{200b}", &"x".repeat(LENGTH_MAX + 1)] {
         assert!(StudentId::new(typed).unwrap_err().contains("1 to 64"));
     }
@@ -77,34 +78,35 @@ fn spellings_of_an_id_share_their_problems_and_other_ids_do_not() {
 
 #[test]
 fn a_student_meets_every_case_before_one_repeats() {
-    for kind in Kind::ALL {
+    for kind in Kind::SINGLE_QUESTION {
         let mut counts = [0; 5];
         counts[kind as usize] = kind.cases().len();
-        let cases: Vec<_> = assignment(counts).seeds(&id("007")).iter().map(|&(_, seed)| kind.case(seed)).collect();
+        let cases: Vec<_> =
+            assignment(counts).seeds(&student_id("007")).iter().map(|&(_, seed)| kind.case(seed)).collect();
         assert!(kind.cases().iter().all(|case| cases.contains(case)), "{kind:?}");
     }
 }
 
-fn random_result(draws: &mut RandomStream) -> Submission {
+fn random_result(random: &mut RandomStream) -> Submission {
     let letters = "0017eE=+-@\"',;<>&\\Xx张伟éא😀 ";
-    let typed: String = (0..=draws.below(20)).filter_map(|_| draws.pick(letters.chars())).chain(['z']).collect();
-    let assignment = assignment([1, 0, 0, 0, 0].map(|least| least + draws.index(4)));
+    let typed: String = (0..=random.below(20)).filter_map(|_| random.pick(letters.chars())).chain(['z']).collect();
+    let assignment = assignment([1, 0, 0, 0, 0].map(|least| least + random.index(4)));
     let answer = |kind| {
-        let mut number = || vec![draws.pick([0, 1, 5, 10, 112, u64::MAX]).unwrap()];
+        let mut number = || vec![random.pick([0, 1, 5, 10, 112, u64::MAX]).unwrap()];
         let [a, b, c] = [number(), number(), number()];
-        let list = (0..=draws.below(20)).map(|_| draws.below(10).into()).collect();
+        let list = (0..=random.below(20)).map(|_| random.below(10).into()).collect();
         let values = match kind {
             Kind::Vote | Kind::Bug => vec![a, b],
             Kind::Append => vec![a, b, list, c],
             Kind::Election | Kind::Node => vec![list],
             Kind::Commit => vec![a],
         };
-        (draws.below(5) > 0).then_some(values)
+        (random.below(5) > 0).then_some(values)
     };
     Submission {
         assignment,
-        id: id(&typed),
-        runs: Vec::new(),
+        student_id: student_id(&typed),
+        solution_links: Vec::new(),
         help: Vec::new(),
         answers: assignment.kinds().into_iter().map(answer).collect(),
     }
@@ -134,10 +136,10 @@ fn a_result_survives_the_ways_in_which_it_is_sent() {
         " |\n| ",
     ];
     for seed in 0..200 {
-        let draws = &mut RandomStream::new(seed, 0);
-        let result = random_result(draws);
+        let random = &mut RandomStream::new(seed, 0);
+        let result = random_result(random);
         let code = result.encode();
-        let mut texts = breaks.map(|separator| wrapped(&code, 1 + draws.index(80), separator)).to_vec();
+        let mut texts = breaks.map(|separator| wrapped(&code, 1 + random.index(80), separator)).to_vec();
         texts.extend([
             code.to_lowercase(),
             code.replace('-', "–"),
@@ -160,16 +162,16 @@ fn a_result_survives_the_ways_in_which_it_is_sent() {
 fn any_damage_is_reported_and_spares_the_neighbours() {
     let neighbour = solved(assignment([1, 0, 0, 0, 0]), "neighbour");
     for seed in 0..10_000 {
-        let draws = &mut RandomStream::new(seed, 1);
+        let random = &mut RandomStream::new(seed, 1);
         // Hyphens carry no information.
-        let code = random_result(draws).encode().replace('-', "");
-        let (mut text, at) = (code.clone().into_bytes(), draws.index(code.len()));
-        let symbol = draws.pick(*b"0123456789ABCDEFXRWOZ").unwrap();
-        match draws.below(7) {
+        let code = random_result(random).encode().replace('-', "");
+        let (mut text, at) = (code.clone().into_bytes(), random.index(code.len()));
+        let symbol = random.pick(*b"0123456789ABCDEFXRWOZ").unwrap();
+        match random.below(7) {
             0 => text[at] = symbol,
             1 => text[at] = b'?',
             2 => text.insert(at.clamp(1, code.len() - 1), symbol),
-            3 => drop(text.drain(at..code.len().min(at + 1 + draws.index(20)))),
+            3 => drop(text.drain(at..code.len().min(at + 1 + random.index(20)))),
             4 => text.swap(at, at.saturating_sub(1)),
             5 => text.truncate(at.max("RWRESULT1".len())),
             _ => drop(text.drain(..at.min(code.len() - "RWCLOSE".len()))),
@@ -186,11 +188,11 @@ fn any_damage_is_reported_and_spares_the_neighbours() {
 #[test]
 fn the_longest_result_is_read() {
     let longest = Some(vec![vec![1], vec![u64::MAX], vec![9; 20], vec![u64::MAX]]);
-    let id = id(&"😀".repeat(LENGTH_MAX));
+    let student_id = student_id(&"😀".repeat(LENGTH_MAX));
     let result = Submission {
         assignment: assignment([0, 50, 0, 0, 0]),
-        id,
-        runs: Vec::new(),
+        student_id,
+        solution_links: Vec::new(),
         help: Vec::new(),
         answers: vec![longest; 50],
     };

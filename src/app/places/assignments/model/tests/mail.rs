@@ -31,7 +31,9 @@ fn utf16(text: &str) -> Vec<u8> {
 
 /// The id of each intact result, and the symbols of anything else.
 fn ids(source: impl AsRef<[u8]>) -> Vec<String> {
-    let id = |symbols: String| Submission::decode(&symbols).map_or(symbols, |it| it.id.text().to_owned());
+    let id = |symbols: String| {
+        Submission::decode(&symbols).map_or(symbols, |submission| submission.student_id.text().to_owned())
+    };
     read(source.as_ref()).into_iter().map(|(_, _, symbols)| id(symbols)).collect()
 }
 
@@ -80,7 +82,7 @@ fn every_mail_and_attachment_without_a_result_is_named() {
     ];
     let mailbox = mails.map(|mail| format!("From - Mon Jan  5 10:00:00 2026\n{mail}\n")).concat();
     let all = read(mailbox.as_bytes());
-    let listed: Vec<_> = all.iter().map(|(origin, line, it)| (origin.as_str(), *line, it == NO_RESULT)).collect();
+    let listed: Vec<_> = all.iter().map(|(origin, line, text)| (origin.as_str(), *line, text == NO_RESULT)).collect();
     let expected = [
         ("a@example.org · Raft", 2, true),
         ("b@example.org · Raft › 作业.docx", 9, true),

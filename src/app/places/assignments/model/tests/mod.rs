@@ -7,7 +7,7 @@ mod formats;
 mod mail;
 mod solving;
 
-use super::assignment::{Assignment, problem};
+use super::assignment::{Assignment, generate_problem};
 use super::student_id::StudentId;
 use super::submission::Submission;
 use crate::app::common::model::test_storage::Storage;
@@ -16,18 +16,18 @@ fn assignment(counts: [usize; 5]) -> Assignment {
     Assignment::new(&counts.map(|count| count.to_string()), &[], 482_913).unwrap()
 }
 
-fn id(typed: &str) -> StudentId {
+fn student_id(typed: &str) -> StudentId {
     StudentId::new(typed).unwrap()
 }
 
 /// A result in which every answer is correct.
 fn solved(assignment: Assignment, typed: &str) -> Submission {
-    let answer = |seed| Some(problem(seed).answer().into_iter().map(|(_, values)| values).collect());
+    let answer = |seed| Some(generate_problem(seed).answer().into_iter().map(|(_, values)| values).collect());
     Submission {
         assignment,
-        id: id(typed),
-        runs: Vec::new(),
+        student_id: student_id(typed),
+        solution_links: Vec::new(),
         help: Vec::new(),
-        answers: assignment.seeds(&id(typed)).into_iter().map(answer).collect(),
+        answers: assignment.seeds(&student_id(typed)).into_iter().map(answer).collect(),
     }
 }

@@ -21,7 +21,7 @@ fn name(hit: &Hit, units: &[Unit]) -> String {
         Destination::Page(Target::Rule(_, rule)) => rule.id.into(),
         Destination::Page(Target::Term(_)) => hit.title.replace(' ', "_"),
         Destination::Page(target) => TOOLS.iter().find(|it| it.2 == target).unwrap().1.into(),
-        Destination::None => LIMITS.iter().find(|it| label!(it.0) == hit.title).unwrap().0.into(),
+        Destination::None => NOT_MODELLED.iter().find(|it| label!(it.0) == hit.title).unwrap().0.into(),
         Destination::Practice(_) => "practice".into(),
     }
 }
@@ -66,11 +66,11 @@ fn a_quoted_sentence_opens_its_chapter() {
     for code in ["en", "zh"] {
         let (search, units) = search(code);
         let is_found = |(index, unit): (usize, &Unit)| {
-            let quote = sentences(&unit.words.chapters.get(1)?.says).into_iter().max_by_key(|it| it.len())?;
-            let hit = search.find(quote).into_iter().find(|it| it.destination == Destination::Lesson(index, 1));
+            let quote = sentences(&unit.wording.chapters.get(1)?.says).into_iter().max_by_key(|text| text.len())?;
+            let hit = search.find(quote).into_iter().find(|hit| hit.destination == Destination::Lesson(index, 1));
             // An answer that opens the same chapter takes the sentence's place.
-            let is_answer = |text: &str| unit.answers.iter().any(|it| it.answer == text);
-            Some(hit.and_then(|it| it.sentence).is_some_and(|it| it.ends_with(quote) || is_answer(&it)))
+            let is_answer = |text: &str| unit.answers.iter().any(|response| response.answer == text);
+            Some(hit.and_then(|it| it.sentence).is_some_and(|text| text.ends_with(quote) || is_answer(&text)))
         };
         let listed = units.iter().enumerate().filter(|(_, unit)| unit.is_listed());
         let all: Vec<_> = sample(listed).filter_map(is_found).collect();
@@ -105,7 +105,7 @@ fn each_question_finds_its_answer_first_and_opens_its_chapter() {
                 let first = search.find(&questions[0]).remove(0);
                 if first.sentence.as_ref() == Some(answer) {
                     assert_eq!(first.destination, Destination::Lesson(index, chapter - 1));
-                    assert!(first.title == questions[0] && first.detail.ends_with(&unit.words.title));
+                    assert!(first.title == questions[0] && first.detail.ends_with(&unit.wording.title));
                 } else {
                     lost.push((questions[0].clone(), first.title));
                 }
@@ -128,7 +128,8 @@ fn a_sentence_that_may_not_apply_to_raft_names_its_source() {
         ),
         ("Now the delayed request approaches node 2, carrying only x = 2.", "From an example run"),
     ] {
-        let shown = search.find(sentence).into_iter().filter_map(|it| it.sentence).find(|it| it.contains(sentence));
+        let shown =
+            search.find(sentence).into_iter().filter_map(|hit| hit.sentence).find(|text| text.contains(sentence));
         assert_eq!(shown, Some(format!("{origin}: {sentence}")));
     }
 }
@@ -136,7 +137,7 @@ fn a_sentence_that_may_not_apply_to_raft_names_its_source() {
 #[test]
 fn a_variant_is_shown_as_a_change_of_raft() {
     let hits = search("en").0.find("votedFor is not persisted");
-    let variant = hits.iter().find(|it| it.destination == Destination::Page(Target::Variant("volatile_vote")));
+    let variant = hits.iter().find(|hit| hit.destination == Destination::Page(Target::Variant("volatile_vote")));
     assert_eq!(variant.unwrap().title, "Not Raft, but a change to try: votedFor is not persisted");
 }
 
@@ -144,9 +145,9 @@ fn a_variant_is_shown_as_a_change_of_raft() {
 fn a_chapter_that_gives_the_answer_is_not_also_quoted() {
     let (search, units) = search("en");
     let hits = search.find("split brain");
-    let lesson = units.iter().position(|it| it.lesson.name == "two-leaders").unwrap();
+    let lesson = units.iter().position(|unit| unit.lesson.name == "two-leaders").unwrap();
     assert_eq!(hits[0].destination, Destination::Lesson(lesson, 1));
-    assert!(hits.iter().filter_map(|it| it.sentence.as_ref()).all(|it| !it.contains("known as split brain")));
+    assert!(hits.iter().filter_map(|hit| hit.sentence.as_ref()).all(|text| !text.contains("known as split brain")));
 }
 
 #[test]
@@ -167,8 +168,11 @@ fn english_terms_find_chinese_answers() {
         ("follower read", "leader-reads"),
     ] {
         let first = search.find(query).remove(0);
-        let unit = units.iter().find(|it| it.lesson.name == lesson).unwrap();
-        assert!(unit.answers.iter().any(|it| first.sentence.as_ref() == Some(&it.answer)), "{query}: {first:?}");
+        let unit = units.iter().find(|unit| unit.lesson.name == lesson).unwrap();
+        assert!(
+            unit.answers.iter().any(|response| first.sentence.as_ref() == Some(&response.answer)),
+            "{query}: {first:?}"
+        );
     }
 }
 

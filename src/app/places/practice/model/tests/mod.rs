@@ -2,7 +2,7 @@
 
 use crate::app::places::practice::model::board::Board;
 use crate::app::places::practice::model::draft::{Draft, Edit, receiver};
-use crate::app::places::practice::model::prompt::{headline, numbers};
+use crate::app::places::practice::model::prompt::{headline, number_options};
 use crate::app::places::practice::model::replay::session_at;
 use crate::app::places::practice::model::review::counterexample;
 use crate::app::places::practice::model::{AnswerMsg, Attempt};
@@ -27,11 +27,11 @@ pub fn solve(attempt: &mut Attempt) {
         assert!(
             board.link.is_none()
                 && event.reaction.is_none()
-                && event.rows.iter().all(|it| it.passed.is_none() && !it.is_deciding)
+                && event.rows.iter().all(|comparison| comparison.passed.is_none() && !comparison.is_deciding)
         );
         for edit in solver::solve(&headline(&decision), field, &board) {
             if let Edit::Choose(field, value) = edit {
-                assert!(numbers(&decision, field, &attempt.draft).is_none_or(|it| it.contains(&value)));
+                assert!(number_options(&decision, field, &attempt.draft).is_none_or(|it| it.contains(&value)));
             }
             attempt.update(AnswerMsg::Edit(edit));
         }
@@ -46,7 +46,7 @@ pub fn solve(attempt: &mut Attempt) {
 fn the_stage_and_figure_2_suffice_for_every_decision_of_a_run() {
     for seed in 0..seeds() {
         let mut attempt = Attempt::new(Problem::generate(Kind::Node, seed).unwrap());
-        while attempt.submitted().is_none() {
+        while attempt.complete_answer().is_none() {
             solve(&mut attempt);
         }
         assert!(attempt.is_correct() && attempt.replay.is_some(), "seed {seed}");
@@ -86,7 +86,7 @@ fn a_run_passes_through_all_roles_and_no_constant_answer_does_well() {
 fn each_way_in_which_two_logs_compare_occurs_in_a_tenth_of_the_runs() {
     let runs: Vec<_> = (0..200).map(|seed| Problem::generate(Kind::Node, seed).unwrap()).collect();
     for case in [Case::OlderLastTerm, Case::ShorterLog, Case::NewerLastTerm, Case::LongEnoughLog] {
-        let count = runs.iter().flat_map(Problem::decisions).filter(|it| it.case == case).count();
+        let count = runs.iter().flat_map(Problem::decisions).filter(|problem| problem.case == case).count();
         assert!(10 * count >= runs.len(), "{case:?}: {count}");
     }
 }
@@ -97,7 +97,7 @@ fn a_seed_keeps_its_run_and_its_answers() {
         let problem = Problem::generate(Kind::Node, seed).unwrap();
         let answers: Vec<Vec<_>> =
             problem.decisions().iter().map(|it| it.answer().into_iter().map(|(_, values)| values).collect()).collect();
-        format!("{seed} {} {answers:?}\n", session_at(&problem, 0, Some(problem.record.position)).sim().short_digest())
+        format!("{seed} {} {answers:?}\n", session_at(&problem, 0, Some(problem.run.position)).sim().short_digest())
     };
     let all: String = (0..30).chain([u64::MAX]).map(line).collect();
 
@@ -111,7 +111,7 @@ fn nothing_is_revealed_or_skipped_before_an_answer() {
         [AnswerMsg::Submit, AnswerMsg::Continue, AnswerMsg::Show(5), AnswerMsg::Reveal(true), AnswerMsg::Demonstrate(0)]
     {
         assert!(
-            !attempt.update(msg) && attempt.index == 0 && !attempt.is_revealed && attempt.replay.is_none(),
+            !attempt.update(msg) && attempt.decision_index == 0 && !attempt.is_revealed && attempt.replay.is_none(),
             "{msg:?}"
         );
     }
@@ -144,12 +144,12 @@ fn only_the_sender_can_contest_the_latest_leader_in_the_picture() {
     let mut past_leaders = 0;
     for seed in crate::seeds::sample(0..seeds()).chain([499_931]) {
         let mut attempt = Attempt::new(Problem::generate(Kind::Node, seed).unwrap());
-        while attempt.submitted().is_none() {
+        while attempt.complete_answer().is_none() {
             let scene = Board::of(&attempt).picture.scene;
             let sender = scene.flights[0].from;
-            let leaders: Vec<_> = scene.nodes.iter().filter(|it| it.word == "leader").map(|it| it.id).collect();
+            let leaders: Vec<_> = scene.nodes.iter().filter(|node| node.word == "leader").map(|node| node.id).collect();
             assert!(leaders.iter().filter(|&&id| id != sender).count() <= 1, "seed {seed}: {leaders:?}");
-            past_leaders += scene.nodes.iter().filter(|it| it.name.contains("led term")).count();
+            past_leaders += scene.nodes.iter().filter(|node| node.name.contains("led term")).count();
             solve(&mut attempt);
         }
     }

@@ -2,12 +2,12 @@
 
 use crate::app::places::practice::model::board::Board;
 use crate::app::places::practice::model::draft::Edit;
-use crate::app::stage::node_table::view::columns::State;
+use crate::app::stage::node_table::view::columns::SlotState;
 use crate::practice::Field;
 use std::collections::BTreeSet;
 
 fn numbers(text: &str) -> Vec<u64> {
-    text.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok()).collect()
+    text.split(|character: char| !character.is_ascii_digit()).filter_map(|it| it.parse().ok()).collect()
 }
 
 struct Screen<'a>(&'a Board);
@@ -15,7 +15,13 @@ struct Screen<'a>(&'a Board);
 impl Screen<'_> {
     /// The message's side and the own side of a row of the card.
     fn row(&self, name: &str) -> Option<(&str, &str)> {
-        self.0.event.as_ref()?.rows.iter().find(|row| row.name.starts_with(name)).map(|row| (&*row.sent, &*row.own))
+        self.0
+            .event
+            .as_ref()?
+            .rows
+            .iter()
+            .find(|row| row.name.starts_with(name))
+            .map(|row| (&*row.message_value, &*row.receiver_value))
     }
 
     fn pair(&self, name: &str) -> Option<(Vec<u64>, Vec<u64>)> {
@@ -37,7 +43,7 @@ impl Screen<'_> {
     /// The index of the last entry that the node knows to be committed, or a later one.
     fn commit(&self, index: u64) -> Edit {
         let cells = &self.0.logs.table.rows[0].cells;
-        let committed = cells.iter().filter(|it| it.slot.state == State::Committed).count() as u64;
+        let committed = cells.iter().filter(|cell| cell.slot.state == SlotState::Committed).count() as u64;
         Edit::Choose(Field::CommitIndex, index.max(committed))
     }
 
@@ -71,12 +77,12 @@ pub fn solve(question: &str, field: Field, board: &Board) -> Vec<Edit> {
     } else if term > own_term {
         choose(0)
     } else if let Some((vote, _)) = screen.row("vote") {
-        let counted = board.picture.badges.iter().flat_map(|it| numbers(&it.tally));
+        let counted = board.picture.badges.iter().flat_map(|badges| numbers(&badges.tally));
         let votes: BTreeSet<u64> = counted.chain((vote == "granted").then_some(sender)).collect();
         choose(if votes.len() >= 3 { 2 } else { 1 })
     } else {
         let rows = &board.logs.table.rows;
-        let row = rows.iter().position(|it| numbers(&it.name) == [sender]).unwrap();
+        let row = rows.iter().position(|row| numbers(&row.name) == [sender]).unwrap();
         let Some((confirmed, _)) = screen.pair("matchIndex") else {
             return choose(numbers(&rows[row].trailing[1].value)[0] - 1);
         };

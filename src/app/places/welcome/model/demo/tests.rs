@@ -23,7 +23,7 @@ fn a_visitor_sees_a_commit_a_crash_and_an_election_within_half_a_minute() {
     assert_eq!((demo.scene.flights[0].says.as_str(), demo.client().description()), ("write", "client".to_owned()));
     let write_ms = play_until_settled(&mut demo);
     assert_eq!((demo.client().description().as_str(), demo.link()), ("client, ✓ x = 1 saved", None));
-    demo.toggle(demo.invited().iter().next().unwrap());
+    demo.toggle_node(demo.leader_to_crash().iter().next().unwrap());
     assert_eq!(demo.caption().0, "The leader is gone, so the others elect a new one.");
     assert!(write_ms + play_until_settled(&mut demo) < 30_000.0);
     assert!(leader_has_value(&demo) && demo.caption().0.ends_with("the value has survived."));
@@ -32,10 +32,10 @@ fn a_visitor_sees_a_commit_a_crash_and_an_election_within_half_a_minute() {
 #[test]
 fn the_caption_is_true_after_any_sequence_of_clicks() {
     for seed in 0..30 {
-        let (mut demo, mut draws) = (Demo::default(), crate::practice::RandomStream::new(seed, 0));
+        let (mut demo, mut random) = (Demo::default(), crate::practice::RandomStream::new(seed, 0));
         for _ in 0..10 {
-            demo.toggle(ReplicaId(u8::try_from(draws.below(5)).unwrap()));
-            if draws.below(2) == 0 {
+            demo.toggle_node(ReplicaId(u8::try_from(random.below(5)).unwrap()));
+            if random.below(2) == 0 {
                 demo.settle();
             }
             let (text, crashed) =

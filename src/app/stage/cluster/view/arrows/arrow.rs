@@ -7,7 +7,7 @@ use crate::raft::ReplicaId;
 use std::rc::Rc;
 
 /// The part of its route that an arrow covers when its message is sent, so that it is visible before any time passes.
-pub(super) const START: f64 = 0.48;
+pub(super) const INITIAL_PROGRESS: f64 = 0.48;
 
 /// The distance from the tip of an arrowhead to the entries behind it, in units of the arrowhead's size.
 pub const ENTRY_WIDTH: f64 = 1.1;
@@ -16,7 +16,7 @@ pub const ENTRY_WIDTH: f64 = 1.1;
 const HEAD_LENGTH: f64 = 14.0;
 
 /// Identifies an arrow across scenes: sender, receiver, number, whether it is a duplicate, and whether it is lost.
-pub type Key = (ReplicaId, ReplicaId, u32, bool, bool);
+pub type ArrowKey = (ReplicaId, ReplicaId, u32, bool, bool);
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Arrow {
@@ -34,13 +34,13 @@ pub struct Arrow {
     pub(super) is_new: bool,
 }
 
-pub(super) fn key(flight: &Flight) -> Key {
+pub(super) fn key(flight: &Flight) -> ArrowKey {
     (flight.from, flight.to, flight.number, flight.name.is_some_and(|(.., is_copy)| is_copy), flight.lost.is_some())
 }
 
 impl Arrow {
     #[must_use]
-    pub fn key(&self) -> Key {
+    pub fn key(&self) -> ArrowKey {
         key(&self.flight)
     }
 
@@ -53,7 +53,7 @@ impl Arrow {
     /// How well a click at `at` hits this arrow; the arrow with the lowest rank is selected. A hit on the arrowhead
     /// ranks first, then one on the label, on the drawn part (by distance), and on the rest of the route. `None` if the
     /// route is further away than `reach`.
-    pub(crate) fn remoteness(&self, at: Point, progress: f64, reach: f64) -> Option<f64> {
+    pub(crate) fn hit_rank(&self, at: Point, progress: f64, reach: f64) -> Option<f64> {
         let (tip, to_route) = (self.route.at(progress), self.route.distance(at));
         let is_ahead = distance(self.route.from, at) > distance(self.route.from, tip);
         let to_drawn = if is_ahead { distance(at, tip) } else { to_route };
@@ -72,7 +72,11 @@ impl Arrow {
     #[must_use]
     pub fn progress(&self, at_us: u64) -> f64 {
         let is_dropped = matches!(self.flight.lost, Some(Some(_)));
-        if is_dropped { self.end } else { (START + (1.0 - START) * self.flight.gone(at_us)).min(self.end) }
+        if is_dropped {
+            self.end
+        } else {
+            (INITIAL_PROGRESS + (1.0 - INITIAL_PROGRESS) * self.flight.gone(at_us)).min(self.end)
+        }
     }
 }
 

@@ -4,7 +4,7 @@
 //! texts are tried. An arrow gets no label if none fits.
 
 use super::arrow::{Arrow, Label};
-use super::names::{Wording, is_same_broadcast, with_count, without_count};
+use super::label_texts::{LabelTexts, is_same_broadcast, with_count, without_count};
 use super::route::Route;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
@@ -38,9 +38,9 @@ enum Fit {
     Tight,
 }
 
-fn font_size(floor: &SceneLayout) -> f64 {
-    let usual = (floor.radius * 0.33).clamp(0.75 * floor.ground().rem, 0.875 * floor.ground().rem);
-    floor.seating.map_or(usual, |seating| usual.max(0.9 * seating.font_size))
+fn font_size(layout: &SceneLayout) -> f64 {
+    let usual = (layout.radius * 0.33).clamp(0.75 * layout.ground().rem, 0.875 * layout.ground().rem);
+    layout.client_placement.map_or(usual, |client_placement| usual.max(0.9 * client_placement.font_size))
 }
 
 /// Half the width and half the height of a label.
@@ -72,29 +72,34 @@ struct Obstacles {
 }
 
 impl Obstacles {
-    fn new(arrows: &[Arrow], scene: &Scene, floor: &SceneLayout, at_us: u64) -> Self {
-        let (ground, rem) = (floor.ground(), floor.ground().rem);
+    fn new(arrows: &[Arrow], scene: &Scene, layout: &SceneLayout, at_us: u64) -> Self {
+        let (area, rem) = (layout.ground(), layout.ground().rem);
         let line = |centre, half_rem: f64| Rect { centre, half: (half_rem * rem, 0.45 * rem) };
         let mut rects = Vec::new();
         // The space for a term and a vote is always kept, so that no label has to give way to them.
-        for (index, (spot, node)) in floor.spots.iter().zip(&scene.nodes).enumerate() {
-            let ((x, y), radius) = (spot.at, spot.radius);
+        for (index, (position, node)) in layout.spots.iter().zip(&scene.nodes).enumerate() {
+            let ((x, y), radius) = (position.at, position.radius);
             rects.push(line((x, y + radius), 1.6));
-            rects.push(line((x, y - radius - 0.25 * rem), if floor.badged.contains(node.id) { 2.4 } else { 1.2 }));
-            let caption_y = if floor.is_upper(index) { -spot.measures.ring - 0.6 * rem } else { radius + 1.05 * rem };
-            rects.extend((floor.has_margin(index) || floor.is_captioned).then(|| line((x, y + caption_y), 2.1)));
+            rects.push(line(
+                (x, y - radius - 0.25 * rem),
+                if layout.nodes_with_plates.contains(node.id) { 2.4 } else { 1.2 },
+            ));
+            let caption_y =
+                if layout.is_upper(index) { -position.measures.ring - 0.6 * rem } else { radius + 1.05 * rem };
+            rects.extend((layout.has_margin(index) || layout.is_captioned).then(|| line((x, y + caption_y), 2.1)));
             // A ballot moves the caption below the node.
-            rects.extend((floor.is_captioned && node.votes.is_some()).then(|| line((x, y + radius + 1.05 * rem), 1.0)));
+            rects
+                .extend((layout.is_captioned && node.votes.is_some()).then(|| line((x, y + radius + 1.05 * rem), 1.0)));
         }
-        let half = (floor.client_radius() + 0.2 * rem, floor.client_radius() + 0.4 * rem);
-        rects.extend(floor.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half }));
-        rects.extend(floor.seated_areas().chain(floor.ballot_areas()));
-        rects.extend(floor.cuts.caption.map(|at| line(at, CAPTION_HALF_REM.0)));
+        let half = (layout.client_radius() + 0.2 * rem, layout.client_radius() + 0.4 * rem);
+        rects.extend(layout.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half }));
+        rects.extend(layout.client_areas().chain(layout.ballot_areas()));
+        rects.extend(layout.partition_lines.caption.map(|at| line(at, CAPTION_HALF_REM.0)));
         let slow = scene.links.iter().filter(|link| link.takes.is_some());
-        rects.extend(slow.filter_map(|link| floor.delay_place(scene, link)).map(|at| line(at, 1.3)));
+        rects.extend(slow.filter_map(|link| layout.latency_label_position(scene, link)).map(|at| line(at, 1.3)));
         Self {
-            size: (ground.width, ground.height),
-            circles: floor.spots.iter().map(|spot| (spot.at, spot.measures.ring)).collect(),
+            size: (area.width, area.height),
+            circles: layout.spots.iter().map(|position| (position.at, position.measures.ring)).collect(),
             rects,
             arrows: arrows.iter().map(|arrow| (arrow.route, arrow.progress(at_us))).collect(),
         }
@@ -110,73 +115,94 @@ impl Obstacles {
     }
 
     /// Whether a label leaves the arrows readable, and cannot be taken for another arrow's.
-    fn suits(&self, rect: &Rect, own: usize, fit: Fit) -> bool {
+    fn keeps_arrows_readable(&self, rect: &Rect, arrow_index: usize, fit: Fit) -> bool {
         self.arrows.iter().enumerate().all(|(index, &(route, drawn))| {
-            let is_beyond = |least: f64, part: f64| rect.distance(route.at(part)) > least;
+            let is_beyond = |least: f64, fraction: f64| rect.distance(route.at(fraction)) > least;
             let head = drawn - 7.0 / route.length().max(14.0);
             let is_clear = || (0..=16).all(|step| is_beyond(GAP + 1.0, f64::from(step) / 16.0));
-            is_beyond(3.0, head) && (index == own || fit == Fit::Tight || is_clear())
+            is_beyond(3.0, head) && (index == arrow_index || fit == Fit::Tight || is_clear())
         })
     }
 
     /// Finds a place for a label with the half size `half`, and returns it with the point of the arrow that it belongs
     /// to. `entries_half` is the half size of any log entries on the arrow.
-    fn find(&self, own: usize, half: Point, cargo: Option<Point>, fit: Fit) -> Option<(Rect, Point)> {
-        let (route, drawn) = self.arrows[own];
+    fn find_place(
+        &self,
+        arrow_index: usize,
+        half: Point,
+        entries_half: Option<Point>,
+        fit: Fit,
+    ) -> Option<(Rect, Point)> {
+        let (route, drawn) = self.arrows[arrow_index];
         let sides: &[f64] =
-            if fit == Fit::Tight && cargo.is_none() { &[0.0, 1.0, -1.0, 1.6, -1.6] } else { &[1.0, -1.0] };
-        sides.iter().flat_map(|side| PLACES.map(|part| (side, part * drawn))).find_map(|(side, part)| {
-            let (at, (x, y)) = (route.at(part), route.direction(part));
+            if fit == Fit::Tight && entries_half.is_none() { &[0.0, 1.0, -1.0, 1.6, -1.6] } else { &[1.0, -1.0] };
+        sides.iter().flat_map(|side| PLACES.map(|fraction| (side, fraction * drawn))).find_map(|(side, fraction)| {
+            let (at, (x, y)) = (route.at(fraction), route.direction(fraction));
             let normal = (-y * side, x * side);
-            let gap = GAP + cargo.map_or(0.0, |it| it.0 * y.abs() + it.1 * x.abs());
+            let gap = GAP + entries_half.map_or(0.0, |it| it.0 * y.abs() + it.1 * x.abs());
             // Beside a slanted arrow, the label's round end is what touches it.
             let (aside, shift) = (half.1 + gap, (half.0 - half.1) * (4.0 * normal.0).clamp(-1.0, 1.0));
             let rect = Rect { centre: (at.0 + normal.0 * aside + shift, at.1 + normal.1 * aside), half };
-            (self.is_free(&rect) && self.suits(&rect, own, fit)).then_some((rect, at))
+            (self.is_free(&rect) && self.keeps_arrows_readable(&rect, arrow_index, fit)).then_some((rect, at))
         })
     }
 
     /// The longest text that has room at an arrow.
-    fn label(&self, own: usize, flight: &Flight, wording: &Wording, floor: &SceneLayout, fit: Fit) -> Option<Label> {
-        let rem = floor.ground().rem;
-        let font_size = font_size(floor);
-        let cargo =
+    fn label(
+        &self,
+        arrow_index: usize,
+        flight: &Flight,
+        label_texts: &LabelTexts,
+        layout: &SceneLayout,
+        fit: Fit,
+    ) -> Option<Label> {
+        let rem = layout.ground().rem;
+        let font_size = font_size(layout);
+        let entries_half =
             (!flight.entries.is_empty()).then_some((if flight.entries.len() > 1 { 1.8 } else { 0.9 } * rem, 0.3 * rem));
-        wording.texts.iter().find_map(|title| {
-            let (rect, anchor) = self.find(own, half_size(title, &wording.mark, font_size), cargo, fit)?;
-            let (detail, entries) = (wording.mark.clone(), flight.entries.clone());
+        label_texts.texts.iter().find_map(|title| {
+            let (rect, anchor) =
+                self.find_place(arrow_index, half_size(title, &label_texts.mark, font_size), entries_half, fit)?;
+            let (detail, entries) = (label_texts.mark.clone(), flight.entries.clone());
             Some(Label { title: title.clone(), detail, entries, font_size, rect, anchor })
         })
     }
 }
 
 /// A label for one more arrow. If there is no room at the arrow, it takes the nearest free place.
-pub(super) fn place_anywhere(arrows: &[Arrow], own: usize, scene: &Scene, floor: &SceneLayout, at_us: u64) -> Label {
-    let (mut obstacles, arrow) = (Obstacles::new(arrows, scene, floor, at_us), &arrows[own]);
-    let wording = Wording::new(&arrow.flight, scene, &[]);
-    let over_labels = obstacles.label(own, &arrow.flight, &wording, floor, Fit::Tight);
+pub(super) fn place_anywhere(
+    arrows: &[Arrow],
+    arrow_index: usize,
+    scene: &Scene,
+    layout: &SceneLayout,
+    at_us: u64,
+) -> Label {
+    let (mut obstacles, arrow) = (Obstacles::new(arrows, scene, layout, at_us), &arrows[arrow_index]);
+    let label_texts = LabelTexts::new(&arrow.flight, scene, &[]);
+    let over_labels = obstacles.label(arrow_index, &arrow.flight, &label_texts, layout, Fit::Tight);
     obstacles.rects.extend(arrows.iter().filter_map(|other| Some(other.label.as_ref()?.rect)));
-    obstacles.label(own, &arrow.flight, &wording, floor, Fit::Tight).or(over_labels).unwrap_or_else(|| {
-        let (title, font_size) = (wording.texts.last().cloned().unwrap_or_default(), font_size(floor));
-        let (half, anchor) = (half_size(&title, &wording.mark, font_size), arrow.route.at(arrow.progress(at_us) / 2.0));
+    obstacles.label(arrow_index, &arrow.flight, &label_texts, layout, Fit::Tight).or(over_labels).unwrap_or_else(|| {
+        let (title, font_size) = (label_texts.texts.last().cloned().unwrap_or_default(), font_size(layout));
+        let (half, anchor) =
+            (half_size(&title, &label_texts.mark, font_size), arrow.route.at(arrow.progress(at_us) / 2.0));
         let offsets = (1..=12)
             .flat_map(|ring| (0..16).map(move |turn| polar_point(f64::from(ring) * half.1, f64::from(turn) / 16.0)));
         let mut nearby = offsets.map(|(x, y)| Rect { centre: (anchor.0 + x, anchor.1 + y), half });
         let on_arrow = Rect { centre: (anchor.0.min(obstacles.size.0 - half.0).max(half.0), anchor.1), half };
         let rect = nearby.find(|rect| obstacles.is_free(rect)).unwrap_or(on_arrow);
-        Label { title, detail: wording.mark, entries: arrow.flight.entries.clone(), font_size, rect, anchor }
+        Label { title, detail: label_texts.mark, entries: arrow.flight.entries.clone(), font_size, rect, anchor }
     })
 }
 
 /// Labels the arrows that have room. A broadcast has one label, which counts its arrows.
 /// A label then stays in place until its message arrives, unless it would hide a new arrow.
-pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &SceneLayout, at_us: u64) {
-    let mut obstacles = Obstacles::new(arrows, scene, floor, at_us);
-    let is_narrow = floor.ground().width < NARROW_REM * floor.ground().rem;
+pub(super) fn place_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayout, at_us: u64) {
+    let mut obstacles = Obstacles::new(arrows, scene, layout, at_us);
+    let is_narrow = layout.ground().width < NARROW_REM * layout.ground().rem;
     let mut labelled: Vec<Rc<Flight>> = Vec::new();
     // While a node asks for votes, the label of a routine Fetch or of its rejection would be mistaken for a vote's.
     let is_electing = scene.nodes.iter().any(|node| node.votes.is_some());
-    let gives_way =
+    let is_suppressed =
         |flight: &Flight| is_electing && flight.is_quiet && (flight.manner == MessageStyle::REQUEST || flight.is_no);
     let new = arrows.iter().filter(|arrow| arrow.is_new && !arrow.flight.is_quiet);
     let new_heads: Vec<Point> = new.map(|arrow| arrow.route.at(arrow.progress(at_us))).collect();
@@ -185,12 +211,12 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &SceneLayout, at
     let had_label: Vec<bool> = arrows.iter().map(|arrow| arrow.label.is_some()).collect();
     // First keep the labels of the previous layout that are still valid.
     for arrow in arrows.iter_mut() {
-        let Some(mut label) = arrow.label.take().filter(|_| !gives_way(&arrow.flight)) else { continue };
+        let Some(mut label) = arrow.label.take().filter(|_| !is_suppressed(&arrow.flight)) else { continue };
         // After a step back, the arrow may no longer reach its label.
         let reach = distance(arrow.route.from, arrow.route.at(arrow.progress(at_us))) + 1.0;
         let copies = count_copies(&arrow.flight);
         let is_current = copies <= arrow.copies
-            && Wording::new(&arrow.flight, scene, &[]).texts.iter().any(|text| text == without_count(&label.title));
+            && LabelTexts::new(&arrow.flight, scene, &[]).texts.iter().any(|text| text == without_count(&label.title));
         let hides_arrow = new_heads.iter().any(|&at| label.rect.distance(at) < 1.0);
         arrow.is_new = hides_arrow
             || !(is_current && distance(arrow.route.from, label.anchor) <= reach && obstacles.is_free(&label.rect));
@@ -223,21 +249,21 @@ pub(super) fn place(arrows: &mut [Arrow], scene: &Scene, floor: &SceneLayout, at
         passes.into_iter().flat_map(|pass| order.iter().map(move |index| (pass, index)))
     {
         let Arrow { flight, label: label @ None, copies, is_new, .. } = &mut arrows[index] else { continue };
-        let is_named = labelled.iter().any(|other| is_same_broadcast(other, flight));
-        let is_due = !is_named && (*is_new || !is_quiet) && (has_count || *copies > 1);
-        if is_due && !gives_way(flight) && flight.is_quiet == is_quiet && labelled.len() < LABELS_MAX {
-            let mut wording = Wording::new(flight, scene, &labelled);
+        let has_labelled_copy = labelled.iter().any(|other| is_same_broadcast(other, flight));
+        let needs_label = !has_labelled_copy && (*is_new || !is_quiet) && (has_count || *copies > 1);
+        if needs_label && !is_suppressed(flight) && flight.is_quiet == is_quiet && labelled.len() < LABELS_MAX {
+            let mut label_texts = LabelTexts::new(flight, scene, &labelled);
             *copies = count_copies(flight);
             // A tight place is better than a vote's label that omits the candidate.
-            wording.texts.retain(|text| !(text.is_empty() && wording.names_candidate && fit == Fit::Clear));
+            label_texts.texts.retain(|text| !(text.is_empty() && label_texts.names_candidate && fit == Fit::Clear));
             // In a narrow picture, long labels would leave some votes without any.
-            if wording.names_candidate && is_narrow && !wording.mark.is_empty() {
-                wording.texts.remove(0);
+            if label_texts.names_candidate && is_narrow && !label_texts.mark.is_empty() {
+                label_texts.texts.remove(0);
             }
             if has_count {
-                wording.texts.iter_mut().for_each(|text| *text = with_count(text, *copies));
+                label_texts.texts.iter_mut().for_each(|text| *text = with_count(text, *copies));
             }
-            *label = obstacles.label(index, flight, &wording, floor, fit);
+            *label = obstacles.label(index, flight, &label_texts, layout, fit);
             obstacles.rects.extend(label.as_ref().map(|it| it.rect));
             labelled.extend(label.as_ref().map(|_| flight.clone()));
         }

@@ -5,12 +5,12 @@
 //! arrowhead moves.
 
 mod arrow;
+mod label_texts;
 pub mod labels;
-mod names;
 mod route;
 
 pub use super::placement::Rect;
-pub use arrow::{Arrow, ENTRY_WIDTH, Key, Label};
+pub use arrow::{Arrow, ArrowKey, ENTRY_WIDTH, Label};
 pub use route::Route;
 
 use super::layout::SceneLayout;
@@ -18,7 +18,7 @@ use super::messages::Flight;
 use super::placement::Point;
 use super::scene::Scene;
 use crate::raft::ReplicaId;
-use arrow::{START, key};
+use arrow::{INITIAL_PROGRESS, key};
 use route::LANES;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -41,66 +41,75 @@ pub struct Arrows {
 impl Arrows {
     /// Lays out a scene. Arrows that are also in `previous`, which must have the same node positions, do not move.
     #[must_use]
-    pub fn new(scene: &Scene, floor: &SceneLayout, at_us: u64, previous: &Self) -> Self {
-        let known: BTreeMap<Key, &Rc<Arrow>> = previous.arrows.iter().map(|arrow| (arrow.key(), arrow)).collect();
+    pub fn new(scene: &Scene, layout: &SceneLayout, at_us: u64, previous: &Self) -> Self {
+        let previous_by_key: BTreeMap<ArrowKey, &Rc<Arrow>> =
+            previous.arrows.iter().map(|arrow| (arrow.key(), arrow)).collect();
         let mut links: BTreeMap<(usize, usize), Vec<&Rc<Flight>>> = BTreeMap::new();
         // Clients that share one place also share their lanes.
-        let last_place = crate::sim::client_id(floor.seating.is_some().into()).index();
-        let place = |id: ReplicaId| id.index().min(last_place);
+        let last_endpoint = crate::sim::client_id(layout.client_placement.is_some().into()).index();
+        let endpoint = |id: ReplicaId| id.index().min(last_endpoint);
         for flight in &scene.flights {
-            links.entry((place(flight.from), place(flight.to))).or_default().push(flight);
+            links.entry((endpoint(flight.from), endpoint(flight.to))).or_default().push(flight);
         }
-        let mut layout = Self { at_us, ..Self::default() };
+        let mut result = Self { at_us, ..Self::default() };
         let mut arrows = Vec::new();
         for mut flights in links.into_values() {
             let first = flights[0];
-            let route = |lane: u8| Route::new(scene, floor, first.from, first.to, lane);
+            let route = |lane: u8| Route::new(scene, layout, first.from, first.to, lane);
             let Some(outermost) = route(LANES) else {
-                layout.unplaced += flights.len();
+                result.unplaced += flights.len();
                 continue;
             };
             flights.sort_by_key(|flight| (flight.lost.is_some(), flight.is_quiet));
             if flights.len() > LANES.into() {
                 let (x, y) = outermost.at(0.5);
-                layout.overflow.push(((x, y.min(floor.ground().height - 8.0)), flights.len() - usize::from(LANES)));
+                result.overflow.push(((x, y.min(layout.ground().height - 8.0)), flights.len() - usize::from(LANES)));
                 flights.truncate(LANES.into());
             }
-            let before = |flight: &Flight| known.get(&key(flight));
-            let mut free =
-                (0..LANES).filter(|&lane| flights.iter().filter_map(|it| before(it)).all(|it| it.lane != lane));
+            let previous_arrow = |flight: &Flight| previous_by_key.get(&key(flight));
+            let mut free_lanes = (0..LANES).filter(|&lane| {
+                flights.iter().filter_map(|flight| previous_arrow(flight)).all(|arrow| arrow.lane != lane)
+            });
             arrows.extend(flights.iter().filter_map(|&flight| {
-                let lane = before(flight).map(|arrow| arrow.lane).or_else(|| free.next())?;
+                let lane = previous_arrow(flight).map(|arrow| arrow.lane).or_else(|| free_lanes.next())?;
                 let route = route(lane)?;
                 let end = match flight.lost {
                     None => 1.0,
                     // The user dropped it at this point.
-                    Some(Some(thousandths)) => START + (1.0 - START) * f64::from(thousandths) / 1_000.0,
+                    Some(Some(thousandths)) => {
+                        INITIAL_PROGRESS + (1.0 - INITIAL_PROGRESS) * f64::from(thousandths) / 1_000.0
+                    }
                     // The network lost it.
-                    Some(None) => floor.lost_at(route.from, route.to).max(0.15),
+                    Some(None) => layout.lost_at(route.from, route.to).max(0.15),
                 };
-                let (label, is_new) = before(flight).map_or((None, true), |it| (it.label.clone(), false));
-                let copies = before(flight).map_or(1, |arrow| arrow.copies);
+                let (label, is_new) = previous_arrow(flight).map_or((None, true), |arrow| (arrow.label.clone(), false));
+                let copies = previous_arrow(flight).map_or(1, |arrow| arrow.copies);
                 Some(Arrow { flight: flight.clone(), route, end, label, lane, copies, is_new })
             }));
         }
         if scene.nodes.len() <= DETAILED_NODES_MAX {
-            labels::place(&mut arrows, scene, floor, at_us);
+            labels::place_labels(&mut arrows, scene, layout, at_us);
         }
-        layout.arrows = arrows.into_iter().map(Rc::new).collect();
-        layout
+        result.arrows = arrows.into_iter().map(Rc::new).collect();
+        result
     }
 
     /// The arrows whose labels are drawn. The selected one always has a label, which displaces others if necessary.
     #[doc(hidden)]
     #[must_use]
-    pub fn labelled(&self, scene: &Scene, floor: &SceneLayout, is_selected: &dyn Fn(&Arrow) -> bool) -> Vec<Rc<Arrow>> {
-        let mut all: Vec<_> = self.arrows.iter().filter(|arrow| arrow.label.is_some()).cloned().collect();
+    pub fn labelled(
+        &self,
+        scene: &Scene,
+        layout: &SceneLayout,
+        is_selected: &dyn Fn(&Arrow) -> bool,
+    ) -> Vec<Rc<Arrow>> {
+        let mut labelled: Vec<_> = self.arrows.iter().filter(|arrow| arrow.label.is_some()).cloned().collect();
         if let Some(index) = self.arrows.iter().position(|arrow| arrow.label.is_none() && is_selected(arrow)) {
             let mut arrows: Vec<Arrow> = self.arrows.iter().map(|arrow| Arrow::clone(arrow)).collect();
-            let label = labels::place_anywhere(&arrows, index, scene, floor, self.at_us);
-            all.retain(|other| other.label.as_ref().is_some_and(|other| !other.rect.overlaps(&label.rect)));
-            all.push(Rc::new(Arrow { label: Some(label), ..arrows.swap_remove(index) }));
+            let label = labels::place_anywhere(&arrows, index, scene, layout, self.at_us);
+            labelled.retain(|other| other.label.as_ref().is_some_and(|other| !other.rect.overlaps(&label.rect)));
+            labelled.push(Rc::new(Arrow { label: Some(label), ..arrows.swap_remove(index) }));
         }
-        all
+        labelled
     }
 }

@@ -1,7 +1,9 @@
 //! The curve along which a message's arrow runs. Arrows keep to the right, so opposite directions never share a line.
 
-use crate::app::stage::cluster::view::layout::{SceneLayout, rim};
-use crate::app::stage::cluster::view::placement::{CLEAR_LINKS_MAX, Point, along, clearance, distance_to_segment};
+use crate::app::stage::cluster::view::layout::{SceneLayout, clear_distance};
+use crate::app::stage::cluster::view::placement::{
+    CLEAR_LINKS_MAX, Point, clearance, distance_to_segment, interpolate,
+};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::{arrowhead, point, polar_point};
 use crate::raft::ReplicaId;
@@ -24,7 +26,7 @@ pub struct Route {
 impl Route {
     #[must_use]
     pub fn straight(from: Point, to: Point) -> Self {
-        Self { from, control: along(from, to, 0.5), to }
+        Self { from, control: interpolate(from, to, 0.5), to }
     }
 
     /// The route with its middle moved to the right by this distance.
@@ -34,13 +36,16 @@ impl Route {
 
     /// The route between two nodes or clients. `lane` counts the parallel routes outwards from 0. A message to the
     /// sender itself makes a small loop. `None` if one end is a client that is not drawn.
-    pub(super) fn new(scene: &Scene, floor: &SceneLayout, from: ReplicaId, to: ReplicaId, lane: u8) -> Option<Self> {
-        let ((a, _), (b, _), radius) = (floor.end(scene, from)?, floor.end(scene, to)?, floor.radius);
+    pub(super) fn new(scene: &Scene, layout: &SceneLayout, from: ReplicaId, to: ReplicaId, lane: u8) -> Option<Self> {
+        let ((sender, _), (receiver, _), radius) =
+            (layout.endpoint(scene, from)?, layout.endpoint(scene, to)?, layout.radius);
         let spacing = (radius * 0.22).clamp(8.0, 12.0);
         let offset = spacing * (f64::from(lane) + 0.55);
         if from == to {
-            let turn = if a.0 > floor.ground().width / 2.0 + 1.0 { 0.75 } else { 0.25 };
-            let around = |far: f64, by: f64| (a.0 + polar_point(far, turn + by).0, a.1 + polar_point(far, turn + by).1);
+            let turn = if sender.0 > layout.ground().width / 2.0 + 1.0 { 0.75 } else { 0.25 };
+            let around = |distance: f64, by: f64| {
+                (sender.0 + polar_point(distance, turn + by).0, sender.1 + polar_point(distance, turn + by).1)
+            };
             let edge = radius * 1.38;
             return Some(Self {
                 from: around(edge, 0.06),
@@ -48,29 +53,31 @@ impl Route {
                 to: around(edge, -0.06),
             });
         }
-        let length = (b.0 - a.0).hypot(b.1 - a.1).max(1.0);
-        let (x, y) = ((b.0 - a.0) / length, (b.1 - a.1) / length);
+        let length = (receiver.0 - sender.0).hypot(receiver.1 - sender.1).max(1.0);
+        let (x, y) = ((receiver.0 - sender.0) / length, (receiver.1 - sender.1) / length);
         // The least and the preferred distance from the centre of each end.
         let margins = |id: ReplicaId, direction: Point| match client_number(id) {
-            Some(_) => (floor.client_radius(), floor.client_radius() + 5.0),
-            None => (radius, rim(direction, 1.22, radius)),
+            Some(_) => (layout.client_radius(), layout.client_radius() + 5.0),
+            None => (radius, clear_distance(direction, 1.22, radius)),
         };
         let ((from_min, from_max), (to_min, to_max)) = (margins(from, (x, y)), margins(to, (-x, -y)));
         // Between close nodes, the margins shrink towards their minimum, so that the arrow stays long enough.
         let slack = from_max - from_min + to_max - to_min;
-        let kept = ((length - LENGTH_MIN - from_min - to_min) / slack).clamp(0.0, 1.0);
-        let start = (from_min + (from_max - from_min) * kept).min(0.45 * length);
-        let end = length - (to_min + (to_max - to_min) * kept).min(0.45 * length);
-        let at = |far: f64, offset: f64| (a.0 - y * offset + x * far, a.1 + x * offset + y * far);
+        let slack_kept = ((length - LENGTH_MIN - from_min - to_min) / slack).clamp(0.0, 1.0);
+        let start = (from_min + (from_max - from_min) * slack_kept).min(0.45 * length);
+        let end = length - (to_min + (to_max - to_min) * slack_kept).min(0.45 * length);
+        let at =
+            |distance: f64, offset: f64| (sender.0 - y * offset + x * distance, sender.1 + x * offset + y * distance);
         let (from, to) = (at(start, offset), at(end, offset));
         if lane == 0 {
             return Some(Self::straight(from, to));
         }
-        let (step, lane) = ((2.4 * floor.ground().rem).min(0.3 * (end - start)), f64::from(lane));
+        let (step, lane) = ((2.4 * layout.ground().rem).min(0.3 * (end - start)), f64::from(lane));
         let bent = |bend: f64| Self { from, control: at(start.midpoint(end), offset + bend), to };
         let is_clear = |route: &Self| {
-            let mut others = floor.spots.iter().filter(|spot| spot.at != a && spot.at != b);
-            floor.spots.len() > CLEAR_LINKS_MAX || others.all(|spot| route.distance(spot.at) >= clearance(radius))
+            let mut others = layout.spots.iter().filter(|position| position.at != sender && position.at != receiver);
+            layout.spots.len() > CLEAR_LINKS_MAX
+                || others.all(|position| route.distance(position.at) >= clearance(radius))
         };
         // If a node is in the way, the arrow swerves to the far side of the opposite direction's lanes.
         let swerve = -2.0 * (offset + spacing * (f64::from(LANES) + lane)) - step * f64::from(LANES - 1);
@@ -95,32 +102,36 @@ impl Route {
 
     /// The point at a fraction of the route, from 0 to 1.
     #[must_use]
-    pub fn at(&self, part: f64) -> Point {
-        along(along(self.from, self.control, part), along(self.control, self.to, part), part)
+    pub fn at(&self, fraction: f64) -> Point {
+        interpolate(
+            interpolate(self.from, self.control, fraction),
+            interpolate(self.control, self.to, fraction),
+            fraction,
+        )
     }
 
     /// The direction at a fraction of the route, as a unit vector.
     #[must_use]
-    pub fn direction(&self, part: f64) -> Point {
-        let (a, b) = (along(self.from, self.control, part), along(self.control, self.to, part));
+    pub fn direction(&self, fraction: f64) -> Point {
+        let (a, b) = (interpolate(self.from, self.control, fraction), interpolate(self.control, self.to, fraction));
         let length = (b.0 - a.0).hypot(b.1 - a.1).max(f64::EPSILON);
         ((b.0 - a.0) / length, (b.1 - a.1) / length)
     }
 
     /// The SVG path of the route up to a fraction of it.
     #[must_use]
-    pub fn path(&self, part: f64) -> String {
-        let (from, to) = (point(self.from), point(self.at(part)));
+    pub fn path(&self, fraction: f64) -> String {
+        let (from, to) = (point(self.from), point(self.at(fraction)));
         if *self == Self::straight(self.from, self.to) {
             format!("M{from}L{to}")
         } else {
-            format!("M{from}Q{} {to}", point(along(self.from, self.control, part)))
+            format!("M{from}Q{} {to}", point(interpolate(self.from, self.control, fraction)))
         }
     }
 
     /// The SVG path of an arrowhead at a fraction of the route.
     #[must_use]
-    pub fn head(&self, part: f64, size: f64) -> String {
-        arrowhead(self.at(part), self.direction(part), size)
+    pub fn head(&self, fraction: f64, size: f64) -> String {
+        arrowhead(self.at(fraction), self.direction(fraction), size)
     }
 }

@@ -5,92 +5,104 @@
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::model::actions;
-use crate::app::stage::run::model::tools::Toolbar;
+use crate::app::stage::run::model::toolbar::Toolbar;
 use crate::label;
 use crate::sim::{Action, Command, Plan};
 use crate::text::Notice;
 
 impl RunControl<'_> {
     /// Performs actions as one edit, or schedules them if a time was set. Playback continues.
-    pub(crate) fn act(&mut self, all: impl IntoIterator<Item = impl Into<Action>>, outside: &mut dyn PageEnvironment) {
-        let all: Vec<Action> = all.into_iter().map(Into::into).collect();
+    pub(crate) fn perform_actions(
+        &mut self,
+        actions: impl IntoIterator<Item = impl Into<Action>>,
+        environment: &mut dyn PageEnvironment,
+    ) {
+        let actions: Vec<Action> = actions.into_iter().map(Into::into).collect();
         // If the action runs the inspected event, the inspector stays open to show the result. During a task it
         // closes anyway, because it would suspend the playback that follows.
-        let is_inspected = |event| all == [Command::RunNow { event }.into()];
-        if self.school.has_task() || !self.look.event().is_some_and(is_inspected) {
-            self.look.deselect();
+        let is_inspected = |event| actions == [Command::RunNow { event }.into()];
+        if self.lesson_player.has_task() || !self.view_state.event().is_some_and(is_inspected) {
+            self.view_state.deselect();
         }
         self.toolbar.cancel();
-        if let Some(reason) = self.context().challenge_refusal(&all) {
-            *self.later_us = None;
+        if let Some(reason) = self.context().challenge_refusal(&actions) {
+            *self.schedule_at_us = None;
             return self.refuse(reason);
         }
-        self.deliver_bid();
+        self.deliver_pending_bid();
         self.skip_to_challenge_start();
         let Some(session) = self.runs.session_mut() else { return };
-        let plans: Option<Vec<Action>> = all.iter().map(|&command| actions::schedulable(session, command)).collect();
-        let later_us = self.later_us.take_if(|_| plans.is_some());
-        let before = session.branch();
-        let done = match later_us {
-            None => session.perform_all(&all),
-            Some(at_us) => {
-                plans.into_iter().flatten().try_for_each(|command| session.schedule(Plan { at_us, command }))
-            }
+        let schedulable: Option<Vec<Action>> =
+            actions.iter().map(|&action| actions::schedulable(session, action)).collect();
+        let schedule_at_us = self.schedule_at_us.take_if(|_| schedulable.is_some());
+        let previous_branch = session.branch();
+        let result = match schedule_at_us {
+            None => session.perform_all(&actions),
+            Some(at_us) => schedulable
+                .into_iter()
+                .flatten()
+                .try_for_each(|action| session.schedule(Plan { at_us, command: action })),
         };
-        if let Err(error) = done {
+        if let Err(error) = result {
             *self.notice = Some(Notice::Cannot(error));
             return;
         }
-        self.finish_action(before, later_us, outside);
+        self.finish_action(previous_branch, schedule_at_us, environment);
     }
 
     /// Updates the notice, the lesson and playback after an action, and saves the run.
     ///
     /// `previous_branch` was current before the action; acting in the past starts a new branch. `schedule_at_us` is set
     /// if the action was only scheduled.
-    pub(crate) fn finish_action(&mut self, before: u32, later_us: Option<u64>, outside: &mut dyn PageEnvironment) {
+    pub(crate) fn finish_action(
+        &mut self,
+        previous_branch: u32,
+        schedule_at_us: Option<u64>,
+        environment: &mut dyn PageEnvironment,
+    ) {
         let Some(session) = self.runs.session() else { return };
         *self.toolbar = Toolbar::default();
 
-        let is_lesson = self.school.course().is_some_and(|course| course.chapter().is_some());
-        let has_task = self.school.has_task();
+        let is_lesson = self.lesson_player.course().is_some_and(|course| course.chapter().is_some());
+        let has_task = self.lesson_player.has_task();
         if !has_task {
-            self.school.leave();
+            self.lesson_player.leave();
         }
-        let is_other = before != session.branch();
-        *self.notice = later_us.map(Notice::Planned).or(is_other.then_some(Notice::OtherFuture(before)));
-        self.beside.take_if(|it| it.is_pair());
-        if let Some(beside) = self.beside {
-            beside.renew(session);
+        let has_new_branch = previous_branch != session.branch();
+        *self.notice =
+            schedule_at_us.map(Notice::Planned).or(has_new_branch.then_some(Notice::OtherFuture(previous_branch)));
+        self.compared_run.take_if(|compared_run| compared_run.is_from_lesson());
+        if let Some(compared_run) = self.compared_run {
+            compared_run.renew(session);
         }
         if is_lesson {
             // The lesson no longer drives playback, so the effect of the action must play by itself.
             *self.notice = (!has_task).then_some(Notice::LeftLesson);
-            if self.context().attempt().is_some() {
+            if self.context().challenge_attempt().is_some() {
                 // An open panel would suspend playback, and cover the cluster on a phone.
-                self.look.close();
+                self.view_state.close();
             }
             self.play_turn();
         }
         if let Some(session) = self.runs.session() {
-            self.time.follow_action(session);
+            self.playback.pause_after_action(session);
         }
         if has_task {
             self.runs.mark_attempt();
-            self.save_run(outside);
-        } else if !self.runs.acted(outside) {
+            self.save_run(environment);
+        } else if !self.runs.acted(environment) {
             *self.notice = Some(Notice::NotKept);
         }
     }
 
     /// Cancels a scheduled action, unless a [challenge](crate::lesson::challenge::Challenge) is open.
-    pub fn unschedule(&mut self, plan: Plan<Action>, outside: &mut dyn PageEnvironment) {
-        if self.context().attempt().is_some() {
+    pub fn unschedule(&mut self, plan: Plan<Action>, environment: &mut dyn PageEnvironment) {
+        if self.context().challenge_attempt().is_some() {
             return self.refuse(label!("challenge-not-allowed"));
         }
         if let Some(session) = self.runs.session_mut() {
             session.unschedule(plan);
         }
-        self.save_edit(outside);
+        self.save_edit(environment);
     }
 }

@@ -6,21 +6,21 @@
 //! one leads to its question, and one from there to the answer.
 
 use super::RunControl;
-use crate::app::stage::playback::model::callouts::callout_ms;
+use crate::app::stage::playback::model::callouts::callout_reading_ms;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::playback::model::speed::reading_ms;
-use crate::app::stage::run::model::passage::{BeatLink, Passage};
+use crate::app::stage::run::model::passage::{BeatParameter, Passage};
 use crate::lesson::{Course, Stage};
 
 /// The shortest pause at a beat, in milliseconds, so that the reader can see what the picture highlights.
-const MARKS_MS: f64 = 1_500.0;
+const BEAT_PAUSE_MIN_MS: f64 = 1_500.0;
 
 impl RunControl<'_> {
     /// Starts the chapter's opening beats or, once the student has responded, those of the answer. Returns false if
     /// there are none.
     pub(super) fn start_passage(&mut self) -> bool {
-        let Some(course) = self.school.course() else { return false };
-        let (beats, question) = match course.stage() {
+        let Some(course) = self.lesson_player.course() else { return false };
+        let (beats, question_position) = match course.stage() {
             Stage::Told => (&course.beats().opening, None),
             Stage::Guessed(_) => (&course.beats().answer, Some(course.begins())),
             Stage::Shown(_) => return false,
@@ -28,7 +28,7 @@ impl RunControl<'_> {
         if beats.is_empty() {
             return false;
         }
-        if let Some(position) = question {
+        if let Some(position) = question_position {
             self.seek(position);
         }
         self.play_beat(0);
@@ -38,11 +38,11 @@ impl RunControl<'_> {
     /// Applies the URL's `beat` parameter once the lesson has loaded: restarts the chapter, and pauses at that beat. If
     /// the student has a saved attempt at the same task, that attempt continues instead.
     pub(crate) fn go_to_requested_beat(&mut self) {
-        let is_loaded = self.school.awaited_step().is_none();
-        let link = self.look.requested_beat.take_if(|_| is_loaded).as_deref().and_then(BeatLink::parse);
-        let Some((link, course)) = link.zip(self.school.course_mut()) else { return };
-        let is_follow_up = link == BeatLink::FollowUp;
-        if self.runs.attempt().is_some() && course.is_at_follow_up() == is_follow_up {
+        let is_loaded = self.lesson_player.awaited_step().is_none();
+        let requested = self.view_state.requested_beat.take_if(|_| is_loaded).as_deref().and_then(BeatParameter::parse);
+        let Some((requested, course)) = requested.zip(self.lesson_player.course_mut()) else { return };
+        let is_follow_up = requested == BeatParameter::FollowUp;
+        if self.runs.task_attempt().is_some() && course.is_at_follow_up() == is_follow_up {
             return;
         }
         let chapter_index = course.chapter_index();
@@ -51,87 +51,89 @@ impl RunControl<'_> {
             course.enter_follow_up();
         }
         self.seek_to_chapter();
-        if let (BeatLink::Index(index), Some(passage)) = (link, self.school.passage())
+        if let (BeatParameter::Index(index), Some(passage)) = (requested, self.lesson_player.passage())
             && index < passage.beats.len()
         {
             self.seek(passage.beats[index].position);
-            self.school.beat = Some(index);
+            self.lesson_player.beat_index = Some(index);
         }
     }
 
     /// Plays to a beat. With reduced motion, it jumps there.
     pub(super) fn play_beat(&mut self, index: usize) {
-        self.school.beat = Some(index);
-        let Some((passage, session)) = self.school.passage().zip(self.runs.session_mut()) else { return };
+        self.lesson_player.beat_index = Some(index);
+        let Some((passage, session)) = self.lesson_player.passage().zip(self.runs.session_mut()) else { return };
         let position = passage.beat().position;
-        if position > session.position() && !self.look.has_reduced_motion {
-            self.time.update(TimeMsg::PlayTo(position), session);
+        if position > session.position() && !self.view_state.has_reduced_motion {
+            self.playback.update(TimeMsg::PlayTo(position), session);
         } else {
             self.seek(position);
-            self.stay_at_beat();
+            self.pause_at_beat();
         }
     }
 
     /// For a lesson that is embedded in an article as a figure: plays on to the decisive beat. Earlier beats do not
     /// wait for *Continue*, because the article gives their definitions.
     pub(crate) fn play_to_figure(&mut self) {
-        self.school.is_playing_figure = true;
-        if !self.time.is_going() && self.school.unfinished_passage().is_some() {
-            self.stay_at_beat();
+        self.lesson_player.is_playing_figure = true;
+        if !self.playback.is_going() && self.lesson_player.unfinished_passage().is_some() {
+            self.pause_at_beat();
         }
     }
 
     /// Whether the current beat waits until the reader presses *Continue*.
-    fn waits_at(&self, passage: Passage<'_>) -> bool {
-        let deciding = self.deciding_story_beat(passage.is_answer);
-        let is_deciding = deciding.map_or(passage.beat().is_decision, |index| passage.index >= index);
-        passage.beat().stops && (is_deciding || !self.school.is_playing_figure)
+    fn waits_for_reader(&self, passage: Passage<'_>) -> bool {
+        let decisive_index = self.deciding_story_beat(passage.is_answer);
+        let is_decisive = decisive_index.map_or(passage.beat().is_decision, |index| passage.index >= index);
+        passage.beat().stops && (is_decisive || !self.lesson_player.is_playing_figure)
     }
 
     /// Whether the next chapter starts without a click.
-    fn continues_by_itself(&self) -> bool {
-        self.school.course().is_some_and(Course::auto_advances)
+    fn auto_advances(&self) -> bool {
+        self.lesson_player.course().is_some_and(Course::auto_advances)
     }
 
     /// Handles the arrival at a beat. The last one may end the passage, which reveals the question or the result.
     /// Otherwise this starts a timed pause for reading, or leaves playback stopped if the reader has to press
     /// *Continue*.
-    fn stay_at_beat(&mut self) {
-        let Some((passage, session)) = self.school.passage().zip(self.runs.session()) else { return };
-        let is_end = passage.is_at_last_beat() && !self.continues_by_itself();
-        if is_end && passage.ends_by_itself {
+    fn pause_at_beat(&mut self) {
+        let Some((passage, session)) = self.lesson_player.passage().zip(self.runs.session()) else { return };
+        let is_passage_end = passage.is_at_last_beat() && !self.auto_advances();
+        if is_passage_end && passage.ends_by_itself {
             self.seek_to_chapter();
-        } else if !(is_end || self.waits_at(passage) || self.look.has_reduced_motion) {
+        } else if !(is_passage_end || self.waits_for_reader(passage) || self.view_state.has_reduced_motion) {
             let sentence_ms = passage.sentences().pop().map_or(0.0, reading_ms);
-            let callout_ms = callout_ms(session).filter(|_| passage.beat().is_decision).unwrap_or(0.0);
-            self.time.wait((sentence_ms + callout_ms).max(MARKS_MS));
+            let callout_ms = callout_reading_ms(session).filter(|_| passage.beat().is_decision).unwrap_or(0.0);
+            self.playback.wait((sentence_ms + callout_ms).max(BEAT_PAUSE_MIN_MS));
         }
     }
 
     /// Called when playback stops during a passage. Either it `has_just_arrived` at the beat's event, or the pause for
     /// reading is over.
-    pub(super) fn follow_beat(&mut self, has_just_arrived: bool) {
-        let Some((passage, session)) = self.school.unfinished_passage().zip(self.runs.session_mut()) else { return };
+    pub(super) fn continue_passage(&mut self, has_just_arrived: bool) {
+        let Some((passage, session)) = self.lesson_player.unfinished_passage().zip(self.runs.session_mut()) else {
+            return;
+        };
         if passage.beat().position != session.position() {
             // The user has run to something else, such as the next election.
-            self.school.follow_position(session);
+            self.lesson_player.sync_beat_with_position(session);
         } else if has_just_arrived {
-            self.stay_at_beat();
+            self.pause_at_beat();
         } else {
-            self.next_beat();
+            self.go_to_next_beat();
         }
     }
 
     /// Goes to the next beat. If the current one is still playing, it only skips to its event.
-    pub(super) fn next_beat(&mut self) {
-        let Some((passage, session)) = self.school.passage().zip(self.runs.session()) else { return };
+    pub(super) fn go_to_next_beat(&mut self) {
+        let Some((passage, session)) = self.lesson_player.passage().zip(self.runs.session()) else { return };
         let position = passage.beat().position;
-        if session.position() < position && self.time.is_going() {
+        if session.position() < position && self.playback.is_going() {
             self.seek(position);
-            self.stay_at_beat();
+            self.pause_at_beat();
         } else if session.position() < position {
             self.play_beat(passage.index);
-        } else if passage.is_at_last_beat() && self.continues_by_itself() {
+        } else if passage.is_at_last_beat() && self.auto_advances() {
             self.go_to_next_chapter();
         } else if passage.is_at_last_beat() {
             self.seek_to_chapter();
@@ -141,16 +143,16 @@ impl RunControl<'_> {
     }
 
     /// Jumps to the previous beat. Returns false at the first one.
-    pub(super) fn previous_beat(&mut self) -> bool {
+    pub(super) fn go_to_previous_beat(&mut self) -> bool {
         // Once the result is shown, *Previous* reopens the question instead, which the caller does.
-        let passage = self.school.passage().filter(|passage| {
-            !passage.is_finished || self.school.course().is_some_and(|course| course.stage() == Stage::Told)
+        let passage = self.lesson_player.passage().filter(|passage| {
+            !passage.is_finished || self.lesson_player.course().is_some_and(|course| course.stage() == Stage::Told)
         });
         let Some((passage, index)) = passage.and_then(|passage| Some((passage, passage.index.checked_sub(1)?))) else {
             return false;
         };
         self.seek(passage.beats[index].position);
-        self.school.beat = Some(index);
+        self.lesson_player.beat_index = Some(index);
         true
     }
 }

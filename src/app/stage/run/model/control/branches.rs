@@ -10,13 +10,13 @@ use crate::session::Session;
 use crate::text::Notice;
 
 impl RunControl<'_> {
-    pub(crate) fn update_branches(&mut self, msg: BranchMsg, outside: &mut dyn PageEnvironment) {
-        self.look.deselect();
+    pub(crate) fn update_branches(&mut self, msg: BranchMsg, environment: &mut dyn PageEnvironment) {
+        self.view_state.deselect();
         *self.notice = None;
         self.toolbar.cancel();
         // Playback towards a fixed position must stop, because that position is in the branch that is being left.
-        if !self.time.is_playing() && matches!(msg, BranchMsg::Undo | BranchMsg::Switch(_)) {
-            self.time.stop();
+        if !self.playback.is_playing() && matches!(msg, BranchMsg::Undo | BranchMsg::Switch(_)) {
+            self.playback.stop();
         }
         let Some(session) = self.runs.session_mut() else { return };
         match msg {
@@ -30,26 +30,26 @@ impl RunControl<'_> {
             }
             BranchMsg::Switch(id) => {
                 session.switch(id);
-                *self.beside = None;
+                *self.compared_run = None;
             }
             BranchMsg::Name(id, name) => {
                 session.name(id, &name);
-                self.save_edit(outside);
+                self.save_edit(environment);
             }
             BranchMsg::Remove(id) => {
                 session.remove(id);
-                *self.beside = None;
+                *self.compared_run = None;
             }
-            BranchMsg::Compare(which) => {
-                *self.beside = which.and_then(|which| ComparedRun::new(session, which));
+            BranchMsg::Compare(target) => {
+                *self.compared_run = target.and_then(|target| ComparedRun::new(session, target));
                 // An open panel would cover the second run.
-                if self.beside.is_some() {
-                    self.look.close();
+                if self.compared_run.is_some() {
+                    self.view_state.close();
                 }
             }
         }
-        self.time.look_first();
-        self.save_run(outside);
+        self.playback.look_first();
+        self.save_run(environment);
     }
 
     /// Adds `continuation` as a new branch, and plays to its end. It is a copy of this run that has been simulated
@@ -57,30 +57,31 @@ impl RunControl<'_> {
     pub(crate) fn play_branch(
         &mut self,
         from: Option<u64>,
-        run: Session,
+        continuation: Session,
         name: String,
-        outside: &mut dyn PageEnvironment,
+        environment: &mut dyn PageEnvironment,
     ) {
         let Some(session) = self.runs.session_mut() else { return };
         if let Some(position) = from {
             session.seek(position);
         }
-        let (origin, end) = (session.branch(), run.position());
-        if let Err(error) = session.graft(run, name) {
+        let (previous_branch, end) = (session.branch(), continuation.position());
+        if let Err(error) = session.graft(continuation, name) {
             *self.notice = Some(Notice::Cannot(error));
             return;
         }
-        self.time.update(TimeMsg::PlayTo(end), session);
-        self.look.close();
-        self.school.leave();
-        *self.beside = None;
-        *self.notice = Some(if self.runs.acted(outside) { Notice::OtherFuture(origin) } else { Notice::NotKept });
+        self.playback.update(TimeMsg::PlayTo(end), session);
+        self.view_state.close();
+        self.lesson_player.leave();
+        *self.compared_run = None;
+        *self.notice =
+            Some(if self.runs.acted(environment) { Notice::OtherFuture(previous_branch) } else { Notice::NotKept });
     }
 
-    pub fn rename(&mut self, title: String, outside: &mut dyn PageEnvironment) {
+    pub fn rename_run(&mut self, title: String, environment: &mut dyn PageEnvironment) {
         if let Some(session) = self.runs.session_mut() {
             session.set_title(title);
         }
-        self.save_edit(outside);
+        self.save_edit(environment);
     }
 }

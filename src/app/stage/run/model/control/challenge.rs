@@ -4,7 +4,7 @@
 
 use super::RunControl;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::course::ChallengeMsg;
+use crate::app::stage::run::model::lesson_player::ChallengeMsg;
 use crate::lesson::Stage;
 use crate::lesson::challenge::Attempt;
 use crate::session::Session;
@@ -17,7 +17,7 @@ impl RunControl<'_> {
     /// Moves the clock forward to the challenge's start time. This is needed after stepping back, which leaves the
     /// clock at the last event before that time.
     pub(crate) fn skip_to_challenge_start(&mut self) {
-        let start_us = self.context().attempt().map_or(0, |attempt| attempt.challenge.start_us());
+        let start_us = self.context().challenge_attempt().map_or(0, |attempt| attempt.challenge.start_us());
         if let Some(session) = self.runs.session_mut().filter(|session| session.playhead_us() < start_us) {
             session.set_playhead(start_us);
         }
@@ -25,27 +25,27 @@ impl RunControl<'_> {
 
     /// Shows a hint, or restarts the challenge or task.
     pub(crate) fn update_challenge(&mut self, msg: ChallengeMsg) {
-        let Some(course) = self.school.course_mut() else { return };
+        let Some(course) = self.lesson_player.course_mut() else { return };
         if msg == ChallengeMsg::Retry && course.has_task() && course.attempt().is_none() {
             *self.notice = None;
-            self.look.close();
+            self.view_state.close();
             return self.seek_to_chapter();
         }
-        let hints = course.notes().challenge.hints.len();
+        let hint_count = course.notes().challenge.hints.len();
         if msg != ChallengeMsg::Hint && course.attempt().is_some() && course.stage() != Stage::Told {
             course.go_back();
         }
         let Some(attempt) = course.attempt_mut() else { return };
         match msg {
-            ChallengeMsg::Hint => return attempt.next_hint(hints),
+            ChallengeMsg::Hint => return attempt.show_next_hint(hint_count),
             ChallengeMsg::Retry => attempt.retry(),
-            ChallengeMsg::Choose(setting) => attempt.choose_setting(setting),
+            ChallengeMsg::ChooseSetting(setting) => attempt.choose_setting(setting),
         }
         *self.notice = None;
-        self.look.close();
-        self.school.beat = None;
+        self.view_state.close();
+        self.lesson_player.beat_index = None;
         self.show_challenge(/* is_animated */ false);
-        if matches!(msg, ChallengeMsg::Choose(_)) {
+        if matches!(msg, ChallengeMsg::ChooseSetting(_)) {
             self.runs.mark_attempt();
             self.play_turn();
         }
@@ -53,43 +53,47 @@ impl RunControl<'_> {
 
     /// Plays the effect of an action. Outside a challenge, playback has no end.
     pub(crate) fn play_turn(&mut self) {
-        let end = self.context().attempt().zip(self.runs.session()).map(|(attempt, session)| attempt.turn_end(session));
+        let end = self
+            .context()
+            .challenge_attempt()
+            .zip(self.runs.session())
+            .map(|(attempt, session)| attempt.turn_end(session));
         match (end, self.runs.session_mut()) {
             (Some(end), Some(session)) if end > session.position() => {
-                self.time.update(TimeMsg::PlayTo(end), session);
+                self.playback.update(TimeMsg::PlayTo(end), session);
             }
-            (Some(_), _) => self.time.stop(),
-            (None, _) => self.time.play(),
+            (Some(_), _) => self.playback.stop(),
+            (None, _) => self.playback.play(),
         }
     }
 
     /// Loads the start of an open challenge, or else its solution. With `is_animated`, the run plays through the
     /// introduction or the solution; otherwise it jumps to the end of it.
-    pub(super) fn show_challenge(&mut self, plays: bool) {
-        let Some(course) = self.school.course.as_mut() else { return };
+    pub(super) fn show_challenge(&mut self, is_animated: bool) {
+        let Some(course) = self.lesson_player.course.as_mut() else { return };
         course.prepare_challenge();
         let is_open = course.is_open();
         let Some(attempt) = course.attempt_mut() else { return };
-        if is_open || self.school.run != SOLUTION {
+        if is_open || self.lesson_player.run_link != SOLUTION {
             attempt.choose_setting(if is_open { attempt.setting } else { 0 });
             let Some(session) = (if is_open { attempt.start() } else { attempt.solution() }) else {
                 return *self.notice = Some(Notice::NoLesson);
             };
             self.runs.visit(session);
-            self.school.run = if is_open { String::new() } else { SOLUTION.to_owned() };
-            (*self.beside, *self.later_us) = (None, None);
+            self.lesson_player.run_link = if is_open { String::new() } else { SOLUTION.to_owned() };
+            (*self.compared_run, *self.schedule_at_us) = (None, None);
             self.toolbar.cancel();
-            self.time.stop();
+            self.playback.stop();
         }
-        let has_beats = plays && self.start_passage();
+        let has_beats = is_animated && self.start_passage();
         if !is_open && !has_beats {
-            self.go_to_target(plays);
+            self.go_to_chapter_position(is_animated);
         }
     }
 
     /// Reopens the challenge at its start, without hints.
     pub fn reset_challenge(&mut self) {
-        let Some(course) = self.school.course_mut().filter(|course| course.attempt().is_some()) else { return };
+        let Some(course) = self.lesson_player.course_mut().filter(|course| course.attempt().is_some()) else { return };
         if course.stage() != Stage::Told {
             course.go_back();
         }
@@ -101,27 +105,27 @@ impl RunControl<'_> {
 
     /// Resumes a saved attempt at the current task or challenge.
     pub fn continue_attempt(&mut self, session: Session) {
-        if let Some(course) = self.school.course_mut() {
+        if let Some(course) = self.lesson_player.course_mut() {
             course.adopt_attempt(&session);
         }
         self.runs.resume_attempt(session);
-        self.school.run.clear();
-        if self.school.beat.take().is_some() {
-            self.time.stop();
+        self.lesson_player.run_link.clear();
+        if self.lesson_player.beat_index.take().is_some() {
+            self.playback.stop();
         }
     }
 
     /// Checks whether the student has just solved or failed the task, and stops playback if so. If a node's decision
     /// defeated the attempt, it goes to that event.
-    pub fn watch_attempt(&mut self) {
-        if self.runs.session().is_some_and(|session| self.school.watch(session)) {
-            self.time.stop();
+    pub fn check_attempt(&mut self) {
+        if self.runs.session().is_some_and(|session| self.lesson_player.watch(session)) {
+            self.playback.stop();
         }
-        let is_paused = !self.time.is_going();
-        let both = self.school.course_mut().zip(self.runs.session());
-        if both.is_some_and(|(course, session)| course.watch_challenge(session, is_paused)) {
-            self.time.stop();
-            if let Some(position) = self.context().attempt().and_then(Attempt::obstacle) {
+        let is_paused = !self.playback.is_going();
+        let course_and_session = self.lesson_player.course_mut().zip(self.runs.session());
+        if course_and_session.is_some_and(|(course, session)| course.evaluate_challenge(session, is_paused)) {
+            self.playback.stop();
+            if let Some(position) = self.context().challenge_attempt().and_then(Attempt::obstacle_position) {
                 self.seek(position);
             }
         }

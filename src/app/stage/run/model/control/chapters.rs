@@ -10,7 +10,7 @@ use crate::app::common::view::rpc::carried_entries;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::comparison::ComparedRun;
-use crate::app::stage::run::model::course::{LessonMsg, LessonPlayer};
+use crate::app::stage::run::model::lesson_player::{LessonMsg, LessonPlayer};
 use crate::explain::entry_on;
 use crate::lesson::unit::Unit;
 use crate::lesson::{Course, LessonStart, Stage, StudentResponse};
@@ -19,86 +19,88 @@ use crate::text::Notice;
 impl RunControl<'_> {
     /// Starts a lesson without its stored progress.
     pub(crate) fn begin_unit(&mut self, unit: Unit, start: LessonStart) {
-        self.look.close();
+        self.view_state.close();
         let course = Course::of_unit(unit, start);
         *self.notice = course.is_none().then_some(Notice::NoLesson);
         if let Some(course) = course {
-            self.school.start(course);
+            self.lesson_player.start(course);
             self.seek_to_chapter();
             self.start_passage();
         }
     }
 
     pub(crate) fn update_lesson(&mut self, msg: LessonMsg) {
-        (*self.notice, self.school.is_playing_figure) = (None, false);
-        self.look.close();
+        (*self.notice, self.lesson_player.is_playing_figure) = (None, false);
+        self.view_state.close();
         match msg {
-            LessonMsg::Begin(files, start) => self.begin_unit((*files).into(), start),
+            LessonMsg::Begin(lesson_and_wording, start) => self.begin_unit((*lesson_and_wording).into(), start),
             LessonMsg::Missing => *self.notice = Some(Notice::NoLesson),
-            LessonMsg::Guess(guess) => {
-                let Some(course) = &mut self.school.course else { return };
-                course.guess(guess);
-                self.school.beat = None;
+            LessonMsg::Guess(response) => {
+                let Some(course) = &mut self.lesson_player.course else { return };
+                course.guess(response);
+                self.lesson_player.beat_index = None;
                 if course.trial().is_some() || !course.waits_for_class() {
                     self.play_to_chapter();
                 }
             }
-            LessonMsg::Next if self.school.unfinished_passage().is_some() => self.next_beat(),
-            LessonMsg::Next if self.school.course().is_some_and(Course::is_goal) => self.play_freely(),
-            LessonMsg::Next if self.school.course().is_some_and(Course::is_open_ended) => self.go_to_next_chapter(),
+            LessonMsg::Next if self.lesson_player.unfinished_passage().is_some() => self.go_to_next_beat(),
+            LessonMsg::Next if self.lesson_player.course().is_some_and(Course::is_goal) => self.leave_for_sandbox(),
+            LessonMsg::Next if self.lesson_player.course().is_some_and(Course::is_open_ended) => {
+                self.go_to_next_chapter()
+            }
             // The chapter has not been read yet: skip the animation, not the chapter.
-            LessonMsg::Next if self.time.is_going() && self.is_before_chapter() => self.seek_to_chapter(),
+            LessonMsg::Next if self.playback.is_going() && self.is_before_chapter() => self.seek_to_chapter(),
             LessonMsg::Next => {
-                let Some(course) = &mut self.school.course else { return };
+                let Some(course) = &mut self.lesson_player.course else { return };
                 if course.can_reveal() {
                     // Skipping a question shows its answer.
                     self.update_lesson(LessonMsg::Guess(StudentResponse::ShowMe));
                 } else if matches!(course.stage(), Stage::Guessed(_)) {
                     // The first request plays towards the answer, and a second one skips to it.
-                    let is_under_way = self.time.is_going();
+                    let is_under_way = self.playback.is_going();
                     self.show_chapter(!is_under_way);
                 } else if course.needs_another_choice() {
                     self.update_lesson(LessonMsg::Back);
                 } else if course.go_on() {
                     self.play_to_chapter();
                 } else if course.walkthrough().is_some() {
-                    self.play_freely();
+                    self.leave_for_sandbox();
                 } else {
-                    self.play_freely();
+                    self.leave_for_sandbox();
                     *self.notice = Some(Notice::LessonOver);
-                    self.time.play();
+                    self.playback.play();
                 }
             }
             LessonMsg::Back => {
-                if self.previous_beat() || self.is_at_very_first_beat() {
-                    return self.time.stop();
+                if self.go_to_previous_beat() || self.is_at_very_first_beat() {
+                    return self.playback.stop();
                 }
-                if let Some(course) = &mut self.school.course {
+                if let Some(course) = &mut self.lesson_player.course {
                     course.go_back();
                 }
                 self.seek_to_chapter();
             }
             LessonMsg::Answer(answer) => {
-                self.school.answer = answer;
+                self.lesson_player.answer = answer;
                 self.play_to_ending();
             }
-            LessonMsg::Leave => self.play_freely(),
+            LessonMsg::Leave => self.leave_for_sandbox(),
             LessonMsg::Resume => {
-                self.school.course = self.school.left.take();
-                (self.school.is_away, self.school.part) = (false, None);
+                self.lesson_player.course = self.lesson_player.paused_course.take();
+                (self.lesson_player.is_run_replaced, self.lesson_player.entered_step) = (false, None);
                 // Beats that were interrupted start again.
-                self.show_chapter(self.school.beat.is_some());
+                self.show_chapter(self.lesson_player.beat_index.is_some());
             }
         }
     }
 
     pub(super) fn go_to_next_chapter(&mut self) {
-        self.go_to_chapter(self.school.course().map(Course::place).map_or(0, |(index, _count)| index + 1));
+        self.go_to_chapter(self.lesson_player.course().map(Course::place).map_or(0, |(index, _count)| index + 1));
     }
 
     /// Starts the chapter with this index, or leaves the lesson if there is none.
     pub(crate) fn go_to_chapter(&mut self, index: usize) {
-        let Some(course) = self.school.course_mut() else { return };
+        let Some(course) = self.lesson_player.course_mut() else { return };
         let (_, chapter_count) = course.place();
         // A walkthrough can end with the chapter that is skipped.
         if index >= chapter_count {
@@ -110,59 +112,60 @@ impl RunControl<'_> {
 
     /// Opens the further question or exercise that follows the chapter's answer, if it has one.
     pub(crate) fn start_follow_up(&mut self) {
-        if self.school.course_mut().is_some_and(Course::enter_follow_up) {
+        if self.lesson_player.course_mut().is_some_and(Course::enter_follow_up) {
             self.play_to_chapter();
         }
     }
 
     fn is_at_very_first_beat(&self) -> bool {
-        self.school.unfinished_passage().is_some_and(|passage| !passage.is_answer)
-            && self.school.course().is_some_and(|course| course.chapter_index() == 0)
+        self.lesson_player.unfinished_passage().is_some_and(|passage| !passage.is_answer)
+            && self.lesson_player.course().is_some_and(|course| course.chapter_index() == 0)
     }
 
     /// The answer that the student gives by selecting something in the picture, if the question can be answered that
     /// way.
-    fn guess_for(&self, chosen: Selected) -> Option<StudentResponse> {
-        if self.school.unfinished_passage().is_some() {
+    fn response_for(&self, selected: Selected) -> Option<StudentResponse> {
+        if self.lesson_player.unfinished_passage().is_some() {
             return None;
         }
-        let (course, sim) = (self.school.course()?, self.runs.session()?.sim());
-        match chosen {
-            Selected::Node(id) => course.guess_for_node(id),
+        let (course, sim) = (self.lesson_player.course()?, self.runs.session()?.sim());
+        match selected {
+            Selected::Node(id) => course.response_for_node(id),
             Selected::EntryOn(id, offset) => entry_on(sim, id, offset)
-                .and_then(|entry| course.guess_for_entry(sim, offset, entry.epoch))
-                .or_else(|| course.guess_for_node(id)),
+                .and_then(|entry| course.response_for_entry(sim, offset, entry.epoch))
+                .or_else(|| course.response_for_node(id)),
             Selected::Message(name) => {
                 let (key, flight) =
                     sim.flights().find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == name)?;
                 let records = carried_entries(&flight.message, key.from)?;
                 let mut entries = (records.base()..).zip(records.entries());
-                entries.find_map(|(offset, entry)| course.guess_for_entry(sim, offset, entry.epoch))
+                entries.find_map(|(offset, entry)| course.response_for_entry(sim, offset, entry.epoch))
             }
             _ => None,
         }
     }
 
     /// Answers the open question with a selected node, entry or message. Returns false if that is not an answer.
-    pub(crate) fn answer_by_selecting(&mut self, chosen: Selected) -> bool {
-        if let Selected::Node(id) | Selected::EntryOn(id, _) = chosen
-            && self.school.course_mut().is_some_and(|course| course.toggle_node(id))
+    pub(crate) fn answer_by_selecting(&mut self, selected: Selected) -> bool {
+        if let Selected::Node(id) | Selected::EntryOn(id, _) = selected
+            && self.lesson_player.course_mut().is_some_and(|course| course.toggle_node(id))
         {
             self.play_to_chapter();
             return true;
         }
-        self.guess_for(chosen).map(|guess| self.update_lesson(LessonMsg::Guess(guess))).is_some()
+        self.response_for(selected).map(|response| self.update_lesson(LessonMsg::Guess(response))).is_some()
     }
 
     /// Whether the lesson's run has yet to reach the current chapter or its answer.
     fn is_before_chapter(&self) -> bool {
-        let both = self.runs.session().zip(self.school.course());
-        !self.school.run.is_empty() && both.is_some_and(|(session, course)| session.position() < course.target(session))
+        let session_and_course = self.runs.session().zip(self.lesson_player.course());
+        !self.lesson_player.run_link.is_empty()
+            && session_and_course.is_some_and(|(session, course)| session.position() < course.target_position(session))
     }
 
     /// Plays to the current chapter if playback was stopped on the way there, and otherwise to the next one.
     pub(crate) fn play_lesson(&mut self) {
-        if self.is_before_chapter() && self.school.unfinished_passage().is_none() {
+        if self.is_before_chapter() && self.lesson_player.unfinished_passage().is_none() {
             *self.notice = None;
             self.play_to_chapter();
         } else {
@@ -171,9 +174,9 @@ impl RunControl<'_> {
     }
 
     /// Leaves the lesson, and discards the actions that it would have performed next.
-    fn play_freely(&mut self) {
-        self.beside.take_if(|it| it.is_pair());
-        self.school.leave();
+    fn leave_for_sandbox(&mut self) {
+        self.compared_run.take_if(|compared_run| compared_run.is_from_lesson());
+        self.lesson_player.leave();
         if let Some(session) = self.runs.session_mut() {
             session.forget_ahead();
         }
@@ -190,51 +193,53 @@ impl RunControl<'_> {
     }
 
     /// Loads the current chapter's run if necessary. Plays to its moment if `is_animated`, and otherwise jumps there.
-    pub(crate) fn show_chapter(&mut self, plays: bool) {
-        self.school.beat = None;
-        self.enter_part();
-        let Some(course) = &mut self.school.course else { return };
+    pub(crate) fn show_chapter(&mut self, is_animated: bool) {
+        self.lesson_player.beat_index = None;
+        self.enter_included_lesson();
+        let Some(course) = &mut self.lesson_player.course else { return };
         course.prepare_majorities();
         if course.attempt().is_some() {
             self.show_chapter_viewpoint();
-            return self.show_challenge(plays);
+            return self.show_challenge(is_animated);
         }
-        let run = course.run().to_owned();
-        if let Some(step) = course.step().cloned() {
-            self.school.run = run;
-            if !self.load_step(&step, plays) {
+        let run_link = course.run().to_owned();
+        if let Some(step) = course.walkthrough_step().cloned() {
+            self.lesson_player.run_link = run_link;
+            if !self.load_step(&step, is_animated) {
                 return;
             }
-        } else if run != self.school.run {
+        } else if run_link != self.lesson_player.run_link {
             // Another run is shown from where the chapter begins.
             let Some(session) = course.open() else {
-                *self.school = LessonPlayer::default();
+                *self.lesson_player = LessonPlayer::default();
                 *self.notice = Some(Notice::NoLesson);
                 return;
             };
             self.runs.visit(session);
-            self.school.run = run;
-            *self.beside = None;
+            self.lesson_player.run_link = run_link;
+            *self.compared_run = None;
         }
         self.show_chapter_viewpoint();
-        if plays && self.start_passage() {
+        if is_animated && self.start_passage() {
             return;
         }
         // The narration during playback would be true of only one of two runs that are shown side by side.
-        self.go_to_target(plays && !self.beside.as_ref().is_some_and(ComparedRun::is_pair));
+        self.go_to_chapter_position(
+            is_animated && !self.compared_run.as_ref().is_some_and(ComparedRun::is_from_lesson),
+        );
     }
 
     /// Plays or jumps to the position of the chapter or of its answer, within the run that is loaded.
-    pub(super) fn go_to_target(&mut self, plays: bool) {
-        let Some((session, course)) = self.runs.session_mut().zip(self.school.course()) else { return };
-        let position = course.target(session);
-        if plays && position > session.position() {
-            self.time.update(TimeMsg::PlayTo(position), session);
+    pub(super) fn go_to_chapter_position(&mut self, is_animated: bool) {
+        let Some((session, course)) = self.runs.session_mut().zip(self.lesson_player.course()) else { return };
+        let position = course.target_position(session);
+        if is_animated && position > session.position() {
+            self.playback.update(TimeMsg::PlayTo(position), session);
             return;
         }
         self.seek(position);
         if let Some(session) = self.runs.session_mut() {
-            self.school.arrive(session);
+            self.lesson_player.arrive(session);
         }
     }
 
@@ -242,6 +247,6 @@ impl RunControl<'_> {
     pub(super) fn seek(&mut self, position: u64) {
         let Some(session) = self.runs.session_mut() else { return };
         while session.position() < position && session.step() {}
-        self.time.update(TimeMsg::GoToStep(position), session);
+        self.playback.update(TimeMsg::GoToStep(position), session);
     }
 }

@@ -10,17 +10,17 @@ mod challenge;
 mod chapters;
 mod playback;
 mod question;
-mod steps;
 mod story;
-mod tools;
+mod toolbar;
 mod viewpoint;
+mod walkthrough;
 
 use super::comparison::ComparedRun;
 use super::context::RunContext;
-use super::course::LessonPlayer;
-use super::look::ViewState;
-use super::panes::{Pane, ProtocolMsg, ProtocolView};
-use super::tools::Toolbar;
+use super::lesson_player::LessonPlayer;
+use super::protocol_view::{Pane, ProtocolMsg, ProtocolView};
+use super::toolbar::Toolbar;
+use super::view_state::ViewState;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::saved_runs::model::current::Runs;
@@ -31,73 +31,74 @@ use crate::text::Notice;
 /// released page type and cannot move here.
 pub struct RunControl<'a> {
     pub runs: &'a mut Runs,
-    pub time: &'a mut PlaybackState,
-    pub look: &'a mut ViewState,
-    pub protocol: &'a mut ProtocolView,
-    pub school: &'a mut LessonPlayer,
+    pub playback: &'a mut PlaybackState,
+    pub view_state: &'a mut ViewState,
+    pub protocol_view: &'a mut ProtocolView,
+    pub lesson_player: &'a mut LessonPlayer,
     /// The lessons; empty until they have loaded.
     pub units: &'a [Unit],
     pub toolbar: &'a mut Toolbar,
-    pub beside: &'a mut Option<ComparedRun>,
+    pub compared_run: &'a mut Option<ComparedRun>,
     /// The virtual time for which the user's next action is scheduled; `None` to act at once.
-    pub later_us: &'a mut Option<u64>,
+    pub schedule_at_us: &'a mut Option<u64>,
     /// The status message on display.
     pub notice: &'a mut Option<Notice>,
 }
 
 impl RunControl<'_> {
     fn context(&self) -> RunContext<'_> {
-        let Self { time, look, protocol, school, toolbar, .. } = self;
-        let (session, beside, later_us) = (self.runs.session(), self.beside.as_ref(), *self.later_us);
+        let Self { playback, view_state, protocol_view, lesson_player, toolbar, .. } = self;
+        let (session, compared_run, schedule_at_us) =
+            (self.runs.session(), self.compared_run.as_ref(), *self.schedule_at_us);
         RunContext {
             session,
-            time,
-            look,
-            protocol,
-            school,
+            playback,
+            view_state,
+            protocol_view,
+            lesson_player,
             toolbar,
-            beside,
-            later_us,
+            compared_run,
+            schedule_at_us,
             callout: None,
-            is_moving: time.is_going(),
+            is_moving: playback.is_going(),
             is_resumed_attempt: self.runs.is_resumed_attempt(),
         }
     }
 
     /// Shows the protocol view with this pane, or else the simple view.
     pub fn show_pane(&mut self, pane: Option<Pane>) {
-        self.look.is_close = pane.is_some();
+        self.view_state.is_close = pane.is_some();
         if let Some(pane) = pane {
-            self.protocol.update(ProtocolMsg::Show(pane));
+            self.protocol_view.update(ProtocolMsg::Show(pane));
         }
     }
 
     /// Forgets everything that belongs to the previous run.
     pub(crate) fn reset_view(&mut self) {
-        *self.time = PlaybackState::default();
-        self.look.close();
-        *self.beside = None;
-        *self.later_us = None;
-        self.look.viewpoint = None;
+        *self.playback = PlaybackState::default();
+        self.view_state.close();
+        *self.compared_run = None;
+        *self.schedule_at_us = None;
+        self.view_state.viewpoint = None;
         *self.toolbar = Toolbar::default();
-        self.protocol.reset();
+        self.protocol_view.reset();
 
-        self.school.go_away();
+        self.lesson_player.go_away();
     }
 
     /// Saves an edit that is not a command, such as a new title. A run from a link then becomes one of the user's saved
     /// runs, but a lesson continues.
-    pub(crate) fn save_edit(&mut self, outside: &mut dyn PageEnvironment) {
-        if self.school.course().is_some() {
-            self.save_run(outside);
-        } else if !self.runs.acted(outside) {
+    pub(crate) fn save_edit(&mut self, environment: &mut dyn PageEnvironment) {
+        if self.lesson_player.course().is_some() {
+            self.save_run(environment);
+        } else if !self.runs.acted(environment) {
             *self.notice = Some(Notice::NotKept);
         }
     }
 
     /// Saves the run for the next visit.
-    pub(crate) fn save_run(&mut self, outside: &mut dyn PageEnvironment) {
-        if !self.runs.keep(outside) {
+    pub(crate) fn save_run(&mut self, environment: &mut dyn PageEnvironment) {
+        if !self.runs.keep(environment) {
             *self.notice = Some(Notice::NotKept);
         }
     }

@@ -5,72 +5,72 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::comparison::ComparedRun;
-use crate::app::stage::run::model::course::LessonMsg;
 use crate::app::stage::run::model::effect::Redraw;
-use crate::app::stage::run::model::look::Overlay;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::view_state::Overlay;
 use crate::lesson::StudentResponse;
 use std::cmp::Ordering;
 
 impl RunControl<'_> {
     /// Handles *Play*, *Step*, *Back* and seeking. Moving past a lesson's open question reveals its answer.
-    pub(crate) fn update_playback(&mut self, msg: TimeMsg, outside: &mut dyn PageEnvironment) {
+    pub(crate) fn update_playback(&mut self, msg: TimeMsg, environment: &mut dyn PageEnvironment) {
         // In a lesson, *Play* continues the lesson. Only a task lets time pass freely.
-        let waits =
-            self.school.course().is_some_and(|course| !course.has_task()) || self.school.unfinished_passage().is_some();
-        if matches!(msg, TimeMsg::PlayPause) && !self.time.is_going() && waits {
+        let is_lesson_driving = self.lesson_player.course().is_some_and(|course| !course.has_task())
+            || self.lesson_player.unfinished_passage().is_some();
+        if matches!(msg, TimeMsg::PlayPause) && !self.playback.is_going() && is_lesson_driving {
             self.play_lesson();
             return;
         }
-        if matches!(msg, TimeMsg::Step { .. }) && self.position_from_question().is_some_and(Ordering::is_ge) {
+        if matches!(msg, TimeMsg::Step { .. }) && self.position_relative_to_question().is_some_and(Ordering::is_ge) {
             return self.update_lesson(LessonMsg::Guess(StudentResponse::ShowMe));
         }
         *self.notice = None;
         // While playback is suspended, the button says *Play* and resumes it.
-        let is_held = self.context().suspends_playback();
+        let is_suspended = self.context().suspends_playback();
         self.toolbar.cancel();
         // An explanation stays open while the user visits its events.
-        if self.look.overlay() != Overlay::Why || matches!(msg, TimeMsg::PlayPause) {
-            self.look.move_on();
+        if self.view_state.overlay() != Overlay::Why || matches!(msg, TimeMsg::PlayPause) {
+            self.view_state.move_on();
         }
-        if is_held && self.time.is_going() && matches!(msg, TimeMsg::PlayPause) {
+        if is_suspended && self.playback.is_going() && matches!(msg, TimeMsg::PlayPause) {
             return;
         }
-        if matches!(msg, TimeMsg::PlayPause) && !self.time.is_going() {
+        if matches!(msg, TimeMsg::PlayPause) && !self.playback.is_going() {
             return self.play_to_ending();
         }
         if let Some(session) = self.runs.session_mut() {
-            let before = session.position();
-            *self.notice = self.time.update(msg, session);
-            if session.position() != before {
-                self.school.follow_position(session);
+            let previous_position = session.position();
+            *self.notice = self.playback.update(msg, session);
+            if session.position() != previous_position {
+                self.lesson_player.sync_beat_with_position(session);
             }
             if matches!(msg, TimeMsg::Step { .. }) {
-                self.school.arrive(session);
+                self.lesson_player.arrive(session);
             }
         }
         // Any other way past an open question shows its answer too.
-        if self.position_from_question().is_some_and(Ordering::is_gt) {
+        if self.position_relative_to_question().is_some_and(Ordering::is_gt) {
             self.update_lesson(LessonMsg::Guess(StudentResponse::ShowMe));
         }
-        if !self.time.is_going() {
-            self.save_run(outside);
+        if !self.playback.is_going() {
+            self.save_run(environment);
         }
     }
 
     /// Whether the run is before, at or after the open question. `None` if there is none.
-    fn position_from_question(&self) -> Option<Ordering> {
-        let course = self.school.course().filter(|course| course.has_question() && course.can_reveal())?;
-        let session = self.runs.session().filter(|_| self.school.unfinished_passage().is_none())?;
+    fn position_relative_to_question(&self) -> Option<Ordering> {
+        let course = self.lesson_player.course().filter(|course| course.has_question() && course.can_reveal())?;
+        let session = self.runs.session().filter(|_| self.lesson_player.unfinished_passage().is_none())?;
         Some(session.position().cmp(&course.begins()))
     }
 
     /// Pauses at the time of the next event, before that event has run.
-    pub(crate) fn advance_clock(&mut self, outside: &mut dyn PageEnvironment) {
-        self.time.stop();
+    pub(crate) fn advance_clock(&mut self, environment: &mut dyn PageEnvironment) {
+        self.playback.stop();
         if let Some(session) = self.runs.session_mut() {
             session.set_playhead(session.next_due_us());
         }
-        self.save_run(outside);
+        self.save_run(environment);
     }
 
     /// Advances by one animation frame, and returns what must be redrawn. Playback waits while a run is still being
@@ -80,31 +80,31 @@ impl RunControl<'_> {
         &mut self,
         elapsed_ms: f64,
         scene: Option<&Scene>,
-        words: usize,
-        outside: &mut dyn PageEnvironment,
+        word_count: usize,
+        environment: &mut dyn PageEnvironment,
     ) -> Redraw {
         if self.runs.is_replaying() {
-            *self.notice = self.runs.tick(elapsed_ms, outside).or_else(|| self.notice.take());
+            *self.notice = self.runs.tick(elapsed_ms, environment).or_else(|| self.notice.take());
             return Redraw::All;
         }
-        if self.beside.as_ref().is_some_and(ComparedRun::is_behind) {
+        if self.compared_run.as_ref().is_some_and(ComparedRun::is_behind) {
             return Redraw::All;
         }
         let (Some(session), Some(scene)) = (self.runs.session_mut(), scene) else { return Redraw::Nothing };
-        let (had_callout, was_going) = (self.time.is_paused_for_callout(session), self.time.is_going());
-        let ticked = self.time.tick(elapsed_ms, session, scene, words);
-        let has_changed = ticked.has_stepped
-            || ticked.notice.is_some()
-            || !self.time.is_going()
-            || self.beside.is_some()
-            || had_callout != self.time.is_paused_for_callout(session);
-        *self.notice = ticked.notice.or_else(|| self.notice.take());
-        if !self.time.is_going() {
-            self.school.arrive(session);
+        let (had_callout, was_going) = (self.playback.is_paused_for_callout(session), self.playback.is_going());
+        let frame = self.playback.tick(elapsed_ms, session, scene, word_count);
+        let has_changed = frame.has_stepped
+            || frame.notice.is_some()
+            || !self.playback.is_going()
+            || self.compared_run.is_some()
+            || had_callout != self.playback.is_paused_for_callout(session);
+        *self.notice = frame.notice.or_else(|| self.notice.take());
+        if !self.playback.is_going() {
+            self.lesson_player.arrive(session);
             if was_going {
-                self.follow_beat(ticked.has_stepped);
+                self.continue_passage(frame.has_stepped);
             }
-            self.save_run(outside);
+            self.save_run(environment);
         }
         if has_changed { Redraw::All } else { Redraw::Motion }
     }

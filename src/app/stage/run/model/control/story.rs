@@ -12,34 +12,35 @@ use crate::sim::Command;
 impl RunControl<'_> {
     /// Sends a bid to a node. The simulation appends it instantly, but on screen it takes [`BID_LATENCY_US`] to arrive.
     /// So this simulates up to the arrival, appends the bid there, rewinds, and plays the result.
-    pub(crate) fn place_bid(&mut self, bidder: Bidder, node: ReplicaId, outside: &mut dyn PageEnvironment) {
-        self.deliver_bid();
+    pub(crate) fn place_bid(&mut self, bidder: Bidder, node: ReplicaId, environment: &mut dyn PageEnvironment) {
+        self.deliver_pending_bid();
         self.skip_to_challenge_start();
-        let (Some(attempt), Some(session)) = (self.context().attempt().cloned(), self.runs.session_mut()) else {
+        let (Some(attempt), Some(session)) = (self.context().challenge_attempt().cloned(), self.runs.session_mut())
+        else {
             return;
         };
         let (position, departure_us) = (session.position(), session.playhead_us());
-        let mut ahead = session.detached();
-        let has_ended = attempt.challenge.play(&mut ahead, departure_us + BID_LATENCY_US).is_some();
-        if !has_ended && leaders(ahead.sim()).any(|(id, _)| id == node) {
+        let mut lookahead = session.detached();
+        let has_ended = attempt.challenge.play(&mut lookahead, departure_us + BID_LATENCY_US).is_some();
+        if !has_ended && leaders(lookahead.sim()).any(|(id, _)| id == node) {
             session.forget_ahead();
-            while session.position() < ahead.position() && session.step() {}
-            session.set_playhead(ahead.playhead_us());
+            while session.position() < lookahead.position() && session.step() {}
+            session.set_playhead(lookahead.playhead_us());
         }
         let bid = Command::Append { replica: node, key: 0, value: next_bid(session, bidder), count: 1 };
-        self.act([bid], outside);
-        if let Some(session) = self.runs.session_mut().filter(|_| !self.look.has_reduced_motion) {
+        self.perform_actions([bid], environment);
+        if let Some(session) = self.runs.session_mut().filter(|_| !self.view_state.has_reduced_motion) {
             let end = attempt.turn_end(session);
             session.seek(position);
             session.set_playhead(departure_us);
-            self.time.update(TimeMsg::PlayTo(end), session);
+            self.playback.update(TimeMsg::PlayTo(end), session);
         }
     }
 
     /// Jumps to the arrival of a bid that is still travelling. It lies in the run's future, which a further action
     /// would discard.
-    pub(super) fn deliver_bid(&mut self) {
-        let is_task = self.context().story().is_some() && self.school.has_task();
+    pub(super) fn deliver_pending_bid(&mut self) {
+        let is_task = self.context().story().is_some() && self.lesson_player.has_task();
         if let Some(session) = self.runs.session_mut().filter(|_| is_task)
             && let Some(bid) = arriving_bid(session)
         {
@@ -50,33 +51,33 @@ impl RunControl<'_> {
     /// The index of the decisive [beat](crate::lesson::beat::Beat) of the chapter's opening or answer, at which a
     /// guarantee is violated or a new rule takes effect. `None` outside the story.
     pub(super) fn deciding_story_beat(&self, is_answer: bool) -> Option<usize> {
-        let place = self.context().story()?;
-        Some(match &place.chapter.activity {
+        let story_place = self.context().story()?;
+        Some(match &story_place.chapter.activity {
             Activity::Attack { solution, .. } if is_answer => solution.deciding,
-            _ => place.clip.deciding,
+            _ => story_place.clip.deciding,
         })
     }
 
     /// While the story is open, disables fast-forwarding and the protocol view, and keeps a selection only if it opens
     /// a menu of actions. The inspector and the protocol view would name things that the story has not introduced.
-    pub(crate) fn follow_story(&mut self) {
-        self.time.never_hurries = self.context().story().is_some();
+    pub(crate) fn apply_story_restrictions(&mut self) {
+        self.playback.forbids_fast_forward = self.context().story().is_some();
         if self.context().story().is_none() {
             return;
         }
-        self.look.is_close = false;
+        self.view_state.is_close = false;
         let opens_menu =
-            matches!(self.look.chosen, Some(Selected::Node(_) | Selected::Client(_) | Selected::PARTITION));
-        if opens_menu && self.school.has_task() {
-            if self.school.unfinished_passage().is_some() {
+            matches!(self.view_state.chosen, Some(Selected::Node(_) | Selected::Client(_) | Selected::PARTITION));
+        if opens_menu && self.lesson_player.has_task() {
+            if self.lesson_player.unfinished_passage().is_some() {
                 self.seek_to_chapter();
             }
             // The bid may end the attempt.
-            self.deliver_bid();
-            self.watch_attempt();
+            self.deliver_pending_bid();
+            self.check_attempt();
         }
-        if !opens_menu || self.context().attempt().is_none_or(|attempt| attempt.failure().is_some()) {
-            self.look.select(None);
+        if !opens_menu || self.context().challenge_attempt().is_none_or(|attempt| attempt.failure().is_some()) {
+            self.view_state.select(None);
         }
     }
 }

@@ -4,7 +4,7 @@
 use super::RunControl;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::comparison::ComparedRun;
-use crate::app::stage::run::model::look::{Overlay, Viewpoint};
+use crate::app::stage::run::model::view_state::{Overlay, Viewpoint};
 use crate::label;
 use crate::lesson::Stage;
 use crate::raft::ReplicaId;
@@ -16,34 +16,35 @@ const QUOTE_MAX: usize = 30;
 
 impl RunControl<'_> {
     /// Shows the run as one node sees it, or with `None`, the whole cluster. A node's view closes the protocol view.
-    pub(crate) fn see_as(&mut self, viewpoint: Option<Viewpoint>) {
-        self.look.close();
+    pub(crate) fn set_viewpoint(&mut self, viewpoint: Option<Viewpoint>) {
+        self.view_state.close();
         self.toolbar.cancel();
-        self.look.is_close &= viewpoint.is_none();
-        self.look.viewpoint = viewpoint;
+        self.view_state.is_close &= viewpoint.is_none();
+        self.view_state.viewpoint = viewpoint;
     }
 
     /// Applies a link's `node` parameter. Leaves the node's view if that node does not exist, or if something is open
     /// that shows the whole cluster.
-    pub(crate) fn follow_viewpoint(&mut self) {
-        let Some(nodes) = self.runs.session().map(|session| session.sim().replicas()) else { return };
-        if let Some(text) = self.look.requested_viewer.take() {
-            match text.trim().parse::<u8>().ok().filter(|number| (1..=nodes).contains(number)) {
-                Some(number) => self.see_as(Some(Viewpoint::of(ReplicaId(number - 1)))),
+    pub(crate) fn update_viewpoint(&mut self) {
+        let Some(node_count) = self.runs.session().map(|session| session.sim().replicas()) else { return };
+        if let Some(text) = self.view_state.requested_viewer.take() {
+            match text.trim().parse::<u8>().ok().filter(|number| (1..=node_count).contains(number)) {
+                Some(number) => self.set_viewpoint(Some(Viewpoint::of(ReplicaId(number - 1)))),
                 None => {
                     *self.notice = Some(Notice::Failed(Failure::UnknownNode(label!(
                         "viewpoint-no-node",
                         value = plain(&text, QUOTE_MAX),
-                        nodes = nodes
+                        nodes = node_count
                     ))));
                 }
             }
         }
-        let shows_cluster = self.look.is_close || self.look.is_setting_up() || self.look.overlay() == Overlay::Why;
-        self.look.viewpoint.take_if(|it| shows_cluster || it.node.0 >= nodes);
-        self.time.viewer = self.context().viewer();
-        if self.time.viewer.is_some() && !matches!(self.look.chosen, Some(Selected::Node(_))) {
-            self.look.select(None);
+        let shows_cluster =
+            self.view_state.is_close || self.view_state.is_setting_up() || self.view_state.overlay() == Overlay::Why;
+        self.view_state.viewpoint.take_if(|viewpoint| shows_cluster || viewpoint.node.0 >= node_count);
+        self.playback.viewer = self.context().viewer();
+        if self.playback.viewer.is_some() && !matches!(self.view_state.chosen, Some(Selected::Node(_))) {
+            self.view_state.select(None);
         }
     }
 
@@ -51,13 +52,13 @@ impl RunControl<'_> {
     /// revealed once the student has answered.
     pub(super) fn show_chapter_viewpoint(&mut self) {
         let references = self.context().references().unwrap_or_default();
-        let Some(course) = self.school.course() else { return };
-        self.look.viewpoint =
+        let Some(course) = self.lesson_player.course() else { return };
+        self.view_state.viewpoint =
             references.viewer.map(|node| Viewpoint { node, is_revealed: course.stage() != Stage::Told });
-        self.look.is_close &= references.viewer.is_none();
-        self.beside.take_if(|it| it.is_pair());
-        if references.has_pair {
-            *self.beside = course.paired_run().map(ComparedRun::pair);
+        self.view_state.is_close &= references.viewer.is_none();
+        self.compared_run.take_if(|compared_run| compared_run.is_from_lesson());
+        if references.has_compared_run {
+            *self.compared_run = course.paired_run().map(ComparedRun::from_lesson);
         }
     }
 }

@@ -9,35 +9,35 @@
 //! Each save also copies its link to `Slot::Run`, the *mirror*, so that an older version opens the latest run. The
 //! mirror is therefore either such a copy, or a run that an older version has saved and that exists nowhere else.
 
-use super::snapshot::Snapshot;
+use super::encoded_run::EncodedRun;
 use crate::app::common::model::checksum::checksum;
 use crate::app::common::model::environment::{PageEnvironment, Slot};
 use serde::{Deserialize, Serialize};
 use std::cmp::Reverse;
 
 /// The key of an entry is this prefix and the run's id.
-const PREFIX: &str = "run.2.";
+const RUN_KEY_PREFIX: &str = "run.2.";
 /// The time of a save has its own key, because earlier versions reject a run with an unknown field.
 const DATE_PREFIX: &str = "run-date.1.";
 
 /// The JSON under an entry's key.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Value {
+struct StoredValue {
     /// Orders the runs by their last save.
     sequence: u32,
     /// The checksum of the link that was in the mirror before this save. The mirror is updated in a second write, which
     /// can fail or reach another tab late. A mirror with this checksum is thus only stale, and not an older version's
     /// run.
     replaces: Option<u32>,
-    run: Snapshot,
+    run: EncodedRun,
 }
 
 /// A saved run as it was read. `sequence` and `replaces` come from its [`StoredValue`].
 pub(super) struct Entry {
     pub(super) id: String,
     /// The run, or the stored text if it is not in a known format.
-    pub(super) run: Result<Snapshot, String>,
+    pub(super) run: Result<EncodedRun, String>,
     sequence: u32,
     replaces: Option<u32>,
 }
@@ -48,32 +48,34 @@ fn legacy_id(link: &str) -> String {
 }
 
 /// Writes one entry. Returns false if the storage refuses.
-fn put(id: &str, value: &Value, outside: &mut dyn PageEnvironment) -> bool {
-    serde_json::to_string(value).is_ok_and(|text| outside.set_item(&format!("{PREFIX}{id}"), Some(&text)))
+fn write_value(id: &str, value: &StoredValue, environment: &mut dyn PageEnvironment) -> bool {
+    serde_json::to_string(value).is_ok_and(|text| environment.set_item(&format!("{RUN_KEY_PREFIX}{id}"), Some(&text)))
 }
 
 /// When a run was last saved, in milliseconds since 1970.
-pub(super) fn saved_ms(id: &str, outside: &dyn PageEnvironment) -> Option<u64> {
-    outside.item(&format!("{DATE_PREFIX}{id}"))?.parse().ok()
+pub(super) fn saved_ms(id: &str, environment: &dyn PageEnvironment) -> Option<u64> {
+    environment.item(&format!("{DATE_PREFIX}{id}"))?.parse().ok()
 }
 
 impl Entry {
     /// Reads an item of the storage. `None` if its key is not that of a run.
     fn parse((key, text): (String, String)) -> Option<Self> {
-        let id = key.strip_prefix(PREFIX)?.to_owned();
+        let id = key.strip_prefix(RUN_KEY_PREFIX)?.to_owned();
         Some(match crate::scenario::read_json("saved run", &text) {
-            Ok(Value { sequence, replaces, run }) => Self { id, run: Ok(run), sequence, replaces },
+            Ok(StoredValue { sequence, replaces, run: encoded_run }) => {
+                Self { id, run: Ok(encoded_run), sequence, replaces }
+            }
             Err(_) => Self { id, run: Err(text), sequence: 0, replaces: None },
         })
     }
 
-    fn legacy(link: &str) -> Self {
-        Self { id: legacy_id(link), run: Ok(Snapshot::of_link(link)), sequence: 0, replaces: None }
+    fn from_legacy_link(link: &str) -> Self {
+        Self { id: legacy_id(link), run: Ok(EncodedRun::of_link(link)), sequence: 0, replaces: None }
     }
 
     /// Whether this is the run of `link`, or a later state of it.
-    fn covers(&self, link: &str, legacy_id: &str) -> bool {
-        self.id == legacy_id || self.run.as_ref().is_ok_and(|run| run.link() == link)
+    fn supersedes(&self, link: &str, legacy_id: &str) -> bool {
+        self.id == legacy_id || self.run.as_ref().is_ok_and(|encoded_run| encoded_run.link() == link)
     }
 }
 
@@ -84,29 +86,31 @@ pub(super) struct Entries {
     /// The link in [`Slot::Run`].
     mirror: String,
     /// Whether the mirror is the only copy of a run.
-    is_mirror_original: bool,
+    is_mirror_only_copy: bool,
 }
 
 impl Entries {
     /// Reads all entries, and adds the legacy links that none of them supersedes.
-    pub(super) fn read(outside: &dyn PageEnvironment) -> Self {
-        let mut all: Vec<Entry> = outside.items().into_iter().filter_map(Entry::parse).collect();
+    pub(super) fn read(environment: &dyn PageEnvironment) -> Self {
+        let mut all: Vec<Entry> = environment.items().into_iter().filter_map(Entry::parse).collect();
         all.sort_by_key(|entry| (Reverse(entry.sequence), entry.id.clone()));
-        let mirror = outside.read(Slot::Run).unwrap_or_default();
-        let (sum, id) = (checksum(&mirror), legacy_id(&mirror));
-        let is_mirror_original =
-            !mirror.is_empty() && !all.iter().any(|entry| entry.replaces == Some(sum) || entry.covers(&mirror, &id));
-        if is_mirror_original {
-            all.insert(0, Entry::legacy(&mirror));
+        let mirror = environment.read(Slot::Run).unwrap_or_default();
+        let (mirror_checksum, mirror_id) = (checksum(&mirror), legacy_id(&mirror));
+        let is_mirror_only_copy = !mirror.is_empty()
+            && !all
+                .iter()
+                .any(|entry| entry.replaces == Some(mirror_checksum) || entry.supersedes(&mirror, &mirror_id));
+        if is_mirror_only_copy {
+            all.insert(0, Entry::from_legacy_link(&mirror));
         }
         // Lines with a tab are not links: the default `PageEnvironment::items` keeps its keys and values there.
-        for link in outside.read(Slot::Earlier).unwrap_or_default().lines().filter(|line| !line.contains('\t')) {
-            let legacy = Entry::legacy(link);
+        for link in environment.read(Slot::Earlier).unwrap_or_default().lines().filter(|line| !line.contains('\t')) {
+            let legacy = Entry::from_legacy_link(link);
             if !link.is_empty() && !all.iter().any(|entry| entry.id == legacy.id) {
                 all.push(legacy);
             }
         }
-        Self { all, mirror, is_mirror_original }
+        Self { all, mirror, is_mirror_only_copy }
     }
 
     pub(super) fn get(&self, id: &str) -> Option<&Entry> {
@@ -118,8 +122,8 @@ impl Entries {
     }
 
     /// An unused id. It depends on the content, so two tabs that save different runs at once get different ids.
-    pub(super) fn new_id(&self, run: &Snapshot) -> String {
-        let mut id = format!("{}-{:08x}", self.last_sequence(), checksum(run.link()));
+    pub(super) fn new_id(&self, encoded_run: &EncodedRun) -> String {
+        let mut id = format!("{}-{:08x}", self.last_sequence(), checksum(encoded_run.link()));
         while self.get(&id).is_some() {
             id.push('0');
         }
@@ -127,35 +131,37 @@ impl Entries {
     }
 
     /// Saves a run as the most recent one. If this returns false, nothing was written.
-    pub(super) fn write(&self, id: &str, run: &Snapshot, outside: &mut dyn PageEnvironment) -> bool {
+    pub(super) fn write(&self, id: &str, encoded_run: &EncodedRun, environment: &mut dyn PageEnvironment) -> bool {
         // If the mirror is the only copy of another run, that run gets an entry before the mirror is overwritten.
         // One sequence number is left free for it.
         let sequence = self.last_sequence().saturating_add(2);
-        let displaced = Some(legacy_id(&self.mirror)).filter(|other| self.is_mirror_original && other != id);
-        let replaces = displaced.is_none().then(|| checksum(&self.mirror));
-        if !put(id, &Value { sequence, replaces, run: run.clone() }, outside) {
+        let displaced_id = Some(legacy_id(&self.mirror)).filter(|other| self.is_mirror_only_copy && other != id);
+        let replaces = displaced_id.is_none().then(|| checksum(&self.mirror));
+        if !write_value(id, &StoredValue { sequence, replaces, run: encoded_run.clone() }, environment) {
             return false;
         }
-        if let Some(now_ms) = outside.date_ms() {
-            outside.set_item(&format!("{DATE_PREFIX}{id}"), Some(&now_ms.to_string()));
+        if let Some(now_ms) = environment.date_ms() {
+            environment.set_item(&format!("{DATE_PREFIX}{id}"), Some(&now_ms.to_string()));
         }
-        let copy = || Value { sequence: sequence - 1, replaces: None, run: Snapshot::of_link(&self.mirror) };
-        if displaced.is_none_or(|other| put(&other, &copy(), outside)) {
-            outside.write(Slot::Run, run.link());
+        let displaced_value =
+            || StoredValue { sequence: sequence - 1, replaces: None, run: EncodedRun::of_link(&self.mirror) };
+        if displaced_id.is_none_or(|other| write_value(&other, &displaced_value(), environment)) {
+            environment.write(Slot::Run, encoded_run.link());
         }
         true
     }
 
     /// Deletes a run. Its legacy copies go first, because they would otherwise reappear in the list. Returns false if
     /// the storage refuses.
-    pub(super) fn remove(entry: &Entry, outside: &mut dyn PageEnvironment) -> bool {
-        let mirror = outside.read(Slot::Run).unwrap_or_default();
-        let is_mirrored = entry.covers(&mirror, &legacy_id(&mirror)) || entry.replaces == Some(checksum(&mirror));
-        let earlier = outside.read(Slot::Earlier).unwrap_or_default();
-        let (copies, rest): (Vec<_>, Vec<_>) = earlier.lines().partition(|line| legacy_id(line) == entry.id);
-        (!is_mirrored || outside.write(Slot::Run, ""))
-            && (copies.is_empty() || outside.write(Slot::Earlier, &rest.join("\n")))
-            && outside.set_item(&format!("{PREFIX}{}", entry.id), None)
-            && (saved_ms(&entry.id, outside).is_none() || outside.set_item(&format!("{DATE_PREFIX}{}", entry.id), None))
+    pub(super) fn remove(entry: &Entry, environment: &mut dyn PageEnvironment) -> bool {
+        let mirror = environment.read(Slot::Run).unwrap_or_default();
+        let is_mirrored = entry.supersedes(&mirror, &legacy_id(&mirror)) || entry.replaces == Some(checksum(&mirror));
+        let legacy_links = environment.read(Slot::Earlier).unwrap_or_default();
+        let (copies, rest): (Vec<_>, Vec<_>) = legacy_links.lines().partition(|line| legacy_id(line) == entry.id);
+        (!is_mirrored || environment.write(Slot::Run, ""))
+            && (copies.is_empty() || environment.write(Slot::Earlier, &rest.join("\n")))
+            && environment.set_item(&format!("{RUN_KEY_PREFIX}{}", entry.id), None)
+            && (saved_ms(&entry.id, environment).is_none()
+                || environment.set_item(&format!("{DATE_PREFIX}{}", entry.id), None))
     }
 }

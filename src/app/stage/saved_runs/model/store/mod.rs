@@ -5,17 +5,17 @@
 //! Invariants: a run occupies one entry however often it is saved; a save never overwrites edits that this tab has not
 //! seen; a failed save changes nothing; only the user deletes a run that is not blank.
 
+mod encoded_run;
 mod entries;
-mod snapshot;
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::scenario::Run;
 use crate::session::Session;
+pub(crate) use encoded_run::EncodedRun;
 use entries::{Entries, Entry};
-pub(crate) use snapshot::Snapshot;
 
 /// The key, in the browser tab's own storage, of the id of the run to reopen after a reload.
-const TAB_RUN: &str = "run";
+const TAB_RUN_ID_KEY: &str = "run";
 
 /// A row in the list of saved runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,16 +35,16 @@ pub struct SavedRun {
 
 /// Connects a run in memory to its entry. The default is a run that has never been saved.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Identity {
+pub(crate) struct SaveState {
     id: Option<String>,
     /// The entry as this tab last read or wrote it. Without it, the entry is never overwritten.
-    stored: Option<Snapshot>,
+    stored: Option<EncodedRun>,
     /// The run as it was last saved or opened. While it is still the same, saving is skipped.
-    clean: Option<Snapshot>,
+    clean: Option<EncodedRun>,
     has_failed: bool,
 }
 
-impl Identity {
+impl SaveState {
     pub(crate) fn id(&self) -> Option<&str> {
         self.id.as_deref()
     }
@@ -55,14 +55,14 @@ impl Identity {
     }
 
     /// Whether reloading this tab without a link in the URL restores the run.
-    pub(crate) fn survives_reload(&self, outside: &dyn PageEnvironment) -> bool {
-        !self.has_failed && self.id.is_some() && outside.tab_item(TAB_RUN) == self.id
+    pub(crate) fn survives_reload(&self, environment: &dyn PageEnvironment) -> bool {
+        !self.has_failed && self.id.is_some() && environment.tab_item(TAB_RUN_ID_KEY) == self.id
     }
 
     /// Records the session that was replayed from the entry. If the replay did not reproduce the saved run, the entry
     /// is protected from being overwritten.
-    pub(crate) fn replayed_as(&mut self, session: &Session) {
-        self.clean = self.id.as_ref().map(|_| Snapshot::of(session));
+    pub(crate) fn record_replay(&mut self, session: &Session) {
+        self.clean = self.id.as_ref().map(|_| EncodedRun::of(session));
         if session.difference().is_some() {
             self.stored = None;
         }
@@ -76,67 +76,68 @@ impl Identity {
     }
 
     /// Saves the run, and makes it the one that this tab reopens.
-    pub(crate) fn save(&mut self, run: Snapshot, outside: &mut dyn PageEnvironment) {
-        self.has_failed = self.clean.as_ref() != Some(&run) && !(run.fits() && self.write(run, outside));
+    pub(crate) fn save(&mut self, encoded_run: EncodedRun, environment: &mut dyn PageEnvironment) {
+        self.has_failed = self.clean.as_ref() != Some(&encoded_run)
+            && !(encoded_run.fits_in_links() && self.write(encoded_run, environment));
         if let Some(id) = &self.id {
-            outside.set_tab_item(TAB_RUN, id);
+            environment.set_tab_item(TAB_RUN_ID_KEY, id);
         }
     }
 
     /// Overwrites the run's entry, unless another tab has edited it; the run then gets a new one. Returns false if the
     /// storage refuses.
-    fn write(&mut self, run: Snapshot, outside: &mut dyn PageEnvironment) -> bool {
-        let entries = Entries::read(outside);
+    fn write(&mut self, encoded_run: EncodedRun, environment: &mut dyn PageEnvironment) -> bool {
+        let entries = Entries::read(environment);
         let is_unedited = |entry: &&Entry| {
             entry.run.as_ref().ok().zip(self.stored.as_ref()).is_some_and(|(now, seen)| now.has_same_edits(seen))
         };
         let own = self.id().and_then(|id| entries.get(id)).filter(is_unedited);
         // Opening the same scenario again adds no second entry.
-        let target = own.or_else(|| entries.all.iter().find(|entry| entry.run.as_ref() == Ok(&run)));
-        let id = target.map_or_else(|| entries.new_id(&run), |entry| entry.id.clone());
-        if !entries.write(&id, &run, outside) {
+        let target = own.or_else(|| entries.all.iter().find(|entry| entry.run.as_ref() == Ok(&encoded_run)));
+        let id = target.map_or_else(|| entries.new_id(&encoded_run), |entry| entry.id.clone());
+        if !entries.write(&id, &encoded_run, environment) {
             return false;
         }
         if target.is_none() {
             for blank in entries.all.iter().filter(|entry| is_blank(entry)) {
-                Entries::remove(blank, outside);
+                Entries::remove(blank, environment);
             }
         }
-        (self.id, self.stored, self.clean) = (Some(id), Some(run.clone()), Some(run));
+        (self.id, self.stored, self.clean) = (Some(id), Some(encoded_run.clone()), Some(encoded_run));
         true
     }
 }
 
 fn is_blank(entry: &Entry) -> bool {
-    entry.run.as_ref().is_ok_and(Snapshot::is_blank)
+    entry.run.as_ref().is_ok_and(EncodedRun::is_blank)
 }
 
 /// The run in an entry, and the state with which it can be saved there again.
-fn check_out(entry: &Entry) -> (Snapshot, Identity) {
-    let run = entry.run.clone().unwrap_or_else(|text| Snapshot::of_link(&text));
-    (run, Identity { id: Some(entry.id.clone()), stored: entry.run.clone().ok(), ..Identity::default() })
+fn load_entry(entry: &Entry) -> (EncodedRun, SaveState) {
+    let encoded_run = entry.run.clone().unwrap_or_else(|text| EncodedRun::of_link(&text));
+    (encoded_run, SaveState { id: Some(entry.id.clone()), stored: entry.run.clone().ok(), ..SaveState::default() })
 }
 
-pub(crate) fn load(id: &str, outside: &dyn PageEnvironment) -> Option<(Snapshot, Identity)> {
-    Entries::read(outside).get(id).map(check_out)
+pub(crate) fn load(id: &str, environment: &dyn PageEnvironment) -> Option<(EncodedRun, SaveState)> {
+    Entries::read(environment).get(id).map(load_entry)
 }
 
 /// The run of this tab, or else the most recently saved one.
-pub(crate) fn load_latest(outside: &dyn PageEnvironment) -> Option<(Snapshot, Identity)> {
-    let entries = Entries::read(outside);
-    outside.tab_item(TAB_RUN).and_then(|id| entries.get(&id)).or(entries.all.first()).map(check_out)
+pub(crate) fn load_latest(environment: &dyn PageEnvironment) -> Option<(EncodedRun, SaveState)> {
+    let entries = Entries::read(environment);
+    environment.tab_item(TAB_RUN_ID_KEY).and_then(|id| entries.get(&id)).or(entries.all.first()).map(load_entry)
 }
 
 /// Makes a saved run the one that this tab opens. Returns false if the tab cannot store that.
 pub(crate) fn select(id: &str, environment: &mut dyn PageEnvironment) -> bool {
-    environment.set_tab_item(TAB_RUN, id);
-    load_latest(environment).is_some_and(|(_, identity)| identity.id() == Some(id))
+    environment.set_tab_item(TAB_RUN_ID_KEY, id);
+    load_latest(environment).is_some_and(|(_, save_state)| save_state.id() == Some(id))
 }
 
 /// The id of a run that matches: this tab's, or else the most recent.
-fn find(environment: &dyn PageEnvironment, matches: &dyn Fn(&Snapshot) -> bool) -> Option<String> {
+fn find(environment: &dyn PageEnvironment, matches: &dyn Fn(&EncodedRun) -> bool) -> Option<String> {
     let entries = Entries::read(environment);
-    let own = environment.tab_item(TAB_RUN).and_then(|id| entries.get(&id));
+    let own = environment.tab_item(TAB_RUN_ID_KEY).and_then(|id| entries.get(&id));
     own.into_iter()
         .chain(&entries.all)
         .find(|entry| entry.run.as_ref().is_ok_and(matches))
@@ -150,55 +151,55 @@ pub(crate) fn find_equal(run: &Run, environment: &dyn PageEnvironment) -> Option
 }
 
 /// The id of a saved run that has passed through this moment.
-pub(crate) fn find_later(run: &Run, environment: &dyn PageEnvironment) -> Option<String> {
+pub(crate) fn find_continuation(run: &Run, environment: &dyn PageEnvironment) -> Option<String> {
     find(environment, &|saved| saved.continues(run) && !saved.is_blank())
 }
 
 /// Deletes a saved run. Returns false if the storage refuses.
-pub(crate) fn delete(id: &str, outside: &mut dyn PageEnvironment) -> bool {
-    Entries::read(outside).get(id).is_none_or(|entry| Entries::remove(entry, outside))
+pub(crate) fn delete(id: &str, environment: &mut dyn PageEnvironment) -> bool {
+    Entries::read(environment).get(id).is_none_or(|entry| Entries::remove(entry, environment))
 }
 
 /// The saved runs, most recent first.
 #[must_use]
-pub fn list(outside: &dyn PageEnvironment) -> Vec<SavedRun> {
+pub fn list(environment: &dyn PageEnvironment) -> Vec<SavedRun> {
     let row = |Entry { id, run: snapshot, .. }| {
-        let run = snapshot.as_ref().ok().and_then(Snapshot::run);
+        let run = snapshot.as_ref().ok().and_then(EncodedRun::run);
         SavedRun {
-            saved_ms: entries::saved_ms(&id, outside),
+            saved_ms: entries::saved_ms(&id, environment),
             id,
             record: run.clone().and_then(|run| run.try_into().ok()),
             run,
-            branches: snapshot.as_ref().map_or(0, Snapshot::branch_count),
+            branches: snapshot.as_ref().map_or(0, EncodedRun::branch_count),
         }
     };
-    Entries::read(outside).all.into_iter().filter(|entry| !is_blank(entry)).map(row).collect()
+    Entries::read(environment).all.into_iter().filter(|entry| !is_blank(entry)).map(row).collect()
 }
 
 /// A saved run as a backup file. An entry in an unknown format is returned verbatim.
 #[must_use]
-pub fn export(id: &str, outside: &dyn PageEnvironment) -> Option<String> {
-    Some(Entries::read(outside).get(id)?.run.as_ref().map_or_else(String::clone, Snapshot::to_file))
+pub fn export(id: &str, environment: &dyn PageEnvironment) -> Option<String> {
+    Some(Entries::read(environment).get(id)?.run.as_ref().map_or_else(String::clone, EncodedRun::to_file))
 }
 
 /// The files that hold all of a session: one backup if it has several branches that fit in links, and otherwise one
 /// scenario per branch.
 #[must_use]
 pub fn backup(session: &Session) -> Vec<String> {
-    let run = Snapshot::of(session);
-    if run.branch_count() > 1 && run.fits() {
-        return vec![run.to_file()];
+    let encoded_run = EncodedRun::of(session);
+    if encoded_run.branch_count() > 1 && encoded_run.fits_in_links() {
+        return vec![encoded_run.to_file()];
     }
     session.save_branches().iter().map(|branch| branch.run.to_json()).collect()
 }
 
 /// Updates a tab that version 1.3 has left in a lesson. That version recorded the lesson's run as the one to reopen,
 /// and the user's own run under another key.
-pub(crate) fn migrate_tab(outside: &mut dyn PageEnvironment) {
-    const TAB_SANDBOX: &str = "sandbox.1";
-    let Some(id) = outside.tab_item(TAB_SANDBOX).filter(|id| !id.is_empty()) else { return };
-    if outside.has_parameter("lesson") {
-        outside.set_tab_item(TAB_RUN, &id);
+pub(crate) fn migrate_tab(environment: &mut dyn PageEnvironment) {
+    const LEGACY_SANDBOX_KEY: &str = "sandbox.1";
+    let Some(id) = environment.tab_item(LEGACY_SANDBOX_KEY).filter(|id| !id.is_empty()) else { return };
+    if environment.has_parameter("lesson") {
+        environment.set_tab_item(TAB_RUN_ID_KEY, &id);
     }
-    outside.set_tab_item(TAB_SANDBOX, "");
+    environment.set_tab_item(LEGACY_SANDBOX_KEY, "");
 }

@@ -1,0 +1,146 @@
+//! Replays a run with modified actions, to check whether it still reproduces a violation or a condition.
+
+use crate::executor::NEVER;
+use crate::scenario::{Run, validate_action};
+use crate::session::{Condition, Session};
+use crate::sim::{Action, Placed, Property, Sim};
+
+/// The violation or the condition with which a run ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SearchFinding {
+    /// The last event violated a safety property.
+    Broken(Property),
+    /// A condition holds after the last event, and did not before.
+    Holds(Condition),
+}
+
+/// A run that ends right after the event that violates a property or meets a condition.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct FoundRun {
+    /// The violated property or the condition that the run demonstrates.
+    pub shows: SearchFinding,
+    pub run: Run,
+}
+
+impl FoundRun {
+    #[must_use]
+    pub const fn new(finding: SearchFinding, run: Run) -> Self {
+        Self { shows: finding, run }
+    }
+
+    /// The run of a session up to its first violation, if it has one.
+    #[must_use]
+    pub fn here(session: &Session) -> Option<Self> {
+        let violation = session.sim().violations().first()?;
+        let mut run = session.run();
+        run.commands.retain(|placed| placed.step < violation.step);
+        run.plans.clear();
+        Some(Self { shows: SearchFinding::Broken(violation.property), run: Run { position: violation.step, ..run } })
+    }
+}
+
+/// An action and its time. It is performed after `events_at_instant` of the events that are due at `at_us`.
+#[derive(Clone, Copy, Debug)]
+pub struct TimedAction {
+    pub at_us: u64,
+    pub events_at_instant: u32,
+    pub action: Action,
+}
+
+/// A replay in progress, with the number of events that have happened at the current time.
+pub struct Player {
+    pub sim: Sim,
+    events_at_instant: u32,
+}
+
+impl Player {
+    /// Starts a replay without the run's actions. Returns `None` if the settings are invalid.
+    pub fn new(run: &Run) -> Option<Self> {
+        Some(Self { sim: Session::from_run(run.at_start(run.seed)).ok()?.sim().clone(), events_at_instant: 0 })
+    }
+
+    fn step(&mut self) -> bool {
+        let before_us = self.sim.now_us();
+        let has_stepped = self.sim.step();
+        self.events_at_instant = if self.sim.now_us() == before_us { self.events_at_instant + 1 } else { 1 };
+        has_stepped
+    }
+
+    fn is_time_for(&self, action: &TimedAction) -> bool {
+        let now_us = self.sim.now_us();
+        action.at_us < now_us.max(self.sim.next_due_us())
+            || action.at_us == now_us && action.events_at_instant <= self.events_at_instant
+    }
+
+    /// Performs the next action if it is due, or else runs the next event. An impossible action is skipped. Returns
+    /// false if no action or event remains.
+    pub fn perform_or_step<'a>(
+        &mut self,
+        replicas: u8,
+        actions: &mut std::iter::Peekable<impl Iterator<Item = &'a TimedAction>>,
+        performed: &mut Vec<Placed<Action>>,
+    ) -> bool {
+        let Some(action) = actions.next_if(|action| self.is_time_for(action)) else {
+            return self.sim.next_due_us() < NEVER && self.step();
+        };
+        let placed = Placed::manual(self.sim.steps(), action.at_us.max(self.sim.now_us()), action.action);
+        if validate_action("", &action.action, replicas).is_ok() && self.sim.perform(placed).is_ok() {
+            performed.push(placed);
+        }
+        true
+    }
+}
+
+/// The run up to the first step after which a condition holds, if there is such a step.
+pub fn run_until_condition(run: &Run, condition: Condition) -> Option<FoundRun> {
+    let mut session = Session::from_run(Run { position: 0, ..run.clone() }).ok()?;
+    while session.position() < run.position && session.step_unseen() {
+        if session.holds(condition, 0) {
+            let position = session.position();
+            let mut run = run.clone();
+            run.commands.retain(|placed| placed.step < position);
+            return Some(FoundRun { shows: SearchFinding::Holds(condition), run: Run { position, ..run } });
+        }
+    }
+    None
+}
+
+/// The actions of a run, with their times.
+pub fn timed_actions(run: &Run) -> Vec<TimedAction> {
+    let mut player = Player::new(run).expect("the run can be opened");
+    let with_time = |placed: &Placed<Action>| {
+        while player.sim.steps() < placed.step && player.step() {}
+        player.sim.perform(*placed).expect("it was possible then");
+        TimedAction { at_us: placed.at_us, events_at_instant: player.events_at_instant, action: placed.command }
+    };
+    run.commands.iter().map(with_time).collect()
+}
+
+/// Replays `actions` at their times for at most `events_max` events. Returns the resulting run if it reproduces
+/// `finding`.
+pub fn play(run: &Run, actions: &[TimedAction], finding: SearchFinding, events_max: u64) -> Option<FoundRun> {
+    let mut player = Player::new(run)?;
+    let (mut actions, mut commands) = (actions.iter().peekable(), Vec::new());
+    let is_violated = |sim: &Sim| match finding {
+        SearchFinding::Broken(property) => sim.violations().iter().any(|violation| violation.property == property),
+        SearchFinding::Holds(_) => false,
+    };
+    while player.sim.steps() < events_max
+        && !is_violated(&player.sim)
+        && player.perform_or_step(run.replicas, &mut actions, &mut commands)
+    {}
+    let run = Run { commands, position: player.sim.steps(), ..run.at_start(run.seed) };
+    match finding {
+        SearchFinding::Broken(_) => is_violated(&player.sim).then_some(FoundRun { shows: finding, run }),
+        SearchFinding::Holds(condition) => run_until_condition(&run, condition),
+    }
+}
+
+/// Whether the result depends on a rule change, that is, the same actions do not reproduce it under the unchanged
+/// protocol.
+pub fn depends_on_rule_change(found: &FoundRun) -> bool {
+    let mut run = found.run.clone();
+    run.protocol.clear_changes();
+    play(&run, &timed_actions(&found.run), found.shows, found.run.position).is_none()
+}

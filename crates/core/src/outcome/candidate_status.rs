@@ -1,0 +1,146 @@
+//! Whether a node can still win the election or the pre-vote that it is holding, and if not, why.
+//!
+//! A candidate can win only if the messages in flight can elect it, and has lost only if that is proven.
+//! Otherwise nothing is claimed.
+
+use super::obstacle::{Obstacle, Proofs};
+use super::script::{BUDGET, flush_vote_messages};
+use crate::explain::{is_running, reach};
+use crate::raft::{Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
+use crate::session::{Driver, DryRun, Session};
+use crate::sim::Sim;
+
+/// Why a voter's vote is not available to a candidate, from the most lasting cause to the least.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum VoteObstacle {
+    /// It has voted for another node in this term.
+    VotedForRival,
+    /// Its log is more up-to-date.
+    LogAhead,
+    LaterTerm,
+    /// It has rejected a pre-vote, and still follows a leader or is one.
+    HasLeader,
+    /// It has rejected the request for a reason that its state no longer shows.
+    Rejected,
+    Down,
+    /// It is paused, or a link to it is blocked.
+    Unreachable,
+    /// The request or the response was lost or ignored.
+    Silent,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CandidateStatus {
+    CanWin,
+    /// The voters with more up-to-date logs are enough to defeat it.
+    LogBehind,
+    /// These voters together are enough to defeat it.
+    TooFewVotes(Vec<(VoteObstacle, ReplicaSet)>),
+    Unknown,
+}
+
+/// The voters that have rejected a node in its current round, and from which no grant can follow.
+fn final_rejections(sim: &Sim, id: ReplicaId) -> ReplicaSet {
+    let tally = sim.votes(id).unwrap_or_default();
+    let is_pending = |from, to, verdict| {
+        sim.flights().any(|(key, flight)| {
+            let summary = flight.message.summary();
+            (key.from, key.to, summary.traffic(), summary.verdict) == (from, to, Traffic::Votes, verdict)
+        })
+    };
+    let may_grant = |voter| {
+        is_pending(id, voter, Verdict::REQUEST)
+            || is_pending(voter, id, Verdict::Granted)
+            || [id, voter].into_iter().any(|node| sim.has_unfinished_work(node))
+    };
+    tally.refused.without(tally.granted).iter().filter(|&voter| !may_grant(voter)).collect()
+}
+
+/// The most lasting reason why a voter does not vote for a node.
+fn vote_obstacle(session: &Session, id: ReplicaId, voter: ReplicaId) -> Option<VoteObstacle> {
+    let (sim, protocol) = (session.sim(), &session.base().protocol);
+    let (own, tally, theirs) = (sim.status(id)?, sim.votes(id)?, sim.status(voter)?);
+    let is_pre_vote = own.role == RoleKind::Prospective;
+    let has_changed_rules = !protocol.changes().is_empty();
+    let now_us = sim.clock(voter).local_us(session.playhead_us());
+    let has_leader = || sim.replica(voter).and_then(|replica| replica.loyal_to(protocol, now_us, id)).is_some();
+    Some(match tally.refused.contains(voter) {
+        true if has_changed_rules => VoteObstacle::Rejected,
+        _ if theirs.epoch > own.epoch => VoteObstacle::LaterTerm,
+        _ if !is_pre_vote && theirs.epoch == own.epoch && theirs.voted.is_some_and(|voted| voted != id) => {
+            VoteObstacle::VotedForRival
+        }
+        _ if sim.log(voter).map(Log::last) > sim.log(id).map(Log::last) => VoteObstacle::LogAhead,
+        true if is_pre_vote && has_leader() => VoteObstacle::HasLeader,
+        true => VoteObstacle::Rejected,
+        false if sim.replica(voter).is_none() => VoteObstacle::Down,
+        false if !reach(sim, id, tally.voters).contains(voter) => VoteObstacle::Unreachable,
+        false => VoteObstacle::Silent,
+    })
+}
+
+/// Names the most lasting reasons that together defeat a node, given the voters that will not vote for it.
+fn defeat(session: &Session, id: ReplicaId, unavailable: ReplicaSet) -> CandidateStatus {
+    let voters = session.sim().votes(id).unwrap_or_default().voters;
+    let mut groups = std::collections::BTreeMap::<VoteObstacle, ReplicaSet>::new();
+    for voter in unavailable.iter() {
+        groups.entry(vote_obstacle(session, id, voter).unwrap_or(VoteObstacle::Down)).or_default().insert(voter);
+    }
+    let denies_majority = |lost: ReplicaSet| !voters.is_majority(voters.all().without(lost));
+    if groups.get(&VoteObstacle::LogAhead).is_some_and(|&ahead| denies_majority(ahead)) {
+        return CandidateStatus::LogBehind;
+    }
+    // Leaves out each reason without which the others still suffice, starting with the least lasting.
+    let (mut reasons, mut lost): (Vec<_>, _) = (groups.into_iter().rev().collect(), unavailable);
+    reasons.retain(|&(_, nodes)| {
+        let is_needed = !denies_majority(lost.without(nodes));
+        lost = if is_needed { lost } else { lost.without(nodes) };
+        is_needed
+    });
+    reasons.reverse();
+    CandidateStatus::TooFewVotes(reasons)
+}
+
+/// Whether a candidate wins if its requests arrive first, and then the votes for it.
+fn wins_by_delivery(session: &Session, id: ReplicaId) -> bool {
+    let mut dry_run = DryRun::new(session);
+    let term = dry_run.sim().status(id).map(|status| status.epoch);
+    for request in flush_vote_messages(&mut dry_run)
+        .into_iter()
+        .filter(|message| (message.from, message.verdict) == (id, Verdict::REQUEST))
+    {
+        dry_run.run_now(request.event);
+    }
+    for vote in flush_vote_messages(&mut dry_run)
+        .into_iter()
+        .filter(|message| (message.to, message.verdict) == (id, Verdict::Granted))
+    {
+        dry_run.run_now(vote.event);
+    }
+    dry_run.finish_work(BUDGET, |_, node| node == id);
+    dry_run.sim().status(id).is_some_and(|status| status.role == RoleKind::Leader && Some(status.epoch) == term)
+}
+
+/// Whether a candidate or a prospective node can still win its current round.
+#[must_use]
+pub fn candidate_status(session: &Session, id: ReplicaId) -> CandidateStatus {
+    let sim = session.sim();
+    let Some((status, tally)) = sim.status(id).zip(sim.votes(id)).filter(|_| is_running(sim, id)) else {
+        return CandidateStatus::Unknown;
+    };
+    let is_candidate = status.role == RoleKind::Candidate;
+    let mut unavailable = final_rejections(sim, id);
+    if is_candidate {
+        let proofs = Proofs::new(session, status.epoch);
+        if matches!(proofs.obstacle(id), Some(Obstacle::TooFewVotes { .. } | Obstacle::LogBehind { .. })) {
+            unavailable = proofs.unavailable_votes(id).union(proofs.voters_ahead(id));
+        }
+    }
+    if !tally.voters.is_majority(tally.voters.all().without(unavailable)) {
+        defeat(session, id, unavailable.intersection(tally.voters.all()))
+    } else if is_candidate && wins_by_delivery(session, id) {
+        CandidateStatus::CanWin
+    } else {
+        CandidateStatus::Unknown
+    }
+}

@@ -1,0 +1,552 @@
+//! Collects the evidence for why a leadership ended, from the log lines between two elections.
+//!
+//! Each such line is a *sign*: for example, a follower times out, or the leader shuts down. Signs that a later line
+//! revokes are forgotten. [`cause`](super::cause) chooses among the rest, and the [parent module](super) defines the
+//! terms. Each `usize` is an index into the trace's events.
+
+use super::election::Cause;
+use super::trace_index::{Electorate, TIMEOUT_MAX_US, TraceIndex, blocking_size, is_start};
+use super::victories::Victory;
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use crate::trace::import::Format;
+use crate::trace::line::{Event, EventKind, Note};
+use std::collections::BTreeMap;
+
+/// How many events a node may log between stepping down and its first vote request.
+const CAMPAIGN_EVENTS: usize = 100;
+
+/// The signs that one follower logged since it last had the leader.
+#[derive(Clone, Copy, Default)]
+pub(super) struct FollowerEvidence {
+    /// The event in which it lost its connection to the leader.
+    pub disconnected_at: Option<usize>,
+    /// The first event in which it timed out, campaigned or reported the loss of its leader.
+    pub gave_up_at: Option<usize>,
+    pub timeouts: u32,
+    campaigns: u32,
+    /// The epochs in which it was a Kafka candidate. Kafka 3 has no pre-vote, and logs few of its timeouts.
+    pub candidacies: u32,
+    /// After a restart, the time at which it gives up says nothing about the leader.
+    pub has_restarted: bool,
+    pub shut_down_at: Option<usize>,
+    pub started_at: Option<usize>,
+    /// Whether it failed in several elections before it restarted.
+    pub was_stuck: bool,
+    pub last_event: Option<usize>,
+}
+
+impl FollowerEvidence {
+    pub(super) fn first_sign(&self) -> Option<usize> {
+        self.disconnected_at.into_iter().chain(self.gave_up_at).min()
+    }
+
+    /// The number of elections that it has attempted, by whichever count its system logs.
+    pub(super) fn rounds(&self) -> u32 {
+        self.timeouts.max(self.campaigns).max(self.candidacies)
+    }
+}
+
+/// The signs between one election and the next.
+#[derive(Default)]
+pub(super) struct ElectionEvidence {
+    /// The first event that concerns this leadership.
+    pub start: usize,
+    pub leader: Option<ReplicaId>,
+    /// Its election, if the table has it.
+    pub elected: Option<Victory>,
+    /// Whether a line shows that a leader without a row was in office since the previous row.
+    pub is_after_unlisted: bool,
+    /// If so, the first sign that the leader of the previous row was out of office.
+    pub listed_end: Option<usize>,
+    pub electorate: Electorate,
+    /// Indexed by node.
+    pub followers: Vec<FollowerEvidence>,
+    /// The nodes that became followers, in a system where they then do not log whether they find a leader.
+    pub quiet_followers: ReplicaSet,
+    /// The first line in which the leader steps down.
+    pub step_down: Option<(usize, Cause)>,
+    /// The leader's last line before it restarted, if it was still in office.
+    pub pause: Option<usize>,
+    pub leader_started_at: Option<usize>,
+    /// Whether the leader could not reach a majority when it gave up.
+    pub was_cut_off: bool,
+    /// The start of a transfer that is not known to have failed.
+    pub transfer: Option<usize>,
+    pub is_transferred: bool,
+    /// The first start with a configuration that an operator has forced.
+    pub forced_new_cluster: Option<usize>,
+    pub missing_quorum: Option<ReplicaSet>,
+    pub has_startup: bool,
+    /// The timeouts of an etcd leader since it stepped down for lack of a quorum.
+    pub leader_timeouts: u32,
+}
+
+impl ElectionEvidence {
+    pub(super) fn term(&self) -> Option<u32> {
+        self.elected?.term
+    }
+}
+
+/// The state of a node's peers according to its own log, across elections.
+#[derive(Clone, Copy, Default)]
+struct Peers {
+    voters: ReplicaSet,
+    unreachable: ReplicaSet,
+    /// The peers whose connection it has logged. That outranks a health check, which may be older.
+    connected: ReplicaSet,
+    /// The votes that it counted in its latest campaign.
+    tally: u32,
+    /// The signs that it had logged before it returned to a leader that it may only remember.
+    before_return: Option<FollowerEvidence>,
+}
+
+impl Peers {
+    /// The unreachable voters, if they are too many for a quorum.
+    fn missing_quorum(&self, trace_index: &TraceIndex<'_>) -> Option<ReplicaSet> {
+        let is_stated = !self.voters.is_empty() && trace_index.format != Format::Hashicorp;
+        let voters = if is_stated { self.voters } else { trace_index.nodes };
+        Some(self.unreachable.intersection(voters)).filter(|down| down.len() as usize >= blocking_size(voters))
+    }
+}
+
+/// Reads a trace from election to election, and produces the [`ElectionEvidence`] for each period.
+pub(super) struct EvidenceCollector<'a> {
+    trace_index: &'a TraceIndex<'a>,
+    peers: Vec<Peers>,
+    /// The leader before the current one.
+    predecessor: Option<ReplicaId>,
+    /// The quorum sizes that lines state, by line number.
+    logged_quorums: &'a BTreeMap<u32, u32>,
+    /// The latest of these, or any higher tally since then: a candidate stops counting when it has a majority.
+    quorum: u32,
+}
+
+impl<'a> EvidenceCollector<'a> {
+    pub(super) fn new(trace_index: &'a TraceIndex<'a>, logged_quorums: &'a BTreeMap<u32, u32>) -> Self {
+        let peers = vec![Peers::default(); trace_index.nodes.len() as usize];
+        Self { trace_index, peers, predecessor: None, logged_quorums, quorum: 0 }
+    }
+
+    /// Reads the events from one victory to the next, or from the start or to the end of the log.
+    pub(super) fn collect(&mut self, previous: Option<Victory>, next: Option<Victory>) -> ElectionEvidence {
+        let events = self.trace_index.events;
+        let start = previous.map_or(0, |victory| victory.event);
+        let mut evidence = ElectionEvidence {
+            leader: previous.map(|victory| victory.leader),
+            elected: previous,
+            ..self.empty_evidence(start)
+        };
+        let before = previous.map(|victory| self.electorate(Some(victory)));
+        let period = &events[start..next.map_or(events.len(), |victory| victory.event)];
+        for (position, event) in (start..).zip(period) {
+            self.track_peers(event);
+            self.track_quorum(event);
+            self.track_leader(&mut evidence, position, next);
+            self.read(&mut evidence, position);
+        }
+        let after = self.electorate(next);
+        evidence.electorate = Electorate {
+            blocking_size: after.blocking_size.max(before.map_or(0, |electorate| electorate.blocking_size)),
+            ..after
+        };
+        evidence.missing_quorum =
+            evidence.missing_quorum.filter(|down| down.len() as usize >= self.blocking_by_quorum());
+        evidence.has_startup = evidence.has_startup && self.is_cluster_start(period, evidence.electorate);
+        if next.is_some_and(|victory| self.steps_down_after(&evidence, victory)) {
+            evidence.step_down = None;
+        }
+        self.peers.iter_mut().for_each(|peers| peers.before_return = None);
+        self.predecessor = evidence.leader;
+        evidence
+    }
+
+    fn empty_evidence(&self, start: usize) -> ElectionEvidence {
+        ElectionEvidence {
+            start,
+            followers: vec![FollowerEvidence::default(); self.peers.len()],
+            ..ElectionEvidence::default()
+        }
+    }
+
+    /// The voters at a victory: the winner's configuration, or else the largest logged one, or else all nodes.
+    fn electorate(&self, victory: Option<Victory>) -> Electorate {
+        let TraceIndex { format, nodes, events, .. } = *self.trace_index;
+        let winner = victory.map(|it| &self.peers[it.leader.index()]);
+        let largest_configuration = || self.peers.iter().map(|peers| peers.voters).max_by_key(|voters| voters.len());
+        let own =
+            victory.and_then(|it| events[it.event].now.voters).into_iter().chain(winner.map(|peers| peers.voters));
+        // hashicorp/raft logs its configuration only at startup.
+        match own
+            .chain(largest_configuration())
+            .find(|voters| !voters.is_empty())
+            .filter(|_| format != Format::Hashicorp)
+        {
+            Some(voters) => Electorate { voters, blocking_size: blocking_size(voters) },
+            None => {
+                // A real cluster has three voters unless its winner needed another number of votes.
+                let assumed = if format.is_known_system() { blocking_size(nodes).max(2) } else { blocking_size(nodes) };
+                let tally = winner.map(|peers| peers.tally as usize).filter(|&votes| votes > 0);
+                Electorate { voters: nodes, blocking_size: tally.unwrap_or(assumed.max(self.blocking_by_quorum())) }
+            }
+        }
+    }
+
+    /// How many voters certainly block a majority, given that the log may not name them all. It is 0 if a logged
+    /// configuration accounts for the quorum size.
+    fn blocking_by_quorum(&self) -> usize {
+        let quorum = self.quorum as usize;
+        let is_stated =
+            self.peers.iter().any(|peers| !peers.voters.is_empty() && peers.voters.len() as usize / 2 + 1 >= quorum);
+        if is_stated { 0 } else { quorum }
+    }
+
+    /// Whether the starts among these events are those of the cluster. A minority that starts in a later term may be
+    /// rejoining a cluster that kept running.
+    fn is_cluster_start(&self, period: &[Event], electorate: Electorate) -> bool {
+        // A new etcd cluster starts in term 1. hashicorp/raft does too, but first logs the term of a campaign.
+        let initial_term = match self.trace_index.format {
+            Format::Kafka => 0,
+            Format::Hashicorp => 2,
+            _ => 1,
+        };
+        let started: ReplicaSet = period.iter().filter(|event| is_start(event)).map(|event| event.node).collect();
+        started.len() as usize >= electorate.blocking_size
+            || period.iter().any(|event| event.what == EventKind::Note(Note::NewServer))
+            || period.iter().filter_map(|event| event.now.term).min().is_none_or(|term| term <= initial_term)
+    }
+
+    /// Whether the leader stepped down on a message from its elected successor, so that the step-down did not cause
+    /// the election. It then follows the sender at once, without logging a vote or the loss of its leader.
+    fn steps_down_after(&self, evidence: &ElectionEvidence, victory: Victory) -> bool {
+        let Some((position, _)) = evidence.step_down.filter(|_| !victory.is_exact) else { return false };
+        let Event { node, what: event_kind, .. } = &self.trace_index.events[position];
+        let next = self.trace_index.events_from(*node, position + 1).map(|(_, event)| event).take(2);
+        let mut states = next.take_while(|event| event.what == EventKind::State && event.now.term == victory.term);
+        victory.term.is_some_and(|term| *event_kind == EventKind::Note(Note::HigherTerm { from: victory.leader, term }))
+            && states.any(|event| event.now.leader == Some(victory.leader))
+    }
+
+    fn track_quorum(&mut self, event: &Event) {
+        if let EventKind::Note(Note::Tally(votes) | Note::PreVoteTally(votes)) = event.what {
+            self.quorum = self.logged_quorums.get(&event.line).copied().unwrap_or(self.quorum.max(votes));
+        }
+    }
+
+    fn track_peers(&mut self, event: &Event) {
+        let peers = &mut self.peers[event.node.index()];
+        peers.voters = event.now.voters.filter(|voters| !voters.is_empty()).unwrap_or(peers.voters);
+        match event.what {
+            EventKind::Note(Note::Unreachable(peer) | Note::RequestFailed(peer)) => {
+                peers.unreachable.insert(peer);
+                peers.connected.remove(peer);
+            }
+            EventKind::Note(Note::ProbeFailed(peer)) if !peers.connected.contains(peer) => {
+                peers.unreachable.insert(peer);
+            }
+            EventKind::Note(Note::Reachable(peer)) => {
+                peers.unreachable.remove(peer);
+                peers.connected.insert(peer);
+            }
+            EventKind::Receive(ref message) => peers.unreachable.remove(message.from),
+            EventKind::Note(Note::Tally(votes)) => peers.tally = votes,
+            EventKind::Start | EventKind::Note(Note::Gap | Note::Timeout { leader: Some(_) }) => {
+                (peers.unreachable, peers.connected, peers.tally) = Default::default();
+            }
+            // Only etcd logs that a peer is reachable again.
+            _ if self.trace_index.format != Format::Etcd
+                && matches!(event.now.role, Some(RoleKind::Follower | RoleKind::Leader)) =>
+            {
+                peers.unreachable = ReplicaSet::default();
+            }
+            _ => {}
+        }
+    }
+
+    /// Follows a line that shows who was leader without being a victory. A change of leader voids all earlier signs.
+    fn track_leader(&self, evidence: &mut ElectionEvidence, position: usize, next: Option<Victory>) {
+        let trace_index = self.trace_index;
+        let event = &trace_index.events[position];
+        let follower = evidence.followers[event.node.index()];
+        // Whether the leader that the node had just now cannot be the one that the signs are about.
+        let has_outlived = evidence.step_down.is_some_and(|(_, cause)| match follower.gave_up_at {
+            _ if evidence.leader == Some(event.node) => true,
+            gave_up_at => gave_up_at.is_some() && cause != Cause::Shutdown,
+        });
+        // A quiet follower starts a campaign without a timeout only if a leader tells it to.
+        let is_prompted = event.now.role == Some(RoleKind::Candidate)
+            && evidence.quiet_followers.contains(event.node)
+            && follower.started_at.or(evidence.leader_started_at).is_none()
+            && evidence.step_down.is_none_or(|(_, cause)| cause != Cause::QuorumLost);
+        // Whether a line that shows this leader in office is about a later leadership than the signs are.
+        let is_successor = |leader: ReplicaId| {
+            evidence.leader.is_some_and(|node| node != leader)
+                && Some(leader) != self.predecessor
+                && event.now.term.map_or(evidence.step_down.is_some(), |term| Some(term) > evidence.term())
+                && !trace_index.covers(leader, evidence.start, position)
+        };
+        let is_later_term = evidence.term().is_some() && event.now.term > evidence.term();
+        let (named, is_another) = match event.what {
+            _ if is_prompted => (None, has_outlived || follower.gave_up_at.is_some() && evidence.transfer.is_none()),
+            EventKind::Note(Note::Timeout { leader: Some(leader) }) if leader != event.node => {
+                let others_noticed = || evidence.followers.iter().filter_map(FollowerEvidence::first_sign);
+                let is_lagging = Some(leader) == self.predecessor
+                    && follower.last_event.is_none()
+                    && others_noticed().any(|sign| trace_index.is_same_incident(sign, position));
+                (Some(leader), has_outlived || evidence.leader.is_some_and(|node| node != leader) && !is_lagging)
+            }
+            EventKind::Note(Note::Timeout { leader: Some(_) } | Note::Follows) => (None, has_outlived),
+            EventKind::Note(Note::LostLeader(leader)) => (Some(leader), leader == event.node && is_successor(leader)),
+            EventKind::Note(Note::TimeoutNow(leader)) => (Some(leader), is_later_term),
+            EventKind::Note(Note::Transfer | Note::Transferred | Note::QuorumLost | Note::NewerTerm(_)) => {
+                (Some(event.node), is_later_term || is_successor(event.node))
+            }
+            EventKind::Note(Note::SteppedDown) => {
+                if evidence.leader.is_none() {
+                    evidence.step_down = follower.shut_down_at.map(|first| (first, Cause::Shutdown));
+                }
+                (Some(event.node), false)
+            }
+            _ => return,
+        };
+        if is_another && self.may_have_unlisted_leader(evidence, named, position, next) {
+            let first_signs = evidence.followers.iter().filter_map(FollowerEvidence::first_sign);
+            let end = first_signs.chain(evidence.step_down.map(|(at, _)| at)).min().unwrap_or(position);
+            let listed_end = evidence.listed_end.or(Some(end));
+            let transfer = Some(position).filter(|_| is_prompted);
+            *evidence = ElectionEvidence {
+                leader: named,
+                is_after_unlisted: true,
+                listed_end,
+                transfer,
+                ..self.empty_evidence(position)
+            };
+        } else if evidence.leader.is_none()
+            && matches!(event.what, EventKind::Note(Note::Timeout { .. } | Note::Follows))
+        {
+            let is_after_unlisted = evidence.is_after_unlisted || follower.gave_up_at.is_some() || evidence.has_startup;
+            if is_after_unlisted && follower.last_event.is_some() {
+                *evidence = ElectionEvidence {
+                    is_after_unlisted,
+                    listed_end: evidence.listed_end,
+                    ..self.empty_evidence(position)
+                };
+            }
+            (evidence.leader, evidence.has_startup) = (named, false);
+        } else {
+            evidence.leader = evidence.leader.or(named);
+        }
+    }
+
+    /// Whether a leader without a row can have been in office. A follower that was frozen handles old heartbeats when
+    /// it resumes, and so names a leader that has stepped down.
+    fn may_have_unlisted_leader(
+        &self,
+        evidence: &ElectionEvidence,
+        named: Option<ReplicaId>,
+        position: usize,
+        next: Option<Victory>,
+    ) -> bool {
+        let Some((left, Cause::QuorumLost)) = evidence.step_down else { return true };
+        let next_term = next.filter(|victory| victory.is_exact).and_then(|victory| victory.term);
+        let is_next_term = evidence.term().zip(next_term).is_some_and(|(old, new)| old.checked_add(1) == Some(new));
+        // A node's own log would show its election.
+        let is_covered = |node: ReplicaId| self.trace_index.covers(node, left, position);
+        let electorate = self.electorate(evidence.elected);
+        let is_excluded = match named {
+            Some(node) => is_covered(node),
+            None => electorate.is_fully_named() && electorate.voters.iter().all(is_covered),
+        };
+        !is_next_term && !is_excluded
+    }
+
+    /// Adds one event to the evidence.
+    fn read(&mut self, evidence: &mut ElectionEvidence, position: usize) {
+        let trace_index = self.trace_index;
+        let event = &trace_index.events[position];
+        let Event { node, what: event_kind, now: state, .. } = event;
+        evidence.has_startup |=
+            matches!(event_kind, EventKind::Start | EventKind::Note(Note::NewServer)) || state.term == Some(0);
+        if *event_kind == EventKind::Note(Note::ForcedNewCluster) {
+            evidence.forced_new_cluster.get_or_insert(position);
+        }
+        // A lagging node may still be reacting to the leadership before this one.
+        if state.term.is_some() && state.term < evidence.term() && *event_kind != EventKind::Start {
+            return;
+        }
+        match *event_kind {
+            EventKind::Note(Note::TimeoutNow(leader)) if evidence.leader == Some(leader) => {
+                self.start_transfer(evidence, position);
+            }
+            _ if evidence.leader == Some(*node) => self.read_leader(evidence, position),
+            _ => self.read_follower(evidence, position),
+        }
+        match state.role.or((*event_kind == EventKind::Note(Note::SteppedDown)).then_some(RoleKind::Follower)) {
+            Some(RoleKind::Follower) if trace_index.format == Format::Hashicorp => {
+                evidence.quiet_followers.insert(*node)
+            }
+            Some(_) => evidence.quiet_followers.remove(*node),
+            None if matches!(event_kind, EventKind::Note(Note::Timeout { .. })) => {
+                evidence.quiet_followers.remove(*node)
+            }
+            None => {}
+        }
+    }
+
+    fn start_transfer(&self, evidence: &mut ElectionEvidence, position: usize) {
+        evidence.transfer =
+            evidence.transfer.filter(|&first| self.trace_index.is_same_incident(first, position)).or(Some(position));
+    }
+
+    /// Whether a leader's line has the term that it led. In an excerpt, that is the term of its last entry.
+    fn is_in_own_term(&self, evidence: &ElectionEvidence, position: usize) -> bool {
+        let Event { node, now: state, .. } = &self.trace_index.events[position];
+        let later = self.trace_index.events_from(*node, position).take(CAMPAIGN_EVENTS).map(|(_, event)| &event.now);
+        let last_term = || later.take_while(|it| it.leader.is_none()).find_map(|it| it.last_term);
+        state.term.is_some() && state.term == evidence.term().or_else(last_term)
+    }
+
+    /// The line in which a node learned of the term that it has just entered. In an excerpt, only etcd's later
+    /// `lost leader` shows that the node was the leader until then.
+    fn higher_term_before(&self, position: usize) -> Option<(usize, Cause)> {
+        let (trace_index, lost) = (self.trace_index, &self.trace_index.events[position]);
+        let recent = (0..position).rev().take_while(|&it| trace_index.is_same_incident(it, position));
+        let mut own = recent.filter(|&it| trace_index.events[it].node == lost.node);
+        let first = own.find(|&it| trace_index.events[it].now.term.is_some_and(|term| Some(term) != lost.now.term))?;
+        let EventKind::Note(Note::HigherTerm { from, term }) = trace_index.events[first].what else { return None };
+        let has_won = (first..position).any(|it| trace_index.events[it].now.role == Some(RoleKind::Leader));
+        (Some(term) == lost.now.term && !has_won).then_some((first, Cause::HigherTerm(from)))
+    }
+
+    /// Records what a line of the leader shows: a transfer, a pause, a step-down or a restart.
+    fn read_leader(&self, evidence: &mut ElectionEvidence, position: usize) {
+        let event = &self.trace_index.events[position];
+        let is_in_office = evidence.step_down.is_none();
+        if is_in_office && evidence.transfer.is_none() {
+            let Peers { voters, unreachable, .. } = self.peers[event.node.index()];
+            let voters = if voters.is_empty() { self.trace_index.nodes } else { voters };
+            evidence.was_cut_off = unreachable.intersection(voters).len() as usize >= blocking_size(voters);
+        }
+        if is_in_office && event.what == EventKind::Note(Note::LostLeader(event.node)) {
+            evidence.step_down = self.higher_term_before(position);
+        }
+        match event.what {
+            EventKind::Note(Note::Transfer) => self.start_transfer(evidence, position),
+            EventKind::Note(Note::Transferred) => {
+                self.start_transfer(evidence, position);
+                evidence.is_transferred = true;
+            }
+            EventKind::Note(Note::TransferFailed) => (evidence.transfer, evidence.is_transferred) = (None, false),
+            EventKind::Note(Note::Pause { .. }) if is_in_office && !evidence.was_cut_off => {
+                evidence.pause =
+                    evidence.pause.or(Some(position).filter(|_| self.trace_index.starts_next(event.node, position)));
+            }
+            // Without a later term, only the lack of a quorum makes a leader step down.
+            EventKind::Note(Note::LostLeader(lost))
+                if lost == event.node && self.is_in_own_term(evidence, position) =>
+            {
+                let (first, cause) = evidence.step_down.unwrap_or((position, Cause::Unknown));
+                evidence.step_down = Some((first, if cause == Cause::Unknown { Cause::QuorumLost } else { cause }));
+            }
+            _ => evidence.step_down = evidence.step_down.or_else(|| Some((position, step_down_cause(event)?))),
+        }
+        if let (Format::Etcd, Some((_, Cause::QuorumLost))) = (self.trace_index.format, evidence.step_down) {
+            evidence.leader_timeouts += u32::from(matches!(event.what, EventKind::Note(Note::Timeout { .. })));
+            let missing = self.peers[event.node.index()].missing_quorum(self.trace_index);
+            evidence.missing_quorum = missing.filter(|_| evidence.leader_timeouts > 1).or(evidence.missing_quorum);
+        }
+        if is_start(event) {
+            evidence.leader_started_at.get_or_insert(position);
+        }
+    }
+
+    /// Records whether a follower loses the leader, gives up on it, returns to it or restarts.
+    fn read_follower(&mut self, evidence: &mut ElectionEvidence, position: usize) {
+        let trace_index = self.trace_index;
+        let event = &trace_index.events[position];
+        let (Event { node, what: event_kind, now: state, .. }, term) = (event, evidence.term());
+        let (follower, peers) = (&mut evidence.followers[node.index()], &mut self.peers[node.index()]);
+        let is_leader = |peer: ReplicaId| evidence.leader == Some(peer);
+        let is_later_term = state.term.is_none() || state.term > term;
+
+        // A running node that stopped timing out had found a leader.
+        let was_quiet = !trace_index.names_leaders
+            && follower.last_event.is_some_and(|last| trace_index.elapsed_us(last, position) > TIMEOUT_MAX_US)
+            && follower.shut_down_at.is_none_or(|it| Some(it) < follower.started_at)
+            && !trace_index.starts_next(*node, position);
+        if was_quiet || matches!(event_kind, EventKind::Note(Note::Timeout { leader: Some(_) } | Note::Follows)) {
+            (*follower, evidence.missing_quorum) = (FollowerEvidence::default(), None);
+        }
+        let gives_up = match *event_kind {
+            EventKind::Note(Note::Unreachable(peer)) if is_leader(peer) => {
+                follower.disconnected_at.get_or_insert(position);
+                false
+            }
+            EventKind::Note(Note::Reachable(peer)) if is_leader(peer) && follower.gave_up_at.is_none() => {
+                follower.disconnected_at = follower.disconnected_at.filter(|_| evidence.step_down.is_some());
+                false
+            }
+            EventKind::Note(Note::RequestFailed(peer)) if is_leader(peer) => {
+                let is_prompt = follower.last_event.is_some_and(|last| trace_index.is_same_incident(last, position));
+                *follower = peers.before_return.take().filter(|_| is_prompt).unwrap_or(*follower);
+                false
+            }
+            EventKind::Stop | EventKind::Note(Note::ShuttingDown) => {
+                follower.shut_down_at =
+                    follower.shut_down_at.filter(|&it| Some(it) > follower.started_at).or(Some(position));
+                false
+            }
+            EventKind::Note(Note::Timeout { .. }) => {
+                follower.timeouts += 1;
+                true
+            }
+            EventKind::Note(Note::LostLeader(leader)) => is_leader(leader) && (is_later_term || follower.timeouts > 0),
+            EventKind::Note(Note::Announced) => state.leader.is_none() && is_later_term,
+            _ => state.role == Some(RoleKind::Prospective) || state.role == Some(RoleKind::Candidate) && is_later_term,
+        };
+        if gives_up {
+            if trace_index.format != Format::Hashicorp {
+                follower.campaigns += u32::from(state.role == Some(RoleKind::Prospective));
+            } else if follower.gave_up_at.is_some() && matches!(event_kind, EventKind::Note(Note::Timeout { .. })) {
+                // An excerpt may lack the timeout that began the first round.
+                follower.campaigns = 2;
+            }
+            follower.gave_up_at.get_or_insert(position);
+            follower.candidacies +=
+                u32::from(trace_index.format == Format::Kafka && state.role == Some(RoleKind::Candidate));
+        } else if state.leader.is_some_and(is_leader) && (state.term.is_none() || state.term == term) {
+            // After a failed pre-vote, a Kafka node returns to its last leader, even to one that is down.
+            peers.before_return =
+                Some(*follower).filter(|it| trace_index.format == Format::Kafka && it.gave_up_at.is_some());
+            *follower = FollowerEvidence::default();
+            evidence.missing_quorum = evidence.missing_quorum.filter(|_| peers.before_return.is_some());
+        }
+        if is_start(event) {
+            follower.has_restarted |= follower.first_sign().is_none() && state.leader.is_none();
+            follower.was_stuck |= follower.rounds() > 1 && follower.started_at.is_none();
+            follower.started_at =
+                follower.started_at.filter(|&it| trace_index.is_same_incident(it, position)).or(Some(position));
+        }
+        let is_failure =
+            matches!(event_kind, EventKind::Note(Note::Timeout { .. } | Note::RequestFailed(_) | Note::ProbeFailed(_)));
+        if (follower.rounds() > 1 || follower.candidacies > 0) && (is_failure || gives_up && follower.candidacies > 0) {
+            evidence.missing_quorum = peers.missing_quorum(trace_index).or(evidence.missing_quorum);
+        } else if is_failure && follower.timeouts > 0 && trace_index.format == Format::Kafka {
+            // An excerpt without a change of state may not name all voters, so one peer is too few.
+            evidence.missing_quorum =
+                peers.missing_quorum(trace_index).filter(|nodes| nodes.len() > 1).or(evidence.missing_quorum);
+        }
+        follower.last_event = Some(position);
+    }
+}
+
+/// The reason, if a leader's line shows that it steps down.
+pub(super) fn step_down_cause(event: &Event) -> Option<Cause> {
+    match event.what {
+        _ if is_start(event) => Some(Cause::Restart),
+        EventKind::Stop | EventKind::Note(Note::ShuttingDown) => Some(Cause::Shutdown),
+        EventKind::Note(Note::QuorumLost) => Some(Cause::QuorumLost),
+        EventKind::Note(Note::SteppedDown) => Some(Cause::SteppedDown),
+        EventKind::Note(Note::HigherTerm { from, .. } | Note::NewerTerm(from)) => Some(Cause::HigherTerm(from)),
+        _ => event.now.role.filter(|&role| role != RoleKind::Leader).map(|_| Cause::Unknown),
+    }
+}

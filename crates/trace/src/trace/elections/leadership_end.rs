@@ -1,0 +1,78 @@
+//! Decides from a [recording](crate::trace#terms) of messages whether its last leader is still in office at the end. If
+//! not, the [election table](super) gets a last row without a leader.
+
+use super::election::Cause;
+use crate::raft::ReplicaId;
+use crate::trace::calls::{CallStage, Calls, stage};
+use crate::trace::import::Trace;
+use crate::trace::line::{EventKind, Kind};
+
+/// A request that has not arrived after this time is lost.
+const LOST_US: u64 = 1_000_000;
+
+/// The event and the reason, if the leader that was first seen at `elected` stops, is deposed or loses its majority
+/// for the rest of the trace.
+pub(super) fn leadership_end(
+    trace: &Trace,
+    calls: &Calls,
+    leader: ReplicaId,
+    term: u32,
+    elected: usize,
+) -> Option<(usize, Cause)> {
+    let events = &trace.events;
+    let shows_arrivals =
+        events.iter().any(|event| matches!(&event.what, EventKind::Receive(message) if message.kind == Kind::Append && !message.is_answer));
+    // For each node: since when the leader has not reached it, and since when it has a later term.
+    let mut nodes = vec![[None; 2]; trace.names.len()];
+    let mut own_end = None;
+    for (position, event) in events.iter().enumerate() {
+        let (is_leader, is_in_office) = (event.node == leader, position >= elected);
+        let [unreached, in_later_term] = &mut nodes[event.node.index()];
+        match (&event.what, stage(event).filter(|(_, message)| message.kind != Kind::PreVote)) {
+            (EventKind::Stop, _) if is_leader && is_in_office => {
+                let is_last_moment = position + 1 == events.len() && calls.is_teardown(events, position);
+                own_end = own_end.or((!is_last_moment).then_some((position, Cause::Shutdown)));
+            }
+            (EventKind::Start, _) if is_leader && is_in_office => {
+                own_end = own_end.or(Some((position, Cause::Restart)));
+            }
+            (EventKind::Stop, _) if !is_leader && !calls.is_teardown(events, position) => {
+                unreached.get_or_insert((position, Cause::QuorumLost));
+            }
+            (event_kind, Some((_, message))) if message.term > Some(term) => match event_kind {
+                EventKind::Receive(_) if is_leader => {
+                    own_end = own_end.or(Some((position, Cause::HigherTerm(message.from))));
+                }
+                _ if is_leader => own_end = own_end.or(Some((position, Cause::Unknown))),
+                EventKind::Send(_) => _ = in_later_term.get_or_insert((position, Cause::Timeout)),
+                _ => {}
+            },
+            (_, Some((CallStage::HandlerStart, request))) if request.from == leader => *unreached = None,
+            (_, Some((CallStage::Request, request)))
+                if is_leader && is_in_office && shows_arrivals | calls.is_cut(position) =>
+            {
+                // A faulty leader may ignore a later term.
+                own_end.take_if(|(at, cause)| {
+                    matches!(cause, Cause::HigherTerm(_)) && events[*at].at_us + LOST_US < event.at_us
+                });
+                if calls.is_cut(position) || calls.until_end_us(events, position) >= LOST_US {
+                    let [unreached, _] = &mut nodes[request.to.index()];
+                    unreached.get_or_insert((position, Cause::QuorumLost));
+                }
+            }
+            _ => {}
+        }
+    }
+    let mut lost: Vec<_> = nodes.iter().filter_map(|signs| signs.iter().flatten().min_by_key(|(at, _)| *at)).collect();
+    lost.sort_by_key(|(at, _)| *at);
+    let by_followers = lost.get(nodes.len().div_ceil(2) - 1).map(|&&it| it);
+    // A tester that stops all nodes may begin with the followers.
+    let stops_too = |event: usize| {
+        own_end.is_some_and(|(stop, _)| {
+            events.get(event..=stop).is_some_and(|all| all.iter().all(|it| stage(it).is_none()))
+        })
+    };
+    let by_followers = by_followers.filter(|&(at, _)| !stops_too(at));
+    let (position, cause) = own_end.into_iter().chain(by_followers).min_by_key(|&(at, _)| at)?;
+    Some((position.max(elected), cause))
+}

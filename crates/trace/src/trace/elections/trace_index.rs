@@ -1,0 +1,113 @@
+//! Indexes the events of a trace by node, and tells which periods each node's log covers. The [election table](super)
+//! needs that to decide whether the absence of a line proves anything.
+
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::trace::import::{Format, Trace};
+use crate::trace::line::{Event, EventKind, Note};
+
+/// Events that are further apart than this belong to different incidents.
+pub(super) const INCIDENT_US: u64 = 10_000_000;
+/// A running voter without a leader times out within this time. etcd accepts timeouts of up to 100 s.
+pub(super) const TIMEOUT_MAX_US: u64 = 120_000_000;
+/// How many events a start may log before the one that marks it.
+const START_EVENTS: usize = 6;
+
+/// The voters during one election.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Electorate {
+    /// The voters that the log names. There may be more.
+    pub voters: ReplicaSet,
+    /// The smallest number of voters that can block a majority: every majority includes one of them.
+    pub blocking_size: usize,
+}
+
+impl Electorate {
+    /// Whether the log names enough voters to account for `blocking_size`, so that none seems to be missing.
+    pub(super) fn is_fully_named(self) -> bool {
+        self.voters.len() as usize + 1 >= 2 * self.blocking_size
+    }
+}
+
+/// How many voters must fail for the others to lose their majority.
+pub(super) const fn blocking_size(voters: ReplicaSet) -> usize {
+    voters.len().div_ceil(2) as usize
+}
+
+pub(super) const fn is_start(event: &Event) -> bool {
+    matches!(
+        event.what,
+        EventKind::Start | EventKind::Note(Note::Initializing | Note::NewServer | Note::ForcedNewCluster)
+    )
+}
+
+/// A trace with lookups by node. Each `usize` is an index into `events`.
+pub(super) struct TraceIndex<'a> {
+    pub events: &'a [Event],
+    pub format: Format,
+    pub nodes: ReplicaSet,
+    /// The nodes that have lines in the log.
+    pub authors: ReplicaSet,
+    /// Whether a follower logs each leader that it accepts. Otherwise a quiet follower may have any leader, or none.
+    pub names_leaders: bool,
+    /// For each node, its events, and those of them before which lines may be missing.
+    events_by_node: Vec<(Vec<usize>, Vec<usize>)>,
+}
+
+impl<'a> TraceIndex<'a> {
+    pub(super) fn new(trace: &'a Trace) -> Self {
+        let (events, format) = (trace.events.as_slice(), trace.format);
+        let mut events_by_node = vec![(Vec::new(), Vec::new()); trace.names.len()];
+        for (position, event) in events.iter().enumerate() {
+            let (positions, gaps) = &mut events_by_node[event.node.index()];
+            positions.push(position);
+            gaps.extend((event.what == EventKind::Note(Note::Gap)).then_some(position));
+        }
+        Self {
+            events,
+            format,
+            nodes: (0..).map(ReplicaId).take(events_by_node.len()).collect(),
+            authors: events.iter().map(|event| event.node).collect(),
+            names_leaders: matches!(format, Format::Etcd | Format::Kafka)
+                && events.iter().any(|event| event.now.leader.is_some()),
+            events_by_node,
+        }
+    }
+
+    pub(super) fn elapsed_us(&self, earlier: usize, later: usize) -> u64 {
+        self.events[later].at_us.saturating_sub(self.events[earlier].at_us)
+    }
+
+    pub(super) fn is_same_incident(&self, earlier: usize, later: usize) -> bool {
+        self.elapsed_us(earlier, later) <= INCIDENT_US
+    }
+
+    /// The node's events from `position` on.
+    pub(super) fn events_from(&self, node: ReplicaId, position: usize) -> impl Iterator<Item = (usize, &Event)> {
+        let (positions, _) = &self.events_by_node[node.index()];
+        positions[positions.partition_point(|&event| event < position)..]
+            .iter()
+            .map(|&event| (event, &self.events[event]))
+    }
+
+    /// Whether the trace has every line that the node logged between two events.
+    pub(super) fn covers(&self, node: ReplicaId, from: usize, to: usize) -> bool {
+        let (positions, gaps) = &self.events_by_node[node.index()];
+        let next_gap = gaps.get(gaps.partition_point(|&gap| gap <= from));
+        let next = self.events_from(node, to).next();
+        positions.first().is_some_and(|&first| first <= from)
+            && next.is_some_and(|(next, _)| next_gap.is_none_or(|&gap| gap > next))
+    }
+
+    /// Whether the node's next event from `position` on is a start.
+    pub(super) fn starts_next(&self, node: ReplicaId, position: usize) -> bool {
+        let is_preliminary = |event: &Event| match event.what {
+            EventKind::State => event.now.role.is_none() && event.now.term.is_none(),
+            _ => matches!(
+                event.what,
+                EventKind::Stop | EventKind::Note(Note::Pause { .. } | Note::Unreachable(_) | Note::ProbeFailed(_))
+            ),
+        };
+        let mut next = self.events_from(node, position).take(START_EVENTS);
+        next.find(|(_, event)| !is_preliminary(event)).is_some_and(|(_, event)| is_start(event))
+    }
+}

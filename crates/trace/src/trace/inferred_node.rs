@@ -1,0 +1,293 @@
+//! The state of one node, as far as an imported log has shown it.
+//!
+//! [`StateChecker`](super::state_checker::StateChecker) updates an [`InferredNode`] with each of the node's lines, and
+//! checks the next line against it. The replay displays the public fields; the others are evidence for the checks.
+
+use super::detail::ActualContent;
+use super::line::{Kind, Message, ReportedState};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// The number of entries at the end of a log whose terms are kept.
+pub(super) const TRACKED_ENTRIES_MAX: u64 = 200;
+
+/// The possible effects of the leaders' requests that a node has received since its log was last printed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct PendingLogEffects {
+    /// Whether some request may make the node truncate its log.
+    pub may_truncate: bool,
+    /// Whether some request cannot have changed the log.
+    pub changes_nothing: bool,
+}
+
+/// The known state of a node. A value that the trace has not shown is `None`.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct InferredNode {
+    pub is_down: bool,
+    pub role: Option<RoleKind>,
+    pub term: Option<u32>,
+    /// The term and the candidate of the node's last vote.
+    pub voted: Option<(u32, ReplicaId)>,
+    /// The term and the id of the last leader that the node knows.
+    pub leader: Option<(u32, ReplicaId)>,
+    pub commit: Option<u64>,
+    /// The index of the node's last log entry.
+    pub last: Option<u64>,
+    /// The terms of the known log entries, by index.
+    pub log: BTreeMap<u64, u32>,
+    pub applied: Option<u64>,
+    /// The voters, if the node has stated them.
+    pub voters: Option<ReplicaSet>,
+    /// The nodes whose votes it has received in its current term, according to the trace.
+    pub granted: ReplicaSet,
+    /// Whether the node's lines state its last index, and its whole log. Otherwise `last` and `log` are inferred, and
+    /// are displayed but not used as evidence.
+    pub(super) prints_last: bool,
+    pub(super) prints_log: bool,
+    /// The term of its last entry, if the latest line about its log stated it.
+    pub(super) printed_last_term: Option<u32>,
+    /// Whether a start of the node was printed, which implies that restarts are printed too.
+    pub(super) prints_starts: bool,
+    /// Whether the node has restarted and has not reported any state since.
+    pub(super) has_just_restarted: bool,
+    /// The current term and the candidate whose request made the node adopt it. The node cannot have voted for another
+    /// candidate in that term.
+    pub(super) term_adopted_from: Option<(u32, ReplicaId)>,
+    /// Whether the trace shows the responses to the vote requests of its current election.
+    pub(super) prints_votes: bool,
+    /// The last vote request from each candidate, with the term and index of this node's last entry when it arrived.
+    pub(super) vote_requests: BTreeMap<u8, (Message, Option<(u32, u64)>)>,
+    /// The last request from each leader, the evidence that the log lacked its previous entry, and `match_bound` before
+    /// it.
+    pub(super) append_requests: BTreeMap<u8, (Message, Option<ActualContent>, Option<u64>)>,
+    /// The last indexes of the snapshots that it has received, unless it has applied a later entry.
+    pub(super) snapshots: BTreeSet<Option<u64>>,
+    /// Whether `last` is only a lower bound.
+    #[doc(hidden)]
+    pub may_have_more: bool,
+    pub(super) pending_effects: PendingLogEffects,
+    /// The highest index up to which its log may match that of the current term's leader; `None` if unknown.
+    pub(super) match_bound: Option<u64>,
+    /// Whether it has received entries or a heartbeat from that leader.
+    pub(super) has_heard_leader: bool,
+    /// The highest index that it has acknowledged to a leader or reported as committed.
+    pub(super) acknowledged_index: u64,
+    /// For each peer, the number of unanswered requests that were sent in the current term, and in earlier terms.
+    pub(super) unanswered_requests: BTreeMap<u8, (u32, u32)>,
+    /// The highest term in a message that it must not ignore.
+    pub(super) required_term: u32,
+    /// For a leader: its last index when it was elected, and each follower's matchIndex.
+    pub(super) last_when_elected: Option<u64>,
+    pub(super) match_indexes: BTreeMap<u8, u64>,
+    /// The last commit index that it has printed as leader of the current term.
+    pub(super) commit_as_leader: Option<u64>,
+    /// Whether the log covers its current term from the start, so that no vote for it can be missing.
+    pub(super) is_term_complete: bool,
+    /// Whether it has stated no term since a gap in the log.
+    pub(super) is_after_gap: bool,
+    /// The number of votes that it reports having counted.
+    pub(super) tally: u32,
+    /// Whether its voters may have changed in a gap of the log.
+    pub(super) has_stale_voters: bool,
+    /// The highest term that it has provably persisted, and the same for a vote.
+    pub(super) durable_term: u32,
+    pub(super) durable_vote_term: u32,
+    /// Whether it is restarting and may have logged a term or vote that it had not yet persisted.
+    pub(super) is_initializing: bool,
+    /// Whether it has reported a lost log. A crash loop repeats that report.
+    pub(super) has_lost_log: bool,
+    /// Whether a peer has failed to reach it since its last line.
+    pub(super) is_unreachable: bool,
+}
+
+impl InferredNode {
+    /// The term and index of the node's last entry, if it has printed them.
+    pub(super) fn last_entry(&self) -> Option<(u32, u64)> {
+        let last = self.last.filter(|_| self.prints_last)?;
+        let term = if last == 0 { Some(0) } else { self.printed_last_term };
+        Some((term?, last))
+    }
+
+    /// Handles a start. Volatile state is reset, and persistent state is expected to survive.
+    pub(super) fn start(&mut self, stored_term: Option<u32>) {
+        if self.is_initializing && stored_term >= Some(self.durable_term) {
+            self.term = self.term.min(stored_term);
+            self.voted = self.voted.filter(|&(term, _)| term <= self.durable_vote_term);
+        }
+        let Self { last, acknowledged_index, prints_last, prints_log, .. } = *self;
+        let (has_just_restarted, match_bound, log) = (self.term.is_some(), Some(0), std::mem::take(&mut self.log));
+        *self = Self {
+            has_just_restarted,
+            match_bound,
+            prints_starts: true,
+            last,
+            log,
+            acknowledged_index,
+            prints_last,
+            prints_log,
+            ..self.persistent_state()
+        };
+    }
+
+    pub(super) fn record_persisted_term(&mut self, term: u32) {
+        self.durable_term = self.durable_term.max(term);
+    }
+
+    /// Returns the state that survives both a restart and a gap in the log.
+    fn persistent_state(&self) -> Self {
+        let Self { term, voted, voters, has_stale_voters, durable_term, durable_vote_term, has_lost_log, .. } = *self;
+        Self { term, voted, voters, has_stale_voters, durable_term, durable_vote_term, has_lost_log, ..Self::default() }
+    }
+
+    /// Forgets everything that missing lines could have changed unnoticed.
+    pub(super) fn skip_gap(&mut self) {
+        *self = Self {
+            role: self.role,
+            leader: self.leader,
+            has_stale_voters: true,
+            is_after_gap: true,
+            ..self.persistent_state()
+        };
+    }
+
+    /// Adopts a term, and resets the state that belongs to the previous one.
+    pub(super) fn enter_term(&mut self, term: u32) {
+        // Messages that it received in this term before the trace began are unknown.
+        self.is_term_complete = self.term.is_some() && !self.is_after_gap;
+        let match_bound = self.is_term_complete.then_some(0);
+        self.tally = 0;
+        self.term = Some(term);
+        self.role = self.role.map(|_| RoleKind::Follower);
+        self.granted = ReplicaSet::default();
+        (self.last_when_elected, self.commit_as_leader, self.match_bound, self.prints_votes) =
+            (None, None, match_bound, false);
+        self.match_indexes.clear();
+        self.has_heard_leader = false;
+        self.unanswered_requests.values_mut().for_each(|(current, earlier)| *earlier += std::mem::take(current));
+    }
+
+    /// Records a response from a peer, and returns whether it certainly answers a request of the current term. A node
+    /// may drop a stale response, whatever term it carries.
+    pub(super) fn record_response(&mut self, from: ReplicaId) -> bool {
+        let (current, earlier) = self.unanswered_requests.entry(from.0).or_default();
+        let is_current_term = *earlier == 0 && *current > 0;
+        let count = if is_current_term { current } else { earlier };
+        *count = count.saturating_sub(1);
+        is_current_term
+    }
+
+    /// Sets the last index, and forgets the entries beyond it or too far before it.
+    pub(super) fn set_last(&mut self, last: u64) {
+        if self.last.replace(last) != Some(last) {
+            self.pending_effects = PendingLogEffects::default();
+        }
+        self.log = self.log.split_off(&last.saturating_sub(TRACKED_ENTRIES_MAX));
+        self.log.split_off(&last.saturating_add(1));
+    }
+
+    /// Whether the log contains the entry with this index and term; `None` if unknown.
+    pub(super) fn has_entry(&self, index: u64, term: Option<u32>) -> Option<bool> {
+        if index == 0 {
+            return Some(true);
+        }
+        if self.last.filter(|_| self.prints_last)? < index {
+            return Some(false);
+        }
+        Some(*self.log.get(&index).filter(|_| self.prints_log)? == term?)
+    }
+
+    /// Returns the evidence that the printed log lacks a request's previous entry, if it certainly does.
+    fn lacks_previous(&self, request: &Message) -> Option<ActualContent> {
+        let index = request.index.filter(|&index| self.has_entry(index, request.log_term) == Some(false))?;
+        let ends = self.last.filter(|&last| last < index).map(ActualContent::Ends);
+        ends.or_else(|| self.log.get(&index).copied().map(ActualContent::Term))
+    }
+
+    /// Repeats the comparison with a request whose line also states the log, which may have changed since the node's
+    /// previous line.
+    pub(super) fn compare_again(&mut self, request: &Message) {
+        let (actual_content, end) = (self.lacks_previous(request), self.last_entry());
+        let from = request.from.0;
+        match (request.kind, self.append_requests.get_mut(&from), self.vote_requests.get_mut(&from)) {
+            _ if request.is_answer => {}
+            (Kind::Append, Some((_, mismatch, _)), _) if request.entries.is_some() => *mismatch = actual_content,
+            (Kind::Vote, _, Some((_, own_last_entry))) => *own_last_entry = end,
+            _ => {}
+        }
+    }
+
+    /// Whether a snapshot explains that it applies this index next. Some programs print the snapshot's own index.
+    pub(super) fn may_skip_to(&self, index: u64) -> bool {
+        let explains = |last: &Option<u64>| last.is_none_or(|last| (last..=last + 1).contains(&index));
+        self.snapshots.iter().any(|last| explains(last) && (self.applied < Some(index) || *last == Some(index)))
+    }
+
+    /// Records the arrival of a leader's entries, heartbeat or snapshot.
+    pub(super) fn receive_append(&mut self, message: &Message) {
+        if message.kind == Kind::Snapshot {
+            self.snapshots.insert(message.index);
+            if self.snapshots.len() as u64 > TRACKED_ENTRIES_MAX {
+                self.snapshots = BTreeSet::from([None]);
+            }
+        }
+        let has_previous = message.index.and_then(|index| self.has_entry(index, message.log_term));
+        let (Kind::Append, Some(prev), Some(count)) = (message.kind, message.index, message.entries) else {
+            // The effect of this message on the log is unknown.
+            (self.pending_effects.may_truncate, self.match_bound) = (true, None);
+            self.append_requests.insert(message.from.0, (message.clone(), None, None));
+            return;
+        };
+        let end = prev + u64::from(count);
+        let is_known = |(index, term): (u64, &u32)| self.log.get(&index) == Some(term);
+        let has_all =
+            self.prints_log && message.terms.len() == count as usize && (prev + 1..).zip(&message.terms).all(is_known);
+        let is_stale = message.term.zip(self.term).is_some_and(|(theirs, own)| theirs < own);
+        let changes_nothing =
+            is_stale || has_previous == Some(true) && has_all || self.last.is_some_and(|last| prev > last);
+        self.pending_effects.may_truncate |= !changes_nothing;
+        self.pending_effects.changes_nothing |= changes_nothing;
+        let before = self.match_bound;
+        if !is_stale {
+            // The entries count as accepted until the node rejects them.
+            self.match_bound = self.match_bound.map(|match_bound| match_bound.max(end));
+            self.has_heard_leader = true;
+        }
+        self.append_requests.insert(message.from.0, (message.clone(), self.lacks_previous(message), before));
+    }
+
+    /// Appends the entries of a request that the node has accepted.
+    pub(super) fn accept_entries(&mut self, message: &Message) {
+        let (Some(prev), Some(count)) = (message.index, message.entries) else { return };
+        let end = prev + u64::from(count);
+        self.acknowledged_index = self.acknowledged_index.max(end);
+        if let Some(term) = message.log_term.filter(|_| prev > 0) {
+            self.log.insert(prev, term);
+        }
+        let differs = |(index, term): (u64, &u32)| self.log.get(&index).is_some_and(|own| own != term);
+        let has_conflict = (prev + 1..).zip(&message.terms).any(differs);
+        let knows_all = message.terms.len() == count as usize;
+        match self.last {
+            Some(last) if last > end && !has_conflict && knows_all => {}
+            Some(last) if last > end && !has_conflict => self.last = None,
+            _ if count > 0 => self.set_last(end),
+            _ => {}
+        }
+        self.log.extend((prev + 1..).zip(message.terms.iter().copied()));
+    }
+
+    /// Records the log that a line reports.
+    pub(super) fn set_log(&mut self, state: &ReportedState) {
+        if state.last.is_some() || state.log.is_some() {
+            (self.prints_last, self.prints_log) = (true, state.log.is_some());
+            self.printed_last_term = state.last_term.or_else(|| state.log.as_ref()?.last().copied());
+        }
+        if let Some(terms) = &state.log {
+            let last = terms.len() as u64;
+            self.log = (1..).zip(terms.iter().copied()).collect();
+            self.set_last(last);
+        }
+        if let (Some(last), Some(term)) = (self.last, state.last_term) {
+            self.log.insert(last, term);
+        }
+    }
+}

@@ -1,0 +1,216 @@
+//! Collects the problems that a server logs without a change of leader, such as "failed to heartbeat to" a peer.
+//!
+//! Such a line may repeat thousands of times, so the repetitions are counted in one [`ProblemReport`]. After all files
+//! are read, each report gets the final names of its nodes, and is attached to a [`Section`].
+
+use super::authors::Authors;
+use super::elections::elections;
+use super::error::ReadError;
+use super::import::{Format, Import, Section};
+use super::lazy_regex::LazyRegex;
+use super::parsed_line::ParsedLine;
+use super::problem::{Problem, ProblemReport};
+use super::sources;
+use super::split::{Record, SectionPart, Splitter};
+use super::test_outcome::shortened;
+use super::timestamp;
+use super::unwrap::origin;
+use crate::raft::REPLICAS_MAX;
+use std::collections::BTreeMap;
+
+#[derive(Debug, Default)]
+pub(super) struct ProblemReports {
+    /// Each report, with the source of its first line until its node has the name that the election table uses.
+    reports: Vec<(ProblemReport, Option<LineSource>)>,
+    /// The addresses of hashicorp/raft servers by ID, since statements name a peer by either.
+    addresses: BTreeMap<String, String>,
+}
+
+/// The file of a line, and the host or pod in its prefix.
+#[derive(Debug)]
+struct LineSource {
+    file: String,
+    origin: String,
+}
+
+impl LineSource {
+    fn source(&self) -> &str {
+        sources::key(&self.origin, &self.file)
+    }
+}
+
+/// The maximum number of problems that are kept. Each may name another node.
+const REPORTS_MAX: usize = REPLICAS_MAX as usize;
+/// In a log with several elections, a problem is reported only if it has this many lines.
+const PERSISTENT_LINES_MIN: u32 = 50;
+
+const fn format(report: &ProblemReport) -> Format {
+    if matches!(report.problem, Problem::WrongVoterKey) { Format::Kafka } else { Format::Hashicorp }
+}
+
+fn product(line: &str) -> Option<&'static str> {
+    let markers =
+        [("storage.raft", "Vault"), ("nomad", "Nomad"), ("agent.server", "Consul"), ("raft", "hashicorp/raft")];
+    markers.into_iter().find(|(marker, _)| line.contains(marker)).map(|(_, product)| product)
+}
+
+/// A provisional name for the node that wrote a line: its prefix, or else its file.
+fn source<'a>(file: &'a str, line: &'a str) -> &'a str {
+    let name = file.rsplit(['/', '\\']).next().map(|name| name.split_once(".log").map_or(name, |(stem, _)| stem));
+    [origin(line), name.unwrap_or_default()].into_iter().find(|name| !name.is_empty()).unwrap_or("?")
+}
+
+impl ProblemReports {
+    /// Counts the problem that a line states. Returns whether there is one.
+    pub(super) fn read(&mut self, file: &str, line_number: u32, line: &str) -> bool {
+        // The first letter of "failed" and "rejecting" is left out, since it may be a capital.
+        static STATEMENT: LazyRegex = LazyRegex::new(
+            "ailed to (?:contact|heartbeat to|[Aa]ppendEntries to|make [Rr]equestVote RPC)|ejecting (?:pre-)?vote request|sent a voter key",
+        );
+        let Some(statement) = STATEMENT.find(line) else { return false };
+        let rest = &line[statement.end()..];
+        let found = match statement.as_str() {
+            text if text.starts_with("ailed") => self.unreachable_peer(rest),
+            text if text.starts_with("ejecting") => rejected_candidate(rest),
+            _ => wrong_voter_key(rest),
+        };
+        let Some((problem, subject, detail)) = found else { return false };
+        let author = match problem {
+            Problem::WrongVoterKey => kafka_node(line).map(|node| ("Kafka", node)),
+            _ => product(line).map(|system| (system, source(file, line))),
+        };
+        let Some((system, node)) = author else { return false };
+        let [system, node, subject, detail] = [system, node, subject, detail].map(shortened);
+        let time = timestamp::of_line(line, statement.start());
+        let report = ProblemReport { problem, system, node, subject, detail, count: 1, lines: [line_number; 2], time };
+        let line_source = LineSource { file: file.to_owned(), origin: origin(line).to_owned() };
+        self.add(report, Some(line_source).filter(|_| problem != Problem::WrongVoterKey));
+        true
+    }
+
+    /// Parses the peer and the error from the text after "failed to contact" or the like, and records the peer's
+    /// address.
+    fn unreachable_peer<'a>(&mut self, rest: &'a str) -> Option<(Problem, &'a str, &'a str)> {
+        static SERVER: LazyRegex = LazyRegex::new(
+            r#"\{(?:Voter|Nonvoter|Staging) (\S+) ([^\s}]+)\}|"ID": ?"([^"]+)", ?"Address": ?"([^"]+)""#,
+        );
+        static PEER: LazyRegex =
+            LazyRegex::new(r#"(?:server-id|peer)(?:=|": ?")([^\s"]+)|^ (\S+) in \d|^ (?:to )?(\S+:\d+): "#);
+        static ERROR: LazyRegex = LazyRegex::new(r#"error(?:="|": ?")((?:[^"\\]|\\.)*)|error=(\S+)|(?:\}|:\d+): (.+)"#);
+        let peer = match SERVER.captures(rest) {
+            Some(server) => {
+                let mut groups = server.iter().skip(1).flatten().map(|group| group.as_str());
+                let (id, address) = groups.next().zip(groups.next())?;
+                if self.addresses.len() < REPORTS_MAX {
+                    self.addresses.insert(shortened(id), shortened(address));
+                }
+                address
+            }
+            None => PEER.first_group(rest)?,
+        };
+        Some((Problem::UnreachablePeer, peer, ERROR.first_group(rest).unwrap_or_default()))
+    }
+
+    fn add(&mut self, new: ProblemReport, line_source: Option<LineSource>) {
+        let source = line_source.as_ref().map(LineSource::source);
+        let mut same_source =
+            self.reports.iter_mut().filter(|(_, line_source)| line_source.as_ref().map(LineSource::source) == source);
+        if let Some((known, _)) = same_source.find(|(known, _)| known.is_same(&new)) {
+            known.count += new.count;
+            known.lines = [known.lines[0].min(new.lines[0]), known.lines[1].max(new.lines[1])];
+            if !new.detail.is_empty() {
+                known.detail = new.detail;
+            }
+        } else if self.reports.len() < REPORTS_MAX {
+            self.reports.push((new, line_source));
+        }
+    }
+
+    /// Replaces the IDs of peers with their addresses.
+    pub(super) fn use_addresses(&mut self) {
+        for (report, line_source) in std::mem::take(&mut self.reports) {
+            let subject = self.addresses.get(&report.subject).unwrap_or(&report.subject).clone();
+            self.add(ProblemReport { subject, ..report }, line_source);
+        }
+    }
+
+    /// Gives the servers of one hashicorp/raft section their names in its election table.
+    pub(super) fn name_servers<'a>(
+        &mut self,
+        title: &str,
+        authors: &Authors<'_>,
+        name: impl Fn(&str) -> Option<&'a String>,
+    ) {
+        for (report, line_source) in &mut self.reports {
+            // Several products may share a host and its journal.
+            let is_same_product =
+                ["Vault", "Nomad"].iter().all(|&text| title.ends_with(text) == (report.system == text));
+            let Some(LineSource { file, origin }) = line_source.as_ref().filter(|_| is_same_product) else { continue };
+            let [first, last] = report.lines.map(|line| authors.author_of_line(file, origin, line));
+            let Some(node) = name(first).filter(|_| first == last) else { continue };
+            report.node.clone_from(node);
+            if let Some(subject) = name(authors.servers.name(&report.subject, report.time)) {
+                report.subject.clone_from(subject);
+            }
+            *line_source = None;
+        }
+    }
+
+    /// The parts of a new section for each system that has problems but no section. Their first lines are its events.
+    pub(super) fn missing_sections(&mut self, import: &Import) -> Result<Vec<Vec<SectionPart>>, ReadError> {
+        for (report, _) in std::mem::take(&mut self.reports) {
+            self.add(report, None);
+        }
+        let mut splitter = Splitter::new(true);
+        for (report, _) in self.reports.iter().filter(|(report, _)| section_of(import, report).is_none()) {
+            let parsed_line = ParsedLine { node: report.node.clone(), time: report.time, ..ParsedLine::default() };
+            let record =
+                Record { line: report.lines[0], origin: "", may_lack_start: false, may_lack_end: false, parsed_line };
+            let added = splitter.add(format(report), String::new(), &record);
+            added.map_err(|problem| ReadError::File { name: String::new(), problem })?;
+        }
+        Ok(splitter.finish())
+    }
+
+    /// Gives each problem to its section.
+    pub(super) fn finish(self, import: &mut Import) {
+        let reports = self.reports.into_iter().map(|(report, _)| report);
+        // Single rejections are part of any election.
+        for report in reports.filter(|report| report.problem != Problem::RejectedCandidate || report.count > 1) {
+            if let Some(section) = section_of(import, &report) {
+                import.sections[section].troubles.push(report);
+            }
+        }
+        // A change of leader causes such lines, and the election table already explains it.
+        for section in import.sections.iter_mut().filter(|section| !section.troubles.is_empty()) {
+            if elections(&section.trace).len() > 1 {
+                section.troubles.retain(|report| report.count >= PERSISTENT_LINES_MIN);
+            }
+        }
+    }
+}
+
+/// The section of the same system with the nearest line.
+fn section_of(import: &Import, report: &ProblemReport) -> Option<usize> {
+    let distance =
+        |section: &Section| section.trace.events.iter().map(|event| event.line.abs_diff(report.lines[0])).min();
+    let sections = import.sections.iter().enumerate().filter(|(_, section)| section.trace.format == format(report));
+    sections.min_by_key(|(_, section)| distance(section)).map(|(index, _)| index)
+}
+
+fn rejected_candidate(rest: &str) -> Option<(Problem, &str, &str)> {
+    static CANDIDATE: LazyRegex = LazyRegex::new(r#"^ from (\S+) since|(?:from|candidate)(?:=|": ?")([^\s"]+)"#);
+    static REASON: LazyRegex = LazyRegex::new(r" since ([a-z ]*[a-z])");
+    Some((Problem::RejectedCandidate, CANDIDATE.first_group(rest)?, REASON.first_group(rest)?))
+}
+
+fn wrong_voter_key(rest: &str) -> Option<(Problem, &str, &str)> {
+    static KEYS: LazyRegex = LazyRegex::new(r"ReplicaKey\((.*?)\)\]?\) in .* local key \((.*?)\);");
+    let keys = KEYS.captures(rest)?;
+    Some((Problem::WrongVoterKey, keys.get(1)?.as_str(), keys.get(2)?.as_str()))
+}
+
+fn kafka_node(line: &str) -> Option<&str> {
+    static NODE: LazyRegex = LazyRegex::new(r"\[RaftManager (?:id|nodeId)=(\d+)\]");
+    NODE.first_group(line)
+}

@@ -1,0 +1,92 @@
+//! Finds a voter whose comparison of logs is stricter than that of §5.4.1: it rejects up-to-date candidates although it
+//! has not voted. The voter's log is known from its own vote requests, so this needs a complete
+//! [recording](crate::trace#terms).
+
+use crate::raft::ReplicaId;
+use crate::trace::calls::{CallStage, Calls, stage};
+use crate::trace::detail::Entry;
+use crate::trace::line::{Event, EventKind, Kind};
+use crate::trace::violation::{Hint, Stall};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A hint needs rejections in this many terms. One rejection may have another reason, such as a vote for itself that a
+/// crash kept from being sent.
+const TERMS_MIN: usize = 2;
+
+#[derive(Clone, Default)]
+struct Voter {
+    /// The last entry in its latest vote request, and that event, unless its log may have changed since.
+    advertised: Option<(Entry, usize)>,
+    /// The highest term that it has seen, and the highest in which it may have led or followed a leader.
+    term: u32,
+    leader_term: u32,
+    /// The terms in which it has campaigned or voted, since the last election.
+    voted_terms: BTreeSet<u32>,
+    /// By term, its rejections of up-to-date candidates since the last election.
+    rejections: BTreeMap<u32, Rejection>,
+}
+
+/// A rejected candidate whose last entry (`offered`) is at least as up-to-date as the voter's (`own`).
+#[derive(Clone, Copy)]
+struct Rejection {
+    /// The voter's own vote request, which shows its last entry, and its rejection.
+    events: [usize; 2],
+    candidate: ReplicaId,
+    offered: Entry,
+    own: Entry,
+}
+
+impl Voter {
+    fn hint(&self, node: ReplicaId) -> Option<Hint> {
+        let withheld: Vec<_> = self.rejections.iter().filter(|(term, _)| !self.voted_terms.contains(term)).collect();
+        let (&term, &Rejection { events, candidate, offered, own }) = *withheld.last()?;
+        let terms = u32::try_from(withheld.len()).ok().filter(|_| withheld.len() >= TERMS_MIN)?;
+        Some(Hint { node, events, stall: Stall::StrictVoter { term, terms, candidate, offered, own } })
+    }
+}
+
+/// The voters that have withheld their vote since the last election.
+pub(in crate::trace) fn strict_voters(nodes: usize, events: &[Event], calls: &Calls) -> Vec<Hint> {
+    let (mut voters, mut leader_term) = (vec![Voter::default(); nodes], 0);
+    for (position, event) in events.iter().enumerate() {
+        let voter = &mut voters[event.node.index()];
+        voter.advertised.take_if(|_| event.what == EventKind::Start);
+        let Some((stage, message)) = stage(event).filter(|(_, message)| message.kind != Kind::PreVote) else {
+            continue;
+        };
+        let term = message.term.unwrap_or(0);
+        voter.term = voter.term.max(term);
+        match (stage, message.kind) {
+            (CallStage::Request, Kind::Vote) => {
+                voter.voted_terms.insert(term);
+                voter.advertised = Entry::named_by(message).filter(|_| term > voter.leader_term).zip(Some(position));
+            }
+            (CallStage::HandlerEnd, Kind::Vote) => {
+                let Some((_, request)) = calls.request(events, position) else { continue };
+                let term = request.term.unwrap_or(0);
+                if message.ok != Some(false) {
+                    voter.voted_terms.insert(term);
+                } else if let Some((offered, (own, event))) = Entry::named_by(request).zip(voter.advertised)
+                    && offered >= own
+                    && term == voter.term
+                {
+                    let rejection = Rejection { events: [event, position], candidate: request.from, offered, own };
+                    voter.rejections.insert(term, rejection);
+                }
+            }
+            (_, Kind::Vote) | (CallStage::Response | CallStage::HandlerStart, _) => {}
+            (CallStage::HandlerEnd, _) if message.ok == Some(false) => {}
+            (CallStage::Request | CallStage::HandlerEnd, _) => {
+                (voter.advertised, voter.leader_term) = (None, voter.term);
+                if stage == CallStage::Request && term > leader_term {
+                    leader_term = term;
+                    for voter in &mut voters {
+                        voter.rejections.clear();
+                        voter.voted_terms.retain(|&voted_term| voted_term >= term);
+                    }
+                }
+            }
+        }
+    }
+    (0..).map(ReplicaId).zip(&voters).filter_map(|(node, voter)| voter.hint(node)).collect()
+}

@@ -1,0 +1,55 @@
+//! Computes an upper bound on each node's term from its messages. If a node rejects a request without stating its own
+//! term, the bound can prove that a stale term was not the reason.
+//!
+//! A node may increment its term long before its vote request appears, so the bounds use the whole trace.
+
+use crate::trace::calls::{CallStage, Calls, stage};
+use crate::trace::line::{Event, EventKind, Kind, Message};
+use std::collections::BTreeMap;
+
+#[derive(Clone, Default)]
+pub(super) struct TermUpperBound {
+    /// By term, the start of the last handler that accepted a request.
+    accepted: BTreeMap<u32, usize>,
+    /// The highest term of its own requests and of their responses. A response without a term may have had any.
+    highest_call_term: u32,
+    /// A node that crashes may have persisted a term that no message shows.
+    has_crashed: bool,
+}
+
+impl TermUpperBound {
+    pub(super) fn for_each_node(nodes: usize, events: &[Event], calls: &Calls) -> Vec<Self> {
+        let (mut bounds, mut has_run) = (vec![Self::default(); nodes], vec![false; nodes]);
+        let highest = events.iter().filter_map(|event| stage(event)?.1.term).max().unwrap_or(0);
+        for (position, event) in events.iter().enumerate() {
+            let bound = &mut bounds[event.node.index()];
+            let is_restart =
+                std::mem::replace(&mut has_run[event.node.index()], true) && event.what == EventKind::Start;
+            bound.has_crashed |= is_restart || event.what == EventKind::Stop && !calls.is_teardown(events, position);
+            match stage(event) {
+                Some((CallStage::Request, request)) => {
+                    bound.highest_call_term = bound.highest_call_term.max(request.term.unwrap_or(u32::MAX))
+                }
+                Some((CallStage::Response, response)) => {
+                    bound.highest_call_term =
+                        bound.highest_call_term.max(response.term.filter(|&term| term > 0).unwrap_or(highest));
+                }
+                Some((CallStage::HandlerEnd, Message { kind, ok: Some(true), .. })) if *kind != Kind::PreVote => {
+                    if let Some((start, &Message { term: Some(term), .. })) = calls.request(events, position) {
+                        bound.accepted.insert(term, start);
+                    }
+                }
+                _ => {}
+            }
+        }
+        bounds
+    }
+
+    /// Whether the node's term was at most `term` at an event. `received_term` is the highest term that it had received
+    /// by then, if the trace has all messages.
+    pub(super) fn is_at_most(&self, term: u32, event: usize, received_term: Option<u32>) -> bool {
+        self.accepted.get(&term).is_some_and(|&start| start > event)
+            || received_term.is_some_and(|received_term| received_term.max(self.highest_call_term) <= term)
+                && !self.has_crashed
+    }
+}

@@ -1,0 +1,196 @@
+//! Reads the outcome of one test from the output of `go test`, the MIT labs' tester or GoogleTest.
+
+use super::lazy_regex::LazyRegex;
+use serde::{Deserialize, Serialize};
+
+/// The maximum number of characters that are kept of a message.
+const MESSAGE_MAX: usize = 500;
+
+/// How a test failed. If its output shows several kinds, the later variant is more informative.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Ending {
+    /// A remark of Go's testing package, such as that of the race detector.
+    Framework,
+    Assertion,
+    Fatal,
+    /// The lab's tester rejected an entry that a node applied.
+    ApplyError,
+    Timeout,
+    Panic,
+    Build,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Failure {
+    pub ending: Ending,
+    pub message: String,
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct TestOutcome {
+    /// `None` if the log does not say.
+    pub has_passed: Option<bool>,
+    pub failure: Option<Failure>,
+    /// Why the [recorder](crate::trace#terms) stopped before the end of the test.
+    pub halt: Option<String>,
+    /// How long a failed test kept running after the last line of its recording.
+    pub silence_us: u64,
+}
+
+/// A test run without a line about Raft.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct EmptyRun {
+    pub title: String,
+    pub test: TestOutcome,
+}
+
+/// The progress through a panic's stack trace, in which each frame has a line for its function and one for its source
+/// location.
+#[derive(Debug, Default)]
+enum StackSearch {
+    #[default]
+    None,
+    Searching,
+    Function(String),
+}
+
+/// Builds a [`TestOutcome`] from the lines of one test run.
+#[derive(Debug, Default)]
+pub(super) struct OutcomeReader {
+    outcome: TestOutcome,
+    /// Whether the framework has reported the result. The lab's own `Passed` comes before that.
+    has_ended: bool,
+    stack: StackSearch,
+    /// The last line, if Go's `log` package has printed it. `log.Fatal` prints nothing else.
+    last_log_message: Option<String>,
+    compiler_error: Option<String>,
+    /// The duration of a failed Go test.
+    pub duration_us: Option<u64>,
+}
+
+pub(super) fn shortened(text: &str) -> String {
+    text.trim().chars().take(MESSAGE_MAX).collect()
+}
+
+fn duration_us(line: &str) -> Option<u64> {
+    static DURATION: LazyRegex = LazyRegex::new(r"--- FAIL: \S+ \((\d{1,6}\.\d\d)s\)");
+    Some(DURATION.first_group(line)?.replace('.', "").parse::<u64>().ok()? * 10_000)
+}
+
+impl OutcomeReader {
+    pub(super) const fn has_result(&self) -> bool {
+        self.outcome.has_passed.is_some()
+    }
+
+    pub(super) fn halt(&mut self, reason: &str) {
+        self.outcome.halt.get_or_insert_with(|| shortened(reason));
+    }
+
+    /// Reads a line that is not about Raft. A server's log has panics too, so they count only within a test.
+    pub(super) fn read(&mut self, line: &str, is_in_test: bool) {
+        static RESULT: LazyRegex = LazyRegex::new(
+            r"^(?:[\d:./TZ -]+ )?\s*(--- (?:PASS|FAIL):|\.\.\. Passed|\[ +(?:OK|FAILED) +\]|FAIL\s.*\[(?:build|setup) failed\]|[\w./\\-]+\.go:\d+:\d+: .)",
+        );
+        let Some(result) = RESULT.is_match(line).then(|| RESULT.first_group(line)).flatten() else {
+            if is_in_test || self.has_ended {
+                self.read_failure(line);
+            }
+            return;
+        };
+        let known = self.outcome.has_passed.filter(|_| self.has_ended);
+        if result.contains(".go:") {
+            self.compiler_error.get_or_insert_with(|| shortened(line));
+        } else if result.ends_with("failed]") {
+            let message = self.compiler_error.take().unwrap_or_else(|| shortened(line));
+            self.fail(Ending::Build, &message);
+        } else {
+            // Go's race detector can fail a test that has passed. GoogleTest repeats earlier failures at the end.
+            let has_passed = !result.contains("FAIL");
+            self.outcome.has_passed = known.filter(|_| result != "--- FAIL:").or(Some(has_passed));
+            self.duration_us = self.duration_us.or_else(|| duration_us(line));
+            self.has_ended |= !result.ends_with("Passed");
+        }
+    }
+
+    fn read_failure(&mut self, line: &str) {
+        static FAILURE: LazyRegex = LazyRegex::new(concat!(
+            r"(?<apply>apply error: .*)|^(?:[\d:./TZ-]+ )?(?:(?<panic>(?:panic|fatal error): .*)|Fatal: (?<fatal>.*)",
+            r"|\s+(?<assertion>\w+\.go:\d+: .*)|(?<exit>exit status \d+$|signal: \w.*|FAIL\s+\S+\s+[\d.]+s$))",
+        ));
+        static LOGGED: LazyRegex = LazyRegex::new(r"^\d{4}/\d\d/\d\d [\d:.]+ ");
+        let last_log_message = self.last_log_message.take();
+        let Some(captures) = FAILURE.is_match(line).then(|| FAILURE.captures(line)).flatten() else {
+            self.last_log_message = LOGGED.find(line).map(|time| line[time.end()..].to_owned());
+            return self.read_frame(line);
+        };
+        let text = |name| captures.name(name).map(|found| found.as_str());
+        if let Some(message) = text("apply") {
+            self.fail(Ending::ApplyError, message);
+        } else if let Some(message) = text("panic") {
+            let ending = if message.contains("test timed out") { Ending::Timeout } else { Ending::Panic };
+            if self.fail(ending, message) && ending == Ending::Panic {
+                self.stack = StackSearch::Searching;
+            }
+        } else if let Some(message) = text("fatal") {
+            self.record_failure_message(Ending::Fatal, message);
+        } else if let Some(message) = text("assertion") {
+            self.record_failure_message(
+                if message.starts_with("testing.go") { Ending::Framework } else { Ending::Assertion },
+                message,
+            );
+        } else if !self.has_result() {
+            self.fail(
+                if last_log_message.is_some() { Ending::Fatal } else { Ending::Framework },
+                last_log_message.as_deref().unwrap_or(line),
+            );
+        }
+    }
+
+    /// Adds the first frame outside Go's own packages to the message of a panic.
+    fn read_frame(&mut self, line: &str) {
+        static FUNCTION: LazyRegex = LazyRegex::new(r"^(\S+\.\S+)\([^()]*\)$");
+        static GO_PACKAGE: LazyRegex =
+            LazyRegex::new(r"^(?:runtime|testing|sync|log|reflect|internal|encoding|fmt)[./]");
+        static LOCATION: LazyRegex = LazyRegex::new(r"^\s.*?(\w+\.go:\d+)");
+        match (&self.stack, &mut self.outcome.failure) {
+            (StackSearch::Searching, _) => {
+                let function = FUNCTION.first_group(line).filter(|name| !GO_PACKAGE.is_match(name));
+                let name = function.and_then(|path| path.rsplit('/').next());
+                self.stack = name.map_or(StackSearch::Searching, |name| StackSearch::Function(shortened(name)));
+            }
+            (StackSearch::Function(function), Some(failure)) => {
+                let location = LOCATION.first_group(line);
+                if let Some(location) = location {
+                    failure.message = format!("{} ({function}, {})", failure.message, shortened(location));
+                }
+                self.stack = if location.is_some() { StackSearch::None } else { StackSearch::Searching };
+            }
+            _ => {}
+        }
+    }
+
+    /// Notes a line that ends the process. Returns whether it is now the test's message.
+    fn fail(&mut self, ending: Ending, message: &str) -> bool {
+        if self.has_ended && self.outcome.has_passed == Some(true) {
+            return false;
+        }
+        self.outcome.has_passed = Some(false);
+        self.record_failure_message(ending, message)
+    }
+
+    /// Of several assertions the last one counts, since `t.Log` prints alike. Of several panics the first one does.
+    fn record_failure_message(&mut self, ending: Ending, message: &str) -> bool {
+        let replaces =
+            |known: &Failure| known.ending < ending || known.ending == ending && ending <= Ending::ApplyError;
+        let is_new = self.outcome.failure.as_ref().is_none_or(replaces);
+        if is_new {
+            self.outcome.failure = Some(Failure { ending, message: shortened(message) });
+        }
+        is_new
+    }
+
+    pub(super) fn finish(self) -> TestOutcome {
+        let has_failed = self.outcome.has_passed == Some(false);
+        TestOutcome { failure: self.outcome.failure.filter(|_| has_failed), ..self.outcome }
+    }
+}

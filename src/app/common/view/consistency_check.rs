@@ -1,0 +1,83 @@
+//! Finds the log consistency check (§5.3) that a message in flight asks for or answers, so that the page can highlight
+//! the two entries being compared. In Raft the leader asks, with `prevLogIndex`; in KRaft the follower asks, with its
+//! fetch offset.
+
+use super::rpc::checked_offset;
+use crate::explain::{entry_on, is_same};
+use crate::raft::{Replica, ReplicaId, Value};
+use crate::sim::{FlightName, NetworkMessage, Sim};
+
+/// A comparison of one position in two logs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ConsistencyCheck {
+    /// The node that identifies an entry, and the node that compares it with its own log.
+    pub asker: ReplicaId,
+    pub checker: ReplicaId,
+    pub offset: u64,
+    /// The terms of their entries. The checker may have none.
+    pub terms: (u32, Option<u32>),
+    /// Whether the response is in flight.
+    pub is_answered: bool,
+}
+
+impl ConsistencyCheck {
+    pub fn passes(&self) -> bool {
+        self.terms.1 == Some(self.terms.0)
+    }
+
+    /// The check that a request asks for or a response reports. `None` if the logs have changed since the response was
+    /// sent.
+    pub fn of(sim: &Sim, from: ReplicaId, to: ReplicaId, network_message: &NetworkMessage) -> Option<Self> {
+        let (asker, checker, offset, reported_result) = match checked_offset(network_message, from) {
+            Some(offset) => (from, to, offset, None),
+            None => response_result(network_message, from).map(|(offset, passed)| (to, from, offset, Some(passed)))?,
+        };
+        let (asker_entry, checker_entry) = (entry_on(sim, asker, offset)?, entry_on(sim, checker, offset));
+        let is_current = sim.status(asker)?.epoch == network_message.summary().epoch
+            && reported_result.is_none_or(|passed| {
+                passed == checker_entry.is_some_and(|checker_entry| is_same(asker_entry, checker_entry))
+            });
+        let terms = (asker_entry.epoch, checker_entry.map(|entry| entry.epoch));
+        is_current.then_some(Self { asker, checker, offset, terms, is_answered: reported_result.is_some() })
+    }
+
+    /// Whether it is part of a repair: it fails, or it looks for the end of the entries of earlier terms.
+    fn is_log_repair(&self, sim: &Sim) -> bool {
+        let Some(asker) = sim.replica(self.asker) else { return false };
+        let peer = asker.peers().and_then(|peers| peers.into_iter().find(|peer| peer.id == self.checker));
+        let is_unconfirmed = peer.is_some_and(|peer| peer.matched.unwrap_or(0) <= self.offset);
+        let (asker_term, checker_term) = self.terms;
+        let is_earlier = asker_term < asker.status().epoch;
+        if self.passes() {
+            is_unconfirmed && is_earlier
+        } else {
+            self.is_answered || is_earlier || checker_term.is_some()
+        }
+    }
+}
+
+/// The offset that the response to an AppendEntries is about, and whether the check passed.
+fn response_result(network_message: &NetworkMessage, from: ReplicaId) -> Option<(u64, bool)> {
+    let NetworkMessage::Peer(message) = network_message else { return None };
+    let mut found = None;
+    message.fields(from, &mut |name, value| match (name, value) {
+        ("of prevLogIndex", Value::Number(index)) => found = Some((index, false)),
+        ("matches up to", Value::Number(index)) => {
+            found = Some((index.saturating_sub(network_message.summary().entries.into()), true));
+        }
+        _ => {}
+    });
+    found.and_then(|(index, passed)| Some((index.checked_sub(1)?, passed)))
+}
+
+/// The check to point out: that of the selected message, or else the next one of a repair. The checks of
+/// `subject`, the node that the narration is about, come first, and then failures.
+pub fn current_check(sim: &Sim, selected: Option<FlightName>, subject: Option<ReplicaId>) -> Option<ConsistencyCheck> {
+    let checks = sim.flights().filter_map(|(key, flight)| {
+        let is_selected = selected == Some((key.from, key.to, key.number, key.is_copy));
+        let check = ConsistencyCheck::of(sim, key.from, key.to, &flight.message)
+            .filter(|_| is_selected || selected.is_none())?;
+        (is_selected || check.is_log_repair(sim)).then_some(check)
+    });
+    checks.min_by_key(|check| (subject.is_some_and(|node| node != check.checker), check.passes(), !check.is_answered))
+}

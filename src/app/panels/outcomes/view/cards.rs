@@ -1,0 +1,108 @@
+//! The cards of the *Outcomes* pane: one for each way in which the election can end, and then those of the nodes that
+//! cannot win. The percentages come from [`Shares`], which counts the outcomes of random continuations of the run.
+
+use super::percent::percentages;
+use super::reasons::Reasons;
+use crate::app::common::view::wording::{self, language};
+use crate::explain::QuestionAnswer;
+use crate::outcome::{Defeat, Obstacle, Outcome, Outcomes, Possibility, Shares, wait_us};
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::session::{Demonstration, Session};
+use crate::text::Sentence;
+use crate::{label, tr};
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Card {
+    pub title: String,
+    pub reason: String,
+    /// `None` for the nodes that cannot win, and for the runs without an election.
+    pub outcome: Option<Possibility>,
+    /// For a node that cannot win: an election that shows it losing.
+    pub lost_election: Option<Demonstration>,
+    /// The number of random runs that end in this way, and the number of all random runs.
+    pub share: Option<(u32, u32)>,
+    pub percent: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cards {
+    pub title: String,
+    pub cards: Vec<Card>,
+    /// The footnote: what the forecast assumes, whether the list is complete, and how many random runs were played.
+    pub note: String,
+}
+
+fn capitalised_text(session: &Session, sentence: Sentence) -> String {
+    wording::plain(session, &sentence.capital())
+}
+
+fn outcome_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>, shares: Option<&Shares>) -> Vec<Card> {
+    let card = |&possibility: &Possibility| {
+        let share = shares.and_then(|shares| shares.of(possibility.outcome));
+        let title = match possibility.outcome {
+            Outcome::Winner(id) => capitalised_text(session, tr!("outcome-wins", node = language().who(id))),
+            Outcome::NoWinner(Defeat::SplitVote) => label!("outcome-split"),
+            Outcome::NoWinner(_) => label!("outcome-no-winner"),
+        };
+        Card {
+            title,
+            reason: reasons.of_outcome(possibility, share),
+            outcome: Some(possibility),
+            share: shares.map(|all| (share.map_or(0, |it| it.count), all.runs)),
+            ..Card::default()
+        }
+    };
+    let no_election = shares.filter(|it| it.no_election > 0).map(|it| Card {
+        title: label!("outcome-no-election"),
+        reason: label!("outcome-no-candidate", duration = wording::phrases(session).duration(wait_us(session))),
+        share: Some((it.no_election, it.runs)),
+        ..Card::default()
+    });
+    let mut cards: Vec<Card> = outcomes.possible.iter().map(card).chain(no_election).collect();
+    let counts: Vec<u32> = cards.iter().filter_map(|card| Some(card.share?.0)).collect();
+    cards.iter_mut().zip(percentages(&counts)).for_each(|(card, percent)| card.percent = percent);
+    // The unlikely outcomes come last: those of no random run, and the win of a node that has yet to time out.
+    let is_late =
+        |id| session.sim().status(id).is_some_and(|status| outcomes.term.is_some_and(|term| status.epoch < term));
+    cards.sort_by_key(|card| {
+        let is_late =
+            matches!(card.outcome.map(|possibility| possibility.outcome), Some(Outcome::Winner(id)) if is_late(id));
+        (matches!(card.share, Some((0, _))), is_late)
+    });
+    cards
+}
+
+/// The cards of the nodes that cannot win. During an election, nodes with the same obstacle are on one card.
+fn excluded_node_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>) -> Vec<Card> {
+    let phrases = wording::phrases(session);
+    let card = |&(id, obstacle): &(ReplicaId, Obstacle)| {
+        let same_obstacle =
+            outcomes.excluded.iter().filter(|&&(node, its)| node == id || outcomes.term.is_some() && its == obstacle);
+        let nodes: ReplicaSet = same_obstacle.map(|&(node, _)| node).collect();
+        nodes.iter().next().filter(|&first| first == id)?;
+        let title = match obstacle {
+            Obstacle::Now(QuestionAnswer::Leads) => tr!("outcome-leads", node = language().who(id)),
+            Obstacle::Now(_) => phrases.about_nodes("outcome-cannot-win-now", nodes),
+            Obstacle::NotFound => phrases.about_nodes("outcome-undetermined", nodes),
+            _ => phrases.about_nodes("outcome-cannot-win", nodes),
+        };
+        let (reason, lost_election) = reasons.of_excluded_node(id, obstacle);
+        Some(Card { title: capitalised_text(session, title), reason, lost_election, ..Card::default() })
+    };
+    outcomes.excluded.iter().filter_map(card).collect()
+}
+
+#[must_use]
+pub fn cards(session: &Session, outcomes: &Outcomes, shares: Option<&Shares>) -> Cards {
+    let outcomes = &outcomes.with_samples(shares.unwrap_or(&Shares::default()));
+    let (phrases, reasons) = (wording::phrases(session), Reasons::new(session, outcomes));
+    let completeness = if outcomes.is_exhaustive { tr!("outcome-exhaustive") } else { tr!("outcome-not-exhaustive") };
+    let source = shares.map(|it| tr!("outcome-shares", runs = it.runs)).unwrap_or_default();
+    let title = outcomes.term.map_or_else(|| tr!("outcome-next"), |it| tr!("outcome-term", term = phrases.term(it)));
+    Cards {
+        title: capitalised_text(session, title),
+        cards: [outcome_cards(session, outcomes, &reasons, shares), excluded_node_cards(session, outcomes, &reasons)]
+            .concat(),
+        note: capitalised_text(session, phrases.join([tr!("outcome-assumption"), completeness, source])),
+    }
+}

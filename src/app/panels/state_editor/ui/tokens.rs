@@ -1,0 +1,117 @@
+//! Shows pasted logs in the [state editor](crate::app::panels::state_editor), with a caption below each token that says
+//! how it was parsed. Selecting a token lets the user correct it. The whole view is one tab stop, and the arrow keys
+//! move the selection.
+
+use crate::app::common::ui::button::{Button, ButtonKind};
+use crate::app::panels::state_editor::view::tokens::{Token, token_lines};
+use crate::label;
+use crate::setup::paste::{Meaning, Reading};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// A wider table is shown as lines.
+const COLUMNS_MAX: usize = 80;
+
+pub(super) struct TokenView<'a> {
+    pub reading: &'a Reading,
+    /// Each meaning with its caption and its longer description.
+    pub meanings: &'a [(Meaning, String, String)],
+    pub selected: Option<usize>,
+    /// The indexes of the tokens that a correction of the selected one would change, in ascending order.
+    pub targets: &'a [usize],
+    pub on_select: Callback<usize>,
+}
+
+/// The index of the token that a key leads to from the focused one.
+fn neighbour(lines: &[Vec<Token>], focused: usize, key: &str) -> Option<usize> {
+    let row = lines.iter().rposition(|line| line[0].index <= focused)?;
+    let column = lines[row].iter().position(|token| token.index == focused)?;
+    let in_line = |row: usize| lines.get(row).and_then(|line| line.get(column).or(line.last()));
+    let token = match key {
+        "ArrowLeft" => lines.iter().flatten().rfind(|token| token.index < focused),
+        "ArrowRight" => lines.iter().flatten().find(|token| token.index > focused),
+        "ArrowUp" => in_line(row.saturating_sub(1)),
+        "ArrowDown" => in_line(row + 1),
+        "Home" => lines[row].first(),
+        "End" => lines[row].last(),
+        _ => return None,
+    };
+    Some(token.map_or(focused, |it| it.index))
+}
+
+impl TokenView<'_> {
+    /// Adjacent tokens with the same meaning, above one caption.
+    fn captioned_group(&self, tokens: &[Token]) -> Html {
+        let meaning = self.reading.parts[tokens[0].index].meaning;
+        let (_, caption, description) = self.meanings.iter().find(|it| it.0 == meaning).unwrap_or(&self.meanings[0]);
+        let kind = match meaning {
+            Meaning::Unused | Meaning::Command => "paste-run paste-unused",
+            Meaning::Label => "paste-run paste-label",
+            Meaning::Entry | Meaning::Digits | Meaning::BareEntry => "paste-run paste-entry",
+            _ => "paste-run",
+        };
+        let token_button = |&Token { index: at, ref before, ref text, ref after }: &Token| {
+            let tabindex = if at == self.selected.unwrap_or(0) { "0" } else { "-1" };
+            html! {
+                <>
+                    { before.clone() }
+                    <Button kind={ButtonKind::Cell} attribute={("id", format!("paste-part-{at}"))} {tabindex}
+                        class={classes!(self.targets.binary_search(&at).is_ok().then_some("paste-target"))}
+                        label={format!("{text}, {description}")}
+                        pressed={self.selected == Some(at)}
+                        onclick={self.on_select.reform(move |_| at)}>{ text.clone() }</Button>
+                    { after.clone() }
+                </>
+            }
+        };
+        html! {
+            <span class={kind}>
+                <span>{ for tokens.iter().map(token_button) }</span>
+                <small aria-hidden="true">{ caption.clone() }</small>
+            </span>
+        }
+    }
+
+    fn cell(&self, tokens: &[Token], width: usize) -> Html {
+        let parts = &self.reading.parts;
+        let groups = tokens.chunk_by(|one, next| parts[one.index].meaning == parts[next.index].meaning);
+        html! { <td colspan={width.to_string()}>{ for groups.map(|it| self.captioned_group(it)) }</td> }
+    }
+
+    pub fn html(&self) -> Html {
+        let ((lines, omitted_lines), parts) = (token_lines(self.reading), &self.reading.parts);
+        let width =
+            parts.iter().filter_map(|part| part.column).max().filter(|&it| it < COLUMNS_MAX).map_or(1, |it| it + 1);
+        let row = |line: &Vec<Token>| {
+            let cell_count = if parts[line[0].index].column.is_some() { width } else { 1 };
+            let mut rest = &line[..];
+            let cell = |column: usize| {
+                let is_in_cell = |token: &&Token| cell_count == 1 || parts[token.index].column <= Some(column);
+                let tokens;
+                (tokens, rest) = rest.split_at(rest.iter().take_while(is_in_cell).count());
+                self.cell(tokens, width / cell_count)
+            };
+            html! { <tr>{ for (0..cell_count).map(cell) }</tr> }
+        };
+        let rows: Html = lines.iter().map(row).collect();
+        let (focused, on_select) = (self.selected.unwrap_or(0), self.on_select.clone());
+        let onkeydown = move |event: KeyboardEvent| {
+            let Some(at) = neighbour(&lines, focused, &event.key()).filter(|_| !event.alt_key()) else { return };
+            event.prevent_default();
+            event.stop_propagation();
+            on_select.emit(at);
+            if let Some(button) = gloo_utils::document().get_element_by_id(&format!("paste-part-{at}")) {
+                let _ = button.unchecked_into::<HtmlElement>().focus();
+            }
+        };
+        html! {
+            <div class="paste-marks" role="toolbar" aria-label={label!("paste-marked")} {onkeydown}>
+                <table role="presentation">{ rows }</table>
+                if omitted_lines > 0 {
+                    <p>{ label!("paste-more-lines", count = omitted_lines) }</p>
+                }
+            </div>
+        }
+    }
+}

@@ -1,0 +1,60 @@
+//! Splits pasted logs into the lines of tokens that the [state editor](crate::app::panels::state_editor) displays, so
+//! that the user can select a token and correct its meaning. Very long input is abridged.
+//!
+//! The tokens are the words, numbers and symbols in [`Reading::parts`].
+
+use crate::setup::paste::Reading;
+
+/// The middle of a longer line is replaced by an ellipsis.
+const TOKENS_AT_EACH_END: usize = 40;
+/// No further line is shown after this many tokens.
+const TOKENS_MAX: usize = 2_000;
+
+/// A token, with the punctuation around it.
+pub struct Token {
+    /// Its index in [`Reading::parts`].
+    pub index: usize,
+    pub before: String,
+    pub text: String,
+    pub after: String,
+}
+
+fn shortened(text: &str) -> String {
+    text.chars().take(40).collect()
+}
+
+/// The tokens of each line that is shown, and the number of lines that are not.
+pub fn token_lines(Reading { text, parts, .. }: &Reading) -> (Vec<Vec<Token>>, usize) {
+    let (mut lines, mut line_start, mut shown_count) = (Vec::new(), 0, 0);
+    // A token's `place` starts with its line number.
+    let mut remaining_lines = parts.chunk_by(|one, next| one.place.0 == next.place.0);
+    while shown_count < TOKENS_MAX
+        && let Some(line) = remaining_lines.next()
+    {
+        // Splits the text before a token into a suffix of the previous token, and a prefix of this one.
+        let gap = |index: usize| {
+            let from = (line_start + index).checked_sub(1).map_or(0, |it| parts[it].bytes.end);
+            let gap = &text[from..parts.get(line_start + index).map_or(text.len(), |part| part.bytes.start)];
+            match index {
+                0 => ("", gap.rsplit('\n').next().unwrap_or_default()),
+                _ if index == line.len() => (gap.split('\n').next().unwrap_or_default(), ""),
+                _ => gap.split_at(gap.find(['(', '[', '{', '<']).unwrap_or(gap.len())),
+            }
+        };
+        let is_shown = |index: &usize| *index < TOKENS_AT_EACH_END || index + TOKENS_AT_EACH_END >= line.len();
+        let token = |index: usize| {
+            let ends_cell = line[index].column.is_some()
+                && line.get(index + 1).is_none_or(|part| part.column != line[index].column);
+            let after = gap(index + 1).0.trim_end_matches(|character| ends_cell && " \t|&;,→".contains(character));
+            Token {
+                index: line_start + index,
+                before: shortened(gap(index).1.trim_start_matches([' ', '\t', '|', '&', ';', ',', '→'])),
+                text: shortened(&text[line[index].bytes.clone()]),
+                after: if is_shown(&(index + 1)) { shortened(after).replace('、', ",") } else { " … ".to_owned() },
+            }
+        };
+        lines.push((0..line.len()).filter(is_shown).map(token).collect());
+        (line_start, shown_count) = (line_start + line.len(), shown_count + line.len().min(2 * TOKENS_AT_EACH_END));
+    }
+    (lines, remaining_lines.count())
+}

@@ -1,0 +1,200 @@
+//! Saves a student's state in the open lesson whenever it changes, and restores it when they return.
+//!
+//! Two things are stored: the [`LessonProgress`] (the chapter and the answers), and the [attempt](super::attempts) (the
+//! run in which the student works on a task). If the lesson's final [challenge](crate::lesson::challenge::Challenge) is
+//! part of an assignment, its attempt is stored under its [owner](crate::app::places::assignments::model::challenges),
+//! so that students who share a browser do not see each other's work.
+
+use super::attempts::{AttemptKey, load_saved_run};
+use super::progress::LessonProgress;
+use crate::app::common::model::environment::{PageEnvironment, Units};
+use crate::app::places::assignments::model::assignment::challenge_key;
+use crate::app::places::assignments::model::{challenges, help};
+use crate::app::stage::run::model::lesson_player::LessonPlayer;
+use crate::app::stage::saved_runs::model::current::Runs;
+use crate::app::stage::saved_runs::model::store::EncodedRun;
+use crate::lesson::challenge::Attempt;
+use crate::lesson::unit::Unit;
+use crate::lesson::{Course, LessonStart, StudentResponse};
+use crate::session::Session;
+
+/// The state in which a chapter resumes.
+#[derive(Default)]
+pub struct Resumption {
+    /// The run in which the student was working on the chapter's task.
+    pub attempt: Option<Session>,
+    /// The student's answer, if the chapter's question is no longer open.
+    pub answer: Option<StudentResponse>,
+}
+
+/// Remembers what is stored for the open lesson, so that only changes are written.
+#[derive(Clone, Debug, Default)]
+pub struct LessonTracker {
+    /// All lessons, whose chapters a [walkthrough](crate::lesson::walkthrough::Walkthrough) can include; empty until
+    /// they have loaded in the current language.
+    pub units: Units,
+    /// The name of the last [goal](crate::lesson::goal) that a shared link has set. It is part of the storage key of
+    /// that attempt.
+    pub goal_name: String,
+    /// The assignment and the student for whom the lesson's challenge counts, if there are any.
+    owner: Option<String>,
+    /// The progress after the previous message; `None` outside a lesson.
+    last_progress: Option<LessonProgress>,
+    saved_progress: LessonProgress,
+    saved_attempt: Option<(AttemptKey, EncodedRun)>,
+    has_save_failed: bool,
+}
+
+/// Whether a lesson continues from its stored progress. It does if it is unfinished, or, when the URL names a chapter,
+/// if that is the stored one. In front of a class it never does, so that the questions are open even if the lecturer
+/// has rehearsed them.
+pub fn should_resume(
+    stored: &LessonProgress,
+    unit: &Unit,
+    start: LessonStart,
+    environment: &dyn PageEnvironment,
+) -> bool {
+    let names_chapter = start.chapter > 0 || environment.has_parameter("chapter");
+    !start.has_class
+        && stored.chapter < unit.lesson.chapters.len() + usize::from(unit.challenge.is_some())
+        && if names_chapter { stored.chapter == start.chapter } else { !stored.is_finished }
+}
+
+impl LessonTracker {
+    pub fn owner(&self) -> Option<&str> {
+        self.owner.as_deref()
+    }
+
+    /// The storage key for an attempt at the current task.
+    pub fn attempt_key(&self, course: &Course) -> AttemptKey {
+        if course.goal().is_some() {
+            AttemptKey::of_goal(course.walkthrough_step().map_or(&self.goal_name, |step| &step.goal), course)
+        } else {
+            AttemptKey::of_chapter(course, self.owner.as_deref())
+        }
+    }
+
+    /// Reads for whom the lesson's challenge counts now. Returns true if that has changed.
+    pub fn update_owner(&mut self, course: &Course, environment: &dyn PageEnvironment) -> bool {
+        let owner = challenges::claim_for_lesson(course.name(), environment).map(|(owner, _)| owner);
+        std::mem::replace(&mut self.owner, owner) != self.owner
+    }
+
+    /// Sets up the challenge as its owner's assignment defines it, with the hints and solutions that they have already
+    /// seen. Returns true if that changes the challenge's seed, so that its run must be opened again.
+    pub fn assign_challenge(&self, course: &mut Course, environment: &dyn PageEnvironment) -> bool {
+        let seed_before = course.attempt().map(Attempt::seed);
+        let help = help::load(challenge_key(course.name()), self.owner(), environment);
+        course.assign_challenge(self.owner().is_some_and(challenges::has_fixed_challenges), help);
+        course.attempt().map(Attempt::seed) != seed_before
+    }
+
+    /// Stores the hints and solutions that the student has seen. An assignment counts them only until the challenge is
+    /// solved.
+    pub fn save_help(&self, course: &Course, environment: &mut dyn PageEnvironment) {
+        if let Some(saved_attempt) = course.graded_attempt()
+            && !self.owner().is_some_and(|text| challenges::has_solution(text, course.name(), environment))
+        {
+            help::add(challenge_key(course.name()), self.owner(), &saved_attempt.help, environment);
+        }
+    }
+
+    /// Loads the attempt and the answer with which the current chapter continues. `stored` is the progress, if
+    /// [`should_resume`] holds.
+    ///
+    /// All users of a browser share that progress, so for an assigned challenge it is trusted only if it names this
+    /// owner's attempt.
+    pub fn resume(
+        &mut self,
+        course: &Course,
+        stored: Option<&LessonProgress>,
+        environment: &dyn PageEnvironment,
+    ) -> Resumption {
+        self.update_owner(course, environment);
+        self.saved_attempt = None;
+        let answer = course.response().filter(|_| stored.is_some_and(|progress| progress.is_answered));
+        if !course.has_task() || course.start().has_class {
+            return Resumption { attempt: None, answer };
+        }
+        let (key, stored_key) = (self.attempt_key(course), stored.and_then(|progress| progress.attempt.as_deref()));
+        // Up to version 1.3, an attempt was stored as a saved run, and the progress had that run's id.
+        let load_old_attempt = || load_saved_run(stored_key?, environment);
+        match course.graded_attempt().and(self.owner.as_deref()) {
+            _ if stored_key == Some(key.name()) => Resumption { attempt: key.load(environment), answer },
+            None => Resumption { attempt: load_old_attempt(), answer },
+            Some(owner) => {
+                // Such an old attempt has no owner. It can be this one's only if the assignment has the old format, and
+                // the attempt is either unanswered or was credited to them.
+                let may_be_own = challenges::has_fixed_challenges(owner)
+                    && (answer.is_none() || challenges::has_solution(owner, course.name(), environment));
+                Resumption {
+                    attempt: key.load(environment).or_else(|| load_old_attempt().filter(|_| may_be_own)),
+                    answer: None,
+                }
+            }
+        }
+    }
+
+    fn current_progress(&self, lesson_player: &LessonPlayer, runs: &Runs) -> Option<LessonProgress> {
+        let course = lesson_player.lesson()?;
+        Some(LessonProgress::of(course, runs.task_attempt().map(|_| self.attempt_key(course).name().to_owned())))
+    }
+
+    /// Treats the progress with which a lesson has opened as saved. The attempt keeps its stored key, so that a
+    /// different key counts as a change.
+    pub fn start_tracking(&mut self, stored: LessonProgress, lesson_player: &LessonPlayer, runs: &Runs) {
+        self.last_progress = self.current_progress(lesson_player, runs).map(|mut last_progress| {
+            last_progress.attempt = last_progress.attempt.and(stored.attempt);
+            last_progress
+        });
+        self.saved_progress = self.last_progress.clone().unwrap_or_default();
+    }
+
+    /// Stores the attempt, or removes one that the user has abandoned. Returns false if the storage refuses.
+    pub fn save_attempt(
+        &mut self,
+        lesson_player: &LessonPlayer,
+        runs: &Runs,
+        environment: &mut dyn PageEnvironment,
+    ) -> bool {
+        let key = lesson_player
+            .course()
+            .filter(|course| course.is_lesson() || course.goal().is_some())
+            .map(|course| self.attempt_key(course));
+        let saved_snapshot = self
+            .saved_attempt
+            .take()
+            .filter(|(saved_key, _)| Some(saved_key) == key.as_ref())
+            .map(|(_, snapshot)| snapshot);
+        let Some(key) = key else { return true };
+        let snapshot = runs.task_attempt().map(EncodedRun::of);
+        let is_saved = snapshot == saved_snapshot || key.save(snapshot.as_ref(), environment);
+        self.saved_attempt = if is_saved { snapshot } else { saved_snapshot }.map(|snapshot| (key, snapshot));
+        is_saved
+    }
+
+    /// Stores the progress if it has changed, and puts the chapter into the URL. Returns false only for the first of
+    /// consecutive failures, so that the user is warned once.
+    pub fn save_progress(
+        &mut self,
+        lesson_player: &LessonPlayer,
+        runs: &Runs,
+        environment: &mut dyn PageEnvironment,
+    ) -> bool {
+        let progress = self.current_progress(lesson_player, runs);
+        // A lesson that was left stays in the URL until there is another run to reload.
+        let keeps_lesson_url =
+            progress.is_none() && lesson_player.latest().is_some_and(Course::is_lesson) && runs.id().is_none();
+        if progress == self.last_progress || keeps_lesson_url {
+            return true;
+        }
+        environment.set_lesson_address(lesson_player.lesson().map(|course| (course.name(), course.start())));
+        self.last_progress = progress;
+        let Some((progress, course)) = self.last_progress.as_ref().zip(lesson_player.course()) else { return true };
+        let is_saved = progress.save(&self.saved_progress, course, environment);
+        if is_saved {
+            self.saved_progress = progress.clone();
+        }
+        std::mem::replace(&mut self.has_save_failed, !is_saved) || is_saved
+    }
+}

@@ -1,0 +1,138 @@
+//! The change to the protocol that the user asks about in *What if?*: a disabled rule, a [`Variant`] that replaces a
+//! rule, or other quorum sizes.
+//!
+//! Its impact is known in advance. This file also sets up the evidence for it: the search for a counterexample, and the
+//! experiment that shows what a safe change costs.
+
+use super::catalogue::changes_by_topic;
+use crate::app::common::model::route::Parameters;
+use crate::app::panels::new_cluster::model::settings::protected_property;
+use crate::experiment::{Design, Measure, Preset, QuorumSizes, Setting};
+use crate::hunt::{RandomSearch, SearchCriteria};
+use crate::raft::{Family, Impact, QUORUM, Quorum, Variant};
+use crate::scenario::{InputError, Run};
+
+/// The length of a search that only confirms the known impact.
+const SHORT_SEARCH_EVENTS: u64 = 2_000_000;
+/// The length of a search for unsafe quorum sizes, which have no stored counterexample.
+const LONG_SEARCH_EVENTS: u64 = 20_000_000;
+/// The largest cluster that is offered for separate quorum sizes.
+pub const NODES_MAX: u8 = 9;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RuleChange {
+    /// A variant, a rule to disable, or [`QUORUM`].
+    pub name: &'static str,
+    /// The cluster size and the quorum sizes, which matter only for [`QUORUM`].
+    pub nodes: u8,
+    pub quorum: Quorum,
+}
+
+impl Default for RuleChange {
+    fn default() -> Self {
+        Self { name: "one_vote", nodes: 5, quorum: Quorum::new(4, 2) }
+    }
+}
+
+impl RuleChange {
+    /// The change in a URL, if it is offered for a run of this protocol.
+    pub fn from_parameters(parameters: &Parameters, family: Family) -> Option<Self> {
+        let name = parameters.get("change")?;
+        let name = changes_by_topic(family).into_iter().flat_map(|(_, names)| names).find(|text| *text == name)?;
+        let Some(sizes) = parameters.get("quorum") else { return Some(Self { name, ..Self::default() }) };
+        let sizes: Vec<u8> = sizes.split('-').map(|size| size.parse().ok()).collect::<Option<_>>()?;
+        let [nodes, election, commit] = sizes.try_into().ok()?;
+        let is_valid = nodes <= NODES_MAX && [election, commit].iter().all(|size| (1..=nodes).contains(size));
+        is_valid.then(|| Self { name, nodes, quorum: Quorum::new(election, commit) })
+    }
+
+    pub fn to_parameters(self) -> Parameters {
+        let Self { name, nodes, quorum } = self;
+        let sizes = (name == QUORUM).then(|| ("quorum", format!("{nodes}-{}-{}", quorum.election, quorum.commit)));
+        [("change", name.to_owned())].into_iter().chain(sizes).collect()
+    }
+
+    pub fn variant(self) -> Option<Variant> {
+        Variant::named(self.name)
+    }
+
+    /// The protocol to which it applies, given that of the current run.
+    pub fn family(self, current: Family) -> Family {
+        if self.name == QUORUM || self.variant().is_some() { Family::PAPER } else { current }
+    }
+
+    /// Its impact, which an argument or a stored counterexample establishes.
+    pub fn impact(self) -> Impact {
+        match self.variant() {
+            Some(variant) => variant.impact(),
+            None if self.name == QUORUM && self.quorum.intersects(self.nodes) => Impact::Safe,
+            None if self.name == QUORUM || protected_property(self.name).is_some() => Impact::Unsafe,
+            None => Impact::Slower,
+        }
+    }
+
+    /// Whether an experiment can show what the change costs. No [`Preset`] restarts a node, which `PersistentCommit`
+    /// would need, or exercises the rules that can be disabled safely.
+    pub fn has_comparison(self) -> bool {
+        let is_exercised =
+            self.name == QUORUM || self.variant().is_some_and(|variant| variant != Variant::PersistentCommit);
+        self.impact() != Impact::Unsafe && is_exercised
+    }
+
+    /// A cluster with this change, in addition to those that it has.
+    pub fn apply(self, cluster: &Run) -> Result<Run, InputError> {
+        let mut run = cluster.under(self.family(cluster.protocol.family())).at_start(cluster.seed).into_new_run();
+        if self.name == QUORUM {
+            if run.replicas != self.nodes {
+                run = run.resized(self.nodes);
+            }
+            run.protocol.set_quorum(self.quorum);
+        } else {
+            run.protocol.apply_change(self.name);
+        }
+        run.validate().map(|()| run)
+    }
+
+    /// The search for a counterexample, and its limit in events.
+    pub fn search(self, current: Family) -> Result<(RandomSearch, u64), InputError> {
+        let family = self.family(current);
+        let search = if self.name == QUORUM {
+            RandomSearch::new(SearchCriteria::default(), 0).in_cluster(Some(self.apply(&Run::of(family))?))
+        } else {
+            RandomSearch::new(
+                SearchCriteria { family: Some(family), off: Some(self.name.to_owned()), ..SearchCriteria::default() },
+                0,
+            )
+        };
+        let needs_search = self.name == QUORUM && self.impact() == Impact::Unsafe;
+        Ok((search, if needs_search { LONG_SEARCH_EVENTS } else { SHORT_SEARCH_EVENTS }))
+    }
+
+    /// An experiment that compares the change with the standard rules where it matters, and the quantity to look at.
+    pub fn comparison(self) -> (Design, Measure) {
+        let (mut design, mut standard) = (Design::default(), Setting::default());
+        let measure;
+        (design.preset, measure) = match self.variant() {
+            Some(Variant::ResetOnAnyVoteRequest | Variant::ResetOnHigherTerm) => {
+                (Preset::Figure16, Measure::Leaderless)
+            }
+            Some(Variant::StrictlyNewerLog) => (Preset::ColdStart, Measure::Leaderless),
+            Some(Variant::NoResetOnAppend | Variant::NoResetOnRejectedAppend) => {
+                (Preset::LogRepair, Measure::CommitLatency)
+            }
+            Some(Variant::NoResetOnVote) => (Preset::ColdStart, Measure::Terms),
+            Some(Variant::MatchCanDecrease | Variant::NextIndexFromStart) => (Preset::LossyNetwork, Measure::Messages),
+            _ if self.name == QUORUM => (Preset::SteadyWrites, Measure::CommitLatency),
+            _ => (Preset::LeaderCrash, Measure::Leaderless),
+        };
+        standard.nodes = (self.name == QUORUM).then_some(self.nodes);
+        let mut changed = standard.clone();
+        if self.name == QUORUM {
+            changed.quorum = Some(QuorumSizes::new(self.quorum.election, self.quorum.commit));
+        } else {
+            changed.change = Some(self.name.to_owned());
+        }
+        design.settings = vec![standard, changed];
+        (design, measure)
+    }
+}

@@ -1,0 +1,233 @@
+//! Animates log entries: out of the sender's row of the table, along the arrow, and into the receiver's row.
+
+use super::frames::{STEP_MS, set_attribute, toggle_attribute};
+use crate::app::common::ui::browser;
+use crate::app::common::view::rpc::MessageId;
+use crate::app::stage::cluster::ui::svg::px;
+use crate::app::stage::cluster::ui::term_colours::term_class;
+use crate::app::stage::cluster::view::arrows::{Arrow, ArrowKey, ENTRY_WIDTH};
+use crate::app::stage::cluster::view::carried_entries::{CarriedEntries, CarriedEntriesByMessage};
+use crate::app::stage::cluster::view::placement::{Point, interpolate};
+use crate::app::stage::cluster::view::shapes::{text_width, translation};
+use crate::raft::ReplicaId;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// How long an entry takes between the table and an arrow, in milliseconds.
+const TRANSFER_MS: f64 = 290.0;
+/// The size of an entry's text in rem, and how much larger the entry is at the table.
+const TEXT_REM: f64 = 0.75;
+const SCALE_AT_TABLE: f64 = 1.35;
+/// The attribute that hides a cell's entry until it lands.
+const AWAITED: &str = "data-awaited";
+
+/// How far the entries have come.
+#[derive(Debug)]
+enum Phase {
+    /// The message is in flight. `start` is the centre of the sender's cell, which is looked up in the first frame if
+    /// `is_new`.
+    InFlight { start: Option<Point>, is_new: bool },
+    /// The message is no longer in flight. The entry takes `delay_ms` to reach the end of the arrow, and then moves to
+    /// the receiver's `cell`, if it was accepted.
+    Landing { delay_ms: f64, since_ms: Option<f64>, cell: Option<(Element, Point)> },
+}
+
+/// The entries of one message on screen.
+#[derive(Debug)]
+struct EntryAnimation {
+    /// Distinguishes its element from that of an earlier showing of the same message.
+    serial: u64,
+    arrow: Rc<Arrow>,
+    entries: CarriedEntries,
+    element: NodeRef,
+    /// The part of the route that the arrow covers.
+    progress: f64,
+    phase: Phase,
+}
+
+/// All entries that are moving on screen.
+#[derive(Debug, Default)]
+pub struct EntryAnimations {
+    animations: Vec<EntryAnimation>,
+    next_serial: u64,
+    rem: f64,
+}
+
+/// The table cell of a node's entry, and its centre in the coordinates of the cluster view. `None` if it is not
+/// visible.
+fn table_cell(svg: &NodeRef, node: ReplicaId, offset: u64) -> Option<(Element, Point)> {
+    let svg = svg.cast::<Element>()?;
+    let selector = format!(":scope:not(.with-drawer) > .dock [data-row='{node}'] > [data-offset='{offset}']");
+    let cell = svg.parent_element()?.query_selector(&selector).ok()??;
+    let [cell_rect, origin, frame] =
+        [&cell, &svg, &cell.closest(".node-table").ok()??].map(Element::get_bounding_client_rect);
+    let (x, y) = (cell_rect.left() + cell_rect.width() / 2.0, cell_rect.top() + cell_rect.height() / 2.0);
+    let is_visible = (frame.left()..frame.right()).contains(&x) && (frame.top()..frame.bottom()).contains(&y);
+    is_visible.then(|| (cell, (x - origin.left(), y - origin.top())))
+}
+
+/// Starts and ends slowly.
+fn ease_in_out(fraction: f64) -> f64 {
+    let fraction = fraction.clamp(0.0, 1.0);
+    fraction * fraction * (3.0 - 2.0 * fraction)
+}
+
+impl EntryAnimation {
+    /// The text, unless the arrow is too short for it.
+    fn text(&self, rem: f64) -> &str {
+        let fits = (text_width(&self.entries.text) * TEXT_REM + 1.75) * rem <= self.arrow.route.length();
+        if fits { &self.entries.text } else { "" }
+    }
+
+    fn width(&self, rem: f64) -> f64 {
+        (text_width(self.text(rem)) * TEXT_REM + 0.65) * rem
+    }
+
+    /// Positions the entry behind the arrowhead, or a `fraction` of the way from there to a table cell.
+    fn draw(&self, cell: Option<Point>, fraction: f64, head_size: f64, rem: f64) {
+        let route = &self.arrow.route;
+        let (x, y) = route.direction(self.progress);
+        // The entry stays upright, so its extent along the arrow depends on the direction.
+        let half = (self.width(rem) / 2.0 / x.abs()).min(0.7 * TEXT_REM * rem / y.abs());
+        let length = route.length().max(1.0);
+        let route_fraction = (self.progress - (ENTRY_WIDTH * head_size + half) / length).max(half / length - 0.1);
+        let (at, fraction) = (route.at(route_fraction), cell.map_or(0.0, |_| ease_in_out(fraction)));
+        let scale = 1.0 + (SCALE_AT_TABLE - 1.0) * fraction;
+        let at = translation(interpolate(at, cell.unwrap_or(at), fraction));
+        set_attribute(&self.element, "transform", &format!("{at} scale({scale:.2})"));
+    }
+}
+
+impl Drop for EntryAnimation {
+    fn drop(&mut self) {
+        toggle_attribute(&self.element, "data-landed", true);
+        if let Phase::Landing { cell: Some((cell, _)), .. } = &self.phase {
+            let _ = cell.remove_attribute(AWAITED);
+        }
+    }
+}
+
+impl EntryAnimations {
+    /// Updates the entries for the arrows of a new scene. They leave the table and land in it only while time moves
+    /// forward.
+    pub fn prepare(
+        &mut self,
+        arrows: &[Rc<Arrow>],
+        entries_by_message: &CarriedEntriesByMessage,
+        delivered: &[MessageId],
+        is_forward: bool,
+    ) {
+        let id = |arrow: &Arrow| (arrow.flight.from, arrow.flight.to, arrow.flight.number);
+        let mut previous = std::mem::take(&mut self.animations);
+        for arrow in arrows {
+            let Some(entries) = CarriedEntries::of(&arrow.flight) else { continue };
+            let (arrow, entries) = (arrow.clone(), entries_by_message.get(&id(arrow)).cloned().unwrap_or(entries));
+            let known = previous
+                .iter()
+                .position(|animation| animation.arrow.key() == arrow.key())
+                .map(|index| previous.remove(index));
+            match known.filter(|animation| matches!(animation.phase, Phase::InFlight { .. })) {
+                Some(mut animation) => {
+                    (animation.arrow, animation.entries) = (arrow, entries);
+                    self.animations.push(animation);
+                }
+                None => {
+                    let phase = Phase::InFlight { start: None, is_new: is_forward };
+                    let serial = self.next_serial;
+                    self.next_serial += 1;
+                    self.animations.push(EntryAnimation {
+                        serial,
+                        arrow,
+                        entries,
+                        element: NodeRef::default(),
+                        progress: 0.0,
+                        phase,
+                    });
+                }
+            }
+        }
+        for mut animation in previous.into_iter().filter(|_| is_forward) {
+            if matches!(animation.phase, Phase::InFlight { .. }) {
+                let delay_ms = if delivered.contains(&id(&animation.arrow)) { STEP_MS } else { 0.0 };
+                animation.phase = Phase::Landing { delay_ms, since_ms: None, cell: None };
+            }
+            self.animations.push(animation);
+        }
+        if !self.animations.is_empty() {
+            self.rem = browser::rem();
+        }
+    }
+
+    /// Positions all entries for one frame, and removes those that have landed. `arrows` gives the progress of an arrow
+    /// and the time at which it appeared. Returns true while an entry is between the table and an arrow.
+    pub fn draw(
+        &mut self,
+        svg: &NodeRef,
+        arrows: &dyn Fn(&ArrowKey) -> Option<(f64, f64)>,
+        head_size: f64,
+        now_ms: f64,
+        is_still: bool,
+    ) -> bool {
+        let (mut is_moving, rem) = (false, self.rem);
+        self.animations.retain_mut(|animation| {
+            let flight = &animation.arrow.flight;
+            let (cell, fraction) = match &mut animation.phase {
+                Phase::InFlight { start, is_new } => {
+                    if std::mem::take(is_new) && !is_still {
+                        *start = animation
+                            .entries
+                            .offset
+                            .and_then(|offset| table_cell(svg, flight.from, offset))
+                            .map(|(_, at)| at);
+                    }
+                    let (progress, since_ms) = arrows(&animation.arrow.key()).unwrap_or((animation.progress, f64::MIN));
+                    animation.progress = progress;
+                    (*start, 1.0 - (now_ms - since_ms) / TRANSFER_MS)
+                }
+                Phase::Landing { .. } if is_still => return false,
+                Phase::Landing { delay_ms, since_ms, cell: target } => {
+                    if since_ms.is_none() {
+                        // The receiver has accepted the entry if its cell now has it.
+                        *target = animation.entries.first_new.and_then(|(offset, term)| {
+                            let (element, centre) = table_cell(svg, flight.to, offset)?;
+                            (element.get_attribute("data-term")? == term.to_string()).then_some((element, centre))
+                        });
+                        let _ = target.as_ref().map(|(cell, _)| cell.set_attribute(AWAITED, ""));
+                    }
+                    let elapsed_ms = now_ms - *since_ms.get_or_insert(now_ms);
+                    if elapsed_ms >= *delay_ms + if target.is_some() { TRANSFER_MS } else { 0.0 } {
+                        return false;
+                    }
+                    let (start, fraction) = (animation.progress, (elapsed_ms / delay_ms.max(1.0)).min(1.0));
+                    let (target, transfer) =
+                        (target.as_ref().map(|&(_, at)| at), (elapsed_ms - *delay_ms) / TRANSFER_MS);
+                    animation.progress = start + (1.0 - start) * fraction;
+                    animation.draw(target, transfer, head_size, rem);
+                    (animation.progress, is_moving) = (start, true);
+                    return true;
+                }
+            };
+            is_moving |= cell.is_some() && fraction > 0.0;
+            animation.draw(cell, fraction, head_size, rem);
+            true
+        });
+        is_moving
+    }
+
+    pub fn view(&self) -> Html {
+        let (rem, size) = (self.rem, TEXT_REM * self.rem);
+        let animation = |animation: &EntryAnimation| {
+            let (text, width) = (animation.text(rem), animation.width(rem));
+            let height = if text.is_empty() { width } else { 1.4 * size };
+            let class = classes!("cargo", term_class(animation.entries.term));
+            html! {
+                <g key={animation.serial} {class} ref={animation.element.clone()}>
+                    <rect x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx="3" />
+                    <text y={px(0.33 * size)}>{ text.to_owned() }</text>
+                </g>
+            }
+        };
+        html! { <g aria-hidden="true">{ for self.animations.iter().map(animation) }</g> }
+    }
+}

@@ -1,0 +1,158 @@
+//! A self-contained cluster view for screens other than the [stage](crate::app::stage), such as the first screen and
+//! *Practice*. It measures its own size, lays out the picture that it is given, and runs its own animation loop.
+
+use super::drawing::ClusterView;
+use super::svg::ClusterInput;
+use super::viewport::Viewport;
+use crate::app::common::ui::browser;
+use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
+use crate::app::stage::cluster::view::clients::NamedClient;
+use crate::app::stage::cluster::view::picture::Picture;
+use crate::raft::{ReplicaId, ReplicaSet};
+use gloo_events::EventListener;
+use gloo_render::{AnimationFrame, request_animation_frame};
+use gloo_utils::window;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct StandaloneClusterProps {
+    pub picture: Picture,
+    /// The log entries to draw on the arrows.
+    #[prop_or_default]
+    pub entries_by_message: CarriedEntriesByMessage,
+    pub at_us: u64,
+    /// Whether changes appear without animation.
+    pub is_still: bool,
+    /// Present while the run plays. It receives the elapsed milliseconds on each frame, and returns the virtual time,
+    /// or `None` if the owner is about to render another picture.
+    #[prop_or_default]
+    pub on_frame: Option<Callback<f64, Option<u64>>>,
+    #[prop_or_default]
+    pub selected: ReplicaSet,
+    /// The nodes that the text beside it is about.
+    #[prop_or_default]
+    pub referenced: ReplicaSet,
+    #[prop_or_default]
+    pub clients: Rc<[NamedClient]>,
+    /// Whether selecting a node answers a question.
+    #[prop_or_default]
+    pub is_asking: bool,
+    /// Present if nodes can be selected.
+    #[prop_or_default]
+    pub on_select: Option<Callback<ReplicaId>>,
+}
+
+pub enum StandaloneClusterMsg {
+    /// An animation frame, with its timestamp in milliseconds.
+    Frame(f64),
+    Resized,
+}
+
+pub struct StandaloneCluster {
+    viewport: Viewport,
+    /// The virtual time on screen, which advances between renders.
+    at_us: u64,
+    frame: Option<AnimationFrame>,
+    /// The timestamp of the previous frame of playback.
+    frame_ms: Option<f64>,
+    _resize: EventListener,
+}
+
+impl StandaloneCluster {
+    fn lay_out(&mut self, props: &StandaloneClusterProps) {
+        self.viewport.badges = props.picture.badges.as_slice().into();
+        self.viewport.motion.set_carried_entries(props.entries_by_message.clone());
+        self.viewport.lay_out(&props.picture.scene, self.at_us, &[]);
+    }
+
+    fn request_frame(ctx: &Context<Self>) -> AnimationFrame {
+        let scope = ctx.link().clone();
+        request_animation_frame(move |now_ms| scope.send_message(StandaloneClusterMsg::Frame(now_ms)))
+    }
+
+    /// Draws one frame, and requests another if anything is still moving.
+    fn animate(&mut self, ctx: &Context<Self>) {
+        let (Some(layout), props) = (&self.viewport.layout, ctx.props()) else { return };
+        let is_moving =
+            self.viewport.motion.draw(&props.picture.scene, layout, self.at_us, browser::now_ms(), props.is_still);
+        self.frame = (is_moving || props.on_frame.is_some()).then(|| Self::request_frame(ctx));
+    }
+
+    /// Lets the owner advance the run, and draws the new virtual time.
+    fn next_frame(&mut self, ctx: &Context<Self>, now_ms: f64) {
+        if let Some(on_frame) = &ctx.props().on_frame {
+            let elapsed_ms = self.frame_ms.replace(now_ms).map_or(0.0, |last_ms| now_ms - last_ms);
+            let Some(at_us) = on_frame.emit(elapsed_ms) else {
+                // Yew skips the render if the properties are equal, so playback cannot depend on it.
+                self.frame = Some(Self::request_frame(ctx));
+                return;
+            };
+            self.at_us = at_us;
+        }
+        self.animate(ctx);
+    }
+}
+
+impl Component for StandaloneCluster {
+    type Message = StandaloneClusterMsg;
+    type Properties = StandaloneClusterProps;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let scope = ctx.link().clone();
+        Self {
+            viewport: Viewport::default(),
+            at_us: ctx.props().at_us,
+            frame: None,
+            frame_ms: None,
+            _resize: EventListener::new(&window(), "resize", move |_| {
+                scope.send_message(StandaloneClusterMsg::Resized)
+            }),
+        }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &StandaloneClusterProps) -> bool {
+        self.at_us = ctx.props().at_us;
+        self.frame_ms.take_if(|_| ctx.props().on_frame.is_none());
+        self.lay_out(ctx.props());
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: StandaloneClusterMsg) -> bool {
+        match msg {
+            StandaloneClusterMsg::Frame(now_ms) => self.next_frame(ctx, now_ms),
+            StandaloneClusterMsg::Resized => self.lay_out(ctx.props()),
+        }
+        matches!(msg, StandaloneClusterMsg::Resized)
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let StandaloneClusterProps { picture, selected, referenced, clients, is_asking, on_select, .. } = ctx.props();
+        let motion = self.viewport.motion.clone();
+        let on_node = on_select.clone().unwrap_or_default();
+        let on_press = Callback::from(move |press| {
+            if let ClusterInput::Select(Selected::Node(id)) = press {
+                on_node.emit(id);
+            }
+        });
+        html! {
+            <div inert={on_select.is_none()}>
+                if let Some(layout) = &self.viewport.layout {
+                    <ClusterView scene={Rc::new(picture.scene.clone())} layout={layout.clone()} {motion} selected={None} pointed={*selected}
+                        badges={self.viewport.badges.clone()} size={(layout.ground().width, layout.ground().height)}
+                        referenced={*referenced} clients={clients.clone()} is_asking={*is_asking} {on_press} />
+                } else {
+                    <svg class="stage" ref={motion.svg()} />
+                }
+            </div>
+        }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        self.animate(ctx);
+        if self.viewport.measure() {
+            ctx.link().send_message(StandaloneClusterMsg::Resized);
+        }
+    }
+}

@@ -1,0 +1,118 @@
+//! The possible texts of an arrow's label, from the longest to the shortest. Details are dropped for lack of space, but
+//! the name of an RPC is never cut.
+//!
+//! They are derived from [`Flight::says`], which has the RPC and its term, such as `RequestVote t2`. A response has a
+//! second line with a check mark or a cross, and its outcome.
+//!
+//! A vote and its request name their candidate, so that rivals can be told apart without colour.
+
+use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::label;
+use std::rc::Rc;
+
+const APPEND_ENTRIES: &str = "AppendEntries";
+const PRE_VOTE: &str = "PreVote";
+const VOTE_REQUESTS: [&str; 3] = ["RequestVote", "Vote", PRE_VOTE];
+
+pub struct LabelTexts {
+    /// The possible texts, longest first.
+    pub texts: Vec<String>,
+    /// The check mark or cross of a response.
+    pub mark: String,
+    pub names_candidate: bool,
+}
+
+/// Whether two requests are copies of one broadcast, and are alike in whether they were lost, held or manipulated.
+pub fn is_same_broadcast(one: &Flight, other: &Flight) -> bool {
+    let broadcast_key = |flight: &Flight| {
+        (flight.from, flight.flight_us.0, flight.lost.is_some(), flight.held.is_some(), flight.is_touched)
+    };
+    matches!(one.manner, MessageStyle::REQUEST | MessageStyle::HEARTBEAT)
+        && broadcast_key(one) == broadcast_key(other)
+        && one.says == other.says
+}
+
+/// A title with the number of arrows that it is for.
+pub fn with_count(title: &str, copies: usize) -> String {
+    if copies > 1 { format!("{title} ×{copies}") } else { title.to_owned() }
+}
+
+pub fn without_count(title: &str) -> &str {
+    title.split_once(" ×").map_or(title, |(name, _)| name)
+}
+
+/// The name of a request. Its term is added if some node is already in a later one.
+fn request_names(flight: &Flight, scene: &Scene) -> Vec<String> {
+    let is_append_request = |it: &Rc<Flight>| it.manner == MessageStyle::REQUEST && it.says.starts_with(APPEND_ENTRIES);
+    if flight.manner == MessageStyle::HEARTBEAT && !scene.flights.iter().any(is_append_request) {
+        return vec![label!("arrow-heartbeat")];
+    }
+    // The entries travel with the arrow, so the label does not repeat them.
+    let title = flight.says.split(" [").next().unwrap_or_default();
+    let is_term = |word: &str| word.strip_prefix(['t', 'e']).is_some_and(|text| text.parse::<u32>().is_ok());
+    let name = title.rsplit_once(' ').filter(|(_, last)| is_term(last)).map_or(title, |(name, _)| name);
+    let is_stale = scene.nodes.iter().any(|node| node.term > flight.term);
+    let names = is_stale.then_some(title).into_iter().chain([name]).map(str::to_owned);
+    let Some(node) = candidate_label(flight, scene) else { return names.collect() };
+    // Where the name and the candidate do not both fit, the candidate matters more only if it has a rival.
+    let has_rival = scene.nodes.iter().any(|other| other.id != flight.from && other.votes.is_some());
+    let shorter = if has_rival {
+        vec![
+            label!("arrow-vote-request", vote = vote_name(flight), node = node),
+            label!("arrow-short-request", node = node),
+        ]
+    } else {
+        vec![name.to_owned()]
+    };
+    names.map(|name| label!("arrow-request-for", request = name, node = node)).chain(shorter).collect()
+}
+
+fn vote_name(flight: &Flight) -> String {
+    if flight.says.starts_with(PRE_VOTE) { label!("callout-pre-vote") } else { label!("callout-vote") }
+}
+
+/// The label of the node that a vote or a pre-vote is for.
+fn candidate_label<'a>(flight: &Flight, scene: &'a Scene) -> Option<&'a str> {
+    let name = flight.says.split([' ', '\n']).next()?;
+    let id = if flight.manner == MessageStyle::REQUEST { flight.from } else { flight.to };
+    let node = scene.nodes.iter().find(|node| node.id == id).filter(|_| VOTE_REQUESTS.contains(&name))?;
+    Some(&node.label)
+}
+
+/// The outcome of a vote or a pre-vote, with its candidate.
+fn vote_outcomes(flight: &Flight, node: &str) -> Vec<String> {
+    let vote = vote_name(flight);
+    let messages = if flight.is_no { ["arrow-no-vote-for", "arrow-not-for"] } else { ["arrow-vote-for", "arrow-for"] };
+    messages
+        .map(|message| label!(message, vote = vote.as_str(), node = node))
+        .into_iter()
+        .chain([String::new()])
+        .collect()
+}
+
+impl LabelTexts {
+    /// The texts for one message. `labelled` are the messages of the scene that have a label already.
+    pub fn new(flight: &Flight, scene: &Scene, labelled: &[Rc<Flight>]) -> Self {
+        let (mut texts, mut mark) = if let Some((_, outcome)) = flight.says.split_once('\n') {
+            let (mark, text) = outcome.split_once(' ').unwrap_or((outcome, ""));
+            let range = text.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
+            let text = range.map_or_else(|| text.to_owned(), |range| label!("arrow-offsets", range = range));
+            // A routine response is spelled out once.
+            let is_routine = flight.says.starts_with(APPEND_ENTRIES) && !flight.is_no || flight.is_quiet;
+            let is_repeated = is_routine && labelled.iter().any(|other| other.says == flight.says);
+            let shorter = flight.is_no.then(|| label!("arrow-rejected"));
+            let general = || (!is_repeated).then_some(text).into_iter().chain(shorter).chain([String::new()]).collect();
+            (candidate_label(flight, scene).map_or_else(general, |node| vote_outcomes(flight, node)), mark)
+        } else {
+            (request_names(flight, scene), "")
+        };
+        if let Some(status) = flight.held.map(|_| label!("arrow-held")).or(flight.lost.map(|_| label!("arrow-lost"))) {
+            texts = texts.iter().filter(|text| !text.is_empty()).map(|text| format!("{text} · {status}")).collect();
+            texts.push(status);
+            mark = "";
+        }
+        texts.dedup();
+        Self { texts, mark: mark.to_owned(), names_candidate: candidate_label(flight, scene).is_some() }
+    }
+}

@@ -1,0 +1,70 @@
+//! The log entries that messages carry. The cluster view draws them as one small box behind each arrowhead, and
+//! animates that box from the sender's log to the receiver's.
+
+use super::arrows::DETAILED_NODES_MAX;
+use super::messages::Flight;
+use crate::app::common::view::rpc::{MessageId, carried_entries};
+use crate::app::common::view::wording::{self, language};
+use crate::explain::{entry_on, is_same};
+use crate::label;
+use crate::raft::Payload;
+use crate::session::Session;
+use std::collections::BTreeMap;
+
+/// The entries of one message, drawn as the first of them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CarriedEntries {
+    pub term: u32,
+    /// The command or the term of a single entry, or else the number of entries.
+    pub text: String,
+    /// The offset at which it leaves the sender's log, if that is known.
+    pub offset: Option<u64>,
+    /// The offset and the term of the first entry that the receiver lacks.
+    pub first_new: Option<(u64, u32)>,
+}
+
+pub type CarriedEntriesByMessage = BTreeMap<MessageId, CarriedEntries>;
+
+impl CarriedEntries {
+    /// A box with only the term of the message's first entry, for when no session is at hand. `None` without entries.
+    pub fn of(flight: &Flight) -> Option<Self> {
+        flight.entries.first().map(|&term| Self { term, text: String::new(), offset: None, first_new: None })
+    }
+}
+
+/// The entries of all messages in flight; none in a large cluster, which has no room for them.
+pub fn entries_by_message(session: &Session) -> CarriedEntriesByMessage {
+    let (sim, prefix) = (session.sim(), wording::term_prefix(wording::words(session)));
+    if usize::from(sim.replicas()) > DETAILED_NODES_MAX {
+        return CarriedEntriesByMessage::new();
+    }
+    let by_message = sim.flights().filter_map(|(key, flight)| {
+        let records = carried_entries(&flight.message, key.from)?;
+        let (first, rest) = records.entries().split_first()?;
+        let terminology = wording::words(session);
+        let text = match first.payload {
+            _ if !rest.is_empty() => {
+                label!(
+                    "arrow-entries",
+                    count = rest.len() + 1,
+                    entry_word = terminology.entry,
+                    entries_word = terminology.entries
+                )
+            }
+            Payload::Set { .. } => language().short_payload(first.payload),
+            Payload::NoOp => "no-op".to_owned(),
+            Payload::Members { .. } | Payload::Voters { .. } => label!("arrow-configuration"),
+            _ => format!("{prefix}{}", first.epoch),
+        };
+
+        let receiver_lacks =
+            |&(offset, entry): &(u64, _)| !entry_on(sim, key.to, offset).is_some_and(|own| is_same(own, entry));
+        let first_new = (records.base()..)
+            .zip(records.entries().iter().copied())
+            .find(receiver_lacks)
+            .map(|(offset, entry)| (offset, entry.epoch));
+        let carried = CarriedEntries { term: first.epoch, text, offset: Some(records.base()), first_new };
+        Some(((key.from, key.to, key.number), carried))
+    });
+    by_message.collect()
+}

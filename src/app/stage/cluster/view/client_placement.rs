@@ -1,0 +1,168 @@
+//! The layout for lessons with two named clients. The clients are in the upper corners, each below its
+//! [receipts](crate::app::stage::cluster::view::clients::Receipt), and up to five nodes are between and below them.
+//!
+//! Together they form a convex polygon, so every client reaches every node in a straight line, and one [partition
+//! line](crate::app::stage::cluster::view::partitions) can separate any node, with one client, from the rest.
+
+use super::partitions::{PartitionLines, bezier_curve};
+use super::placement::{Placement, Point, Rect, StageArea, distance, float, interpolate};
+use super::shapes::polar_point;
+
+/// The following lengths are in units of the font size of a receipt.
+const RECEIPTS_HALF_WIDTH: f64 = 6.0;
+const RECEIPTS_HEIGHT: f64 = 5.3;
+const FIGURE_RADIUS: f64 = 1.5;
+const PICTURE_HEIGHT: f64 = 33.0;
+const CLIENT_DISTANCE_MAX: f64 = 19.0;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct ClientPlacement {
+    /// The centre of each client's figure, left first.
+    pub clients: [Point; 2],
+    pub font_size: f64,
+}
+
+/// The centres of the nodes and their radius, for the space between the clients and the y coordinate `bottom`.
+fn node_centres(count: usize, area: &StageArea, client_placement: &ClientPlacement, bottom: f64) -> (Vec<Point>, f64) {
+    let (StageArea { width, rem, .. }, font_size, top) =
+        (*area, client_placement.font_size, client_placement.clients[0].1);
+    let middle = width / 2.0;
+    if count <= 2 {
+        // The stored value is drawn below the node.
+        let radius = (4.2 * font_size).min(0.115 * width).min(0.2 * (bottom - top));
+        let y = (bottom - 2.2 * radius).min(top + 4.0 * radius);
+        let offset_x = if count == 1 { 0.0 } else { (0.28 * width).min(2.6 * radius) };
+        return ([(middle - offset_x, y), (middle + offset_x, y)][..count].to_vec(), radius);
+    }
+    let radius = (3.2 * font_size).min(0.095 * width).min(0.155 * (bottom - top)) * if count > 3 { 0.85 } else { 1.0 };
+    let last_y = bottom - 1.1 * radius - 1.5 * rem;
+    // The first node is as far below the clients as the arrows between the nodes allow.
+    let first_y = (last_y - 5.5 * radius).clamp(top - 0.4 * radius, top + radius);
+    // The others are on the lower part of a ring.
+    let gap = if count == 3 { 0.36 } else { 0.27 };
+    let arc: Vec<Point> =
+        (0..count - 1).map(|at| polar_point(1.0, gap + (1.0 - 2.0 * gap) * float(at) / float(count - 2))).collect();
+    let depth = arc.iter().map(|&(_, y)| y + 1.0).fold(0.0, f64::max);
+    let half_width = (middle - 2.1 * radius).min(float(count) * 1.15 * radius);
+    let others =
+        arc.iter().map(|(x, y)| (middle + half_width * x / arc[0].0, first_y + (last_y - first_y) * (y + 1.0) / depth));
+    ([(middle, first_y)].into_iter().chain(others).collect(), radius)
+}
+
+fn centroid(points: &[Point]) -> Point {
+    let (x, y) = points.iter().fold((0.0, 0.0), |(x, y), point| (x + point.0, y + point.1));
+    (x / float(points.len()), y / float(points.len()))
+}
+
+impl ClientPlacement {
+    /// Places the two clients and `count` nodes.
+    pub(super) fn arrange(count: usize, area: &StageArea) -> (Self, Placement) {
+        let StageArea { width, height, rem, .. } = *area;
+        let font_size = (width / 30.0).min(height / 22.0).clamp(0.75 * rem, 1.125 * rem);
+        let margin = (height - PICTURE_HEIGHT * font_size).max(0.0) / 2.0;
+        let offset_x = (width / 2.0 - RECEIPTS_HALF_WIDTH * font_size - 2.0).min(CLIENT_DISTANCE_MAX * font_size);
+        let y = margin + (RECEIPTS_HEIGHT + FIGURE_RADIUS) * font_size;
+        let client_placement = Self { clients: [(width / 2.0 - offset_x, y), (width / 2.0 + offset_x, y)], font_size };
+        let (spots, radius) = node_centres(count, area, &client_placement, height - margin);
+        (client_placement, Placement { spots, radius, low_radius: radius, client: None })
+    }
+
+    pub const fn figure_radius(&self) -> f64 {
+        FIGURE_RADIUS * self.font_size
+    }
+
+    /// The figures and the space for their receipts.
+    pub fn areas(&self) -> impl Iterator<Item = Rect> {
+        let (font_size, radius) = (self.font_size, self.figure_radius());
+        let half = (RECEIPTS_HALF_WIDTH * font_size, RECEIPTS_HEIGHT * font_size / 2.0);
+        self.clients.into_iter().zip([-1.0, 1.0]).flat_map(move |((x, y), outward)| {
+            let named_figure =
+                Rect { centre: (x + outward * 1.6 * font_size, y), half: (radius + 1.2 * font_size, 0.8 * radius) };
+            [named_figure, Rect { centre: (x, y - radius - half.1), half }]
+        })
+    }
+
+    /// The lines, or cuts, that show a partition. They leave the polygon between neighbours on different sides. `sides`
+    /// has the side of each node, and `client_sides` that of each client.
+    pub(super) fn partition_lines(
+        &self,
+        sides: &[usize],
+        client_sides: [usize; 2],
+        placement: &Placement,
+        area: &StageArea,
+    ) -> PartitionLines {
+        let [left, right] = [0, 1].map(|index| (self.clients[index], client_sides[index]));
+        let mut clockwise: Vec<_> = placement.spots.iter().copied().zip(sides.iter().copied()).collect();
+        if clockwise.len() == 2 {
+            clockwise.splice(1..1, [left, right]);
+        } else {
+            clockwise.insert(1, right);
+            clockwise.push(left);
+        }
+        // Around one of three nodes, the cut must not reach the link from the other side's client to its far node.
+        let is_alone = |side| sides.len() > 2 && sides.iter().filter(|&&other| other == side).count() == 1;
+        let alone: Vec<_> = placement.spots.iter().zip(sides).filter(|&(_, &side)| is_alone(side)).collect();
+        let middle = centroid(&placement.spots);
+        let junction = if let [(&node, _)] = alone[..] { interpolate(node, middle, 0.5) } else { middle };
+        let pairs = clockwise.iter().zip(clockwise.iter().cycle().skip(1));
+        // Each cut crosses an edge at a right angle. An exit is its end outside the polygon, and that crossing.
+        let exits = pairs.filter(|((_, side), (_, next_side))| side != next_side).map(|(&(from, _), &(to, _))| {
+            // A figure is smaller than a node, so the cut runs nearer to it.
+            let is_client = |point| f64::from(u8::from(self.clients.contains(&point)));
+            let crossing = interpolate(from, to, 0.5 + 0.12 * (is_client(to) - is_client(from)));
+            let scale = 2.0 * placement.radius / distance(from, to);
+            let (x, y) = (crossing.0 + (to.1 - from.1) * scale, crossing.1 - (to.0 - from.0) * scale);
+            [(x.min(area.width - 10.0).max(10.0), y.min(area.height - 10.0).max(10.0)), crossing]
+        });
+        let lines = match exits.collect::<Vec<_>>().as_slice() {
+            &[[start, first], [end, second]] => {
+                // With this control point, the middle of the curve is the junction.
+                let control = interpolate(
+                    interpolate(interpolate(start, end, 0.5), interpolate(first, second, 0.5), 5.0 / 6.0),
+                    junction,
+                    1.6,
+                );
+                vec![bezier_curve(&[start, first, control, control, second, end])]
+            }
+            all => all.iter().map(|&[start, crossing]| bezier_curve(&[start, crossing, junction])).collect(),
+        };
+        PartitionLines::of_lines(lines, placement, area)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::stage::cluster::view::placement::distance_to_segment;
+
+    #[test]
+    fn a_cut_crosses_exactly_the_links_between_its_sides_and_stays_clear_of_the_nodes() {
+        let partitions: [(&[usize], _); 4] =
+            [(&[0, 1], [0, 1]), (&[0, 1, 1], [0, 1]), (&[0, 1, 0], [0, 1]), (&[1, 1, 0], [0, 1])];
+        for (width, height) in [(1_016.0, 545.0), (590.0, 600.0), (390.0, 380.0), (390.0, 270.0), (310.0, 340.0)] {
+            let area = StageArea { width, height, rem: 16.0, has_nav: false, has_client: true };
+            for (sides, client_sides) in partitions {
+                let (client_placement, placement) = ClientPlacement::arrange(sides.len(), &area);
+                let partition_lines = client_placement.partition_lines(sides, client_sides, &placement, &area);
+                let nodes = placement.spots.iter().copied().zip(sides.iter().copied());
+                let all: Vec<_> = nodes.clone().chain(client_placement.clients.into_iter().zip(client_sides)).collect();
+                for ((node, side), (other, other_side)) in nodes.flat_map(|node| all.iter().map(move |&it| (node, it)))
+                {
+                    // Arrows run beside the straight line, and so never through a corner of the cut.
+                    let crossings: Vec<_> = partition_lines.crossings(node, (other.0 + 0.1, other.1 + 0.3)).collect();
+                    let context = format!("{width}x{height} {sides:?}: {node:?} to {other:?}");
+                    assert_eq!(crossings.len(), usize::from(side != other_side), "{context}");
+                    assert!(
+                        crossings.iter().all(|fraction| fraction * distance(node, other) > 1.2 * placement.radius),
+                        "{context}"
+                    );
+                    let mut between = placement.spots.iter().filter(|&&spot| spot != node && spot != other);
+                    assert!(
+                        between.all(|&spot| distance_to_segment(spot, node, other) > placement.radius),
+                        "{context}"
+                    );
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,169 @@
+//! Handles the toolbar. Some buttons act at once. Others, such as *Crash*, activate a [`Tool`] that waits for the user
+//! to select a node.
+
+use super::RunControl;
+use crate::app::common::model::environment::PageEnvironment;
+use crate::app::common::view::flights::message_of;
+use crate::app::common::view::wording;
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected, commands};
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::addition::Addition;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::offer::Offer;
+use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
+use crate::label;
+use crate::lesson::challenge::Tool;
+use crate::lesson::story::leaders;
+use crate::outcome::contest::{tie, two_candidates};
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::sim::{Command, Sim};
+
+/// The node itself if it is a leader, or else the latest leader on its side of the partition.
+fn leader_for(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
+    let same_side = leaders(sim).filter(|&(id, _)| !sim.groups().are_apart(id, node));
+    same_side.max_by_key(|&(id, term)| (id == node, term)).map(|(id, _)| id)
+}
+
+impl RunControl<'_> {
+    pub(crate) fn update_toolbar(&mut self, msg: ToolbarMsg, environment: &mut dyn PageEnvironment) {
+        let Some(session) = self.runs.session().filter(|_| self.context().offers_actions()) else { return };
+        let (sim, can_split) = (session.sim(), self.context().can_split());
+        self.view_state.deselect();
+        let action = match (msg, self.toolbar.tool) {
+            (ToolbarMsg::Dismiss, _) => return self.toolbar.cancel(),
+            (ToolbarMsg::Use(tool), Some(current)) if tool == current => return self.toolbar.cancel(),
+            (ToolbarMsg::Use(NodeTool::Write), _) if sim.groups().last() == 0 && leaders(sim).count() < 2 => {
+                ClusterAction::Write
+            }
+            (ToolbarMsg::Use(NodeTool::Partition), _) if sim.replicas() == 1 => {
+                return self.refuse(label!("toolbar-one-node"));
+            }
+            (ToolbarMsg::Use(tool), _) => {
+                self.toolbar.cancel();
+                return self.toolbar.tool = Some(tool);
+            }
+            (ToolbarMsg::Read, _) if session.base().protocol.answers_clients() => ClusterAction::Read,
+            (ToolbarMsg::Read, _) => return self.refuse(label!("toolbar-no-reads")),
+            (ToolbarMsg::Messages, _) => {
+                return match sim.pending().into_iter().find(|event| message_of(event.name).is_some()) {
+                    Some(event) => self.view_state.select_event(event.name),
+                    None => self.refuse(label!("toolbar-no-messages")),
+                };
+            }
+            (ToolbarMsg::Pick(node), Some(NodeTool::OnNode(kind))) => return self.use_on_node(kind, node, environment),
+            (ToolbarMsg::Heal, _) => ClusterAction::HEAL,
+            (ToolbarMsg::AddNode, _) if self.context().challenge_attempt().is_some() => {
+                return self.refuse(label!("challenge-not-allowed"));
+            }
+            (ToolbarMsg::AddNode, _) => return self.add_node(environment),
+            (ToolbarMsg::TwoCandidates, _) => {
+                return self.start_contested_election(
+                    two_candidates(session),
+                    "toolbar-no-two-candidates",
+                    environment,
+                );
+            }
+            (ToolbarMsg::Tie, _) => return self.start_contested_election(tie(session), "toolbar-no-tie", environment),
+            (ToolbarMsg::SplitVote, _) => return self.time_out_all(environment),
+            (ToolbarMsg::Pick(node), Some(NodeTool::Write)) => match leader_for(sim, node) {
+                Some(leader) => ClusterAction::WriteHere(leader),
+                None => return self.refuse(label!("toolbar-no-leader", node = wording::node(session, node))),
+            },
+            (ToolbarMsg::Pick(node), Some(NodeTool::Crash)) if sim.replica(node).is_some() => {
+                ClusterAction::Crash(node)
+            }
+            (ToolbarMsg::Pick(node), Some(NodeTool::Crash)) => ClusterAction::Start { node, is_wiped: false },
+            (ToolbarMsg::Pick(node), Some(NodeTool::Partition)) => {
+                let (picked, node) = (self.toolbar.picked, ReplicaSet::only(node));
+                return self.toolbar.picked = picked.union(node).without(picked.intersection(node));
+            }
+            (ToolbarMsg::Split, _) if can_split => {
+                ClusterAction::CutOff { nodes: self.toolbar.picked, with_client: false }
+            }
+            (ToolbarMsg::Pick(_) | ToolbarMsg::Split, _) => return,
+        };
+        self.perform_actions(commands(session, action), environment);
+    }
+
+    /// Performs the node's action of this kind. If it has several, the inspector offers them.
+    fn use_on_node(&mut self, kind: Tool, node: ReplicaId, environment: &mut dyn PageEnvironment) {
+        let Some(session) = self.runs.session() else { return };
+        let mut offers = self.context().actions_on(Selected::Node(node));
+        offers.retain(|offer| offer.kind() == Some(kind));
+        match offers.as_slice() {
+            [] => {
+                let id = if kind == Tool::Timeout { "toolbar-no-timer" } else { "toolbar-not-applicable" };
+                self.toolbar.refusal = Some(label!(id, node = wording::node(session, node)));
+            }
+            [Offer { effect: Effect::Perform(actions), .. }] => self.perform_actions(actions.clone(), environment),
+            _ => {
+                self.toolbar.cancel();
+                self.view_state.select(Some(Selected::Node(node)));
+            }
+        }
+    }
+
+    /// Cancels the active tool, and shows why the action is not possible.
+    pub(crate) fn refuse(&mut self, reason: String) {
+        if self.context().challenge_attempt().is_some() {
+            // On a phone, the panel that offered the action would cover the reason.
+            self.view_state.close();
+        }
+        self.toolbar.cancel();
+        self.toolbar.refusal = Some(reason);
+    }
+
+    /// Performs the commands that set up an election between rival candidates. If there are none, it shows the message
+    /// with the Fluent id `refusal_id`.
+    fn start_contested_election(
+        &mut self,
+        script: Option<Vec<Command>>,
+        refusal_id: &str,
+        environment: &mut dyn PageEnvironment,
+    ) {
+        match script {
+            Some(commands) => self.perform_actions(commands, environment),
+            None => self.refuse(label!(refusal_id)),
+        }
+    }
+
+    /// Fires the election timers of all nodes that are not paused, to provoke a split vote.
+    fn time_out_all(&mut self, environment: &mut dyn PageEnvironment) {
+        let Some(session) = self.runs.session() else { return };
+        let unpaused = session.sim().ids().filter(|&id| !session.sim().is_paused(id));
+        let timeouts: Vec<_> = unpaused.flat_map(|id| commands(session, ClusterAction::TimeOut(id))).collect();
+        if timeouts.len() < 2 {
+            return self.refuse(label!("toolbar-too-few-timers"));
+        }
+        self.perform_actions(timeouts, environment);
+    }
+
+    /// Plans the addition of a voter, and plays it.
+    fn add_node(&mut self, environment: &mut dyn PageEnvironment) {
+        let pending_end = self.context().addition().map(|addition| addition.end);
+        let Some(session) = self.runs.session_mut() else { return };
+        let branch = session.branch();
+        // A second request continues where the first one ends.
+        let mut start = session.clone();
+        if let Some(end) = pending_end {
+            start.seek(end);
+        }
+        let addition = match Addition::plan(&start) {
+            Ok((planned, addition)) => {
+                *session = planned;
+                addition
+            }
+            Err(refusal) => {
+                let reason = refusal.text(session);
+                return self.refuse(reason);
+            }
+        };
+        if !self.playback.is_playing() {
+            self.playback.update(TimeMsg::PlayTo(addition.end), session);
+        }
+        let progress = Some((addition, session.branch()));
+        self.view_state.move_on();
+        self.finish_action(branch, None, environment);
+        self.toolbar.addition = progress;
+    }
+}

@@ -1,0 +1,148 @@
+//! Plays a [walkthrough](crate::lesson::walkthrough::Walkthrough): a presentation that a user has put together, in
+//! which each *step* is a moment of some run or an included lesson. It also starts the goal that a shared link can set.
+//! Both use the lesson player.
+
+use super::RunControl;
+use crate::app::common::model::environment::PageEnvironment;
+use crate::app::stage::run::model::lesson_player::{LessonPlayer, missing_lesson_text};
+use crate::app::stage::run::model::protocol_view::{PANE_NAMES, Pane};
+use crate::label;
+use crate::lesson::walkthrough::{Step, Walkthrough};
+use crate::lesson::{Course, goal};
+use crate::text::{Failure, Notice};
+
+impl RunControl<'_> {
+    /// Starts a walkthrough. If it includes lessons that have not loaded, it waits for them.
+    pub(crate) fn play_walkthrough(&mut self, walkthrough: Walkthrough) {
+        let must_wait = self.units.is_empty() && walkthrough.steps.iter().any(Step::is_lesson);
+        self.start_walkthrough(walkthrough, 0);
+        self.lesson_player.awaited_step = must_wait.then_some(0);
+        self.report_missing_lesson();
+    }
+
+    /// Continues a walkthrough that has waited for its lessons. If they failed to load, its own steps still play.
+    pub(crate) fn stop_waiting_for_lessons(&mut self) {
+        if let Some((index, walkthrough)) = self.lesson_player.awaited_step().zip(self.context().walkthrough().cloned())
+        {
+            let overlay = self.view_state.overlay();
+            self.start_walkthrough(walkthrough, index);
+            self.view_state.show(overlay);
+            self.report_missing_lesson();
+        }
+    }
+
+    fn start_walkthrough(&mut self, walkthrough: Walkthrough, index: usize) {
+        if let Some(mut course) = Course::of_walkthrough(walkthrough, self.units) {
+            course.go_to(index);
+            self.lesson_player.start(course);
+            self.view_state.close();
+            self.seek_to_chapter();
+            self.start_passage();
+        }
+    }
+
+    /// Warns at the start, so that a lecturer does not first learn of a missing lesson in front of the class.
+    fn report_missing_lesson(&mut self) {
+        let course = self.lesson_player.course().filter(|_| self.lesson_player.awaited_step.is_none());
+        let missing = course.and_then(|it| it.missing_references().find(|&origin| origin != it.origin()));
+        if let Some(text) = missing.and_then(missing_lesson_text) {
+            *self.notice = Some(Notice::Failed(Failure::Walkthrough(text)));
+        }
+    }
+
+    /// Goes to a step, counted from 1, or to the nearest one. An open panel stays open.
+    pub(crate) fn go_to_walkthrough_step(&mut self, number: usize) {
+        let Some(course) = self.lesson_player.course_mut().filter(|course| course.walkthrough().is_some()) else {
+            return;
+        };
+        let index = number.saturating_sub(1);
+        course.go_to(index);
+        (self.lesson_player.entered_step, self.lesson_player.awaited_step) =
+            (None, self.lesson_player.awaited_step.and(Some(index)));
+        self.seek_to_chapter();
+        self.start_passage();
+    }
+
+    /// Resets the run and the view when a walkthrough enters an included lesson. The lesson starts in the simple view,
+    /// unless its step names another.
+    pub(super) fn enter_included_lesson(&mut self) {
+        let Some(course) = &self.lesson_player.course else { return };
+        let Some(step) = course.walkthrough().map(|walkthrough| &walkthrough.steps[course.part()]) else { return };
+        if self.lesson_player.entered_step.replace(course.part()) != Some(course.part()) && step.is_lesson() {
+            let view = step.view.clone();
+            self.lesson_player.run_link.clear();
+            self.protocol_view.reset();
+            self.show_view(if view.is_empty() { "simple" } else { &view });
+        }
+    }
+
+    /// Opens the run of a step. If `is_animated` and that run passes through the moment on screen, it opens at that
+    /// moment, so that it can play on to the step. Returns false if the run cannot be opened.
+    pub(crate) fn load_step(&mut self, step: &Step, is_animated: bool) -> bool {
+        let target = match step.open() {
+            Ok(target) => target,
+            Err(error) => {
+                *self.notice = Some(Notice::CannotOpen(error));
+                return false;
+            }
+        };
+        if let Some(first_difference) = target.difference() {
+            *self.notice = Some(Notice::Differs(first_difference, target.actions().len()));
+        }
+        let continued = self.runs.session().filter(|_| is_animated).and_then(|current| target.at_moment_of(current));
+        self.runs.visit(continued.unwrap_or(target));
+        *self.compared_run = None;
+        self.protocol_view.reset();
+        self.show_view(&step.view);
+        true
+    }
+
+    /// Selects a view by its name in a URL or a step: `simple`, `protocol` or a pane. Other names change nothing.
+    pub(crate) fn show_view(&mut self, name: &str) {
+        match PANE_NAMES
+            .iter()
+            .find(|(_, pane_name)| *pane_name == name)
+            .map(|&(pane, _)| pane)
+            .or((name == "protocol").then_some(Pane::State))
+        {
+            Some(pane) => (self.view_state.is_close, self.protocol_view.pane) = (true, pane),
+            None => self.view_state.is_close &= name != "simple",
+        }
+    }
+
+    /// Previews one step without playing the walkthrough, in the user's own run if that contains its moment.
+    pub fn show_step(&mut self, step: &Step, environment: &mut dyn PageEnvironment) {
+        self.save_run(environment);
+        self.lesson_player.go_away();
+        if step.is_lesson() {
+            let course = Course::of_walkthrough(Walkthrough::new(String::new(), vec![step.clone()]), self.units);
+            if let Some(session) = course.and_then(|it| it.open().or_else(|| it.attempt()?.start())) {
+                self.runs.visit(session);
+                *self.compared_run = None;
+            }
+        } else if self.load_step(step, /* is_animated */ false) {
+            self.runs.return_to_own_moment();
+        }
+    }
+
+    pub fn end_walkthrough(&mut self) {
+        if self.context().walkthrough().is_some() {
+            *self.lesson_player = LessonPlayer::default();
+            self.runs.return_to_own_moment();
+        }
+        self.playback.stop();
+    }
+
+    /// Sets the task that a link's `goal` parameter names. A goal that is unknown or already met gets a notice instead.
+    pub(crate) fn set_goal(&mut self, name: &str) {
+        let Some(session) = self.runs.session_mut() else { return };
+        let Some((_, goal)) = goal::unmet(session).into_iter().find(|(other, _)| other == name) else {
+            return *self.notice = Some(Notice::Failed(Failure::IgnoredParameters("goal".into())));
+        };
+        // The sender's own solution may follow this moment.
+        session.forget_ahead();
+        if let Some(course) = Course::of_goal(session, goal, label!("goal")) {
+            self.lesson_player.start(course);
+        }
+    }
+}

@@ -1,0 +1,152 @@
+//! The state of the protocol view, the detailed alternative to the simple view: its selected tab, called a [`Pane`],
+//! and its display options.
+
+use super::view_state::{Overlay, ViewState};
+use crate::app::common::view::message_filter::Spacing;
+use crate::app::stage::cluster::model::actions::Selected;
+use crate::raft::Family;
+use crate::raft::checks::ProtocolRule;
+
+/// The width of an event in the sequence diagram at each zoom level, in rem.
+const EVENT_WIDTHS: [f64; 5] = [6.0, 3.2, 1.6, 0.8, 0.4];
+
+/// A tab of the protocol view.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Pane {
+    /// The pending events.
+    #[default]
+    Next,
+    /// The table of the nodes' logs and variables.
+    State,
+    Sequence,
+    Rules,
+    AllRules,
+    /// The state diagram.
+    States,
+    Election,
+    Entries,
+    Safety,
+    Statistics,
+    Executor,
+    /// The executors in both modes.
+    Modes,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ProtocolMsg {
+    Show(Pane),
+    Spacing(Spacing),
+    /// Shows more events in the sequence diagram if true, and fewer if false.
+    Zoom(bool),
+    /// The offset that the node table shows; `None` follows the events.
+    FirstEntry(Option<u64>),
+}
+
+#[derive(Clone, Debug)]
+pub struct ProtocolView {
+    pub pane: Pane,
+    pub spacing: Spacing,
+    /// An index into `EVENT_WIDTHS`.
+    zoom: usize,
+    pub(crate) first_entry: Option<u64>,
+    /// The selected subject, and whether its details are open. It is kept when *Share* opens, so that the link can
+    /// include it.
+    pub(crate) selection: Option<(Selected, bool)>,
+    /// The `select` parameter of a link whose run is still being replayed.
+    pub(crate) requested_selection: Option<String>,
+
+    /// The rule that a search has led to, until a tab is selected.
+    pub(crate) found_rule: Option<(Family, &'static ProtocolRule)>,
+    pub(crate) is_maximised: bool,
+    /// The executor picture needs more space, so it has its own setting, which is initially true.
+    is_executor_maximised: bool,
+}
+
+impl Default for ProtocolView {
+    fn default() -> Self {
+        Self {
+            pane: Pane::default(),
+            spacing: Spacing::default(),
+            zoom: 1,
+            first_entry: None,
+            selection: None,
+            requested_selection: None,
+
+            found_rule: None,
+            is_maximised: false,
+            is_executor_maximised: true,
+        }
+    }
+}
+
+impl ProtocolView {
+    pub fn update(&mut self, msg: ProtocolMsg) {
+        match msg {
+            ProtocolMsg::Show(pane) => (self.pane, self.found_rule) = (pane, None),
+            ProtocolMsg::Spacing(spacing) => self.spacing = spacing,
+            ProtocolMsg::Zoom(true) => self.zoom = (self.zoom + 1).min(EVENT_WIDTHS.len() - 1),
+            ProtocolMsg::Zoom(false) => self.zoom = self.zoom.saturating_sub(1),
+            ProtocolMsg::FirstEntry(first) => self.first_entry = first,
+        }
+    }
+
+    #[must_use]
+    pub fn selected(&self) -> Option<Selected> {
+        self.selection.map(|(selected, _)| selected)
+    }
+
+    const fn shows_executor(&self) -> bool {
+        matches!(self.pane, Pane::Executor | Pane::Modes)
+    }
+
+    /// Whether the panel of the selected tab is maximised.
+    #[must_use]
+    pub const fn fills_stage(&self) -> bool {
+        if self.shows_executor() { self.is_executor_maximised } else { self.is_maximised }
+    }
+
+    pub(crate) const fn maximise(&mut self, is_maximised: bool) {
+        if self.shows_executor() {
+            self.is_executor_maximised = is_maximised;
+        } else {
+            self.is_maximised = is_maximised;
+        }
+    }
+
+    /// How many events a sequence diagram of this width shows.
+    #[must_use]
+    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "clamped")]
+    pub fn event_count(&self, width_rem: f64) -> usize {
+        ((width_rem - 4.0) / EVENT_WIDTHS[self.zoom]).clamp(3.0, 200.0) as usize
+    }
+
+    /// Clears the state that belongs to the previous run.
+    pub(crate) fn reset(&mut self) {
+        (self.first_entry, self.found_rule) = (None, None);
+    }
+
+    /// Copies the selection from the view state, but keeps the previous one while *Share* is open.
+    pub(crate) fn sync_selection(&mut self, view_state: &ViewState) {
+        self.selection = match (view_state.chosen, view_state.overlay()) {
+            (Some(selected), _) => Some((selected, false)),
+            (None, Overlay::Details(selected)) => Some((selected, true)),
+            (None, Overlay::Share) => self.selection,
+            (None, _) => None,
+        };
+    }
+}
+
+/// The names of the panes in URLs and walkthroughs.
+pub const PANE_NAMES: [(Pane, &str); 11] = [
+    (Pane::State, "state"),
+    (Pane::Sequence, "sequence"),
+    (Pane::Rules, "rules"),
+    (Pane::AllRules, "all-rules"),
+    (Pane::States, "states"),
+    (Pane::Election, "election"),
+    (Pane::Entries, "entries"),
+    (Pane::Safety, "safety"),
+    (Pane::Statistics, "statistics"),
+    (Pane::Executor, "executor"),
+    (Pane::Modes, "modes"),
+];

@@ -1,0 +1,68 @@
+//! The state and the messages of the toolbar. An action such as *Crash* takes two clicks: its button activates a
+//! [`Tool`], and the user then selects the target node.
+
+use crate::app::stage::run::model::addition::Addition;
+use crate::lesson::challenge::Tool;
+use crate::raft::{ReplicaId, ReplicaSet};
+
+/// An action that is applied to the nodes that the user selects next.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NodeTool {
+    Write,
+    Crash,
+    Partition,
+    /// Any other kind of action on one node.
+    OnNode(Tool),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ToolbarMsg {
+    /// Starts an action, or cancels it if it is waiting for its target.
+    Use(NodeTool),
+    Read,
+    /// Inspects the first message in flight.
+    Messages,
+    Heal,
+    AddNode,
+    /// Fires the election timers of all nodes at once.
+    SplitVote,
+    /// Makes two nodes candidates in the same term.
+    TwoCandidates,
+    /// Like `TwoCandidates`, and divides the other voters evenly between the two.
+    Tie,
+    /// Selects a target.
+    Pick(ReplicaId),
+    /// Partitions the selected nodes from the others.
+    Split,
+    /// Cancels the action, or closes the hint.
+    Dismiss,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Toolbar {
+    /// The action that is waiting for its target.
+    pub(super) tool: Option<NodeTool>,
+    /// The nodes selected for a partition.
+    pub(super) picked: ReplicaSet,
+    /// Why the last action or target was not accepted.
+    pub(super) refusal: Option<String>,
+    /// The node that is being added, and the branch in which that happens.
+    pub(super) addition: Option<(Addition, u32)>,
+}
+
+impl Toolbar {
+    #[must_use]
+    pub const fn tool(&self) -> Option<NodeTool> {
+        self.tool
+    }
+
+    #[must_use]
+    pub const fn picked(&self) -> ReplicaSet {
+        self.picked
+    }
+
+    /// Ends the choice of a target, and removes a refusal. The progress of an addition stays.
+    pub(crate) fn cancel(&mut self) {
+        *self = Self { addition: self.addition.take(), ..Self::default() };
+    }
+}

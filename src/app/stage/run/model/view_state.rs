@@ -1,0 +1,369 @@
+//! [`ViewState`] holds what the user is looking at: the open panel, the selection, and whether the simple or the
+//! protocol view is shown.
+//!
+//! Two types describe the open panel. [`Panel`] is part of the released API, so it cannot get new variants, and the
+//! rest of the page uses [`Overlay`] instead. This file converts between them. Other programs can assign the public
+//! field `ViewState::panel`, so the open overlay has to be stored there whenever `Panel` has a variant for it.
+
+#![expect(clippy::disallowed_types, clippy::disallowed_fields, reason = "`ViewState::panel` is a released field")]
+
+use super::ending::Ending;
+use crate::app::common::model::route::Screen;
+use crate::app::common::view::flights::message_of;
+use crate::app::common::view::message_filter::{EventFilter, TrafficKinds};
+use crate::app::stage::cluster::model::actions::Selected;
+use crate::raft::ReplicaId;
+use crate::sim::EventName;
+use crate::text::GlossaryTerm;
+
+/// The content of the sidebar, or a screen that covers the page.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Panel {
+    /// No panel is open.
+    #[default]
+    Narration,
+    /// *Settings*, or a panel that has no variant of its own.
+    Menu,
+    Share,
+    /// The inspector of a subject, with *More* unfolded.
+    Details(Selected),
+    NewCluster,
+    /// The state editor.
+    Situation,
+    /// *Network and clients*.
+    Network,
+    /// *Branches*.
+    Futures,
+    Safety,
+    /// *Statistics*.
+    Costs,
+    /// *What if?*, which includes *Find a violation*.
+    Hunt,
+    /// *Import logs*.
+    Trace,
+    /// *Help*.
+    Marks,
+    /// The list of lessons.
+    Lessons,
+    /// The walkthrough editor.
+    Walkthrough,
+    Membership,
+}
+
+/// The panel beside the run, or the screen that covers it. It succeeds [`Panel`], which cannot grow.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Overlay {
+    #[default]
+    None,
+    Share,
+    Details(Selected),
+    NewCluster,
+    Network,
+    Disks,
+    Membership,
+    Branches,
+    Walkthrough,
+    Agenda,
+    Why,
+    Screen(Screen),
+}
+
+/// The overlays that [`Panel`] can name. It calls the others [`Panel::Menu`].
+const RELEASED_PANELS: [(Panel, Overlay); 12] = [
+    (Panel::Narration, Overlay::None),
+    (Panel::Share, Overlay::Share),
+    (Panel::NewCluster, Overlay::NewCluster),
+    (Panel::Situation, Overlay::STATE_EDITOR),
+    (Panel::Network, Overlay::Network),
+    (Panel::Futures, Overlay::Branches),
+    (Panel::Hunt, Overlay::Screen(Screen::WhatIf)),
+    (Panel::Trace, Overlay::Screen(Screen::CheckLogs)),
+    (Panel::Marks, Overlay::Screen(Screen::Help)),
+    (Panel::Lessons, Overlay::Screen(Screen::Lessons)),
+    (Panel::Walkthrough, Overlay::Walkthrough),
+    (Panel::Membership, Overlay::Membership),
+];
+
+impl Overlay {
+    pub const STATE_EDITOR: Self = Self::Screen(Screen::StateEditor);
+}
+
+impl Panel {
+    /// Whether it is a screen from the page header. The run's panel stays open underneath such a screen.
+    const fn is_header_screen(self) -> bool {
+        matches!(self, Self::Hunt | Self::Trace | Self::Marks | Self::Lessons)
+    }
+}
+
+/// How much of the past the event list shows.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tab {
+    /// Only the last event.
+    #[default]
+    Next,
+    /// *History*, with its filter.
+    Events,
+}
+
+/// A change to [`ViewState`].
+#[derive(Clone, Debug)]
+pub enum ViewMsg {
+    /// Selects a subject; selecting it again clears the selection.
+    Choose(Option<Selected>),
+    /// Opens a panel, or closes it if it is open.
+    Show(Panel),
+    /// Switches between the simple and the protocol view.
+    Closer,
+    Tab(Tab),
+    /// Sets the filter of *History*.
+    Sieve(EventFilter),
+    /// Hides or shows a category of messages.
+    Kind(usize),
+    /// Sets the virtual time from which *Statistics* counts, in microseconds.
+    CountFrom(u64),
+    /// Shows or hides the definition of a term.
+    Explain(GlossaryTerm),
+    /// Edits the question in a shared link.
+    Ask(QuestionDraft),
+    /// Explains why no leader can be elected.
+    AskWhy,
+}
+
+/// The question in a shared link, as typed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct QuestionDraft {
+    pub text: String,
+    /// The correct answer, if any.
+    pub right: String,
+    /// The other choices, one per line.
+    pub others: String,
+}
+
+/// The node through which a run is seen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Viewpoint {
+    pub node: ReplicaId,
+    /// Whether the switch shows the whole cluster for the moment.
+    pub is_revealed: bool,
+}
+
+impl Viewpoint {
+    pub const fn of(node: ReplicaId) -> Self {
+        Self { node, is_revealed: false }
+    }
+}
+
+/// The view state. It never affects the run.
+#[derive(Clone, Debug, Default)]
+pub struct ViewState {
+    /// The selected node, message or other subject, which the inspector shows.
+    pub chosen: Option<Selected>,
+    pub panel: Panel,
+    /// Whether the protocol view is shown.
+    pub is_close: bool,
+    pub tab: Tab,
+    /// The filter of *History*.
+    pub sieve: EventFilter,
+    /// The hidden categories of messages.
+    pub hidden: TrafficKinds,
+    /// The virtual time from which *Statistics* counts.
+    pub counts_from_us: u64,
+    /// The term whose definition is shown.
+    pub explained: Option<GlossaryTerm>,
+    /// The question that the user is writing for a shared link.
+    pub asks: QuestionDraft,
+    /// Whether the open panel explains why no leader can be elected.
+    pub asks_why: bool,
+    /// The timer or task in the inspector, which [`Selected`] cannot name.
+    selected_timer: Option<EventName>,
+    /// The number of the glossary term that a search has led to.
+    pub(crate) found_term: Option<usize>,
+    /// Whether presentation mode hides the prose of a chapter.
+    pub(crate) hides_prose: bool,
+    /// Whether the user prefers reduced motion, so that beats are shown without animation.
+    pub(crate) has_reduced_motion: bool,
+    pub(crate) viewpoint: Option<Viewpoint>,
+    /// The `node` parameter of a link whose run is still opening.
+    pub(crate) requested_viewer: Option<String>,
+    /// The `beat` parameter of a link whose lesson is still loading.
+    pub(crate) requested_beat: Option<String>,
+    /// The `until` parameter of a link whose run is still opening.
+    pub(crate) requested_ending: Option<String>,
+    /// Where the answer to the question in the link stops.
+    pub(crate) question_ending: Option<Ending>,
+    /// The node that *Disks* is about; `None` for all nodes.
+    pub(crate) disk_node: Option<ReplicaId>,
+    /// Whether opening a panel has suspended playback.
+    suspends_playback: bool,
+    /// The open overlay while `panel` is [`Panel::Menu`].
+    menu_overlay: Overlay,
+    /// The panel that a screen is covering.
+    covered_overlay: Overlay,
+}
+
+impl ViewState {
+    /// The open overlay. Programs can assign `panel`, so that field takes precedence.
+    pub(crate) fn overlay(&self) -> Overlay {
+        if let Panel::Details(subject) = self.panel {
+            return Overlay::Details(subject);
+        }
+        RELEASED_PANELS
+            .iter()
+            .find(|(panel, _)| *panel == self.panel)
+            .map_or(self.menu_overlay, |&(_, overlay)| overlay)
+    }
+
+    /// Whether the open panel sets up a new run.
+    pub(crate) const fn is_setting_up(&self) -> bool {
+        matches!(self.panel, Panel::NewCluster | Panel::Situation)
+    }
+
+    /// The subject of the inspector, whether or not *More* is unfolded.
+    pub(crate) const fn subject(&self) -> Option<Selected> {
+        match (self.chosen, self.panel) {
+            (Some(subject), _) | (None, Panel::Details(subject)) => Some(subject),
+            _ => None,
+        }
+    }
+
+    /// The delivery, timer or task in the inspector.
+    pub(crate) fn event(&self) -> Option<EventName> {
+        match self.subject() {
+            Some(Selected::Message(name)) => Some(name.into()),
+            Some(_) => None,
+            None => self.selected_timer,
+        }
+    }
+
+    pub(crate) const fn has_selection(&self) -> bool {
+        self.subject().is_some() || self.selected_timer.is_some()
+    }
+
+    pub(crate) fn select(&mut self, subject: Option<Selected>) {
+        if matches!(self.panel, Panel::Details(_)) {
+            self.close();
+        }
+        (self.chosen, self.selected_timer) = (subject, None);
+    }
+
+    pub(crate) fn select_event(&mut self, event: EventName) {
+        self.select(message_of(event).map(Selected::Message));
+        self.selected_timer = self.chosen.is_none().then_some(event);
+    }
+
+    /// Closes the inspector, unless *More* is unfolded.
+    pub(crate) const fn deselect(&mut self) {
+        (self.chosen, self.selected_timer) = (None, None);
+    }
+
+    /// The run's panel, even while a screen covers it.
+    pub(crate) fn run_panel(&self) -> Overlay {
+        let is_lesson_screen = matches!(self.overlay(), Overlay::Screen(Screen::Welcome | Screen::PathEnd));
+        if self.panel.is_header_screen() || self.panel == Panel::Narration || is_lesson_screen {
+            self.covered_overlay
+        } else {
+            self.overlay()
+        }
+    }
+
+    pub(crate) fn show(&mut self, overlay: Overlay) {
+        let released =
+            RELEASED_PANELS.iter().find(|(_, other)| *other == overlay).map_or(Panel::Menu, |&(panel, _)| panel);
+        self.set_panel(if let Overlay::Details(subject) = overlay { Panel::Details(subject) } else { released });
+        self.menu_overlay = overlay;
+    }
+
+    /// Opens an overlay, or closes it if it is open.
+    pub(crate) fn toggle(&mut self, overlay: Overlay) {
+        if overlay == self.overlay() { self.dismiss() } else { self.show(overlay) }
+    }
+
+    /// Closes the open overlay. Closing a screen uncovers the run's panel.
+    fn dismiss(&mut self) {
+        if self.panel.is_header_screen() { self.uncover() } else { self.set_panel(Panel::Narration) }
+    }
+
+    /// Hides the run's panel until [`uncover`](Self::uncover), for a screen that is not an overlay.
+    pub(crate) fn cover(&mut self) {
+        let covered_overlay = self.run_panel();
+        self.close();
+        self.covered_overlay = covered_overlay;
+    }
+
+    pub(crate) fn uncover(&mut self) {
+        self.show(self.run_panel());
+    }
+
+    /// Opens a panel, clears the selection, and remembers the panel that a screen covers.
+    fn set_panel(&mut self, panel: Panel) {
+        self.covered_overlay = if panel.is_header_screen() { self.run_panel() } else { Overlay::None };
+        (self.asks_why, self.found_term) = (false, None);
+        self.deselect();
+        (self.panel, self.menu_overlay, self.suspends_playback) = (panel, Overlay::None, panel != Panel::Narration);
+    }
+
+    pub fn update(&mut self, msg: ViewMsg) {
+        match msg {
+            ViewMsg::Choose(selected) => self.select(selected.filter(|_| self.chosen != selected)),
+            ViewMsg::AskWhy => self.asks_why = true,
+            ViewMsg::Show(panel) if panel != self.panel => self.set_panel(panel),
+            ViewMsg::Show(_) => self.dismiss(),
+            ViewMsg::Closer => {
+                self.deselect();
+                self.is_close = !self.is_close;
+            }
+            ViewMsg::Tab(tab) => self.tab = tab,
+            ViewMsg::Sieve(filter) => self.sieve = filter,
+            ViewMsg::Kind(kind) => self.hidden = self.hidden.toggled(kind),
+            ViewMsg::Ask(question_draft) => self.asks = question_draft,
+            ViewMsg::CountFrom(us) => self.counts_from_us = us,
+            ViewMsg::Explain(term) => self.explained = Some(term).filter(|_| self.explained != Some(term)),
+        }
+    }
+
+    /// Whether the inspector or an open panel suspends playback.
+    #[must_use]
+    pub const fn holds_time(&self) -> bool {
+        self.chosen.is_some() || self.selected_timer.is_some() || self.suspends_playback
+    }
+
+    /// Resumes playback. Only panels that describe the current moment stay open.
+    pub const fn move_on(&mut self) {
+        self.deselect();
+        self.suspends_playback = false;
+        self.covered_overlay = Overlay::None;
+        if !matches!(
+            self.panel,
+            Panel::Details(_) | Panel::Network | Panel::Membership | Panel::Futures | Panel::Safety | Panel::Costs
+        ) {
+            self.panel = Panel::Narration;
+        }
+    }
+
+    /// Closes the panel and the inspector.
+    pub const fn close(&mut self) {
+        self.deselect();
+        self.suspends_playback = false;
+        self.covered_overlay = Overlay::None;
+        self.panel = Panel::Narration;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_panel_needs_no_variant() {
+        let mut view_state = ViewState::default();
+        view_state.show(Overlay::Disks);
+        assert_eq!((view_state.overlay(), view_state.holds_time()), (Overlay::Disks, true));
+        view_state.update(ViewMsg::Show(Panel::Menu));
+        assert_eq!(view_state.overlay(), Overlay::None);
+        view_state.show(Overlay::Disks);
+        view_state.move_on();
+        assert_eq!(view_state.overlay(), Overlay::None);
+        view_state.show(Overlay::Branches);
+        assert_eq!((view_state.panel, view_state.overlay()), (Panel::Futures, Overlay::Branches));
+    }
+}

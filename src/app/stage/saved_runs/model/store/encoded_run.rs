@@ -1,0 +1,173 @@
+//! The JSON form in which a run is saved in the browser or in a backup file. Each branch, an alternative history of the
+//! run, is stored as a link.
+
+use crate::scenario::link::{self, LinkError};
+use crate::scenario::{
+    Code, InputError, POSITION_MAX, Run, action_from_wire, action_to_wire, read_json, v1, validate_action,
+};
+use crate::session::{BRANCHES_MAX, Fork, SavedBranch, Session};
+use serde::de::IgnoredAny;
+use serde::{Deserialize, Serialize};
+
+/// Leaves room to number further branches without overflow.
+const BRANCH_ID_MAX: u32 = u32::MAX / 2;
+
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct EncodedRun {
+    /// The current branch comes first.
+    raftwerk_branches: Vec<StoredBranch>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct StoredBranch {
+    id: u32,
+    name: String,
+    fork: Option<StoredFork>,
+    /// The number of steps that have been simulated.
+    length: u64,
+    link: String,
+}
+
+/// Where a branch leaves its parent `from`, and the action with which it does so.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct StoredFork {
+    from: u32,
+    step: u64,
+    at_us: u64,
+    command: v1::CurrentCommand,
+}
+
+fn invalid(code: Code, reason: &str) -> LinkError {
+    InputError::new(code, "raftwerk_branches", reason).into()
+}
+
+impl StoredBranch {
+    fn encode(SavedBranch { id, name, fork, length, run }: SavedBranch) -> Self {
+        let fork = fork.map(|Fork { from, step, at_us, command: action }| StoredFork {
+            from,
+            step,
+            at_us,
+            command: action_to_wire(action),
+        });
+        Self { id, name, fork, length, link: run.to_link() }
+    }
+
+    fn decode(&self) -> Result<SavedBranch, LinkError> {
+        let last_id = self.id.max(self.fork.as_ref().map_or(0, |fork| fork.from));
+        if last_id > BRANCH_ID_MAX || self.length > POSITION_MAX {
+            return Err(invalid(Code::Range, "a branch id or length is too large"));
+        }
+        let run = Run::from_link(&self.link)?.ok_or(LinkError::Damaged)?;
+        let fork = match self.fork {
+            Some(StoredFork { from, step, at_us, ref command }) => {
+                let action = action_from_wire(command)?;
+                validate_action("fork.command", &action, run.extensions.capacity(run.replicas))?;
+                Some(Fork { from, step, at_us, command: action })
+            }
+            None => None,
+        };
+        Ok(SavedBranch { id: self.id, name: self.name.clone(), fork, length: self.length, run })
+    }
+}
+
+impl EncodedRun {
+    pub(crate) fn of(session: &Session) -> Self {
+        Self { raftwerk_branches: session.save_branches().into_iter().map(StoredBranch::encode).collect() }
+    }
+
+    /// A run with one branch. The link is not checked.
+    pub(super) fn of_link(link: &str) -> Self {
+        Self { raftwerk_branches: vec![StoredBranch { link: link.to_owned(), ..StoredBranch::default() }] }
+    }
+
+    /// Reads a backup file. `None` if the text is not meant to be one.
+    pub(crate) fn from_file(text: &str) -> Option<Result<Self, InputError>> {
+        #[derive(Deserialize)]
+        struct Marker {
+            raftwerk_branches: Option<IgnoredAny>,
+        }
+        serde_json::from_str::<Marker>(text).ok()?.raftwerk_branches.map(|_| read_json("backup", text))
+    }
+
+    pub(super) fn to_file(&self) -> String {
+        serde_json::to_string_pretty(self).expect("plain data serializes")
+    }
+
+    /// The link fragment of the current branch.
+    pub(crate) fn link(&self) -> &str {
+        self.raftwerk_branches.first().map_or("", |branch| &branch.link)
+    }
+
+    /// The run of the current branch, if it is readable.
+    pub(super) fn run(&self) -> Option<Run> {
+        Run::from_link(self.link()).ok()?
+    }
+
+    pub(super) const fn branch_count(&self) -> usize {
+        self.raftwerk_branches.len()
+    }
+
+    /// Whether every link is short enough to be opened again.
+    pub(super) fn fits_in_links(&self) -> bool {
+        self.raftwerk_branches.iter().all(|branch| branch.link.len() <= link::FRAGMENT_MAX)
+    }
+
+    /// Whether this is the default cluster, with any seed, before its first step.
+    pub(super) fn is_blank(&self) -> bool {
+        matches!(&self.raftwerk_branches[..], [only] if only.length == 0 && only.name.is_empty())
+            && self.run().is_some_and(|run| {
+                let mut default = Run::newcomer();
+                default.seed = run.seed;
+                run.position == 0 && default.into_new_run() == run.rewound().into_new_run()
+            })
+    }
+
+    /// Whether the two differ at most in the moment shown and in how far they have been played.
+    pub(super) fn has_same_edits(&self, other: &Self) -> bool {
+        let edits = |encoded_run: &Self| {
+            let rewind = |branch: SavedBranch| SavedBranch { length: 0, run: branch.run.rewound(), ..branch };
+            let mut branches: Vec<_> = encoded_run.branches().ok()?.into_iter().map(rewind).collect();
+            branches.sort_by_key(|branch| branch.id);
+            Some(branches)
+        };
+        self == other || edits(self).is_some_and(|ours| Some(ours) == edits(other))
+    }
+
+    /// Whether one of the branches has all the actions of `earlier`, and has passed through its moment.
+    pub(crate) fn continues(&self, earlier: &Run) -> bool {
+        let settings = |run: &Run| {
+            let mut start = run.at_start(run.seed);
+            start.title.clear();
+            start
+        };
+        let continues = |SavedBranch { run, length, .. }: &SavedBranch| {
+            let Some(added) = run.commands.strip_prefix(earlier.commands.as_slice()) else { return false };
+            let common_end = added.first().map_or(run.position.max(*length), |action| action.step);
+            earlier.position <= common_end && run.chapters == earlier.chapters && settings(run) == settings(earlier)
+        };
+        self.branches().is_ok_and(|branches| branches.iter().any(continues))
+    }
+
+    /// Decodes and validates the branches. There is at least one.
+    pub(crate) fn branches(&self) -> Result<Vec<SavedBranch>, LinkError> {
+        if !(1..=BRANCHES_MAX).contains(&self.branch_count()) {
+            return Err(invalid(Code::Range, &format!("expected 1 to {BRANCHES_MAX} branches")));
+        }
+        let settings = |branch: &SavedBranch| branch.run.at_start(branch.run.seed);
+        let mut branches: Vec<SavedBranch> = Vec::new();
+        for stored in &self.raftwerk_branches {
+            let branch = stored.decode()?;
+            if branches.iter().any(|earlier| earlier.id == branch.id) {
+                return Err(invalid(Code::Contradiction, "two branches have the same id"));
+            }
+            if branches.first().is_some_and(|first| settings(first) != settings(&branch)) {
+                return Err(invalid(Code::Contradiction, "the branches have different settings"));
+            }
+            branches.push(branch);
+        }
+        Ok(branches)
+    }
+}

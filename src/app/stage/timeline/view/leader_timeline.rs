@@ -1,0 +1,210 @@
+//! The data of the timeline: periods of leadership, elections and manual actions.
+
+use crate::app::common::view::wording;
+use crate::executor::NEVER;
+use crate::raft::{ReplicaId, RoleKind};
+use crate::session::Session;
+use crate::sim::{Mark, MarkKind};
+
+/// The number of intervals between the tick marks of the timeline.
+const TICK_INTERVALS: u64 = 6;
+/// The initial length of a lesson's timeline.
+const LESSON_SHORTEST_US: u64 = 500_000;
+/// The most rows of bars.
+const ROWS: usize = 3;
+
+/// A period during which a node was the leader.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LeaderPeriod {
+    pub node: ReplicaId,
+    /// The texts for its bar, the longest first.
+    pub says: [String; 3],
+    pub term: u32,
+    /// When it begins and ends, in global microseconds.
+    pub span_us: (u64, u64),
+    /// The row of its bar. Leaders whose periods overlap are in different rows.
+    pub row: usize,
+}
+
+/// An election that a candidate started.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Campaign {
+    /// When it began, in global microseconds.
+    pub at_us: u64,
+    pub term: u32,
+    /// The row in which it is drawn.
+    pub row: usize,
+}
+
+/// The content of the timeline.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LeaderTimeline {
+    /// The periods of leadership, in the order in which they began.
+    pub reigns: Vec<LeaderPeriod>,
+    pub campaigns: Vec<Campaign>,
+    /// The times of the manual actions, in global microseconds.
+    pub acts_us: Vec<u64>,
+    /// When a safety property was first violated, in global microseconds.
+    pub broken_us: Option<u64>,
+    /// The time up to which the run has been simulated, in global microseconds.
+    pub known_us: u64,
+    /// The end of the timeline, in global microseconds. It grows in steps, so that the scale rarely changes under the
+    /// pointer.
+    pub until_us: u64,
+    /// The interval between tick marks, in global microseconds.
+    pub every_us: u64,
+}
+
+impl LeaderTimeline {
+    /// Collects the leaders and the elections from a run's [notable events](crate::sim::Mark). A current leader's bar
+    /// reaches to `ends_us`.
+    pub(crate) fn of_marks(session: &Session, marks: &[Mark], ends_us: u64) -> Self {
+        let (language, terminology, mut timeline) = (wording::language(), wording::words(session), Self::default());
+        let end_of = |index: usize, node: ReplicaId| {
+            let ends_leadership = |kind: MarkKind| matches!(kind, MarkKind::Became { .. } | MarkKind::Stopped);
+            let next = marks[index + 1..].iter().find(|mark| mark.replica == node && ends_leadership(mark.what));
+            next.map_or(ends_us, |mark| mark.at_us)
+        };
+        for (index, mark) in marks.iter().enumerate() {
+            match mark.what {
+                MarkKind::Became { role: RoleKind::Leader, epoch } => {
+                    let (node, row) = (mark.replica, timeline.free_row(mark.at_us));
+                    let span_us = (mark.at_us, end_of(index, node));
+                    timeline.reigns.push(LeaderPeriod {
+                        node,
+                        says: language.reign(terminology, node, epoch).map(|text| wording::plain(session, &text)),
+                        term: epoch,
+                        span_us,
+                        row,
+                    });
+                }
+                MarkKind::Became { role: RoleKind::Candidate, epoch } => {
+                    timeline.campaigns.push(Campaign {
+                        at_us: mark.at_us,
+                        term: epoch,
+                        row: timeline.free_row(mark.at_us),
+                    });
+                }
+                MarkKind::Broken => timeline.broken_us = timeline.broken_us.or(Some(mark.at_us)),
+                MarkKind::Became { .. } | MarkKind::Stopped | MarkKind::Committed { .. } | MarkKind::Fault => {}
+            }
+        }
+        timeline
+    }
+
+    /// Scales the timeline so that a run that ends at `ends_us` fills at least four fifths of it, unless the run is
+    /// shorter than `shortest_us`.
+    pub(crate) fn fitted(mut self, shortest_us: u64, ends_us: u64) -> Self {
+        self.until_us = shortest_us.max(1_000);
+        while self.until_us < ends_us {
+            self.until_us = self.until_us.saturating_add(self.until_us / 4);
+        }
+        self.every_us = self.until_us / TICK_INTERVALS;
+        self
+    }
+
+    /// The first row that is free from a time on, or the last row if none is.
+    pub(crate) fn free_row(&self, from_us: u64) -> usize {
+        let is_free = |row: &usize| self.reigns.iter().all(|period| period.row != *row || period.span_us.1 <= from_us);
+        (0..ROWS).find(is_free).unwrap_or(ROWS - 1)
+    }
+
+    /// Removes everything after `now_us`, which would reveal the answer of a lesson. `next_us` is the time of the next
+    /// event.
+    #[must_use]
+    pub fn until_now(mut self, now_us: u64, next_us: u64) -> Self {
+        self.reigns.retain(|period| period.span_us.0 <= now_us);
+        self.reigns.iter_mut().for_each(|period| period.span_us.1 = period.span_us.1.min(next_us));
+        self.campaigns.retain(|campaign| campaign.at_us <= now_us);
+        self.acts_us.retain(|&at_us| at_us <= now_us);
+        self.known_us = self.known_us.min(now_us);
+        let shortest_us = self.until_us.min(LESSON_SHORTEST_US);
+        self.fitted(shortest_us, now_us.saturating_add(now_us / 4))
+    }
+}
+
+/// The timeline of a run, as far as it has been simulated.
+#[must_use]
+pub fn leadership_timeline(session: &Session) -> LeaderTimeline {
+    let known_us = session.known_us();
+    // A current leader remains the leader at least until the next event, so its bar extends to that event. The page
+    // draws the part after the playhead in a paler colour.
+    let next_us = session.next_due_us();
+    let ends_us = if next_us == NEVER { known_us } else { known_us.max(next_us) };
+    let mut timeline = LeaderTimeline { known_us, ..LeaderTimeline::of_marks(session, session.marks(), ends_us) };
+    timeline.acts_us = session.actions().iter().map(|placed| placed.at_us).filter(|&at_us| at_us <= known_us).collect();
+    timeline.fitted(session.base().protocol.longest_timeout_us(), ends_us)
+}
+
+/// A branch and its ancestors, each with the time up to which the branch shares that ancestor's history.
+fn ancestry(session: &Session, id: u32) -> Vec<(u32, u64)> {
+    let parent = |&(id, leaves_us): &(u32, u64)| {
+        session.fork_of(id).filter(|fork| fork.from < id).map(|fork| (fork.from, fork.at_us.min(leaves_us)))
+    };
+    std::iter::successors(Some((id, NEVER)), parent).collect()
+}
+
+/// For each other branch, the time at which it diverges from the current one, and the time up to which it has been
+/// simulated.
+pub(crate) fn other_branches(session: &Session) -> Vec<(u64, u64)> {
+    let own_ancestry = ancestry(session, session.branch());
+    let span = |(id, end_us): (u32, u64)| {
+        let diverges_us = ancestry(session, id).into_iter().find_map(|(ancestor, other_us)| {
+            own_ancestry.iter().find(|(it, _)| *it == ancestor).map(|&(_, own_us)| own_us.min(other_us))
+        });
+        (diverges_us.unwrap_or(0).min(end_us), end_us)
+    };
+    session.branch_ends_us().map(span).collect()
+}
+
+/// The labels of a log's timeline.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Axis {
+    /// One for each mark of the scale; none if the log has no times.
+    pub ticks: Vec<String>,
+    /// The long periods without a leader, each with a long and a short label.
+    pub outages: Vec<((u64, u64), [String; 2])>,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::sim::Command;
+
+    fn play_until(session: &mut Session, at_us: u64) {
+        while session.next_due_us() <= at_us {
+            session.step();
+        }
+        session.set_playhead(at_us);
+    }
+
+    #[test]
+    fn a_run_fills_its_timeline() {
+        let mut session = Session::newcomer();
+        for second in 3..120 {
+            play_until(&mut session, second * 1_000_000);
+            let timeline = leadership_timeline(&session);
+            assert!(
+                (timeline.known_us..=session.next_due_us() * 5 / 4).contains(&timeline.until_us),
+                "after {second} s"
+            );
+        }
+    }
+
+    #[test]
+    fn other_branches_start_where_they_part_from_the_current_one() {
+        let mut session = Session::newcomer();
+        play_until(&mut session, 9_000_000);
+        let end_us = session.known_us();
+        for at_us in [6_000_000, 4_000_000] {
+            session.seek_time(at_us);
+            session.act(Command::Pause { replica: ReplicaId(0) }).unwrap();
+        }
+        let starts = |session: &Session| other_branches(session).iter().map(|span| span.0).collect::<Vec<_>>();
+        assert_eq!(starts(&session), [4_000_000, 4_000_000]);
+        assert!((8_000_000..=end_us).contains(&other_branches(&session)[0].1));
+        session.switch(0);
+        assert_eq!(starts(&session), [6_000_000, 4_000_000]);
+    }
+}

@@ -1,9 +1,9 @@
 //! Static checks. All of them run, fastest first, and all failures are reported.
 
-use crate::process::{all, cargo, root, run, step, target_dir};
+use crate::process::{all, cargo, run, step, target_dir};
 use crate::toolchain::Toolchain;
 use crate::tools::npm_tool;
-use crate::{api, go};
+use crate::{api, format, go};
 use anyhow::Result;
 use clap::ValueEnum;
 use raftwerk_site::TARGET;
@@ -16,7 +16,7 @@ pub(crate) enum Part {
     Js,
     /// gofmt
     Go,
-    /// rustfmt, Clippy and rustdoc
+    /// rustfmt, yew-fmt, Clippy and rustdoc
     Rust,
     /// Compatibility of the Rust libraries with the last release
     Api,
@@ -39,16 +39,9 @@ fn javascript() -> Result<()> {
     ])
 }
 
-/// Runs rustfmt. A macro declares the modules of the lessons, so it would not find them by itself.
-pub(crate) fn format_rust(options: &[&str]) -> Result<()> {
-    let folders = fs_err::read_dir(root().join("crates/course/src/lessons"))?;
-    let scripts = folders.flatten().map(|folder| folder.path().join("mod.rs")).filter(|script| script.exists());
-    run(cargo().args(["fmt", "--all"]).args(options).arg("--").args(scripts))
-}
-
 fn rust() -> Result<()> {
     all([
-        step("format", || format_rust(&["--check"])),
+        step("format", format::check),
         step("Clippy, native", || {
             let targets = ["--workspace", "--no-default-features", "--all-targets"];
             run(cargo().args(["clippy", "--quiet", "--keep-going"]).args(targets).args(DENY_WARNINGS))

@@ -10,6 +10,7 @@ mod bench;
 mod browsers;
 mod build;
 mod check;
+mod format;
 mod go;
 mod process;
 mod release;

@@ -2,7 +2,7 @@
 
 use crate::browsers::{CHROME, CHROMEDRIVER, node, node_test, set_up_other_engines};
 use crate::build::{package, quick_site, release_site, site_dir};
-use crate::check::format_rust;
+use crate::format;
 use crate::go::{self, GO};
 use crate::process::{all, cargo, root, run, step, target_dir};
 use crate::release::{build_packages, test_install};
@@ -279,7 +279,7 @@ fn browser_tests(name: Option<&str>, quick: bool) -> Result<Command> {
 
 /// Formats the code and rewrites the generated files.
 pub(crate) fn regenerate() -> Result<()> {
-    format_rust(&[])?;
+    format::fix()?;
     go::format()?;
     let generators =
         ["figures::", "partial_connectivity::", "links::", "scenarios::", "trace::", "transcripts::", "generated::"];
@@ -292,7 +292,7 @@ pub(crate) fn regenerate() -> Result<()> {
 
 /// Rewrites the lessons and the rule demos from their scripts, then checks them against their text.
 pub(crate) fn regenerate_lessons() -> Result<()> {
-    format_rust(&[])?;
+    format::rustfmt(&[])?;
     // `cargo run` would resolve features without the dev-dependencies, and compile the library a second time.
     run(cargo_for_product("build").args(["--bin", "generate-course", "--test", "app"]))?;
     run(&mut Command::new(target_dir().join("debug/generate-course")))?;

@@ -13,6 +13,7 @@ const SEMVER_CHECKS: &str = "0.51.0";
 const TRUNK: &str = "0.21.14";
 /// Must equal the crate's version in Cargo.toml.
 const WASM_BINDGEN: &str = "0.2.130";
+const YEW_FMT: &str = "0.6.3";
 
 /// A tool's directory in the cache, locked against concurrent installs until the returned file is dropped.
 fn cache(name: &str) -> Result<(PathBuf, std::fs::File)> {
@@ -75,6 +76,11 @@ pub(crate) fn wasm_bindgen() -> Result<PathBuf> {
 /// The directory that contains `cargo-semver-checks`.
 pub(crate) fn semver_checks() -> Result<PathBuf> {
     cargo_tool("cargo-semver-checks", "cargo-semver-checks", SEMVER_CHECKS)
+}
+
+/// The directory that contains `yew-fmt`.
+pub(crate) fn yew_fmt() -> Result<PathBuf> {
+    cargo_tool("yew-fmt", "yew-fmt", YEW_FMT)
 }
 
 /// The `node_modules` directory with the packages of `tools/package-lock.json`.

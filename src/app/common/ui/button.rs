@@ -126,16 +126,25 @@ pub fn Button(props: &ButtonProps) -> Html {
     let is_idle = props.onclick.is_none() && props.pressed.is_none() && !is_link && !props.submit;
     let state = |is_on: bool| if is_on { "true" } else { "false" };
     let mut element = html! {
-        <@{if is_link { "a" } else { "button" }} ref={&props.node_ref}
+        <@{if is_link { "a" } else { "button" }}
+            ref={&props.node_ref}
             class={classes!(props.kind.class(), size, props.class.clone())}
             type={(!is_link).then_some(if props.submit { "submit" } else { "button" })}
             role={is_in_menu.then_some(if props.pressed.is_some() { "menuitemradio" } else { "menuitem" })}
-            href={&props.href} target={props.target} title={&props.title} tabindex={props.tabindex}
-            disabled={props.disabled} aria-disabled={(props.unavailable || is_idle).then_some("true")}
-            aria-label={&props.label} aria-current={props.current} aria-expanded={props.expanded.map(state)}
+            href={&props.href}
+            target={props.target}
+            title={&props.title}
+            tabindex={props.tabindex}
+            disabled={props.disabled}
+            aria-disabled={(props.unavailable || is_idle).then_some("true")}
+            aria-label={&props.label}
+            aria-current={props.current}
+            aria-expanded={props.expanded.map(state)}
             aria-pressed={props.pressed.filter(|_| !is_in_menu).map(state)}
             aria-checked={props.pressed.filter(|_| is_in_menu).map(state)}
-            onclick={props.onclick.clone()} onmousedown={props.onmousedown.clone()}>
+            onclick={props.onclick.clone()}
+            onmousedown={props.onmousedown.clone()}
+        >
             { props.children.clone() }
         </@>
     };

@@ -28,7 +28,12 @@ pub fn ManualCopy(ManualCopyProps { text, hint, attempt }: &ManualCopyProps) -> 
             field.select();
         }
     });
-    html! { <label class="field manual-copy">{ hint.clone() }<input ref={field} readonly=true value={text.clone()} /></label> }
+    html! {
+        <label class="field manual-copy">
+            { hint.clone() }
+            <input ref={field} readonly=true value={text.clone()} />
+        </label>
+    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -60,7 +65,9 @@ pub fn CopyButton(CopyButtonProps { label, text, copied, kind }: &CopyButtonProp
     };
     html! {
         <>
-            <Button kind={*kind} onclick={copy}>{ if **copied == *text { label!("page-copied").into() } else { label.clone() } }</Button>
+            <Button kind={*kind} onclick={copy}>
+                { if **copied == *text { label!("page-copied").into() } else { label.clone() } }
+            </Button>
             { local_note(text) }
             if *failures > 0 {
                 <ManualCopy text={text.clone()} hint={label!("copy-manually")} attempt={*failures} />

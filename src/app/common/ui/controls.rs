@@ -30,7 +30,9 @@ pub fn close_button(onclick: Callback<MouseEvent>) -> Html {
 pub fn search_field(label: String, value: String, oninput: Callback<InputEvent>) -> Html {
     html! {
         <p class="search">
-            <svg viewBox="0 0 18 18" aria-hidden="true"><path d="M12 12l5 5M13 7a6 6 0 1 0-12 0 6 6 0 0 0 12 0" /></svg>
+            <svg viewBox="0 0 18 18" aria-hidden="true">
+                <path d="M12 12l5 5M13 7a6 6 0 1 0-12 0 6 6 0 0 0 12 0" />
+            </svg>
             <input type="search" aria-label={label.clone()} placeholder={label} {value} {oninput} />
         </p>
     }

@@ -92,13 +92,23 @@ pub fn Dropdown(DropdownProps { class, kind, caption, title, children }: &Dropdo
     };
     html! {
         <div class={classes!("dropdown", class.clone())} ref={root}>
-            <Button kind={*kind} node_ref={button} title={title.clone()} attribute={("aria-haspopup", "menu".to_owned())}
-                expanded={*is_open} onclick={toggle}>
+            <Button
+                kind={*kind}
+                node_ref={button}
+                title={title.clone()}
+                attribute={("aria-haspopup", "menu".to_owned())}
+                expanded={*is_open}
+                onclick={toggle}
+            >
                 { caption.clone() }
-                <svg viewBox="0 0 8 8" aria-hidden="true"><path d="M0 1H8L4 8Z" /></svg>
+                <svg viewBox="0 0 8 8" aria-hidden="true">
+                    <path d="M0 1H8L4 8Z" />
+                </svg>
             </Button>
             if *is_open {
-                <div class="menu" role="menu" ref={menu} {onkeydown} onclick={close.reform(|_| ())}>{ children.clone() }</div>
+                <div class="menu" role="menu" ref={menu} {onkeydown} onclick={close.reform(|_| ())}>
+                    { children.clone() }
+                </div>
             }
         </div>
     }

@@ -23,5 +23,9 @@ pub fn sharing_limitation(text: &str) -> Option<String> {
 
 /// The note for a text with a local link. Of several notes in one row of buttons, only the last is displayed.
 pub fn local_note(text: &str) -> Html {
-    html! { if let Some(note) = sharing_limitation(text) { <small class="local-link">{ note }</small> } }
+    html! {
+        if let Some(note) = sharing_limitation(text) {
+            <small class="local-link">{ note }</small>
+        }
+    }
 }

@@ -26,7 +26,8 @@ pub fn links(topics: &[Topic]) -> Html {
     html! {
         if !topics.is_empty() {
             <div class="manual-links" role="navigation" aria-label={label!("manual-title")}>
-                <b>{ label!("manual-title") }</b>{ for topics.iter().map(link) }
+                <b>{ label!("manual-title") }</b>
+                { for topics.iter().map(link) }
             </div>
         }
     }

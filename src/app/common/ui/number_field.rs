@@ -59,7 +59,14 @@ pub fn Number(props: &NumberProps) -> Html {
         <form class="number" onsubmit={submit}>
             <label>
                 <span>{ label.clone() }</span>
-                <input type="text" inputmode="decimal" autocomplete="off" value={text} oninput={input} aria-invalid={error.is_some().to_string()} />
+                <input
+                    type="text"
+                    inputmode="decimal"
+                    autocomplete="off"
+                    value={text}
+                    oninput={input}
+                    aria-invalid={error.is_some().to_string()}
+                />
                 <span class="unit">{ *unit }</span>
             </label>
             <Button submit=true label={format!("{}: {label}", label!("details-set"))}>{ label!("details-set") }</Button>

@@ -73,7 +73,11 @@ pub fn Numbers(props: &NumbersProps) -> Html {
             if let Some(error) = &*error {
                 <p class="wrong" role="alert">{ error.clone() }</p>
             }
-            <p class="buttons">{ for buttons.iter().enumerate().map(button) }</p>
+            <p
+                class="buttons"
+            >
+                { for buttons.iter().enumerate().map(button) }
+            </p>
         </div>
     }
 }

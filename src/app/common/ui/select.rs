@@ -29,8 +29,13 @@ pub fn Select(SelectProps { options, selected, on_change, label, error_id }: &Se
     let option =
         |(index, text): (usize, &String)| html! { <option value={index.to_string()}>{ text.clone() }</option> };
     html! {
-        <select ref={element} aria-label={label.clone()} aria-invalid={error_id.is_some().to_string()}
-            aria-describedby={error_id.clone()} {onchange}>
+        <select
+            ref={element}
+            aria-label={label.clone()}
+            aria-invalid={error_id.is_some().to_string()}
+            aria-describedby={error_id.clone()}
+            {onchange}
+        >
             { for options.iter().enumerate().map(option) }
         </select>
     }

@@ -32,7 +32,15 @@ pub fn Text(props: &TextProps) -> Html {
     };
     let change = on_change.reform(|event: Event| event.target_unchecked_into::<web_sys::HtmlInputElement>().value());
     html! {
-        <input id={*id} type="text" maxlength={max_length.to_string()} autocomplete="off" aria-label={label.clone()} value={(*draft).clone()}
-            oninput={input} onchange={change} />
+        <input
+            id={*id}
+            type="text"
+            maxlength={max_length.to_string()}
+            autocomplete="off"
+            aria-label={label.clone()}
+            value={(*draft).clone()}
+            oninput={input}
+            onchange={change}
+        />
     }
 }

@@ -82,7 +82,11 @@ fn node_select(session: &Session, node: Option<ReplicaId>, on_effect: &Callback<
     let options: Rc<[String]> = [label!("disks-all-nodes")].into_iter().chain(names).collect();
     let on_change = on_effect
         .reform(|index: usize| Effect::ShowDisk(index.checked_sub(1).and_then(|it| it.try_into().ok()).map(ReplicaId)));
-    html! { <p class="buttons"><Select {options} selected={node.map_or(0, |id| id.index() + 1)} {on_change} label={label!("disks-node")} /></p> }
+    html! {
+        <p class="buttons">
+            <Select {options} selected={node.map_or(0, |id| id.index() + 1)} {on_change} label={label!("disks-node")} />
+        </p>
+    }
 }
 
 pub fn panel(
@@ -112,26 +116,56 @@ pub fn panel(
                     if states.iter().any(|work| work.disk != disk) {
                         <p class="note">{ label!("disks-differ") }</p>
                     }
-                    <h2>{ label!("disks-durations") }</h2>
+                    <h2>
+                        { label!("disks-durations") }
+                    </h2>
                     <DurationsForm current={disk.durations} send={act.clone()} />
-                    <Number label={label!("disks-stall")} unit="s" initial={5 * SECOND_US} scale={SECOND_US} max={HOUR_US} on_set={act.reform(DiskOperation::Stall)} />
+                    <Number
+                        label={label!("disks-stall")}
+                        unit="s"
+                        initial={5 * SECOND_US}
+                        scale={SECOND_US}
+                        max={HOUR_US}
+                        on_set={act.reform(DiskOperation::Stall)}
+                    />
                     if states.iter().any(|work| work.stalled_until_us.is_some()) {
-                        <p class="buttons"><Button onclick={act.reform(|_| DiskOperation::Stall(0))}>{ label!("disks-end-stall") }</Button></p>
+                        <p class="buttons">
+                            <Button onclick={act.reform(|_| DiskOperation::Stall(0))}>
+                                { label!("disks-end-stall") }
+                            </Button>
+                        </p>
                     }
-                    <h2>{ label!("disks-data-loss") }</h2>
+                    <h2>
+                        { label!("disks-data-loss") }
+                    </h2>
                     <p class="note">{ label!("disks-outside-assumptions") }</p>
-                    <Number label={label!("disks-sync-interval")} unit="s" initial={disk.sync_interval_us} scale={SECOND_US} max={HOUR_US} on_set={act.reform(DiskOperation::SetSyncInterval)} />
+                    <Number
+                        label={label!("disks-sync-interval")}
+                        unit="s"
+                        initial={disk.sync_interval_us}
+                        scale={SECOND_US}
+                        max={HOUR_US}
+                        on_set={act.reform(DiskOperation::SetSyncInterval)}
+                    />
                 </div>
             </div>
             <p class="buttons">
                 <Button onclick={act.reform(|_| DiskOperation::FailPower)}>{ label!("disks-power-failure") }</Button>
                 <Button onclick={act.reform(|_| DiskOperation::BackUp)}>{ label!("disks-back-up") }</Button>
-                <Button disabled={states.iter().any(|work| work.backup_us.is_none())} onclick={act.reform(|_| DiskOperation::Restore)}>{ label!("disks-restore") }</Button>
+                <Button
+                    disabled={states.iter().any(|work| work.backup_us.is_none())}
+                    onclick={act.reform(|_| DiskOperation::Restore)}
+                >
+                    { label!("disks-restore") }
+                </Button>
             </p>
             if let Some(at_us) = states[0].backup_us.filter(|_| node.is_some()) {
                 <p class="note">{ label!("disks-backup-time", time = language().time(at_us)) }</p>
             }
-            <DamageForm {entries} send={act.clone()} />
+            <DamageForm
+                {entries}
+                send={act.clone()}
+            />
             { schedule_section(run, session, on_effect) }
         </section>
     }

@@ -33,8 +33,15 @@ pub(crate) fn draft_list<D: Document>(
     html! {
         <>
             <p class="buttons small">
-                <Button size={ButtonSize::Small} onclick={has_content.then(|| click_handler(DocumentMsg::New, send))}>{ label!("draft-new") }</Button>
-                <Button size={ButtonSize::Small} onclick={has_content.then(|| click_handler(DocumentMsg::Delete, send))}>{ label!("draft-delete") }</Button>
+                <Button size={ButtonSize::Small} onclick={has_content.then(|| click_handler(DocumentMsg::New, send))}>
+                    { label!("draft-new") }
+                </Button>
+                <Button
+                    size={ButtonSize::Small}
+                    onclick={has_content.then(|| click_handler(DocumentMsg::Delete, send))}
+                >
+                    { label!("draft-delete") }
+                </Button>
                 { extra }
             </p>
             <ul class="queue drafts">

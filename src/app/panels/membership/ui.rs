@@ -31,14 +31,25 @@ fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps)
     let checkbox = |(id, name): &(ReplicaId, String)| {
         let (checked, set) = field(*id);
         let onchange = set.reform(move |_| !checked);
-        html! { <label><input type="checkbox" {checked} {onchange} />{ name.clone() }</label> }
+        html! {
+            <label>
+                <input type="checkbox" {checked} {onchange} />
+                { name.clone() }
+            </label>
+        }
     };
     html! {
         <>
             <h2>{ label!("members-joint") }</h2>
-            <fieldset><legend>{ label!("members-new-voters") }</legend>{ for nodes.iter().map(checkbox) }</fieldset>
+            <fieldset>
+                <legend>{ label!("members-new-voters") }</legend>
+                { for nodes.iter().map(checkbox) }
+            </fieldset>
             <p class="buttons">
-                <Button disabled={new_voters.is_empty() || new_voters == *voters} onclick={on_change.reform(move |_| new_voters)}>
+                <Button
+                    disabled={new_voters.is_empty() || new_voters == *voters}
+                    onclick={on_change.reform(move |_| new_voters)}
+                >
                     { label!("members-start-joint") }
                 </Button>
             </p>
@@ -71,9 +82,16 @@ fn controls(session: &Session, membership: &Membership, on_effect: &Callback<Eff
         ];
         let button = |(_, change, text): (bool, MemberChange, String)| {
             let onclick = request_change.reform(move |_| (change, ReplicaSet::only(id)));
-            html! { <Button size={ButtonSize::Small} label={format!("{text}: {name}")} {onclick}>{ text.clone() }</Button> }
+            html! {
+                <Button size={ButtonSize::Small} label={format!("{text}: {name}")} {onclick}>{ text.clone() }</Button>
+            }
         };
-        html! { <li class="buttons small"><span>{ format!("{name} · {status}") }</span>{ for actions.into_iter().filter(|&(is_offered, ..)| is_offered).map(button) }</li> }
+        html! {
+            <li class="buttons small">
+                <span>{ format!("{name} · {status}") }</span>
+                { for actions.into_iter().filter(|&(is_offered, ..)| is_offered).map(button) }
+            </li>
+        }
     };
     let write_and_commit = |offset| {
         let (on_effect, leader) = (on_effect.clone(), membership.leader);
@@ -86,15 +104,23 @@ fn controls(session: &Session, membership: &Membership, on_effect: &Callback<Eff
         <>
             if let Some(offset) = membership.awaited_offset {
                 <p class="note">{ label!("members-needs-commit") }</p>
-                <p class="buttons"><Button onclick={write_and_commit(offset)}>{ label!("members-commit") }</Button></p>
+                <p class="buttons">
+                    <Button onclick={write_and_commit(offset)}>{ label!("members-commit") }</Button>
+                </p>
             }
             if is_raft {
-                <JointChange nodes={nodes.clone()} voters={membership.voters.all()} on_change={request_change.reform(|changed_nodes| (MemberChange::Replace, changed_nodes))} />
+                <JointChange
+                    nodes={nodes.clone()}
+                    voters={membership.voters.all()}
+                    on_change={request_change.reform(|changed_nodes| (MemberChange::Replace, changed_nodes))}
+                />
             }
             <h2>{ label!("members-single") }</h2>
             <ul class="queue">{ for nodes.iter().map(row) }</ul>
             <p class="do">
-                <Button onclick={on_effect.reform(|_| Effect::Toolbar(ToolbarMsg::AddNode))}>{ label!("toolbar-add-node") }</Button>
+                <Button onclick={on_effect.reform(|_| Effect::Toolbar(ToolbarMsg::AddNode))}>
+                    { label!("toolbar-add-node") }
+                </Button>
             </p>
         </>
     }
@@ -112,7 +138,9 @@ pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Htm
                 { controls(session, &membership, on_effect) }
             } else {
                 <p class="note">{ label!("members-no-leader") }</p>
-                <p class="buttons"><Button onclick={run_until_leader}>{ label!("members-elect") }</Button></p>
+                <p class="buttons">
+                    <Button onclick={run_until_leader}>{ label!("members-elect") }</Button>
+                </p>
             }
         </section>
     }

@@ -13,8 +13,13 @@ use yew::prelude::*;
 fn show_me_button(subject: &str, msg: Option<ShowMe>, send: &Callback<ShowMe>) -> Html {
     html! {
         if let Some(msg) = msg {
-            <Button size={ButtonSize::Small} label={format!("{}: {subject}", label!("forecast-show"))}
-                onclick={click_handler(msg, send)}>{ label!("forecast-show") }</Button>
+            <Button
+                size={ButtonSize::Small}
+                label={format!("{}: {subject}", label!("forecast-show"))}
+                onclick={click_handler(msg, send)}
+            >
+                { label!("forecast-show") }
+            </Button>
         }
     }
 }
@@ -30,7 +35,11 @@ pub fn outcomes(cards: Option<&Cards>, send: &Callback<ShowMe>) -> Html {
             .or(attempt.map(ShowMe::Forecast));
         html! {
             <li class={outcome.is_some().then_some("possible")}>
-                <span><b>{ title.clone() }</b>{ " · " }{ reason.clone() }</span>
+                <span>
+                    <b>{ title.clone() }</b>
+                    { " · " }
+                    { reason.clone() }
+                </span>
                 if outcome.is_some() || share.is_some() {
                     <span class="share">
                         if let Some((count, runs)) = *share {
@@ -57,7 +66,11 @@ pub fn entries(run: RunContext<'_>, rows: Option<&[Forecast]>, send: &Callback<S
     let row = |Forecast { subject, reason, demonstration }: &Forecast| {
         html! {
             <li>
-                <span><b>{ subject.clone() }</b>{ " · " }{ reason.clone() }</span>
+                <span>
+                    <b>{ subject.clone() }</b>
+                    { " · " }
+                    { reason.clone() }
+                </span>
                 { show_me_button(subject, demonstration.map(ShowMe::Forecast), send) }
             </li>
         }
@@ -67,7 +80,11 @@ pub fn entries(run: RunContext<'_>, rows: Option<&[Forecast]>, send: &Callback<S
         None => html! { <p class="hint">{ label!("forecast-hidden") }</p> },
         Some([]) => html! { <p class="hint">{ label!("state-logs-empty") }</p> },
         Some(rows) => {
-            html! { <ul class="outcomes scrolls" tabindex="0" aria-label={label!("outlook")}>{ for rows.iter().map(row) }</ul> }
+            html! {
+                <ul class="outcomes scrolls" tabindex="0" aria-label={label!("outlook")}>
+                    { for rows.iter().map(row) }
+                </ul>
+            }
         }
     }
 }

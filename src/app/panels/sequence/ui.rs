@@ -50,7 +50,12 @@ fn active_node(sequence: &Sequence) -> Option<ReplicaId> {
 
 /// The part of a lifeline from `start` to the x `end`, in the style of a role and the colour of a term.
 pub fn lifeline_segment((role, term): Phase, start: Point, end: f64) -> Html {
-    html! { <path class={classes!("phase", role_class(role), term_class(term))} d={format!("M{} {}H{}", px(start.0), px(start.1), px(end))} /> }
+    html! {
+        <path
+            class={classes!("phase", role_class(role), term_class(term))}
+            d={format!("M{} {}H{}", px(start.0), px(start.1), px(end))}
+        />
+    }
 }
 
 /// The line of a message, which ends in a head or, if it was lost, in a cross.
@@ -71,7 +76,12 @@ fn lifeline(line: &Lifeline, diagram: &Diagram<'_>, is_active: bool) -> Html {
     let y = diagram.y(line.id);
     let ends = line.phases.iter().skip(1).map(|&(step, _)| diagram.x(step)).chain([diagram.size.0]);
     let phases = line.phases.iter().zip(ends).map(|(&(step, it), end)| lifeline_segment(it, (diagram.x(step), y), end));
-    html! { <>{ for phases }<text class={classes!("lifeline", is_active.then_some("active"))} y={px(y)}>{ line.name.clone() }</text></> }
+    html! {
+        <>
+            { for phases }
+            <text class={classes!("lifeline", is_active.then_some("active"))} y={px(y)}>{ line.name.clone() }</text>
+        </>
+    }
 }
 
 fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
@@ -90,8 +100,14 @@ fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
         step.is_none_or(|step| step > position).then_some("later"),
     );
     html! {
-        <g {class} role="button" tabindex={if step.is_some() { "0" } else { "-1" }} aria-label={name}
-            aria-current={(step == Some(position)).then_some("true")} onclick={click_handler(msg, &props.on_effect)}>
+        <g
+            {class}
+            role="button"
+            tabindex={if step.is_some() { "0" } else { "-1" }}
+            aria-label={name}
+            aria-current={(step == Some(position)).then_some("true")}
+            onclick={click_handler(msg, &props.on_effect)}
+        >
             <path class="message-target" d={route.path(1.0)} />
             { arrow_shape(route, matches!(message.end, End::Lost(_)), props.rem) }
         </g>
@@ -103,11 +119,20 @@ fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
 fn marker(number: usize, marker: &Marker, diagram: &Diagram<'_>, on_effect: &Callback<Effect>) -> Html {
     let (x, y) = diagram.markers[number - 1];
     html! {
-        <g class={classes!("marker", marker.is_cause.then_some("cause"))} onclick={click_handler(Effect::Playback(TimeMsg::GoToStep(marker.step)), on_effect)}>
+        <g
+            class={classes!("marker", marker.is_cause.then_some("cause"))}
+            onclick={click_handler(Effect::Playback(TimeMsg::GoToStep(marker.step)), on_effect)}
+        >
             if marker.node.is_none() {
-                <path d={format!("M{} {}V{}", px(x), px(y + 2.5 * diagram.font_size), px(diagram.size.1 - 1.5 * diagram.font_size))} />
+                <path
+                    d={format!("M{} {}V{}", px(x), px(y + 2.5 * diagram.font_size), px(diagram.size.1 - 1.5 * diagram.font_size))}
+                />
             }
-            <circle cx={px(x)} cy={px(y)} r={px(MARKER_RADIUS * diagram.font_size)} />
+            <circle
+                cx={px(x)}
+                cy={px(y)}
+                r={px(MARKER_RADIUS * diagram.font_size)}
+            />
             <text x={px(x)} y={px(y)}>{ number.to_string() }</text>
         </g>
     }
@@ -124,7 +149,11 @@ fn activity_shapes(activity: &Activity, diagram: &mut Diagram<'_>, position: u64
         let end = span.end.map_or(diagram.size.0 - 1.0, |step| diagram.x(step));
         let (y, half) = (diagram.y(span.node), if span.is_blocking { 0.7 * font_size } else { 0.3 * font_size });
         let bar = |class: &'static str, from: f64, to: f64| {
-            html! { if from < to { <rect {class} x={px(from)} y={px(y - half)} width={px(to - from)} height={px(2.0 * half)} rx="3" /> } }
+            html! {
+                if from < to {
+                    <rect {class} x={px(from)} y={px(y - half)} width={px(to - from)} height={px(2.0 * half)} rx="3" />
+                }
+            }
         };
         shapes.extend([bar("work", start, end.min(now_x)), bar("work remaining", start.max(now_x), end)]);
         let candidates = [0.0, 1.4 * font_size, -1.4 * font_size].map(|offset| (start.midpoint(end), y + offset));
@@ -135,7 +164,12 @@ fn activity_shapes(activity: &Activity, diagram: &mut Diagram<'_>, position: u64
     for timer in &activity.timers {
         let (x, y) = (diagram.x_at(timer.due_us), diagram.y(timer.node) - 1.1 * font_size);
         let end = now_x.max(x + font_size);
-        shapes.push(html! { <g class="waiting"><circle cx={px(x)} cy={px(y)} r="3.5" /><path d={format!("M{} {}H{}", px(x), px(y), px(end))} /></g> });
+        shapes.push(html! {
+            <g class="waiting">
+                <circle cx={px(x)} cy={px(y)} r="3.5" />
+                <path d={format!("M{} {}H{}", px(x), px(y), px(end))} />
+            </g>
+        });
         let candidates =
             [-0.8 * font_size, 2.5 * font_size].map(|offset| (x.midpoint(end), (y + offset).max(0.6 * font_size)));
         texts.extend(diagram.place_text(timer.text.clone(), &candidates));
@@ -165,12 +199,17 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
                 <g aria-hidden="true">
                     { for sequence.lifelines.iter().map(|line| lifeline(line, &diagram, active == Some(line.id))) }
                     { work }
-                    <path class="cursor" d={format!("M{} 0V{}", px(diagram.x(sequence.here)), px(diagram.size.1 - props.rem))} />
+                    <path
+                        class="cursor"
+                        d={format!("M{} 0V{}", px(diagram.x(sequence.here)), px(diagram.size.1 - props.rem))}
+                    />
                 </g>
                 <g>{ for arrows().map(|(message, (route, _))| arrow(message, route, props)) }</g>
                 <g class="ticks" aria-hidden="true">{ for diagram.ticks.iter().map(text).chain(labels(true)) }</g>
                 <g aria-hidden="true">{ for diagram.notes.iter().chain(&work_texts).map(text).chain(labels(false)) }</g>
-                <g aria-hidden="true">{ for (1..).zip(&props.markers).map(|(number, it)| marker(number, it, &diagram, &props.on_effect)) }</g>
+                <g aria-hidden="true">
+                    { for (1..).zip(&props.markers).map(|(number, it)| marker(number, it, &diagram, &props.on_effect)) }
+                </g>
             </svg>
         </div>
     }
@@ -179,7 +218,16 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
 /// `length` is the last position that the slider reaches.
 pub fn diagram_controls(run: RunContext<'_>, sequence: &Sequence, length: u64, on_effect: &Callback<Effect>) -> Html {
     let spacing = |text: String, spacing: Spacing| {
-        html! { <Button kind={ButtonKind::Segment} size={ButtonSize::Small} pressed={run.protocol_view.spacing == spacing} onclick={click_handler(Effect::Protocol(ProtocolMsg::Spacing(spacing)), on_effect)}>{ text }</Button> }
+        html! {
+            <Button
+                kind={ButtonKind::Segment}
+                size={ButtonSize::Small}
+                pressed={run.protocol_view.spacing == spacing}
+                onclick={click_handler(Effect::Protocol(ProtocolMsg::Spacing(spacing)), on_effect)}
+            >
+                { text }
+            </Button>
+        }
     };
     let zoom = |is_more: bool| click_handler(Effect::Protocol(ProtocolMsg::Zoom(is_more)), on_effect);
     let seek = on_effect.reform(|event: InputEvent| {
@@ -187,24 +235,56 @@ pub fn diagram_controls(run: RunContext<'_>, sequence: &Sequence, length: u64, o
         Effect::Playback(TimeMsg::GoToStep(step))
     });
     let kind = |(kind, name): (usize, &str)| {
-        (!name.is_empty())
-            .then(|| html! { <Button kind={ButtonKind::Row} size={ButtonSize::Small} pressed={!run.view_state.hidden.has(kind)} onclick={click_handler(Effect::View(ViewMsg::Kind(kind)), on_effect)}>{ name.to_owned() }</Button> })
+        (!name.is_empty()).then(|| {
+            html! {
+                <Button
+                    kind={ButtonKind::Row}
+                    size={ButtonSize::Small}
+                    pressed={!run.view_state.hidden.has(kind)}
+                    onclick={click_handler(Effect::View(ViewMsg::Kind(kind)), on_effect)}
+                >
+                    { name.to_owned() }
+                </Button>
+            }
+        })
     };
     html! {
         <div class="diagram-tools">
-            <input type="range" aria-label={label!("sequence-position")} min="0" max={length.to_string()}
-                value={sequence.here.to_string()} oninput={seek} />
+            <input
+                type="range"
+                aria-label={label!("sequence-position")}
+                min="0"
+                max={length.to_string()}
+                value={sequence.here.to_string()}
+                oninput={seek}
+            />
             <span class="hint">{ label!("sequence-event", event = sequence.here) }</span>
             <p class="switch small">
                 { spacing(label!("sequence-by-event"), Spacing::ByEvent) }
                 { spacing(label!("sequence-by-time"), Spacing::ByTime) }
-                <Button kind={ButtonKind::Segment} size={ButtonSize::Small} label={label!("sequence-more")} onclick={zoom(true)}>{ "−" }</Button>
-                <Button kind={ButtonKind::Segment} size={ButtonSize::Small} label={label!("sequence-fewer")} onclick={zoom(false)}>{ "+" }</Button>
+                <Button
+                    kind={ButtonKind::Segment}
+                    size={ButtonSize::Small}
+                    label={label!("sequence-more")}
+                    onclick={zoom(true)}
+                >
+                    { "−" }
+                </Button>
+                <Button
+                    kind={ButtonKind::Segment}
+                    size={ButtonSize::Small}
+                    label={label!("sequence-fewer")}
+                    onclick={zoom(false)}
+                >
+                    { "+" }
+                </Button>
             </p>
             if let Some(session) = run.session {
                 <details>
                     <summary>{ label!("sequence-filter") }</summary>
-                    <p class="traffic-filter">{ for wording::words(session).traffic.into_iter().enumerate().filter_map(kind) }</p>
+                    <p class="traffic-filter">
+                        { for wording::words(session).traffic.into_iter().enumerate().filter_map(kind) }
+                    </p>
                 </details>
             }
             if sequence.omitted > 0 {

@@ -34,20 +34,32 @@ fn sentences(inquiry: &Inquiry, chain: &Chain, navigation: Option<(u64, &Callbac
         html! {
             <li class={(chain_link.is_cause || remark.is_some()).then_some("cause")}>
                 if let Some((position, on_effect)) = navigation {
-                    <Button kind={ButtonKind::Row} size={ButtonSize::Small} current={(chain_link.step == position).then_some("true")}
-                        onclick={click_handler(Effect::Playback(TimeMsg::GoToStep(chain_link.step)), on_effect)}>{ text }</Button>
+                    <Button
+                        kind={ButtonKind::Row}
+                        size={ButtonSize::Small}
+                        current={(chain_link.step == position).then_some("true")}
+                        onclick={click_handler(Effect::Playback(TimeMsg::GoToStep(chain_link.step)), on_effect)}
+                    >
+                        { text }
+                    </Button>
                 } else {
                     <span>{ text }</span>
                 }
-                if let Some(remark) = remark { <b>{ remark }</b> }
+                if let Some(remark) = remark {
+                    <b>{ remark }</b>
+                }
             </li>
         }
     };
     html! {
         <>
             <ol class="chain">{ for chain.links.iter().map(item) }</ol>
-            if chain.has_untested_faults { <p class="note">{ label!("why-untested") }</p> }
-            if let Some(reason) = general_reason(session, chain) { <p class="card reason">{ reason }</p> }
+            if chain.has_untested_faults {
+                <p class="note">{ label!("why-untested") }</p>
+            }
+            if let Some(reason) = general_reason(session, chain) {
+                <p class="card reason">{ reason }</p>
+            }
         </>
     }
 }
@@ -76,7 +88,11 @@ pub fn panel(
 ) -> Html {
     let (inquiry, chain) = (&*explanation.inquiry, &explanation.investigation.chain);
     let replay = |(index, causes): (usize, String)| {
-        html! { <Button kind={ButtonKind::primary_if(index == 0)} onclick={click_handler(WhyMsg::Replay(index), on_why)}>{ label!("why-replay", causes = causes) }</Button> }
+        html! {
+            <Button kind={ButtonKind::primary_if(index == 0)} onclick={click_handler(WhyMsg::Replay(index), on_why)}>
+                { label!("why-replay", causes = causes) }
+            </Button>
+        }
     };
     let replays = chain
         .blame
@@ -84,16 +100,28 @@ pub fn panel(
         .flat_map(|blame| blame.remedies().into_iter().map(|causes| cause_names(session, blame, causes)));
     let is_testing = !explanation.investigation.is_finished();
     let other_question = |&topic: &Topic| {
-        html! { <li><Button kind={ButtonKind::Text} onclick={click_handler(WhyMsg::Ask(topic), on_why)}>{ wording::plain(session, &question(inquiry, topic)) }</Button></li> }
+        html! {
+            <li>
+                <Button kind={ButtonKind::Text} onclick={click_handler(WhyMsg::Ask(topic), on_why)}>
+                    { wording::plain(session, &question(inquiry, topic)) }
+                </Button>
+            </li>
+        }
     };
     html! {
         <>
-            <h1 class={classes!("headline", (chain.topic == Topic::Violation).then_some("alarm"))} tabindex="-1" aria-live="polite">
+            <h1
+                class={classes!("headline", (chain.topic == Topic::Violation).then_some("alarm"))}
+                tabindex="-1"
+                aria-live="polite"
+            >
                 { wording::plain(session, &title(inquiry, chain)) }
             </h1>
             <div aria-live="polite" aria-busy={is_testing.to_string()}>
                 { sentences(inquiry, chain, Some((session.position(), on_effect))) }
-                if is_testing { <p class="note">{ label!("why-testing") }</p> }
+                if is_testing {
+                    <p class="note">{ label!("why-testing") }</p>
+                }
             </div>
             <p class="do">
                 { for replays.enumerate().map(replay) }
@@ -127,11 +155,23 @@ pub fn diagram_view(
     html! {
         <section class="causes" aria-label={label!("why-diagram")}>
             <div>
-                <p><b>{ label!("why-diagram") }</b>{ " " }<span class="hint">{ count }</span></p>
+                <p>
+                    <b>{ label!("why-diagram") }</b>
+                    { " " }
+                    <span class="hint">{ count }</span>
+                </p>
                 { switch(label!("why-diagram"), options, on_why) }
             </div>
             <div class="card">
-                <SequenceDiagram sequence={Rc::new(content)} activity={Rc::new(Activity::default())} {markers} spacing={Spacing::ByEvent} {size} {rem} on_effect={on_effect.clone()} />
+                <SequenceDiagram
+                    sequence={Rc::new(content)}
+                    activity={Rc::new(Activity::default())}
+                    {markers}
+                    spacing={Spacing::ByEvent}
+                    {size}
+                    {rem}
+                    on_effect={on_effect.clone()}
+                />
             </div>
         </section>
     }

@@ -27,7 +27,15 @@ pub fn OpenInFull(OpenInFullProps { href }: &OpenInFullProps) -> Html {
     };
     html! {
         <>
-            <Button kind={ButtonKind::Text} href={href.clone()} target="_blank" attribute={("rel", "noopener".to_owned())} onclick={open}>{ label!("navigation-open-in-raftwerk") }</Button>
+            <Button
+                kind={ButtonKind::Text}
+                href={href.clone()}
+                target="_blank"
+                attribute={("rel", "noopener".to_owned())}
+                onclick={open}
+            >
+                { label!("navigation-open-in-raftwerk") }
+            </Button>
             if *is_blocked {
                 <ManualCopy text={href.clone()} hint={label!("copy-blocked-link")} attempt=0 />
             }
@@ -39,5 +47,11 @@ pub fn OpenInFull(OpenInFullProps { href }: &OpenInFullProps) -> Html {
 pub fn frame_warning() -> Html {
     let mut route = address::current();
     route.other.take("embed");
-    html! { <aside class="note frame-warning">{ label!("frame-storage") }{ " " }<OpenInFull href={address::url(&route)} /></aside> }
+    html! {
+        <aside class="note frame-warning">
+            { label!("frame-storage") }
+            { " " }
+            <OpenInFull href={address::url(&route)} />
+        </aside>
+    }
 }

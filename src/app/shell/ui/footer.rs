@@ -22,11 +22,17 @@ fn branches_button(page: &Page, on_effect: &Callback<Effect>) -> Html {
     };
     let count = session.branches().len();
     html! {
-        <Button kind={ButtonKind::Quiet} class="branches" expanded={page.look.overlay() == Overlay::Branches}
-            onclick={click_handler(Effect::Toggle(Overlay::Branches), on_effect)}>
+        <Button
+            kind={ButtonKind::Quiet}
+            class="branches"
+            expanded={page.look.overlay() == Overlay::Branches}
+            onclick={click_handler(Effect::Toggle(Overlay::Branches), on_effect)}
+        >
             { button_icon(BRANCH_ICON_PATH) }
             <span class="caption">{ label!("panel-branches") }</span>
-            if count > 1 { <span>{ count }</span> }
+            if count > 1 {
+                <span>{ count }</span>
+            }
         </Button>
     }
 }
@@ -43,12 +49,17 @@ pub fn footer(
     let is_protocol_view = page.look.is_close;
     html! {
         <footer class="playback">
-            <Transport {is_playing} is_play_primary={is_primary && !is_protocol_view} is_step_primary={is_primary && is_protocol_view} send={on_time.clone()}>
+            <Transport
+                {is_playing}
+                is_play_primary={is_primary && !is_protocol_view}
+                is_step_primary={is_primary && is_protocol_view}
+                send={on_time.clone()}
+            >
                 { destination_menu(is_adaptive, on_time) }
             </Transport>
             <SpeedMenu pace={page.time.pace()} {is_adaptive} send={on_time.clone()} />
             <div class="track">
-                <span class="clock" role="timer" aria-label={label!("page-simulated-time")} ref={clock}></span>
+                <span class="clock" role="timer" aria-label={label!("page-simulated-time")} ref={clock} />
                 { timeline }
                 { branches_button(page, on_effect) }
             </div>

@@ -82,8 +82,14 @@ impl Header {
         let toggle = |popup| onclick(HeaderMsg::Open((!is_open(popup)).then_some(popup)));
         let tab = |&(current_place, name): &(Place, &str)| {
             html! {
-                <Button kind={ButtonKind::Tab} class={classes!((current_place == Place::Help).then_some("help"))} current={(current_place == self.current_place).then_some("page")}
-                    onclick={onclick(HeaderMsg::Go(current_place))}>{ label!(name) }</Button>
+                <Button
+                    kind={ButtonKind::Tab}
+                    class={classes!((current_place == Place::Help).then_some("help"))}
+                    current={(current_place == self.current_place).then_some("page")}
+                    onclick={onclick(HeaderMsg::Go(current_place))}
+                >
+                    { label!(name) }
+                </Button>
             }
         };
         let (is_sharing, share) = match self.share_target {
@@ -105,12 +111,28 @@ impl Header {
         html! {
             <header class="header" {onkeydown}>
                 <p class="name">{ PRODUCT }</p>
-                <Button kind={ButtonKind::Tab} class="places-toggle" label={label!("navigation-places-at", place = current_name.as_str())}
-                    expanded={is_open(Popup::Places)} onclick={toggle(Popup::Places)}>{ current_name.clone() }</Button>
-                <nav class={classes!("tabs", "places", is_open(Popup::Places).then_some("open"))} aria-label={label!("navigation-places")}>
+                <Button
+                    kind={ButtonKind::Tab}
+                    class="places-toggle"
+                    label={label!("navigation-places-at", place = current_name.as_str())}
+                    expanded={is_open(Popup::Places)}
+                    onclick={toggle(Popup::Places)}
+                >
+                    { current_name.clone() }
+                </Button>
+                <nav
+                    class={classes!("tabs", "places", is_open(Popup::Places).then_some("open"))}
+                    aria-label={label!("navigation-places")}
+                >
                     { for PLACES.iter().map(tab) }
-                    <Button kind={ButtonKind::Tab} class="settings" expanded={is_open(Popup::Settings)}
-                        onclick={toggle(Popup::Settings)}>{ label!("settings-title") }</Button>
+                    <Button
+                        kind={ButtonKind::Tab}
+                        class="settings"
+                        expanded={is_open(Popup::Settings)}
+                        onclick={toggle(Popup::Settings)}
+                    >
+                        { label!("settings-title") }
+                    </Button>
                 </nav>
                 <Button class="share" expanded={is_sharing} onclick={share}>{ label!("page-share") }</Button>
                 if self.popup.is_some() {

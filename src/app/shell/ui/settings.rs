@@ -51,12 +51,23 @@ fn Languages(LanguagesProps { current, on_select }: &LanguagesProps) -> Html {
                 }
             });
         });
-        html! { <Button kind={ButtonKind::Segment} attribute={("lang", code.to_owned())} pressed={is_on} onclick={onclick.map(Callback::from)}>{ name }</Button> }
+        html! {
+            <Button
+                kind={ButtonKind::Segment}
+                attribute={("lang", code.to_owned())}
+                pressed={is_on}
+                onclick={onclick.map(Callback::from)}
+            >
+                { name }
+            </Button>
+        }
     };
     html! {
         <div class="field">
             <p>{ label!("settings-language") }</p>
-            <div class="switch languages" role="group" aria-label={label!("settings-language")}>{ for TONGUES.iter().map(button) }</div>
+            <div class="switch languages" role="group" aria-label={label!("settings-language")}>
+                { for TONGUES.iter().map(button) }
+            </div>
             if *has_failed {
                 <p class="wrong" role="alert">{ label!("settings-language-missing") }</p>
             }
@@ -67,7 +78,12 @@ fn Languages(LanguagesProps { current, on_select }: &LanguagesProps) -> Html {
 pub fn settings(choices: Choices, on_prefer: &Callback<Preference>, on_language: &Callback<&'static str>) -> Html {
     let field = |name: &str, options: &[(&str, bool, Preference)]| {
         let options = options.iter().map(|&(text, is_on, preference)| (label!(text), is_on, preference));
-        html! { <div class="field"><p>{ label!(name) }</p>{ switch(label!(name), options, on_prefer) }</div> }
+        html! {
+            <div class="field">
+                <p>{ label!(name) }</p>
+                { switch(label!(name), options, on_prefer) }
+            </div>
+        }
     };
     let theme = [
         ("page-system", SystemOverride::System),

@@ -38,7 +38,11 @@ use yew::prelude::*;
 /// A warning while rules are disabled, so that the run is not mistaken for the real protocol.
 fn disabled_rules_warning(session: &Session) -> Html {
     let (_, warning) = wording::changed_rules_notice(session);
-    html! { if !warning.is_empty() { <p class="altered">{ warning }</p> } }
+    html! {
+        if !warning.is_empty() {
+            <p class="altered">{ warning }</p>
+        }
+    }
 }
 
 /// Whether a panel is open beside the run. The state editor and *Why?* take the whole page instead.

@@ -44,11 +44,17 @@ fn tail(&Bubble { tail: [root, tip], font_size, .. }: &Bubble) -> Html {
 
 /// The ring of the speaker, the tail and the halos of the counted nodes, which lie below the arrows and the nodes.
 fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout: &SceneLayout) -> Html {
-    let halo = |position: &NodePosition| html! { <circle class="counted-halo" transform={translation(position.at)} r={px(HALO * position.measures.outer)} /> };
+    let halo = |position: &NodePosition| {
+        html! {
+            <circle class="counted-halo" transform={translation(position.at)} r={px(HALO * position.measures.outer)} />
+        }
+    };
     let speaker = scene.nodes.iter().zip(&layout.spots).find(|(node, _)| node.id == callout.node);
-    let ring = speaker.map(
-        |(_, position)| html! { <circle class="callout-node" transform={translation(position.at)} r={px(HALO * position.measures.outer)} /> },
-    );
+    let ring = speaker.map(|(_, position)| {
+        html! {
+            <circle class="callout-node" transform={translation(position.at)} r={px(HALO * position.measures.outer)} />
+        }
+    });
     html! { <g>{ for counted_positions(callout, scene, layout).map(halo) }{ ring }{ bubble.map(tail) }</g> }
 }
 
@@ -57,11 +63,21 @@ fn body(Bubble { rect, font_size, heading, reason, .. }: &Bubble) -> Html {
     let middle = float(heading.len() + reason.len() - 1) / 2.0;
     let line = |(index, text): (usize, &String)| {
         let y = ((float(index) - middle) * LINE_HEIGHT + 0.35) * font_size;
-        html! { <text class={(index < heading.len()).then_some("result")} y={px(y)} font-size={px(*font_size)}>{ text.clone() }</text> }
+        html! {
+            <text class={(index < heading.len()).then_some("result")} y={px(y)} font-size={px(*font_size)}>
+                { text.clone() }
+            </text>
+        }
     };
     html! {
         <g class="callout" transform={translation(rect.centre)}>
-            <rect x={px(-half_width)} y={px(-half_height)} width={px(2.0 * half_width)} height={px(2.0 * half_height)} rx={px(0.55 * font_size)} />
+            <rect
+                x={px(-half_width)}
+                y={px(-half_height)}
+                width={px(2.0 * half_width)}
+                height={px(2.0 * half_height)}
+                rx={px(0.55 * font_size)}
+            />
             { for heading.iter().chain(reason).enumerate().map(line) }
         </g>
     }
@@ -72,7 +88,12 @@ fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout:
     let mark = |&NodePosition { at: (x, y), radius, .. }: &NodePosition| {
         let transform =
             format!("{} scale({:.2})", translation((x + radius, y - 0.4 * radius)), (radius / 40.0).max(0.65));
-        html! { <g class="counted" {transform}><circle r="10" /><path d="M-5 0l3.5 4L5 -4" /></g> }
+        html! {
+            <g class="counted" {transform}>
+                <circle r="10" />
+                <path d="M-5 0l3.5 4L5 -4" />
+            </g>
+        }
     };
     html! { <g aria-hidden="true">{ for counted_positions(callout, scene, layout).map(mark) }{ bubble.map(body) }</g> }
 }
@@ -81,7 +102,9 @@ fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout:
 pub fn callout_block(callout: &Callout) -> Html {
     html! {
         <p class="callout block" aria-hidden="true">
-            <b>{ label!("callout-speaker", node = callout.speaker_name.as_str(), result = callout.heading()) }</b>{ " " }{ callout.explanation() }
+            <b>{ label!("callout-speaker", node = callout.speaker_name.as_str(), result = callout.heading()) }</b>
+            { " " }
+            { callout.explanation() }
         </p>
     }
 }

@@ -16,11 +16,20 @@ use yew::prelude::*;
 fn choice_button(choice: &Choice, is_open: bool, on_effect: &Callback<Effect>) -> Html {
     let class = classes!(choice.is_selected.then_some("yours"), choice.is_correct.then_some("so"));
     html! {
-        <Button kind={ButtonKind::Choice} {class} disabled={!is_open} pressed={choice.is_selected}
-            onclick={click_handler(choice.effect.clone(), on_effect)}>
+        <Button
+            kind={ButtonKind::Choice}
+            {class}
+            disabled={!is_open}
+            pressed={choice.is_selected}
+            onclick={click_handler(choice.effect.clone(), on_effect)}
+        >
             { choice.text.clone() }
-            if choice.is_selected { <small class="selected-mark">{ label!("lessons-you") }</small> }
-            if choice.is_correct { <small class="correct-mark" role="img" aria-label={label!("lessons-correct-answer")}>{ "✓" }</small> }
+            if choice.is_selected {
+                <small class="selected-mark">{ label!("lessons-you") }</small>
+            }
+            if choice.is_correct {
+                <small class="correct-mark" role="img" aria-label={label!("lessons-correct-answer")}>{ "✓" }</small>
+            }
         </Button>
     }
 }
@@ -39,8 +48,14 @@ fn show_action(content::Button { style, text, effect }: &content::Button, on_eff
 fn progress_bar(parts: &[(String, Effect)], current: usize, on_effect: &Callback<Effect>) -> Html {
     let part = |(index, (name, effect)): (usize, &(String, Effect))| {
         html! {
-            <Button kind={ButtonKind::Cell} class={classes!((index <= current).then_some("reached"))} label={name.clone()} title={name.clone()}
-                current={(index == current).then_some("step")} onclick={click_handler(effect.clone(), on_effect)} />
+            <Button
+                kind={ButtonKind::Cell}
+                class={classes!((index <= current).then_some("reached"))}
+                label={name.clone()}
+                title={name.clone()}
+                current={(index == current).then_some("step")}
+                onclick={click_handler(effect.clone(), on_effect)}
+            />
         }
     };
     html! { <nav class="parts" aria-label={label!("story-parts")}>{ for parts.iter().enumerate().map(part) }</nav> }
@@ -53,7 +68,13 @@ fn beats(BeatText { earlier, before, marked, after }: &BeatText, context: &Panel
     html! {
         <div class="beats">
             <ol aria-live="off">{ for earlier.iter().map(|text| html! { <li>{ text.clone() }</li> }) }</ol>
-            <p class="says" aria-atomic="true">{ sentence(before) }if !marked.is_empty() { <mark>{ marked.clone() }</mark> }{ sentence(after) }</p>
+            <p class="says" aria-atomic="true">
+                { sentence(before) }
+                if !marked.is_empty() {
+                    <mark>{ marked.clone() }</mark>
+                }
+                { sentence(after) }
+            </p>
         </div>
     }
 }
@@ -73,7 +94,9 @@ pub fn show_card(
         card.buttons.iter().partition(|button| button.style == ButtonStyle::Back);
     let sentence = |text| render_sentence(text, context.session.names(), context.on_sentence);
     // Yew matches elements without keys from the end, which would move the focus when a button is added.
-    let keyed_button = |(index, button): (usize, &&content::Button)| html! { <key={index}>{ show_action(button, context.on_effect) }</> };
+    let keyed_button = |(index, button): (usize, &&content::Button)| {
+        html! { <key={index}>{ show_action(button, context.on_effect) }</> }
+    };
     let feedback = card.verdict.map(|verdict| match verdict {
         Verdict::Correct => "card feedback correct",
         Verdict::Incorrect => "card feedback incorrect",
@@ -86,7 +109,10 @@ pub fn show_card(
         <section {class} aria-label={name}>
             if let Some((index, count)) = card.progress {
                 <@{if card.is_walkthrough || !has_heading { "h1" } else { "p" }} class="title">
-                    { card.number.map(|number| format!("{number}. ")) }{ title.clone() }{ " · " }<span class="reference">{ label!("lessons-position", number = index + 1, count = count) }</span>
+                    { card.number.map(|number| format!("{number}. ")) }
+                    { title.clone() }
+                    { " · " }
+                    <span class="reference">{ label!("lessons-position", number = index + 1, count = count) }</span>
                 </@>
                 if card.parts.is_empty() {
                     <progress value={(index + 1).to_string()} max={count.to_string()} aria-hidden="true" />
@@ -94,70 +120,131 @@ pub fn show_card(
                     { progress_bar(&card.parts, index, context.on_effect) }
                 }
             }
-            <div class="explanation" tabindex="0" role="group" aria-label={title.clone()}>
+            <div
+                class="explanation"
+                tabindex="0"
+                role="group"
+                aria-label={title.clone()}
+            >
                 if let Some(successor) = &card.successor {
-                    <p class="note">{ label!("lessons-successor") }{ " " }<a href={address::of_lesson(&successor.name)}>{ successor.title.clone() }</a></p>
+                    <p class="note">
+                        { label!("lessons-successor") }
+                        { " " }
+                        <a href={address::of_lesson(&successor.name)}>{ successor.title.clone() }</a>
+                    </p>
                 }
-                if let Some(skipped) = &card.skipped_note { <p class="note skipped">{ skipped.clone() }</p> }
+                if let Some(skipped) = &card.skipped_note {
+                    <p class="note skipped">{ skipped.clone() }</p>
+                }
                 if let Some(premise) = &card.premise {
                     <p class="says premise">{ label!("challenge-premise", text = premise.clone()) }</p>
                 }
-                <div aria-live="polite">
+                <div
+                    aria-live="polite"
+                >
                     if let Some(note) = &card.note {
                         <p class="says">{ note.clone() }</p>
                     }
-                    <div class={feedback}>
+                    <div
+                        class={feedback}
+                    >
                         if let Some(question) = card.answered_question.clone() {
-                            if card.headline.is_empty() { <h1 class="headline answered">{ question }</h1> } else { <p class="asked">{ question }</p> }
+                            if card.headline.is_empty() {
+                                <h1 class="headline answered">{ question }</h1>
+                            } else {
+                                <p class="asked">{ question }</p>
+                            }
                         }
-                        if !card.headline.is_empty() { <h1 class="headline">{ card.headline.clone() }</h1> }
-                        if let Some(reason) = &card.mistake { <p class="says mistake">{ reason.clone() }</p> }
-                        if !card.text.is_empty() { <p class="says">{ sentence(&card.text) }</p> }
+                        if !card.headline.is_empty() {
+                            <h1 class="headline">{ card.headline.clone() }</h1>
+                        }
+                        if let Some(reason) = &card.mistake {
+                            <p class="says mistake">{ reason.clone() }</p>
+                        }
+                        if !card.text.is_empty() {
+                            <p class="says">{ sentence(&card.text) }</p>
+                        }
                     </div>
                     { card.beat.as_ref().map(|beat| beats(beat, context)) }
                     if let Some(rule) = &card.rule {
                         <div class="card rule">
-                            <p class="says"><b>{ label!("lessons-rule") }</b>{ sentence(rule) }</p>
+                            <p class="says">
+                                <b>{ label!("lessons-rule") }</b>
+                                { sentence(rule) }
+                            </p>
                             if let Some(link) = card.counterexample {
-                                <Button size={ButtonSize::Small} href={address::of_run(link, false)} target="_blank">{ label!("practice-counterexample") }</Button>
+                                <Button size={ButtonSize::Small} href={address::of_run(link, false)} target="_blank">
+                                    { label!("practice-counterexample") }
+                                </Button>
                             }
                         </div>
                     }
-                    if let Some(definition) = definition { <p class="note">{ definition }</p> }
+                    if let Some(definition) = definition {
+                        <p class="note">{ definition }</p>
+                    }
                 </div>
             </div>
             <div class="question" aria-live="polite">
                 if let Some(question) = &card.question {
                     <h1 class="headline">{ question.clone() }</h1>
-                    if let Some(instruction) = &card.instruction { <p class="request">{ instruction.clone() }</p> }
+                    if let Some(instruction) = &card.instruction {
+                        <p class="request">{ instruction.clone() }</p>
+                    }
                 }
             </div>
             if !card.settings.is_empty() {
                 { switch(label!("challenge-setting"), card.settings.clone(), context.on_effect) }
             }
-            if let Some(limits) = &card.limits { <p class="limits">{ limits.clone() }</p> }
-            if !card.choices.is_empty() {
-                <p class={classes!("choices", card.has_long_choices.then_some("long"))}>{ for card.choices.iter().map(|choice| choice_button(choice, is_open, context.on_effect)) }</p>
+            if let Some(limits) = &card.limits {
+                <p class="limits">{ limits.clone() }</p>
             }
-            <p class="do">
+            if !card.choices.is_empty() {
+                <p class={classes!("choices", card.has_long_choices.then_some("long"))}>
+                    { for card.choices.iter().map(|choice| choice_button(choice, is_open, context.on_effect)) }
+                </p>
+            }
+            <p
+                class="do"
+            >
                 if let Some(href) = assignment.clone().filter(|_| card.has_ended_challenge) {
                     <Button kind={ButtonKind::Primary} {href}>{ label!("assignment-return") }</Button>
                 } else if let Some(next) = &card.next_lesson {
                     <Button kind={ButtonKind::Primary} href={address::of_step(next)}>{ next.link_text() }</Button>
                 }
-                if !others.is_empty() { <key={card.button_set}>{ for others.iter().enumerate().map(keyed_button) }</> }
+                if !others.is_empty() {
+                    <key={card.button_set}>{ for others.iter().enumerate().map(keyed_button) }</>
+                }
                 if let Some(href) = assignment.filter(|_| !card.has_ended_challenge) {
                     <Button size={ButtonSize::Small} {href}>{ label!("assignment-return") }</Button>
                 }
                 if let Some((name, url)) = card.source.clone() {
-                    <Button size={ButtonSize::Small} href={url} target="_blank" attribute={("rel", "noopener noreferrer".to_owned())}>{ name }</Button>
+                    <Button
+                        size={ButtonSize::Small}
+                        href={url}
+                        target="_blank"
+                        attribute={("rel", "noopener noreferrer".to_owned())}
+                    >
+                        { name }
+                    </Button>
                 }
-                if let Some(previous) = previous.first() { { show_action(previous, context.on_effect) } }
+                if let Some(previous) = previous.first() {
+                    { show_action(previous, context.on_effect) }
+                }
                 if card.is_walkthrough && card.progress.is_some_and(|(_, count)| count > 1) {
-                    <Button size={ButtonSize::Small} onclick={click_handler(Effect::Show(Overlay::Agenda), context.on_effect)}>{ label!("walkthrough-agenda") }</Button>
+                    <Button
+                        size={ButtonSize::Small}
+                        onclick={click_handler(Effect::Show(Overlay::Agenda), context.on_effect)}
+                    >
+                        { label!("walkthrough-agenda") }
+                    </Button>
                 }
                 if card.is_prose_hidden.is_some() {
-                    <Button size={ButtonSize::Small} attribute={("aria-keyshortcuts", "B".to_owned())} title="B" onclick={click_handler(Effect::ToggleProse, context.on_effect)}>
+                    <Button
+                        size={ButtonSize::Small}
+                        attribute={("aria-keyshortcuts", "B".to_owned())}
+                        title="B"
+                        onclick={click_handler(Effect::ToggleProse, context.on_effect)}
+                    >
                         { if is_hidden { label!("walkthrough-show-text") } else { label!("walkthrough-hide-text") } }
                     </Button>
                 }
@@ -170,18 +257,27 @@ pub fn show_card(
 pub fn show_outline(lines: &[Line<'_>]) -> Html {
     let line = |Line { text, state, is_case }: &Line<'_>| {
         let class = classes!((*state == LineState::Established).then_some("established"), is_case.then_some("case"));
-        html! { <li {class} aria-current={(*state == LineState::Current).then_some("step")}>{ text.replace(" = ", "\u{a0}=\u{a0}") }</li> }
+        html! {
+            <li {class} aria-current={(*state == LineState::Current).then_some("step")}>
+                { text.replace(" = ", "\u{a0}=\u{a0}") }
+            </li>
+        }
     };
     let list = html! {
         <ol class="card">
             { for lines.iter().map(line) }
-            if lines.is_empty() { <li>{ label!("lessons-outline-empty") }</li> }
+            if lines.is_empty() {
+                <li>{ label!("lessons-outline-empty") }</li>
+            }
         </ol>
     };
     html! {
         <section class="outline" aria-label={label!("lessons-outline")}>
             { list.clone() }
-            <details><summary>{ label!("lessons-outline-short") }</summary>{ list }</details>
+            <details>
+                <summary>{ label!("lessons-outline-short") }</summary>
+                { list }
+            </details>
         </section>
     }
 }

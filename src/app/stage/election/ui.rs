@@ -27,7 +27,8 @@ pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Htm
                 <p class="title">{ label!("welcome-election") }</p>
                 <h1 class="headline" tabindex="-1" aria-live="polite">{ headline }</h1>
                 <p class="says" aria-live="polite">
-                    { explanation }{ " " }
+                    { explanation }
+                    { " " }
                     if let Some(invitation) = invitation {
                         <b>{ invitation }</b>
                     } else {
@@ -36,9 +37,18 @@ pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Htm
                 </p>
             </div>
             <p class="election-buttons">
-                <Button kind={ButtonKind::Primary} onclick={deliver.map(|effect| controls::click_handler(effect, on_effect))}>{ label!("election-deliver") }</Button>
-                <Button onclick={undo.map(|effect| controls::click_handler(effect, on_effect))}>{ label!("page-undo") }</Button>
-                <Button onclick={restart.map(|effect| controls::click_handler(effect, on_effect))}>{ label!("election-restart") }</Button>
+                <Button
+                    kind={ButtonKind::Primary}
+                    onclick={deliver.map(|effect| controls::click_handler(effect, on_effect))}
+                >
+                    { label!("election-deliver") }
+                </Button>
+                <Button onclick={undo.map(|effect| controls::click_handler(effect, on_effect))}>
+                    { label!("page-undo") }
+                </Button>
+                <Button onclick={restart.map(|effect| controls::click_handler(effect, on_effect))}>
+                    { label!("election-restart") }
+                </Button>
                 <Button href={address::url(&sandbox)}>{ label!("election-sandbox") }</Button>
             </p>
         </>

@@ -42,8 +42,14 @@ pub fn StepList(StepListProps { steps, current, on_time }: &StepListProps) -> Ht
         let tabindex = if position == current.unwrap_or(oldest.position) { "0" } else { "-1" };
         html! {
             <li key={position} class={(Some(position) > *current).then_some("future")}>
-                <Button kind={ButtonKind::Row} {tabindex} current={(Some(position) == *current).then_some("step")}
-                    onclick={click_handler(TimeMsg::GoToStep(position), on_time)}>{ name.clone() }</Button>
+                <Button
+                    kind={ButtonKind::Row}
+                    {tabindex}
+                    current={(Some(position) == *current).then_some("step")}
+                    onclick={click_handler(TimeMsg::GoToStep(position), on_time)}
+                >
+                    { name.clone() }
+                </Button>
             </li>
         }
     };

@@ -54,8 +54,16 @@ pub fn StillPicture(StillPictureProps { session, size, callout }: &StillPictureP
     });
     html! {
         <span class="still" inert=true>
-            <ClusterView {scene} {layout} {motion} selected={None} pointed={ReplicaSet::default()} size={Some(*size)}
-                annotation={annotation.unwrap_or_default()} on_press={Callback::noop()} />
+            <ClusterView
+                {scene}
+                {layout}
+                {motion}
+                selected={None}
+                pointed={ReplicaSet::default()}
+                size={Some(*size)}
+                annotation={annotation.unwrap_or_default()}
+                on_press={Callback::noop()}
+            />
             { callout.as_ref().filter(|_| bubble.is_none()).map(callout_block) }
         </span>
     }

@@ -30,14 +30,24 @@ fn rules(run: RunContext<'_>, story_place: StoryPlace<'_>) -> Html {
     let (new, earlier): (Vec<_>, Vec<_>) = invented_rules(run, story_place).into_iter().partition(|rule| rule.is_new);
     let item = |rule: &InventedRule<'_>| {
         html! {
-            <li>if rule.is_suspended { <s>{ rule.text.to_owned() }</s>{ " " }{ label!("story-suspended") } } else { { rule.text.to_owned() } }</li>
+            <li>
+                if rule.is_suspended {
+                    <s>{ rule.text.to_owned() }</s>
+                    { " " }
+                    { label!("story-suspended") }
+                } else {
+                    { rule.text.to_owned() }
+                }
+            </li>
         }
     };
     html! {
         <section class="story-rules" aria-label={label!("story-protocol")}>
             <div aria-live="polite">
                 if let Some(rule) = new.first() {
-                    <p><mark>{ label!("story-new-rule", number = earlier.len() + 1, rule = rule.text) }</mark></p>
+                    <p>
+                        <mark>{ label!("story-new-rule", number = earlier.len() + 1, rule = rule.text) }</mark>
+                    </p>
                 }
             </div>
             if !earlier.is_empty() {
@@ -54,11 +64,21 @@ fn rules(run: RunContext<'_>, story_place: StoryPlace<'_>) -> Html {
 fn summary(story: &Story) -> Html {
     let own_rule = |(index, chapter)| {
         let text = story.text_of(chapter).rule.clone()?;
-        Some(html! { <li><a href={chapter_url(index)}>{ text }</a></li> })
+        Some(html! {
+            <li>
+                <a href={chapter_url(index)}>{ text }</a>
+            </li>
+        })
     };
     let rule = |rule: &FigureRule| {
         let href = story.chapters.iter().position(|chapter| chapter.id == rule.chapter).map(chapter_url);
-        html! { <li>{ rule.text.clone() }{ " " }<a {href}>{ label!("story-prevents", failure = rule.prevents.as_str()) }</a></li> }
+        html! {
+            <li>
+                { rule.text.clone() }
+                { " " }
+                <a {href}>{ label!("story-prevents", failure = rule.prevents.as_str()) }</a>
+            </li>
+        }
     };
     html! {
         <section class="story-figure" aria-label={label!("story-protocol")}>

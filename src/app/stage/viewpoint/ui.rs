@@ -26,8 +26,14 @@ pub fn viewpoint_bar(run: RunContext<'_>, viewpoint: Viewpoint, on_effect: &Call
         <div class="toolbar viewpoint">
             { reveal_switch(name, is_revealed, &reveal) }
             if run.references().is_none_or(|references| references.viewer.is_none()) {
-                <Button kind={ButtonKind::Quiet} label={label!("viewpoint-leave")} title={label!("viewpoint-leave")}
-                    onclick={click_handler(Effect::SetViewpoint(None), on_effect)}>{ "✕" }</Button>
+                <Button
+                    kind={ButtonKind::Quiet}
+                    label={label!("viewpoint-leave")}
+                    title={label!("viewpoint-leave")}
+                    onclick={click_handler(Effect::SetViewpoint(None), on_effect)}
+                >
+                    { "✕" }
+                </Button>
             }
         </div>
     })

@@ -39,9 +39,15 @@ pub fn properties(session: &Session, on_effect: &Callback<Effect>, on_shrink: &C
     html! {
         <section class="analysis scrolls" tabindex="0" aria-label={label!("panel-safety")}>
             if !violations.is_empty() {
-                <p class="do"><Button kind={ButtonKind::Primary} onclick={shrink}>{ label!("search-shrink") }</Button></p>
+                <p class="do">
+                    <Button kind={ButtonKind::Primary} onclick={shrink}>{ label!("search-shrink") }</Button>
+                </p>
             }
-            <dl class="promises">{ for Property::ALL.map(item) }</dl>
+            <dl
+                class="promises"
+            >
+                { for Property::ALL.map(item) }
+            </dl>
         </section>
     }
 }

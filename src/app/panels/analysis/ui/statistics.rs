@@ -32,11 +32,21 @@ pub fn tables(run: RunContext<'_>, session: &Session, on_effect: &Callback<Effec
     let (from_us, to_us) = first.costs.span_us;
     let head = html! {
         if columns.len() > 1 {
-            <thead><tr><td></td>{ for columns.iter().map(|column| html! { <th scope="col">{ column.name.clone() }</th> }) }</tr></thead>
+            <thead>
+                <tr>
+                    <td />
+                    { for columns.iter().map(|column| html! { <th scope="col">{ column.name.clone() }</th> }) }
+                </tr>
+            </thead>
         }
     };
     let row = |name: String, value: &dyn Fn(&Column) -> String| {
-        html! { <tr><th scope="row">{ name }</th>{ for columns.iter().map(|column| html! { <td>{ value(column) }</td> }) }</tr> }
+        html! {
+            <tr>
+                <th scope="row">{ name }</th>
+                { for columns.iter().map(|column| html! { <td>{ value(column) }</td> }) }
+            </tr>
+        }
     };
     // The protocols name their traffic categories differently, and a protocol may lack a category.
     let messages_row = |category: usize| {

@@ -41,7 +41,13 @@ pub fn headings(run: RunContext<'_>) -> Option<(String, String)> {
 /// The heading above the current run during a comparison.
 pub fn current_heading(run: RunContext<'_>) -> Html {
     let name = headings(run).map(|(current, _)| current);
-    html! { if let Some(name) = name { <p class="comparison-heading"><b>{ name }</b></p> } }
+    html! {
+        if let Some(name) = name {
+            <p class="comparison-heading">
+                <b>{ name }</b>
+            </p>
+        }
+    }
 }
 
 /// The compared run's cluster view and node table.
@@ -63,8 +69,16 @@ pub fn compared_run_view(
     });
     let stage = match &viewport.layout {
         Some(layout) => html! {
-            <ClusterView names={Rc::from(session.names())} scene={Rc::new(compared_run.scene().clone())} badges={viewport.badges.clone()} layout={layout.clone()} motion={viewport.motion.clone()}
-                selected={None::<Selected>} pointed={pointed} on_press={Callback::noop()} />
+            <ClusterView
+                names={Rc::from(session.names())}
+                scene={Rc::new(compared_run.scene().clone())}
+                badges={viewport.badges.clone()}
+                layout={layout.clone()}
+                motion={viewport.motion.clone()}
+                selected={None::<Selected>}
+                pointed={pointed}
+                on_press={Callback::noop()}
+            />
         },
         None => html! { <svg class="stage" ref={viewport.motion.svg()} /> },
     };
@@ -76,7 +90,12 @@ pub fn compared_run_view(
                     <span class="note" role="status">{ label!("panel-catching-up") }</span>
                 }
                 if let Some(step) = difference {
-                    <Button size={ButtonSize::Small} onclick={on_effect.reform(move |_: MouseEvent| Effect::Playback(TimeMsg::GoToStep(step + 1)))}>{ label!("panel-go-to-first-difference") }</Button>
+                    <Button
+                        size={ButtonSize::Small}
+                        onclick={on_effect.reform(move |_: MouseEvent| Effect::Playback(TimeMsg::GoToStep(step + 1)))}
+                    >
+                        { label!("panel-go-to-first-difference") }
+                    </Button>
                 }
                 if !compared_run.is_from_lesson() {
                     <Button size={ButtonSize::Small} onclick={close}>{ label!("panel-close") }</Button>
@@ -84,7 +103,10 @@ pub fn compared_run_view(
             </p>
             { stage }
             if let Some(table) = table.map(Rc::new) {
-                <div class="panel"><Table table={table.clone()} is_playing={run.is_moving} />{ legend(&table) }</div>
+                <div class="panel">
+                    <Table table={table.clone()} is_playing={run.is_moving} />
+                    { legend(&table) }
+                </div>
             }
         </section>
     }

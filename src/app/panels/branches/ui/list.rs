@@ -27,7 +27,12 @@ fn item(branch: &BranchView, &PanelContext { run, session, on_effect, .. }: &Pan
     let rename = on_effect.reform(move |name| Effect::Branches(BranchMsg::Name(id, name)));
     html! {
         <li key={id} aria-current={branch.is_current.then_some("true")}>
-            <Text label={format!("{}: {name}", label!("panel-name"))} max_length=80 text={name.clone()} on_change={rename} />
+            <Text
+                label={format!("{}: {name}", label!("panel-name"))}
+                max_length=80
+                text={name.clone()}
+                on_change={rename}
+            />
             <p class="note">{ wording::plain(session, &origin.unwrap_or_default()) }</p>
             <p class="do">
                 if branch.is_current {
@@ -59,7 +64,11 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
             if session.to_redo().is_some() {
                 <p class="do">{ button(label!("panel-redo"), "", BranchMsg::Redo, on_effect) }</p>
             }
-            <p class="do"><Button onclick={compare}>{ label!("menu-compare-with", protocol = other_protocol) }</Button></p>
+            <p
+                class="do"
+            >
+                <Button onclick={compare}>{ label!("menu-compare-with", protocol = other_protocol) }</Button>
+            </p>
         </section>
     }
 }

@@ -40,7 +40,13 @@ fn filter_controls(session: &Session, filter: &EventFilter, on_effect: &Callback
     let on_node = on_change.reform(move |index: usize| EventFilter { replica: nodes[index], ..current.clone() });
     html! {
         <p class="event-filter">
-            <input type="search" aria-label={label!("list-find-events")} placeholder={label!("list-find-events")} value={filter.search.clone()} oninput={on_search} />
+            <input
+                type="search"
+                aria-label={label!("list-find-events")}
+                placeholder={label!("list-find-events")}
+                value={filter.search.clone()}
+                oninput={on_search}
+            />
             <Select label={label!("list-event-type")} options={kinds} selected={filter.kind} on_change={on_kind} />
             <Select label={label!("setting-nodes")} options={names} {selected} on_change={on_node} />
         </p>
@@ -61,7 +67,13 @@ fn rows(name: String, lines: &[EventLine], on_effect: &Callback<Effect>) -> Html
         html! {
             <li key={line.step} aria-current={line.is_here.then_some("true")}>
                 { time(line.at_us) }
-                <Button kind={ButtonKind::Row} size={ButtonSize::Small} onclick={click_handler(Effect::Playback(TimeMsg::GoToStep(line.step)), on_effect)}>{ line.text.clone() }</Button>
+                <Button
+                    kind={ButtonKind::Row}
+                    size={ButtonSize::Small}
+                    onclick={click_handler(Effect::Playback(TimeMsg::GoToStep(line.step)), on_effect)}
+                >
+                    { line.text.clone() }
+                </Button>
             </li>
         }
     };
@@ -92,7 +104,11 @@ fn expanded_history(run: RunContext<'_>, session: &Session, on_effect: &Callback
             }
         </div>
     };
-    let future = html! { if !future.is_empty() { <div class="scrolls">{ rows(label!("next-events"), future, on_effect) }</div> } };
+    let future = html! {
+        if !future.is_empty() {
+            <div class="scrolls">{ rows(label!("next-events"), future, on_effect) }</div>
+        }
+    };
     (list, is_filtered.then_some(future))
 }
 
@@ -112,7 +128,9 @@ pub fn event_list(run: RunContext<'_>, session: &Session, next: Html, on_effect:
         <div class={classes!("event-list", is_expanded.then_some("with-history"))}>
             <div class="history-bar">
                 { heading }
-                <Button kind={ButtonKind::Text} expanded={is_expanded} onclick={toggle}>{ label!("past-events") }</Button>
+                <Button kind={ButtonKind::Text} expanded={is_expanded} onclick={toggle}>
+                    { label!("past-events") }
+                </Button>
             </div>
             { past }
             <hr class="present" aria-label={label!("list-present")} />

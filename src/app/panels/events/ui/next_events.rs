@@ -28,19 +28,42 @@ pub fn BulkActions(BulkProps { nodes, send }: &BulkProps) -> Html {
     });
     let row = |text: String, bulk: fn(ReplicaId) -> Bulk| {
         let button = |(id, name): &(ReplicaId, String)| {
-            html! { <Button size={ButtonSize::Small} label={format!("{text} {name}")} onclick={click_handler(bulk(*id), send)}>{ name.clone() }</Button> }
+            html! {
+                <Button
+                    size={ButtonSize::Small}
+                    label={format!("{text} {name}")}
+                    onclick={click_handler(bulk(*id), send)}
+                >
+                    { name.clone() }
+                </Button>
+            }
         };
-        html! { <p class="buttons small"><span>{ text.clone() }</span>{ for nodes.iter().map(button) }</p> }
+        html! {
+            <p class="buttons small">
+                <span>{ text.clone() }</span>
+                { for nodes.iter().map(button) }
+            </p>
+        }
     };
     html! {
         <>
             <p class="buttons small">
-                <Button size={ButtonSize::Small} onclick={click_handler(Bulk::Deliver(Scope::All), send)}>{ label!("bulk-deliver") }</Button>
-                <Button size={ButtonSize::Small} title={label!("bulk-idle-hint")} onclick={click_handler(Bulk::DeliverUntilIdle, send)}>
+                <Button size={ButtonSize::Small} onclick={click_handler(Bulk::Deliver(Scope::All), send)}>
+                    { label!("bulk-deliver") }
+                </Button>
+                <Button
+                    size={ButtonSize::Small}
+                    title={label!("bulk-idle-hint")}
+                    onclick={click_handler(Bulk::DeliverUntilIdle, send)}
+                >
                     { label!("bulk-idle") }
                 </Button>
-                <Button size={ButtonSize::Small} onclick={click_handler(Bulk::Drop(Scope::All), send)}>{ label!("bulk-drop") }</Button>
-                <Button size={ButtonSize::Small} expanded={*is_open} onclick={toggle}>{ label!("bulk-by-node") }</Button>
+                <Button size={ButtonSize::Small} onclick={click_handler(Bulk::Drop(Scope::All), send)}>
+                    { label!("bulk-drop") }
+                </Button>
+                <Button size={ButtonSize::Small} expanded={*is_open} onclick={toggle}>
+                    { label!("bulk-by-node") }
+                </Button>
             </p>
             if *is_open {
                 <div class="by-node">
@@ -84,12 +107,19 @@ fn row(index: usize, event: &NextEvent, props: &NextProps) -> Html {
         Some(html! { <span class="button small run" aria-hidden="true" {onclick}>{ label!(id) }</span> })
     });
     html! {
-        <li id={format!("next-event-{index}")} role="option" aria-selected={(props.selected == Some(event.name)).to_string()}
+        <li
+            id={format!("next-event-{index}")}
+            role="option"
+            aria-selected={(props.selected == Some(event.name)).to_string()}
             class={classes!((message.is_some() && message == props.pointed).then_some("pointed"))}
-            onclick={click_handler(Effect::Inspect(event.name), &props.on_effect)} onpointerover={props.on_point.reform(move |_| message)}>
+            onclick={click_handler(Effect::Inspect(event.name), &props.on_effect)}
+            onpointerover={props.on_point.reform(move |_| message)}
+        >
             <span class="event-summary" aria-hidden="true">{ summary }</span>
-            <span class="spoken">{ event.description.clone() }</span>{ " " }
-            <small class="preview">{ preview }</small>{ " " }
+            <span class="spoken">{ event.description.clone() }</span>
+            { " " }
+            <small class="preview">{ preview }</small>
+            { " " }
             <small>{ event.status.clone() }</small>
             { for shortcut }
         </li>
@@ -121,8 +151,14 @@ pub fn NextEvents(props: &NextProps) -> Html {
     };
     html! {
         <div class="next-events scrolls" ref={list}>
-            <ol role="listbox" tabindex="0" aria-label={label!("next-events")} {onkeydown} onpointerleave={props.on_point.reform(|_| None)}
-                aria-activedescendant={selected.map(|index| format!("next-event-{index}"))}>
+            <ol
+                role="listbox"
+                tabindex="0"
+                aria-label={label!("next-events")}
+                {onkeydown}
+                onpointerleave={props.on_point.reform(|_| None)}
+                aria-activedescendant={selected.map(|index| format!("next-event-{index}"))}
+            >
                 { for events.iter().enumerate().map(|(index, event)| row(index, event, props)) }
             </ol>
             if events.is_empty() {

@@ -52,7 +52,9 @@ impl Drawing<'_> {
                 }
                 { for name }
                 { self.text("aside", (size.0, y - CARD_HEIGHT / 2.0 - 0.6), &lane.notes.join(" · ")) }
-                if omitted > 0 { { self.text("aside", (size.0, y - 0.6), &format!("+{omitted}")) } }
+                if omitted > 0 {
+                    { self.text("aside", (size.0, y - 0.6), &format!("+{omitted}")) }
+                }
             </>
         }
     }
@@ -79,7 +81,13 @@ impl Drawing<'_> {
         let (name, onclick) = buttons.label_and_callback(&self.lanes[placed.lane], placed.card)?;
         let centre = (placed.centre.0 + (placed.width - BUTTON_WIDTH) / 2.0, placed.centre.1);
         Some(html! {
-            <g class={classes!("cancel", (placed.card.state == TaskState::Due).then_some("due"))} role="button" tabindex="0" aria-label={name} {onclick}>
+            <g
+                class={classes!("cancel", (placed.card.state == TaskState::Due).then_some("due"))}
+                role="button"
+                tabindex="0"
+                aria-label={name}
+                {onclick}
+            >
                 { self.rect("", centre, (BUTTON_WIDTH, CARD_HEIGHT)) }
                 <g aria-hidden="true">{ self.text("", centre, buttons.symbol()) }</g>
             </g>

@@ -12,9 +12,16 @@ fn item(lane: &Lane, card: &Card, buttons: Option<TaskButtons<'_>>) -> Html {
     let messages = received.chain(card.sent.iter().map(|message| ("sent", message)));
     html! {
         <li class={card_classes(card)}>
-            <b>{ card.name.clone() }</b>{ " " }<span>{ card.detail.clone() }</span>
+            <b>{ card.name.clone() }</b>
+            { " " }
+            <span>{ card.detail.clone() }</span>
             if let Some(buttons) = buttons && let Some((name, onclick)) = buttons.label_and_callback(lane, card) {
-                <Button kind={ButtonKind::Cell} label={name} attribute={("data-symbol", buttons.symbol().to_owned())} {onclick} />
+                <Button
+                    kind={ButtonKind::Cell}
+                    label={name}
+                    attribute={("data-symbol", buttons.symbol().to_owned())}
+                    {onclick}
+                />
             }
             { for messages.map(|(class, message)| html! { <p {class}>{ message.caption.clone() }</p> }) }
         </li>
@@ -29,7 +36,11 @@ pub fn lane_list(lane: &Lane, clock: &str, flights: &[(u64, Message)], buttons: 
     };
     html! {
         <div class="lane">
-            <p class="lane-name"><b>{ lane.name.clone() }</b>{ " · " }{ lane.subtitle.clone() }</p>
+            <p class="lane-name">
+                <b>{ lane.name.clone() }</b>
+                { " · " }
+                { lane.subtitle.clone() }
+            </p>
             <ol>
                 { for lane.past.iter().map(|card| item(lane, card, buttons)) }
                 <li class="mock-clock">{ clock.to_owned() }</li>

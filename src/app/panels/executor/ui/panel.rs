@@ -118,20 +118,43 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
     html! {
         <>
             <div class="buttons small executor-tools">
-                if !shows_threads { { step_buttons(props) } }
+                if !shows_threads {
+                    { step_buttons(props) }
+                }
                 if !is_lesson {
-                    <Button size={ButtonSize::Small} pressed={*fails} onclick={toggle_failing}>{ label!("executor-fail-a-task") }</Button>
-                    <Button size={ButtonSize::Small} pressed={compares_designs} onclick={click_handler(Effect::Protocol(ProtocolMsg::Show(if compares_designs { Pane::Executor } else { Pane::Modes })), on_effect)}>{ label!("executor-compare") }</Button>
+                    <Button size={ButtonSize::Small} pressed={*fails} onclick={toggle_failing}>
+                        { label!("executor-fail-a-task") }
+                    </Button>
+                    <Button
+                        size={ButtonSize::Small}
+                        pressed={compares_designs}
+                        onclick={click_handler(Effect::Protocol(ProtocolMsg::Show(if compares_designs { Pane::Executor } else { Pane::Modes })), on_effect)}
+                    >
+                        { label!("executor-compare") }
+                    </Button>
                 }
                 if !shows_all_nodes {
-                    <Select label={label!("executor-shown-node")} {options} selected={selected.map_or(0, |node| node + 1)} {on_change} />
+                    <Select
+                        label={label!("executor-shown-node")}
+                        {options}
+                        selected={selected.map_or(0, |node| node + 1)}
+                        {on_change}
+                    />
                 }
-                if !compares_designs { <b>{ picture.design.clone() }</b> }
+                if !compares_designs {
+                    <b>{ picture.design.clone() }</b>
+                }
             </div>
             if let Some(warning) = &picture.warning {
                 <p role="status">{ warning.clone() }</p>
             }
-            <div ref={diagram} class={classes!("diagram", "executors", (compares_designs && *is_lesson).then_some("designs"))} tabindex="0" role="group" aria-label={label!("executor")}>
+            <div
+                ref={diagram}
+                class={classes!("diagram", "executors", (compares_designs && *is_lesson).then_some("designs"))}
+                tabindex="0"
+                role="group"
+                aria-label={label!("executor")}
+            >
                 { drawing }
                 <div class={if is_drawn { "spoken" } else { "lanes" }}>
                     { for lanes.iter().map(|lane| lane_list(lane, &clock, flights, buttons.filter(|_| !is_drawn))) }

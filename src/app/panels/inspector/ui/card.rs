@@ -22,15 +22,31 @@ use yew::prelude::*;
 fn show_offer(offer: &Offer, kind: ButtonKind, size: ButtonSize, on_effect: &Callback<Effect>) -> Html {
     let key = offer.key.map(String::from);
     html! {
-        <Button {kind} {size} title={key.clone().map(|key| label!("inspector-key", key = key))} attribute={key.map(|key| ("aria-keyshortcuts", key))}
-            onclick={click_handler(offer.effect.clone(), on_effect)}>{ offer.text.clone() }</Button>
+        <Button
+            {kind}
+            {size}
+            title={key.clone().map(|key| label!("inspector-key", key = key))}
+            attribute={key.map(|key| ("aria-keyshortcuts", key))}
+            onclick={click_handler(offer.effect.clone(), on_effect)}
+        >
+            { offer.text.clone() }
+        </Button>
     }
 }
 
 /// The buttons that go to the previous and the next message in flight.
 fn pager(pager: Pager, on_effect: &Callback<Effect>) -> Html {
     let page_button = |sign: &'static str, name: String, message: FlightName| {
-        html! { <Button kind={ButtonKind::Quiet} size={ButtonSize::Small} label={name} onclick={click_handler(Effect::Inspect(message.into()), on_effect)}>{ sign }</Button> }
+        html! {
+            <Button
+                kind={ButtonKind::Quiet}
+                size={ButtonSize::Small}
+                label={name}
+                onclick={click_handler(Effect::Inspect(message.into()), on_effect)}
+            >
+                { sign }
+            </Button>
+        }
     };
     html! {
         <p class="pager">
@@ -68,7 +84,11 @@ fn on_key_down(card: &Inspection, on_effect: &Callback<Effect>) -> Callback<Keyb
 pub fn inspector(card: &Inspection, &PanelContext { run, session, on_effect, on_sentence }: &PanelContext<'_>) -> Html {
     let disabled_rules = session.base().protocol.switched_off();
     let rule = |rule: &AppliedRule| {
-        html! { <li>{ rule_statement(rule.rule, Some(rule), rule.rule.switch.is_some_and(|switch| disabled_rules.contains(&switch))) }</li> }
+        html! {
+            <li>
+                { rule_statement(rule.rule, Some(rule), rule.rule.switch.is_some_and(|switch| disabled_rules.contains(&switch))) }
+            </li>
+        }
     };
     let can_drag = card.primary.is_some()
         && card.event.as_ref().is_some_and(|view| view.when == EventStatus::Pending && message_of(view.name).is_some());
@@ -77,10 +97,16 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, on_effect, on_
         card.is_selected && card.event.is_some() && card.rules.is_empty() && card.details.is_none() && run.is_sandbox();
     html! {
         <>
-            <section class={classes!("inspector", card.is_selected.then_some("selected"), has_fixed_layout.then_some("steady"))} tabindex="0"
-                aria-labelledby="inspector-title" onkeydown={on_key_down(card, on_effect)}>
+            <section
+                class={classes!("inspector", card.is_selected.then_some("selected"), has_fixed_layout.then_some("steady"))}
+                tabindex="0"
+                aria-labelledby="inspector-title"
+                onkeydown={on_key_down(card, on_effect)}
+            >
                 <div class="inspector-bar">
-                    <h2 id="inspector-title" aria-live={card.is_selected.then_some("polite")}>{ card.title.clone() }</h2>
+                    <h2 id="inspector-title" aria-live={card.is_selected.then_some("polite")}>
+                        { card.title.clone() }
+                    </h2>
                     if let Some(view) = &card.view {
                         { show_offer(view, ButtonKind::Text, ButtonSize::Small, on_effect) }
                     }
@@ -88,15 +114,24 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, on_effect, on_
                         { pager(it, on_effect) }
                     }
                     if card.is_selected {
-                        <Button kind={ButtonKind::Quiet} size={ButtonSize::Small} label={label!("panel-close")}
-                            onclick={click_handler(Effect::View(ViewMsg::Choose(None)), on_effect)}>{ "✕" }</Button>
+                        <Button
+                            kind={ButtonKind::Quiet}
+                            size={ButtonSize::Small}
+                            label={label!("panel-close")}
+                            onclick={click_handler(Effect::View(ViewMsg::Choose(None)), on_effect)}
+                        >
+                            { "✕" }
+                        </Button>
                     }
                 </div>
                 { card.event.as_ref().map(comparison_table).unwrap_or_default() }
                 if card.is_selected {
                     <p class="effect" aria-live={if run.is_moving { "off" } else { "polite" }}>
                         { card.event.as_ref().map(|event| reaction_text(event, session.names())).unwrap_or_default() }
-                        { render_sentence(&card.text, session.names(), on_sentence) }{ " " }<cite>{ card.text.reference }</cite>{ " " }
+                        { render_sentence(&card.text, session.names(), on_sentence) }
+                        { " " }
+                        <cite>{ card.text.reference }</cite>
+                        { " " }
                         if let Some(timer) = &card.timer {
                             { show_offer(timer, ButtonKind::Text, ButtonSize::Medium, on_effect) }
                         }
@@ -105,10 +140,18 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, on_effect, on_
                         if let Some(primary) = &card.primary {
                             { show_offer(primary, ButtonKind::Primary, ButtonSize::Medium, on_effect) }
                         }
-                        <>{ for card.actions.iter().map(|offer| show_offer(offer, ButtonKind::Secondary, ButtonSize::Medium, on_effect)) }</>
+                        <>
+                            { for card.actions.iter().map(|offer| show_offer(offer, ButtonKind::Secondary, ButtonSize::Medium, on_effect)) }
+                        </>
                         if let Some(more) = &card.more {
-                            <Button kind={ButtonKind::Quiet} class="more" expanded={card.details.is_some()}
-                                onclick={click_handler(more.clone(), on_effect)}>{ label!("toolbar-more") }</Button>
+                            <Button
+                                kind={ButtonKind::Quiet}
+                                class="more"
+                                expanded={card.details.is_some()}
+                                onclick={click_handler(more.clone(), on_effect)}
+                            >
+                                { label!("toolbar-more") }
+                            </Button>
                         }
                     </p>
                 }

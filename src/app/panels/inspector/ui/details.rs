@@ -50,17 +50,32 @@ fn table(table: &Table) -> Html {
     html! {
         <table class="data-table">
             <caption>{ table.caption.clone() }</caption>
-            <thead><tr>{ for table.heads.iter().map(|head| html! { <th scope="col">{ head.clone() }</th> }) }</tr></thead>
-            <tbody>{ for table.rows.iter().map(|row| html! { <tr>{ for row.iter().enumerate().map(cell) }</tr> }) }</tbody>
+            <thead>
+                <tr>{ for table.heads.iter().map(|head| html! { <th scope="col">{ head.clone() }</th> }) }</tr>
+            </thead>
+            <tbody>
+                { for table.rows.iter().map(|row| html! { <tr>{ for row.iter().enumerate().map(cell) }</tr> }) }
+            </tbody>
         </table>
     }
 }
 
 pub fn details(details: &Details, on_effect: &Callback<Effect>) -> Html {
     let rows = details.rows.iter().map(|row| {
-        html! { <><dt>{ row.name }</dt><dd class={row.is_changed.then_some("changed")}>{ row.value.clone() }</dd></> }
+        html! {
+            <>
+                <dt>{ row.name }</dt>
+                <dd class={row.is_changed.then_some("changed")}>{ row.value.clone() }</dd>
+            </>
+        }
     });
-    let buttons = |all: &[details::Button]| html! { <p class="buttons">{ for all.iter().map(|button| show_action(button, ButtonKind::Secondary, on_effect)) }</p> };
+    let buttons = |all: &[details::Button]| {
+        html! {
+            <p class="buttons">
+                { for all.iter().map(|button| show_action(button, ButtonKind::Secondary, on_effect)) }
+            </p>
+        }
+    };
     html! {
         <div class="details">
             { buttons(&details.acts) }
@@ -70,7 +85,9 @@ pub fn details(details: &Details, on_effect: &Callback<Effect>) -> Html {
             }
             if let Some(list) = &details.list {
                 <h3>{ list.heading }</h3>
-                <ol class="queue">{ for list.buttons.iter().map(|button| html! { <li>{ show_action(button, ButtonKind::Text, on_effect) }</li> }) }</ol>
+                <ol class="queue">
+                    { for list.buttons.iter().map(|button| html! { <li>{ show_action(button, ButtonKind::Text, on_effect) }</li> }) }
+                </ol>
                 if !list.note.is_empty() {
                     <p class="note">{ list.note.clone() }</p>
                 }

@@ -41,7 +41,14 @@ pub fn comparison_table(event: &EventView) -> Html {
     html! {
         if !event.rows.is_empty() {
             <table class="comparison">
-                <thead><tr><td /><th scope="col">{ message_heading }</th><th scope="col">{ receiver_heading }</th><td /></tr></thead>
+                <thead>
+                    <tr>
+                        <td />
+                        <th scope="col">{ message_heading }</th>
+                        <th scope="col">{ receiver_heading }</th>
+                        <td />
+                    </tr>
+                </thead>
                 <tbody>{ for event.rows.iter().map(row) }</tbody>
             </table>
         }
@@ -56,12 +63,16 @@ fn deciding_rule_text(applied: &AppliedRule) -> Html {
     };
     html! {
         <>
-            { " " }{ wording(applied.rule) }{ " " }
+            { " " }
+            { wording(applied.rule) }
+            { " " }
             if let Some(definition) = definition {
-                { definition }{ " " }
+                { definition }
+                { " " }
             }
             if !applied.values.is_empty() {
-                { label!("inspector-values", values = applied.values.join("; ")) }{ " " }
+                { label!("inspector-values", values = applied.values.join("; ")) }
+                { " " }
             }
             <cite>{ applied.rule.source }</cite>
         </>
@@ -79,18 +90,24 @@ pub fn reaction_text(event: &EventView, node_names: &[String]) -> Html {
     };
     html! {
         <>
-            <span class={classes!("when", (event.when != EventStatus::Pending).then_some("past"))}>{ when }</span>{ " " }
+            <span class={classes!("when", (event.when != EventStatus::Pending).then_some("past"))}>{ when }</span>
+            { " " }
             if let Some(reaction) = &event.reaction {
                 <b>{ reaction.effect.plain(node_names) }</b>
                 { for reaction.deciding_rule.iter().map(deciding_rule_text) }
                 if let Some(departure) = &reaction.standard_behaviour {
-                    { " " }<b>{ departure.clone() }</b>
+                    { " " }
+                    <b>{ departure.clone() }</b>
                 }
                 if let Some(evidence) = &reaction.commit_evidence {
-                    { " " }{ evidence.plain(node_names) }
+                    { " " }
+                    { evidence.plain(node_names) }
                 }
                 if !reaction.changes.is_empty() {
-                    { " " }<span class="changes">{ label!("inspector-changes", changes = reaction.changes.join(&label!("cause-semicolon"))) }</span>
+                    { " " }
+                    <span class="changes">
+                        { label!("inspector-changes", changes = reaction.changes.join(&label!("cause-semicolon"))) }
+                    </span>
                 }
             }
         </>

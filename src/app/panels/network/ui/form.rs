@@ -52,11 +52,17 @@ pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -
             { link_conditions_form(None, &session.base().links, &on_effect.reform(Effect::perform)) }
             <h2>{ label!("panel-clients") }</h2>
             <p class="buttons">{ for (0..).take(session.sim().clients().len()).map(client_button) }</p>
-            <Numbers fields={client_fields} buttons={Rc::from(CLIENT_KINDS.map(|(_, id)| label!(id)))} on_set={add_client} />
+            <Numbers
+                fields={client_fields}
+                buttons={Rc::from(CLIENT_KINDS.map(|(_, id)| label!(id)))}
+                on_set={add_client}
+            />
             <h2>{ label!("panel-election-timers") }</h2>
             { command_field(Purpose::STAGGER_TIMEOUTS, on_effect) }
             <p class="buttons">
-                <Button onclick={on_effect.reform(|_| Effect::View(ViewMsg::AskWhy))}>{ label!("panel-why-is-there-no-leader") }</Button>
+                <Button onclick={on_effect.reform(|_| Effect::View(ViewMsg::AskWhy))}>
+                    { label!("panel-why-is-there-no-leader") }
+                </Button>
             </p>
             if let Some(no_leader_reason) = no_leader_reason {
                 <p class="note" role="status">{ wording::plain(session, &no_leader_reason) }</p>

@@ -24,7 +24,9 @@ pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Call
                 { wording::plain(session, &description) }
                 if let Some(plan) = plan {
                     { " " }
-                    <Button onclick={on_effect.reform(move |_| Effect::Unschedule(plan))}>{ label!("page-cancel") }</Button>
+                    <Button onclick={on_effect.reform(move |_| Effect::Unschedule(plan))}>
+                        { label!("page-cancel") }
+                    </Button>
                 }
             </li>
         }
@@ -33,7 +35,13 @@ pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Call
     html! {
         <>
             <h2>{ label!("panel-scheduled") }</h2>
-            <Number label={label!("panel-schedule-next-action-at")} unit="s" initial={10_000_000} scale={1_000_000} on_set={schedule} />
+            <Number
+                label={label!("panel-schedule-next-action-at")}
+                unit="s"
+                initial=10_000_000
+                scale=1_000_000
+                on_set={schedule}
+            />
             <p class="note" role="status">
                 if let Some(at_us) = run.schedule_at_us {
                     { label!("panel-next-action-is-scheduled", time = language().time(at_us)) }

@@ -27,10 +27,17 @@ fn option_group<T: Copy + PartialEq + 'static>(
     let choice = |(value, text): &(T, String)| {
         let (value, is_on) = (*value, selected == Some(*value));
         html! {
-            <Button kind={ButtonKind::Segment} pressed={is_on} onclick={send.reform(move |_: MouseEvent| value)}>{ text.clone() }</Button>
+            <Button kind={ButtonKind::Segment} pressed={is_on} onclick={send.reform(move |_: MouseEvent| value)}>
+                { text.clone() }
+            </Button>
         }
     };
-    html! { <fieldset class="field"><legend>{ name }</legend><div class="switch">{ for options.iter().map(choice) }</div></fieldset> }
+    html! {
+        <fieldset class="field">
+            <legend>{ name }</legend>
+            <div class="switch">{ for options.iter().map(choice) }</div>
+        </fieldset>
+    }
 }
 
 /// The heading of both forms that start a cluster, with the switch between them.
@@ -92,7 +99,13 @@ fn basic_settings(run: &Run, send: &Callback<Run>) -> Html {
             { option_group(label!("setting-nodes"), &counts, Some(run.replicas), &on_nodes) }
             <label class="number">
                 <span>{ label!("setting-node-range") }</span>
-                <input type="text" inputmode="numeric" autocomplete="off" value={run.replicas.to_string()} oninput={on_typed_node_count} />
+                <input
+                    type="text"
+                    inputmode="numeric"
+                    autocomplete="off"
+                    value={run.replicas.to_string()}
+                    oninput={on_typed_node_count}
+                />
             </label>
             { option_group(label!("panel-network"), &networks, network, &on_network) }
         </>
@@ -114,13 +127,19 @@ pub fn panel(form: &NewCluster, on_effect: &Callback<Effect>, send: &Callback<Ne
             if let Some(draft) = &form.settings {
                 <form aria-label={label!("page-all-settings")} {onsubmit}>
                     { settings_fields(draft, true, &on_settings) }
-                    <p class="do"><Button kind={ButtonKind::Primary} submit=true>{ label!("panel-start") }</Button></p>
+                    <p class="do">
+                        <Button kind={ButtonKind::Primary} submit=true>{ label!("panel-start") }</Button>
+                    </p>
                 </form>
             } else {
                 { basic_settings(chosen, &send.reform(|run| NewClusterMsg::Choose(Some(Box::new(run))))) }
                 <p class="do">
-                    <Button kind={ButtonKind::Primary} onclick={send.reform(|_| NewClusterMsg::Start)}>{ label!("panel-start") }</Button>
-                    <Button onclick={on_settings.reform(move |_| Draft::of_run(&base))}>{ label!("page-all-settings") }</Button>
+                    <Button kind={ButtonKind::Primary} onclick={send.reform(|_| NewClusterMsg::Start)}>
+                        { label!("panel-start") }
+                    </Button>
+                    <Button onclick={on_settings.reform(move |_| Draft::of_run(&base))}>
+                        { label!("page-all-settings") }
+                    </Button>
                 </p>
             }
         </section>

@@ -23,24 +23,45 @@ pub fn settings_fields(draft: &Draft, with_nodes: bool, on_change: &Callback<Dra
         let is_number = matches!(field.kind, Kind::Number(..));
         let input = match field.kind {
             Kind::Number(..) | Kind::Seed => html! {
-                <input type="text" inputmode="decimal" autocomplete="off" value={text.clone()} oninput={on_text.reform(|event| input_value(&event))}
-                    aria-invalid={error.is_some().to_string()} />
+                <input
+                    type="text"
+                    inputmode="decimal"
+                    autocomplete="off"
+                    value={text.clone()}
+                    oninput={on_text.reform(|event| input_value(&event))}
+                    aria-invalid={error.is_some().to_string()}
+                />
             },
             Kind::Tick(..) => {
                 let is_on = text == "true";
-                html! { <input type="checkbox" checked={is_on} onchange={on_text.reform(move |_| (!is_on).to_string())} /> }
+                html! {
+                    <input type="checkbox" checked={is_on} onchange={on_text.reform(move |_| (!is_on).to_string())} />
+                }
             }
             Kind::Choice(..) => {
                 let options: std::rc::Rc<[String]> =
                     language().setting_choices(field.path).iter().map(|&it| it.to_owned()).collect();
-                html! { <Select {options} selected={text.parse::<usize>().unwrap_or(0)} on_change={on_text.reform(|it: usize| it.to_string())} /> }
+                html! {
+                    <Select
+                        {options}
+                        selected={text.parse::<usize>().unwrap_or(0)}
+                        on_change={on_text.reform(|it: usize| it.to_string())}
+                    />
+                }
             }
         };
         html! {
             <label class="number">
-                <span>{ label }if !is_number && !unit.is_empty() { <small>{ unit }</small> }</span>
+                <span>
+                    { label }
+                    if !is_number && !unit.is_empty() {
+                        <small>{ unit }</small>
+                    }
+                </span>
                 { input }
-                if is_number { <span class="unit">{ unit }</span> }
+                if is_number {
+                    <span class="unit">{ unit }</span>
+                }
                 if let Some(error) = error {
                     <span class="wrong" role="alert">{ language().wrong_input(error) }</span>
                 }

@@ -96,13 +96,22 @@ impl Panels<'_> {
 
     /// A single panel with `bar` on top, which holds the node table, another pane, or both.
     fn dock(self, pane: Pane, bar: Html) -> Html {
-        let table = || html! { <div class="panel-body">{ self.table() }<div class="table-foot">{ self.legend() }{ self.edit_button() }</div></div> };
+        let table = || {
+            html! {
+                <div class="panel-body">
+                    { self.table() }
+                    <div class="table-foot">{ self.legend() }{ self.edit_button() }</div>
+                </div>
+            }
+        };
         let name = tab_name(pane);
         html! {
             <section class="panel dock" aria-label={label!(name)} data-tab={name}>
                 { bar }
                 <div class="dock-bodies">
-                    if self.arrangement.shows(Pane::State) { { table() } }
+                    if self.arrangement.shows(Pane::State) {
+                        { table() }
+                    }
                     if pane != Pane::State {
                         <div class="panel-body">{ self.pane_body(pane) }</div>
                     }
@@ -122,11 +131,22 @@ impl Panels<'_> {
         };
         html! {
             <>
-                <section class={classes!("panel", "tab-panel", is_maximised.then_some("maximised"))} aria-label={label!(tab_name(pane))}>
+                <section
+                    class={classes!("panel", "tab-panel", is_maximised.then_some("maximised"))}
+                    aria-label={label!(tab_name(pane))}
+                >
                     <div class="panel-bar">
                         { self.tabs(pane) }
-                        <Button kind={ButtonKind::Quiet} size={ButtonSize::Small} class="maximise" label={name.clone()} title={name}
-                            onclick={click_handler(Effect::Maximise(!is_maximised), self.on_effect)}>{ button_icon(icon_path) }</Button>
+                        <Button
+                            kind={ButtonKind::Quiet}
+                            size={ButtonSize::Small}
+                            class="maximise"
+                            label={name.clone()}
+                            title={name}
+                            onclick={click_handler(Effect::Maximise(!is_maximised), self.on_effect)}
+                        >
+                            { button_icon(icon_path) }
+                        </Button>
                     </div>
                     <div class="panel-body">{ self.pane_body(pane) }</div>
                 </section>
@@ -170,7 +190,15 @@ impl Panels<'_> {
             .into_iter()
             .flat_map(|session| session.sim().ids())
             .collect();
-        html! { <Table table={table.clone()} {highlights} send={self.on_effect.clone()} {selectable} is_playing={self.run.is_moving} /> }
+        html! {
+            <Table
+                table={table.clone()}
+                {highlights}
+                send={self.on_effect.clone()}
+                {selectable}
+                is_playing={self.run.is_moving}
+            />
+        }
     }
 
     /// The legend, or while the user pages through a long log, the controls for that.
@@ -183,9 +211,17 @@ impl Panels<'_> {
         });
         html! {
             <p class="legend browsing">
-                <input type="range" aria-label={label!("table-position")} min="0"
-                    max={table.columns.last().map_or(0, |column| column.last).to_string()} value={offset.to_string()} {oninput} />
-                <Button kind={ButtonKind::Text} onclick={click_handler(scroll_log_to(None), self.on_effect)}>{ label!("table-follow") }</Button>
+                <input
+                    type="range"
+                    aria-label={label!("table-position")}
+                    min="0"
+                    max={table.columns.last().map_or(0, |column| column.last).to_string()}
+                    value={offset.to_string()}
+                    {oninput}
+                />
+                <Button kind={ButtonKind::Text} onclick={click_handler(scroll_log_to(None), self.on_effect)}>
+                    { label!("table-follow") }
+                </Button>
             </p>
         }
     }
@@ -193,7 +229,11 @@ impl Panels<'_> {
     fn edit_button(self) -> Html {
         html! {
             if self.run.view_state.is_close && self.run.is_sandbox() && !browser::is_embedded() {
-                <Button kind={ButtonKind::Text} size={ButtonSize::Small} onclick={click_handler(Effect::Toggle(Overlay::STATE_EDITOR), self.on_effect)}>
+                <Button
+                    kind={ButtonKind::Text}
+                    size={ButtonSize::Small}
+                    onclick={click_handler(Effect::Toggle(Overlay::STATE_EDITOR), self.on_effect)}
+                >
                     { label!("editor-open") }
                 </Button>
             }
@@ -208,8 +248,14 @@ impl Panels<'_> {
         let next = html! {
             <>
                 <BulkActions {nodes} send={self.on.bulk.clone()} />
-                <NextEvents events={events.clone()} previews={self.contents.previews.clone()} selected={run.view_state.event()}
-                    pointed={self.pointed} on_point={self.on.hover_message.clone()} on_effect={self.on_effect.clone()} />
+                <NextEvents
+                    events={events.clone()}
+                    previews={self.contents.previews.clone()}
+                    selected={run.view_state.event()}
+                    pointed={self.pointed}
+                    on_point={self.on.hover_message.clone()}
+                    on_effect={self.on_effect.clone()}
+                />
             </>
         };
         event_list(run, session, next, self.on_effect)
@@ -244,13 +290,21 @@ impl Panels<'_> {
             (Pane::Rules | Pane::AllRules, Contents { rules: Some(rules), .. }) => html! {
                 <>
                     { pane_switch(&[("states-list", pane), ("states-diagram", Pane::States)]) }
-                    <RuleList rules={rules.clone()} is_playing={run.is_moving} found={run.protocol_view.found_rule} on_effect={on_effect.clone()}
-                        protocol={run.session.map(|session| session.base().protocol.clone())} on_variant={self.on.variant.clone()} />
+                    <RuleList
+                        rules={rules.clone()}
+                        is_playing={run.is_moving}
+                        found={run.protocol_view.found_rule}
+                        on_effect={on_effect.clone()}
+                        protocol={run.session.map(|session| session.base().protocol.clone())}
+                        on_variant={self.on.variant.clone()}
+                    />
                 </>
             },
             (Pane::States, Contents { states: Some(states), .. }) => html! {
                 <>
-                    if !is_lesson { { pane_switch(&[("states-list", Pane::Rules), ("states-diagram", pane)]) } }
+                    if !is_lesson {
+                        { pane_switch(&[("states-list", Pane::Rules), ("states-diagram", pane)]) }
+                    }
                     { diagram(states, !is_lesson) }
                 </>
             },
@@ -259,16 +313,28 @@ impl Panels<'_> {
                 html! { <key={format!("{pane:?}")}>{ pane_switch(&ANALYSES) }{ self.analysis(pane) }</> }
             }
             (Pane::Executor | Pane::Modes, Contents { executor_picture: Some(picture), .. }) => html! {
-                <ExecutorPanel picture={picture.clone()} {is_lesson} can_run={!run.has_open_question() && run.references().is_none_or(|references| !references.is_challenge)}
-                    referenced={run.references().unwrap_or_default().nodes} size={self.diagram} rem={self.rem} is_slide={self.is_slide}
-                    on_effect={on_effect.clone()} />
+                <ExecutorPanel
+                    picture={picture.clone()}
+                    {is_lesson}
+                    can_run={!run.has_open_question() && run.references().is_none_or(|references| !references.is_challenge)}
+                    referenced={run.references().unwrap_or_default().nodes}
+                    size={self.diagram}
+                    rem={self.rem}
+                    is_slide={self.is_slide}
+                    on_effect={on_effect.clone()}
+                />
             },
             (Pane::Sequence, Contents { sequence: Some(sequence), .. }) => html! {
                 <>
                     // The lessons use the diagram to show delays.
-                    <SequenceDiagram sequence={sequence.clone()} activity={contents.activity.clone()}
+                    <SequenceDiagram
+                        sequence={sequence.clone()}
+                        activity={contents.activity.clone()}
                         spacing={if is_lesson { Spacing::ByTime } else { run.protocol_view.spacing }}
-                        size={self.diagram} rem={self.rem} on_effect={on_effect.clone()} />
+                        size={self.diagram}
+                        rem={self.rem}
+                        on_effect={on_effect.clone()}
+                    />
                     if let Some(session) = run.session.filter(|_| !is_lesson) {
                         { sequence::ui::diagram_controls(run, sequence, session.length(), on_effect) }
                     }

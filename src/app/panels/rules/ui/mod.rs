@@ -46,10 +46,20 @@ pub fn rule_statement(rule: &ProtocolRule, applied: Option<&AppliedRule>, is_dis
             if let Some((_, sign, name)) = applied.map(outcome) {
                 <span class="verdict" role="img" aria-label={name}>{ sign }</span>
             }
-            if rule.source.is_empty() { <b class="alarm">{ label!("rules-changed") }{ ": " }</b> }
-            { wording(rule) }{ " " }<cite>{ rule.source }</cite>{ " " }
-            if is_disabled { <b class="alarm">{ label!("rules-disabled") }</b>{ " " } }
-            if let Some(applied) = applied { <span class="values">{ applied.values.join("; ") }</span> }
+            if rule.source.is_empty() {
+                <b class="alarm">{ label!("rules-changed") }{ ": " }</b>
+            }
+            { wording(rule) }
+            { " " }
+            <cite>{ rule.source }</cite>
+            { " " }
+            if is_disabled {
+                <b class="alarm">{ label!("rules-disabled") }</b>
+                { " " }
+            }
+            if let Some(applied) = applied {
+                <span class="values">{ applied.values.join("; ") }</span>
+            }
         </>
     }
 }
@@ -59,7 +69,9 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
     let is_search_result = found.is_some_and(|(_, found)| found == rule);
     let class = classes!(applied.map(outcome).map(|(class, ..)| class), is_search_result.then_some("search-target"));
     if found.is_some_and(|(family, _)| family != rules.family) {
-        return html! { <li {class} tabindex={is_search_result.then_some("-1")}>{ rule_statement(rule, None, false) }</li> };
+        return html! {
+            <li {class} tabindex={is_search_result.then_some("-1")}>{ rule_statement(rule, None, false) }</li>
+        };
     }
     let is_disabled = rule.switch.is_some_and(|switch| rules.disabled.contains(&switch));
     let open_counterexample = rule.switch.map(|switch| {
@@ -79,7 +91,12 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
             <details open={is_deciding || is_search_result}>
                 <summary>{ rule_statement(rule, applied, is_disabled) }</summary>
                 <p class="buttons small">
-                    <Button size={ButtonSize::Small} onclick={click_handler(Effect::Playback(TimeMsg::UntilRule(rule)), on_effect)}>{ label!("rules-breakpoint") }</Button>
+                    <Button
+                        size={ButtonSize::Small}
+                        onclick={click_handler(Effect::Playback(TimeMsg::UntilRule(rule)), on_effect)}
+                    >
+                        { label!("rules-breakpoint") }
+                    </Button>
                     if let Some(onclick) = open_counterexample {
                         <Button size={ButtonSize::Small} {onclick}>{ label!("rules-without") }</Button>
                     }
@@ -121,7 +138,10 @@ pub fn RuleList(props: &RuleListProps) -> Html {
             if family != rules.family {
                 <p class="hint">{ label!("rules-other-protocol", listed = listed, running = running) }</p>
             }
-            <div class="rule-list scrolls" ref={list}>
+            <div
+                class="rule-list scrolls"
+                ref={list}
+            >
                 { for family.rulebook().iter().map(topic) }
                 <p class="hint">{ label!("rules-sources") }</p>
             </div>

@@ -54,7 +54,13 @@ fn state_box(State { name, centre: at, nodes, .. }: &State) -> Html {
     let separator = if nodes.len() > 4 { "" } else { " " };
     html! {
         <g {class} transform={translation(*at)} role="img" aria-label={format!("{name}: {}", nodes.join(", "))}>
-            <rect x={(-width).to_string()} y={(-height).to_string()} width={(2.0 * width).to_string()} height={(2.0 * height).to_string()} rx="10" />
+            <rect
+                x={(-width).to_string()}
+                y={(-height).to_string()}
+                width={(2.0 * width).to_string()}
+                height={(2.0 * height).to_string()}
+                rx="10"
+            />
             <text y="-5">{ *name }</text>
             <text class="members" y="18">{ nodes.join(separator) }</text>
         </g>
@@ -66,9 +72,20 @@ fn conditions(StateDiagram { states, edges, .. }: &StateDiagram) -> Html {
     let name = |role| states.iter().find(|state| Some(state.role) == role).map(|state| state.name.to_owned());
     let item = |edge: &Edge| {
         let (from, to) = (name(edge.from).unwrap_or_else(|| label!("states-any")), name(Some(edge.to))?);
-        Some(html! { <li><b>{ format!("{from} → {to}") }</b>{ " · " }{ label!(edge.condition) }</li> })
+        Some(html! {
+            <li>
+                <b>{ format!("{from} → {to}") }</b>
+                { " · " }
+                { label!(edge.condition) }
+            </li>
+        })
     };
-    html! { <details><summary>{ label!("states-conditions") }</summary><ul>{ for edges.iter().filter_map(item) }</ul></details> }
+    html! {
+        <details>
+            <summary>{ label!("states-conditions") }</summary>
+            <ul>{ for edges.iter().filter_map(item) }</ul>
+        </details>
+    }
 }
 
 pub fn diagram(content: &StateDiagram, lists_conditions: bool) -> Html {
@@ -81,7 +98,8 @@ pub fn diagram(content: &StateDiagram, lists_conditions: bool) -> Html {
         Some(html! {
             <g class={classes!("edge", taken.contains(edge).then_some("taken"))}>
                 <title>{ label!(edge.condition) }</title>
-                <path d={line} /><path class="head" d={head} />
+                <path d={line} />
+                <path class="head" d={head} />
             </g>
         })
     };
@@ -95,7 +113,9 @@ pub fn diagram(content: &StateDiagram, lists_conditions: bool) -> Html {
                 { for states.iter().map(state_box) }
             </svg>
             <p>{ caption.clone() }</p>
-            if lists_conditions { { conditions(content) } }
+            if lists_conditions {
+                { conditions(content) }
+            }
         </div>
     }
 }

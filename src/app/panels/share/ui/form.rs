@@ -69,12 +69,21 @@ pub struct ShareProps {
 fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
     let option = |(index, target): (usize, &Target)| {
         html! {
-            <Button kind={ButtonKind::Segment} pressed={sharing.selected == index} onclick={on_select.reform(move |_| index)}>{ target.label() }</Button>
+            <Button
+                kind={ButtonKind::Segment}
+                pressed={sharing.selected == index}
+                onclick={on_select.reform(move |_| index)}
+            >
+                { target.label() }
+            </Button>
         }
     };
     html! {
         if sharing.targets.len() > 1 {
-            <fieldset class="field"><legend>{ label!("share-open-at") }</legend><div class="switch">{ for sharing.targets.iter().enumerate().map(option) }</div></fieldset>
+            <fieldset class="field">
+                <legend>{ label!("share-open-at") }</legend>
+                <div class="switch">{ for sharing.targets.iter().enumerate().map(option) }</div>
+            </fieldset>
         }
     }
 }
@@ -137,20 +146,38 @@ pub fn Share(props: &ShareProps) -> Html {
             if target.is_run() {
                 <p class="field">
                     <label for="question">{ label!("share-note-or-question") }</label>
-                    <input id="question" type="text" maxlength="200" autocomplete="off" placeholder={label!("share-what-happens-next")} value={note.clone()} oninput={on_note.reform(|event| input_value(&event))} />
+                    <input
+                        id="question"
+                        type="text"
+                        maxlength="200"
+                        autocomplete="off"
+                        placeholder={label!("share-what-happens-next")}
+                        value={note.clone()}
+                        oninput={on_note.reform(|event| input_value(&event))}
+                    />
                 </p>
             }
             { ending_picker(sharing, &form.field(ENDING_FIELD, 0).1) }
             { link_controls(&address::shared(&sharing.route), &link_label, &copied) }
             if let Some(walkthrough) = walkthrough {
                 <p class="do">
-                    <Button onclick={on_author.reform(|_| ())}>{ label!("author-edit", count = walkthrough.step_count) }</Button>
+                    <Button onclick={on_author.reform(|_| ())}>
+                        { label!("author-edit", count = walkthrough.step_count) }
+                    </Button>
                 </p>
             }
             if let Some(class) = class {
                 { classroom_section(class, &copied) }
             }
-            <ExportSections now_us={*now_us} title={title.clone()} on_title={on_title.clone()} on_export={on_export.clone()} on_open_file={on_open_file.clone()} embed_code={embed_code.clone()} copied={copied.clone()} />
+            <ExportSections
+                now_us={*now_us}
+                title={title.clone()}
+                on_title={on_title.clone()}
+                on_export={on_export.clone()}
+                on_open_file={on_open_file.clone()}
+                embed_code={embed_code.clone()}
+                copied={copied.clone()}
+            />
             { manual::links(&[manual::SANDBOX, manual::SHARING]) }
         </section>
     }
@@ -171,7 +198,11 @@ fn share_walkthrough(
     html! {
         <>
             <label class="presentation-option">
-                <input type="checkbox" checked={is_presentation} onchange={on_presentation.reform(move |_| !is_presentation)} />
+                <input
+                    type="checkbox"
+                    checked={is_presentation}
+                    onchange={on_presentation.reform(move |_| !is_presentation)}
+                />
                 { label!("author-presents") }
             </label>
             { match &error {
@@ -182,7 +213,11 @@ fn share_walkthrough(
                 if error.is_none() {
                     <CopyButton label={label!("share-copy-embed-code")} text={embed_code} copied={copied.clone()} />
                 }
-                <Button onclick={move |_| downloads::walkthrough(&file)}>{ label!("author-download") }</Button>
+                <Button
+                    onclick={move |_| downloads::walkthrough(&file)}
+                >
+                    { label!("author-download") }
+                </Button>
                 <Button onclick={on_author.reform(|_| ())}>{ label!("author-edit", count = shared.step_count) }</Button>
             </p>
         </>
@@ -210,7 +245,9 @@ fn ShareTable(ShareTableProps { name, link, on_effect }: &ShareTableProps) -> Ht
                 Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
             } }
             <p class="buttons">
-                <Button onclick={on_effect.reform(|_| Effect::Show(Overlay::STATE_EDITOR))}>{ label!("editor-return") }</Button>
+                <Button onclick={on_effect.reform(|_| Effect::Show(Overlay::STATE_EDITOR))}>
+                    { label!("editor-return") }
+                </Button>
             </p>
         </section>
     }
@@ -226,7 +263,15 @@ fn collapsible_section(caption: String, hint: String, content: Html) -> Html {
             row.scroll_into_view_with_scroll_into_view_options(&options);
         }
     });
-    html! { <details ontoggle={scroll_into_view}><summary>{ caption }<span>{ hint }</span></summary>{ content }</details> }
+    html! {
+        <details ontoggle={scroll_into_view}>
+            <summary>
+                { caption }
+                <span>{ hint }</span>
+            </summary>
+            { content }
+        </details>
+    }
 }
 
 /// The link for a class that votes first, the student's result, and the lesson to print or read.
@@ -285,8 +330,13 @@ fn ExportSections(props: &ExportSectionsProps) -> Html {
         html! {
             <label class="number">
                 <span>{ caption }</span>
-                <input type="text" inputmode="decimal" autocomplete="off" value={text.clone()}
-                    oninput={on_text.reform(|event| input_value(&event))} />
+                <input
+                    type="text"
+                    inputmode="decimal"
+                    autocomplete="off"
+                    value={text.clone()}
+                    oninput={on_text.reform(|event| input_value(&event))}
+                />
             </label>
         }
     };
@@ -348,11 +398,20 @@ pub fn panel(
         None => links::embed_route(&session.base().title, &sharing.route, &address, links::RUN_EMBED_SIZE),
     };
     html! {
-        <Share {sharing} {walkthrough} {class} {embed_code} note={run.view_state.asks.text.clone()}
-            title={session.base().title.clone()} now_us={session.playhead_us()}
-            {on_author} on_title={on_effect.reform(Effect::Rename)}
+        <Share
+            {sharing}
+            {walkthrough}
+            {class}
+            {embed_code}
+            note={run.view_state.asks.text.clone()}
+            title={session.base().title.clone()}
+            now_us={session.playhead_us()}
+            {on_author}
+            on_title={on_effect.reform(Effect::Rename)}
             on_note={on_effect.reform(|text| Effect::View(ViewMsg::Ask(QuestionDraft { text, ..QuestionDraft::default() })))}
             {on_export}
-            on_open_file={Callback::from(|()| Bridge::ChooseFile.send(""))} on_effect={on_effect.clone()} />
+            on_open_file={Callback::from(|()| Bridge::ChooseFile.send(""))}
+            on_effect={on_effect.clone()}
+        />
     }
 }

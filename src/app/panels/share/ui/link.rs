@@ -21,8 +21,15 @@ pub(super) fn link_controls(link: &str, label: &str, copied: &UseStateHandle<Str
             if link.len() > LINK_WARNING_LENGTH {
                 <p class="note">{ language().link_is_long(link.len()) }</p>
             }
-            <div class="do">
-                <CopyButton kind={ButtonKind::Primary} label={label!("page-copy-link")} text={link.to_owned()} copied={copied.clone()} />
+            <div
+                class="do"
+            >
+                <CopyButton
+                    kind={ButtonKind::Primary}
+                    label={label!("page-copy-link")}
+                    text={link.to_owned()}
+                    copied={copied.clone()}
+                />
                 <Qr link={link.to_owned()} />
                 <SingleFile link={link.to_owned()} />
             </div>
@@ -47,7 +54,9 @@ pub fn PageLink(PageLinkProps { link, has_logs }: &PageLinkProps) -> Html {
     html! {
         <>
             { link_controls(link, &label!("share-page-link"), &copied) }
-            if *has_logs { <p class="note">{ label!("share-without-logs") }</p> }
+            if *has_logs {
+                <p class="note">{ label!("share-without-logs") }</p>
+            }
         </>
     }
 }

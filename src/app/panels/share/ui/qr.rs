@@ -26,8 +26,14 @@ fn image(code: &QrCode) -> Html {
     }
     let size = code.size() + 2 * QUIET_ZONE;
     html! {
-        <svg role="img" aria-label={label!("qr-code")} viewBox={format!("0 0 {size} {size}")} shape-rendering="crispEdges">
-            <rect width="100%" height="100%" fill="#fff" /><path d={path} fill="#000" />
+        <svg
+            role="img"
+            aria-label={label!("qr-code")}
+            viewBox={format!("0 0 {size} {size}")}
+            shape-rendering="crispEdges"
+        >
+            <rect width="100%" height="100%" fill="#fff" />
+            <path d={path} fill="#000" />
         </svg>
     }
 }
@@ -52,10 +58,18 @@ pub fn Qr(QrProps { link }: &QrProps) -> Html {
             if *is_open {
                 <dialog class="qr" ref={dialog} aria-label={label!("qr-code")} onclose={move |_| close.set(false)}>
                     if is_local(link) {
-                        <p class="local-link">{ label!("qr-local") }{ " " }<code>{ "raftwerk serve --host 0.0.0.0" }</code></p>
+                        <p class="local-link">
+                            { label!("qr-local") }
+                            { " " }
+                            <code>{ "raftwerk serve --host 0.0.0.0" }</code>
+                        </p>
                     }
                     { for QrCode::encode_text(link, QrCodeEcc::Low).ok().as_ref().map(image) }
-                    <form method="dialog"><Button kind={ButtonKind::Primary} submit=true>{ label!("qr-close") }</Button></form>
+                    <form
+                        method="dialog"
+                    >
+                        <Button kind={ButtonKind::Primary} submit=true>{ label!("qr-close") }</Button>
+                    </form>
                 </dialog>
             }
         </>

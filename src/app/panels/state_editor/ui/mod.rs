@@ -127,11 +127,20 @@ impl Grid<'_> {
         let inputmode = if matches!(column, Column::Name | Column::Log | Column::Vote) { "text" } else { "decimal" };
         html! {
             <td class={(column == Column::Log).then_some("log")} data-label={heading.to_owned()}>
-                <input type="text" {inputmode} autocomplete="off" spellcheck="false" {placeholder} disabled={is_unused}
-                    value={row.get(column).to_owned()} aria-label={format!("{}: {heading}", self.node_name(index))}
-                    aria-invalid={finding.is_some().to_string()} aria-describedby={finding}
+                <input
+                    type="text"
+                    {inputmode}
+                    autocomplete="off"
+                    spellcheck="false"
+                    {placeholder}
+                    disabled={is_unused}
+                    value={row.get(column).to_owned()}
+                    aria-label={format!("{}: {heading}", self.node_name(index))}
+                    aria-invalid={finding.is_some().to_string()}
+                    aria-describedby={finding}
                     onpaste={self.paste_cells(index, column, heading)}
-                    oninput={self.edit_callback(move |table, event| table.rows[index].set(column, input_value(&event)))} />
+                    oninput={self.edit_callback(move |table, event| table.rows[index].set(column, input_value(&event)))}
+                />
             </td>
         }
     }
@@ -152,8 +161,13 @@ impl Grid<'_> {
         let selected = roles.iter().position(|(role, _)| *role == current).unwrap_or(0);
         html! {
             <td data-label={label!("state-role")}>
-                <Select label={format!("{}: {}", self.node_name(index), label!("state-role"))} {options} {selected} error_id={finding}
-                    on_change={self.edit_callback(move |table, choice: usize| table.rows[index].choose_role(roles[choice].0))} />
+                <Select
+                    label={format!("{}: {}", self.node_name(index), label!("state-role"))}
+                    {options}
+                    {selected}
+                    error_id={finding}
+                    on_change={self.edit_callback(move |table, choice: usize| table.rows[index].choose_role(roles[choice].0))}
+                />
             </td>
         }
     }
@@ -171,7 +185,9 @@ impl Grid<'_> {
                         { for columns.iter().map(|(column, heading)| self.text_cell(index, *column, heading)) }
                     </tr>
                     if !findings.is_empty() {
-                        <tr><td colspan={(columns.len() + 3).to_string()}>{ for findings }</td></tr>
+                        <tr>
+                            <td colspan={(columns.len() + 3).to_string()}>{ for findings }</td>
+                        </tr>
                     }
                 </tbody>
             }
@@ -189,7 +205,9 @@ impl Grid<'_> {
         };
         html! {
             <table class="node-grid" aria-label={label!("state")} {onpaste}>
-                <thead><tr>{ for headings.map(|text| html! { <th scope="col">{ text }</th> }) }</tr></thead>
+                <thead>
+                    <tr>{ for headings.map(|text| html! { <th scope="col">{ text }</th> }) }</tr>
+                </thead>
                 { for (0..self.names.len()).map(row) }
             </table>
         }
@@ -204,15 +222,28 @@ impl Grid<'_> {
             html! {
                 <td>
                     if from != to {
-                        <input type="text" autocomplete="off" {value} placeholder={table.delay(from, to).map(str::to_owned)}
+                        <input
+                            type="text"
+                            autocomplete="off"
+                            {value}
+                            placeholder={table.delay(from, to).map(str::to_owned)}
                             aria-label={format!("{} → {}", self.node_name(from), self.node_name(to))}
-                            aria-invalid={finding.is_some().to_string()} aria-describedby={finding}
-                            oninput={self.edit_callback(move |table, event| drop(table.rows[from].delays.insert(to, input_value(&event))))} />
+                            aria-invalid={finding.is_some().to_string()}
+                            aria-describedby={finding}
+                            oninput={self.edit_callback(move |table, event| drop(table.rows[from].delays.insert(to, input_value(&event))))}
+                        />
                     }
                 </td>
             }
         };
-        let row = |from| html! { <tr><th scope="row">{ self.node_name(from) }</th>{ for rows().map(|to| cell(from, to)) }</tr> };
+        let row = |from| {
+            html! {
+                <tr>
+                    <th scope="row">{ self.node_name(from) }</th>
+                    { for rows().map(|to| cell(from, to)) }
+                </tr>
+            }
+        };
         html! {
             <>
                 <details>
@@ -220,7 +251,10 @@ impl Grid<'_> {
                     <p class="note">{ label!("editor-delays-help") }</p>
                     <div class="delay-grid">
                         <table>
-                            <tr><td />{ for rows().map(|to| html! { <th scope="col">{ "→ " }{ self.node_name(to) }</th> }) }</tr>
+                            <tr>
+                                <td />
+                                { for rows().map(|to| html! { <th scope="col">{ "→ " }{ self.node_name(to) }</th> }) }
+                            </tr>
                             { for rows().map(row) }
                         </table>
                     </div>
@@ -265,21 +299,44 @@ fn TableForm(
             { heading(true, on_effect) }
             <p class="note">{ label!("panel-initial-state-help") }</p>
             { status.clone() }
-            <PasteField editor={editor.clone()} paste_status={paste_status.clone()} columns={grid.columns()}
-                on_text={on_edit.reform(EditorMsg::Paste)} on_msg={on_msg.clone()} />
+            <PasteField
+                editor={editor.clone()}
+                paste_status={paste_status.clone()}
+                columns={grid.columns()}
+                on_text={on_edit.reform(EditorMsg::Paste)}
+                on_msg={on_msg.clone()}
+            />
             { grid.node_table() }
             <div>{ for grid.findings(|cell| cell == Cell::All) }</div>
             if grid.family != Family::PAPER {
                 <p class="note">{ label!("editor-kraft") }</p>
             }
-            <p class="buttons small">
-                <Button size={ButtonSize::Small} disabled={names.len() >= REPLICAS_MAX.into()}
-                    onclick={grid.edit_callback(|table, _| table.rows.push(Row::default()))}>{ label!("editor-add") }</Button>
-                <Button size={ButtonSize::Small} disabled={names.len() == 1}
-                    onclick={grid.edit_callback(|table, _| drop(table.rows.pop()))}>{ label!("editor-remove") }</Button>
-                <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::LoadMoment)}>{ label!("editor-load-moment") }</Button>
-                <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::LoadStart)}>{ label!("editor-load-start") }</Button>
-                <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::Clear)}>{ label!("editor-clear") }</Button>
+            <p
+                class="buttons small"
+            >
+                <Button
+                    size={ButtonSize::Small}
+                    disabled={names.len() >= REPLICAS_MAX.into()}
+                    onclick={grid.edit_callback(|table, _| table.rows.push(Row::default()))}
+                >
+                    { label!("editor-add") }
+                </Button>
+                <Button
+                    size={ButtonSize::Small}
+                    disabled={names.len() == 1}
+                    onclick={grid.edit_callback(|table, _| drop(table.rows.pop()))}
+                >
+                    { label!("editor-remove") }
+                </Button>
+                <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::LoadMoment)}>
+                    { label!("editor-load-moment") }
+                </Button>
+                <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::LoadStart)}>
+                    { label!("editor-load-start") }
+                </Button>
+                <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::Clear)}>
+                    { label!("editor-clear") }
+                </Button>
                 { history.clone() }
             </p>
             { grid.delay_matrix() }
@@ -294,20 +351,32 @@ fn TableForm(
             <p class="do">
                 if paste_status.needs_confirmation {
                     <label class="button paste-confirm">
-                        <input type="checkbox" checked={!is_pending}
-                            onchange={on_msg.reform(move |_| DocumentMsg::Confirm(is_pending))} />
+                        <input
+                            type="checkbox"
+                            checked={!is_pending}
+                            onchange={on_msg.reform(move |_| DocumentMsg::Confirm(is_pending))}
+                        />
                         { label!("paste-confirm") }
                     </label>
                 }
-                <Button kind={ButtonKind::Primary} submit=true disabled={!can_start}>{ start_label }</Button>
+                <Button
+                    kind={ButtonKind::Primary}
+                    submit=true
+                    disabled={!can_start}
+                >
+                    { start_label }
+                </Button>
                 if grid.family == Family::PAPER {
-                    <Button disabled={is_pending}
-                        onclick={send.reform(|_| StateEditorMsg::FindHistory)}>
+                    <Button disabled={is_pending} onclick={send.reform(|_| StateEditorMsg::FindHistory)}>
                         { if matches!(search, HistorySearch::Running(_)) { label!("search-stop") } else { label!("history-find") } }
                     </Button>
                 }
                 if let Some(fragment) = editor.table.link().ok().filter(|_| !is_pending) {
-                    <CopyButton label={label!("editor-copy")} text={format!("{}#{fragment}", browser::shared_address())} {copied} />
+                    <CopyButton
+                        label={label!("editor-copy")}
+                        text={format!("{}#{fragment}", browser::shared_address())}
+                        {copied}
+                    />
                 }
                 <span class="note" role="status">{ status_text }</span>
                 if !editor.table.has_fixed_voters() {
@@ -339,8 +408,16 @@ pub fn panel(
         </>
     };
     html! {
-        <TableForm editor={Rc::new(editor.clone())} on_edit={send.reform(StateEditorMsg::Edit)} on_effect={on_effect.clone()} send={send.clone()} {status}
-            paste_status={state.paste_status.clone()} search={state.history_search.clone()}
-            history={undo_redo_buttons(draft, ButtonSize::Small, on_document)} drafts={draft_list(draft, |document| summary(&document.table), Html::default(), on_document)} />
+        <TableForm
+            editor={Rc::new(editor.clone())}
+            on_edit={send.reform(StateEditorMsg::Edit)}
+            on_effect={on_effect.clone()}
+            send={send.clone()}
+            {status}
+            paste_status={state.paste_status.clone()}
+            search={state.history_search.clone()}
+            history={undo_redo_buttons(draft, ButtonSize::Small, on_document)}
+            drafts={draft_list(draft, |document| summary(&document.table), Html::default(), on_document)}
+        />
     }
 }

@@ -40,7 +40,12 @@ pub(super) struct PasteFieldProps {
 
 fn labelled_select(label: String, options: Vec<String>, selected: Option<usize>, on_change: Callback<usize>) -> Html {
     let (options, selected) = (Rc::<[String]>::from(options), selected.unwrap_or(0));
-    html! { <label><span>{ label.clone() }</span><Select {label} {options} {selected} {on_change} /></label> }
+    html! {
+        <label>
+            <span>{ label.clone() }</span>
+            <Select {label} {options} {selected} {on_change} />
+        </label>
+    }
 }
 
 impl PasteFieldProps {
@@ -160,18 +165,23 @@ impl PasteFieldProps {
         let can_reset = self.paste_status.last_answer.is_some() || self.paste_status.is_outdated;
         html! {
             <>
-                <div class="field"><p>{ label!("paste-marked") }</p>{ token_view.html() }</div>
+                <div class="field">
+                    <p>{ label!("paste-marked") }</p>
+                    { token_view.html() }
+                </div>
                 <div id="paste-controls" class="paste-controls">
                     { selected.map(|it| self.correction_selects(reading, it, selection)).unwrap_or_default() }
                     if !reading.is_plain || selected.is_some() || can_reset {
                         <>{ for reading.questions.iter().map(|question| self.ambiguity_select(question)) }</>
-                        <Button
-                            onclick={can_reset.then(|| self.on_msg.reform(|_| DocumentMsg::ResetAnswers))}>
+                        <Button onclick={can_reset.then(|| self.on_msg.reform(|_| DocumentMsg::ResetAnswers))}>
                             { label!("paste-reset") }
                         </Button>
                     }
                 </div>
-                <div class="field"><p>{ label!("paste-result") }</p>{ self.result_table() }</div>
+                <div class="field">
+                    <p>{ label!("paste-result") }</p>
+                    { self.result_table() }
+                </div>
             </>
         }
     }
@@ -209,8 +219,14 @@ pub(super) fn PasteField(props: &PasteFieldProps) -> Html {
         <div class="paste-review">
             <label class="field">
                 { label!("editor-paste") }
-                <textarea {rows} spellcheck="false" placeholder={"S1: 1 1 2\nS2: 1 1 3"} value={text.clone()} {onpaste}
-                    oninput={on_text.reform(|event| input_value(&event))} />
+                <textarea
+                    {rows}
+                    spellcheck="false"
+                    placeholder="S1: 1 1 2\nS2: 1 1 3"
+                    value={text.clone()}
+                    {onpaste}
+                    oninput={on_text.reform(|event| input_value(&event))}
+                />
             </label>
             { paste_status.reading.as_ref().map(|reading| props.review(reading, &selection)).unwrap_or_default() }
             <div role="status">{ for status }</div>

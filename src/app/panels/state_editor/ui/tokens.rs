@@ -56,11 +56,17 @@ impl TokenView<'_> {
             html! {
                 <>
                     { before.clone() }
-                    <Button kind={ButtonKind::Cell} attribute={("id", format!("paste-part-{at}"))} {tabindex}
+                    <Button
+                        kind={ButtonKind::Cell}
+                        attribute={("id", format!("paste-part-{at}"))}
+                        {tabindex}
                         class={classes!(self.targets.binary_search(&at).is_ok().then_some("paste-target"))}
                         label={format!("{text}, {description}")}
                         pressed={self.selected == Some(at)}
-                        onclick={self.on_select.reform(move |_| at)}>{ text.clone() }</Button>
+                        onclick={self.on_select.reform(move |_| at)}
+                    >
+                        { text.clone() }
+                    </Button>
                     { after.clone() }
                 </>
             }

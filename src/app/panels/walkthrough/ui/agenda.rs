@@ -18,9 +18,20 @@ pub fn panel(course: &Course, on_effect: &Callback<Effect>) -> Html {
         let text = text.lines().next().map_or_else(|| label!("author-step", number = first), |line| plain(line, 80));
         html! {
             <li>
-                <Button kind={ButtonKind::Row} current={steps.contains(&current_step).then_some("step")} onclick={click_handler(Effect::GoToWalkthroughStep(first), on_effect)}>
-                    <span dir="auto">{ text }</span>{ " " }
-                    <small>{ first }if steps.len() > 1 { { "–" }{ steps.end } }</small>
+                <Button
+                    kind={ButtonKind::Row}
+                    current={steps.contains(&current_step).then_some("step")}
+                    onclick={click_handler(Effect::GoToWalkthroughStep(first), on_effect)}
+                >
+                    <span dir="auto">{ text }</span>
+                    { " " }
+                    <small>
+                        { first }
+                        if steps.len() > 1 {
+                            { "–" }
+                            { steps.end }
+                        }
+                    </small>
                 </Button>
             </li>
         }
@@ -29,8 +40,14 @@ pub fn panel(course: &Course, on_effect: &Callback<Effect>) -> Html {
         <section class="agenda" aria-label={label!("walkthrough-agenda")}>
             { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ label!("walkthrough-agenda") }</h1>
-            if !course.title().is_empty() { <p class="note">{ course.title().to_owned() }</p> }
-            <ol class="steps">{ for course.agenda().map(item) }</ol>
+            if !course.title().is_empty() {
+                <p class="note">{ course.title().to_owned() }</p>
+            }
+            <ol
+                class="steps"
+            >
+                { for course.agenda().map(item) }
+            </ol>
         </section>
     }
 }

@@ -25,8 +25,13 @@ pub fn choices(step_index: usize, step: &Step, send: &Callback<AuthorMsg>, on_ef
     });
     let radio = |correct_index: Option<usize>, label: Option<String>| {
         html! {
-            <input type="radio" name="correct-choice" aria-label={label} checked={step.right == correct_index}
-                onchange={on_edit.reform(move |_| ChoiceEdit::Mark(correct_index))} />
+            <input
+                type="radio"
+                name="correct-choice"
+                aria-label={label}
+                checked={step.right == correct_index}
+                onchange={on_edit.reform(move |_| ChoiceEdit::Mark(correct_index))}
+            />
         }
     };
     let row = |at: usize| {
@@ -54,11 +59,18 @@ pub fn choices(step_index: usize, step: &Step, send: &Callback<AuthorMsg>, on_ef
         html! {
             <div key={at} class="choice-row">
                 { radio(Some(at), Some(label!("author-choice-correct", number = number))) }
-                <input id={format!("choice-{at}")} type="text" dir="auto" autocomplete="off"
-                    aria-label={label!("author-choice", number = number)} placeholder={label!("author-choice", number = number)}
-                    value={step.choices.get(at).cloned().unwrap_or_default()} {onkeydown}
+                <input
+                    id={format!("choice-{at}")}
+                    type="text"
+                    dir="auto"
+                    autocomplete="off"
+                    aria-label={label!("author-choice", number = number)}
+                    placeholder={label!("author-choice", number = number)}
+                    value={step.choices.get(at).cloned().unwrap_or_default()}
+                    {onkeydown}
                     onpaste={move |event| { onpaste.emit(event); }}
-                    oninput={on_edit.reform(move |event| ChoiceEdit::Write(at, input_value(&event)))} />
+                    oninput={on_edit.reform(move |event| ChoiceEdit::Write(at, input_value(&event)))}
+                />
                 { button("↑", label!("author-choice-up", number = number), above.map(|to| ChoiceEdit::Swap(at, to)), above.unwrap_or(0)) }
                 { button("×", label!("author-choice-remove", number = number), exists.then_some(ChoiceEdit::Remove(at)), at.min(step.choices.len().saturating_sub(1))) }
             </div>

@@ -56,10 +56,18 @@ pub fn panel(
             if let count @ 1.. = estimated_minutes(draft, lessons) {
                 <p class="note duration">{ label!("author-minutes", count = count) }</p>
             }
-            <p class="buttons main-actions">
+            <p
+                class="buttons main-actions"
+            >
                 <Button onclick={send.reform(|_| AuthorMsg::Add)}>{ label!("author-add") }</Button>
-                <Button onclick={suggested_lesson(draft, lessons).map(|text| controls::click_handler(AuthorMsg::Include(text), send))}>{ label!("author-include") }</Button>
-                <Button onclick={is_valid.then(|| controls::click_handler(AuthorMsg::Preview, send))}>{ label!("author-preview") }</Button>
+                <Button
+                    onclick={suggested_lesson(draft, lessons).map(|text| controls::click_handler(AuthorMsg::Include(text), send))}
+                >
+                    { label!("author-include") }
+                </Button>
+                <Button onclick={is_valid.then(|| controls::click_handler(AuthorMsg::Preview, send))}>
+                    { label!("author-preview") }
+                </Button>
                 <Button disabled={!is_valid} onclick={on_effect.reform(|_| Effect::Toggle(Overlay::Share))}>
                     { label!("author-link") }
                 </Button>
@@ -72,8 +80,12 @@ pub fn panel(
             </p>
             <label class="field">
                 { label!("share-title") }
-                <input type="text" autocomplete="off" value={draft.title.clone()}
-                    oninput={send.reform(|event| AuthorMsg::Title(input_value(&event)))} />
+                <input
+                    type="text"
+                    autocomplete="off"
+                    value={draft.title.clone()}
+                    oninput={send.reform(|event| AuthorMsg::Title(input_value(&event)))}
+                />
             </label>
             { error_message(draft.title_error()) }
             <p class="note">{ label!("author-limits", steps = STEPS_MAX, characters = NOTE_MAX) }</p>
@@ -88,9 +100,16 @@ pub fn author_bar(author: &Author, lessons: &[Unit], can_add: bool, send: &Callb
     html! {
         <p class="buttons small author-bar" role="group" aria-label={label!("walkthrough")}>
             if can_add {
-                <Button size={ButtonSize::Small} onclick={send.reform(|_| AuthorMsg::Add)}>{ label!("author-add") }</Button>
+                <Button size={ButtonSize::Small} onclick={send.reform(|_| AuthorMsg::Add)}>
+                    { label!("author-add") }
+                </Button>
             }
-            <Button size={ButtonSize::Small} onclick={send.reform(|_| AuthorMsg::Open)}>{ label!("author-edit", count = step_count(&author.draft, lessons)) }</Button>
+            <Button
+                size={ButtonSize::Small}
+                onclick={send.reform(|_| AuthorMsg::Open)}
+            >
+                { label!("author-edit", count = step_count(&author.draft, lessons)) }
+            </Button>
         </p>
     }
 }

@@ -29,5 +29,10 @@ pub fn GoalField(GoalProps { step, on_edit }: &GoalProps) -> Html {
     let selected = goals.iter().position(|(name, _)| *name == step.goal).unwrap_or(0);
     let step = step.clone();
     let on_change = on_edit.reform(move |index: usize| Step { goal: goals[index].0.clone(), ..step.clone() });
-    html! { <label class="field goal">{ label!("goal") }<Select {options} {selected} {on_change} /></label> }
+    html! {
+        <label class="field goal">
+            { label!("goal") }
+            <Select {options} {selected} {on_change} />
+        </label>
+    }
 }

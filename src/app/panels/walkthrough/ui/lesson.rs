@@ -34,8 +34,14 @@ fn chapter_fields(step: &Step, unit: &Unit, on_edit: &Callback<Step>) -> Html {
     let on_last = on_range.reform(move |index: usize| [first.min(index + 1), index + 1]);
     html! {
         <div class="chapter-range">
-            <label class="field">{ label!("author-first-chapter") }<Select options={options.clone()} selected={first - 1} on_change={on_first} /></label>
-            <label class="field">{ label!("author-last-chapter") }<Select {options} selected={last - 1} on_change={on_last} /></label>
+            <label class="field">
+                { label!("author-first-chapter") }
+                <Select options={options.clone()} selected={first - 1} on_change={on_first} />
+            </label>
+            <label class="field">
+                { label!("author-last-chapter") }
+                <Select {options} selected={last - 1} on_change={on_last} />
+            </label>
         </div>
     }
 }
@@ -52,8 +58,13 @@ pub fn fields(step: &Step, lessons: &[Unit], on_edit: &Callback<Step>) -> Html {
     let on_change = on_edit.reform(move |index: usize| Step::of_lesson(&names[index]));
     html! {
         <>
-            <label class="field">{ label!("author-lesson") }<Select options={Rc::from(titles)} {selected} {on_change} /></label>
-            if let Some(unit) = unit { { chapter_fields(step, unit, on_edit) } }
+            <label class="field">
+                { label!("author-lesson") }
+                <Select options={Rc::from(titles)} {selected} {on_change} />
+            </label>
+            if let Some(unit) = unit {
+                { chapter_fields(step, unit, on_edit) }
+            }
         </>
     }
 }

@@ -43,7 +43,12 @@ pub(super) fn step_form(
             set(&mut step, input_value(&event));
             AuthorMsg::Edit(index, step)
         });
-        html! { <label class="field">{ label }<textarea rows="2" dir="auto" {value} {oninput} /></label> }
+        html! {
+            <label class="field">
+                { label }
+                <textarea rows="2" dir="auto" {value} {oninput} />
+            </label>
+        }
     };
     let delete = if step.is_lesson() { label!("author-delete-lesson") } else { label!("author-delete") };
     html! {
@@ -55,15 +60,33 @@ pub(super) fn step_form(
                 <GoalField step={step.clone()} {on_edit} />
                 <details>
                     <summary>{ label!("author-answers") }</summary>
-                    if step.goal.is_empty() || !step.choices.is_empty() { { choices(index, step, send, on_effect) } }
+                    if step.goal.is_empty() || !step.choices.is_empty() {
+                        { choices(index, step, send, on_effect) }
+                    }
                     { field(label!("author-explanation"), step.explanation.clone(), |step, text| step.explanation = text) }
                 </details>
             }
             <p class="buttons small">
-                <Button size={ButtonSize::Small} onclick={index.checked_sub(1).map(|to| controls::click_handler(AuthorMsg::Swap(index, to), send))}>{ label!("author-up") }</Button>
-                <Button size={ButtonSize::Small} onclick={(index + 1 < step_count).then(|| controls::click_handler(AuthorMsg::Swap(index, index + 1), send))}>{ label!("author-down") }</Button>
-                <Button size={ButtonSize::Small} onclick={send.reform(move |_| AuthorMsg::Delete(index))}>{ delete }</Button>
-                if !step.is_lesson() { <Button size={ButtonSize::Small} onclick={send.reform(move |_| AuthorMsg::Recapture(index))}>{ label!("author-recapture") }</Button> }
+                <Button
+                    size={ButtonSize::Small}
+                    onclick={index.checked_sub(1).map(|to| controls::click_handler(AuthorMsg::Swap(index, to), send))}
+                >
+                    { label!("author-up") }
+                </Button>
+                <Button
+                    size={ButtonSize::Small}
+                    onclick={(index + 1 < step_count).then(|| controls::click_handler(AuthorMsg::Swap(index, index + 1), send))}
+                >
+                    { label!("author-down") }
+                </Button>
+                <Button size={ButtonSize::Small} onclick={send.reform(move |_| AuthorMsg::Delete(index))}>
+                    { delete }
+                </Button>
+                if !step.is_lesson() {
+                    <Button size={ButtonSize::Small} onclick={send.reform(move |_| AuthorMsg::Recapture(index))}>
+                        { label!("author-recapture") }
+                    </Button>
+                }
             </p>
         </div>
     }

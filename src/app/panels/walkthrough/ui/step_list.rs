@@ -45,11 +45,21 @@ impl StepList<'_> {
         let time = step.run().map(|run| language().time(run.playhead_us)).unwrap_or_default();
         html! {
             <li>
-                <Button kind={ButtonKind::Row} current={is_selected.then_some("step")} onclick={click_handler(AuthorMsg::Select(index), send)}>
+                <Button
+                    kind={ButtonKind::Row}
+                    current={is_selected.then_some("step")}
+                    onclick={click_handler(AuthorMsg::Select(index), send)}
+                >
                     if let Some(unit) = unit {
-                        <span class="lesson-title">{ unit.wording.title.clone() }</span>{ " " }<small>{ label!("author-lesson") }</small>
+                        <span class="lesson-title">{ unit.wording.title.clone() }</span>
+                        { " " }
+                        <small>{ label!("author-lesson") }</small>
                     } else {
-                        <b>{ first_number }</b>{ " " }<span>{ plain(text, 60) }</span>{ " " }<small>{ time }</small>
+                        <b>{ first_number }</b>
+                        { " " }
+                        <span>{ plain(text, 60) }</span>
+                        { " " }
+                        <small>{ time }</small>
                     }
                 </Button>
                 { error_message(step.error()) }
@@ -72,13 +82,24 @@ impl StepList<'_> {
             let is_selected = selected == Some(chapter);
             html! {
                 <li>
-                    <Button kind={ButtonKind::Row} current={is_selected.then_some("step")} onclick={click_handler(ChapterMsg::Select(index, chapter), self.on_chapter)}>
-                        <b>{ number }</b>{ " " }<span>{ name }</span>
+                    <Button
+                        kind={ButtonKind::Row}
+                        current={is_selected.then_some("step")}
+                        onclick={click_handler(ChapterMsg::Select(index, chapter), self.on_chapter)}
+                    >
+                        <b>{ number }</b>
+                        { " " }
+                        <span>{ name }</span>
                     </Button>
                     if is_selected {
                         <div class="step-form" role="group" aria-label={label!("author-step", number = number)}>
                             <p class="buttons small">
-                                <Button size={ButtonSize::Small} onclick={click_handler(ChapterMsg::Delete, self.on_chapter)}>{ label!("author-delete") }</Button>
+                                <Button
+                                    size={ButtonSize::Small}
+                                    onclick={click_handler(ChapterMsg::Delete, self.on_chapter)}
+                                >
+                                    { label!("author-delete") }
+                                </Button>
                             </p>
                         </div>
                     }

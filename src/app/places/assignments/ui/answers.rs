@@ -33,7 +33,12 @@ fn challenge_list(
         let status = if is_solved(assignment, index, run, units) { "lessons-solved" } else { "assignment-unsolved" };
         let help = help.get(index).map(|it| format!(" · {}", help_text(it))).unwrap_or_default();
         let detail = format!("{} · {}{help}", unit.wording.title, label!(status));
-        Some(html! { <li><a href={href(unit, run)}>{ task_text(assignment, unit) }</a><small>{ detail }</small></li> })
+        Some(html! {
+            <li>
+                <a href={href(unit, run)}>{ task_text(assignment, unit) }</a>
+                <small>{ detail }</small>
+            </li>
+        })
     };
     html! {
         if !solution_links.is_empty() {
@@ -51,7 +56,12 @@ pub fn for_student(work: &StudentWork, units: &[Unit]) -> Html {
         for rule in missed_rules(&attempt.problem, attempt.complete_answer().unwrap_or_default()) {
             let href = review::lesson(rule).map(|name| address::of(Subject::chapter(name, LessonStart::default())));
             let position = label!("assignment-position", number = number, total = work.assignment.task_count());
-            mistakes.push(html! { <li><a {href}>{ rule_name(rule) }</a><small>{ position }</small></li> });
+            mistakes.push(html! {
+                <li>
+                    <a {href}>{ rule_name(rule) }</a>
+                    <small>{ position }</small>
+                </li>
+            });
         }
     }
     html! {
@@ -80,7 +90,15 @@ pub fn for_lecturer(
             Some(_) => label!("assignment-step-wrong", number = number),
         };
         let mut parts = problem.split_answer(given.as_deref().unwrap_or_default()).map(|(_, given)| given);
-        let decision = |it| html! { <><h3>{ headline(it) }</h3>{ statement(it) }{ solution(it, parts.next().unwrap_or_default()) }</> };
+        let decision = |it| {
+            html! {
+                <>
+                    <h3>{ headline(it) }</h3>
+                    { statement(it) }
+                    { solution(it, parts.next().unwrap_or_default()) }
+                </>
+            }
+        };
         html! {
             <details>
                 <summary>{ status }{ " · " }{ question(problem.kind) }</summary>

@@ -52,19 +52,35 @@ pub fn challenge_problem(
         _ => label!("assignment-help-recorded"),
     };
     html! {
-        <main class="assignment" onpointerdown={send.reform(|_| SolveMsg::Claim)} onfocusin={send.reform(|_| SolveMsg::Claim)}>
-            <p class="note">{ caption }{ " · " }{ label!(if is_unsolved { "assignment-unsolved" } else { "lessons-solved" }) }</p>
+        <main
+            class="assignment"
+            onpointerdown={send.reform(|_| SolveMsg::Claim)}
+            onfocusin={send.reform(|_| SolveMsg::Claim)}
+        >
+            <p class="note">
+                { caption }
+                { " · " }
+                { label!(if is_unsolved { "assignment-unsolved" } else { "lessons-solved" }) }
+            </p>
             <h1 tabindex="-1">{ task_text(&work.assignment, unit) }</h1>
             <p>{ label!("assignment-challenge-about", lesson = unit.wording.title.clone()) }</p>
             if let Some(help) = work.help.get(index) {
                 <p class="note">{ label!("name-sentences", first = recording_note, second = help_text(help)) }</p>
             }
-            <p class="do">
+            <p
+                class="do"
+            >
                 if is_unsolved {
-                    <Button kind={ButtonKind::Primary} href={challenge_link(work, unit)}>{ label!("challenge-start") }</Button>
+                    <Button kind={ButtonKind::Primary} href={challenge_link(work, unit)}>
+                        { label!("challenge-start") }
+                    </Button>
                 }
-                <Button kind={ButtonKind::primary_if(!is_unsolved)}
-                    onclick={send.reform(|_| SolveMsg::Answer(AnswerMsg::Next))}>{ next_label }</Button>
+                <Button
+                    kind={ButtonKind::primary_if(!is_unsolved)}
+                    onclick={send.reform(|_| SolveMsg::Answer(AnswerMsg::Next))}
+                >
+                    { next_label }
+                </Button>
             </p>
         </main>
     }

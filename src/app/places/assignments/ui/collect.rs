@@ -52,27 +52,52 @@ pub fn collect(state: &CollectPage, title: &str, units: &[Unit], send: &Callback
             <div class="assignment-halves">
                 <div>
                     <h2>{ label!("assignment-distribute") }</h2>
-                    <Copyable name={label!("assignment-link")} text={link.clone()} button={label!("assignment-copy-link")}>
+                    <Copyable
+                        name={label!("assignment-link")}
+                        text={link.clone()}
+                        button={label!("assignment-copy-link")}
+                    >
                         <Qr link={link.clone()} />
                         <SingleFile {link} />
                     </Copyable>
                     <p class="note">{ label!("assignment-not-secure") }</p>
-                    <p class="note"><Button kind={ButtonKind::Text} href={address::of(Subject::NEW_ASSIGNMENT)}>{ label!("assignment-create") }</Button></p>
+                    <p class="note">
+                        <Button kind={ButtonKind::Text} href={address::of(Subject::NEW_ASSIGNMENT)}>
+                            { label!("assignment-create") }
+                        </Button>
+                    </p>
                 </div>
                 <div>
                     <h2>{ label!("assignment-collect") }</h2>
-                    <label class="field">{ label!("assignment-paste") }<textarea value={state.text.clone()} oninput={send.reform(|event| CollectMsg::Text(input_value(&event)))} rows="3" spellcheck="false" /></label>
+                    <label class="field">
+                        { label!("assignment-paste") }
+                        <textarea
+                            value={state.text.clone()}
+                            oninput={send.reform(|event| CollectMsg::Text(input_value(&event)))}
+                            rows="3"
+                            spellcheck="false"
+                        />
+                    </label>
                     <p class="do">
                         <Button kind={ButtonKind::Primary} onclick={add}>{ label!("assignment-add") }</Button>
-                        <Button onclick={Callback::from(|_| Bridge::ChooseFile.send(""))}>{ label!("assignment-choose") }</Button>
+                        <Button onclick={Callback::from(|_| Bridge::ChooseFile.send(""))}>
+                            { label!("assignment-choose") }
+                        </Button>
                         if !state.collection.entries.is_empty() {
-                            <Button onclick={send.reform(|_| CollectMsg::Remove(None))}>{ label!("assignment-remove-all") }</Button>
+                            <Button onclick={send.reform(|_| CollectMsg::Remove(None))}>
+                                { label!("assignment-remove-all") }
+                            </Button>
                         }
                         if state.collection.can_undo() {
-                            <Button class="undo" onclick={send.reform(|_| CollectMsg::Undo)}>{ label!("assignment-undo") }</Button>
+                            <Button class="undo" onclick={send.reform(|_| CollectMsg::Undo)}>
+                                { label!("assignment-undo") }
+                            </Button>
                         }
                     </p>
-                    <p role="status" class={if matches!(state.last_addition, Some(Err(_))) { "note wrong" } else { "note" }}>
+                    <p
+                        role="status"
+                        class={if matches!(state.last_addition, Some(Err(_))) { "note wrong" } else { "note" }}
+                    >
                         { match &state.last_addition {
                             _ if state.is_reading => label!("assignment-reading"),
                             None => label!("assignment-collect-hint"),

@@ -18,8 +18,14 @@ pub fn Copyable(CopyableProps { name, text, button, children }: &CopyableProps) 
     let copied = use_state(String::new);
     html! {
         <>
-            <label class="field copyable">{ name.clone() }<textarea readonly=true value={text.clone()} /></label>
-            <div class="do"><CopyButton kind={ButtonKind::Primary} label={button.clone()} text={text.clone()} {copied} />{ children.clone() }</div>
+            <label class="field copyable">
+                { name.clone() }
+                <textarea readonly=true value={text.clone()} />
+            </label>
+            <div class="do">
+                <CopyButton kind={ButtonKind::Primary} label={button.clone()} text={text.clone()} {copied} />
+                { children.clone() }
+            </div>
         </>
     }
 }

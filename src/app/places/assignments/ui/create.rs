@@ -21,9 +21,16 @@ pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> 
     let count = |kind: Kind| {
         html! {
             <label class="number">
-                <span>{ name(kind) }<small>{ question(kind) }</small></span>
-                <input type="text" inputmode="numeric" value={form.counts[kind as usize].clone()}
-                    oninput={send.reform(move |event| CreateMsg::Count(kind, input_value(&event)))} />
+                <span>
+                    { name(kind) }
+                    <small>{ question(kind) }</small>
+                </span>
+                <input
+                    type="text"
+                    inputmode="numeric"
+                    value={form.counts[kind as usize].clone()}
+                    oninput={send.reform(move |event| CreateMsg::Count(kind, input_value(&event)))}
+                />
             </label>
         }
     };
@@ -31,15 +38,27 @@ pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> 
         let key = challenge_key(&unit.lesson.name);
         html! {
             <label>
-                <input type="checkbox" checked={form.challenge_keys.contains(&key)} onchange={send.reform(move |_| CreateMsg::ToggleChallenge(key))} />
-                <span>{ unit.wording.title.clone() }<small>{ unit.notes.template.general_task() }</small></span>
+                <input
+                    type="checkbox"
+                    checked={form.challenge_keys.contains(&key)}
+                    onchange={send.reform(move |_| CreateMsg::ToggleChallenge(key))}
+                />
+                <span>
+                    { unit.wording.title.clone() }
+                    <small>{ unit.notes.template.general_task() }</small>
+                </span>
             </label>
         }
     };
     let earlier = remembered(&Browser);
     let item = |(assignment, title): (Assignment, String)| {
         let (name, href) = (heading(&assignment, &title), address::of(AssignmentPage::Collect(assignment, title)));
-        html! { <li><a {href}>{ name }</a><small>{ assignment.summary() }</small></li> }
+        html! {
+            <li>
+                <a {href}>{ name }</a>
+                <small>{ assignment.summary() }</small>
+            </li>
+        }
     };
     html! {
         <main class="assignment">
@@ -49,18 +68,31 @@ pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> 
             <form {onsubmit}>
                 <label class="field">
                     { label!("assignment-title") }
-                    <input type="text" maxlength={TITLE_MAX.to_string()} value={form.title.clone()}
-                        oninput={send.reform(|event| CreateMsg::Title(input_value(&event)))} />
+                    <input
+                        type="text"
+                        maxlength={TITLE_MAX.to_string()}
+                        value={form.title.clone()}
+                        oninput={send.reform(|event| CreateMsg::Title(input_value(&event)))}
+                    />
                 </label>
-                <fieldset><legend>{ label!("practice-count") }</legend>{ for Kind::OFFERED.map(count) }</fieldset>
+                <fieldset>
+                    <legend>{ label!("practice-count") }</legend>
+                    { for Kind::OFFERED.map(count) }
+                </fieldset>
                 <details class="assignment-challenges">
-                    <summary>{ format!("{} ({})", label!("assignment-challenges"), form.challenge_keys.len()) }</summary>
+                    <summary>
+                        { format!("{} ({})", label!("assignment-challenges"), form.challenge_keys.len()) }
+                    </summary>
                     { for units.iter().filter(|unit| unit.challenge.is_some() && unit.is_listed()).map(challenge) }
                 </details>
                 if let Some(error) = Assignment::new(&form.counts, &form.challenge_keys, 0).err().filter(|_| form.shows_error) {
                     <p class="wrong" role="alert">{ error }</p>
                 }
-                <p class="do"><Button kind={ButtonKind::Primary} submit=true>{ label!("assignment-create-link") }</Button></p>
+                <p
+                    class="do"
+                >
+                    <Button kind={ButtonKind::Primary} submit=true>{ label!("assignment-create-link") }</Button>
+                </p>
             </form>
             if !earlier.is_empty() {
                 <h2>{ label!("assignment-earlier") }</h2>

@@ -24,7 +24,13 @@ pub fn assignment_page(
     send: &Callback<AssignmentMsg>,
 ) -> Html {
     if !page.challenges().is_empty() && units.is_empty() {
-        return html! { <main>if !is_loading { <p role="alert">{ label!("assignment-no-lessons") }</p> }</main> };
+        return html! {
+            <main>
+                if !is_loading {
+                    <p role="alert">{ label!("assignment-no-lessons") }</p>
+                }
+            </main>
+        };
     }
     let content = match page {
         AssignmentPage::Create => create(&state.create_form, units, &send.reform(AssignmentMsg::Create)),

@@ -28,18 +28,30 @@ fn result_page(work: &StudentWork, units: &[Unit], send: &Callback<SolveMsg>) ->
     let name = format!("raftwerk-{}.txt", work.student_id.key().replace(|letter: char| !letter.is_alphanumeric(), "_"));
     let file = format!("{text}\n");
     html! {
-        <main class="assignment" onpointerdown={send.reform(|_| SolveMsg::Claim)} onfocusin={send.reform(|_| SolveMsg::Claim)}>
+        <main
+            class="assignment"
+            onpointerdown={send.reform(|_| SolveMsg::Claim)}
+            onfocusin={send.reform(|_| SolveMsg::Claim)}
+        >
             <h1 tabindex="-1">{ label!("assignment-your-result") }</h1>
             <p>{ label!("assignment-score", correct = correct, answered = work.answered(), total = total) }</p>
             if let Some(index) = work.next_unanswered(0) {
                 <p class="do">
-                    <Button onclick={send.reform(move |_| SolveMsg::Show(Some(index)))}>{ label!("assignment-continue") }</Button>
+                    <Button onclick={send.reform(move |_| SolveMsg::Show(Some(index)))}>
+                        { label!("assignment-continue") }
+                    </Button>
                 </p>
             }
             { for_student(work, units) }
-            <p class="note">{ label!("assignment-hand-in") }</p>
+            <p
+                class="note"
+            >
+                { label!("assignment-hand-in") }
+            </p>
             <Copyable name={label!("assignment-result-label")} {text} button={label!("assignment-copy-result")}>
-                <Button onclick={move |_| download(&name, "text/plain", &file)}>{ label!("assignment-download") }</Button>
+                <Button onclick={move |_| download(&name, "text/plain", &file)}>
+                    { label!("assignment-download") }
+                </Button>
             </Copyable>
         </main>
     }
@@ -63,16 +75,34 @@ fn id_form(state: &SolvePage, assignment: &Assignment, title: &str, send: &Callb
             <form {onsubmit}>
                 <label class="field">
                     { label!("assignment-id") }
-                    <input type="text" autocomplete="off" autocapitalize="none" spellcheck="false" value={state.typed_id.clone()}
-                        aria-invalid={error.is_some().to_string()} {oninput} />
+                    <input
+                        type="text"
+                        autocomplete="off"
+                        autocapitalize="none"
+                        spellcheck="false"
+                        value={state.typed_id.clone()}
+                        aria-invalid={error.is_some().to_string()}
+                        {oninput}
+                    />
                 </label>
                 if let Some(error) = error {
                     <p class="wrong" role="alert">{ error }</p>
                 }
-                <p class="do"><Button kind={ButtonKind::Primary} submit=true>{ label!("assignment-start") }</Button></p>
+                <p
+                    class="do"
+                >
+                    <Button kind={ButtonKind::Primary} submit=true>{ label!("assignment-start") }</Button>
+                </p>
             </form>
             <p class="note">{ label!("assignment-not-secure") }</p>
-            <p class="note"><Button kind={ButtonKind::Text} href={address::of(AssignmentPage::Collect(*assignment, title.to_owned()))}>{ label!("assignment-for-lecturers") }</Button></p>
+            <p class="note">
+                <Button
+                    kind={ButtonKind::Text}
+                    href={address::of(AssignmentPage::Collect(*assignment, title.to_owned()))}
+                >
+                    { label!("assignment-for-lecturers") }
+                </Button>
+            </p>
         </main>
     }
 }
@@ -80,8 +110,13 @@ fn id_form(state: &SolvePage, assignment: &Assignment, title: &str, send: &Callb
 fn navigation(state: &SolvePage, work: &StudentWork, title: String, send: &Callback<SolveMsg>) -> Html {
     let button = |index: Option<usize>, text: String, name: Option<String>| {
         html! {
-            <Button label={name} current={(index == state.problem_index).then_some("step")}
-                onclick={send.reform(move |_| SolveMsg::Show(index))}>{ text }</Button>
+            <Button
+                label={name}
+                current={(index == state.problem_index).then_some("step")}
+                onclick={send.reform(move |_| SolveMsg::Show(index))}
+            >
+                { text }
+            </Button>
         }
     };
     let grades = work.attempts.iter().map(|attempt| attempt.complete_answer().map(|_| attempt.is_correct()));
@@ -100,7 +135,9 @@ fn navigation(state: &SolvePage, work: &StudentWork, title: String, send: &Callb
             <p>
                 <b>{ title }</b>
                 <span>{ label!("assignment-student", id = work.student_id.display_text()) }</span>
-                <Button kind={ButtonKind::Text} onclick={send.reform(|_| SolveMsg::ChangeStudent)}>{ label!("assignment-change-student") }</Button>
+                <Button kind={ButtonKind::Text} onclick={send.reform(|_| SolveMsg::ChangeStudent)}>
+                    { label!("assignment-change-student") }
+                </Button>
             </p>
             <div class="buttons">
                 { for grades.enumerate().map(problem) }

@@ -14,7 +14,11 @@ fn cell((column, cell): (usize, &Cell)) -> Html {
         _ => "text",
     };
     if column == 0 && !cell.text().is_empty() {
-        html! { <th scope="row"><bdi>{ cell.text() }</bdi></th> }
+        html! {
+            <th scope="row">
+                <bdi>{ cell.text() }</bdi>
+            </th>
+        }
     } else {
         html! { <td {class}>{ cell.text() }</td> }
     }
@@ -26,8 +30,9 @@ fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize)
     let button = |text: String, has_plain_ids| {
         let (file, csv) = (file.to_owned(), table.to_csv(has_plain_ids));
         html! {
-            <Button label={format!("{text}: {title}")}
-                onclick={move |_| download(&file, "text/csv", &csv)}>{ text.clone() }</Button>
+            <Button label={format!("{text}: {title}")} onclick={move |_| download(&file, "text/csv", &csv)}>
+                { text.clone() }
+            </Button>
         }
     };
     let column = |(name, cell): (&String, &Cell)| {
@@ -41,11 +46,18 @@ fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize)
             <div class="do">
                 <h2>{ format!("{title} ({})", table.rows.len()) }</h2>
                 { button(label!("experiment-csv"), false) }
-                if matches!(first[0], Cell::Id(_)) { { button(label!("assignment-plain-csv"), true) } }
+                if matches!(first[0], Cell::Id(_)) {
+                    { button(label!("assignment-plain-csv"), true) }
+                }
             </div>
             <div role="region" aria-label={title.to_owned()} tabindex="0">
                 <table class="data-table">
-                    <thead><tr>{ for table.columns.iter().zip(first).map(column) }{ for action.map(|_| html! { <td /> }) }</tr></thead>
+                    <thead>
+                        <tr>
+                            { for table.columns.iter().zip(first).map(column) }
+                            { for action.map(|_| html! { <td /> }) }
+                        </tr>
+                    </thead>
                     <tbody>{ for table.rows.iter().enumerate().map(row) }</tbody>
                 </table>
             </div>
@@ -64,7 +76,8 @@ pub fn tables(report: &Report, serial: &str, remove: &Callback<usize>, open: &Ca
     let answers = |row: usize| {
         html! {
             <td class="row-actions">
-                { button("assignment-answers", open, report.student_entries[row]) }{ " " }
+                { button("assignment-answers", open, report.student_entries[row]) }
+                { " " }
                 { button("assignment-remove", remove, report.student_entries[row]) }
             </td>
         }

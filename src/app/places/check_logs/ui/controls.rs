@@ -12,7 +12,9 @@ pub fn quoted_line(imported_logs: &ImportedLogs, line: u32, event: Option<usize>
     html! {
         <li>
             if let Some(event) = event {
-                <Button kind={ButtonKind::Text} onclick={click_handler(TraceMsg::Go(event + 1), send)}>{ imported_logs.place(line) }</Button>
+                <Button kind={ButtonKind::Text} onclick={click_handler(TraceMsg::Go(event + 1), send)}>
+                    { imported_logs.place(line) }
+                </Button>
             } else {
                 <span>{ imported_logs.place(line) }</span>
             }

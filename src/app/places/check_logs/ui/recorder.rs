@@ -26,9 +26,13 @@ pub(super) fn offer() -> Html {
         html! {
             <dl>
                 <dt>{ label!("trace-recorder-replace") }</dt>
-                <dd><code translate="no">{ old }</code></dd>
+                <dd>
+                    <code translate="no">{ old }</code>
+                </dd>
                 <dt>{ label!("trace-recorder-with") }</dt>
-                <dd><code translate="no">{ new }</code></dd>
+                <dd>
+                    <code translate="no">{ new }</code>
+                </dd>
             </dl>
         }
     };
@@ -37,13 +41,17 @@ pub(super) fn offer() -> Html {
             <summary>{ label!("trace-recorder") }</summary>
             <ol>
                 <li>
-                    { label!("trace-recorder-file") }{ " " }
+                    { label!("trace-recorder-file") }
+                    { " " }
                     <Button onclick={|_| wasm_bindgen_futures::spawn_local(save())}>
                         { label!("trace-recorder-download") }
                     </Button>
                 </li>
                 <li>{ label!("trace-recorder-edits") }{ for EDITS.map(edit) }</li>
-                <li>{ label!("trace-recorder-run") }<code translate="no">{ "go test -v > run.log" }</code></li>
+                <li>
+                    { label!("trace-recorder-run") }
+                    <code translate="no">{ "go test -v > run.log" }</code>
+                </li>
             </ol>
         </details>
     }

@@ -32,7 +32,15 @@ fn sections(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
         TraceMsg::Section(event.target_unchecked_into::<HtmlSelectElement>().value().parse().unwrap_or(0))
     });
     let option = |(index, title): &(usize, String)| {
-        html! { <option key={format!("{index} {title}")} value={index.to_string()} selected={*index == imported_logs.section()}>{ title.clone() }</option> }
+        html! {
+            <option
+                key={format!("{index} {title}")}
+                value={index.to_string()}
+                selected={*index == imported_logs.section()}
+            >
+                { title.clone() }
+            </option>
+        }
     };
     html! {
         if sections.len() > 1 {
@@ -59,7 +67,11 @@ fn elections(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCallback
         html! {
             <tr onclick={send.reform(move |_| TraceMsg::Go(row.at.event + 1))}>
                 { for row.cells.iter().map(|cell| html! { <td>{ cell.clone() }</td> }) }
-                <td><Button kind={ButtonKind::Text} onclick={Callback::noop()} label={name}>{ row.at.to_string() }</Button></td>
+                <td>
+                    <Button kind={ButtonKind::Text} onclick={Callback::noop()} label={name}>
+                        { row.at.to_string() }
+                    </Button>
+                </td>
             </tr>
         }
     };
@@ -67,14 +79,22 @@ fn elections(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCallback
     html! {
         <>
             <table class="elections" aria-label={label!("trace-elections")}>
-                <thead><tr>{ for headings.map(|text| html! { <th scope="col">{ text }</th> }) }</tr></thead>
+                <thead>
+                    <tr>{ for headings.map(|text| html! { <th scope="col">{ text }</th> }) }</tr>
+                </thead>
                 <tbody>{ for imported_logs.rows().into_iter().map(row) }</tbody>
             </table>
             if count > ROWS {
                 <p class="do">
-                    <Button onclick={click_handler(TraceMsg::FirstRow(first.saturating_sub(ROWS)), send)}>{ label!("trace-earlier") }</Button>
-                    <span role="status">{ label!("trace-rows", first = first + 1, last = count.min(first + ROWS), count = count) }</span>
-                    <Button onclick={click_handler(TraceMsg::FirstRow((first + ROWS).min(count - ROWS)), send)}>{ label!("trace-later") }</Button>
+                    <Button onclick={click_handler(TraceMsg::FirstRow(first.saturating_sub(ROWS)), send)}>
+                        { label!("trace-earlier") }
+                    </Button>
+                    <span role="status">
+                        { label!("trace-rows", first = first + 1, last = count.min(first + ROWS), count = count) }
+                    </span>
+                    <Button onclick={click_handler(TraceMsg::FirstRow((first + ROWS).min(count - ROWS)), send)}>
+                        { label!("trace-later") }
+                    </Button>
                 </p>
             }
         </>
@@ -89,7 +109,10 @@ fn ending(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
             <dd>
                 { event.text.clone() }
                 if let Some(citation) = &event.at {
-                    { " " }<Button kind={ButtonKind::Text} onclick={click_handler(TraceMsg::Go(citation.event + 1), send)}>{ citation.to_string() }</Button>
+                    { " " }
+                    <Button kind={ButtonKind::Text} onclick={click_handler(TraceMsg::Go(citation.event + 1), send)}>
+                        { citation.to_string() }
+                    </Button>
                 }
             </dd>
         }
@@ -128,7 +151,11 @@ fn search(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
             if let Some(line) = imported_logs.first_omitted_line() {
                 <p class="note">{ label!("trace-partial-search", line = imported_logs.place(line)) }</p>
             }
-            <ul class="log-lines">{ for matches.into_iter().map(|(event, line)| quoted_line(imported_logs, line, event, send)) }</ul>
+            <ul
+                class="log-lines"
+            >
+                { for matches.into_iter().map(|(event, line)| quoted_line(imported_logs, line, event, send)) }
+            </ul>
             <p class="note" role="status">{ status }</p>
         </>
     }
@@ -143,7 +170,10 @@ fn patterns(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
     html! {
         <div class="field">
             <pre>{ imported_logs.sample() }</pre>
-            <label>{ label!("trace-patterns") }<textarea rows="4" spellcheck="false" value={imported_logs.patterns.clone()} oninput={edit} /></label>
+            <label>
+                { label!("trace-patterns") }
+                <textarea rows="4" spellcheck="false" value={imported_logs.patterns.clone()} oninput={edit} />
+            </label>
             <p role="status">{ error.unwrap_or_default() }</p>
             <p class="note">{ label!("trace-patterns-help") }</p>
         </div>
@@ -159,15 +189,29 @@ pub fn report(imported_logs: &ImportedLogs, notice: Html, send: &TraceCallback) 
                 <h1 class={classes!("headline", imported_logs.proof().map(|_| "alarm"))} tabindex="-1">{ headline }</h1>
                 <Button onclick={|_| Bridge::ChooseFile.send("")}>{ label!("trace-choose-other") }</Button>
             </div>
-            <div>if imported_logs.needs_patterns { { patterns(imported_logs, send) } }</div>
+            <div>
+                if imported_logs.needs_patterns {
+                    { patterns(imported_logs, send) }
+                }
+            </div>
             <div>
                 if let Some(replay) = replay {
-                    <div class="log-source">{ sections(imported_logs, send) }<p class="note">{ imported_logs.summary() }</p></div>
+                    <div class="log-source">
+                        { sections(imported_logs, send) }
+                        <p class="note">{ imported_logs.summary() }</p>
+                    </div>
                     { verdict(imported_logs, replay, send) }
                     <h2>{ label!("trace-elections") }</h2>
                     { elections(imported_logs, replay, send) }
                     { ending(imported_logs, send) }
-                    <p class="do"><Button kind={ButtonKind::primary_if(imported_logs.proof().is_none())} onclick={click_handler(TraceMsg::Go(0), send)}>{ label!("trace-replay") }</Button></p>
+                    <p class="do">
+                        <Button
+                            kind={ButtonKind::primary_if(imported_logs.proof().is_none())}
+                            onclick={click_handler(TraceMsg::Go(0), send)}
+                        >
+                            { label!("trace-replay") }
+                        </Button>
+                    </p>
                     { list(label!("trace-rejected-lines"), imported_logs.rejections()) }
                     { list(label!("trace-unchecked"), imported_logs.unchecked()) }
                     { search(imported_logs, send) }
@@ -175,7 +219,10 @@ pub fn report(imported_logs: &ImportedLogs, notice: Html, send: &TraceCallback) 
             </div>
             <div>
                 if !imported_logs.needs_patterns {
-                    <details><summary>{ label!("trace-patterns") }</summary>{ patterns(imported_logs, send) }</details>
+                    <details>
+                        <summary>{ label!("trace-patterns") }</summary>
+                        { patterns(imported_logs, send) }
+                    </details>
                 }
             </div>
             { notice }

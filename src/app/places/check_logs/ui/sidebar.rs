@@ -28,11 +28,16 @@ pub fn replay_sidebar(
             <p class="says">{ brief }</p>
             <div>{ for faults }</div>
             <p class="do">
-                <Button kind={ButtonKind::Primary} onclick={click_handler(TraceMsg::TakeOver, send)}>{ label!("trace-simulate") }</Button>
+                <Button kind={ButtonKind::Primary} onclick={click_handler(TraceMsg::TakeOver, send)}>
+                    { label!("trace-simulate") }
+                </Button>
                 <Button onclick={click_handler(TraceMsg::Report, send)}>{ label!("trace-report") }</Button>
             </p>
             if let Some(event) = replay.last() {
-                <p class="log-line"><span>{ imported_logs.place(event.line) }</span><code>{ imported_logs.line(event.line) }</code></p>
+                <p class="log-line">
+                    <span>{ imported_logs.place(event.line) }</span>
+                    <code>{ imported_logs.line(event.line) }</code>
+                </p>
             }
             { notice }
         </section>

@@ -19,7 +19,9 @@ pub fn screen(on_effect: &Callback<Effect>) -> Html {
                 <h1 class="headline" tabindex="-1">{ label!("trace-open") }</h1>
                 <p class="says">{ label!("trace-about") }</p>
                 <p class="do">
-                    <Button kind={ButtonKind::Primary} onclick={|_| Bridge::ChooseFile.send("")}>{ label!("trace-choose") }</Button>
+                    <Button kind={ButtonKind::Primary} onclick={|_| Bridge::ChooseFile.send("")}>
+                        { label!("trace-choose") }
+                    </Button>
                     <Button onclick={example}>{ label!("trace-example") }</Button>
                 </p>
             </section>

@@ -59,12 +59,16 @@ fn proof_diagram(proof: &Proof, finding: &Finding, send: &TraceCallback) -> Html
         };
         html! {
             <li class={classes!(side, (*citation == finding.at).then_some("alarm"))}>
-                <Button kind={ButtonKind::Text} onclick={click_handler(TraceMsg::Go(step.event + 1), send)}>{ citation.to_string() }</Button>
+                <Button kind={ButtonKind::Text} onclick={click_handler(TraceMsg::Go(step.event + 1), send)}>
+                    { citation.to_string() }
+                </Button>
                 <div>
                     { lane(count, [from, to], step.is_response) }
                     <p>
                         <span class="spoken">{ step.sentence.clone() }</span>
-                        <b aria-hidden="true">{ step.title.clone() }</b>{ " " }{ step.fields.clone() }
+                        <b aria-hidden="true">{ step.title.clone() }</b>
+                        { " " }
+                        { step.fields.clone() }
                     </p>
                 </div>
             </li>
@@ -72,7 +76,9 @@ fn proof_diagram(proof: &Proof, finding: &Finding, send: &TraceCallback) -> Html
     };
     html! {
         <div class="proof-arrows">
-            <div aria-hidden="true">{ for proof.lifelines.iter().map(|(_, name)| html! { <b>{ name.clone() }</b> }) }</div>
+            <div aria-hidden="true">
+                { for proof.lifelines.iter().map(|(_, name)| html! { <b>{ name.clone() }</b> }) }
+            </div>
             <ol aria-label={label!("trace-evidence")}>{ for proof.steps.iter().zip(&finding.evidence).map(step) }</ol>
         </div>
     }
@@ -94,20 +100,37 @@ fn first_violation(
                 { for imported_logs.suspicions().into_iter().map(|text| html! { <p class="suspicion">{ text }</p> }) }
                 <dl>
                     { for finding.values.iter().map(|compared| html! { <><dt>{ compared.name.clone() }</dt><dd><b>{ compared.value.clone() }</b></dd></> }) }
-                    <dt>{ label!("trace-name-rule") }</dt><dd>{ finding.rule }</dd>
-                    <dt>{ label!("trace-name-handler") }</dt><dd>{ finding.handler }</dd>
+                    <dt>{ label!("trace-name-rule") }</dt>
+                    <dd>{ finding.rule }</dd>
+                    <dt>{ label!("trace-name-handler") }</dt>
+                    <dd>{ finding.handler }</dd>
                 </dl>
                 <p class="do">
                     if let Some((change, link)) = &proof.counterexample {
-                        <Button kind={ButtonKind::Primary} href={address::of_run(link, false)} target="_blank" title={wording::rule_change_name(change)}>{ label!("trace-counterexample") }</Button>
+                        <Button
+                            kind={ButtonKind::Primary}
+                            href={address::of_run(link, false)}
+                            target="_blank"
+                            title={wording::rule_change_name(change)}
+                        >
+                            { label!("trace-counterexample") }
+                        </Button>
                     }
-                    <Button onclick={click_handler(TraceMsg::Go(finding.at.event + 1), send)}>{ label!("trace-replay-violation") }</Button>
+                    <Button
+                        onclick={click_handler(TraceMsg::Go(finding.at.event + 1), send)}
+                    >
+                        { label!("trace-replay-violation") }
+                    </Button>
                 </p>
             </div>
             <div>
                 { proof_diagram(proof, finding, send) }
-                <h2>{ label!(if proof.is_before { "trace-state-before" } else { "trace-state-at" }, line = finding.at.to_string()) }</h2>
-                <div class="proof-table"><Table table={proof.table.clone()} {highlights} /></div>
+                <h2>
+                    { label!(if proof.is_before { "trace-state-before" } else { "trace-state-at" }, line = finding.at.to_string()) }
+                </h2>
+                <div class="proof-table">
+                    <Table table={proof.table.clone()} {highlights} />
+                </div>
                 { legend(&proof.table) }
                 <details>
                     <summary>{ label!("trace-cited-lines") }</summary>
@@ -128,7 +151,12 @@ fn later_violations(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceC
         }
     }
     let item = |finding: &&Finding| {
-        html! { <li><p>{ finding.text.clone() }</p>{ lines(imported_logs, replay, &finding.evidence, send) }</li> }
+        html! {
+            <li>
+                <p>{ finding.text.clone() }</p>
+                { lines(imported_logs, replay, &finding.evidence, send) }
+            </li>
+        }
     };
     let group = |group: &Vec<&Finding>| {
         html! {

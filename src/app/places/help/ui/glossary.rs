@@ -10,7 +10,10 @@ pub fn glossary(found_term: Option<usize>) -> Html {
     let item = |Term { number, name, meaning }| {
         let is_found = found_term == Some(number);
         html! {
-            <div class={is_found.then_some("search-target")} tabindex={is_found.then_some("-1")}><dt>{ name }</dt><dd>{ meaning }</dd></div>
+            <div class={is_found.then_some("search-target")} tabindex={is_found.then_some("-1")}>
+                <dt>{ name }</dt>
+                <dd>{ meaning }</dd>
+            </div>
         }
     };
     html! {

@@ -29,7 +29,13 @@ fn node(role: Option<RoleKind>, inside: Html) -> Html {
 /// Log entries as the node table draws them, each with its state and term.
 fn entries(all: &[(SlotState, u32)]) -> Html {
     let entry = |&(state, term): &(SlotState, u32)| {
-        html! { <span class={classes!("entry", appearance(state).0, term_class(term))}>if state != SlotState::Missing { { format!("t{term}") } }</span> }
+        html! {
+            <span class={classes!("entry", appearance(state).0, term_class(term))}>
+                if state != SlotState::Missing {
+                    { format!("t{term}") }
+                }
+            </span>
+        }
     };
     html! { <p class="entries" aria-hidden="true">{ for all.iter().map(entry) }</p> }
 }
@@ -43,9 +49,16 @@ fn message(classes: &'static str, text: &str, has_entry: bool) -> Html {
             <path class="trail" d={route.path(0.7)} />
             <path class="arrowhead" d={route.head(0.7, 11.0)} />
             if has_entry {
-                <g class="cargo"><rect x="-26" y="0" width="32" height="17" rx="3" /><text x="-10" y="12.5">{ "x=1" }</text></g>
+                <g class="cargo">
+                    <rect x="-26" y="0" width="32" height="17" rx="3" />
+                    <text x="-10" y="12.5">{ "x=1" }</text>
+                </g>
             }
-            <text y="-5">{ text.to_owned() }</text>
+            <text
+                y="-5"
+            >
+                { text.to_owned() }
+            </text>
         </g>
     }
 }
@@ -65,7 +78,10 @@ fn draw(symbol: LegendSymbol) -> Html {
         LegendSymbol::ELECTION_TIMEOUT => node(
             Some(RoleKind::Follower),
             html! {
-                <><path class="fuse" data-soon="" d={timer_arc(38.0, RADIUS, 0.3)} /><path class="timer-tip" data-soon="" transform="translate(-36 11)" d={timer_tip(RADIUS)} /></>
+                <>
+                    <path class="fuse" data-soon="" d={timer_arc(38.0, RADIUS, 0.3)} />
+                    <path class="timer-tip" data-soon="" transform="translate(-36 11)" d={timer_tip(RADIUS)} />
+                </>
             },
         ),
         LegendSymbol::Unattached => node(Some(RoleKind::Unattached), html! {}),
@@ -76,7 +92,12 @@ fn draw(symbol: LegendSymbol) -> Html {
         LegendSymbol::Entries => message("ask", "AppendEntries", true),
         LegendSymbol::Heartbeat => message("heartbeat", &label!("arrow-heartbeat"), false),
         LegendSymbol::Lost => {
-            html! { <><path class={classes!("trail", term_class(1))} d="M-50 0H0" /><path class="lost" d={cross(6.0)} /></> }
+            html! {
+                <>
+                    <path class={classes!("trail", term_class(1))} d="M-50 0H0" />
+                    <path class="lost" d={cross(6.0)} />
+                </>
+            }
         }
         LegendSymbol::Held => message("ask yours", &format!("Fetch · {}", label!("arrow-held")), false),
         LegendSymbol::COMMITTED => return entries(&[(Committed, 1), (Committed, 1), (Unannounced, 2)]),
@@ -85,26 +106,59 @@ fn draw(symbol: LegendSymbol) -> Html {
         LegendSymbol::CONFLICTING => return entries(&[(Committed, 1), (Conflicting, 1), (Conflicting, 1)]),
         LegendSymbol::PARTITION => {
             let line = "M-50 -30Q-20 20 50 30";
-            html! { <><path class="partition-band" d={line} /><path class="partition-line" d={line} /></> }
+            html! {
+                <>
+                    <path class="partition-band" d={line} />
+                    <path class="partition-line" d={line} />
+                </>
+            }
         }
         LegendSymbol::Slow => {
-            html! { <><path class="link-line" d="M-50 0H-16M16 0H50" /><text class="wait" y="4.5">{ "3 s" }</text></> }
+            html! {
+                <>
+                    <path class="link-line" d="M-50 0H-16M16 0H50" />
+                    <text class="wait" y="4.5">{ "3 s" }</text>
+                </>
+            }
         }
         LegendSymbol::BLOCKED_ONE_WAY => {
-            html! { <><path class="link-line" d="M-50 0H0" /><path class="lost" d={cross(6.0)} /></> }
+            html! {
+                <>
+                    <path class="link-line" d="M-50 0H0" />
+                    <path class="lost" d={cross(6.0)} />
+                </>
+            }
         }
         LegendSymbol::Client => {
-            html! { <g class="client-figure" transform="translate(0 20)"><circle cy="-31" r="8.5" /><path d="M-16 -3A16 16 0 0 1 16 -3Z" /></g> }
+            html! {
+                <g class="client-figure" transform="translate(0 20)">
+                    <circle cy="-31" r="8.5" />
+                    <path d="M-16 -3A16 16 0 0 1 16 -3Z" />
+                </g>
+            }
         }
         LegendSymbol::LEADERSHIP => {
-            html! { <><rect class={classes!("leadership", term_class(1))} x="-50" y="-8" width="100" height="16" rx="4" /></> }
+            html! {
+                <>
+                    <rect class={classes!("leadership", term_class(1))} x="-50" y="-8" width="100" height="16" rx="4" />
+                </>
+            }
         }
         LegendSymbol::ELECTION => {
             html! { <path class={classes!("asked", term_class(2))} d={shape(Some(RoleKind::Candidate), 8.0)} /> }
         }
         LegendSymbol::ACTION => html! { <path class="action-flag" d="M0 8v-16h10l-3 4l3 4h-10" /> },
         LegendSymbol::Ahead => {
-            html! { <rect class={classes!("leadership", "ahead", term_class(2))} x="-50" y="-8" width="100" height="16" rx="4" /> }
+            html! {
+                <rect
+                    class={classes!("leadership", "ahead", term_class(2))}
+                    x="-50"
+                    y="-8"
+                    width="100"
+                    height="16"
+                    rx="4"
+                />
+            }
         }
         LegendSymbol::VIOLATION => html! { <path class="alarm" d="M0 -14V14" /> },
         LegendSymbol::Terms => return entries(&[1, 2, 3, 4, 5].map(|term| (Committed, term))),
@@ -115,12 +169,32 @@ fn draw(symbol: LegendSymbol) -> Html {
 /// The help page. `found_term` is the number of the term that a search has led to.
 pub fn help_page(found_term: Option<usize>) -> Html {
     let symbol = |(symbol, name, description): &(LegendSymbol, &'static str, &'static str)| {
-        html! { <li>{ draw(*symbol) }<b>{ *name }</b><span>{ *description }</span></li> }
+        html! {
+            <li>
+                { draw(*symbol) }
+                <b>{ *name }</b>
+                <span>{ *description }</span>
+            </li>
+        }
     };
     let group = |(heading, symbols): &(&'static str, &'static [(LegendSymbol, &'static str, &'static str)])| {
-        html! { <section><h2>{ *heading }</h2><ul class="legend-symbols">{ for symbols.iter().map(symbol) }</ul></section> }
+        html! {
+            <section>
+                <h2>{ *heading }</h2>
+                <ul class="legend-symbols">{ for symbols.iter().map(symbol) }</ul>
+            </section>
+        }
     };
-    let key = |(key, description): &(&'static str, &'static str)| html! { <><dt><kbd>{ *key }</kbd></dt><dd>{ *description }</dd></> };
+    let key = |(key, description): &(&'static str, &'static str)| {
+        html! {
+            <>
+                <dt>
+                    <kbd>{ *key }</kbd>
+                </dt>
+                <dd>{ *description }</dd>
+            </>
+        }
+    };
     let (keys_heading, keys) = language().keys();
     html! {
         <>
@@ -128,7 +202,10 @@ pub fn help_page(found_term: Option<usize>) -> Html {
             <p class="note version">{ label!("manual-version", version = env!("CARGO_PKG_VERSION")) }</p>
             { manual::links(&[manual::CONTENTS, manual::SANDBOX]) }
             { for language().signs().iter().map(group) }
-            <section><h2>{ keys_heading }</h2><dl class="keys">{ for keys.iter().map(key) }</dl></section>
+            <section>
+                <h2>{ keys_heading }</h2>
+                <dl class="keys">{ for keys.iter().map(key) }</dl>
+            </section>
             { crate::app::places::help::ui::glossary::glossary(found_term) }
         </>
     }

@@ -9,8 +9,12 @@ pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
     let question = |(chapter, wording, _): (usize, &ChapterWording, Option<StudentResponse>)| {
         html! {
             <li value={(chapter + 1).to_string()}>
-                { wording.says.clone() }{ " " }<b>{ wording.asks.clone() }</b>
-                <p class="answer-space">{ for wording.choices.iter().map(|choice| html! { <span>{ format!("☐ {choice}") }</span> }) }</p>
+                { wording.says.clone() }
+                { " " }
+                <b>{ wording.asks.clone() }</b>
+                <p class="answer-space">
+                    { for wording.choices.iter().map(|choice| html! { <span>{ format!("☐ {choice}") }</span> }) }
+                </p>
             </li>
         }
     };
@@ -20,7 +24,12 @@ pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
             .answer(chapter)
             .filter(|response| wording.choices.is_empty() && matches!(response, StudentResponse::Node(_)));
         let node = node.map(|response| wording::plain(session, &language().guess(response, &[]).capital()));
-        html! { <li value={(chapter + 1).to_string()}><b>{ node.map(|node| format!("{node} ")) }</b>{ wording.then.clone() }</li> }
+        html! {
+            <li value={(chapter + 1).to_string()}>
+                <b>{ node.map(|node| format!("{node} ")) }</b>
+                { wording.then.clone() }
+            </li>
+        }
     };
     html! {
         <section class="sheet">

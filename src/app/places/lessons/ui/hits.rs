@@ -8,26 +8,60 @@ use crate::label;
 use yew::prelude::*;
 
 fn content(title: String, detail: String) -> Html {
-    html! { <><b>{ title }</b>{ " " }<small>{ detail }</small></> }
+    html! {
+        <>
+            <b>{ title }</b>
+            { " " }
+            <small>{ detail }</small>
+        </>
+    }
 }
 
 pub fn link(href: String, title: String, detail: String) -> Html {
-    html! { <li><Button kind={ButtonKind::Row} size={ButtonSize::Large} {href}>{ content(title, detail) }</Button></li> }
+    html! {
+        <li>
+            <Button kind={ButtonKind::Row} size={ButtonSize::Large} {href}>{ content(title, detail) }</Button>
+        </li>
+    }
 }
 
 /// A lesson, with the sentence that was found in it.
 pub fn passage(href: String, title: String, sentence: Option<String>, detail: String) -> Html {
-    let sentence = sentence.map(|text| html! { <><span class="passage">{ text }</span>{ " " }</> });
-    html! { <li><Button kind={ButtonKind::Row} size={ButtonSize::Large} {href}><b>{ title }</b>{ " " }{ sentence }<small>{ detail }</small></Button></li> }
+    let sentence = sentence.map(|text| {
+        html! {
+            <>
+                <span class="passage">{ text }</span>
+                { " " }
+            </>
+        }
+    });
+    html! {
+        <li>
+            <Button kind={ButtonKind::Row} size={ButtonSize::Large} {href}>
+                <b>{ title }</b>
+                { " " }
+                { sentence }
+                <small>{ detail }</small>
+            </Button>
+        </li>
+    }
 }
 
 pub fn button(target: Target, title: String, detail: String, send: &Callback<ListMsg>) -> Html {
     let onclick = send.reform(move |_| ListMsg::Show(target));
-    html! { <li><Button kind={ButtonKind::Row} size={ButtonSize::Large} {onclick}>{ content(title, detail) }</Button></li> }
+    html! {
+        <li>
+            <Button kind={ButtonKind::Row} size={ButtonSize::Large} {onclick}>{ content(title, detail) }</Button>
+        </li>
+    }
 }
 
 pub fn text(title: String, detail: String) -> Html {
-    html! { <li><p>{ content(title, detail) }</p></li> }
+    html! {
+        <li>
+            <p>{ content(title, detail) }</p>
+        </li>
+    }
 }
 
 /// The items after the first `visible` are folded.
@@ -36,7 +70,9 @@ pub fn section(heading: String, mut items: Vec<Html>, visible: usize) -> Html {
     html! {
         if !items.is_empty() {
             <section class="hits" aria-label={heading.clone()}>
-                <div><h2>{ heading }</h2></div>
+                <div>
+                    <h2>{ heading }</h2>
+                </div>
                 <div>
                     <ul>{ items }</ul>
                     if !rest.is_empty() {

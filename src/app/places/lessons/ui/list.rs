@@ -72,7 +72,9 @@ fn Thumbnail(props: &ThumbnailProps) -> Html {
         use_memo(props.moment.clone(), |moment| Session::from_run(Run::from_link(moment).ok()??).ok().map(Rc::new));
     html! {
         if let Some(session) = &*session {
-            <span class="thumbnail" aria-hidden="true"><StillPicture session={session.clone()} size={THUMBNAIL_SIZE} /></span>
+            <span class="thumbnail" aria-hidden="true">
+                <StillPicture session={session.clone()} size={THUMBNAIL_SIZE} />
+            </span>
         }
     }
 }
@@ -115,7 +117,9 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                         <Thumbnail moment={lesson.still.clone()} />
                     }
                     <b>{ wording.title.clone() }</b>
-                    if !lesson.chapters.is_empty() { { path::details(unit, student_record.status(unit)) } }
+                    if !lesson.chapters.is_empty() {
+                        { path::details(unit, student_record.status(unit)) }
+                    }
                 </Button>
             </li>
         }
@@ -126,8 +130,13 @@ pub fn Lessons(props: &LessonsProps) -> Html {
     let elective = |(path, heading, note): (usize, &'static str, &'static str)| {
         html! {
             <details class="elective">
-                <summary><b>{ label!(heading) }{ format!(" ({}) ", lessons(path).count()) }</b><small>{ label!(note) }</small></summary>
-                <ul class={classes!("cards", (path == PAPER_SECTIONS).then_some("course by-section"))}>{ for lessons(path).map(card) }</ul>
+                <summary>
+                    <b>{ label!(heading) }{ format!(" ({}) ", lessons(path).count()) }</b>
+                    <small>{ label!(note) }</small>
+                </summary>
+                <ul class={classes!("cards", (path == PAPER_SECTIONS).then_some("course by-section"))}>
+                    { for lessons(path).map(card) }
+                </ul>
             </details>
         }
     };
@@ -158,16 +167,25 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 <h1 class="headline" tabindex="-1">{ label!("lessons-title") }</h1>
                 { search_field(label!("lessons-search"), search.clone(), on_search) }
                 if let Some(href) = address::of_reading_page("index") {
-                    <Button kind={ButtonKind::Text} class="note" {href} target="_blank">{ label!("reading-link") }</Button>
+                    <Button kind={ButtonKind::Text} class="note" {href} target="_blank">
+                        { label!("reading-link") }
+                    </Button>
                 }
             </div>
             if is_searching {
-                <p class="note" role="status">if results.is_empty() { { label!("lessons-no-match") } }</p>
+                <p class="note" role="status">
+                    if results.is_empty() {
+                        { label!("lessons-no-match") }
+                    }
+                </p>
                 { hits::section(label!("lessons-results"), results, 8) }
             } else {
                 if let Some((title, (index, count))) = open_lesson {
                     <div class="card open-lesson">
-                        <p><b>{ title.clone() }</b><small>{ label!("lessons-position", number = index + 1, count = *count) }</small></p>
+                        <p>
+                            <b>{ title.clone() }</b>
+                            <small>{ label!("lessons-position", number = index + 1, count = *count) }</small>
+                        </p>
                         <Button kind={ButtonKind::Primary} onclick={send.reform(|_| ListMsg::Continue)}>
                             { label!("lessons-continue") }
                         </Button>
@@ -179,14 +197,19 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 { path::missed_questions(units, student_record) }
                 if !earlier_runs.is_empty() {
                     <section>
-                        <div><h2>{ label!("panel-your-earlier-runs") }</h2></div>
+                        <div>
+                            <h2>{ label!("panel-your-earlier-runs") }</h2>
+                        </div>
                         { saved_runs(earlier_runs, &on_saved_runs) }
                     </section>
                 }
                 if !units.is_empty() {
                     { path::kraft_section(units, student_record) }
                     <section>
-                        <div><h2>{ label!("lessons-electives") }</h2><p class="note">{ label!("lessons-electives-about") }</p></div>
+                        <div>
+                            <h2>{ label!("lessons-electives") }</h2>
+                            <p class="note">{ label!("lessons-electives-about") }</p>
+                        </div>
                         <div>{ for ELECTIVES.map(elective) }</div>
                     </section>
                     { cards::section() }

@@ -47,8 +47,14 @@ pub(super) fn details(unit: &Unit, status: LessonStatus) -> Html {
     html! {
         <small>
             { language().minutes(unit.lesson.minutes) }
-            if status == LessonStatus::Seen { { " · " }{ label!("lessons-seen") } }
-            if status == LessonStatus::Solved { { " · " }<span class="solved">{ label!("lessons-solved") }</span> }
+            if status == LessonStatus::Seen {
+                { " · " }
+                { label!("lessons-seen") }
+            }
+            if status == LessonStatus::Solved {
+                { " · " }
+                <span class="solved">{ label!("lessons-solved") }</span>
+            }
         </small>
     }
 }
@@ -58,7 +64,8 @@ fn practice_details(score: Option<RunScore>) -> Html {
         <small>
             { language().minutes(PRACTICE_MINUTES) }
             if let Some(RunScore { correct, total }) = score {
-                { " · " }<span class="solved">{ label!("lessons-run-score", correct = correct, total = total) }</span>
+                { " · " }
+                <span class="solved">{ label!("lessons-run-score", correct = correct, total = total) }</span>
             }
         </small>
     }
@@ -76,15 +83,32 @@ fn step_cards(names: &[&str], units: &[Unit], student_record: &StudentRecord) ->
             </li>
         }
     };
-    html! { <ol class={classes!("cards", "course", (names == path::STEPS).then_some("path"))}>{ for names.iter().copied().zip(1..).map(card) }</ol> }
+    html! {
+        <ol class={classes!("cards", "course", (names == path::STEPS).then_some("path"))}>
+            { for names.iter().copied().zip(1..).map(card) }
+        </ol>
+    }
 }
 
 pub(super) fn section(units: &[Unit], student_record: &StudentRecord) -> Option<Html> {
     let story = find_unit(units, story::NAME)?.story.as_ref()?;
-    let part = |(index, title): (usize, &String)| html! { <li><a href={chapter_url(story.start_of(index))}>{ title.clone() }</a></li> };
+    let part = |(index, title): (usize, &String)| {
+        html! {
+            <li>
+                <a href={chapter_url(story.start_of(index))}>{ title.clone() }</a>
+            </li>
+        }
+    };
     Some(html! {
         <section>
-            <div><h2>{ label!("lessons-path") }</h2><p class="note">{ label!("lessons-path-about") }{ " " }<a href={address::of_lesson(story::TOUR)}>{ label!("tour-offer") }</a></p></div>
+            <div>
+                <h2>{ label!("lessons-path") }</h2>
+                <p class="note">
+                    { label!("lessons-path-about") }
+                    { " " }
+                    <a href={address::of_lesson(story::TOUR)}>{ label!("tour-offer") }</a>
+                </p>
+            </div>
             <div>
                 { step_cards(&path::STEPS, units, student_record) }
                 <details class="elective story-parts">
@@ -99,7 +123,10 @@ pub(super) fn section(units: &[Unit], student_record: &StudentRecord) -> Option<
 pub(super) fn kraft_section(units: &[Unit], student_record: &StudentRecord) -> Html {
     html! {
         <section>
-            <div><h2>{ label!("lessons-kraft-course") }</h2><p class="note">{ label!("lessons-offer-kraft") }</p></div>
+            <div>
+                <h2>{ label!("lessons-kraft-course") }</h2>
+                <p class="note">{ label!("lessons-offer-kraft") }</p>
+            </div>
             { step_cards(&path::KRAFT, units, student_record) }
         </section>
     }
@@ -114,7 +141,10 @@ pub(super) fn next_step(units: &[Unit], student_record: &StudentRecord) -> Html 
     html! {
         if !units.is_empty() {
             <div class="card open-lesson">
-                <p><b>{ heading }</b><small>{ solved_count(units, student_record) }</small></p>
+                <p>
+                    <b>{ heading }</b>
+                    <small>{ solved_count(units, student_record) }</small>
+                </p>
                 <Button kind={ButtonKind::Primary} href={address::of_step(&NextStep::of_path(step))}>{ action }</Button>
             </div>
         }
@@ -141,7 +171,14 @@ fn unsolved_challenges(units: &[Unit], student_record: &StudentRecord) -> Html {
 fn suggestions() -> Html {
     let logs = Route { screen: Some(Screen::CheckLogs), ..address::current().to(Subject::Sandbox) };
     let offer = |(href, heading, about): (String, String, String)| {
-        html! { <li><Button kind={ButtonKind::Card} {href}><b>{ heading }</b><small>{ about }</small></Button></li> }
+        html! {
+            <li>
+                <Button kind={ButtonKind::Card} {href}>
+                    <b>{ heading }</b>
+                    <small>{ about }</small>
+                </Button>
+            </li>
+        }
     };
     let cards = [
         (address::of(Request::of(Kind::OFFERED[0])), label!("practice-title"), label!("lessons-offer-practice")),
@@ -154,15 +191,25 @@ fn suggestions() -> Html {
 pub fn path_end(units: &[Unit], student_record: &StudentRecord) -> Html {
     html! {
         <>
-            <div class="lessons-heading"><h1 class="headline" tabindex="-1">{ label!("lessons-path-end") }</h1></div>
+            <div class="lessons-heading">
+                <h1 class="headline" tabindex="-1">{ label!("lessons-path-end") }</h1>
+            </div>
             if !units.is_empty() {
                 <section>
-                    <div><h2>{ label!("lessons-your-progress") }</h2><p class="note">{ solved_count(units, student_record) }</p></div>
+                    <div>
+                        <h2>{ label!("lessons-your-progress") }</h2>
+                        <p class="note">{ solved_count(units, student_record) }</p>
+                    </div>
                     { step_cards(&path::STEPS, units, student_record) }
                 </section>
                 { unsolved_challenges(units, student_record) }
                 { missed_questions(units, student_record) }
-                <section><div><h2>{ label!("lessons-what-next") }</h2></div>{ suggestions() }</section>
+                <section>
+                    <div>
+                        <h2>{ label!("lessons-what-next") }</h2>
+                    </div>
+                    { suggestions() }
+                </section>
             }
         </>
     }

@@ -25,7 +25,10 @@ fn card(kind: Kind) -> Html {
 pub fn section() -> Html {
     html! {
         <section>
-            <div><h2>{ label!("practice-title") }</h2><p class="note">{ label!("practice-intro") }</p></div>
+            <div>
+                <h2>{ label!("practice-title") }</h2>
+                <p class="note">{ label!("practice-intro") }</p>
+            </div>
             <ul class="cards">{ for Kind::OFFERED.map(card) }</ul>
         </section>
     }

@@ -29,7 +29,9 @@ fn field_control(attempt: &Attempt, field: Field, input: &Input, send: &Callback
     };
     let is_missing = attempt.shows_errors && value.is_empty();
     html! {
-        <div class={classes!("answer-field", is_missing.then_some("invalid"), (field == Field::Rule).then_some("long"), (field == Field::Log).then_some("spoken"))}>
+        <div
+            class={classes!("answer-field", is_missing.then_some("invalid"), (field == Field::Rule).then_some("long"), (field == Field::Log).then_some("spoken"))}
+        >
             <span>{ name.clone() }</span>
             if let Some(options) = options {
                 <div class="choices" role="group" aria-label={name}>{ for options.into_iter().map(option) }</div>
@@ -38,7 +40,9 @@ fn field_control(attempt: &Attempt, field: Field, input: &Input, send: &Callback
                 <output aria-label={name}>{ input.describe(&value) }</output>
             }
             if is_missing {
-                <p class="wrong" role="alert">{ label!(if field == Field::Winners { "practice-need-node" } else { "practice-need-option" }) }</p>
+                <p class="wrong" role="alert">
+                    { label!(if field == Field::Winners { "practice-need-node" } else { "practice-need-option" }) }
+                </p>
             }
         </div>
     }
@@ -66,7 +70,12 @@ pub fn controls(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
         .collect();
     let submit = if draft.is_at_last_field(problem) { label!("practice-check") } else { label!("navigation-next") };
     html! {
-        <div class="answer" key={format!("{} {}", attempt.decision_index, draft.field_index)} role="group" aria-label={label!("practice-your-answer")}>
+        <div
+            class="answer"
+            key={format!("{} {}", attempt.decision_index, draft.field_index)}
+            role="group"
+            aria-label={label!("practice-your-answer")}
+        >
             if !confirmed.is_empty() {
                 <p class="note confirmed">{ confirmed.join(" · ") }</p>
             }
@@ -82,7 +91,10 @@ pub fn controls(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
                     <Button onclick={once(AnswerMsg::Next, send)}>{ label!("practice-skip") }</Button>
                 }
             </p>
-            <details><summary>{ label!("challenge-hint") }</summary><p>{ hint(problem) }</p></details>
+            <details>
+                <summary>{ label!("challenge-hint") }</summary>
+                <p>{ hint(problem) }</p>
+            </details>
         </div>
     }
 }

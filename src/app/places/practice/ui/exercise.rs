@@ -49,11 +49,18 @@ fn logs(LogTable { table, actions }: LogTable, caption: Option<String>, send: &C
     });
     html! {
         <div class="logs">
-            <div class="panel"><Table table={table.clone()} {selectable} send={(!selectable.is_empty()).then_some(on_effect)} />{ legend(&table) }</div>
+            <div class="panel">
+                <Table table={table.clone()} {selectable} send={(!selectable.is_empty()).then_some(on_effect)} />
+                { legend(&table) }
+            </div>
             if let Some(caption) = caption {
                 <p class="note">{ caption }</p>
             }
-            <p class="note keys">{ label!("practice-keys") }</p>
+            <p
+                class="note keys"
+            >
+                { label!("practice-keys") }
+            </p>
         </div>
     }
 }
@@ -76,7 +83,8 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
             <p class="note">
                 <span>{ caption }</span>
                 if let Question::Run { node, .. } = problem.question {
-                    { " · " }{ label!("practice-run-position", node = node.0 + 1, number = attempt.decision_index + 1, count = count) }
+                    { " · " }
+                    { label!("practice-run-position", node = node.0 + 1, number = attempt.decision_index + 1, count = count) }
                 }
             </p>
             <h1 tabindex="-1">{ title }</h1>
@@ -84,13 +92,19 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
                 <p>{ text }</p>
             }
             if let Some(event) = &board.event {
-                <section class="inspector" aria-label={event.title.clone()} aria-live={(problem.kind == Kind::Bug).then_some("polite")}>
+                <section
+                    class="inspector"
+                    aria-label={event.title.clone()}
+                    aria-live={(problem.kind == Kind::Bug).then_some("polite")}
+                >
                     if problem.kind == Kind::Bug {
                         <b>{ event.title.clone() }</b>
                     }
                     { comparison_table(event) }
                     if !board.caption.is_empty() {
-                        <p class="effect"><b>{ board.caption.clone() }</b></p>
+                        <p class="effect">
+                            <b>{ board.caption.clone() }</b>
+                        </p>
                     }
                 </section>
             }
@@ -106,7 +120,11 @@ pub fn exercise(attempt: &Attempt, caption: String, next: Html, footer: Html, se
         <>
             <>{ if is_unanswered { controls(attempt, send) } else { feedback(attempt, next, send) } }</>
             if let Some(link) = &board.link {
-                <p class="do note"><Button kind={ButtonKind::Text} href={address::of_run(link, false)} target="_blank">{ label!("practice-open") }</Button></p>
+                <p class="do note">
+                    <Button kind={ButtonKind::Text} href={address::of_run(link, false)} target="_blank">
+                        { label!("practice-open") }
+                    </Button>
+                </p>
             }
             { footer }
         </>
@@ -143,14 +161,26 @@ pub(super) fn exercise_layout(
     let viewer =
         board.event.as_ref().filter(|_| !is_unanswered).map(|view| language().who(view.name.place()).plain(&[]));
     html! {
-        <main key={format!("{} {} {}", problem.kind.name(), problem.seed, selected_language().code)} class={classes!("exercise", attempt.replay.as_ref().map(|_| "replaying"), is_still.then_some("still"), is_about_logs.then_some("about-logs"))}>
+        <main
+            key={format!("{} {} {}", problem.kind.name(), problem.seed, selected_language().code)}
+            class={classes!("exercise", attempt.replay.as_ref().map(|_| "replaying"), is_still.then_some("still"), is_about_logs.then_some("about-logs"))}
+        >
             { statement }
             <div class="picture" role={on_select.is_none().then_some("img")} aria-label={description}>
-                <StandaloneCluster picture={board.picture} at_us={board.at_us} {is_still} selected={board.selected} is_asking={on_select.is_some()} on_select={on_select.clone()} />
+                <StandaloneCluster
+                    picture={board.picture}
+                    at_us={board.at_us}
+                    {is_still}
+                    selected={board.selected}
+                    is_asking={on_select.is_some()}
+                    on_select={on_select.clone()}
+                />
             </div>
             { logs(board.logs, last_change, send) }
             <div class="response">{ response }</div>
-            <div class="reveal">{ for viewer.map(|node| reveal_switch(node, attempt.is_revealed, &send.reform(AnswerMsg::Reveal))) }</div>
+            <div class="reveal">
+                { for viewer.map(|node| reveal_switch(node, attempt.is_revealed, &send.reform(AnswerMsg::Reveal))) }
+            </div>
             { steps(attempt, send) }
         </main>
     }

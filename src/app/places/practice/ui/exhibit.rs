@@ -15,9 +15,22 @@ fn logs(rows: &[LogRow]) -> Html {
 }
 
 fn exhibit(exhibit: Exhibit) -> Html {
-    let variable = |(name, value): (String, String)| html! { <dd>{ name }{ " = " }<b>{ value }</b></dd> };
+    let variable = |(name, value): (String, String)| {
+        html! {
+            <dd>
+                { name }
+                { " = " }
+                <b>{ value }</b>
+            </dd>
+        }
+    };
     let group = |(heading, variables): (String, Vec<_>)| {
-        html! { <div><dt>{ heading }</dt>{ for variables.into_iter().map(variable) }</div> }
+        html! {
+            <div>
+                <dt>{ heading }</dt>
+                { for variables.into_iter().map(variable) }
+            </div>
+        }
     };
     html! {
         <figure class="card exhibit">

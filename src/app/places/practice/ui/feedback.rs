@@ -17,13 +17,21 @@ use yew::prelude::*;
 pub fn solution(problem: &Problem, given: &[Vec<u64>]) -> Html {
     let (rule, missed) = (problem.case.rule(), missed_rules(problem, given));
     let cite = |rule: &ProtocolRule| {
-        html! { <p><b>{ rule_wording(rule) }</b>{ " " }<span class="source">{ rule.source }</span></p> }
+        html! {
+            <p>
+                <b>{ rule_wording(rule) }</b>
+                { " " }
+                <span class="source">{ rule.source }</span>
+            </p>
+        }
     };
     let parts = inputs(problem).into_iter().zip(problem.answer()).enumerate().map(|(index, (input, (_, correct)))| {
         html! {
             <div>
                 <dt>{ input.label.clone() }</dt>
-                <dd class={(input.control == Control::Log).then_some("terms")}><b>{ input.describe(&correct) }</b></dd>
+                <dd class={(input.control == Control::Log).then_some("terms")}>
+                    <b>{ input.describe(&correct) }</b>
+                </dd>
                 if let Some(given) = given.get(index).filter(|&given| *given != correct) {
                     <dd class="wrong">{ label!("practice-given", answer = input.describe(given)) }</dd>
                 }
@@ -39,7 +47,9 @@ pub fn solution(problem: &Problem, given: &[Vec<u64>]) -> Html {
                     { for missed.into_iter().map(cite) }
                 </div>
             }
-            <div class="reason">
+            <div
+                class="reason"
+            >
                 <h3>{ label!("practice-rule") }</h3>
                 { cite(rule) }
                 { for explanation(problem).into_iter().map(|text| html! { <p>{ text }</p> }) }
@@ -57,7 +67,10 @@ pub fn scores(kind: Kind, progress: &Progress) -> Html {
         let notes: Vec<_> = tally.into_iter().chain((score.reviews > 0).then(|| label!("practice-review"))).collect();
         html! {
             if !notes.is_empty() {
-                <li>{ rule_wording(rule) }<small>{ notes.join(" · ") }</small></li>
+                <li>
+                    { rule_wording(rule) }
+                    <small>{ notes.join(" · ") }</small>
+                </li>
             }
         }
     };
@@ -81,7 +94,9 @@ fn study_link(rule: &ProtocolRule) -> Html {
     html! {
         <p class="do note">
             if let Some(link) = review::counterexample(rule) {
-                <Button href={address::of_run(link, false)} target="_blank">{ label!("practice-counterexample") }</Button>
+                <Button href={address::of_run(link, false)} target="_blank">
+                    { label!("practice-counterexample") }
+                </Button>
             } else if let Some(name) = review::lesson(rule) {
                 <Button href={address::of_lesson(name)} target="_blank">{ label!("lessons-related-lesson") }</Button>
             }
@@ -100,13 +115,19 @@ pub fn feedback(attempt: &Attempt, next: Html, send: &Callback<AnswerMsg>) -> Ht
     html! {
         <div class="feedback">
             if !is_run || attempt.replay.is_none() {
-                <h2 tabindex="-1">{ label!(if decision.is_solved_by(given) { "practice-correct" } else { "practice-incorrect" }) }</h2>
+                <h2 tabindex="-1">
+                    { label!(if decision.is_solved_by(given) { "practice-correct" } else { "practice-incorrect" }) }
+                </h2>
                 { solution(decision, given) }
                 { for missed_rules(decision, given).first().copied().map(study_link) }
             }
-            <p class="do">
+            <p
+                class="do"
+            >
                 if is_run && attempt.replay.is_none() {
-                    <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Continue, send)}>{ label!("practice-continue") }</Button>
+                    <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Continue, send)}>
+                        { label!("practice-continue") }
+                    </Button>
                 } else {
                     { next }
                 }

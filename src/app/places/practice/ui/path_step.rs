@@ -22,8 +22,21 @@ fn introduction(attempt: &Attempt, caption: String, footer: Html, send: &Callbac
             <p>{ label!("practice-opening-help") }</p>
         </div>
     };
-    let start = html! { <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Start, send)}>{ label!("practice-start") }</Button> };
-    exercise_layout(attempt, Board::of(attempt), statement, html! { <><p class="do">{ start }</p>{ footer }</> }, send)
+    let start = html! {
+        <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Start, send)}>{ label!("practice-start") }</Button>
+    };
+    exercise_layout(
+        attempt,
+        Board::of(attempt),
+        statement,
+        html! {
+            <>
+                <p class="do">{ start }</p>
+                { footer }
+            </>
+        },
+        send,
+    )
 }
 
 pub(super) fn path_step(attempt: &Attempt, scores: Html, send: &Callback<AnswerMsg>) -> Html {
@@ -33,7 +46,9 @@ pub(super) fn path_step(attempt: &Attempt, scores: Html, send: &Callback<AnswerM
         <>
             { scores }
             if attempt.replay.is_none() {
-                <p class="do note"><Button kind={ButtonKind::Text} href={href.clone()}>{ label!("practice-skip-step") }</Button></p>
+                <p class="do note">
+                    <Button kind={ButtonKind::Text} href={href.clone()}>{ label!("practice-skip-step") }</Button>
+                </p>
             }
         </>
     };

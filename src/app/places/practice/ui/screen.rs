@@ -20,7 +20,17 @@ const WORKSHEET_PROBLEMS: u64 = 6;
 pub const FEEDBACK_SELECTOR: &str = ".feedback h2, .invalid button, .exercise:has(.answer-field:not(.invalid)) h1";
 
 pub fn kind_switch(current: Option<Kind>) -> Html {
-    let kind = |kind| html! { <Button kind={ButtonKind::Segment} href={address::of(Request::of(kind))} current={(current == Some(kind)).then_some("true")}>{ name(kind) }</Button> };
+    let kind = |kind| {
+        html! {
+            <Button
+                kind={ButtonKind::Segment}
+                href={address::of(Request::of(kind))}
+                current={(current == Some(kind)).then_some("true")}
+            >
+                { name(kind) }
+            </Button>
+        }
+    };
     html! {
         if !browser::is_embedded() {
             <nav class="switch" aria-label={label!("practice-kinds")}>{ for Kind::OFFERED.map(kind) }</nav>
@@ -43,7 +53,11 @@ pub fn problem_or_worksheet(state: &Practice, request: Request, send: &Callback<
         <>
             { scores }
             if kind != Kind::Node {
-                <p class="do note"><Button kind={ButtonKind::Text} href={address::of(sheet)}>{ label!("practice-make-worksheet") }</Button></p>
+                <p class="do note">
+                    <Button kind={ButtonKind::Text} href={address::of(sheet)}>
+                        { label!("practice-make-worksheet") }
+                    </Button>
+                </p>
             }
         </>
     };

@@ -77,12 +77,18 @@ fn buttons(attempt: &Attempt) -> Vec<(String, bool, AnswerMsg)> {
 
 pub fn steps(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
     let button = |(text, is_current, msg): (String, bool, _)| {
-        html! { <Button size={ButtonSize::Small} current={is_current.then_some("step")} onclick={click_handler(msg, send)}>{ text }</Button> }
+        html! {
+            <Button size={ButtonSize::Small} current={is_current.then_some("step")} onclick={click_handler(msg, send)}>
+                { text }
+            </Button>
+        }
     };
     html! {
         <div class="decisions">
             <>{ for attempt.replay.iter().map(|replay| player(replay, send)) }</>
-            <div class="event-strip" role="group" aria-label={label!("page-timeline")}>{ for buttons(attempt).into_iter().map(button) }</div>
+            <div class="event-strip" role="group" aria-label={label!("page-timeline")}>
+                { for buttons(attempt).into_iter().map(button) }
+            </div>
         </div>
     }
 }

@@ -19,12 +19,22 @@ fn blank(Input { label, control }: Input) -> Html {
         }
         Control::Number | Control::Log => html! { <span class="line" /> },
     };
-    html! { <p class="blank"><b>{ label }</b>{ space }</p> }
+    html! {
+        <p class="blank">
+            <b>{ label }</b>
+            { space }
+        </p>
+    }
 }
 
 fn field(label: String, text: &str, send: &Callback<String>) -> Html {
     let oninput = send.reform(|event| input_value(&event));
-    html! { <label class="field">{ label }<input type="text" inputmode="numeric" value={text.to_owned()} {oninput} /></label> }
+    html! {
+        <label class="field">
+            { label }
+            <input type="text" inputmode="numeric" value={text.to_owned()} {oninput} />
+        </label>
+    }
 }
 
 pub fn worksheet(
@@ -57,15 +67,26 @@ pub fn worksheet(
                 { field(label!("practice-first"), seed, &send.reform(PracticeMsg::Seed)) }
                 { field(label!("practice-count"), count, &send.reform(PracticeMsg::Count)) }
                 <Button submit=true>{ label!("practice-update") }</Button>
-                <Button href={address::of(Request { shows_answer_key: !is_key, ..*request })}>{ title(!is_key) }</Button>
-                <Button kind={ButtonKind::Primary} onclick={|_| drop(window().print())}>{ label!("practice-print") }</Button>
+                <Button href={address::of(Request { shows_answer_key: !is_key, ..*request })}>
+                    { title(!is_key) }
+                </Button>
+                <Button kind={ButtonKind::Primary} onclick={|_| drop(window().print())}>
+                    { label!("practice-print") }
+                </Button>
                 if let Some(error) = error.clone() {
                     <p class="wrong" role="alert">{ error }</p>
                 }
             </form>
             if !is_key {
-                <p class="blank"><b>{ label!("practice-student") }</b><span class="line" /></p>
-                <p><b>{ question(kind) }</b>{ " " }{ instructions(kind) }</p>
+                <p class="blank">
+                    <b>{ label!("practice-student") }</b>
+                    <span class="line" />
+                </p>
+                <p>
+                    <b>{ question(kind) }</b>
+                    { " " }
+                    { instructions(kind) }
+                </p>
                 <p class="note">{ label!("practice-assumptions") }</p>
             }
             { for problems.iter().map(problem) }

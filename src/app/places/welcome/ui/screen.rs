@@ -71,19 +71,39 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &We
             <section class="welcome-text">
                 <h1>{ label!("welcome-title") }</h1>
                 <p>{ label!("welcome-about") }</p>
-                <Button kind={ButtonKind::Primary} size={ButtonSize::Large} href={address::of_lesson(story::TOUR)}>{ label!("tour-title") }</Button>
-                <Button size={ButtonSize::Large} href={address::of_lesson(story::NAME)}>{ label!("welcome-story") }</Button>
+                <Button kind={ButtonKind::Primary} size={ButtonSize::Large} href={address::of_lesson(story::TOUR)}>
+                    { label!("tour-title") }
+                </Button>
+                <Button size={ButtonSize::Large} href={address::of_lesson(story::NAME)}>
+                    { label!("welcome-story") }
+                </Button>
                 <small>{ label!("welcome-choice") }</small>
-                <Button size={ButtonSize::Large} onclick={on_election.reform(|_| ())}>{ label!("welcome-election") }</Button>
+                <Button size={ButtonSize::Large} onclick={on_election.reform(|_| ())}>
+                    { label!("welcome-election") }
+                </Button>
                 <Button size={ButtonSize::Large} onclick={open_sandbox}>{ label!("welcome-sandbox") }</Button>
-                <Button kind={ButtonKind::Text} href={address::of_lesson(path::KRAFT[0])}>{ label!("lessons-kraft-course") }</Button>
+                <Button kind={ButtonKind::Text} href={address::of_lesson(path::KRAFT[0])}>
+                    { label!("lessons-kraft-course") }
+                </Button>
             </section>
             <div class="demo before-terms">
-                <StandaloneCluster {picture} clients={Rc::from([demo.client()])} referenced={demo.leader_to_crash()} entries_by_message={entries_by_message(&demo.session)}
-                    at_us={demo.session.playhead_us()} is_still={!is_playing} {on_frame} {on_select} />
+                <StandaloneCluster
+                    {picture}
+                    clients={Rc::from([demo.client()])}
+                    referenced={demo.leader_to_crash()}
+                    entries_by_message={entries_by_message(&demo.session)}
+                    at_us={demo.session.playhead_us()}
+                    is_still={!is_playing}
+                    {on_frame}
+                    {on_select}
+                />
             </div>
             <div class="demo-caption">
-                <p role="status">{ state }{ " " }<b>{ invitation }</b></p>
+                <p role="status">
+                    { state }
+                    { " " }
+                    <b>{ invitation }</b>
+                </p>
                 if !has_reduced_motion {
                     <Button size={ButtonSize::Small} onclick={toggle_pause}>
                         { label!(if *is_paused { "welcome-play" } else { "welcome-pause" }) }

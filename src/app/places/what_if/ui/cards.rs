@@ -30,7 +30,9 @@ pub fn cards(family: Family, chosen: &str, on_choose: &Callback<&'static str>) -
                 <h2>{ label!(&format!("topic-{topic}")) }</h2>
                 { for first.iter().map(card) }
                 if !more.is_empty() {
-                    <Folded count={more.len()} has_chosen={more.contains(&chosen)}>{ for more.iter().map(card) }</Folded>
+                    <Folded count={more.len()} has_chosen={more.contains(&chosen)}>
+                        { for more.iter().map(card) }
+                    </Folded>
                 }
             </section>
         }
@@ -55,6 +57,9 @@ fn Folded(FoldedProps { count, has_chosen, children }: &FoldedProps) -> Html {
         }
     });
     html! {
-        <details ref={details}><summary>{ label!("lessons-more-results", count = *count) }</summary>{ children.clone() }</details>
+        <details ref={details}>
+            <summary>{ label!("lessons-more-results", count = *count) }</summary>
+            { children.clone() }
+        </details>
     }
 }

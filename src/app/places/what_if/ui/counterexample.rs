@@ -34,7 +34,12 @@ fn logs(session: &Session, width_rem: f64) -> Html {
     // The notes describe messages in flight, which the table does not show.
     table.notes.clear();
     let table = Rc::new(table);
-    html! { <figure class="card counterexample"><Table table={table.clone()} />{ legend(&table) }</figure> }
+    html! {
+        <figure class="card counterexample">
+            <Table table={table.clone()} />
+            { legend(&table) }
+        </figure>
+    }
 }
 
 #[component]
@@ -50,7 +55,10 @@ pub fn Evidence(EvidenceProps { link, children }: &EvidenceProps) -> Html {
     html! {
         <div class="evidence">
             <div>{ cluster }{ children.clone() }</div>
-            <div>{ logs }<Causes link={link.clone()} /></div>
+            <div>
+                { logs }
+                <Causes link={link.clone()} />
+            </div>
         </div>
     }
 }

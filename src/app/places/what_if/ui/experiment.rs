@@ -30,7 +30,12 @@ fn optional_select<T: Clone + PartialEq + 'static>(
         [label!("experiment-same")].into_iter().chain(choices.iter().map(|(_, text)| text.clone())).collect();
     let selected = choices.iter().position(|(choice, _)| Some(choice) == value).map_or(0, |index| index + 1);
     let on_change = send.reform(move |index: usize| index.checked_sub(1).map(|index| choices[index].0.clone()));
-    html! { <label>{ name }<Select {options} {selected} {on_change} /></label> }
+    html! {
+        <label>
+            { name }
+            <Select {options} {selected} {on_change} />
+        </label>
+    }
 }
 
 /// The fields of one setting. `placeholders` has the values of those that stay empty.
@@ -50,8 +55,15 @@ fn setting_fields(row: &SettingRow, placeholders: &SettingRow, current: Family, 
     let text = |(index, name): (usize, &str)| {
         let oninput = edit_callback(row, send, move |row, event: InputEvent| row.texts[index] = input_value(&event));
         html! {
-            <label>{ wording::field(name) }
-                <input type="text" autocomplete="off" value={row.texts[index].clone()} placeholder={placeholders.texts[index].clone()} {oninput} />
+            <label>
+                { wording::field(name) }
+                <input
+                    type="text"
+                    autocomplete="off"
+                    value={row.texts[index].clone()}
+                    placeholder={placeholders.texts[index].clone()}
+                    {oninput}
+                />
             </label>
         }
     };
@@ -88,7 +100,12 @@ fn options(form: &ExperimentForm, session: &Session, send: &Callback<WhatIfMsg>)
         })
     }
     let checkbox = |name: String, checked: bool, toggle: fn(&mut ExperimentForm, Event)| {
-        html! { <label class="experiment-option"><input type="checkbox" {checked} onchange={edit_callback(form, send, toggle)} />{ name }</label> }
+        html! {
+            <label class="experiment-option">
+                <input type="checkbox" {checked} onchange={edit_callback(form, send, toggle)} />
+                { name }
+            </label>
+        }
     };
     let on_range = edit_callback(form, send, |form, event: InputEvent| form.sweep_texts[0] = input_value(&event));
     let on_node = edit_callback(form, send, |form, index: usize| form.sweep_texts[1] = (index + 1).to_string());
@@ -110,16 +127,29 @@ fn options(form: &ExperimentForm, session: &Session, send: &Callback<WhatIfMsg>)
                 { checkbox(label!("experiment-keep-messages"), form.keep_messages, |form, _| form.keep_messages ^= true) }
                 { checkbox(label!("experiment-keep-timers"), form.keep_timers, |form, _| form.keep_timers ^= true) }
             }
-            <div class="fields sweep">
-                <label class="field">{ label!("experiment-sweep") }<Select {options} {selected} {on_change} /></label>
+            <div
+                class="fields sweep"
+            >
+                <label class="field">
+                    { label!("experiment-sweep") }
+                    <Select {options} {selected} {on_change} />
+                </label>
                 if form.swept == Some(SweptParameter::NodeTimeoutMs) {
-                    <label class="field">{ label!("experiment-sweep-node") }
+                    <label class="field">
+                        { label!("experiment-sweep-node") }
                         <Select options={nodes} selected={usize::from(form.swept_node() - 1)} on_change={on_node} />
                     </label>
                 }
                 if form.swept.is_some() {
-                    <label class="field">{ label!("experiment-sweep-range") }
-                        <input type="text" autocomplete="off" value={form.sweep_texts[0].clone()} placeholder="10–300" oninput={on_range} />
+                    <label class="field">
+                        { label!("experiment-sweep-range") }
+                        <input
+                            type="text"
+                            autocomplete="off"
+                            value={form.sweep_texts[0].clone()}
+                            placeholder="10–300"
+                            oninput={on_range}
+                        />
                     </label>
                 }
             </div>
@@ -149,8 +179,13 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
             <fieldset class="field setting">
                 <legend>{ name.clone() }</legend>
                 { setting_fields(row, &placeholders, cluster.protocol.family(), &on_row) }
-                <Button disabled={form.used_rows().len() == 1} label={format!("{}: {name}", label!("experiment-remove"))}
-                    onclick={edit(Box::new(move |form| _ = form.rows.remove(index)))}>{ label!("experiment-remove") }</Button>
+                <Button
+                    disabled={form.used_rows().len() == 1}
+                    label={format!("{}: {name}", label!("experiment-remove"))}
+                    onclick={edit(Box::new(move |form| _ = form.rows.remove(index)))}
+                >
+                    { label!("experiment-remove") }
+                </Button>
             </fieldset>
         }
     };
@@ -170,17 +205,31 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
         <>
             <form {onsubmit}>
                 <div class="fields">
-                    <label class="field">{ label!("experiment-preset") }<Select options={presets} {selected} {on_change} /></label>
-                    <label class="field">{ label!("experiment-trials", limit = TRIALS_MAX) }
-                        <input type="text" inputmode="numeric" autocomplete="off" value={form.trials.clone()} {oninput} />
+                    <label class="field">
+                        { label!("experiment-preset") }
+                        <Select options={presets} {selected} {on_change} />
+                    </label>
+                    <label class="field">
+                        { label!("experiment-trials", limit = TRIALS_MAX) }
+                        <input
+                            type="text"
+                            inputmode="numeric"
+                            autocomplete="off"
+                            value={form.trials.clone()}
+                            {oninput}
+                        />
                     </label>
                 </div>
                 <p class="note">{ wording::method(form.preset) }</p>
                 { options(form, context.session, send) }
                 { for form.used_rows().iter().enumerate().map(setting) }
                 <p class="do">
-                    <Button kind={ButtonKind::Primary} submit=true>{ if is_busy { label!("search-stop") } else { label!("experiment-run") } }</Button>
-                    <Button disabled={form.rows.len() >= SETTINGS_MAX || form.swept.is_some()} onclick={add}>{ label!("experiment-add") }</Button>
+                    <Button kind={ButtonKind::Primary} submit=true>
+                        { if is_busy { label!("search-stop") } else { label!("experiment-run") } }
+                    </Button>
+                    <Button disabled={form.rows.len() >= SETTINGS_MAX || form.swept.is_some()} onclick={add}>
+                        { label!("experiment-add") }
+                    </Button>
                 </p>
             </form>
             { outcome(state, Tab::Experiment, send) }

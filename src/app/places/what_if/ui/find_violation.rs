@@ -40,7 +40,9 @@ pub fn found_run(counterexample: &Counterexample, is_done: bool, on_open: &Callb
             <h2>{ counterexample.says.clone() }</h2>
             <p class="says">{ language().made_small(counterexample.acts, counterexample.events, is_done) }</p>
             if is_done {
-                <p class="do"><Button kind={ButtonKind::Primary} onclick={open}>{ label!("search-show-me") }</Button></p>
+                <p class="do">
+                    <Button kind={ButtonKind::Primary} onclick={open}>{ label!("search-show-me") }</Button>
+                </p>
                 <Causes link={counterexample.run.clone()} />
             }
         </>
@@ -96,7 +98,9 @@ pub fn panel(
             { select_field(label!("what-if-change"), &change_names, selected_change, is_running, &on_change) }
             { select_field(label!("search-scope"), &scopes, usize::from(options.is_here), is_running, &on_scope) }
             <p class="do">
-                <Button kind={ButtonKind::primary_if(state.catch.is_none())} onclick={start_or_stop}>{ if is_running { label!("search-stop") } else { label!("search-start") } }</Button>
+                <Button kind={ButtonKind::primary_if(state.catch.is_none())} onclick={start_or_stop}>
+                    { if is_running { label!("search-stop") } else { label!("search-start") } }
+                </Button>
             </p>
             <p class="note">{ if text.is_empty() { label!("search-help") } else { text } }</p>
         </section>

@@ -46,7 +46,12 @@ fn quorum_fields(rule_change: RuleChange, send: &Callback<WhatIfMsg>) -> Html {
                 ..rule_change
             })
         });
-        html! { <label class="field">{ name }<Select {options} selected={usize::from(values[index] - 1)} {on_change} /></label> }
+        html! {
+            <label class="field">
+                { name }
+                <Select {options} selected={usize::from(values[index] - 1)} {on_change} />
+            </label>
+        }
     };
     let names = [label!("setting-nodes"), label!("what-if-election-quorum"), label!("what-if-commit-quorum")];
     html! { <div class="fields">{ for names.into_iter().enumerate().map(field) }</div> }
@@ -66,7 +71,14 @@ fn verdict(state: &WhatIf) -> Html {
     let heading = |impact: Impact| {
         let guess = state.guess.map(|guess| label!("what-if-your-guess", guess = impact_name(guess)));
         let class = classes!("headline", "verdict", (impact == Impact::Unsafe).then_some("alarm"));
-        html! { <><h3 {class}>{ impact_name(impact) }</h3>if let Some(guess) = guess { <p class="note">{ guess }</p> }</> }
+        html! {
+            <>
+                <h3 {class}>{ impact_name(impact) }</h3>
+                if let Some(guess) = guess {
+                    <p class="note">{ guess }</p>
+                }
+            </>
+        }
     };
     match &state.finding {
         None => Html::default(),
@@ -85,7 +97,10 @@ fn verdict(state: &WhatIf) -> Html {
                     { heading(state.rule_change.impact()) }
                     <p class="says">{ safety_argument(state.rule_change) }</p>
                 }
-                <p class="note" aria-live="off">
+                <p
+                    class="note"
+                    aria-live="off"
+                >
                     { if *runs == 0 { label!("what-if-searching") } else { label!("what-if-searched", millions = format!("{:.1}", *events as f64 / 1e6), runs = *runs) } }
                 </p>
             </>
@@ -115,7 +130,9 @@ fn evidence(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMs
                 <Button kind={ButtonKind::Primary} onclick={open}>{ label!("what-if-step-through") }</Button>
             }
             { start(label!("what-if-start"), false) }
-            if !protocol.changes().is_empty() { { start(label!("what-if-add"), true) } }
+            if !protocol.changes().is_empty() {
+                { start(label!("what-if-add"), true) }
+            }
         </p>
     };
     Some(match finding {
@@ -143,23 +160,44 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
                     { quorum_fields(rule_change, send) }
                 } else if let Some(variant) = rule_change.variant() {
                     <dl class="comparison">
-                        <dt>{ label!("what-if-standard-rule") }</dt><dd>{ rule_wording(variant.standard_rule()) }</dd>
-                        <dt>{ label!("rules-changed") }</dt><dd>{ rule_wording(variant.rule()) }</dd>
+                        <dt>{ label!("what-if-standard-rule") }</dt>
+                        <dd>{ rule_wording(variant.standard_rule()) }</dd>
+                        <dt>{ label!("rules-changed") }</dt>
+                        <dd>{ rule_wording(variant.rule()) }</dd>
                     </dl>
                 } else {
-                    <dl class="comparison"><dt>{ label!("what-if-standard-rule") }</dt><dd>{ language().switch(rule_change.name) }</dd></dl>
+                    <dl class="comparison">
+                        <dt>{ label!("what-if-standard-rule") }</dt>
+                        <dd>{ language().switch(rule_change.name) }</dd>
+                    </dl>
                 }
                 if !has_verdict {
-                    <div class="field"><p>{ label!("what-if-guess") }</p>{ switch(label!("what-if-guess"), guesses, send) }</div>
-                    <p class="do"><Button kind={ButtonKind::Primary} onclick={send.reform(move |_| msg.clone())}>{ name }</Button></p>
+                    <div class="field">
+                        <p>{ label!("what-if-guess") }</p>
+                        { switch(label!("what-if-guess"), guesses, send) }
+                    </div>
+                    <p class="do">
+                        <Button kind={ButtonKind::Primary} onclick={send.reform(move |_| msg.clone())}>{ name }</Button>
+                    </p>
                 }
-                <div class="finding-line" role="status">{ verdict(state) }</div>
+                <div
+                    class="finding-line"
+                    role="status"
+                >
+                    { verdict(state) }
+                </div>
                 { outcome(state, Tab::Rule, send) }
                 { evidence(state, context, send) }
                 if !protocol.changes().is_empty() {
                     <p class="note start">
-                        { label!("what-if-run-is-changed") }{ " " }
-                        <Button size={ButtonSize::Small} onclick={controls::click_handler(WhatIfMsg::StartUnchanged, send)}>{ label!("what-if-start-unchanged") }</Button>
+                        { label!("what-if-run-is-changed") }
+                        { " " }
+                        <Button
+                            size={ButtonSize::Small}
+                            onclick={controls::click_handler(WhatIfMsg::StartUnchanged, send)}
+                        >
+                            { label!("what-if-start-unchanged") }
+                        </Button>
                     </p>
                 }
             </section>

@@ -38,7 +38,13 @@ fn row_heading(report: &Report, index: usize, setting: &Setting) -> Html {
     match report.study().design().sweep {
         Some(sweep) => html! { <th scope="row">{ sweep.values()[index].to_string() }</th> },
         None => {
-            html! { <th scope="row">{ Html::from_html_unchecked(chart::swatch(index).into()) }{ " " }{ wording::setting(setting) }</th> }
+            html! {
+                <th scope="row">
+                    { Html::from_html_unchecked(chart::swatch(index).into()) }
+                    { " " }
+                    { wording::setting(setting) }
+                </th>
+            }
         }
     }
 }
@@ -48,7 +54,12 @@ fn table(caption: String, headings: Vec<String>, rows: Html) -> Html {
         <div class="scrolls" tabindex="0" role="group" aria-label={caption.clone()}>
             <table>
                 <caption>{ caption }</caption>
-                <thead><tr><td></td>{ for headings.into_iter().map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
+                <thead>
+                    <tr>
+                        <td />
+                        { for headings.into_iter().map(|head| html! { <th scope="col">{ head }</th> }) }
+                    </tr>
+                </thead>
                 <tbody>{ rows }</tbody>
             </table>
         </div>
@@ -69,7 +80,11 @@ fn percentile_table(report: &Report, measure: Measure, send: &Callback<WhatIfMsg
             };
             let text = value.map_or_else(|| label!("experiment-limit"), wording::number);
             let onclick = send.reform(move |_| WhatIfMsg::OpenTrial { setting: index, number });
-            html! { <td><Button kind={ButtonKind::Text} title={label!("experiment-open")} {onclick}>{ text }</Button></td> }
+            html! {
+                <td>
+                    <Button kind={ButtonKind::Text} title={label!("experiment-open")} {onclick}>{ text }</Button>
+                </td>
+            }
         };
         let mean = Distribution::of(trials, measure).and_then(|distribution| distribution.mean);
         html! {
@@ -77,7 +92,9 @@ fn percentile_table(report: &Report, measure: Measure, send: &Callback<WhatIfMsg
                 { row_heading(report, index, setting) }
                 <td>{ mean.map_or_else(|| "–".to_owned(), wording::number) }</td>
                 { for [50, 90, 99, 100].map(cell) }
-                if has_published_results { <td>{ published_result(setting).map(|result| format!("▲ {}", wording::published(result))) }</td> }
+                if has_published_results {
+                    <td>{ published_result(setting).map(|result| format!("▲ {}", wording::published(result))) }</td>
+                }
             </tr>
         }
     };
@@ -186,17 +203,27 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
     let save_csv = move |_| download("experiment.csv", "text/csv", &for_csv.1.to_csv());
     html! {
         <section class="results" ref={section} aria-label={label!("experiment-results")}>
-            <h2 aria-live="polite">{ label!("experiment-heading", preset = wording::preset(design.preset), trials = design.trials) }</h2>
+            <h2 aria-live="polite">
+                { label!("experiment-heading", preset = wording::preset(design.preset), trials = design.trials) }
+            </h2>
             <p class="finding">{ finding::finding(report, measure, &node_names(experiment)) }</p>
             <p class="note">
-                if experiment.tab == Tab::Rule { { wording::method(design.preset) }{ " " } }
+                if experiment.tab == Tab::Rule {
+                    { wording::method(design.preset) }
+                    { " " }
+                }
                 { wording::defaults(design.preset, &experiment.base) }
             </p>
             <div class="figure">
                 <div>
-                    <label class="field">{ label!("experiment-measure") }<Select {options} {selected} {on_change} /></label>
+                    <label class="field">
+                        { label!("experiment-measure") }
+                        <Select {options} {selected} {on_change} />
+                    </label>
                     <div class="chart" {onclick}>{ Html::from_html_unchecked(svg.into()) }</div>
-                    if design.sweep.is_none() { <p class="note">{ label!("experiment-reading") }</p> }
+                    if design.sweep.is_none() {
+                        <p class="note">{ label!("experiment-reading") }</p>
+                    }
                 </div>
                 { percentile_table(report, measure, send) }
             </div>
@@ -226,7 +253,8 @@ fn Progress(&ProgressProps { played, total }: &ProgressProps) -> Html {
         }
     });
     html! {
-        <label class="field" ref={field}>{ label!("experiment-progress", played = played, total = total) }
+        <label class="field" ref={field}>
+            { label!("experiment-progress", played = played, total = total) }
             <progress value={played.to_string()} max={total.to_string()} />
         </label>
     }

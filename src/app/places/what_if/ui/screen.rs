@@ -24,13 +24,11 @@ pub fn screen(
         <>
             <h1 class="spoken" tabindex="-1">{ label!("what-if") }</h1>
             { switch(label!("what-if"), tabs.map(|(tab, name)| (name, state.tab == tab, WhatIfMsg::Show(tab))), send) }
-            {
-                match state.tab {
+            { match state.tab {
                     Tab::Rule => prediction::tab(state, context, send),
                     Tab::Experiment => experiment::tab(state, context, send),
                     Tab::Search => find_violation::panel(search, context, on_search),
-                }
-            }
+                } }
         </>
     }
 }

@@ -23,13 +23,26 @@ impl Root {
         };
         let stage = match (&self.app.page().scene, &self.main_viewport.layout) {
             (Some(scene), Some(layout)) => html! {
-                <ClusterView names={Rc::from(replay.trace.names.as_slice())} scene={Rc::new(scene.clone())} layout={layout.clone()} motion={self.main_viewport.motion.clone()} selected={None} pointed={self.pointed_nodes} answered_node={None}
-                    is_asking=false on_press={Callback::noop()} />
+                <ClusterView
+                    names={Rc::from(replay.trace.names.as_slice())}
+                    scene={Rc::new(scene.clone())}
+                    layout={layout.clone()}
+                    motion={self.main_viewport.motion.clone()}
+                    selected={None}
+                    pointed={self.pointed_nodes}
+                    answered_node={None}
+                    is_asking=false
+                    on_press={Callback::noop()}
+                />
             },
             _ => html! { <svg class="stage" ref={self.main_viewport.motion.svg()} /> },
         };
         html! {
-            <main key={language().code()} class={classes!("page", "log-replay", self.layout_classes())} data-rows={self.row_count().to_string()}>
+            <main
+                key={language().code()}
+                class={classes!("page", "log-replay", self.layout_classes())}
+                data-rows={self.row_count().to_string()}
+            >
                 { self.header() }
                 { sidebar::replay_sidebar(imported_logs, replay, &self.narration, notice, &on_trace) }
                 { self.toolbar() }

@@ -9,7 +9,10 @@ use yew::prelude::*;
 pub fn content(page: &PracticePage, place_states: &PlaceStates, send: &Callback<AppMsg>) -> Html {
     match page {
         PracticePage::Problems(request) => html! {
-            <>{ kind_switch(Some(request.kind)) }{ problem_or_worksheet(&place_states.practice, *request, &send.reform(AppMsg::Practice)) }</>
+            <>
+                { kind_switch(Some(request.kind)) }
+                { problem_or_worksheet(&place_states.practice, *request, &send.reform(AppMsg::Practice)) }
+            </>
         },
         PracticePage::Assignment(page) => assignment_page(
             &place_states.assignments,
@@ -21,7 +24,10 @@ pub fn content(page: &PracticePage, place_states: &PlaceStates, send: &Callback<
         PracticePage::Invalid(_, error) => html! {
             <>
                 { kind_switch(None) }
-                <main><h1 tabindex="-1">{ label!("practice-bad-link") }</h1><p role="alert">{ error.clone() }</p></main>
+                <main>
+                    <h1 tabindex="-1">{ label!("practice-bad-link") }</h1>
+                    <p role="alert">{ error.clone() }</p>
+                </main>
             </>
         },
     }

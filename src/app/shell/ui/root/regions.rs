@@ -75,11 +75,28 @@ impl Root {
 
         html! {
             <>
-                <ClusterView names={names.clone()} scene={Rc::new(scene.clone())} layout={layout.clone()} motion={self.main_viewport.motion.clone()} selected={self.app.page().protocol_view.selected()} filtered_count={source.hidden_message_count()} pointed={self.pointed_nodes.union(self.app.page().toolbar.picked())} answered_node={self.app.page().school.course().and_then(|course| course.flag())}
-                    annotation={menu.or(callout).unwrap_or_default()} clients={self.main_viewport.clients.clone()} groups={source.bands()}
+                <ClusterView
+                    names={names.clone()}
+                    scene={Rc::new(scene.clone())}
+                    layout={layout.clone()}
+                    motion={self.main_viewport.motion.clone()}
+                    selected={self.app.page().protocol_view.selected()}
+                    filtered_count={source.hidden_message_count()}
+                    pointed={self.pointed_nodes.union(self.app.page().toolbar.picked())}
+                    answered_node={self.app.page().school.course().and_then(|course| course.flag())}
+                    annotation={menu.or(callout).unwrap_or_default()}
+                    clients={self.main_viewport.clients.clone()}
+                    groups={source.bands()}
                     is_by_hand={source.controls().is_by_hand}
-                    badges={self.main_viewport.badges.clone()} pointed_message={self.pointed_message} referenced={self.app.page().context().references().unwrap_or_default().nodes} is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()} on_press={self.callbacks.press.clone()} />
-                if !self.main_viewport.clients.is_empty() { <div class="spoken receipts" aria-live="polite">{ for client_descriptions }</div> }
+                    badges={self.main_viewport.badges.clone()}
+                    pointed_message={self.pointed_message}
+                    referenced={self.app.page().context().references().unwrap_or_default().nodes}
+                    is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()}
+                    on_press={self.callbacks.press.clone()}
+                />
+                if !self.main_viewport.clients.is_empty() {
+                    <div class="spoken receipts" aria-live="polite">{ for client_descriptions }</div>
+                }
                 { comparison::current_heading(run) }
                 { comparison::compared_run_view(run, &self.compared_viewport, compared_table, source.controls(), self.pointed_nodes, on_effect) }
             </>
@@ -100,13 +117,23 @@ impl Root {
         let session = self.app.page().session();
         let now_us = session.map(|it| it.sim().now_us()).or(self.app.page().playhead_us()).unwrap_or(0);
         let timeline = html! {
-            <TimelineBar timeline={self.timeline.leaders.clone()} axis={self.timeline.axis.clone()} {now_us}
-                branches={self.timeline.branches.clone()} width={self.sizes.timeline_width} rem={self.sizes.rem}
-                playhead={motion.playhead()} past_clip={motion.past_clip()} on_seek={self.callbacks.time.reform(TimeMsg::GoTo)} />
+            <TimelineBar
+                timeline={self.timeline.leaders.clone()}
+                axis={self.timeline.axis.clone()}
+                {now_us}
+                branches={self.timeline.branches.clone()}
+                width={self.sizes.timeline_width}
+                rem={self.sizes.rem}
+                playhead={motion.playhead()}
+                past_clip={motion.past_clip()}
+                on_seek={self.callbacks.time.reform(TimeMsg::GoTo)}
+            />
         };
         let timeline = html! {
             <div class="timeline">
-                if controls.has_timeline_bar { { timeline } }
+                if controls.has_timeline_bar {
+                    { timeline }
+                }
             </div>
         };
         footer(self.app.page(), timeline, motion.clock(), &self.callbacks.time, &self.callbacks.effect)
@@ -174,7 +201,11 @@ impl Root {
         let [link, _] = links::links(session, &browser::shared_address(), &QuestionDraft::default());
         html! {
             <section class="sheet">
-                <p><b>{ plain(&session.base().title, 80) }</b>{ " " }{ language().time(session.playhead_us()) }</p>
+                <p>
+                    <b>{ plain(&session.base().title, 80) }</b>
+                    { " " }
+                    { language().time(session.playhead_us()) }
+                </p>
                 <Table table={table.clone()} />
                 { legend(&table) }
                 <p class="note">{ &link }{ local_note(&link) }</p>

@@ -81,7 +81,12 @@ impl Root {
         };
         html! {
             // Components cache their text, so a new language remounts them.
-            <main key={language().code()} {class} data-rows={self.row_count().to_string()} data-table-width={table_width}>
+            <main
+                key={language().code()}
+                {class}
+                data-rows={self.row_count().to_string()}
+                data-table-width={table_width}
+            >
                 { self.retained_region(|| self.header()) }
                 { self.retained_region(|| sidebar(self.app.page(), &self.narration, inspection, self.bubble.is_some(), self.step_list(), &self.callbacks)) }
                 { self.retained_region(|| self.toolbar()) }
@@ -113,11 +118,19 @@ impl Root {
         if let Some(practice) = &place_states.practice_page {
             return Some(html! {
                 <div class="screen">
-                    if !browser::is_embedded() { { self.header() } }
-                    <div class="screen-body practice">
-                        if matches!(practice, PracticePage::Assignment(_)) && is_framed() { { frame_warning() } }
+                    if !browser::is_embedded() {
+                        { self.header() }
+                    }
+                    <div
+                        class="screen-body practice"
+                    >
+                        if matches!(practice, PracticePage::Assignment(_)) && is_framed() {
+                            { frame_warning() }
+                        }
                         { super::practice::content(practice, place_states, &callbacks.app) }
-                        if !browser::is_embedded() { { manual::links(&[manual::PRACTICE, manual::ASSIGNMENTS]) } }
+                        if !browser::is_embedded() {
+                            { manual::links(&[manual::PRACTICE, manual::ASSIGNMENTS]) }
+                        }
                     </div>
                 </div>
             });
@@ -158,8 +171,15 @@ impl Root {
                 let unfinished = page.school.open_course().filter(|course| !course.is_over());
                 let open = unfinished.map(|course| (course.title().to_owned(), course.section()));
                 let list = html! {
-                    <Lessons units={place_states.units.clone()} search={place_states.search_text.clone()} is_protocol_view={page.look.is_close}
-                        student_record={StudentRecord::load(&Browser)} earlier_runs={Rc::from(page.runs.saved(&Browser))} open_lesson={open} send={callbacks.app.reform(AppMsg::Lessons)} />
+                    <Lessons
+                        units={place_states.units.clone()}
+                        search={place_states.search_text.clone()}
+                        is_protocol_view={page.look.is_close}
+                        student_record={StudentRecord::load(&Browser)}
+                        earlier_runs={Rc::from(page.runs.saved(&Browser))}
+                        open_lesson={open}
+                        send={callbacks.app.reform(AppMsg::Lessons)}
+                    />
                 };
                 ("sectioned lessons", list)
             }
@@ -167,7 +187,11 @@ impl Root {
         Some(html! {
             <main key={language().code()} class={classes!("screen", class)}>
                 { self.header() }
-                <div class="screen-body" key={class}>{ content }{ manual::links(manual_topics(page.screen()?)) }{ callbacks.notice(page) }</div>
+                <div class="screen-body" key={class}>
+                    { content }
+                    { manual::links(manual_topics(page.screen()?)) }
+                    { callbacks.notice(page) }
+                </div>
             </main>
         })
     }
@@ -193,7 +217,9 @@ impl Root {
                 if self.app.page().screen().is_some() {
                     <Button kind={ButtonKind::Text} onclick={close}>{ crate::label!("page-back-to-the-run") }</Button>
                 }
-                <nav><OpenInFull href={address::url(&self.app.full_page_route())} /></nav>
+                <nav>
+                    <OpenInFull href={address::url(&self.app.full_page_route())} />
+                </nav>
             </header>
         }
     }

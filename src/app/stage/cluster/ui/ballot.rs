@@ -25,7 +25,13 @@ fn mark(BallotMark { kind, text, rect: Rect { centre, half: (half_width, half_he
     html! {
         <g class={classes!("vote", state)} transform={translation(*centre)}>
             if *kind != BallotMarkKind::SetName {
-                <rect x={px(-half_width)} y={px(-half_height)} width={px(2.0 * half_width)} height={px(2.0 * half_height)} rx={px(corner_radius)} />
+                <rect
+                    x={px(-half_width)}
+                    y={px(-half_height)}
+                    width={px(2.0 * half_width)}
+                    height={px(2.0 * half_height)}
+                    rx={px(corner_radius)}
+                />
             }
             if is_rejection {
                 <path d={format!("M{}L{}", point((-half_width, *half_height)), point((*half_width, -half_height)))} />
@@ -40,7 +46,9 @@ pub fn ballots(scene: &Scene, layout: &SceneLayout) -> Html {
     let drawn = scene.nodes.iter().zip(&layout.ballots).filter_map(|(node, ballot)| {
         let PlacedBallot { rect, marks } = ballot.as_ref()?;
         Some(html! {
-            <g key={node.id.0} class={classes!("tally", term_class(node.term))} transform={translation(rect.centre)}>{ for marks.iter().map(mark) }</g>
+            <g key={node.id.0} class={classes!("tally", term_class(node.term))} transform={translation(rect.centre)}>
+                { for marks.iter().map(mark) }
+            </g>
         })
     });
     html! { <g class="ballots" aria-hidden="true">{ for drawn }</g> }

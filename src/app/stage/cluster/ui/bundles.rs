@@ -72,7 +72,10 @@ impl Bundles {
     pub fn view(&self) -> Html {
         let bundle = |(&(term, is_response), bundle): (&(u32, bool), &Bundle)| {
             html! {
-                <g key={2 * u64::from(term) + u64::from(is_response)} class={classes!("bundle", term_class(term), is_response.then_some("answer"))}>
+                <g
+                    key={2 * u64::from(term) + u64::from(is_response)}
+                    class={classes!("bundle", term_class(term), is_response.then_some("answer"))}
+                >
                     <path class="trail" ref={bundle.trails.0.clone()} />
                     <path class="arrowhead" ref={bundle.heads.0.clone()} />
                 </g>
@@ -81,7 +84,9 @@ impl Bundles {
         html! {
             <g aria-hidden="true">
                 <g>{ for self.by_key.iter().map(bundle) }</g>
-                if !self.lost_path.is_empty() { <path class="lost" d={self.lost_path.clone()} /> }
+                if !self.lost_path.is_empty() {
+                    <path class="lost" d={self.lost_path.clone()} />
+                }
             </g>
         }
     }

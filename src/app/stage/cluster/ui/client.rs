@@ -44,7 +44,11 @@ fn receipts(receipts: &[Receipt], font_size: f64) -> Html {
             ReceiptState::Broken => "receipt broken",
         };
         let line = |(index, text): (usize, &String)| {
-            html! { <text y={px(top + (float(index) * RECEIPT_LINE + 1.08) * font_size)} font-size={px(font_size)}>{ text.clone() }</text> }
+            html! {
+                <text y={px(top + (float(index) * RECEIPT_LINE + 1.08) * font_size)} font-size={px(font_size)}>
+                    { text.clone() }
+                </text>
+            }
         };
         // A changed receipt is a new element, so that it fades in.
         html! {
@@ -81,8 +85,15 @@ pub fn named_client(
     });
     let class = classes!("named-client", is_selected.then_some("chosen"), client.is_referenced.then_some("referenced"));
     html! {
-        <g {class} transform={layout.client_position(number).map(translation)} role={if client.is_selectable { "button" } else { "img" }}
-            tabindex={client.is_selectable.then_some("0")} aria-label={client.description()} data-client={number.to_string()} {onclick}>
+        <g
+            {class}
+            transform={layout.client_position(number).map(translation)}
+            role={if client.is_selectable { "button" } else { "img" }}
+            tabindex={client.is_selectable.then_some("0")}
+            aria-label={client.description()}
+            data-client={number.to_string()}
+            {onclick}
+        >
             <circle class="target" cy={px(-0.1 * radius)} r={px((1.1 * radius).max(22.0))} />
             { figure(radius) }
             <text class="name" transform={translation(name_at)} font-size={px(font_size)}>{ client.name.clone() }</text>

@@ -109,10 +109,24 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         let label = |id: &ReplicaId| Some(scene.nodes.iter().find(|other| other.id == *id)?.label.clone());
         let vote = badges.vote.as_ref().and_then(label);
         html! {
-            <Node key={node.id.0} node={node.clone()} name={names.get(node.id.index()).cloned().unwrap_or_default()} position={layout.spots[node_index]} rem={layout.ground().rem} refs={refs}
-                is_upper={layout.is_upper(node_index)} has_room_below={scene.nodes.len() <= 2} has_margin={layout.has_margin(node_index)} side={layout.side_letter(node_index)}
-                {badges} {vote} is_referenced={referenced.contains(node.id)}
-                is_selected={is_subject_selected(Selected::Node(node.id)) || pointed.contains(node.id)} answer_flag={(*answered_node == Some(node.id)).then(|| layout.spots[node_index].at.0 + layout.radius + 3.2 * layout.ground().rem > layout.ground().width)} on_press={on_press.clone()} />
+            <Node
+                key={node.id.0}
+                node={node.clone()}
+                name={names.get(node.id.index()).cloned().unwrap_or_default()}
+                position={layout.spots[node_index]}
+                rem={layout.ground().rem}
+                refs={refs}
+                is_upper={layout.is_upper(node_index)}
+                has_room_below={scene.nodes.len() <= 2}
+                has_margin={layout.has_margin(node_index)}
+                side={layout.side_letter(node_index)}
+                {badges}
+                {vote}
+                is_referenced={referenced.contains(node.id)}
+                is_selected={is_subject_selected(Selected::Node(node.id)) || pointed.contains(node.id)}
+                answer_flag={(*answered_node == Some(node.id)).then(|| layout.spots[node_index].at.0 + layout.radius + 3.2 * layout.ground().rem > layout.ground().width)}
+                on_press={on_press.clone()}
+            />
         }
     };
     let arrows = motion.arrows();
@@ -125,13 +139,32 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         |arrow: &Arrow| arrow.flight.name.is_some_and(|name| is_subject_selected(Selected::Message(name)));
     let is_pointed = |arrow: &Arrow| pointed_message.is_some() && arrow.flight.name == *pointed_message;
     let arrow = |arrow: &Rc<Arrow>| {
-        html! { <MessageArrow key={key(arrow)} is_pointed={is_pointed(arrow)} arrow={arrow.clone()} refs={motion.flight_refs(arrow)} is_selected={is_selected(arrow)} on_press={on_press.clone()} /> }
+        html! {
+            <MessageArrow
+                key={key(arrow)}
+                is_pointed={is_pointed(arrow)}
+                arrow={arrow.clone()}
+                refs={motion.flight_refs(arrow)}
+                is_selected={is_selected(arrow)}
+                on_press={on_press.clone()}
+            />
+        }
     };
     let head = |it: &Rc<Arrow>| {
-        html! { <MessageHead key={key(it)} arrow={it.clone()} refs={motion.flight_refs(it)} is_selected={is_selected(it)} on_press={on_press.clone()} /> }
+        html! {
+            <MessageHead
+                key={key(it)}
+                arrow={it.clone()}
+                refs={motion.flight_refs(it)}
+                is_selected={is_selected(it)}
+                on_press={on_press.clone()}
+            />
+        }
     };
     let label = |it: &Rc<Arrow>| {
-        html! { <MessageLabel key={key(it)} arrow={it.clone()} is_selected={is_selected(it)} on_press={on_press.clone()} /> }
+        html! {
+            <MessageLabel key={key(it)} arrow={it.clone()} is_selected={is_selected(it)} on_press={on_press.clone()} />
+        }
     };
     let arriving = motion.arriving().into_iter().map(|(it, refs)| {
         html! { <MessageArrow key={key(&it)} arrow={it.clone()} {refs} is_arriving=true on_press={on_press.clone()} /> }
@@ -145,7 +178,14 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     };
 
     html! {
-        <svg class={classes!("stage", motion.is_rearranging().then_some("rearranging"), is_asking.then_some("asking"), is_electing.then_some("electing"))} viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))} ref={motion.svg()} onmousedown={|event: MouseEvent| browser::clear_focus(&event)} aria-label={label!("page-cluster-view")} role="group">
+        <svg
+            class={classes!("stage", motion.is_rearranging().then_some("rearranging"), is_asking.then_some("asking"), is_electing.then_some("electing"))}
+            viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))}
+            ref={motion.svg()}
+            onmousedown={|event: MouseEvent| browser::clear_focus(&event)}
+            aria-label={label!("page-cluster-view")}
+            role="group"
+        >
             { bands(groups, scene, layout) }
             { partition_lines(layout, size.is_none().then_some(on_press)) }
             { for scene.links.iter().filter_map(|link| link_line(scene, layout, link)) }
@@ -153,12 +193,24 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             { motion.bundles() }
             <g class="arrows">{ for arrows.arrows.iter().filter(has_own_elements).map(arrow) }</g>
             <g>{ for arriving }</g>
-            <>{ for clients.iter().zip(0..).map(|(client, number)| named_client(client, number, layout, is_subject_selected(Selected::Client(number)), on_press)) }</>
+            <>
+                { for clients.iter().zip(0..).map(|(client, number)| named_client(client, number, layout, is_subject_selected(Selected::Client(number)), on_press)) }
+            </>
             if let (Some(client), Some(at), true) = (&scene.client, layout.client, clients.is_empty()) {
-                <Client client={client.clone()} at={at} rem={layout.ground().rem} radius={layout.client_radius()}
-                    is_selected={is_subject_selected(Selected::Client(0))} on_press={on_press.clone()} />
+                <Client
+                    client={client.clone()}
+                    at={at}
+                    rem={layout.ground().rem}
+                    radius={layout.client_radius()}
+                    is_selected={is_subject_selected(Selected::Client(0))}
+                    on_press={on_press.clone()}
+                />
             }
-            <g class="nodes">{ for scene.nodes.iter().enumerate().map(node) }</g>
+            <g
+                class="nodes"
+            >
+                { for scene.nodes.iter().enumerate().map(node) }
+            </g>
             { ballots(scene, layout) }
             <g aria-hidden="true">{ for arrows.labelled(scene, layout, &is_selected).iter().map(label) }</g>
             <g class="heads">{ for arrows.arrows.iter().filter(has_own_elements).map(head) }</g>
@@ -166,7 +218,9 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
                 <text class="overflow" transform={translation(at)} y="4">{ format!("+{count}") }</text>
             }) }
             if hidden > 0 {
-                <text class="overflow total" x="12" y={px(layout.ground().height - 6.0)}>{ label!("arrow-hidden", count = hidden) }</text>
+                <text class="overflow total" x="12" y={px(layout.ground().height - 6.0)}>
+                    { label!("arrow-hidden", count = hidden) }
+                </text>
             }
             { motion.entry_animations() }
             if !scene.altered.is_empty() {
@@ -174,11 +228,21 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             }
             { annotation.foreground.clone() }
             if size.is_none() {
-                <MessageDrag layout={layout.clone()} scene={scene.clone()} motion={motion.clone()} selected={*selected}
-                    is_by_hand={*is_by_hand} on_press={on_press.clone()} />
+                <MessageDrag
+                    layout={layout.clone()}
+                    scene={scene.clone()}
+                    motion={motion.clone()}
+                    selected={*selected}
+                    is_by_hand={*is_by_hand}
+                    on_press={on_press.clone()}
+                />
             }
             if size.is_none() && !is_by_hand {
-                <Lasso layout={layout.clone()} scene={scene.clone()} on_partition={on_press.reform(|(nodes, with_client)| ClusterInput::Act(ClusterAction::CutOff { nodes, with_client }))} />
+                <Lasso
+                    layout={layout.clone()}
+                    scene={scene.clone()}
+                    on_partition={on_press.reform(|(nodes, with_client)| ClusterInput::Act(ClusterAction::CutOff { nodes, with_client }))}
+                />
             }
         </svg>
     }

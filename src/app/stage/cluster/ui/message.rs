@@ -70,8 +70,13 @@ pub fn MessageArrow(props: &MessageProps) -> Html {
     // Heartbeats would be too many tab stops. The list of next events reaches them.
     let tabindex = onclick.as_ref().map(|_| if flight.is_quiet { "-1" } else { "0" });
     html! {
-        <g class={props.classes(if props.is_arriving { "arriving" } else { "message" })} {role} {tabindex}
-            aria-label={role.map(|_| flight.label.clone())} {onclick}>
+        <g
+            class={props.classes(if props.is_arriving { "arriving" } else { "message" })}
+            {role}
+            {tabindex}
+            aria-label={role.map(|_| flight.label.clone())}
+            {onclick}
+        >
             <path class="message-target" d={route.path(1.0)} />
             <path class="route" d={route.path(1.0)} />
             <path class="trail" ref={refs.trail.clone()} />
@@ -96,10 +101,22 @@ pub fn MessageLabel(props: &MessageProps) -> Html {
     let Some(label) = &props.arrow.label else { return html! {} };
     let (flight, (half_width, half_height)) = (&props.arrow.flight, label.rect.half);
     html! {
-        <g class={props.classes("message-label")} transform={translation(label.rect.centre)} font-size={px(label.font_size)}
-            data-link={format!("{}→{}", flight.from, flight.to)}>
-            <rect x={px(-half_width)} y={px(-half_height)} width={px(2.0 * half_width)} height={px(2.0 * half_height)} rx={px(half_height)} />
-            <text y={px(0.33 * label.font_size)}>{ format!("{} {}", label.detail, label.title).trim().to_owned() }</text>
+        <g
+            class={props.classes("message-label")}
+            transform={translation(label.rect.centre)}
+            font-size={px(label.font_size)}
+            data-link={format!("{}→{}", flight.from, flight.to)}
+        >
+            <rect
+                x={px(-half_width)}
+                y={px(-half_height)}
+                width={px(2.0 * half_width)}
+                height={px(2.0 * half_height)}
+                rx={px(half_height)}
+            />
+            <text y={px(0.33 * label.font_size)}>
+                { format!("{} {}", label.detail, label.title).trim().to_owned() }
+            </text>
         </g>
     }
 }

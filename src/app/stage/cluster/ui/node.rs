@@ -139,25 +139,56 @@ pub fn Node(props: &NodeProps) -> Html {
     let caption_y = if *is_upper && !has_plate && !has_tally { -measures.ring - 0.3 * rem } else { tag_y + 1.4 * rem };
     let id_size = (radius * (0.76 - 0.13 * (text_columns(&node.label) - 2.0).max(0.0))).max(TEXT_REM * rem);
     html! {
-        <g {class} ref={refs.node.clone()} transform={translation(position.at)} role="button" tabindex="0" aria-label={node.name.clone()}
-            aria-description={description} data-node={node.id.to_string()} onclick={onclick}>
+        <g
+            {class}
+            ref={refs.node.clone()}
+            transform={translation(position.at)}
+            role="button"
+            tabindex="0"
+            aria-label={node.name.clone()}
+            aria-description={description}
+            data-node={node.id.to_string()}
+            onclick={onclick}
+        >
             <circle class="target" r={px(measures.outer.max(22.0))} />
             if node.fuse.is_some() {
                 <path class="fuse" ref={refs.timer_arc.clone()} />
                 <path class="timer-tip" ref={refs.timer_tip.clone()} d={timer_tip(radius)} />
             }
-            <path class="outline" d={outline} />
+            <path
+                class="outline"
+                d={outline}
+            />
             // A new shape is a new element, so that its entry animation plays.
             <path key={node.word} class="body" d={shape(node.role, radius)} />
-            <text class="id" font-size={px(id_size)} y={px(if has_room_for_words { radius * 0.02 } else { id_size * 0.28 })}>{ node.label.clone() }</text>
+            <text
+                class="id"
+                font-size={px(id_size)}
+                y={px(if has_room_for_words { radius * 0.02 } else { id_size * 0.28 })}
+            >
+                { node.label.clone() }
+            </text>
             if node.is_paused {
-                <path class="pause-bars" transform={translation(if has_room_for_words { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) })} d={pause_bars(radius * 0.3)} />
+                <path
+                    class="pause-bars"
+                    transform={translation(if has_room_for_words { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) })}
+                    d={pause_bars(radius * 0.3)}
+                />
             } else if word_fits {
-                <text class="role-caption" font-size={px((radius * 0.3).clamp(TEXT_REM * rem, (0.8125 * rem).max(0.22 * radius)))} y={px(word_y)}
-                    textLength={word_length} lengthAdjust="spacingAndGlyphs">{ node.word }</text>
+                <text
+                    class="role-caption"
+                    font-size={px((radius * 0.3).clamp(TEXT_REM * rem, (0.8125 * rem).max(0.22 * radius)))}
+                    y={px(word_y)}
+                    textLength={word_length}
+                    lengthAdjust="spacingAndGlyphs"
+                >
+                    { node.word }
+                </text>
             }
             if let Some(when) = last_heard {
-                <text class="caption" y={px(if *is_upper { -radius - 0.4 * rem } else { radius + 0.85 * rem })}>{ when.text() }</text>
+                <text class="caption" y={px(if *is_upper { -radius - 0.4 * rem } else { radius + 0.85 * rem })}>
+                    { when.text() }
+                </text>
             }
             if let Some(value) = &badges.value {
                 { value_box(value, position, rem, *has_room_below) }
@@ -166,7 +197,12 @@ pub fn Node(props: &NodeProps) -> Html {
                 { reserve_box(name, value, radius, rem) }
             }
             if let Some(note) = &badges.note {
-                <g class="nameplate fact" transform={translation((0.0, -measures.ring.max(radius + 0.7 * rem) - 0.75 * rem))}>{ plate(note, 1.1 * rem, false) }</g>
+                <g
+                    class="nameplate fact"
+                    transform={translation((0.0, -measures.ring.max(radius + 0.7 * rem) - 0.75 * rem))}
+                >
+                    { plate(note, 1.1 * rem, false) }
+                </g>
             }
             if node.term != NO_TERM {
                 <g class="term-tag" transform={translation((0.0, tag_y))}>{ plate(&term_tag, rem, true) }</g>
@@ -177,20 +213,30 @@ pub fn Node(props: &NodeProps) -> Html {
                 </g>
             }) }
             if let Some(caption) = caption {
-                <text class={classes!("caption", (role == Some(caption)).then_some("role-name"))} y={px(caption_y)}>{ caption.to_owned() }</text>
+                <text class={classes!("caption", (role == Some(caption)).then_some("role-name"))} y={px(caption_y)}>
+                    { caption.to_owned() }
+                </text>
             }
             if let Some(letter) = side {
-                <g class="partition-side" transform={translation((-0.95 * radius, -0.7 * radius))}>{ plate(&letter.to_string(), rem, false) }</g>
+                <g class="partition-side" transform={translation((-0.95 * radius, -0.7 * radius))}>
+                    { plate(&letter.to_string(), rem, false) }
+                </g>
             }
             if let Some(work) = &badges.work {
-                <g class="nameplate busy" transform={level(plates.len())}>{ work_plate(work, badges.work_us.is_some(), &refs.work, rem) }</g>
+                <g class="nameplate busy" transform={level(plates.len())}>
+                    { work_plate(work, badges.work_us.is_some(), &refs.work, rem) }
+                </g>
             }
             if let Some((has, needs)) = node.votes.filter(|_| badges.ballot.is_none()) {
                 // An imported log does not say who has rejected a candidate.
-                <g class="tally vote" transform={level(plates.len())}>{ plate(&format!("{has}/{needs}"), rem, true) }</g>
+                <g class="tally vote" transform={level(plates.len())}>
+                    { plate(&format!("{has}/{needs}"), rem, true) }
+                </g>
             }
             if let Some(text) = &vote_plate {
-                <g class="vote" transform={level(plates.len() + usize::from(badges.work.is_some()))}>{ plate(text, rem, true) }</g>
+                <g class="vote" transform={level(plates.len() + usize::from(badges.work.is_some()))}>
+                    { plate(text, rem, true) }
+                </g>
             }
             if let Some(points_left) = *flag {
                 { answer_flag(position, rem, points_left) }
@@ -220,7 +266,13 @@ fn plate(text: &str, rem: f64, is_round: bool) -> Html {
     let (width, height) = ((text_width(text) + 1.0) * size, 1.4 * size);
     html! {
         <>
-            <rect x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx={px(if is_round { height / 2.0 } else { 3.0 })} />
+            <rect
+                x={px(-width / 2.0)}
+                y={px(-height / 2.0)}
+                width={px(width)}
+                height={px(height)}
+                rx={px(if is_round { height / 2.0 } else { 3.0 })}
+            />
             <text y={px(0.33 * size)}>{ text.to_owned() }</text>
         </>
     }
@@ -276,5 +328,10 @@ fn answer_flag(position: &NodePosition, rem: f64, points_left: bool) -> Html {
     let (radius, scale) = (position.radius, rem / 16.0);
     let foot = (-radius * 0.39).max(56.0 * scale - position.at.1);
     let transform = format!("translate({} {}) scale({})", px(side * radius.max(2.0 * rem) * 0.92), px(foot), px(scale));
-    html! { <g class="guess-flag" {transform}><path {d} /><text {x} y="-39.5">{ label!("lessons-you") }</text></g> }
+    html! {
+        <g class="guess-flag" {transform}>
+            <path {d} />
+            <text {x} y="-39.5">{ label!("lessons-you") }</text>
+        </g>
+    }
 }

@@ -139,9 +139,19 @@ impl Component for StandaloneCluster {
         html! {
             <div inert={on_select.is_none()}>
                 if let Some(layout) = &self.viewport.layout {
-                    <ClusterView scene={Rc::new(picture.scene.clone())} layout={layout.clone()} {motion} selected={None} pointed={*selected}
-                        badges={self.viewport.badges.clone()} size={(layout.ground().width, layout.ground().height)}
-                        referenced={*referenced} clients={clients.clone()} is_asking={*is_asking} {on_press} />
+                    <ClusterView
+                        scene={Rc::new(picture.scene.clone())}
+                        layout={layout.clone()}
+                        {motion}
+                        selected={None}
+                        pointed={*selected}
+                        badges={self.viewport.badges.clone()}
+                        size={(layout.ground().width, layout.ground().height)}
+                        referenced={*referenced}
+                        clients={clients.clone()}
+                        is_asking={*is_asking}
+                        {on_press}
+                    />
                 } else {
                     <svg class="stage" ref={motion.svg()} />
                 }

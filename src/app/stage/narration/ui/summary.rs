@@ -84,17 +84,24 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
         on_request,
     } = props;
     let render = |sentence: &crate::text::Sentence| {
-        html! {
-            { render_sentence(sentence, names, on_sentence) }
-        }
+        html! { { render_sentence(sentence, names, on_sentence) } }
     };
     let is_long = narration.headline.plain(names).len() > LONG_HEADLINE_BYTES;
     html! {
         <>
             <p class={classes!("title", has_question.then_some("asked"))}>{ title.clone() }</p>
-            <h1 class={classes!("headline", narration.broken.map(|_| "alarm"), is_long.then_some("long"))} aria-live="polite">{ render(&narration.headline) }</h1>
+            <h1
+                class={classes!("headline", narration.broken.map(|_| "alarm"), is_long.then_some("long"))}
+                aria-live="polite"
+            >
+                { render(&narration.headline) }
+            </h1>
             if let Some(step) = narration.broken.filter(|_| !narration.is_at_break) {
-                <p class="do"><Button onclick={on_effect.reform(move |_| Effect::Playback(TimeMsg::GoToStep(step)))}>{ label!("page-go-there") }</Button></p>
+                <p class="do">
+                    <Button onclick={on_effect.reform(move |_| Effect::Playback(TimeMsg::GoToStep(step)))}>
+                        { label!("page-go-there") }
+                    </Button>
+                </p>
             }
             if *is_line_replaced {
                 <p class="says" aria-live="polite" />
@@ -112,19 +119,35 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
             }
             <p class="do">
                 if *is_start {
-                    <Button kind={ButtonKind::Primary} onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}>{ label!("page-run-the-election") }</Button>
+                    <Button
+                        kind={ButtonKind::Primary}
+                        onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}
+                    >
+                        { label!("page-run-the-election") }
+                    </Button>
                 }
                 if let Some(safeguard) = safeguard {
-                    <Button onclick={on_request.reform(|_| NarrationRequest::ReplayWithSafeguard)}>{ label!("page-replay-with", option = safeguard.name()) }</Button>
+                    <Button onclick={on_request.reform(|_| NarrationRequest::ReplayWithSafeguard)}>
+                        { label!("page-replay-with", option = safeguard.name()) }
+                    </Button>
                 }
                 if *has_past && !*is_playing {
-                    <Button kind={ButtonKind::primary_if(*is_answer)} onclick={on_request.reform(|_| NarrationRequest::Why)}>{ label!("page-why") }</Button>
+                    <Button
+                        kind={ButtonKind::primary_if(*is_answer)}
+                        onclick={on_request.reform(|_| NarrationRequest::Why)}
+                    >
+                        { label!("page-why") }
+                    </Button>
                 }
                 if *has_question {
-                    <Button onclick={on_effect.reform(|_| Effect::BackToQuestion)}>{ label!("page-back-to-the-question") }</Button>
+                    <Button onclick={on_effect.reform(|_| Effect::BackToQuestion)}>
+                        { label!("page-back-to-the-question") }
+                    </Button>
                 }
                 if *is_answer {
-                    <Button onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}>{ label!("page-continue") }</Button>
+                    <Button onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}>
+                        { label!("page-continue") }
+                    </Button>
                 }
                 if let Some(undo) = undo {
                     <Button onclick={on_effect.reform(|_| Effect::Branches(BranchMsg::Undo))}>{ undo.clone() }</Button>
@@ -133,7 +156,9 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                     <Button href={address::of_lesson(name)}>{ label!("lessons-related-lesson") }</Button>
                 }
                 if *has_lesson {
-                    <Button onclick={on_effect.reform(|_| Effect::Lesson(LessonMsg::Resume))}>{ label!("lessons-back-to-the-lesson") }</Button>
+                    <Button onclick={on_effect.reform(|_| Effect::Lesson(LessonMsg::Resume))}>
+                        { label!("lessons-back-to-the-lesson") }
+                    </Button>
                 }
             </p>
             if *shows_delivery_hint {
@@ -175,10 +200,26 @@ pub fn panel(
         && session.sim().flights().next().is_some();
     let repeats = repeated_outcome(run);
     html! {
-        <NarrationPanel {repeats} has_callout={run.callout.is_some()} is_line_replaced={is_line_replaced_by_callout(run)} {shows_delivery_hint} {title} narration={narration.clone()} names={Rc::from(session.names())}
-            is_playing={run.playback.is_going()} {definition} is_start={has_buttons && run.is_at_start()} has_past={has_buttons && session.position() > 0} {undo} {has_lesson}
-            has_question={has_buttons && run.can_return_to_question()} {is_answer}
+        <NarrationPanel
+            {repeats}
+            has_callout={run.callout.is_some()}
+            is_line_replaced={is_line_replaced_by_callout(run)}
+            {shows_delivery_hint}
+            {title}
+            narration={narration.clone()}
+            names={Rc::from(session.names())}
+            is_playing={run.playback.is_going()}
+            {definition}
+            is_start={has_buttons && run.is_at_start()}
+            has_past={has_buttons && session.position() > 0}
+            {undo}
+            {has_lesson}
+            has_question={has_buttons && run.can_return_to_question()}
+            {is_answer}
             safeguard={offered_safeguard(run, controls)}
-            on_effect={on_effect.clone()} on_sentence={on_sentence.clone()} on_request={on_request.clone()} />
+            on_effect={on_effect.clone()}
+            on_sentence={on_sentence.clone()}
+            on_request={on_request.clone()}
+        />
     }
 }

@@ -68,12 +68,24 @@ pub fn legend(table: &NodeTable) -> Html {
     let states: BTreeSet<SlotState> = table.cells().map(|cell| cell.slot.state).chain(basic).collect();
     let state = |state: SlotState| {
         let (class, name) = appearance(state);
-        Some(html! { <li><span class={classes!("entry", class)} />{ label!(name?) }</li> })
+        Some(html! {
+            <li>
+                <span class={classes!("entry", class)} />
+                { label!(name?) }
+            </li>
+        })
     };
     let mark = |mark: CellMark| {
         let name =
             mark_name(mark, table.is_kraft()).filter(|_| table.cells().any(|cell| cell.marks.contains(&mark)))?;
-        Some(html! { <li><span class="sample"><i class={mark_class(mark)} /></span>{ name }</li> })
+        Some(html! {
+            <li>
+                <span class="sample">
+                    <i class={mark_class(mark)} />
+                </span>
+                { name }
+            </li>
+        })
     };
     html! {
         <ul class="legend" aria-label={label!("table-legend")}>

@@ -57,7 +57,14 @@ fn variable_cell(cell: &StateCell, class: Classes) -> Html {
         None => html! { <td {class}>{ cell.value.clone() }</td> },
         Some(old) => {
             let prefix = Some(old).filter(is_short).map(|old| format!("{old} → ")).unwrap_or_default();
-            html! { <td {class}><mark title={format!("{old} → {}", cell.value)}>{ prefix }<b>{ cell.value.clone() }</b></mark></td> }
+            html! {
+                <td {class}>
+                    <mark title={format!("{old} → {}", cell.value)}>
+                        { prefix }
+                        <b>{ cell.value.clone() }</b>
+                    </mark>
+                </td>
+            }
         }
     }
 }
@@ -80,7 +87,12 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
     let class = classes!("entry", state, cell.slot.term.map(term_class));
     let content = match (cell.slot.term, cell.slot.state) {
         (Some(term), _) => match style.term_word.filter(|_| !cell.command.is_empty()) {
-            Some(word) => html! { <><b>{ cell.command.clone() }</b><small>{ format!("{word} {term}") }</small></> },
+            Some(word) => html! {
+                <>
+                    <b>{ cell.command.clone() }</b>
+                    <small>{ format!("{word} {term}") }</small>
+                </>
+            },
             None => format!("{}{term} {}", style.term_prefix, cell.command).trim_end().to_owned().into(),
         },
         (None, SlotState::Missing | SlotState::Compacted | SlotState::Empty) => Html::default(),
@@ -88,11 +100,20 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
     };
     let drawn = cell.marks.iter().filter(|&&mark| mark != CellMark::Changed);
     html! {
-        <td class={classes!("slot", cell.marks.contains(&CellMark::Changed).then_some("changed"))}
-            data-offset={(!cell.column.is_fold).then(|| cell.column.first.to_string())} data-term={cell.slot.term.map(|term| term.to_string())}>
+        <td
+            class={classes!("slot", cell.marks.contains(&CellMark::Changed).then_some("changed"))}
+            data-offset={(!cell.column.is_fold).then(|| cell.column.first.to_string())}
+            data-term={cell.slot.term.map(|term| term.to_string())}
+        >
             if let Some(on_effect) = send.as_ref().filter(|_| cell.slot.term.is_some()) {
-                <Button kind={ButtonKind::Cell} {class} tabindex={if *is_tab_stop { "0" } else { "-1" }}
-                    onclick={select(Selected::EntryOn(*id, cell.column.first), on_effect)}>{ content }</Button>
+                <Button
+                    kind={ButtonKind::Cell}
+                    {class}
+                    tabindex={if *is_tab_stop { "0" } else { "-1" }}
+                    onclick={select(Selected::EntryOn(*id, cell.column.first), on_effect)}
+                >
+                    { content }
+                </Button>
             } else {
                 <span {class}>{ content }</span>
             }
@@ -100,7 +121,11 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
             if state == "conflicting" && (style.term_word.is_some() || !cell.command.is_empty()) {
                 <i class="conflict" aria-hidden="true">{ "≠" }</i>
             }
-            <span class="spoken">{ screen_reader_text }</span>
+            <span
+                class="spoken"
+            >
+                { screen_reader_text }
+            </span>
             { for drawn.map(|&mark| html! { <i class={mark_class(mark)} /> }) }
         </td>
     }
@@ -122,12 +147,26 @@ pub fn NodeRow(
     };
     let last_entry = row.cells.iter().rposition(|cell| cell.slot.term.is_some());
     let cell = |(index, cell): (usize, &Cell)| {
-        html! { <LogCell key={cell.column.first} id={row.id} cell={cell.clone()} is_tab_stop={last_entry == Some(index)} style={*style} send={send.clone()} /> }
+        html! {
+            <LogCell
+                key={cell.column.first}
+                id={row.id}
+                cell={cell.clone()}
+                is_tab_stop={last_entry == Some(index)}
+                style={*style}
+                send={send.clone()}
+            />
+        }
     };
     html! {
-        <tr data-row={row.id.to_string()} class={classes!(is_active.then_some("active"), is_referenced.then_some("referenced"))}>
+        <tr
+            data-row={row.id.to_string()}
+            class={classes!(is_active.then_some("active"), is_referenced.then_some("referenced"))}
+        >
             // The keyboard selects a node in the cluster view.
-            <th scope="row" onclick={send.as_ref().map(|on_effect| select(Selected::Node(row.id), on_effect))}><span>{ row.name.clone() }</span></th>
+            <th scope="row" onclick={send.as_ref().map(|on_effect| select(Selected::Node(row.id), on_effect))}>
+                <span>{ row.name.clone() }</span>
+            </th>
             { for row.role.iter().map(|cell| variable_cell(cell, classes!("value", "role"))) }
             { for row.leading.iter().enumerate().map(value) }
             <>{ for row.cells.iter().enumerate().map(cell) }</>

@@ -78,10 +78,21 @@ fn column_heading(column: Column, props: &TableProps) -> Html {
     // The fold at the start of the log opens at its end, so that selecting it again pages backwards.
     let target = if column.first == 0 { column.last } else { column.first };
     html! {
-        <th key={column.first} scope="col" data-caption={log_caption(&props.table, column.first)} data-entry={(!column.is_fold).then(|| text.clone())} class={classes!("position", is_referenced.then_some("referenced"))}>
+        <th
+            key={column.first}
+            scope="col"
+            data-caption={log_caption(&props.table, column.first)}
+            data-entry={(!column.is_fold).then(|| text.clone())}
+            class={classes!("position", is_referenced.then_some("referenced"))}
+        >
             if let Some(on_effect) = props.send.as_ref().filter(|_| column.is_fold) {
-                <Button kind={ButtonKind::Term} title={label!("table-unfold")}
-                    onclick={click_handler(Effect::Protocol(ProtocolMsg::FirstEntry(Some(target))), on_effect)}>{ text }</Button>
+                <Button
+                    kind={ButtonKind::Term}
+                    title={label!("table-unfold")}
+                    onclick={click_handler(Effect::Protocol(ProtocolMsg::FirstEntry(Some(target))), on_effect)}
+                >
+                    { text }
+                </Button>
             } else {
                 { text }
             }
@@ -103,7 +114,12 @@ pub fn Table(props: &TableProps) -> Html {
     let heading = |Heading { key, text }: &Heading| {
         let class = highlights.variables.contains(key).then_some("referenced");
         let (first, second) = heading_lines(text);
-        html! { <th scope="col" {class} data-variable={*key}><span>{ first.to_owned() }</span><span>{ second.to_owned() }</span></th> }
+        html! {
+            <th scope="col" {class} data-variable={*key}>
+                <span>{ first.to_owned() }</span>
+                <span>{ second.to_owned() }</span>
+            </th>
+        }
     };
     let style = EntryStyle {
         is_kraft: table.is_kraft(),
@@ -111,28 +127,52 @@ pub fn Table(props: &TableProps) -> Html {
         term_word: table.is_large.then_some(table.term_word),
     };
     let end = table.columns.last().map_or(0, |column| column.last + 1) + table.first_index();
-    let spare = |number: u64| html! { <th scope="col" class="position" data-caption={log_caption(table, number - table.first_index())}>{ number }</th> };
+    let spare = |number: u64| {
+        html! {
+            <th scope="col" class="position" data-caption={log_caption(table, number - table.first_index())}>
+                { number }
+            </th>
+        }
+    };
     let has_roles = table.rows.first().is_some_and(|row| row.role.is_some());
     let row = |row: &Rc<Row>| {
         let keys = highlights.cells.iter().find(|(id, _)| *id == row.id).map_or(&[][..], |(_, keys)| keys);
         let deciding = table.leading.iter().chain(&table.trailing).position(|heading| keys.contains(&heading.key));
         html! {
-            <NodeRow key={row.id.0} row={row.clone()} is_active={table.active == Some(row.id)}
-                is_referenced={highlights.nodes.contains(row.id)} deciding_variable={deciding} {style} spare_columns={table.spare_columns} send={send.clone().filter(|_| selectable.contains(row.id))} />
+            <NodeRow
+                key={row.id.0}
+                row={row.clone()}
+                is_active={table.active == Some(row.id)}
+                is_referenced={highlights.nodes.contains(row.id)}
+                deciding_variable={deciding}
+                {style}
+                spare_columns={table.spare_columns}
+                send={send.clone().filter(|_| selectable.contains(row.id))}
+            />
         }
     };
     html! {
-        <div class={classes!("node-table", "scrolls", table.is_large.then_some("large"), is_playing.then_some("playing"))} ref={element} tabindex="0" role="group" aria-label={label!("table")}
-            onkeydown={|event| move_focus(&event)}>
+        <div
+            class={classes!("node-table", "scrolls", table.is_large.then_some("large"), is_playing.then_some("playing"))}
+            ref={element}
+            tabindex="0"
+            role="group"
+            aria-label={label!("table")}
+            onkeydown={|event| move_focus(&event)}
+        >
             <table aria-label={label!("list-logs")}>
                 <thead>
                     <tr>
                         <th scope="col" class="corner">{ label!("details-node") }</th>
                         if has_roles {
-                            <th scope="col" data-variable="role"><span class="spoken">{ label!("state-role") }</span></th>
+                            <th scope="col" data-variable="role">
+                                <span class="spoken">{ label!("state-role") }</span>
+                            </th>
                         }
                         { for table.leading.iter().map(heading) }
-                        <>{ for table.columns.iter().map(|&column| column_heading(column, props)) }</>
+                        <>
+                            { for table.columns.iter().map(|&column| column_heading(column, props)) }
+                        </>
                         <>{ for (end..).take(table.spare_columns).map(spare) }</>
                         <td class="filler" aria-hidden="true" />
                         { for table.trailing.iter().map(heading) }

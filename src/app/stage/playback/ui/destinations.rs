@@ -24,7 +24,7 @@ pub fn destination_menu(can_search: bool, send: &Callback<TimeMsg>) -> Html {
             if can_search {
                 { for CONDITIONS.map(|(condition, id)| item(label!(id), click_handler(TimeMsg::Until(condition), send))) }
             }
-            <hr />
+            <hr/>
             { item(label!("page-go-to-start"), click_handler(TimeMsg::GoToStep(0), send)) }
         </Dropdown>
     }

@@ -7,7 +7,11 @@ use yew::prelude::*;
 
 /// The icon of a button, as a path in a 16 by 16 box.
 pub fn button_icon(d: &'static str) -> Html {
-    html! { <svg viewBox="0 0 16 16" aria-hidden="true"><path {d} /></svg> }
+    html! {
+        <svg viewBox="0 0 16 16" aria-hidden="true">
+            <path {d} />
+        </svg>
+    }
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -41,17 +45,32 @@ pub fn Transport(
     };
     html! {
         <div class="transport">
-            <Button label={label!("page-step-back")} unavailable={is_first}
-                onclick={press(TimeMsg::Back { is_event: false })}>
-                { button_icon("M12 2V14L5 8ZM3 2H5V14H3Z") }<span class="caption">{ label!("control-back") }</span>
+            <Button
+                label={label!("page-step-back")}
+                unavailable={is_first}
+                onclick={press(TimeMsg::Back { is_event: false })}
+            >
+                { button_icon("M12 2V14L5 8ZM3 2H5V14H3Z") }
+                <span class="caption">{ label!("control-back") }</span>
             </Button>
-            <Button kind={ButtonKind::primary_if(*is_play_primary)} class={classes!("play", is_play_primary.then_some("next"))} label={name.clone()}
-                onclick={press(TimeMsg::PlayPause)}>
-                { button_icon(shape) }<span class="caption">{ name }</span>
+            <Button
+                kind={ButtonKind::primary_if(*is_play_primary)}
+                class={classes!("play", is_play_primary.then_some("next"))}
+                label={name.clone()}
+                onclick={press(TimeMsg::PlayPause)}
+            >
+                { button_icon(shape) }
+                <span class="caption">{ name }</span>
             </Button>
-            <Button kind={ButtonKind::primary_if(*is_step_primary)} class={classes!(is_step_primary.then_some("next"))} label={label!("page-step")}
-                unavailable={is_last} onclick={press(TimeMsg::Step { is_event: false })}>
-                <span class="caption">{ label!("page-step") }</span>{ button_icon("M4 2V14L11 8ZM11 2H13V14H11Z") }
+            <Button
+                kind={ButtonKind::primary_if(*is_step_primary)}
+                class={classes!(is_step_primary.then_some("next"))}
+                label={label!("page-step")}
+                unavailable={is_last}
+                onclick={press(TimeMsg::Step { is_event: false })}
+            >
+                <span class="caption">{ label!("page-step") }</span>
+                { button_icon("M4 2V14L11 8ZM11 2H13V14H11Z") }
             </Button>
             { children.clone() }
         </div>

@@ -14,7 +14,9 @@ use crate::text::Phrases;
 use yew::prelude::*;
 
 pub fn saved_runs(runs: &[SavedRun], send: &Callback<RunsMsg>) -> Html {
-    let row = |saved_run: &SavedRun| html! { <Row key={saved_run.id.clone()} saved_run={saved_run.clone()} send={send.clone()} /> };
+    let row = |saved_run: &SavedRun| {
+        html! { <Row key={saved_run.id.clone()} saved_run={saved_run.clone()} send={send.clone()} /> }
+    };
     html! { <ul class="rows saved-runs" tabindex="-1">{ for runs.iter().map(row) }</ul> }
 }
 
@@ -70,7 +72,9 @@ fn Row(RowProps { saved_run, send }: &RowProps) -> Html {
             <p>
                 { action(label!("saved-download"), on_download) }
                 { action(if *is_confirming { label!("saved-cancel") } else { label!("saved-delete") }, toggle) }
-                if *is_confirming { { action(label!("saved-confirm-delete"), delete) } }
+                if *is_confirming {
+                    { action(label!("saved-confirm-delete"), delete) }
+                }
             </p>
         </li>
     }

@@ -19,7 +19,11 @@ pub fn replay_progress(Progress { done, all, is_asking }: Progress, send: &Callb
                 if is_asking {
                     <Button kind={ButtonKind::Primary} onclick={answer(true)}>{ label!("page-continue") }</Button>
                 }
-                <Button onclick={answer(false)}>{ label!("page-cancel") }</Button>
+                <Button
+                    onclick={answer(false)}
+                >
+                    { label!("page-cancel") }
+                </Button>
             </p>
         </div>
     }
@@ -37,9 +41,16 @@ pub fn bad_link(error: &LinkError, has_back: bool, send: &Callback<RunsMsg>) -> 
             <p class="says">{ explanation }</p>
             <p class="do">
                 if has_back {
-                    <Button kind={ButtonKind::Primary} onclick={send.reform(|_| RunsMsg::Back)}>{ label!("page-back-to-your-run") }</Button>
+                    <Button kind={ButtonKind::Primary} onclick={send.reform(|_| RunsMsg::Back)}>
+                        { label!("page-back-to-your-run") }
+                    </Button>
                 }
-                <Button kind={ButtonKind::primary_if(!has_back)} onclick={start_default_run}>{ label!("page-start-a-new-run") }</Button>
+                <Button
+                    kind={ButtonKind::primary_if(!has_back)}
+                    onclick={start_default_run}
+                >
+                    { label!("page-start-a-new-run") }
+                </Button>
             </p>
         </div>
     }

@@ -88,7 +88,9 @@ impl TimelineBarProps {
                 <>
                     { self.rect(classes!("leadership", term_class(period.term), extra_class), span, BAR_TOP, BAR_HEIGHT) }
                     if let Some(text) = self.fitting_text(&period.says, span) {
-                        <text class={classes!("owner-name", term_class(period.term), extra_class)} x={px(x)} y={px(y)}>{ text.clone() }</text>
+                        <text class={classes!("owner-name", term_class(period.term), extra_class)} x={px(x)} y={px(y)}>
+                            { text.clone() }
+                        </text>
                     }
                 </>
             }
@@ -179,15 +181,28 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
     };
     let [top, bottom, half] = [BAR_TOP - 3.0, BAR_BOTTOM + 2.0, 4.0].map(|length| px(props.scaled(length)));
     html! {
-        <svg class="time" ref={svg} role="img" aria-label={label!("page-timeline")} onpointerdown={seek.clone()} onpointermove={seek}>
+        <svg
+            class="time"
+            ref={svg}
+            role="img"
+            aria-label={label!("page-timeline")}
+            onpointerdown={seek.clone()}
+            onpointermove={seek}
+        >
             { props.rect(classes!("axis"), (0, timeline.until_us), BAR_TOP, BAR_HEIGHT) }
             <g aria-hidden="true">{ props.leaders("ahead") }</g>
-            <clipPath id="past"><rect ref={past_clip.clone()} height="100%" /></clipPath>
+            <clipPath id="past">
+                <rect ref={past_clip.clone()} height="100%" />
+            </clipPath>
             <g clip-path="url(#past)">{ props.leaders("") }</g>
             <g>{ props.marks() }</g>
             <g>{ props.branch_lines() }</g>
             <g>{ for axis.iter().map(|axis| props.labels(axis)) }</g>
-            <path class="now" ref={playhead.clone()} d={format!("M0 {top}V{bottom}m-{half} {half}l{half} -{half}l{half} {half}z")} />
+            <path
+                class="now"
+                ref={playhead.clone()}
+                d={format!("M0 {top}V{bottom}m-{half} {half}l{half} -{half}l{half} {half}z")}
+            />
         </svg>
     }
 }

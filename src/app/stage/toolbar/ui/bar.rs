@@ -23,8 +23,12 @@ fn action_buttons(run: RunContext<'_>, buttons: Vec<ToolButton>, on_effect: &Cal
         // As on the stage, a click leaves no focus behind, so that Space still plays.
         let onmousedown = |event: MouseEvent| browser::clear_focus(&event);
         html! {
-            <Button attribute={("data-action", name.to_owned())} pressed={is_active.then_some(true)} {onmousedown}
-                onclick={click_handler(effect, on_effect)}>
+            <Button
+                attribute={("data-action", name.to_owned())}
+                pressed={is_active.then_some(true)}
+                {onmousedown}
+                onclick={click_handler(effect, on_effect)}
+            >
                 if name == "add-node" {
                     <span aria-hidden="true">{ "+" }</span>
                 }
@@ -33,7 +37,11 @@ fn action_buttons(run: RunContext<'_>, buttons: Vec<ToolButton>, on_effect: &Cal
         }
     };
     html! {
-        <div class={classes!("tools", run.challenge_attempt().is_none().then_some("foldable"))} role="group" aria-label={label!("details-actions")}>
+        <div
+            class={classes!("tools", run.challenge_attempt().is_none().then_some("foldable"))}
+            role="group"
+            aria-label={label!("details-actions")}
+        >
             { for buttons.into_iter().map(button) }
         </div>
     }
@@ -74,15 +82,27 @@ pub fn toolbar(
     let select = Callback::from(|option: Callback<()>| option.emit(()));
     let (tool, election_presets) = (run.toolbar.tool(), election_presets(run));
     html! {
-        <div class={classes!("toolbar", session.map(|_| "with-tools"), hint.is_some().then_some("with-hint"), (!election_presets.is_empty()).then_some("with-contests"))}>
+        <div
+            class={classes!("toolbar", session.map(|_| "with-tools"), hint.is_some().then_some("with-hint"), (!election_presets.is_empty()).then_some("with-contests"))}
+        >
             if session.is_some() {
                 { action_buttons(run, buttons, on_effect) }
                 if run.challenge_attempt().is_none() {
                     { setup_menu(run, &switches, on_effect) }
                 }
-                <Hint text={hint} {tool} can_split={run.can_split()} {election_presets} send={on_effect.reform(Effect::Toolbar)} />
+                <Hint
+                    text={hint}
+                    {tool}
+                    can_split={run.can_split()}
+                    {election_presets}
+                    send={on_effect.reform(Effect::Toolbar)}
+                />
             }
-            <div class="views">{ for switches.into_iter().map(|(name, options)| switch(name, options, &select)) }</div>
+            <div
+                class="views"
+            >
+                { for switches.into_iter().map(|(name, options)| switch(name, options, &select)) }
+            </div>
         </div>
     }
 }

@@ -35,7 +35,9 @@ pub fn action_menu(Menu { subject, offers, note }: &Menu, layout: &SceneLayout, 
         offers.iter().map(|offer| text_width(&offer.text)).reduce(f64::max).unwrap_or_else(|| text_width(note));
     let (width, row_height) = ((widest + 2.5).max(6.0) * rem, ROW_REM * rem);
     let height = float(offers.len().max(1)) * row_height;
-    let text = |text: &str| html! { <text x={px(width / 2.0)} y={px(row_height / 2.0 + 0.35 * rem)}>{ text.to_owned() }</text> };
+    let text = |text: &str| {
+        html! { <text x={px(width / 2.0)} y={px(row_height / 2.0 + 0.35 * rem)}>{ text.to_owned() }</text> }
+    };
     let item = |(index, offer): (usize, &Offer)| {
         let effect = offer.effect.clone();
         let onclick = on_effect.reform(move |event: MouseEvent| {
@@ -50,11 +52,21 @@ pub fn action_menu(Menu { subject, offers, note }: &Menu, layout: &SceneLayout, 
         }
     };
     html! {
-        <g class="action-menu" role="group" aria-label={label!("details-actions")} transform={translation(top_left_corner(*subject, (width, height), layout))}>
+        <g
+            class="action-menu"
+            role="group"
+            aria-label={label!("details-actions")}
+            transform={translation(top_left_corner(*subject, (width, height), layout))}
+        >
             if offers.is_empty() {
-                <g role="note" tabindex="-1"><rect width={px(width)} height={px(row_height)} rx="8" />{ text(note) }</g>
+                <g role="note" tabindex="-1">
+                    <rect width={px(width)} height={px(row_height)} rx="8" />
+                    { text(note) }
+                </g>
             }
-            <>{ for offers.iter().enumerate().map(item) }</>
+            <>
+                { for offers.iter().enumerate().map(item) }
+            </>
         </g>
     }
 }

@@ -35,19 +35,31 @@ pub fn setup_menu(run: RunContext<'_>, switches: &[Switch], on_effect: &Callback
         let choice = |(text, is_on, select): &SwitchOption| {
             option(text.clone(), *is_on, if *is_on { Callback::noop() } else { select.reform(|_| ()) })
         };
-        html! { <div class="folded-switch" role="group" aria-label={name.clone()}><hr />{ for options.iter().map(choice) }</div> }
+        html! {
+            <div class="folded-switch" role="group" aria-label={name.clone()}>
+                <hr />
+                { for options.iter().map(choice) }
+            </div>
+        }
     };
     let caption = html! {
-        <><span class="full">{ label!("toolbar-set-up") }</span><span class="folded">{ label!("toolbar-more") }</span></>
+        <>
+            <span class="full">{ label!("toolbar-set-up") }</span>
+            <span class="folded">{ label!("toolbar-more") }</span>
+        </>
     };
     html! {
         <Dropdown class={classes!("set-up", (!has_panels).then_some("only-folded"))} {caption}>
             <div class="folded" role="group">
                 { action(label!("action-read"), ToolbarMsg::Read) }
                 { action(label!("toolbar-add-node"), ToolbarMsg::AddNode) }
-                if has_panels { <hr /> }
+                if has_panels {
+                    <hr />
+                }
             </div>
-            if has_panels { { panel_items(on_effect) } }
+            if has_panels {
+                { panel_items(on_effect) }
+            }
             { for switches.iter().map(switch) }
         </Dropdown>
     }

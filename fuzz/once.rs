@@ -4,7 +4,7 @@
 #[path = "../crates/course/src/plain.rs"]
 pub mod plain;
 
-use plain::seal;
+use plain::link_with_checksum;
 use raftwerk::scenario::Run;
 use raftwerk::session::Opening;
 
@@ -21,7 +21,7 @@ fn check(run: Run) {
 
 /// Tries some bytes.
 pub fn once(data: &[u8]) {
-    if let Ok(Some(run)) = Run::from_link(&seal(data)) {
+    if let Ok(Some(run)) = Run::from_link(&link_with_checksum(data)) {
         check(run);
     }
     let Ok(text) = std::str::from_utf8(data) else { return };

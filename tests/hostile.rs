@@ -10,7 +10,7 @@ mod seeds;
 
 use cpu_time::ThreadTime;
 use miniz_oxide::deflate::compress_to_vec;
-use once::plain::{seal, unpacked};
+use once::plain::{decode_link, link_with_checksum};
 use peak_alloc::PeakAlloc;
 use raftwerk::raft::ReplicaId;
 use raftwerk::scenario::link::LinkError;
@@ -46,7 +46,7 @@ impl Lot {
     fn new(seed: u64) -> Self {
         let list = include_str!("golden/links.txt").lines().filter(|line| !line.starts_with('#'));
         let links: Vec<String> = list.filter_map(|line| line.split(' ').nth(1)).map(str::to_owned).collect();
-        let plain = links.iter().map(|link| unpacked(link));
+        let plain = links.iter().map(|link| decode_link(link));
         Self { random: Stream::of_link(seed, ReplicaId(0), ReplicaId(1)), plain: plain.collect(), links }
     }
 
@@ -87,7 +87,7 @@ impl Lot {
                 let mut plain = self.plain[place].clone();
                 self.mutate(&mut plain);
                 plain.insert(0, 0);
-                seal(&plain)
+                link_with_checksum(&plain)
             }
             6 => {
                 let mut packed = compress_to_vec(&self.plain[place], 1);
@@ -95,7 +95,7 @@ impl Lot {
                     self.mutate(&mut packed);
                 }
                 packed.insert(0, 1);
-                seal(&packed)
+                link_with_checksum(&packed)
             }
             // It is not.
             1 | 3 => {
@@ -155,7 +155,7 @@ fn a_short_link_that_demands_much_work_is_rejected_or_opens_within_the_limits() 
     assert!(start.elapsed() < Duration::from_secs(1), "{:?}", start.elapsed());
     assert!(ALLOCATOR.peak_usage_as_mb() - before < 64.0);
     // The same section twenty times.
-    let once = unpacked(&link);
+    let once = decode_link(&link);
     let mut many = once.clone();
     // format, behaviour, protocol with two empty lists, replicas, seed, one section.
     assert_eq!(many[..7], [1, 4, 0, 0, 0, 5, 1]);
@@ -167,7 +167,7 @@ fn a_short_link_that_demands_much_work_is_rejected_or_opens_within_the_limits() 
     packed.insert(0, 1);
     ALLOCATOR.reset_peak_usage();
     let before = ALLOCATOR.current_usage_as_mb();
-    assert!(Run::from_link(&seal(&packed)).is_err());
+    assert!(Run::from_link(&link_with_checksum(&packed)).is_err());
     assert!(ALLOCATOR.peak_usage_as_mb() - before < 64.0);
 }
 
@@ -242,7 +242,7 @@ fn a_payload_that_decompresses_beyond_the_size_limit_is_rejected() {
     packed.insert(0, 1);
     ALLOCATOR.reset_peak_usage();
     let before = ALLOCATOR.current_usage_as_mb();
-    let error = Run::from_link(&seal(&packed)).expect_err("it is too much");
+    let error = Run::from_link(&link_with_checksum(&packed)).expect_err("it is too much");
     assert!(matches!(error, LinkError::Invalid(error) if error.code == Code::TooMuch));
     assert!(ALLOCATOR.peak_usage_as_mb() - before < 64.0);
 }

@@ -7,7 +7,7 @@ use raftwerk::page::time::TimeMsg;
 use raftwerk::page::traced::ImportedLogs;
 use raftwerk::raft::{ReplicaId, RoleKind};
 use raftwerk::sim::{Stream, scale};
-use raftwerk::trace::{Coverage, Replay, state_checker};
+use raftwerk::trace::{Coverage, Replay, judge};
 use raftwerk::view::log_report::report;
 use raftwerk::view::traced::{leadership_timeline, narration, plain, scene};
 use regex::{Captures, Regex};

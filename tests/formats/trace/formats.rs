@@ -1,7 +1,7 @@
 //! The log formats of real programs.
 
 use raftwerk::raft::{ReplicaId, RoleKind};
-use raftwerk::trace::{EventKind, FaultKind, Format, ReadError, read, state_checker};
+use raftwerk::trace::{EventKind, FaultKind, Format, ReadError, judge, read};
 
 /// Lines of Kafka's own: a vote, and what a controller becomes.
 const KAFKA: &str = "\

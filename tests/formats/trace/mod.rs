@@ -24,7 +24,7 @@ mod test_output;
 use crate::seeds::{is_quick, seeds};
 use raftwerk::raft::ReplicaId;
 use raftwerk::sim::{Stream, scale};
-use raftwerk::trace::{Fault, FaultKind, Replay, read, state_checker};
+use raftwerk::trace::{Fault, FaultKind, Replay, judge, read};
 use raftwerk::view::traced::{narration, plain, scene};
 use serde_json::Value;
 use student::{Cluster, Mistake};

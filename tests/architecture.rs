@@ -594,7 +594,29 @@ fn the_private_state_of_the_page_has_one_field_per_feature() {
     });
     let private = page.unwrap().fields.iter().filter(|field| !matches!(field.vis, syn::Visibility::Public(_)));
     let names: Vec<String> = private.map(|field| field.ident.as_ref().unwrap().to_string()).collect();
-    assert!(!names.is_empty() && names.iter().all(|name| is_part_of_page(name)), "{names:?}");
+    // A loose flag or counter belongs in the state of its feature. Each field is named after a feature or its struct.
+    let sources = files_in(&["src/app"]).into_values().collect::<String>().to_lowercase();
+    let is_struct = |name: &String| sources.contains(&format!("pub struct {} ", name.replace('_', "")));
+    assert!(!names.is_empty() && names.iter().all(|name| is_part_of_page(name) || is_struct(name)), "{names:?}");
+}
+
+#[test]
+fn the_introduction_to_the_page_matches_the_source() {
+    let introduction = include_str!("../src/app/README.md");
+    let mention = regex::Regex::new(r"(?:(?<item>\w+)`\s\()?`(?<path>\w+/[\w/]+\.\w+)`(?::\s+```diff(?<diff>[^`]+))?").unwrap();
+    let mut diff_count = 0;
+    for found in mention.captures_iter(introduction) {
+        let path = &found["path"];
+        let source = fs::read_to_string(Path::new("src/app").join(path)).or_else(|_| fs::read_to_string(path)).expect(path);
+        let diff = found.name("diff").map_or("", |diff| diff.as_str());
+        let old_lines = diff.lines().filter_map(|line| line.strip_prefix([' ', '-']));
+        // The part before the first bracket survives, if a reader applies the example.
+        for text in old_lines.chain(found.name("item").map(|item| item.as_str())) {
+            assert!(source.contains(text.split('[').next().unwrap()), "{path} lacks `{text}`");
+        }
+        diff_count += usize::from(!diff.is_empty());
+    }
+    assert!(diff_count >= 6, "only {diff_count} changes of the example were found");
 }
 
 /// Whether a folder or a file of the page has this name.

@@ -1,5 +1,5 @@
 //! The state and the messages of the toolbar. An action such as *Crash* takes two clicks: its button activates a
-//! [`Tool`], and the user then selects the target node.
+//! [`NodeTool`], and the user then selects the target node.
 
 use crate::app::stage::run::model::addition::Addition;
 use crate::lesson::challenge::Tool;

@@ -1,4 +1,4 @@
-//! Handles the toolbar. Some buttons act at once. Others, such as *Crash*, activate a [`Tool`] that waits for the user
+//! Handles the toolbar. Some buttons act at once. Others, such as *Crash*, activate a [`NodeTool`] that waits for the user
 //! to select a node.
 
 use super::RunControl;

@@ -1,5 +1,5 @@
-//! The worker that imports logs and decodes mail; `www/log-worker.js` runs it. It is a separate program, so that the
-//! page starts without loading these readers.
+//! The web worker that imports the logs of real clusters, and reads the assignment results that students have sent by
+//! email. `www/log-worker.js` runs it. It is a separate program, so that the page starts without loading these readers.
 
 #[cfg(target_arch = "wasm32")]
 mod worker {
@@ -7,11 +7,12 @@ mod worker {
     use std::io::{self, BufReader, Read};
     use wasm_bindgen::prelude::*;
 
-    /// Each read is a round trip to the browser's file service.
+    /// 4 MiB, because each read is a round trip to the browser's file service.
     const BUFFER_BYTES: usize = 4 << 20;
 
     #[wasm_bindgen]
     extern "C" {
+        // A file that the user has chosen. `fill` copies its next bytes into the buffer, and returns their number.
         pub type Source;
 
         #[wasm_bindgen(method, getter)]
@@ -28,6 +29,7 @@ mod worker {
         }
     }
 
+    // Returns the serialised import. `patterns` are the user's descriptions of free-text log lines.
     #[wasm_bindgen(js_name = importLogs)]
     pub fn import_logs(sources: Vec<Source>, patterns: &str) -> Vec<u8> {
         let files = sources.into_iter().map(|source| (source.name(), BufReader::with_capacity(BUFFER_BYTES, source)));

@@ -10,6 +10,7 @@ use raftwerk::{
 
 #[cfg(all(target_arch = "wasm32", not(feature = "api")))]
 pub mod api;
+// With the feature, the library already has the exports and only needs to be linked.
 #[cfg(all(target_arch = "wasm32", feature = "api"))]
 use raftwerk as _;
 

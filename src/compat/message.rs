@@ -40,7 +40,7 @@ pub enum Msg {
     Do(Vec<Command>),
     /// Cancels a scheduled command.
     Unplan(Plan),
-    /// Schedules the next action for this virtual time, in microseconds.
+    /// Schedules the user's next action for this virtual time, in microseconds. With `None`, it takes effect at once.
     Later(Option<u64>),
     /// Undo, redo, or an action on a branch.
     Futures(BranchMsg),
@@ -62,7 +62,7 @@ pub enum Msg {
     Editor(EditorMsg),
     /// Edits a walkthrough.
     Author(AuthorMsg),
-    /// Plays a forecast in a new branch.
+    /// Shows a predicted outcome, such as a node winning an election, by playing it in a new branch.
     Demonstrate(crate::session::Demonstration),
     /// Delivers or drops many messages as one action.
     Bulk(Bulk),
@@ -83,33 +83,33 @@ pub enum Msg {
 impl From<Msg> for PageMsg {
     fn from(msg: Msg) -> Self {
         match msg {
-            Msg::Tick(it) => Self::Tick(it),
-            Msg::Time(it) => Effect::Playback(it).into(),
-            Msg::Runs(it) => Effect::Runs(it).into(),
-            Msg::Look(it) => Effect::View(it).into(),
+            Msg::Tick(elapsed_ms) => Self::Tick(elapsed_ms),
+            Msg::Time(msg) => Effect::Playback(msg).into(),
+            Msg::Runs(msg) => Effect::Runs(msg).into(),
+            Msg::Look(msg) => Effect::View(msg).into(),
             Msg::Act(action) => Effect::Act(action).into(),
-            Msg::Do(it) => Effect::perform(it).into(),
-            Msg::Unplan(inputs) => Effect::Unschedule(inputs.into()).into(),
-            Msg::Later(it) => Effect::Schedule(it).into(),
-            Msg::Futures(it) => Effect::Branches(it).into(),
+            Msg::Do(commands) => Effect::perform(commands).into(),
+            Msg::Unplan(plan) => Effect::Unschedule(plan.into()).into(),
+            Msg::Later(at_us) => Effect::Schedule(at_us).into(),
+            Msg::Futures(msg) => Effect::Branches(msg).into(),
             Msg::Title(text) => Effect::Rename(text).into(),
-            Msg::Choices(it) => Self::Choices(it),
+            Msg::Choices(msg) => Self::Choices(msg),
             Msg::Preview(record) => {
                 Self::NewCluster(NewClusterMsg::Choose(record.map(|record| Box::new((*record).into()))))
             }
-            Msg::School(it) => Effect::Lesson(it).into(),
+            Msg::School(msg) => Effect::Lesson(msg).into(),
             Msg::Hunt(HuntMsg::News(report, now_ms)) => Self::WorkerReport(report, now_ms),
-            Msg::Hunt(it) => Self::FindViolation(it),
-            Msg::Trace(it) => Self::CheckLogs(it),
-            Msg::Protocol(it) => Effect::Protocol(it).into(),
-            Msg::Editor(it) => Self::StateEditor(StateEditorMsg::Edit(it)),
-            Msg::Author(it) => Self::Walkthrough(it),
+            Msg::Hunt(msg) => Self::FindViolation(msg),
+            Msg::Trace(msg) => Self::CheckLogs(msg),
+            Msg::Protocol(msg) => Effect::Protocol(msg).into(),
+            Msg::Editor(msg) => Self::StateEditor(StateEditorMsg::Edit(msg)),
+            Msg::Author(msg) => Self::Walkthrough(msg),
             Msg::Demonstrate(demonstration) => Self::ShowMe(ShowMe::Forecast(demonstration)),
             Msg::Bulk(bulk) => Self::Bulk(bulk),
             Msg::SwitchProtocol(family) => Self::SwitchProtocol(family),
             Msg::Record(first, last) => Self::StartRecording(first, last),
             Msg::Recorded => Self::Recorded,
-            Msg::Hidden(it) => Self::Hidden(it),
+            Msg::Hidden(is_hidden) => Self::Hidden(is_hidden),
             Msg::Leave => Self::Unload,
             Msg::Tell(notice) => Effect::Notify(notice).into(),
         }
@@ -117,14 +117,14 @@ impl From<Msg> for PageMsg {
 }
 
 impl Msg {
-    /// The public form of the message that a keyboard shortcut sends. `open` is the open panel, the only one that a
-    /// shortcut (Escape) can toggle.
-    pub(super) fn of_shortcut(msg: PageMsg, open: Panel) -> Option<Self> {
+    /// Converts the message that a keyboard shortcut sends to its public form, if it has one. The only shortcut that
+    /// toggles a panel is Escape, which closes `open_panel`.
+    pub(super) fn of_shortcut(msg: PageMsg, open_panel: Panel) -> Option<Self> {
         Some(match msg {
             PageMsg::Effect(Effect::Playback(msg)) => Self::Time(msg),
             PageMsg::Effect(Effect::Lesson(msg)) => Self::School(msg),
             PageMsg::Effect(Effect::View(msg)) => Self::Look(msg),
-            PageMsg::Effect(Effect::Toggle(_)) => Self::Look(ViewMsg::Show(open)),
+            PageMsg::Effect(Effect::Toggle(_)) => Self::Look(ViewMsg::Show(open_panel)),
             PageMsg::CheckLogs(msg) => Self::Trace(msg),
             PageMsg::Choices(msg) => Self::Choices(msg),
             _ => return None,

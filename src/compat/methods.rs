@@ -7,7 +7,8 @@ use crate::app::stage::saved_runs::model::current::Runs;
 use crate::scenario::Record;
 
 impl ViolationSearch {
-    /// Handles a message. Returns the worker's new task, if it has one; an empty string cancels its work.
+    /// Handles a message of *Find a violation*, whose search runs in a web worker. Returns the task to send to the
+    /// worker, if there is a new one; an empty string cancels its work.
     pub fn update(&mut self, msg: HuntMsg, run: &Record) -> Option<String> {
         self.handle(msg, &run.clone().into())
     }
@@ -23,7 +24,7 @@ impl Runs {
 }
 
 impl Panel {
-    /// Whether the panel sets up a new run.
+    /// Whether the panel sets up a new run, from settings (`NewCluster`) or from an initial state (`Situation`).
     #[must_use]
     pub const fn is_new(self) -> bool {
         matches!(self, Self::NewCluster | Self::Situation)

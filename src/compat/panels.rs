@@ -33,8 +33,10 @@ use crate::session::{Edit, Session};
 use crate::sim::Sim;
 use std::rc::Rc;
 
+/// How many entries of each log the table shows.
 const LOG_WIDTH: u64 = 40;
 
+/// The table of all nodes' logs, with what is needed to label it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Logs {
     pub table: LogTable,
@@ -47,6 +49,7 @@ pub struct Logs {
     pub family: Family,
 }
 
+/// The contents of the protocol view, the detailed view of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Panels {
     pub state: Rc<StateTable>,
@@ -55,13 +58,16 @@ pub struct Panels {
     pub next: Rc<(Vec<NextEvent>, usize)>,
     pub rules: Rc<Rules>,
     pub sequence: Rc<Sequence>,
-    /// While their tab is open: the executors in the run's mode and perhaps in the other, and a warning.
+    /// The task queues of the nodes' executors, while their tab is open. If the user compares the two executor modes,
+    /// there is a second item for the other mode, and the text warns if that comparison has diverged or is unavailable.
     pub executors: Rc<(Vec<Executors>, Option<String>)>,
-    /// The rows of the open forecast tab. `None` while the run plays, or if they would reveal an answer.
+    /// The predictions in the open tab, such as who can win an election. `None` while the run plays, or if they would
+    /// reveal the answer to an open question.
     pub forecasts: Option<Vec<Forecast>>,
 }
 
 impl Logs {
+    /// Shows `width` entries from the offset `first`. `before` is the simulation before the last event.
     #[must_use]
     pub fn new(session: &Session, before: Option<&Sim>, first: Option<u64>, width: u64) -> Self {
         let sim = session.sim();
@@ -81,14 +87,14 @@ impl Logs {
 pub fn state_table(session: &Session, before: Option<&Sim>) -> StateTable {
     let reader = VariableReader { session, before };
     let has_leader = session.leader().is_some();
-    let variables =
-        reader.protocol_variables(&|key| has_leader || !["nextIndex", "matchIndex", "fetchOffset"].contains(&key));
+    let is_leader_only = |key: &str| ["nextIndex", "matchIndex", "fetchOffset"].contains(&key);
+    let variables = reader.protocol_variables(&|key| has_leader || !is_leader_only(key));
     let variables = [reader.roles()].into_iter().chain(variables.into_iter().map(|(_, variable)| variable)).collect();
     StateTable { nodes: reader.nodes(), variables }
 }
 
 impl Page {
-    /// Handles a message. `word_count` is the length of the current narration.
+    /// Handles a message. `word_count` is the length of the current narration, for which playback leaves reading time.
     pub fn update(&mut self, msg: Msg, word_count: usize, environment: &mut dyn PageEnvironment) -> Redraw {
         self.handle(msg.into(), word_count, environment)
     }
@@ -99,7 +105,7 @@ impl Page {
         Record::without_extensions(self.context().run_at_start())
     }
 
-    /// Handles a message for the editor that is open.
+    /// Handles a message about the document that the user is editing: a walkthrough or a state table.
     #[doc(hidden)]
     pub fn edit_document(&mut self, msg: DocumentMsg, environment: &mut dyn PageEnvironment) {
         self.handle(PageMsg::Document(msg), 0, environment);
@@ -190,25 +196,26 @@ impl Page {
     /// The panels, for a sequence diagram of this width; `None` unless a run is shown in the protocol view.
     #[must_use]
     pub fn panels(&self, diagram_rem: f64) -> Option<Panels> {
-        let session = self.session().filter(|_| self.look.is_close && !self.look.panel.is_new())?;
+        let (is_protocol_view, is_setting_up_run) = (self.look.is_close, self.look.panel.is_new());
+        let session = self.session().filter(|_| is_protocol_view && !is_setting_up_run)?;
         let is_visible = |pane| match pane {
+            // The state table is built below, in its older structure.
             Pane::State => false,
             Pane::Next | Pane::Rules | Pane::Sequence => true,
             _ => pane == self.protocol_view.pane,
         };
         let contents = self.source().contents(&is_visible, Widths { diagram: diagram_rem, ..Widths::default() });
         let before = Transition::last(session).map(|last| last.before);
+        let (executors, warning) = contents.executors.map(Rc::unwrap_or_clone).unwrap_or_default();
         Some(Panels {
             state: Rc::new(state_table(session, before.as_ref())),
             logs: Rc::new(Logs::new(session, before.as_ref(), self.protocol_view.first_entry, LOG_WIDTH)),
             next: contents.next?,
             rules: contents.rules?,
             sequence: contents.sequence?,
-            executors: contents
-                .executors
-                .map(|it| Rc::new((it.0.iter().cloned().map(Executors::of).collect(), it.1.clone())))
-                .unwrap_or_default(),
-            forecasts: contents.outcomes.map(|_| elections(session)).or(contents.forecasts),
+            executors: Rc::new((executors.into_iter().map(Executors::of).collect(), warning)),
+            // `Panels` has no field for the tab of outcomes, so election forecasts stand in for it.
+            forecasts: if contents.outcomes.is_some() { Some(elections(session)) } else { contents.forecasts },
         })
     }
 }

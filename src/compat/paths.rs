@@ -170,8 +170,7 @@ pub mod page {
 pub mod view {
     pub use crate::app::common::view::answers::Candidacy;
     pub use crate::app::common::view::counterexample::RequiredAction;
-    pub use crate::app::common::view::message_filter::EventFilter;
-    pub use crate::app::common::view::message_filter::TrafficKinds;
+    pub use crate::app::common::view::message_filter::{EventFilter, TrafficKinds};
     pub use crate::app::common::view::rpc::MessageId;
     pub use crate::app::panels::events::view::history::{EventLine, events};
     pub use crate::app::panels::events::view::pending::{PendingItem, QueuedTask, pending, tasks};

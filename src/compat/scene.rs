@@ -52,6 +52,8 @@ pub fn scene(session: &Session) -> Scene {
     for node in &mut scene.nodes {
         Rc::make_mut(node).log = log_strip(sim, node.id, end);
     }
+    // During joint consensus, `both` returns the old and the new voters. Each set gets a caption with its majority,
+    // such as "old voters: 2 of 3".
     let voter_list = |(is_new, voters): (bool, ReplicaSet)| List {
         nodes: (0..scene.nodes.len()).filter(|&index| voters.contains(scene.nodes[index].id)).collect(),
         says: language().must_agree(is_new, Voters::new(voters).majority(), voters.len()),
@@ -61,7 +63,8 @@ pub fn scene(session: &Session) -> Scene {
     scene
 }
 
-/// The same for a node of an imported log, whose last index is `last`. A cell `is_folded` if its term is unknown.
+/// Like [`log_strip`], for a node of an imported log. `last` is its last index, and `end` the highest of any node. Here
+/// a cell `is_folded` if the log does not reveal its term.
 fn imported_log_strip(inferred_node: &InferredNode, last: u64, end: u64) -> LogStrip {
     let first = end.saturating_sub(LOG_ENTRIES_MAX as u64);
     let cell = |index: u64| {
@@ -81,11 +84,12 @@ fn imported_log_strip(inferred_node: &InferredNode, last: u64, end: u64) -> LogS
 #[must_use]
 pub fn imported_scene(replay: &Replay) -> Scene {
     let mut scene = replay::scene(replay);
-    let last = |id: ReplicaId| replay.minds()[id.index()].last.filter(|_| replay.knows_log(id));
-    let end = scene.nodes.iter().filter_map(|node| last(node.id)).max().unwrap_or(0);
+    let inferred_nodes = replay.minds();
+    let last_index = |id: ReplicaId| inferred_nodes[id.index()].last.filter(|_| replay.knows_log(id));
+    let end = scene.nodes.iter().filter_map(|node| last_index(node.id)).max().unwrap_or(0);
     for node in &mut scene.nodes {
-        if let Some(last) = last(node.id) {
-            Rc::make_mut(node).log = imported_log_strip(&replay.minds()[node.id.index()], last, end);
+        if let Some(last) = last_index(node.id) {
+            Rc::make_mut(node).log = imported_log_strip(&inferred_nodes[node.id.index()], last, end);
         }
     }
     scene

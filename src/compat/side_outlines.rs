@@ -1,15 +1,20 @@
 //! Outlines each side of a network partition in the cluster view. This is [kept for compatibility](super); the page
 //! draws dividing lines instead.
 //!
-//! The public names picture a side as an *island*. Its *land* is the convex hull of its nodes, padded by the *coast*.
-//! The *water*, or *moat*, is the margin that separates it from the other sides.
+//! A side's outline is the convex hull of its nodes, with some padding, and a margin around it separates it from the
+//! other sides. The public names picture the side as an *island*, the outline as *land*, and the margin as *water*.
+//!
+//! Lengths are CSS pixels. `radius` is that of a voter, and `rem` is the root font size, so `rem * 0.9` is 0.9 rem.
 
 use crate::app::stage::cluster::view::partitions::{Group, SideOutline, SideOutlines};
 use crate::app::stage::cluster::view::placement::{
-    FULL_RADIUS, Measures, Placement, Point, StageArea, default_measures, distance, has_large_entries, measures,
+    FULL_RADIUS, Measures, Placement, Point, StageArea, default_measures, distance,
 };
 use crate::app::stage::cluster::view::shapes::{pill_size, polar_point, polygon_path};
 use crate::label;
+
+/// How many points stand in for a circle in a convex hull: one every 5°.
+const POINTS_PER_CIRCLE: u32 = 72;
 
 /// How far the client extends above and below its position. With small nodes, its button is beside it.
 fn client_extent(radius: f64, rem: f64) -> (f64, f64) {
@@ -30,23 +35,23 @@ fn circle_to_rect((x, y): Point, radius: f64, [left, top, right, bottom]: Rect) 
     distance((x, y), (x.min(right).max(left), y.min(bottom).max(top))) - radius
 }
 
-/// The distance between two rectangles.
-fn rect_to_rect(a: Rect, b: Rect) -> f64 {
-    (a[0] - b[2]).max(b[0] - a[2]).max(a[1] - b[3]).max(b[1] - a[3])
+/// The horizontal or the vertical gap between two rectangles, whichever is larger.
+fn rect_to_rect([left_a, top_a, right_a, bottom_a]: Rect, [left_b, top_b, right_b, bottom_b]: Rect) -> f64 {
+    (left_a - right_b).max(left_b - right_a).max(top_a - bottom_b).max(top_b - bottom_a)
 }
 
-/// The rectangle of the tag below a node.
-fn tag_rect((x, y): Point, radius: f64, measures: &Measures) -> Rect {
-    [x - measures.half, y + radius, x + measures.half, y + measures.foot]
+/// The rectangle of a node's *tag*, the label below it that shows its term.
+fn tag_rect((x, y): Point, radius: f64, &Measures { half: half_width, foot: bottom, .. }: &Measures) -> Rect {
+    [x - half_width, y + radius, x + half_width, y + bottom]
 }
 
-/// The gap between two nodes, including their tags.
+/// The width of the gap between the nodes centred at `a` and `b`, including their timer rings (`outer`) and tags.
 #[must_use]
 pub fn between(a: Point, b: Point, radius: f64, rem: f64) -> f64 {
     let measures = default_measures(radius, rem);
     let (tag_a, tag_b) = (tag_rect(a, radius, &measures), tag_rect(b, radius, &measures));
-    let circles = distance(a, b) - 2.0 * measures.outer;
-    circles
+    let circle_gap = distance(a, b) - 2.0 * measures.outer;
+    circle_gap
         .min(circle_to_rect(a, measures.outer, tag_b))
         .min(circle_to_rect(b, measures.outer, tag_a))
         .min(rect_to_rect(tag_a, tag_b))
@@ -71,19 +76,21 @@ fn cross_product(a: Point, b: Point, point: Point) -> f64 {
     (b.0 - a.0) * (point.1 - a.1) - (b.1 - a.1) * (point.0 - a.0)
 }
 
+/// Whether a point is inside a polygon from [`convex_hull`], that is, on the inner side of every edge.
 fn polygon_contains(line: &[Point], point: Point) -> bool {
     line.windows(2).all(|pair| cross_product(pair[0], pair[1], point) >= 0.0)
 }
 
-/// The convex outline around circles, each a centre and a radius.
+/// The convex outline around circles, each a centre and a radius, by Andrew's monotone chain algorithm. The last point
+/// repeats the first.
 fn convex_hull(circles: &[(Point, f64)]) -> Vec<Point> {
-    let edge = |&((x, y), radius): &(Point, f64)| {
-        (0..72).map(move |part| {
-            let (dx, dy) = polar_point(radius, f64::from(part) / 72.0);
+    let sample_circle = |&((x, y), radius): &(Point, f64)| {
+        (0..POINTS_PER_CIRCLE).map(move |index| {
+            let (dx, dy) = polar_point(radius, f64::from(index) / f64::from(POINTS_PER_CIRCLE));
             (x + dx, y + dy)
         })
     };
-    let mut points: Vec<Point> = circles.iter().flat_map(edge).collect();
+    let mut points: Vec<Point> = circles.iter().flat_map(sample_circle).collect();
     points.sort_by(|a, b| a.0.total_cmp(&b.0).then(a.1.total_cmp(&b.1)));
     let half_hull = |points: &mut dyn Iterator<Item = &Point>| {
         let mut line: Vec<Point> = Vec::new();
@@ -110,39 +117,45 @@ pub fn islands(groups: &[Group], placement: &Placement, area: &StageArea, _: &[u
 
 /// Outlines the sides of a partition, in a cluster whose nodes after the first `voters` are observers.
 pub(super) fn outlines(groups: &[Group], placement: &Placement, area: &StageArea, voters: usize) -> SideOutlines {
-    let (radius, rem) = (placement.radius, area.rem);
-    let it = measures(radius, rem, has_large_entries(radius, rem));
+    let (&Placement { spots: ref centres, radius, low_radius: observer_radius, client }, rem) = (placement, area.rem);
+    let (voter_measures, observer_measures) = (default_measures(radius, rem), default_measures(observer_radius, rem));
     let mut smallest_gap = f64::INFINITY;
     for (index, group) in groups.iter().enumerate() {
         for other in groups[index + 1..].iter().flat_map(|group| &group.nodes) {
             for node in &group.nodes {
-                smallest_gap = smallest_gap.min(between(placement.spots[*node], placement.spots[*other], radius, rem));
+                let gap = between(centres[*node], centres[*other], radius, rem);
+                smallest_gap = smallest_gap.min(gap);
             }
         }
     }
-    // If the nodes are close together, the margin gets most of the space, because it is what shows the partition.
-    let (padding, water) = (it.coast.min(smallest_gap * 0.15), it.water.min(smallest_gap * 0.7));
+    // The smallest gap between two sides must hold both paddings and the margin. The margin may take 70% of it,
+    // because it is what shows the partition.
+    let Measures { coast: full_padding, water: full_margin, .. } = voter_measures;
+    let (padding, margin) = (full_padding.min(smallest_gap * 0.15), full_margin.min(smallest_gap * 0.7));
+    // Three circles cover a node: one around its timer ring, and one around each rounded end of its tag.
     let node_circles = |node: usize| {
-        let ((x, y), measures) =
-            (placement.spots[node], if node < voters { it } else { measures(placement.low_radius, rem, true) });
-        let tag = |x: f64| ((x, y + measures.foot - 0.6 * rem), 0.6 * rem + padding);
-        [((x, y), measures.outer + padding), tag(x - measures.half + 0.6 * rem), tag(x + measures.half - 0.6 * rem)]
+        let measures = if node < voters { voter_measures } else { observer_measures };
+        let [left, _, right, bottom] = tag_rect(centres[node], radius, &measures);
+        let end_radius = 0.6 * rem;
+        let tag_end = |x: f64| ((x, bottom - end_radius), end_radius + padding);
+        [(centres[node], measures.outer + padding), tag_end(left + end_radius), tag_end(right - end_radius)]
     };
+    // Three circles of 0.8 rem cover the client: one at its top, and one at each side, 1.1 rem above its lower edge.
     let client_circles = |(x, y): Point| {
         let (above, below) = client_extent(radius, rem);
-        let (side, corner) = (client_half(radius, rem) - rem * 0.8, rem * 0.8 + padding * 0.5);
-        let low = y + below - rem * 1.1;
-        [((x, y - above + rem * 0.8), corner), ((x - side, low), corner), ((x + side, low), corner)]
+        let (top_y, side_y) = (y - above + rem * 0.8, y + below - rem * 1.1);
+        let (side_offset, padded_radius) = (client_half(radius, rem) - rem * 0.8, rem * 0.8 + padding * 0.5);
+        [(x, top_y), (x - side_offset, side_y), (x + side_offset, side_y)].map(|centre| (centre, padded_radius))
     };
-    let mut sorted: Vec<_> = groups.iter().collect();
-    sorted.sort_by_key(|group: &&Group| std::cmp::Reverse(group.nodes.len()));
+    let mut largest_first: Vec<&Group> = groups.iter().filter(|group| !group.nodes.is_empty()).collect();
+    largest_first.sort_by_key(|group| std::cmp::Reverse(group.nodes.len()));
     let outline_side = |group: &Group| {
         let mut circles: Vec<(Point, f64)> = group.nodes.iter().flat_map(|&node| node_circles(node)).collect();
-        circles.extend(placement.client.filter(|_| group.has_client).into_iter().flat_map(client_circles));
-        let wider: Vec<(Point, f64)> = circles.iter().map(|&(at, radius)| (at, radius + water)).collect();
+        circles.extend(client.filter(|_| group.has_client).into_iter().flat_map(client_circles));
+        let wider: Vec<(Point, f64)> = circles.iter().map(|&(centre, radius)| (centre, radius + margin)).collect();
         SideOutline { line: convex_hull(&circles), margin_line: convex_hull(&wider) }
     };
-    SideOutlines { all: sorted.into_iter().filter(|group| !group.nodes.is_empty()).map(outline_side).collect(), water }
+    SideOutlines { all: largest_first.into_iter().map(outline_side).collect(), water: margin }
 }
 
 /// The label of the button that heals a partition, in full and shortened.
@@ -154,18 +167,19 @@ impl SideOutlines {
     /// The distance that the line from `from` to `to` covers before it leaves the side that contains `from`.
     #[must_use]
     pub fn leaves(&self, from: Point, to: Point) -> f64 {
-        let Some(own) = self.all.iter().rposition(|outline| polygon_contains(&outline.line, from)) else { return 0.0 };
-        let length = (to.0 - from.0).hypot(to.1 - from.1);
-        let is_inside = |at: f64| {
-            let point = (from.0 + (to.0 - from.0) * at / length, from.1 + (to.1 - from.1) * at / length);
+        let Some(own) = self.at(from) else { return 0.0 };
+        let length = distance(to, from);
+        // Later sides are smaller and lie on top, so entering the margin of one also leaves this side.
+        let is_inside = |covered: f64| {
+            let point = (from.0 + (to.0 - from.0) * covered / length, from.1 + (to.1 - from.1) * covered / length);
             polygon_contains(&self.all[own].line, point)
                 && !self.all[own + 1..].iter().any(|outline| polygon_contains(&outline.margin_line, point))
         };
-        let mut at = 0.0;
-        while at < length && is_inside(at) {
-            at += 1.0;
+        let mut covered = 0.0;
+        while covered < length && is_inside(covered) {
+            covered += 1.0;
         }
-        at
+        covered
     }
 
     /// The index of the side that contains a point; `None` if the point is outside all sides.
@@ -180,23 +194,24 @@ impl SideOutlines {
     pub fn room_for(&self, texts: &[&str], goal: Point, area: &StageArea) -> Option<(usize, Point)> {
         let StageArea { width, height, rem, has_nav, .. } = *area;
         texts.iter().enumerate().find_map(|(index, text)| {
-            let (button_width, half_height) = pill_size(text, rem);
-            let half = (button_width / 2.0 + 8.0, half_height + 8.0);
+            let (button_width, button_half_height) = pill_size(text, rem);
+            // The button needs 8 px of free space on each side.
+            let (half_width, half_height) = (button_width / 2.0 + 8.0, button_half_height + 8.0);
             let is_free = |(x, y): Point| {
-                let is_under_nav = has_nav && x + half.0 > width - rem * 14.2 && y - half.1 < rem * 2.6;
-                let edge = [-1.0, -0.5, 0.0, 0.5, 1.0].map(|part| x + part * half.0);
-                let edge = edge.iter().flat_map(|&x| [(x, y - half.1), (x, y + half.1)]);
-                !is_under_nav
-                    && edge
-                        .into_iter()
-                        .all(|point| !self.all.iter().any(|outline| polygon_contains(&outline.line, point)))
+                // The navigation buttons cover 14.2 by 2.6 rem at the top right.
+                let is_under_nav = has_nav && x + half_width > width - rem * 14.2 && y - half_height < rem * 2.6;
+                // Five points on the button's upper edge and five on its lower edge must be outside all sides.
+                let columns = [-1.0, -0.5, 0.0, 0.5, 1.0].map(|fraction| x + fraction * half_width);
+                let mut edge_points = columns.iter().flat_map(|&x| [(x, y - half_height), (x, y + half_height)]);
+                !is_under_nav && edge_points.all(|point| self.at(point).is_none())
             };
+            // Try every position on a grid of 8 px.
             let mut best: Option<(f64, Point)> = None;
-            let mut x = half.0;
-            while x <= width - half.0 {
-                let mut y = half.1;
-                while y <= height - half.1 {
-                    let goal_distance = (x - goal.0).hypot(y - goal.1);
+            let mut x = half_width;
+            while x <= width - half_width {
+                let mut y = half_height;
+                while y <= height - half_height {
+                    let goal_distance = distance((x, y), goal);
                     if best.is_none_or(|(least, _)| goal_distance < least) && is_free((x, y)) {
                         best = Some((goal_distance, (x, y)));
                     }
@@ -204,7 +219,7 @@ impl SideOutlines {
                 }
                 x += 8.0;
             }
-            best.map(|(_, at)| (index, at))
+            best.map(|(_, centre)| (index, centre))
         })
     }
 }
@@ -216,14 +231,14 @@ mod tests {
     use crate::app::stage::cluster::view::ring::place;
 
     #[test]
-    fn who_is_parted_stands_on_different_islands_with_water_between() {
+    fn each_side_of_a_partition_has_its_own_outline() {
         let area = StageArea { width: 936.0, height: 632.0, rem: 16.0, has_nav: true, has_client: true };
         let placement = place(&NodesToPlace { voters: 5, ..NodesToPlace::default() }, &area);
         let groups = [Group { nodes: vec![3, 4, 0], has_client: false }, Group { nodes: vec![1, 2], has_client: true }];
         let islands = islands(&groups, &placement, &area, &[]);
-        let on = |node: usize| islands.at(placement.spots[node]);
-        assert_eq!([0, 1, 2, 3, 4].map(on), [0, 1, 1, 0, 0].map(Some));
-        // A message from node 3 to node 4 leaves its side before it arrives.
+        let side_of = |node: usize| islands.at(placement.spots[node]);
+        assert_eq!([0, 1, 2, 3, 4].map(side_of), [0, 1, 1, 0, 0].map(Some));
+        // A message between the nodes at indexes 2 and 3 leaves its side before it arrives.
         let length = (placement.spots[2].0 - placement.spots[3].0).abs();
         assert!(islands.leaves(placement.spots[2], placement.spots[3]) < length - placement.radius);
         let (text, at) = islands.room_for(&["Mend the cut", "Mend"], (468.0, 300.0), &area).expect("there is room");

@@ -51,7 +51,7 @@ pub fn lines(session: &Session) -> Vec<Line> {
     let main_side = leader.or_else(|| sim.ids().next()).map_or(0, side_of);
     let line = |id: ReplicaId| {
         let log = sim.log(id).or_else(|| sim.disk_log(id));
-        let terms = log.into_iter().flat_map(|log| (0..log.end_offset()).filter_map(|offset| log.get(offset)));
+        let entries = log.into_iter().flat_map(|log| (0..log.end_offset()).filter_map(|offset| log.get(offset)));
         let status = sim.status(id);
         let part = if sim.replica(id).is_none() {
             Part::IsDown
@@ -63,9 +63,9 @@ pub fn lines(session: &Session) -> Vec<Line> {
             Part::Runs
         };
         Line {
-            log: terms.map(|entry| entry.epoch.to_string()).collect::<Vec<_>>().join(" "),
-            term: status.map_or_else(String::new, |it| it.epoch.to_string()),
-            vote: status.and_then(|it| it.voted).map_or_else(String::new, |id| id.to_string()),
+            log: entries.map(|entry| entry.epoch.to_string()).collect::<Vec<_>>().join(" "),
+            term: status.map_or_else(String::new, |status| status.epoch.to_string()),
+            vote: status.and_then(|status| status.voted).map_or_else(String::new, |id| id.to_string()),
             part,
         }
     };
@@ -75,15 +75,17 @@ pub fn lines(session: &Session) -> Vec<Line> {
 /// Parses the persistent state of a node.
 fn parse_start(node: usize, line: &Line) -> Result<Start, InputError> {
     let path = |field: &str| format!("starts[{node}].{field}");
+    // Terms and node numbers have no unit to convert, so the factor is 1.
+    let parse_number = |field: &str, text: &str| read(&path(field), text, 1);
     let terms = line.log.replace([',', '，', '、'], " ");
-    let log = terms.split_whitespace().map(|term| read(&path("log"), term, 1)).collect::<Result<Vec<_>, _>>()?;
-    let last = log.last().copied().unwrap_or(0);
+    let log = terms.split_whitespace().map(|term| parse_number("log", term)).collect::<Result<Vec<_>, _>>()?;
+    let last_term = log.last().copied().unwrap_or(0);
     // A node's term is at least that of its last entry.
-    let epoch = if line.term.trim().is_empty() { last } else { read(&path("epoch"), &line.term, 1)?.max(last) };
+    let epoch = if line.term.trim().is_empty() { last_term } else { parse_number("epoch", &line.term)?.max(last_term) };
     let voted = match line.vote.trim() {
         "" => None,
         vote => {
-            let number = read(&path("voted"), vote, 1)?;
+            let number = parse_number("voted", vote)?;
             let id = number.checked_sub(1).and_then(|id| u8::try_from(id).ok());
             Some(ReplicaId(id.ok_or_else(|| InputError::new(Code::NoSuch, path("voted"), "there is no such node"))?))
         }
@@ -91,7 +93,7 @@ fn parse_start(node: usize, line: &Line) -> Result<Start, InputError> {
     // A leader is elected in the term of the form, so it starts in the previous term, unless it already has an entry of
     // that term.
     let (epoch, voted) =
-        if line.part == Part::Leads { (epoch.saturating_sub(1).max(last), None) } else { (epoch, voted) };
+        if line.part == Part::Leads { (epoch.saturating_sub(1).max(last_term), None) } else { (epoch, voted) };
     Ok(Start { log, epoch, voted, ..Start::default() })
 }
 
@@ -103,8 +105,8 @@ pub fn situation(base: &Record, lines: &[Line]) -> Result<Session, InputError> {
     let starts = lines.iter().enumerate().map(|(node, line)| parse_start(node, line)).collect::<Result<_, _>>()?;
     let mut session = Session::open(Record { starts, title: String::new(), ..base.clone() })?;
     let nodes_with = |part: Part| {
-        let action_commands = session.sim().ids().zip(lines).filter(|(_, line)| line.part == part);
-        action_commands.map(|(id, _)| id).collect::<ReplicaSet>()
+        let matching = session.sim().ids().zip(lines).filter(|(_, line)| line.part == part);
+        matching.map(|(id, _)| id).collect::<ReplicaSet>()
     };
     let (down, leaders, partitioned) = (nodes_with(Part::IsDown), nodes_with(Part::Leads), nodes_with(Part::IsCutOff));
     down.iter().for_each(|id| perform(&mut session, ClusterAction::Crash(id)));
@@ -120,6 +122,7 @@ pub fn situation(base: &Record, lines: &[Line]) -> Result<Session, InputError> {
             return Err(InputError::new(Code::Contradiction, format!("starts[{}].part", id.0), reason));
         }
     }
+    // Clear the undo history, so that the user cannot undo the set-up.
     session.forget_others();
     Ok(session)
 }
@@ -134,22 +137,23 @@ fn perform(session: &mut Session, action: ClusterAction) {
 mod tests {
     use super::*;
 
-    fn typed(action_commands: &[(&str, &str, &str, Part)]) -> Result<Session, InputError> {
-        let base = Record { replicas: u8::try_from(action_commands.len()).expect("a few"), ..Record::newcomer() };
+    /// Starts a run from one `(log, term, vote, status)` per node.
+    fn start_run(rows: &[(&str, &str, &str, Part)]) -> Result<Session, InputError> {
+        let base = Record { replicas: u8::try_from(rows.len()).expect("there are few nodes"), ..Record::newcomer() };
         let line = |&(log, term, vote, part): &(&str, &str, &str, Part)| Line {
             log: log.into(),
             term: term.into(),
             vote: vote.into(),
             part,
         };
-        situation(&base, &action_commands.iter().map(line).collect::<Vec<_>>())
+        situation(&base, &rows.iter().map(line).collect::<Vec<_>>())
     }
 
     #[test]
-    fn a_run_begins_with_what_is_typed_and_can_be_typed_again() {
-        let action_commands =
+    fn the_form_round_trips_through_a_run() {
+        let rows =
             [("1 1 2", "3", "", Part::Leads), ("1 1 2", "", "", Part::Runs), ("1 1", "2", "1", Part::IsDown)];
-        let session = typed(&action_commands).expect("it can be");
+        let session = start_run(&rows).expect("the state is valid");
         assert_eq!(session.leader(), Some((ReplicaId(0), 3)));
         assert!(session.sim().replica(ReplicaId(2)).is_none());
         let again = lines(&session);
@@ -158,29 +162,29 @@ mod tests {
     }
 
     #[test]
-    fn a_run_with_two_leaders_and_a_cut_can_be_typed_again() {
-        let mut session = typed(&[("", "", "", Part::Runs); 5]).expect("it can be");
+    fn a_partitioned_run_with_two_leaders_round_trips() {
+        let mut session = start_run(&[("", "", "", Part::Runs); 5]).expect("the state is valid");
         assert!(session.elect(ReplicaId(0)));
         let partitioned = [ReplicaId(0), ReplicaId(1)].into_iter().collect();
         perform(&mut session, ClusterAction::CutOff { nodes: partitioned, with_client: false });
         assert!(session.elect(ReplicaId(2)));
-        let action_commands = lines(&session);
-        let parts: Vec<_> = action_commands.iter().map(|line| line.part).collect();
+        let rows = lines(&session);
+        let parts: Vec<_> = rows.iter().map(|line| line.part).collect();
         assert_eq!(parts, [Part::IsCutOff, Part::IsCutOff, Part::Leads, Part::Runs, Part::Runs]);
-        let again = situation(&session.record(), &action_commands).expect("what is there can be");
+        let again = situation(&session.record(), &rows).expect("the state is valid");
         assert_eq!(again.leader().map(|(id, _)| id), Some(ReplicaId(2)));
         assert_eq!(lines(&again).iter().map(|line| line.part).collect::<Vec<_>>(), parts);
     }
 
     #[test]
-    fn somebody_leads_although_others_know_a_higher_term() {
-        let session = typed(&[("1", "2", "", Part::Leads), ("1", "7", "", Part::Runs), ("1", "7", "", Part::Runs)]);
-        assert_eq!(session.expect("it can be").leader(), Some((ReplicaId(0), 8)));
+    fn the_leader_is_elected_although_others_have_a_higher_term() {
+        let session = start_run(&[("1", "2", "", Part::Leads), ("1", "7", "", Part::Runs), ("1", "7", "", Part::Runs)]);
+        assert_eq!(session.expect("the state is valid").leader(), Some((ReplicaId(0), 8)));
     }
 
     #[test]
-    fn what_cannot_be_is_refused_at_its_field() {
-        let plain = ("1", "", "", Part::Runs);
+    fn an_error_names_the_invalid_field() {
+        let valid = ("1", "", "", Part::Runs);
         for (bad, path) in [
             (("2 1", "", "", Part::Runs), "starts[1].log"),
             (("1 x", "", "", Part::Runs), "starts[1].log"),
@@ -188,10 +192,10 @@ mod tests {
             (("1", "1", "9", Part::Runs), "starts[1].voted"),
             (("", "", "", Part::Leads), "starts[1].part"),
         ] {
-            assert_eq!(typed(&[plain, bad, plain]).map_err(|error| error.path).err(), Some(path.into()), "{bad:?}");
+            assert_eq!(start_run(&[valid, bad, valid]).map_err(|error| error.path).err(), Some(path.into()), "{bad:?}");
         }
         // The logs have an entry with the same index and term, but differ before it.
-        let error = typed(&[("1 1 3", "", "", Part::Runs), ("2 2 3", "", "", Part::Runs), plain])
+        let error = start_run(&[("1 1 3", "", "", Part::Runs), ("2 2 3", "", "", Part::Runs), valid])
             .map(|_| ())
             .expect_err("no run");
         assert_eq!(error.path, "starts[1].log");

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 pub enum News {
     /// Nothing has been found yet.
     Looks { events: u64, runs: u64 },
-    /// A run was found or shrunk.
+    /// A run with a violation was found, or was shrunk to a smaller one. Shrinking continues.
     Has(Counterexample),
     /// The run cannot be shrunk further.
     Done(Counterexample),
@@ -31,6 +31,7 @@ pub fn work(task: &Task, on_news: &mut dyn FnMut(News)) -> Result<(), LinkError>
         Report::Searching { events, runs } => on_news(News::Looks { events, runs }),
         Report::Shrinking(counterexample) => on_news(News::Has(counterexample)),
         Report::Shrunk(counterexample) => {
+            // `News::Done` also explains why the violation needs each of the run's actions, which takes a replay.
             let session =
                 Run::from_link(&counterexample.run).ok().flatten().and_then(|run| Session::from_run(run).ok());
             on_news(News::Done(Counterexample {

@@ -1,8 +1,9 @@
 //! Chooses the wording of a run in which the user has changed Raft's rules.
 //!
 //! A standard message, such as "a majority has the entry", can be false under a changed rule. `changed_rules.ftl` then
-//! has a *counterpart*, whose id is that of the message with `--` and a [`Suffix`]. A few suffixes depend on a setting
-//! or on the event instead. [`Phrases`](super::Phrases) carries the selection.
+//! has a *counterpart*, whose id is that of the message with `--` and a [`Suffix`]. For example, if the quorum sizes
+//! are changed, `callout-tally--quorum` replaces `callout-tally`. A few suffixes depend on a setting or on the event
+//! instead. [`Phrases`](super::Phrases) holds the [`Suffixes`] that apply to a run.
 
 use crate::explain::is_forced_timeout;
 use crate::raft::{ProtocolSettings, QUORUM, StateMachineRequest};
@@ -33,7 +34,8 @@ suffixes! {
     KeptVote = "kept-vote" if changed ["keep_vote_across_terms"];
     ByLength = "by-length" if changed ["longest_log_wins"];
     ByTerm = "by-term" if changed ["last_term_only"];
-    /// Voters compare logs. This is also selected in standard runs, because its message is false without that rule.
+    /// Voters compare logs, as they do in standard Raft. Here it is the counterpart that relies on the rule, so the
+    /// suffix is selected unless the rule is disabled.
     LogsCompared = "logs-compared";
     StrictlyNewer = "strictly-newer" if changed ["strictly_newer_log"];
     NoReset = "no-reset" if changed ["no_reset_on_append"];
@@ -47,7 +49,7 @@ suffixes! {
     Leases = "leases";
     /// The event belongs to a pre-vote, not to an election.
     PreVote = "pre-vote";
-    /// The event handles a read, which its heartbeats confirm.
+    /// The event handles a read, so the leader sends heartbeats to confirm that it still leads.
     Read = "read";
     /// A message or a command caused the event, so its heartbeats are not the periodic ones.
     Unscheduled = "unscheduled";
@@ -78,20 +80,21 @@ impl Suffixes {
 
     /// Also selects the suffixes for the event with this trace.
     pub fn in_step(self, trace: &[TraceEvent]) -> Self {
-        let has = |test: fn(TraceEventKind) -> bool| trace.iter().any(|event| test(event.what));
+        let any_event = |test: fn(TraceEventKind) -> bool| trace.iter().any(|event| test(event.what));
         let is_read = |kind| match kind {
             TraceEventKind::Command(Command::Ask { ask: StateMachineRequest::Read { .. }, .. }) => true,
             TraceEventKind::Delivered { summary, .. } => summary.kind.rpc() == Some("ReadIndex"),
             _ => false,
         };
-        let is_request = |kind| match kind {
+        // `RunNow` only brings forward an event that was already scheduled.
+        let is_unscheduled = |kind| match kind {
             TraceEventKind::Command(command) => !matches!(command, Command::RunNow { .. }),
             other => matches!(other, TraceEventKind::Delivered { .. }),
         };
         self.with(Suffix::Forced, is_forced_timeout(trace))
-            .with(Suffix::PreVote, has(|kind| matches!(kind, TraceEventKind::Note(note) if note.is_pre_vote())))
-            .with(Suffix::Read, has(is_read))
-            .with(Suffix::Unscheduled, has(is_request))
+            .with(Suffix::PreVote, any_event(|kind| matches!(kind, TraceEventKind::Note(note) if note.is_pre_vote())))
+            .with(Suffix::Read, any_event(is_read))
+            .with(Suffix::Unscheduled, any_event(is_unscheduled))
     }
 
     /// The id of the counterpart that replaces a message, if one exists.

@@ -22,6 +22,7 @@ impl Phrases<'_> {
         match kind {
             WorkKind::Sync => tr!(for self, "work-sync"),
             WorkKind::Apply if entries == 0 => tr!(for self, "work-apply", entries_word = self.terminology.entries),
+            // KRaft, the protocol that `pulls`, calls its entries records.
             WorkKind::Apply if self.terminology.pulls => tr!(for self, "work-apply-records", count = entries),
             WorkKind::Apply => tr!(for self, "work-apply-entries", count = entries),
             WorkKind::Snapshot => tr!(for self, "work-snapshot"),

@@ -14,6 +14,7 @@ use crate::{label, tr};
 impl Phrases<'_> {
     /// Describes an action, such as stalling the disk of node 2.
     pub fn action(self, action: &Action) -> Sentence {
+        // The name of the node that the action affects.
         let node = self.language.who(action.place());
         match *action {
             Action::Command(command) => self.language.command(&command),
@@ -43,12 +44,15 @@ impl Phrases<'_> {
     /// Describes what a note reports about the node `id`.
     pub fn extended_note(self, id: ReplicaId, note: ExtendedNote) -> Sentence {
         let node = self.language.who(id);
+        // With a count of 0, the phrase does not say how many entries the work covers.
+        let name_work = |work| self.work(work, 0);
         match note {
             ExtendedNote::LostUnsynced { synced_us, entries } => {
-                let message = match (entries, self.terminology.pulls) {
-                    (0, _) => "note-lost-unsynced",
-                    (_, false) => "note-lost-unsynced-entries",
-                    (_, true) => "note-lost-unsynced-records",
+                let is_kraft = self.terminology.pulls;
+                let message = match entries {
+                    0 => "note-lost-unsynced",
+                    _ if is_kraft => "note-lost-unsynced-records",
+                    _ => "note-lost-unsynced-entries",
                 };
                 tr!(for self, message, node = node, time = self.language.time(synced_us), count = entries)
             }
@@ -58,18 +62,18 @@ impl Phrases<'_> {
                 tr!(for self, message, node = node, work = work, duration = duration)
             }
             ExtendedNote::WorkFinished { work, duration_us } => {
-                let (work, duration) = (self.work(work, 0), self.duration(duration_us));
+                let (work, duration) = (name_work(work), self.duration(duration_us));
                 tr!(for self, "note-work-finished", node = node, work = work, duration = duration)
             }
             ExtendedNote::TaskQueued { work, from } => {
-                let work = self.work(work, 0);
+                let work = name_work(work);
                 match from.map(|sender| self.language.who(sender)) {
                     Some(from) => tr!(for self, "note-message-queued", node = node, work = work, from = from),
                     None => tr!(for self, "note-request-queued", node = node, work = work),
                 }
             }
             ExtendedNote::QueueFull { limit } => tr!(for self, "note-queue-full", node = node, limit = limit),
-            ExtendedNote::NodeBusy { work } => tr!(for self, "note-node-busy", node = node, work = self.work(work, 0)),
+            ExtendedNote::NodeBusy { work } => tr!(for self, "note-node-busy", node = node, work = name_work(work)),
             ExtendedNote::MessagesWithheld { messages } => {
                 tr!(for self, "note-withheld", node = node, count = messages)
             }
@@ -115,6 +119,7 @@ impl Phrases<'_> {
     /// Summarises a run: its protocol, its position and its number of actions.
     pub fn run(self, run: &Run) -> String {
         let message = if run.commands.is_empty() { "view-run" } else { "view-run-with-actions" };
-        label!(for self, message, protocol = self.terminology.protocol, event = run.position, count = run.commands.len())
+        let protocol = self.terminology.protocol;
+        label!(for self, message, protocol = protocol, event = run.position, count = run.commands.len())
     }
 }

@@ -5,7 +5,7 @@ use super::fluent;
 use crate::scenario::plain;
 use serde::Deserialize;
 
-/// The length to which text from outside is shortened in a message.
+/// The number of characters to which [`plain`] shortens untrusted text, such as a file name or a browser error.
 const DETAIL_LENGTH_MAX: usize = 300;
 
 /// A browser operation that failed or was incomplete. The scripts in `www/bridge` send it as JSON.
@@ -46,15 +46,15 @@ pub enum Failure {
     Walkthrough(String),
     /// These parameters of the URL had no effect.
     IgnoredParameters(String),
-    /// The log reader is neither cached nor reachable.
+    /// The worker that imports logs is not cached and cannot be downloaded.
     LogReaderUnavailable,
     /// The exported diagram is too long for Mermaid. It would fit if it ended at this second, if any.
     DiagramTooLong(Option<String>),
     /// The solution of an assigned challenge could not be saved to browser storage.
     SolutionNotSaved,
-    /// The solution of an assigned challenge does not fit into a result.
+    /// The solution of an assigned challenge is too long for the result that the student hands in.
     SolutionTooLong,
-    /// The URL asks for the view of a node that the run does not have, as this sentence says.
+    /// The URL asks for the view of a node that the run does not have. The string is the complete message.
     UnknownNode(String),
     /// A saved HTML file is truncated.
     SavedFileIncomplete,
@@ -62,12 +62,12 @@ pub enum Failure {
     SavedFileDamaged,
     /// The HTML file is Raftwerk without any content.
     SavedFileEmpty,
-    /// A browser's snapshot of the page, whose address has no link.
+    /// The file is a browser's snapshot of the page (MHTML), and the URL that it records is not a Raftwerk link.
     SavedFileSnapshot,
     SavedFileTooLarge,
     /// A saved HTML file was opened together with other files.
     SavedFileNotAlone,
-    /// The address has opened an earlier state of the saved run with this id.
+    /// The URL has opened an earlier state of the saved run with this id.
     EarlierState(String),
 }
 

@@ -23,6 +23,8 @@ pub(super) struct LanguageSource {
     embedded: Option<Wording>,
 }
 
+/// Takes the names of a language's Fluent files once, and defines both ways to load them: the list `FILES` for
+/// downloading, and the macro `embed!` for compiling them in.
 macro_rules! files {
     ($($file:literal),*) => {
         /// The files in the folder of each language. The last is the text of the first lesson.
@@ -94,7 +96,7 @@ pub(super) const PACKAGE: &str = "package";
 /// The number of bundles: one for each language, then the package's.
 pub(super) const BUNDLE_COUNT: usize = LANGUAGES.len() + 1;
 
-/// The n-th marker represents the n-th argument.
+/// Unicode private-use characters. While Fluent formats a message, the n-th of them stands in for the n-th argument.
 const MARKERS: RangeInclusive<char> = '\u{e000}'..='\u{e0ff}';
 
 /// Encloses the `key:text` of a glossary term.
@@ -229,14 +231,15 @@ fn bundle(index: usize) -> &'static FluentBundle<FluentResource> {
     static BUNDLES: [OnceLock<FluentBundle<FluentResource>>; BUNDLE_COUNT] = [const { OnceLock::new() }; BUNDLE_COUNT];
     BUNDLES[index].get_or_init(|| match LANGUAGES.get(index) {
         Some(language) => {
+            // The last file is the first lesson, which is not Fluent.
             parse(language.code, wording(index).and_then(<[_]>::split_last).map_or(&[], |(_, messages)| messages))
         }
         None => parse("en", &[include_str!("package.ftl")]),
     })
 }
 
-/// Formats a message in a language, or in English if that lacks it. If a run's changed `suffixes` have their own version
-/// of the message, that is used instead.
+/// Formats a message in a language, or in English if that lacks it. `suffixes` may select another version of the
+/// message, which is worded for a run with changed rules.
 fn resolve(code: &str, suffixes: Suffixes, id: &str, arguments: Option<&FluentArgs<'_>>) -> Cow<'static, str> {
     let text = [bundle_index(code), FALLBACK_INDEX].into_iter().map(bundle).find_map(|bundle| {
         let mut errors = Vec::new();
@@ -285,7 +288,7 @@ pub(super) fn format_with_rules(code: &str, suffixes: Suffixes, id: &str, argume
         }
     }
     let text = resolve(code, suffixes, id, Some(&values));
-    // The markers come in pairs, so every second section is a glossary term.
+    // Glossary markers come in pairs, so every second section is a `key:text`, which becomes a link to the glossary.
     let sections = text.split(GLOSSARY_MARKER).enumerate().map(|(position, section)| match section.split_once(':') {
         Some((key, text))
             if position % 2 == 1

@@ -61,7 +61,7 @@ pub trait Traces {
     /// The label of a message in flight; empty if its symbol is sufficient.
     fn on_message(&self, message: &trace::Message) -> &'static str;
 
-    /// Reports how much of a file was understood, and how many events were reordered.
+    /// Reports how many events and nodes were found in a file, and how many lines were not understood.
     fn understood(&self, trace: &trace::Trace) -> String;
 
     /// Names a line of a file: `Line 214`.
@@ -258,8 +258,8 @@ pub trait Details {
     /// Describes the rate of a clock.
     fn clock(&self, rate_ppm: u32) -> String;
 
-    /// Describes the state of a link. `is_cut` means that the link itself is blocked, and `is_blocked` that a partition
-    /// blocks it.
+    /// Describes the state of a link. `is_cut` means that this one link has been disconnected, and `is_blocked` that
+    /// its ends are on different sides of a partition.
     fn link_state(&self, is_cut: bool, is_blocked: bool) -> &'static str;
 
     /// Reports that a message was lost.

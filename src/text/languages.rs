@@ -40,6 +40,8 @@ pub struct LanguageInfo {
 }
 
 static LOCALES: [Locale; LANGUAGES.len()] = {
+    // Iterators are not available in constants, so this array and the next start with placeholders that a loop
+    // replaces.
     let (mut locales, mut index) = ([Locale::standard(""); LANGUAGES.len()], 0);
     while index < locales.len() {
         locales[index] = Locale::standard(LANGUAGES[index].code);

@@ -17,14 +17,18 @@ pub enum LegendSymbol {
     Question,
     /// A response.
     Answer,
+    /// A message that carries entries.
     Entries,
     Heartbeat,
+    /// A lost message.
     Lost,
+    /// A message that waits until the user releases it.
     Held,
     /// A committed entry.
     Done,
     /// An uncommitted entry.
     NotDone,
+    /// An entry that the leader has and this node lacks.
     Missing,
     /// A conflicting entry.
     WillBeCut,
@@ -45,6 +49,7 @@ pub enum LegendSymbol {
     Ahead,
     /// A safety violation.
     Broken,
+    /// The colours that distinguish terms.
     Terms,
 }
 

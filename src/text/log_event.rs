@@ -1,19 +1,21 @@
 //! Describes one event from the logs of a real cluster in a localised sentence, such as a node's timeout or vote.
 
+use super::catalogue::selectable;
 use super::language::Language;
-use super::sentence::{Part, Referent, Sentence};
+use super::sentence::{Referent, Sentence};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::tr;
 use crate::trace::{Event, EventKind, Kind, Note};
 
 /// A node, which is replaced with its name from the log when the sentence is shown.
 pub(crate) fn node(id: ReplicaId) -> Sentence {
-    Part::Thing(Referent::Nodes(ReplicaSet::only(id)), id.to_string().into()).into()
+    selectable(Referent::Nodes(ReplicaSet::only(id)), id.to_string())
 }
 
 /// Describes an event. `term_word` is the protocol's word for a term.
 #[deny(clippy::wildcard_enum_match_arm)]
 pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) -> Sentence {
+    // Formats a message with the event's node as `$node`, and any further arguments.
     macro_rules! event {
         ($id:tt $($arguments:tt)*) => { tr!(in language, $id, node = node(event.node) $($arguments)*) };
     }
@@ -44,6 +46,7 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
             Note::LogLost { commit, last } => event!("trace-event-log-lost", commit = commit, last = last),
             Note::NoLeader => event!("trace-event-no-leader"),
             Note::ElectionAborted { .. } => event!("trace-event-aborts"),
+            // The log may be missing lines here.
             Note::Gap => event!("trace-event-gap"),
             Note::Follows => event!("trace-event-has-leader"),
             Note::NewerTerm(_) => event!("trace-event-newer-term"),
@@ -51,15 +54,18 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
             Note::TransferFailed => event!("trace-event-transfer-failed"),
             Note::ForcedNewCluster => event!("trace-event-forced"),
             Note::Pause { .. } => event!("trace-event-pause"),
+            // The application has logged a change of leader, which is described like any other change of state.
             Note::Announced => describe(language, term_word, &Event { what: EventKind::State, ..event.clone() }),
             _ => unreachable!("the note has no sentence"),
         },
+        // A message from a node to itself stands for its own vote or its own copy of the entries.
         EventKind::Send(ref message) | EventKind::Receive(ref message) if message.from == message.to => {
             match message.kind {
                 Kind::Vote | Kind::PreVote => event!("trace-event-own-vote"),
                 Kind::Append | Kind::Heartbeat | Kind::Snapshot => event!("trace-event-own-entries"),
             }
         }
+        // A line may reveal only part of the node's state, so describe the most specific part that is known.
         EventKind::State => match (state.role, state.term, state.leader) {
             (Some(RoleKind::Leader), Some(term), _) => event!("trace-event-leads", term = term_name(term)),
             (Some(RoleKind::Leader), None, _) => event!("trace-event-is-leader"),

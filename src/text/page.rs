@@ -30,9 +30,9 @@ pub struct ChangeContext {
     pub late: Option<ReplicaId>,
     /// The newest entry in the node's log, if a client wrote it.
     pub write: Option<Write>,
-    /// Whether another entry is committed at the same index, so that the node will lose its entry.
+    /// Whether the node will lose its newest entry, because another entry is committed at the same index.
     pub is_in_vain: bool,
-    /// Whether that entry changes the voters.
+    /// Whether the node's newest entry changes the voters.
     pub has_new_voters: bool,
     /// Whether all nodes can reach each other.
     pub is_whole: bool,
@@ -65,7 +65,8 @@ pub trait PageTexts {
     /// Describes a partition by the nodes on each side.
     fn water(&self, sides: &[ReplicaSet]) -> Sentence;
 
-    /// Names the sender and the receiver of a message. It replaces the reason if that is no longer known.
+    /// Names the sender and the receiver of a message. The page shows this if it no longer knows why the message was
+    /// sent.
     fn sender_and_receiver(&self, from: ReplicaId, to: ReplicaId) -> Sentence;
 
     /// The label of a button that navigates to a node: `To node 3`.
@@ -111,7 +112,7 @@ pub trait PageTexts {
     /// Describes an invalid shared link: a heading, and the remedy.
     fn bad_link(&self, error: &LinkError) -> (&'static str, String);
 
-    /// The name of a link: `link from node 1 to node 2`.
+    /// The name of a network link: `link from node 1 to node 2`.
     fn link(&self, from: ReplicaId, to: ReplicaId) -> Sentence;
 
     /// The label of the action that swaps the arrival times of two messages. `other` is the name of the other message.

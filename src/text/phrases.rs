@@ -3,10 +3,11 @@
 //!
 //! This file has the selectable names of nodes, terms and entries, and a few shared sentences about elections.
 
+use super::catalogue::selectable;
 use super::changed_rules::Suffixes;
 use super::fluent::{Argument, format_with_rules};
 use super::language::Language;
-use super::sentence::{Part, Referent, Sentence};
+use super::sentence::{Referent, Sentence};
 use super::terminology::Terminology;
 use crate::raft::ReplicaSet;
 use crate::sim::Sim;
@@ -16,6 +17,7 @@ use crate::{label, tr};
 pub struct Phrases<'a> {
     pub language: &'a dyn Language,
     pub terminology: &'a Terminology,
+    /// Selects the wording for the run's changed rules.
     pub(super) suffixes: Suffixes,
 }
 
@@ -39,7 +41,7 @@ impl<'a> Phrases<'a> {
         let numbers = set.iter().map(|id| id.to_string());
         let list = numbers.reduce(|list, next| label!(for self, "answer-list", list = list, next = next));
         let text = label!(for self, "answer-nodes", count = set.len(), list = list.unwrap_or_default());
-        Part::Thing(Referent::Nodes(set), text.into()).into()
+        selectable(Referent::Nodes(set), text)
     }
 
     /// Like [`nodes`](Self::nodes), with "and" before the last one.
@@ -48,19 +50,17 @@ impl<'a> Phrases<'a> {
         let last = numbers.pop().unwrap_or_default();
         let others = numbers.into_iter().reduce(|list, next| label!(for self, "name-list", list = list, next = next));
         let text = others.map(|others| label!(for self, "name-nodes", others = others, last = last));
-        text.map_or_else(|| self.nodes(set), |text| Part::Thing(Referent::Nodes(set), text.into()).into())
+        text.map_or_else(|| self.nodes(set), |text| selectable(Referent::Nodes(set), text))
     }
 
     pub fn term(self, term: u32) -> Sentence {
-        Part::Thing(Referent::Term(term), format!("{} {term}", self.terminology.epoch).into()).into()
+        selectable(Referent::Term(term), format!("{} {term}", self.terminology.epoch))
     }
 
+    /// Names the entry at an offset. Offset 4 is `entry 5` in Raft, and `record 4` in KRaft.
     pub fn entry(self, offset: u64) -> Sentence {
-        Part::Thing(
-            Referent::Entry(offset),
-            format!("{} {}", self.terminology.entry, self.terminology.number(offset)).into(),
-        )
-        .into()
+        let name = format!("{} {}", self.terminology.entry, self.terminology.number(offset));
+        selectable(Referent::Entry(offset), name)
     }
 
     /// A message whose only arguments are `$nodes` and their `$count`.
@@ -74,6 +74,7 @@ impl<'a> Phrases<'a> {
         all.reduce(|first, second| tr!(for self, "answer-join", first = first, second = second)).unwrap_or_default()
     }
 
+    /// The headline during a pre-vote, in which the leading candidate has `votes` of the `need` that make a quorum.
     pub fn pre_vote(self, candidates: ReplicaSet, votes: u32, need: u32) -> Sentence {
         let (nodes, count) = (self.nodes(candidates), candidates.len());
         tr!(for self, "headline-pre-vote", nodes = nodes, count = count, votes = votes, need = need).capital()

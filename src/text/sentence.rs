@@ -69,6 +69,7 @@ pub struct Sentence {
 #[macro_export]
 macro_rules! says {
     ($template:literal $(, $part:expr)* $(,)?) => {{
+        // The right-hand side counts the arguments: it adds 1 for each, without evaluating it.
         const { assert!($crate::text::holes($template) == 0 $(+ { let _ = stringify!($part); 1 })*) };
         $crate::text::Sentence::of($template, [$($crate::text::Sentence::from($part)),*])
     }};
@@ -162,13 +163,12 @@ impl Part {
     #[must_use]
     pub fn shown(&self, names: &[String]) -> Cow<'_, str> {
         match self {
-            Self::Words(text) => Cow::Borrowed(text),
             Self::Thing(Referent::Nodes(ids), text) => {
                 let name = |id: ReplicaId| names.get(id.index()).filter(|name| !name.is_empty()).map(String::as_str);
                 let named: Option<Vec<&str>> = ids.iter().map(name).collect();
                 named.filter(|named| !named.is_empty()).map_or(Cow::Borrowed(text), |named| named.join(", ").into())
             }
-            Self::Thing(_, text) => Cow::Borrowed(text),
+            Self::Words(text) | Self::Thing(_, text) => Cow::Borrowed(text),
         }
     }
 }
@@ -211,14 +211,14 @@ mod tests {
     }
 
     #[test]
-    fn things_stand_where_the_template_has_room_for_them() {
+    fn arguments_replace_the_placeholders() {
         let sentence = says!("{} votes for {}: {} of {}.", Sentence::from(node(0)).capital(), node(2), 2_u8, "three");
         assert_eq!(sentence.plain(&[]), "Node 1 votes for node 3: 2 of three.");
         assert_eq!(sentence.parts.len(), 4, "words that follow each other are one part: {sentence:?}");
     }
 
     #[test]
-    fn names_take_the_place_of_numbers_and_of_nothing_else() {
+    fn custom_names_replace_only_node_subjects() {
         let names = ["S1", "", "node 1"].map(str::to_owned);
         let both = Part::Thing(Referent::Nodes(ReplicaSet(0b101)), "nodes 1 and 3".into());
         let sentence = says!("{}, {}, {} and “node 1”", node(0), node(1), both);
@@ -231,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn the_source_is_the_first_that_there_is() {
+    fn joined_sentences_keep_the_first_reference() {
         assert_eq!(says!("a").and(says!(" b").by("§1")).and(says!(" c").by("§2")).reference, "§1");
     }
 }

@@ -1,4 +1,5 @@
-//! Text that the npm package and the `raftwerk` command print for other programs, and that therefore never changes.
+//! Text that the npm package and the `raftwerk` command print for other programs, and that therefore never changes. It
+//! is formatted in [`PACKAGE`], a pseudo-language with frozen English wording.
 
 use super::fluent::{PACKAGE, format};
 use crate::trace::Import;

@@ -16,7 +16,7 @@ pub struct Terminology {
     pub place: &'static str,
     /// The position of the first entry: offsets count from 0, indexes from 1.
     pub first: u64,
-    /// Whether followers fetch entries from the leader. Otherwise the leader sends them.
+    /// Whether followers fetch entries from the leader, as in KRaft. In Raft, the leader sends them.
     pub pulls: bool,
     /// The section or KIP that explains how entries are committed.
     pub source: &'static str,

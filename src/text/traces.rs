@@ -1,16 +1,17 @@
 //! Localised text about the logs imported from a real cluster, mainly the violations of Raft that the log checker finds
 //! in them. It implements [`Traces`] with the messages in `trace.ftl`.
 
-use super::catalogue::Localized;
+use super::catalogue::{Localized, selectable};
 use super::fluent;
 use super::language::{Language, Traces};
 use super::log_event::{describe, node, rpc_name};
-use super::sentence::{Part, Referent, Sentence};
+use super::sentence::{Referent, Sentence};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::{Event, Fault, FaultKind, Message, Trace};
 use crate::{label, tr};
 
 fn violation(language: &dyn Language, fault: &Fault) -> Sentence {
+    // Formats a message with the offending node as `$node`, and any further arguments.
     macro_rules! fault {
         ($id:literal $($arguments:tt)*) => { tr!(in language, $id, node = node(fault.node) $($arguments)*) };
     }
@@ -25,10 +26,12 @@ fn violation(language: &dyn Language, fault: &Fault) -> Sentence {
         }
         FaultKind::SecondLeader { term, first } => fault!("trace-fault-second-leader", term = term, peer = node(first)),
         FaultKind::TermFell { from, to } => fault!("trace-fault-term-fell", from = from, to = to),
+        // The node stayed in `term` after it received a message with the higher term `told`.
         FaultKind::IgnoredTerm { told, term } => fault!("trace-fault-ignored-term", told = told, term = term),
         FaultKind::ObeyedOldLeader { old, term } => fault!("trace-fault-old-leader", old = old, term = term),
         FaultKind::TookWithoutMatch { index } => fault!("trace-fault-no-match", index = index),
         FaultKind::CutLog { from, to } => fault!("trace-fault-cut-log", from = from, to = to),
+        // The node's log is known to match the leader's only up to the index `agrees`.
         FaultKind::CommittedTooFar { index, agrees } => {
             fault!("trace-fault-commit-too-far", index = index, agrees = agrees)
         }
@@ -64,15 +67,16 @@ const fn rule_id(kind: FaultKind) -> &'static str {
         FaultKind::CommittedOldTerm { .. } => "trace-rule-current-term",
         FaultKind::CommittedWithoutMajority { .. } => "trace-rule-commit",
         FaultKind::CommittedOther { .. } => "trace-rule-durable",
-        FaultKind::ForgotTerm { .. } => "trace-rule-persist",
-        FaultKind::ForgotVote { .. } => "trace-rule-persist",
-        FaultKind::ForgotLog { .. } => "trace-rule-persist",
+        FaultKind::ForgotTerm { .. } | FaultKind::ForgotVote { .. } | FaultKind::ForgotLog { .. } => {
+            "trace-rule-persist"
+        }
         FaultKind::AppliedOutOfOrder { .. } => "trace-rule-apply-order",
         FaultKind::AppliedTooEarly { .. } => "trace-rule-apply-committed",
     }
 }
 
 impl<L: Localized> Traces for L {
+    /// Describes a violation.
     fn wrong(&self, fault: &Fault) -> Sentence {
         violation(self, fault)
     }
@@ -81,20 +85,23 @@ impl<L: Localized> Traces for L {
         fluent::constant(self.code(), rule_id(kind))
     }
 
+    /// Describes an event.
     fn happened(&self, event: &Event) -> Sentence {
         describe(self, &label!(in self, "trace-term"), event)
     }
 
     fn new_voters(&self, leader: ReplicaId, voters: ReplicaSet) -> Sentence {
         let numbers: Vec<String> = voters.iter().map(|id| id.to_string()).collect();
-        let voters = Part::Thing(Referent::Nodes(voters), numbers.join(", ").into());
+        let voters = selectable(Referent::Nodes(voters), numbers.join(", "));
         tr!(in self, "trace-event-new-voters", node = node(leader), voters = voters)
     }
 
+    /// The label of a message in flight.
     fn on_message(&self, message: &Message) -> &'static str {
         rpc_name(message.kind)
     }
 
+    /// Reports how many events and nodes were found, and how many lines were not understood.
     fn understood(&self, trace: &Trace) -> String {
         let (events, nodes) = (trace.events.len(), trace.names.len());
         let (unread_lines, _) = trace.unread;

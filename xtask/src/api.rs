@@ -18,7 +18,8 @@ const MERGED_CRATES: [&str; 2] = ["core", "trace"];
 pub(crate) fn check() -> Result<()> {
     ensure!(
         output(command("git").args(["cat-file", "-e", &format!("{BASELINE}^{{tree}}")])).is_some(),
-        "the API check needs a Git clone that contains commit {BASELINE}; in a shallow clone, run `git fetch --unshallow`"
+        "the API check needs a Git clone that contains commit {BASELINE}; \
+         in a shallow clone, run `git fetch --unshallow`"
     );
     let program = semver_checks()?.join("cargo-semver-checks");
     step("Rust API", || {
@@ -41,7 +42,7 @@ fn copy_baseline() -> Result<PathBuf> {
     Ok(directory)
 }
 
-/// Includes uncommitted changes.
+/// Copies the working tree, including uncommitted changes. [`Site`] serves only as a set of files in memory.
 fn copy_checkout() -> Result<PathBuf> {
     let names = output(command("git").args(["ls-files", "-z", "--cached", "--others", "--exclude-standard"]));
     let mut checkout = Site::default();
@@ -66,7 +67,8 @@ fn merge_crates(workspace: &Path) -> Result<()> {
             fs_err::write(&manifest, add_dependencies(&fs_err::read_to_string(&manifest)?, &merged_manifest))?;
             fs_err::write(&library, mount_modules(&fs_err::read_to_string(&library)?, name))?;
         }
-        // The mounted modules import their former names from `crate::compat`, which is now the library's.
+        // A crate keeps the old names of renamed items in its `crate::compat`. After the merge, that path means the
+        // library's module, which must therefore export those names too.
         if directory.join("src/compat.rs").is_file() {
             let compat = workspace.join("src/compat/mod.rs");
             let path = format!("../../crates/{name}/src/compat.rs");
@@ -77,7 +79,8 @@ fn merge_crates(workspace: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Turns each module that the library re-exports from a crate into a module of its own, with the same attribute.
+/// Rewrites the source of `lib.rs`, so that `pub use raftwerk_core::hunt;` becomes `#[path = "…"] pub mod hunt;`. A
+/// `#[doc(hidden)]` above a re-export is repeated for each of its modules.
 fn mount_modules(library: &str, crate_name: &str) -> String {
     let re_export = format!("pub use raftwerk_{crate_name}::");
     let (mut mounted, mut attribute) = (String::new(), "");
@@ -99,7 +102,8 @@ fn mount_modules(library: &str, crate_name: &str) -> String {
     mounted
 }
 
-/// Shared dependencies come from the workspace, so their lines are equal in both manifests.
+/// Adds the dependencies of `other_manifest` that `manifest` lacks. Comparing lines is enough, because both inherit
+/// their shared dependencies from the workspace.
 fn add_dependencies(manifest: &str, other_manifest: &str) -> String {
     const HEADING: &str = "[dependencies]";
     fn dependencies(manifest: &str) -> Vec<&str> {

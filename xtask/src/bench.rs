@@ -46,9 +46,9 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
         ensure!(built.is_dir(), "{} is missing; run `cargo xtask dist` and `package` there", built.display());
     }
     if !options.no_build {
-        package(false)?;
+        package(/* quick */ false)?;
         if options.part != Some(Part::Events) {
-            release_site(None)?;
+            release_site(/* base_url */ None)?;
         }
     }
     if wants(Part::Events) {

@@ -13,6 +13,7 @@ pub(crate) struct Program {
     pub(crate) name: &'static str,
     pub(crate) variable: &'static str,
     pub(crate) candidates: &'static [&'static str],
+    /// The Debian packages to install if the program is missing.
     pub(crate) packages: &'static [&'static str],
 }
 
@@ -33,7 +34,7 @@ pub(crate) const CHROME: Program = Program {
     packages: &["chromium", "fonts-liberation"],
 };
 
-/// The same engine without the browser's own windows, which opens a page in less than half the time.
+/// Chromium without its user interface. It opens a page in less than half the time.
 const HEADLESS_SHELL: Program = Program {
     name: "Chromium's headless shell",
     variable: "HEADLESS_SHELL_PATH",
@@ -98,7 +99,7 @@ pub(crate) fn set_up_other_engines() -> Result<()> {
     Ok(())
 }
 
-/// Installs a Chinese font where fontconfig finds none, because the layout of missing glyphs says nothing.
+/// Installs a Chinese font if fontconfig finds none. Without it, layout tests would measure placeholder boxes.
 fn set_up_chinese_font() {
     if output(command("fc-list").arg(":lang=zh")).is_some_and(|fonts| fonts.is_empty())
         && let Err(error) = apt_install(&["fonts-wqy-microhei"])
@@ -119,7 +120,7 @@ pub(crate) fn node() -> Result<Command> {
 pub(crate) fn node_test(name: Option<&str>) -> Result<Command> {
     let mut node = node()?;
     set_up_chinese_font();
-    // It is optional, and an explicit CHROME_PATH selects the browser under test.
+    // Prefer the faster headless shell if it is available, unless the user has chosen a browser with CHROME_PATH.
     if env::var_os(CHROME.variable).is_none()
         && let Ok(shell) = HEADLESS_SHELL.require()
     {

@@ -1,4 +1,5 @@
-//! Builds the static site and the npm package.
+//! Builds the static site and the npm package. A *quick* build, with the Cargo profile `quick`, is for development and
+//! tests. A *release* build, with the profile `web`, is optimised for publishing.
 
 use crate::process::{cargo, command, empty_directory, root, run, step, target_dir};
 use crate::toolchain::{Toolchain, compiler};
@@ -10,7 +11,7 @@ use std::path::PathBuf;
 /// The version of everything that is published.
 pub(crate) const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// Files that are copied into the npm package unchanged.
+/// Files that are copied into the npm package, with their links pointing to the published documents.
 const PACKAGE_TEXTS: [&str; 3] = ["LICENSE-MIT", "LICENSE-APACHE", "CHANGELOG.md"];
 
 /// The directory of the quick or the release site.
@@ -23,8 +24,8 @@ pub(crate) fn quick_site() -> Result<PathBuf> {
     let compiler = compiler("quick")?;
     step("building the page (quick)", || {
         let mut site = Recipe { root: &root(), compiler: &compiler, minify: None, is_for_editing: false }.build()?;
-        site.finish(None)?;
-        let directory = empty_directory(site_dir(true))?;
+        site.finish(/* base_url */ None)?;
+        let directory = empty_directory(site_dir(/* quick */ true))?;
         site.write(&directory)?;
         Ok(directory)
     })
@@ -33,14 +34,14 @@ pub(crate) fn quick_site() -> Result<PathBuf> {
 /// Builds the optimised site and returns its directory.
 pub(crate) fn release_site(base_url: Option<&str>) -> Result<PathBuf> {
     let compiler = compiler("web")?;
-    let dist = site_dir(false);
+    let dist = site_dir(/* quick */ false);
     step("building the page (release)", || {
         let recipe = Recipe { root: &root(), compiler: &compiler, minify: Some(minify), is_for_editing: false };
         let mut site = recipe.build()?;
         site.finish(base_url)?;
         site.compress()?;
         site.write(&empty_directory(dist.clone())?)?;
-        // Node.js has the reference encoder, which spares every `serve` the compilation of another.
+        // Node.js has a Brotli encoder built in. A Rust one would have to be compiled even for `cargo xtask serve`.
         run(command("node").arg("tools/brotli.mjs").arg(&dist))
     })?;
     Ok(dist)
@@ -63,7 +64,7 @@ pub(crate) fn trunk_site() -> Result<PathBuf> {
     step("building the page with Trunk", || {
         // `--offline` stops Trunk from downloading its own tools, but it applies to Cargo too.
         run(cargo().args(["fetch", "--locked", "--quiet"]))?;
-        run(toolchain.command("trunk", true).args(["build", "--offline", "--log", "warn", "--dist"]).arg(&directory))
+        run(toolchain.command("trunk").args(["build", "--offline", "--log", "warn", "--dist"]).arg(&directory))
     })?;
     Ok(directory)
 }
@@ -77,9 +78,8 @@ pub(crate) fn package(quick: bool) -> Result<()> {
             package.files.insert(name, String::from_utf8(content)?.replace("VERSION", VERSION).into_bytes());
         }
         for name in PACKAGE_TEXTS {
-            package
-                .files
-                .insert(name.into(), with_published_links(&fs_err::read_to_string(root().join(name))?).into_bytes());
+            let text = with_published_links(&fs_err::read_to_string(root().join(name))?);
+            package.files.insert(name.into(), text.into_bytes());
         }
         for (name, content) in package_docs(&root())?.files {
             package.files.insert(format!("docs/{name}"), content);

@@ -48,7 +48,7 @@ fn rust() -> Result<()> {
         }),
         step("Clippy, wasm", || {
             let targets = ["--target", TARGET, "--features", "api,page", "--lib", "--bins", "--test", "web"];
-            let mut command = Toolchain::new(&[])?.command("cargo", true);
+            let mut command = Toolchain::new(&[])?.command("cargo");
             run(command.args(["clippy", "--quiet", "--keep-going"]).args(targets).args(DENY_WARNINGS))
         }),
         step("docs", || {
@@ -63,6 +63,7 @@ fn rust() -> Result<()> {
     ])
 }
 
+/// Checks that a crate outside the main workspace still compiles.
 fn separate_workspace(directory: &str) -> Result<()> {
     step(&format!("{directory} compiles"), || {
         run(cargo()

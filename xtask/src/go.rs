@@ -1,4 +1,5 @@
-//! The Go files: the lab recorder and the stand-in against which it is tested.
+//! Finds Go and formats the Go sources. `cli/recorder` records the RPCs of a student's MIT 6.5840 Raft lab for Raftwerk
+//! to check, and `tests/recorder` is a stand-in for that lab, in which the recorder is tested.
 
 use crate::browsers::Program;
 use crate::process::{command, output, run, step};
@@ -25,7 +26,7 @@ pub(crate) fn format() -> Result<()> {
     run(gofmt()?.arg("-w").args(SOURCES))
 }
 
-/// `go vet` needs the recorder inside the stand-in, so it is part of the tests.
+/// Checks only the formatting. The tests run `go vet`, because the recorder compiles only inside a lab.
 pub(crate) fn check_format() -> Result<()> {
     step("gofmt", || {
         let files = output(gofmt()?.arg("-l").args(SOURCES)).context("a file is not valid Go")?;

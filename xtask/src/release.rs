@@ -31,13 +31,14 @@ If `cargo xtask check` and `cargo xtask test` pass on this commit, run `git tag 
     Ok(())
 }
 
-/// The target directory for all copies of the workspace. In the checkout's own, Cargo would confuse a copy's crates
-/// with the checkout's.
+/// The target directory for builds of copies of the workspace. If they shared the checkout's target directory, Cargo
+/// would confuse their crates with the checkout's.
 fn install_target_dir() -> PathBuf {
     target_dir().join("install")
 }
 
-/// Installs the contents of `release/` and the current commit outside the checkout, and uses each installation.
+/// Installs the contents of `release/` and the current commit outside the checkout, and tests each installation. `name`
+/// limits the tests to those that match it.
 pub(crate) fn test_install(name: Option<&str>) -> Result<()> {
     let mut node = node_test(name)?;
     node.arg("tests/install/install.test.mjs").env("RAFTWERK_TRUNK_SITE", trunk_site()?);
@@ -46,8 +47,8 @@ pub(crate) fn test_install(name: Option<&str>) -> Result<()> {
 
 /// Fills `release/`.
 pub(crate) fn build_packages() -> Result<()> {
-    let dist = release_site(None)?;
-    package(false)?;
+    let dist = release_site(/* base_url */ None)?;
+    package(/* quick */ false)?;
     let release = empty_directory(root().join("release"))?;
     let tar = |name: &str, directory: &Path, member: &str| {
         run(command("tar")
@@ -87,7 +88,8 @@ pub(crate) fn build_packages() -> Result<()> {
     })
 }
 
-/// The tracked files, with the built page inside the command's crate and the licences inside each crate.
+/// A copy of the tracked files, with the built page inside the CLI crate and the licences inside each crate. [`Site`]
+/// serves only as a set of files in memory.
 fn publishable_workspace(dist: &Path) -> Result<Site> {
     let tracked = output(command("git").args(["ls-files", "-z"])).context("a release needs a Git checkout")?;
     let mut workspace = Site::default();
@@ -97,8 +99,9 @@ fn publishable_workspace(dist: &Path) -> Result<Site> {
 
     let page = Site::read(dist)?.files.into_iter().filter(|(name, _)| !name.ends_with(".gz") && !name.ends_with(".br"));
     workspace.files.extend(page.map(|(name, content)| (format!("cli/page/{name}"), content)));
-    // The command packs this file itself.
+    // The CLI generates the single-file version of the site from the other files.
     workspace.files.remove(&format!("cli/page/{SINGLE_FILE}"));
+    // The published crate contains the built page, so installing it must not build the page again.
     workspace.replace("cli/Cargo.toml", "default = [\"build-page\"]", "default = []")?;
 
     for directory in ["cli", "crates/core", "crates/engine", "crates/site", "crates/trace"] {

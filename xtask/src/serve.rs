@@ -12,9 +12,11 @@ use walkdir::WalkDir;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 
-/// A site whose pages to read and single file are added when they are first requested, so that no rebuild waits for them.
+/// A built site. The manual, the lessons' articles and the single-file version of the site are added only when a
+/// missing file is requested, so that no rebuild waits for them.
 struct Served {
     site: Site,
+    /// The same content, in the form that the server takes.
     files: Files,
 }
 
@@ -23,6 +25,7 @@ impl Served {
         Self { files: site.clone().into(), site }
     }
 
+    /// All files of the site, after generating the one at `path` if necessary.
     fn files_for(&mut self, path: &str) -> Result<Files> {
         let name = path.trim_start_matches('/');
         if !name.is_empty() && !self.site.files.contains_key(name) {
@@ -44,6 +47,7 @@ struct Build {
 }
 
 impl Build {
+    /// Rebuilds the site if a source file has changed.
     fn refresh(&mut self) {
         let entries = SOURCES.iter().flat_map(|path| WalkDir::new(root().join(path)).sort_by_file_name()).flatten();
         let sources: Vec<_> = entries

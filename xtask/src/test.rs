@@ -20,7 +20,7 @@ use std::{env, thread};
 /// every test is in one of them.
 const QUICK_TESTS: &str = r"\[quick\]";
 
-/// See `tests/common/seeds.rs`.
+/// The environment variable that sets how many seeds the randomised tests try. See `tests/common/seeds.rs`.
 const SEEDS: &str = "RAFTWERK_SEEDS";
 
 #[derive(Args)]
@@ -91,7 +91,7 @@ pub(crate) fn test(options: &Options) -> Result<()> {
         }
         Some(Part::Hosting) => {
             if !options.no_build {
-                release_site(None)?;
+                release_site(/* base_url */ None)?;
             }
             step("hosting tests", || run(node_test(name)?.arg("tests/install/hosting.test.mjs")))
         }
@@ -100,9 +100,9 @@ pub(crate) fn test(options: &Options) -> Result<()> {
 
 /// The native tests with a sample of their cases, and the tagged Node.js tests. Needs only Rust, Node.js and Chromium.
 fn quick_tier(options: &Options) -> Result<()> {
-    // Anything that may ask a question comes before the long steps.
+    // Set up the browser and the wasm toolchain before the long steps, because installing them may prompt the user.
     let mut node = browser_tests(Some(QUICK_TESTS), !options.release)?;
-    // Most files start a browser, even if none of their tests is selected.
+    // Pass only the files that contain `[quick]`, because most files start a browser even if no test is selected.
     node.args(options.paths()?.iter().filter(|path| file_contains(path, &QUICK_TESTS.replace('\\', ""))));
     Toolchain::new(&[])?;
     in_parallel(|| build(options).and_then(|()| step("quick browser and package tests", || run(&mut node))), native)
@@ -111,20 +111,21 @@ fn quick_tier(options: &Options) -> Result<()> {
 /// Everything that the quick tier leaves out.
 fn full_tier(options: &Options) -> Result<()> {
     set_up_other_engines()?;
-    // Node.js also tries the pattern on a test's root, as `<root>` and as an empty name. A match would select every test.
+    // Matches every name without `[quick]`; `[^]` is any character in JavaScript. It must match neither `<root>` nor
+    // the empty name: Node.js tries those for the parent of all tests, and a match would select every test.
     let others = format!("^(?!<root>$)(?![^]*{QUICK_TESTS})[^]");
     let mut node = browser_tests(Some(&others), !options.release)?;
     node.args(options.paths()?);
     CHROMEDRIVER.require()?;
     GO.require()?;
     Toolchain::new(&[])?;
-    let mut sweeps = cargo_test();
-    sweeps.env(SEEDS, all_seeds());
+    let mut native_tests = cargo_test();
+    native_tests.env(SEEDS, all_seeds());
     // `web` shares the page's build directory, so the page is built first.
     let built = build(options);
     in_parallel(
         || built.and_then(|()| step("other browser and package tests", || run(&mut node))),
-        || all([step("native tests, all seeds", || run(&mut sweeps)), crates(), recorder(), web()]),
+        || all([step("native tests, all seeds", || run(&mut native_tests)), crates(), recorder(), web()]),
     )
 }
 
@@ -138,12 +139,12 @@ fn in_parallel(browser: impl FnOnce() -> Result<()>, rust: impl FnOnce() -> Resu
 
 /// Checks the size and the Lighthouse scores of the release builds, and that optimising them changed no result.
 fn release_checks(options: &Options) -> Result<()> {
-    let mut node = browser_tests(options.name.as_deref(), false)?;
+    let mut node = browser_tests(options.name.as_deref(), /* quick */ false)?;
     node.args(test_files(&["tests/release", "tests/package"])?.values()).arg("tests/e2e/pictures.test.mjs");
     if !options.no_build {
         quick_site()?;
-        release_site(None)?;
-        package(false)?;
+        release_site(/* base_url */ None)?;
+        package(/* quick */ false)?;
     }
     step("release checks", || run(&mut node))
 }
@@ -171,7 +172,7 @@ fn all_seeds() -> OsString {
     env::var_os(SEEDS).unwrap_or_else(|| "full".into())
 }
 
-/// The tests that compile the lower crates again, as unit tests or with other dependencies.
+/// The unit tests of the library crates, and the comparisons with raft-rs. They need a build of their own.
 fn cargo_test_crates() -> Command {
     let packages = ["raftwerk-core", "raftwerk-engine", "raftwerk-raft-rs", "raftwerk-trace"];
     let mut command = cargo();
@@ -190,6 +191,7 @@ fn crates() -> Result<()> {
     ])
 }
 
+/// Tests the Go file that records the RPCs of a student's Raft lab.
 fn recorder() -> Result<()> {
     let mut command = cargo_test();
     command.args(["--test", "cli", "--", "--ignored", "recorder::"]).env(GO.variable, GO.require()?);
@@ -198,7 +200,7 @@ fn recorder() -> Result<()> {
 
 fn web() -> Result<()> {
     CHROME.require()?;
-    let mut command = Toolchain::new(&[wasm_bindgen()?])?.command("cargo", true);
+    let mut command = Toolchain::new(&[wasm_bindgen()?])?.command("cargo");
     command.args(["test", "--target", TARGET, "--test", "web"]);
     // With the settings of the quick build, only the test itself is compiled.
     command.args(["--profile", "quick", "--features", "page"]);
@@ -245,10 +247,11 @@ fn build(options: &Options) -> Result<()> {
         return Ok(());
     }
     if options.release {
-        release_site(None)?
+        release_site(/* base_url */ None)?
     } else {
         quick_site()?
     };
+    // A test that uses the npm package mentions its directory, `pkg`.
     if options.paths()?.iter().any(|path| file_contains(path, "pkg")) {
         package(!options.release)?;
     }
@@ -258,6 +261,7 @@ fn build(options: &Options) -> Result<()> {
 
 fn e2e_command(options: &Options) -> Result<Command> {
     let paths = options.paths()?;
+    // These two test files also use Firefox and WebKit.
     if options.includes("engines") || options.includes("single-file") {
         set_up_other_engines()?;
     }
@@ -271,13 +275,14 @@ fn browser_tests(name: Option<&str>, quick: bool) -> Result<Command> {
     // The tests often wait for the browser, so more files than cores run at a time.
     let cores = thread::available_parallelism().map_or(1, usize::from);
     node.arg(format!("--test-concurrency={}", (cores + 1).min(6)));
-    node.env("RAFTWERK_SITE", site_dir(quick)).env("RAFTWERK_QUICK_SITE", site_dir(true));
-    // For `serve --dir`, which has the command's server without its embedded page.
+    node.env("RAFTWERK_SITE", site_dir(quick)).env("RAFTWERK_QUICK_SITE", site_dir(/* quick */ true));
+    // Tests run `xtask serve --dir` to get the server of `raftwerk serve` without building the page into the CLI.
     node.env("RAFTWERK_XTASK", env::current_exe()?);
     Ok(node)
 }
 
-/// Formats the code and rewrites the generated files.
+/// Formats the code and rewrites the generated files. With `RAFTWERK_WRITE`, a test writes the file that it otherwise
+/// checks.
 pub(crate) fn regenerate() -> Result<()> {
     format::fix()?;
     go::format()?;
@@ -307,9 +312,10 @@ pub(crate) fn regenerate_figures(lesson: Option<&str>) -> Result<()> {
     })
 }
 
-/// Rewrites the first picture, the reference screenshots, the manual's pictures and the README's animation.
+/// Rewrites the picture that is shown while the page loads, the reference screenshots, the manual's pictures and the
+/// README's animation.
 pub(crate) fn regenerate_pictures(quick: bool) -> Result<()> {
-    let site = if quick { quick_site()? } else { release_site(None)? };
+    let site = if quick { quick_site()? } else { release_site(/* base_url */ None)? };
     step("taking the pictures", || {
         run(node_test(None)?.arg("tests/e2e/pictures.test.mjs").env("RAFTWERK_SITE", &site).env("RAFTWERK_WRITE", "1"))
     })?;

@@ -12,17 +12,21 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+/// The crates of the standard library that tests and the quick profile need.
+const STD_WITH_UNWINDING: &str = "std,panic_unwind,panic_abort";
+
 /// The environment for wasm builds.
 pub(crate) struct Toolchain {
     /// The linker to use with Debian's compiler; `None` for the default toolchain.
     debian_linker: Option<PathBuf>,
+    /// The value of PATH for the build.
     path: OsString,
 }
 
 impl Toolchain {
     /// Sets up the wasm target. `tools` are directories to put first on PATH.
     pub(crate) fn new(tools: &[PathBuf]) -> Result<Self> {
-        let forces_debian = env::var_os("RAFTWERK_WASM").is_some_and(|way| way == "debian");
+        let forces_debian = env::var_os("RAFTWERK_WASM").is_some_and(|value| value == "debian");
         let add_target = || output(command("rustup").args(["target", "add", TARGET])).is_some();
         let mut directories = tools.to_vec();
         let mut debian_linker = None;
@@ -35,8 +39,13 @@ impl Toolchain {
         Ok(Self { debian_linker, path: env::join_paths(directories)? })
     }
 
-    /// A program with the environment of a wasm build. Tests and the quick profile need `unwinds`.
-    pub(crate) fn command(&self, program: &str, unwinds: bool) -> Command {
+    /// A program with the environment of a wasm build.
+    pub(crate) fn command(&self, program: &str) -> Command {
+        self.command_with_std(program, STD_WITH_UNWINDING)
+    }
+
+    /// `std_crates` are the crates of the standard library to build from source, if Debian's compiler is used.
+    fn command_with_std(&self, program: &str, std_crates: &str) -> Command {
         let mut command = command(which::which_in(program, Some(&self.path), ".").unwrap_or_else(|_| program.into()));
         // Trunk rejects the conventional NO_COLOR=1.
         command.env("PATH", &self.path).env_remove("NO_COLOR");
@@ -44,22 +53,22 @@ impl Toolchain {
             for name in ["CARGO", "RUSTUP_TOOLCHAIN", "RUSTDOC"] {
                 command.env_remove(name);
             }
-            let parts = if unwinds { "std,panic_unwind,panic_abort" } else { "std,panic_abort" };
             command
                 .env("RUSTC", "/usr/bin/rustc")
                 .env("RUSTC_BOOTSTRAP", "1")
-                .env("CARGO_UNSTABLE_BUILD_STD", parts)
+                .env("CARGO_UNSTABLE_BUILD_STD", std_crates)
                 .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_LINKER", linker);
         }
         command
     }
 }
 
-/// The compiler for a Cargo profile.
+/// The compiler for a Cargo profile: `quick` for development, or `web` for releases.
 pub(crate) fn compiler(profile: &'static str) -> Result<Compiler> {
     let toolchain = Toolchain::new(&[])?;
+    let std_crates = if profile == "quick" { STD_WITH_UNWINDING } else { "std,panic_abort" };
     Ok(Compiler {
-        cargo: Box::new(move || toolchain.command("cargo", profile == "quick")),
+        cargo: Box::new(move || toolchain.command_with_std("cargo", std_crates)),
         target_dir: target_dir(),
         profile,
         wasm_opt: if profile == "web" { Some(npm_tool("wasm-opt")?.get_program().into()) } else { None },

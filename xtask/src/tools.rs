@@ -11,7 +11,7 @@ use which::which;
 
 const SEMVER_CHECKS: &str = "0.51.0";
 const TRUNK: &str = "0.21.14";
-/// Must equal the crate's version in Cargo.toml.
+/// Must equal the version of the `wasm-bindgen` dependency in Cargo.toml.
 const WASM_BINDGEN: &str = "0.2.130";
 const YEW_FMT: &str = "0.6.3";
 
@@ -31,15 +31,15 @@ fn cache(name: &str) -> Result<(PathBuf, std::fs::File)> {
 
 /// The directory of a program from crates.io: on PATH if the version matches, otherwise in the cache.
 fn cargo_tool(name: &str, program: &str, version: &str) -> Result<PathBuf> {
-    let matches = |path: &Path| {
+    let has_version = |path: &Path| {
         output(command(path).arg("--version")).is_some_and(|text| text.split_whitespace().any(|word| word == version))
     };
-    if let Some(directory) = which(program).ok().filter(|path| matches(path)).as_deref().and_then(Path::parent) {
+    if let Some(directory) = which(program).ok().filter(|path| has_version(path)).as_deref().and_then(Path::parent) {
         return Ok(directory.to_owned());
     }
     let (directory, _lock) = cache(&format!("{name}-{version}"))?;
     let bin = directory.join("bin");
-    if !matches(&bin.join(program)) {
+    if !has_version(&bin.join(program)) {
         step(&format!("building {name} {version} (once, into {})", directory.display()), || {
             let build = directory.join("build");
             let install = |options: &[&str]| {

@@ -12,7 +12,7 @@ use crate::sim::{Property, Violation};
 use crate::text::{Answers, Events, GlossaryTerm, Phrases, Sentence, Terminology};
 
 impl<L: Localized> Answers for L {
-    /// Puts the answer that `explain` has computed into words.
+    /// Puts the answer that `explain` has computed into words. Throughout, `need` is the size of a quorum.
     fn because(&self, terminology: &Terminology, question: Question, answer: &QuestionAnswer) -> Sentence {
         let offset = match question {
             Question::WhyNotCommitted { offset } => offset,
@@ -22,60 +22,64 @@ impl<L: Localized> Answers for L {
         let cite = |kip, paper| if terminology.pulls { kip } else { paper };
         let replication = cite("KIP-595 · Raft §5.3", "Raft §5.3");
         let phrases = Phrases { language: self, terminology, suffixes: self.locale().suffixes };
+        let Terminology { epoch: term_word, entry: entry_word, .. } = *terminology;
+        let entry = || self.locale().entry(terminology, offset);
+        let index_name = |offset| self.locale().index(terminology, offset);
         match *answer {
             QuestionAnswer::IsCommitted { holders } => {
-                say!(self, "because-is-committed", entry = self.locale().entry(terminology, offset), holders).by(terminology.source)
+                say!(self, "because-is-committed", entry = entry(), holders).by(terminology.source)
             }
-            QuestionAnswer::NoSuchEntry => say!(self, "because-no-such-entry", entry = self.locale().entry(terminology, offset)),
+            QuestionAnswer::NoSuchEntry => say!(self, "because-no-such-entry", entry = entry()),
             QuestionAnswer::NoLeader { holders } => {
-                say!(self, "because-no-leader", entry = self.locale().entry(terminology, offset), holders).by(terminology.source)
+                say!(self, "because-no-leader", entry = entry(), holders).by(terminology.source)
             }
             QuestionAnswer::NotInTheLeadersLog { leader } => {
-                say!(self, "because-not-in-the-leaders-log", leader, entry = self.locale().entry(terminology, offset))
+                say!(self, "because-not-in-the-leaders-log", leader, entry = entry())
                     .by(replication)
             }
             QuestionAnswer::WasCommitted { leader, epoch_start: start } => say!(
                 self,
                 "because-was-committed",
-                entry = self.locale().entry(terminology, offset),
+                entry = entry(),
                 leader,
-                entry_word = terminology.entry,
-                term_word = terminology.epoch,
-                start = self.locale().index(terminology, start)
+                entry_word,
+                term_word,
+                start = index_name(start)
             )
             .by(cite("KAFKA-12619 · Raft §5.4.2", "Raft §5.4.2")),
             QuestionAnswer::OfAnOlderEpoch { leader, epoch_start: start } => say!(
                 self,
                 "because-older-term",
-                entry = self.locale().entry(terminology, offset),
-                term_word = terminology.epoch,
+                entry = entry(),
+                term_word,
                 leader,
-                entry_word = terminology.entry,
-                start = self.locale().index(terminology, start)
+                entry_word,
+                start = index_name(start)
             )
             .by(cite("KAFKA-12619 · Raft §5.4.2", "Raft §5.4.2 · figure 8")),
             QuestionAnswer::TooFewHaveIt { told: holders, need } if terminology.pulls => {
-                say!(self, "because-too-few-fetched", entry = self.locale().entry(terminology, offset), need, holders)
+                say!(self, "because-too-few-fetched", entry = entry(), need, holders)
                     .by(replication)
             }
             QuestionAnswer::TooFewHaveIt { told: holders, need } => {
-                say!(self, "because-too-few-matched", entry = self.locale().entry(terminology, offset), need, holders)
+                say!(self, "because-too-few-matched", entry = entry(), need, holders)
                     .by(replication)
             }
             QuestionAnswer::Leads => say!(self, "because-leads"),
             QuestionAnswer::IsPaused => say!(self, "because-is-paused"),
             QuestionAnswer::IsDown => say!(self, "because-is-down"),
-            QuestionAnswer::Standings { leading, free, stopped, apart, behind, refused, need } => {
-                let outlook = match (free.is_empty(), leading.is_empty()) {
+            // Groups the voters by whether they could win an election, and by what prevents it.
+            QuestionAnswer::Standings { leading, free: electable, stopped, apart: cut_off, behind, refused, need } => {
+                let outlook = match (electable.is_empty(), leading.is_empty()) {
                     (true, true) => say!(self, "because-no-winner", need),
                     (true, false) => say!(self, "because-no-other-winner", need),
-                    (false, _) => say!(self, "because-possible-winners", nodes = free, need),
+                    (false, _) => say!(self, "because-possible-winners", nodes = electable, need),
                 };
                 let sentences = [
                     (!leading.is_empty())
                         .then(|| say!(self, "because-leaders", nodes = leading, count = leading.len())),
                     Some(outlook),
-                    (!apart.is_empty()).then(|| say!(self, "because-unreachable", nodes = apart)),
+                    (!cut_off.is_empty()).then(|| say!(self, "because-unreachable", nodes = cut_off)),
                     (!behind.is_empty()).then(|| say!(self, "because-behind", nodes = behind)),
                     (!refused.is_empty()).then(|| say!(self, "because-rejected", nodes = refused)),
                     (!stopped.is_empty())
@@ -84,6 +88,7 @@ impl<L: Localized> Answers for L {
                 self.locale().paragraph(sentences.into_iter().flatten().map(Sentence::capital)).by("Raft §5.2 · §5.4.1")
             }
             QuestionAnswer::IsObserver => say!(self, "because-is-observer").by(cite("KIP-595", "D §4.2.2")),
+            // `reach` has the voters that the node can reach. In this case, that is at most the node itself.
             QuestionAnswer::TooFewInReach { reach, need }
                 if matches!(question, Question::WhyNotElected { replica } if reach.iter().all(|id| id == replica)) =>
             {
@@ -92,6 +97,7 @@ impl<L: Localized> Answers for L {
             QuestionAnswer::TooFewInReach { reach, need } => {
                 say!(self, "because-too-few-in-reach", need, reach).by("Raft §5.2")
             }
+            // The voters `ahead` have a more up-to-date log, and only the `rest` would grant their votes.
             QuestionAnswer::LogBehind { ahead, rest, need } => {
                 say!(self, "because-log-behind", need, ahead, count = ahead.len(), rest).by("Raft §5.4.1")
             }
@@ -105,14 +111,17 @@ impl<L: Localized> Answers for L {
                 self.locale().paragraph(sentences.into_iter().flatten().map(Sentence::capital)).by(reference)
             }
             QuestionAnswer::VotesAreGone { gone: voters, need } => {
-                say!(self, "because-votes-cast", need, voters, term_word = terminology.epoch).by("Raft §5.2")
+                say!(self, "because-votes-cast", need, voters, term_word).by("Raft §5.2")
             }
             QuestionAnswer::Refused { by, note } => self.note(by, &note),
             QuestionAnswer::DisksReplaced { wiped, need } => phrases.disks_replaced(wiped, need),
-            QuestionAnswer::LeaseActive { refusing } => phrases.about_nodes("answer-lease-active", refusing).by("D §4.2.3"),
+            QuestionAnswer::LeaseActive { refusing } => {
+                phrases.about_nodes("answer-lease-active", refusing).by("D §4.2.3")
+            }
             QuestionAnswer::TooSlow { round_trip_us, timeout_us } => phrases.too_slow(round_trip_us, timeout_us),
             QuestionAnswer::Unknown => say!(self, "answer-unknown"),
             QuestionAnswer::NotRefused => say!(self, "because-not-rejected"),
+            // The step in question is so old that its trace has been discarded.
             QuestionAnswer::Forgotten => say!(self, "because-forgotten"),
             QuestionAnswer::Nothing => say!(self, "because-can-win"),
         }
@@ -134,31 +143,33 @@ impl<L: Localized> Answers for L {
             Property::ExactlyOnce => self.label("property-exactly-once"),
         };
         let (commit_word, _) = terminology.committed;
+        let Terminology { epoch: term_word, entry: entry_word, entries: entries_word, place: index_word, .. } =
+            *terminology;
         let meaning = match property {
-            Property::ElectionSafety => text!(self, "guarantee-election-safety", term_word = terminology.epoch),
+            Property::ElectionSafety => text!(self, "guarantee-election-safety", term_word),
             Property::LeaderAppendOnly => {
-                text!(self, "guarantee-leader-append-only", entries_word = terminology.entries)
+                text!(self, "guarantee-leader-append-only", entries_word)
             }
             Property::LogMatching => {
-                text!(self, "guarantee-log-matching", term_word = terminology.epoch, index_word = terminology.place)
+                text!(self, "guarantee-log-matching", term_word, index_word)
             }
             Property::LeaderCompleteness => {
                 text!(
                     self,
                     "guarantee-leader-completeness",
-                    entry_word = terminology.entry,
-                    term_word = terminology.epoch
+                    entry_word,
+                    term_word
                 )
             }
             Property::StateMachineSafety => {
                 text!(
                     self,
                     "guarantee-state-machine-safety",
-                    entries_word = terminology.entries,
-                    index_word = terminology.place
+                    entries_word,
+                    index_word
                 )
             }
-            Property::MonotonicEpoch => text!(self, "guarantee-monotonic-epoch", term_word = terminology.epoch),
+            Property::MonotonicEpoch => text!(self, "guarantee-monotonic-epoch", term_word),
             Property::MonotonicCommit => text!(self, "guarantee-monotonic-commit", commit_word),
             Property::HighWatermarkOnMajority => {
                 text!(self, "guarantee-high-watermark-on-majority", commit_word)
@@ -177,7 +188,7 @@ impl<L: Localized> Answers for L {
         glossary::define(self.locale(), terminology, term)
     }
 
-    /// Links the glossary terms in a text.
+    /// Links the glossary terms in `text`, except those that the texts `before` it already use.
     fn with_arts(&self, _: &Terminology, before: &[&str], text: &str) -> Sentence {
         glossary::link_terms(self.locale(), before, text)
     }
@@ -186,7 +197,8 @@ impl<L: Localized> Answers for L {
         let locale = self.locale();
         let (property, meaning) = self.property(terminology, violation.property);
         let nodes = [violation.replica].into_iter().chain(violation.other).map(|id| locale.node(id));
-        // For these properties, the offset is the end of the committed entries.
+        // The offset of the entry to name. The first three properties are not about a single entry. A high watermark is
+        // an exclusive end, so the entry at fault is the one before it.
         let offset = match violation.property {
             Property::MonotonicEpoch | Property::MonotonicCommit | Property::LeaderHighWatermark => None,
             Property::HighWatermarkOnMajority => violation.offset.and_then(|end| end.checked_sub(1)),

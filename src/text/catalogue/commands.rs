@@ -8,7 +8,7 @@ use crate::sim::{CLIENTS_MAX, Command, CommandError, EventName, FlightName, WAIT
 use crate::text::keys::key_name;
 use crate::text::{Labels, Referent, Sentence};
 
-/// The name of an event, such as `link 2>3 #17`.
+/// The name of an event, such as `link 2>3 #17` for the delivery of message 17 from node 2 to node 3.
 fn event_name(event: EventName) -> Sentence {
     match event {
         EventName::Delivery { from, to, number, is_copy } => {
@@ -19,6 +19,8 @@ fn event_name(event: EventName) -> Sentence {
 }
 
 pub fn describe(locale: Locale, command: &Command) -> Sentence {
+    // A message in flight is identified by its sender, its receiver, its number on that link, and whether it is a
+    // duplicate (`is_copy`).
     let message = |name @ (from, to, ..): FlightName| {
         let noun = selectable(Referent::Message(name), locale.label("label-message").into());
         say!(locale, "command-message", noun, from, to)
@@ -40,6 +42,7 @@ pub fn describe(locale: Locale, command: &Command) -> Sentence {
         Command::Ask { replica: node, ask: request } => match request {
             StateMachineRequest::Read { key } => say!(locale, "command-read", node, key = key_name(key)),
             StateMachineRequest::Register => say!(locale, "command-register", node),
+            // Session 0 means that the request belongs to no client session.
             StateMachineRequest::Add { session: 0, key, by, .. } => {
                 say!(locale, "command-add", node, by, key = key_name(key))
             }
@@ -101,6 +104,7 @@ pub fn describe(locale: Locale, command: &Command) -> Sentence {
         Command::SetClock { replica: node, rate_ppm } => {
             say!(locale, "command-set-clock", node, rate = locale.percent(rate_ppm))
         }
+        // The sides are numbered from 0, and `last` is the highest number. A single side is no partition.
         Command::Partition { groups } if groups.last() == 0 => say!(locale, "command-partition-healed"),
         Command::Partition { groups } => say!(locale, "command-partition", count = groups.last() + 1),
         Command::Heal => say!(locale, "command-heal"),

@@ -81,6 +81,7 @@ impl<L: Localized> Details for L {
             Value::Yes(true) => say!(self, "value-yes"),
             Value::Yes(false) => say!(self, "value-no"),
             Value::Word(word) => word.into(),
+            // The state machine's contents: `x = 1, y = 7`.
             Value::Map(map) => {
                 let pairs = self.locale().list(map.iter().map(|(key, value)| self.write(*key, *value)));
                 if pairs.is_empty() { say!(self, "value-empty") } else { pairs }
@@ -89,13 +90,10 @@ impl<L: Localized> Details for L {
             Value::Told(None) => say!(self, "value-not-notified"),
             Value::Told(Some((epoch, leader))) => self.told(terminology, epoch, leader),
             Value::EpochEnd(end) => {
-                say!(
-                    self,
-                    "value-epoch-end",
-                    epoch = self.locale().term(terminology, end.epoch),
-                    offset = end.end_offset
-                )
+                let epoch = self.locale().term(terminology, end.epoch);
+                say!(self, "value-epoch-end", epoch, offset = end.end_offset)
             }
+            // Each entry as position@term and its content: `4@2 x = 1; 5@2 y = 7`.
             Value::Records(Some(records)) => {
                 let lines = (records.base()..).zip(records.entries());
                 let lines = lines.map(|(offset, entry)| {
@@ -113,9 +111,8 @@ impl<L: Localized> Details for L {
             Payload::LeaderChange { .. } => "LC".to_owned(),
             Payload::NoOp => "nop".to_owned(),
             Payload::Upgraded => "kv1".to_owned(),
-            Payload::Voters { .. } => "V".to_owned(),
+            Payload::Voters { .. } | Payload::Members { .. } => "V".to_owned(),
             Payload::Set { key, value } => self.write(key, value).replace(' ', ""),
-            Payload::Members { .. } => "V".to_owned(),
             Payload::Register => self.label("label-new-session").into(),
             Payload::Read { key } => format!("{}?", key_name(key)),
             Payload::Add { key, by, .. } => format!("{}+{by}", key_name(key)),
@@ -126,10 +123,12 @@ impl<L: Localized> Details for L {
         offset.map_or_else(|| self.label("value-unknown").into(), |offset| offset.to_string())
     }
 
+    /// How long ago a node was last heard from.
     fn heard(&self, ago_ms: Option<u64>) -> String {
         ago_ms.map_or_else(|| self.label("label-never").into(), |ms| text!(self, "label-ago", ms))
     }
 
+    /// The text that explains that a node is paused.
     fn is_paused(&self) -> &'static str {
         self.label("value-paused")
     }
@@ -150,6 +149,7 @@ impl<L: Localized> Details for L {
         self.label("link-state-lost-in-transit")
     }
 
+    /// Describes a node's response to a client.
     fn reply(&self, terminology: &Terminology, result: ReplyStatus) -> Sentence {
         match result {
             ReplyStatus::Committed { offset } => {

@@ -10,8 +10,9 @@ use crate::sim::{ClientNote, ClientOperation, Command, CommandError, WAITING_MAX
 use crate::text::{Events, Labels, Language, Referent, Sentence, Terminology};
 
 impl<L: Localized> Events for L {
-    /// Joins the user's command, the step's cause, up to two client events (`client_events`) and its effect. A fatal error or a
-    /// rejected request replaces them. A step is open while it still has tasks to run.
+    /// Describes a step in this order: the user's command, the note that gives the step's cause, the first two notes
+    /// about client requests, and the note that gives its effect. A fatal error replaces all of these, and a rejected
+    /// request replaces the notes.
     fn step(&self, terminology: &Terminology, explanation: &Explanation) -> Sentence {
         let locale = self.locale();
         if let Some((node, fault)) = explanation.fault {
@@ -19,24 +20,26 @@ impl<L: Localized> Events for L {
         }
         let opening = match &explanation.trigger {
             Trigger::Began => return say!(self, "event-began"),
+            // The receiver is down, so nothing else has happened.
             Trigger::Delivery { is_wasted: true, .. } => return describe_trigger(locale, explanation),
             Trigger::Command(command) => self.command(command),
             Trigger::Delivery { .. } | Trigger::Timer { .. } | Trigger::Task { .. } | Trigger::Client { .. } => {
                 Sentence::default()
             }
         };
-        if let (Some((node, error)), []) = (explanation.refused, explanation.calls.as_slice()) {
+        let Explanation { why: cause_note, then: effect_note, calls: client_notes, .. } = explanation;
+        if let (Some((node, error)), []) = (explanation.refused, client_notes.as_slice()) {
             return locale.paragraph([opening, describe_rejection(locale, terminology, node, error)]);
         }
-        let cause = explanation.why.as_ref().map(|(node, note)| self.note(*node, note));
-        let effect = explanation.then.as_ref().map(|(node, note)| self.note(*node, note));
+        let cause = cause_note.as_ref().map(|(node, note)| self.note(*node, note));
+        let effect = effect_note.as_ref().map(|(node, note)| self.note(*node, note));
         let reference = effect.as_ref().or(cause.as_ref()).map_or("", |sentence| sentence.reference);
         // The sentence about the client's request already says that the node accepted the request.
         let is_acceptance =
-            explanation.why.is_some_and(|(_, note)| note.summary().theme == NoteCategory::WRITE_ACCEPTED);
-        let cause = cause.filter(|_| !is_acceptance || explanation.calls.is_empty());
+            cause_note.is_some_and(|(_, note)| note.summary().theme == NoteCategory::WRITE_ACCEPTED);
+        let cause = cause.filter(|_| !is_acceptance || client_notes.is_empty());
         let client_events =
-            explanation.calls.iter().take(2).map(|&(id, note)| describe_client_note(locale, terminology, id, note));
+            client_notes.iter().take(2).map(|&(id, note)| describe_client_note(locale, terminology, id, note));
         let mut text = locale.paragraph([opening].into_iter().chain(cause).chain(client_events).chain(effect));
         if text.is_empty() {
             text = describe_trigger(locale, explanation);
@@ -55,6 +58,7 @@ impl<L: Localized> Events for L {
         commands::describe(self.locale(), command)
     }
 
+    /// Why a node halted with a fatal error.
     fn fault(&self, terminology: &Terminology, node: ReplicaId, fault: Fault) -> Sentence {
         let (commit_word, _) = terminology.committed;
         match fault {
@@ -75,6 +79,7 @@ impl<L: Localized> Events for L {
         .capital()
     }
 
+    /// Why a command cannot be executed.
     fn cannot(&self, error: &CommandError) -> Sentence {
         commands::error(self.locale(), error)
     }
@@ -84,8 +89,8 @@ impl<L: Localized> Events for L {
     }
 }
 
-/// Describes a step in which no node decided anything by what triggered it. A delivery is wasted if its receiver is
-/// down.
+/// Names what triggered a step, for a step in which no node decided anything. A delivery `is_wasted` if its receiver is
+/// down, and a step `is_open` while some of its tasks have not run.
 fn describe_trigger(locale: Locale, explanation: &Explanation) -> Sentence {
     match explanation.trigger {
         Trigger::Delivery { from, to, number, ref summary, is_wasted } => {
@@ -115,8 +120,9 @@ fn describe_trigger(locale: Locale, explanation: &Explanation) -> Sentence {
     .capital()
 }
 
-/// Describes the progress of a client request at `actor`, which is a client or a node.
+/// Describes the progress of a client request at `actor`, which is a client or a node. `number` identifies the request.
 fn describe_client_note(locale: Locale, terminology: &Terminology, actor: ReplicaId, note: ClientNote) -> Sentence {
+    let index_name = |offset| locale.index(terminology, offset);
     match note {
         ClientNote::Asked { number, attempt: 0, to } => say!(locale, "call-sent", actor, number, to),
         ClientNote::Asked { number, attempt, to } => {
@@ -128,7 +134,7 @@ fn describe_client_note(locale: Locale, terminology: &Terminology, actor: Replic
             actor,
             client = locale.client(client),
             number,
-            offset = locale.index(terminology, offset)
+            offset = index_name(offset)
         ),
         ClientNote::Declined { client, number, leader: Some(leader) } => {
             say!(locale, "call-declined", actor, number, client = locale.client(client), leader)
@@ -143,13 +149,13 @@ fn describe_client_note(locale: Locale, terminology: &Terminology, actor: Replic
             actor,
             client = locale.client(client),
             number,
-            offset = locale.index(terminology, offset)
+            offset = index_name(offset)
         ),
         ClientNote::NoLonger { client, number } => {
             say!(locale, "call-leadership-lost", actor, client = locale.client(client), number)
         }
         ClientNote::Acknowledged { number, offset } => {
-            say!(locale, "call-acknowledged", actor, number, offset = locale.index(terminology, offset))
+            say!(locale, "call-acknowledged", actor, number, offset = index_name(offset))
         }
         ClientNote::Heard { want: ClientOperation::Register, value, .. } => {
             say!(locale, "call-session-opened", actor, session = value.unwrap_or(0))
@@ -165,7 +171,7 @@ fn describe_client_note(locale: Locale, terminology: &Terminology, actor: Replic
         }
         ClientNote::SessionEnded { number } => say!(locale, "call-session-ended", actor, number),
         ClientNote::AcknowledgedLate { number, offset } => {
-            say!(locale, "call-acknowledged-late", actor, number, offset = locale.index(terminology, offset))
+            say!(locale, "call-acknowledged-late", actor, number, offset = index_name(offset))
         }
         ClientNote::Redirected { number, to } => say!(locale, "call-redirected", actor, number, to),
         ClientNote::BacksOff { number, to } => say!(locale, "call-backs-off", actor, number, to),
@@ -180,12 +186,13 @@ fn describe_client_note(locale: Locale, terminology: &Terminology, actor: Replic
 
 /// Says that a node rejected a request, and why.
 pub fn describe_rejection(locale: Locale, terminology: &Terminology, node: ReplicaId, error: RequestError) -> Sentence {
+    let term_name = |term| locale.term(terminology, term);
     let reason = match error {
         RequestError::Append(AppendError::NotLeader { epoch: term }) | RequestError::NotLeader { epoch: term } => {
-            say!(locale, "request-not-leader", term = locale.term(terminology, term))
+            say!(locale, "request-not-leader", term = term_name(term))
         }
         RequestError::Append(AppendError::Ahead { epoch: term }) => {
-            say!(locale, "request-ahead", term = locale.term(terminology, term))
+            say!(locale, "request-ahead", term = term_name(term))
         }
         RequestError::Append(AppendError::Nothing) => say!(locale, "request-nothing"),
         RequestError::Append(AppendError::TooLarge { count: entries }) => {
@@ -196,8 +203,8 @@ pub fn describe_rejection(locale: Locale, terminology: &Terminology, node: Repli
             say!(
                 locale,
                 "request-resign-ahead",
-                current = locale.term(terminology, current),
-                term = locale.term(terminology, term)
+                current = term_name(current),
+                term = term_name(term)
             )
         }
         RequestError::NoSuchThing => say!(locale, "request-unsupported"),

@@ -4,8 +4,9 @@
 use super::locale::{Locale, Localized, selectable};
 use crate::text::{GlossaryTerm, Referent, Sentence, Terminology};
 
-/// A term's name and definition. KRaft ([`Terminology::pulls`]) has other names for some.
+/// A term's name and definition. KRaft has other names for some.
 pub fn define(locale: Locale, terminology: &Terminology, term: GlossaryTerm) -> (&'static str, String) {
+    let Terminology { epoch: term_word, entries: entries_word, pulls: is_kraft, .. } = *terminology;
     match term {
         GlossaryTerm::Node => (locale.label("glossary-node"), locale.label("glossary-node-meaning").into()),
         GlossaryTerm::Leader => (locale.label("glossary-leader"), locale.label("glossary-leader-meaning").into()),
@@ -23,27 +24,27 @@ pub fn define(locale: Locale, terminology: &Terminology, term: GlossaryTerm) -> 
             text!(
                 locale,
                 "glossary-committed-meaning",
-                entries_word = terminology.entries,
-                term_word = terminology.epoch
+                entries_word,
+                term_word
             ),
         ),
         GlossaryTerm::Vote => {
-            (locale.label("glossary-vote"), text!(locale, "glossary-vote-meaning", term_word = terminology.epoch))
+            (locale.label("glossary-vote"), text!(locale, "glossary-vote-meaning", term_word))
         }
         GlossaryTerm::Term => (
-            if terminology.pulls { locale.label("glossary-epoch") } else { locale.label("glossary-term") },
-            text!(locale, "glossary-term-meaning", term_word = terminology.epoch),
+            if is_kraft { locale.label("glossary-epoch") } else { locale.label("glossary-term") },
+            text!(locale, "glossary-term-meaning", term_word),
         ),
         GlossaryTerm::Entry => (
-            if terminology.pulls { locale.label("glossary-record") } else { locale.label("glossary-entry") },
-            text!(locale, "glossary-entry-meaning", term_word = terminology.epoch),
+            if is_kraft { locale.label("glossary-record") } else { locale.label("glossary-entry") },
+            text!(locale, "glossary-entry-meaning", term_word),
         ),
         GlossaryTerm::Offset => (
-            if terminology.pulls { locale.label("glossary-offset") } else { locale.label("glossary-index") },
+            if is_kraft { locale.label("glossary-offset") } else { locale.label("glossary-index") },
             text!(locale, "glossary-index-meaning", first = terminology.first),
         ),
         GlossaryTerm::HighWatermark => (
-            if terminology.pulls {
+            if is_kraft {
                 locale.label("glossary-high-watermark")
             } else {
                 locale.label("glossary-commit-index")
@@ -101,6 +102,7 @@ pub fn link_terms(locale: Locale, earlier_texts: &[&str], text: &str) -> Sentenc
     found.sort_by_key(|&(range, _)| range);
     let (mut sentence, mut copied_up_to) = (Sentence::default(), 0);
     for ((start, end), term) in found {
+        // Skip a term that overlaps the previous one. `Referent::Art` links to a glossary entry.
         if start >= copied_up_to {
             sentence = sentence
                 .and(text[copied_up_to..start].to_owned().into())

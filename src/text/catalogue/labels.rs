@@ -45,12 +45,12 @@ pub fn short_names(locale: Locale, ids: impl Iterator<Item = ReplicaId>) -> Sent
 }
 
 impl<L: Localized> Labels for L {
-    /// `node 3` or `client 1`.
+    /// The full name of a node or a client: `node 3` or `client 1`.
     fn who(&self, id: ReplicaId) -> Sentence {
         self.locale().participant(id)
     }
 
-    /// `3` or `c1`.
+    /// The short name of a node or a client: `3` or `c1`.
     fn mark(&self, id: ReplicaId) -> Sentence {
         match client_number(id) {
             Some(client) => selectable(Referent::Client(client), format!("c{}", client + 1)),
@@ -106,6 +106,7 @@ impl<L: Localized> Labels for L {
         text!(self, "label-task-counters", total, idle)
     }
 
+    /// Describes an event that has not happened yet. `summary` is that of the message, if the event is a delivery.
     fn pending(&self, name: &EventName, summary: Option<&MessageSummary<AnyKind>>) -> Sentence {
         match *name {
             EventName::Delivery { from, to, is_copy, .. } => {
@@ -139,6 +140,7 @@ impl<L: Localized> Labels for L {
         if is_held { self.label("label-held") } else { self.label("label-queued") }
     }
 
+    /// A node's new role, with its term.
     fn became(&self, terminology: &Terminology, role: RoleKind, term: u32) -> Sentence {
         say!(self, "value-in-term", subject = terminology.role(role), term = self.locale().term(terminology, term))
     }
@@ -157,6 +159,7 @@ impl<L: Localized> Labels for L {
         }
     }
 
+    /// The name for screen readers: `Node 3, leader, term 2`. `group` is the letter of its side of a partition.
     fn replica_name(
         &self,
         terminology: &Terminology,
@@ -182,7 +185,7 @@ impl<L: Localized> Labels for L {
             Payload::Voters { members, changed, .. } => say!(
                 self,
                 "payload-voters",
-                voters = short_names(self.locale(), members.iter()),
+                voters = names(members),
                 changed = self.mark(changed)
             ),
             Payload::Set { key, value } => self.write(key, value).into(),
@@ -238,6 +241,7 @@ impl<L: Localized> Labels for L {
         say!(self, "value-in-term", subject, term = self.locale().term(terminology, term))
     }
 
+    /// The position in a run of `total` events: `event 12 + 1 task of 40`.
     fn position(&self, event: u64, tasks: u32, total: u64) -> String {
         if tasks == 0 {
             text!(self, "label-position", event, total)
@@ -246,6 +250,7 @@ impl<L: Localized> Labels for L {
         }
     }
 
+    /// Formats a duration: `250 µs`, `12 ms` or `1.500 ms`.
     fn span(&self, us: u32) -> String {
         match us {
             0..1_000 => format!("{us} µs"),
@@ -254,6 +259,7 @@ impl<L: Localized> Labels for L {
         }
     }
 
+    /// Formats parts per million as a percentage: 12,500 becomes `1.25`.
     fn percent(&self, ppm: u32) -> String {
         let (whole, rest) = (ppm / 10_000, ppm % 10_000);
         match rest {

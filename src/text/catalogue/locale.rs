@@ -13,6 +13,7 @@ use std::fmt::Debug;
 #[derive(Clone, Copy, Debug)]
 pub struct Locale {
     pub code: &'static str,
+    /// Selects those other wordings, whose message ids end in a suffix such as `--quorum`.
     pub suffixes: Suffixes,
 }
 
@@ -61,6 +62,7 @@ pub fn selectable(referent: Referent, text: String) -> Sentence {
 }
 
 impl Locale {
+    /// The locale for a run under the unchanged rules.
     pub const fn standard(code: &'static str) -> Self {
         Self { code, suffixes: Suffixes::STANDARD }
     }
@@ -99,12 +101,12 @@ impl Locale {
         selectable(Referent::Term(number), self.numbered(terminology.epoch, number.into()))
     }
 
-    /// `entry 5` or `record 4`.
+    /// Names the entry at an offset. Offset 4 is `entry 5` in Raft, which counts from 1, and `record 4` in KRaft.
     pub fn entry(self, terminology: &Terminology, offset: u64) -> Sentence {
         selectable(Referent::Entry(offset), self.numbered(terminology.entry, terminology.number(offset)))
     }
 
-    /// `index 5` or `offset 4`.
+    /// Names a position in the log. Offset 4 is `index 5` in Raft, and `offset 4` in KRaft.
     pub fn index(self, terminology: &Terminology, offset: u64) -> Sentence {
         selectable(Referent::Entry(offset), self.numbered(terminology.place, terminology.number(offset)))
     }
@@ -113,7 +115,7 @@ impl Locale {
         text!(self, "name-numbered", noun, number)
     }
 
-    /// `4 entries` or `1 record`.
+    /// A number of entries: `4 entries`, or `4 records` in KRaft, the protocol that `pulls`.
     pub fn entries(self, terminology: &Terminology, count: impl Into<u64>) -> String {
         let count: u64 = count.into();
         if terminology.pulls { text!(self, "name-record-count", count) } else { text!(self, "name-entry-count", count) }
@@ -127,7 +129,7 @@ impl Locale {
             .unwrap_or_default()
     }
 
-    /// Joins sentences and keeps the first reference.
+    /// Joins sentences. The result cites the first source that any of them cites.
     pub fn paragraph(self, sentences: impl IntoIterator<Item = Sentence>) -> Sentence {
         let sentences = sentences.into_iter().filter(|sentence| !sentence.is_empty());
         sentences.reduce(|first, second| say!(self, "name-sentences", first, second)).unwrap_or_default()

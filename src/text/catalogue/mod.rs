@@ -39,7 +39,7 @@ mod settings;
 mod shared;
 mod tables;
 
-pub(crate) use locale::{Locale, Localized};
+pub(crate) use locale::{Locale, Localized, selectable};
 
 use super::{Language, Sentence, Terminology, fluent};
 use crate::raft::{AnyKind, AnyNote, Either, Family, MessageSummary, ReplicaId};
@@ -50,6 +50,7 @@ impl<L: Localized> Language for L {
         self.locale().code
     }
 
+    /// A protocol's vocabulary, which is built once per language.
     fn words(&self, family: Family) -> &'static Terminology {
         static TERMINOLOGIES: [OnceLock<[Terminology; 2]>; fluent::BUNDLE_COUNT] =
             [const { OnceLock::new() }; fluent::BUNDLE_COUNT];
@@ -62,6 +63,7 @@ impl<L: Localized> Language for L {
         }
     }
 
+    /// The name of a network message in lists.
     fn message(&self, summary: &MessageSummary<AnyKind>) -> String {
         let MessageSummary { kind, epoch, verdict, entries } = *summary;
         match kind {
@@ -78,6 +80,7 @@ impl<L: Localized> Language for L {
         }
     }
 
+    /// The protocol's rule behind something that a node did.
     fn rule_of(&self, note: &AnyNote) -> &'static str {
         match note {
             Either::KRaft(note) => kraft::rules::explain(self.locale(), note),
@@ -86,6 +89,7 @@ impl<L: Localized> Language for L {
     }
 }
 
+/// The label of a network message while it is in flight in the cluster view.
 fn message_label(locale: Locale, summary: &MessageSummary<AnyKind>) -> &'static str {
     let MessageSummary { kind, epoch, verdict, entries } = *summary;
     match kind {

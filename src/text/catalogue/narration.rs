@@ -57,6 +57,8 @@ fn violation(
 }
 
 pub fn headline(locale: Locale, terminology: &Terminology, headline: &Headline) -> Sentence {
+    let phrases = Phrases { language: &locale, terminology, suffixes: locale.suffixes };
+    let term_name = |term| locale.term(terminology, term);
     match *headline {
         Headline::Broken { property, epoch, lacks, .. } => {
             say!(locale, "headline-violation", violation = violation(locale, terminology, property, epoch, lacks))
@@ -64,7 +66,7 @@ pub fn headline(locale: Locale, terminology: &Terminology, headline: &Headline) 
         Headline::Done(write) => say!(locale, "headline-committed", write = write_name(locale, write)),
         Headline::Leaders(ref leaders) => {
             let list = locale.list(leaders.iter().map(|&(node, term)| {
-                say!(locale, "headline-leader-in-term", node, term = locale.term(terminology, term))
+                say!(locale, "headline-leader-in-term", node, term = term_name(term))
             }));
             say!(locale, "headline-leaders", count = leaders.len(), list)
         }
@@ -78,37 +80,33 @@ pub fn headline(locale: Locale, terminology: &Terminology, headline: &Headline) 
         }
         Headline::Rivals { candidates, need } => say!(locale, "headline-candidates", candidates, need).capital(),
         Headline::PreVote { candidates, votes, need } => {
-            Phrases { language: &locale, terminology, suffixes: locale.suffixes }.pre_vote(candidates, votes, need)
+            phrases.pre_vote(candidates, votes, need)
         }
         Headline::SplitVote { epoch, .. } => {
-            Phrases { language: &locale, terminology, suffixes: locale.suffixes }.split_vote(epoch)
+            phrases.split_vote(epoch)
         }
         Headline::Nobody => say!(locale, "headline-no-leader"),
-        Headline::Waits { write, on: count, need, is_old } => {
+        // A write is in the logs of `count` voters, but is not committed yet.
+        Headline::Waits { write, on: count, need, is_old: is_from_older_term } => {
             let nodes = if terminology.pulls {
                 text!(locale, "headline-controller-count", count)
             } else {
                 text!(locale, "headline-node-count", count)
             };
-            if count < need && !is_old {
-                say!(locale, "headline-replicating", write = write_name(locale, write), nodes, need)
-            } else if is_old {
-                say!(
-                    locale,
-                    "headline-older-term",
-                    write = write_name(locale, write),
-                    nodes,
-                    term_word = terminology.epoch
-                )
+            let write = write_name(locale, write);
+            if is_from_older_term {
+                say!(locale, "headline-older-term", write, nodes, term_word = terminology.epoch)
+            } else if count < need {
+                say!(locale, "headline-replicating", write, nodes, need)
             } else {
-                say!(locale, "headline-replicated", write = write_name(locale, write), nodes)
+                say!(locale, "headline-replicated", write, nodes)
             }
         }
         Headline::Leads { leader, epoch: term, is_alone: true } => {
-            say!(locale, "headline-leads-alone", leader, term = locale.term(terminology, term)).capital()
+            say!(locale, "headline-leads-alone", leader, term = term_name(term)).capital()
         }
         Headline::Leads { leader, epoch: term, .. } => {
-            say!(locale, "headline-leads", leader, term = locale.term(terminology, term)).capital()
+            say!(locale, "headline-leads", leader, term = term_name(term)).capital()
         }
     }
 }
@@ -116,6 +114,8 @@ pub fn headline(locale: Locale, terminology: &Terminology, headline: &Headline) 
 /// One short sentence about the last change, for the line below the headline.
 pub fn brief(locale: Locale, terminology: &Terminology, change: Change, context: &ChangeContext) -> Sentence {
     let ChangeContext { need, of: voters, left, role, epoch: term, leader, write, .. } = *context;
+    let ChangeContext { is_whole: is_connected, is_in_vain: is_conflicting, late: stopped_leader, .. } = *context;
+    let term_name = |term| locale.term(terminology, term);
     match change {
         Change::Elected { .. } if voters == 1 => say!(locale, "brief-elected-alone"),
         Change::Elected { leader, .. } => say!(locale, "brief-elected", leader, need, voters),
@@ -124,31 +124,31 @@ pub fn brief(locale: Locale, terminology: &Terminology, change: Change, context:
         Change::Counted { candidate, from, is_yes: true } => say!(locale, "brief-vote-received", candidate, from),
         Change::Counted { candidate, from, .. } => say!(locale, "brief-rejection-received", candidate, from),
         Change::Vote { by: voter, to, is_yes: true } => {
-            say!(locale, "brief-vote-granted", voter, to, term = locale.term(terminology, term))
+            say!(locale, "brief-vote-granted", voter, to, term = term_name(term))
         }
         Change::Vote { by: voter, to, .. } => say!(locale, "brief-vote-rejected", voter, to),
         Change::Stopped(node) if left < need => say!(locale, "brief-quorum-lost", node, need, left),
         Change::Stopped(node) if left == need => say!(locale, "brief-bare-quorum", node, left),
         Change::Stopped(node) => say!(locale, "brief-stopped", node, left),
-        Change::Started(node) => say!(locale, "brief-started", node, term = locale.term(terminology, term)),
-        Change::Network if context.is_whole => say!(locale, "brief-healed"),
+        Change::Started(node) => say!(locale, "brief-started", node, term = term_name(term)),
+        Change::Network if is_connected => say!(locale, "brief-healed"),
         Change::Network => say!(locale, "brief-partitioned"),
         Change::Deposed(node) => match leader {
             Some(leader) => {
-                say!(locale, "brief-steps-down-and-follows", node, leader, term = locale.term(terminology, term))
+                say!(locale, "brief-steps-down-and-follows", node, leader, term = term_name(term))
             }
-            None => say!(locale, "brief-steps-down", node, term = locale.term(terminology, term)),
+            None => say!(locale, "brief-steps-down", node, term = term_name(term)),
         },
-        Change::Role(node) => match (role, leader, context.late) {
+        Change::Role(node) => match (role, leader, stopped_leader) {
             (Some(RoleKind::Follower), Some(leader), _) => {
-                say!(locale, "brief-follows", node, leader, term = locale.term(terminology, term))
+                say!(locale, "brief-follows", node, leader, term = term_name(term))
             }
             (_, _, Some(leader)) => say!(locale, "brief-late-leader", node, leader),
-            _ => say!(locale, "brief-term", node, term = locale.term(terminology, term)),
+            _ => say!(locale, "brief-term", node, term = term_name(term)),
         },
         Change::Committed { .. } => say!(locale, "brief-committed", need, voters),
         Change::Log(node) => match write {
-            Some(write) if context.is_in_vain => {
+            Some(write) if is_conflicting => {
                 say!(locale, "brief-conflicting-append", node, write = write_name(locale, write))
             }
             Some(write) => say!(locale, "brief-append", node, write = write_name(locale, write)),
@@ -176,31 +176,35 @@ pub fn introduction(locale: Locale, terminology: &Terminology, count: u32) -> Se
 
 /// Why a node is in its current state, such as a candidate that still lacks votes.
 pub fn reason(locale: Locale, terminology: &Terminology, reason: Reason) -> Sentence {
+    let phrases = Phrases { language: &locale, terminology, suffixes: locale.suffixes };
+    let term_name = |term| locale.term(terminology, term);
     match reason {
         Reason::Down { epoch: term, entries: 0 } => {
-            say!(locale, "reason-down-empty", term = locale.term(terminology, term))
+            say!(locale, "reason-down-empty", term = term_name(term))
         }
         Reason::Down { epoch: term, entries } => {
             say!(
                 locale,
                 "reason-down",
-                term = locale.term(terminology, term),
+                term = term_name(term),
                 entries = locale.entries(terminology, entries)
             )
         }
         Reason::Paused => say!(locale, "reason-paused"),
         Reason::Leads { of: 1, .. } => say!(locale, "reason-leads-alone"),
         Reason::Leads { need, of: voters } => say!(locale, "reason-leads", need, voters),
+        // The leader cannot reach a majority. `with` has the other voters that it does reach.
         Reason::LeadsInVain { with, .. } if with.is_empty() => say!(locale, "reason-isolated-leader"),
         Reason::LeadsInVain { with: peers, of: voters } => {
             say!(locale, "reason-minority-leader", peers, count = peers.len() + 1, voters)
         }
         Reason::LeftBehind { epoch: term } => {
-            say!(locale, "reason-stale-leader", term = locale.term(terminology, term))
+            say!(locale, "reason-stale-leader", term = term_name(term))
         }
         Reason::Asks { votes, need } => say!(locale, "reason-candidate", votes, need),
         Reason::CannotWin => say!(locale, "reason-cannot-win", term_word = terminology.epoch),
         Reason::Follows(leader) => say!(locale, "reason-follows", leader),
+        // A long list of voters is replaced with their number.
         Reason::Observes { voters } if voters.len() > 5 => say!(locale, "reason-observes-many", count = voters.len()),
         Reason::Observes { voters } => say!(locale, "reason-observes", voters),
         Reason::Waits => say!(locale, "reason-waits"),
@@ -208,10 +212,10 @@ pub fn reason(locale: Locale, terminology: &Terminology, reason: Reason) -> Sent
         Reason::WouldLose { .. } => say!(locale, "reason-would-lose"),
         Reason::AsksPreVotes { votes, need } => say!(locale, "reason-pre-votes", votes, need),
         Reason::LogBehind { own, ahead, theirs } => {
-            Phrases { language: &locale, terminology, suffixes: locale.suffixes }.log_behind(own, ahead, theirs)
+            phrases.log_behind(own, ahead, theirs)
         }
         Reason::NewDisk => say!(locale, "reason-new-disk").by("KIP-853"),
-        Reason::LacksMajorityOf(voters) => Phrases { language: &locale, terminology, suffixes: locale.suffixes }
+        Reason::LacksMajorityOf(voters) => phrases
             .about_nodes("reason-lacks-majority", voters),
         Reason::Resigned => say!(locale, "reason-resigned"),
     }

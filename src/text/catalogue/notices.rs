@@ -50,14 +50,15 @@ pub fn text(locale: Locale, notice: &Notice) -> String {
         Notice::CannotRead(reason) => cannot_open(reason.clone()),
         Notice::Failed(failure) => failure.text(locale.code),
         Notice::LostRun => locale.label("notice-lost-run").into(),
-        // The replay of a shared run has diverged. The text names the two points between which it did.
+        // The replay of a shared run differs from the original. The text says where, such as between commands 2 and 3,
+        // or between the last command and the moment that was shared.
         Notice::Differs(difference, command_count) => {
-            let after = |number: usize| {
+            let name_command = |number: usize| {
                 if number == 0 { say!(locale, "notice-the-start") } else { say!(locale, "notice-command", number) }
             };
             let (from, to) = match *difference {
-                Difference::Command(index) => (after(index), after(index + 1)),
-                Difference::Moment => (after(*command_count), say!(locale, "notice-the-shared-moment")),
+                Difference::Command(index) => (name_command(index), name_command(index + 1)),
+                Difference::Moment => (name_command(*command_count), say!(locale, "notice-the-shared-moment")),
             };
             text!(locale, "notice-differs", from, to)
         }
@@ -77,6 +78,7 @@ pub fn text(locale: Locale, notice: &Notice) -> String {
         }
         Notice::OtherFuture(_) => locale.label("notice-branched").into(),
         Notice::Planned(at_us) => text!(locale, "notice-scheduled", time = locale.time(*at_us)),
+        // The user asked to run until a condition holds. It has not held within this time, or it never can.
         Notice::NotYet(us) => text!(locale, "notice-not-yet", seconds = us / 1_000_000),
         Notice::Never => locale.label("notice-never").into(),
         Notice::NothingLeft => locale.label("notice-nothing-left").into(),

@@ -16,6 +16,7 @@ use crate::text::{
     ChangeContext, Events, Labels, Language, Notice, PageLabels, PageTexts, Sentence, Terminology, fluent,
 };
 
+/// Formats a count, in millions if it is that large.
 fn large_number(locale: Locale, count: f64) -> String {
     if count < 1e6 {
         format!("{count:.0}")
@@ -57,6 +58,7 @@ impl<L: Localized> PageTexts for L {
         narration::headline(self.locale(), terminology, headline)
     }
 
+    /// One short sentence about the last change, for the line below the headline.
     fn brief(&self, terminology: &Terminology, change: Change, context: &ChangeContext) -> Sentence {
         narration::brief(self.locale(), terminology, change, context)
     }
@@ -86,6 +88,7 @@ impl<L: Localized> PageTexts for L {
             .map_or(&[], |(_, choices)| choices.as_slice())
     }
 
+    /// Joins two sentences.
     fn both(&self, first: &str, second: &str) -> String {
         text!(self, "name-sentences", first, second)
     }
@@ -102,10 +105,12 @@ impl<L: Localized> PageTexts for L {
         say!(self, "view-route", from, to)
     }
 
+    /// The label of a button that navigates to a node.
     fn to(&self, node: ReplicaId) -> Sentence {
         say!(self, "view-to-node", node)
     }
 
+    /// The label of the button that moves a node to `node`'s side of a partition.
     fn join(&self, node: ReplicaId) -> Sentence {
         say!(self, "view-connect", node)
     }
@@ -131,6 +136,7 @@ impl<L: Localized> PageTexts for L {
         }
     }
 
+    /// The placeholder for a log that ends before the visible entries: `7 behind`.
     fn behind(&self, count: u64) -> String {
         text!(self, "view-behind", count)
     }
@@ -150,6 +156,7 @@ impl<L: Localized> PageTexts for L {
         say!(self, "view-side", nodes)
     }
 
+    /// Names a message in flight for screen readers. `text` is its label, and `count` the number of entries in it.
     fn flight_name(&self, from: ReplicaId, to: ReplicaId, is_response: bool, text: &str, count: usize) -> Sentence {
         let message = match (text, count) {
             ("", 0) if is_response => say!(self, "view-response"),
@@ -160,19 +167,22 @@ impl<L: Localized> PageTexts for L {
         say!(self, "view-message", message, from, to)
     }
 
-    /// The labels of a leader's bar in the timeline, the longest first.
+    /// The labels of a leader's bar in the timeline, the longest first: leader and term, the term, and its bare number.
     fn reign(&self, terminology: &Terminology, leader: ReplicaId, term: u32) -> [Sentence; 3] {
         [self.told(terminology, term, Some(leader)), self.locale().term(terminology, term), term.into()]
     }
 
+    /// Warns that some programs truncate a URL of this length.
     fn link_is_long(&self, length: usize) -> String {
         text!(self, "view-long-link", length)
     }
 
+    /// Names the network link between two nodes.
     fn link(&self, from: ReplicaId, to: ReplicaId) -> Sentence {
         say!(self, "view-link", from, to)
     }
 
+    /// The label of the action that swaps the arrival times of a message and the `other` one.
     fn swap(&self, other: &str) -> String {
         text!(self, "view-swap", other)
     }
@@ -191,6 +201,7 @@ impl<L: Localized> PageTexts for L {
         (text!(self, "view-altered", protocol, count), text!(self, "view-altered-rules", protocol, rules))
     }
 
+    /// Describes a scheduled command, and the `error` with which it failed when it was due.
     fn planned(&self, plan: &Plan, error: Option<&CommandError>) -> Sentence {
         let action = say!(self, "view-scheduled", time = self.time(plan.at_us), command = self.command(&plan.command));
         let failure = error.map(|error| say!(self, "notice-action-failed", reason = self.cannot(error)));
@@ -204,14 +215,8 @@ impl<L: Localized> PageTexts for L {
 
     /// Where a branch of `count` events diverged from its parent.
     fn future_left(&self, parent: &str, fork: &Fork, count: u64) -> Sentence {
-        say!(
-            self,
-            "view-branch-origin",
-            parent,
-            time = self.time(fork.at_us),
-            command = self.command(&fork.command),
-            count
-        )
+        let (time, command) = (self.time(fork.at_us), self.command(&fork.command));
+        say!(self, "view-branch-origin", parent, time, command, count)
     }
 
     #[expect(deprecated, reason = "a released signature")]
@@ -223,6 +228,7 @@ impl<L: Localized> PageTexts for L {
         }
     }
 
+    /// The client's last write and its outcome, as far as the client knows.
     fn client_knows(&self, last: Option<(String, Outcome)>) -> String {
         let Some((write, outcome)) = last else { return self.label("client-idle").into() };
         match outcome {
@@ -278,6 +284,7 @@ impl<L: Localized> PageTexts for L {
         }
     }
 
+    /// Describes a learner's response in a lesson.
     fn guess(&self, response: StudentResponse, choices: &[String]) -> Sentence {
         match response {
             StudentResponse::Node(id) => self.who(id),
@@ -287,6 +294,7 @@ impl<L: Localized> PageTexts for L {
         }
     }
 
+    /// Lists the answers that a learner has `given` in a lesson, each with its chapter.
     fn result(&self, title: &str, variant: usize, given: &[(usize, String)]) -> String {
         let answers = self
             .locale()
@@ -294,6 +302,7 @@ impl<L: Localized> PageTexts for L {
         text!(self, "quiz-result", title, variant, answers)
     }
 
+    /// The heading above the answers of a printed lesson.
     fn answers(&self, variant: usize) -> String {
         text!(self, "quiz-answers", variant)
     }
@@ -302,6 +311,7 @@ impl<L: Localized> PageTexts for L {
         text!(self, "quiz-guess", guess)
     }
 
+    /// States the correct `answer` to a question, and compares the user's `guess` with it.
     fn right_is(&self, guess: Option<&str>, answer: &str) -> String {
         match guess {
             Some(guess) if guess == answer => text!(self, "quiz-correct", guess),
@@ -330,7 +340,7 @@ impl<L: Localized> PageTexts for L {
         }
     }
 
-    /// How that run would end without one of its actions.
+    /// How a run with a violation would end without one of its actions.
     fn without(&self, outcome: &str) -> String {
         text!(self, "search-without", outcome)
     }

@@ -38,6 +38,7 @@ pub fn voted_for_older(
     }
 }
 
+/// A node votes for `candidate` although it has voted for `previous` in the same term.
 pub fn voted_again(
     locale: Locale,
     node: ReplicaId,

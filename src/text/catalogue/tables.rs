@@ -26,10 +26,12 @@ pub fn tables(locale: Locale) -> &'static Tables {
 }
 
 impl<L: Localized> Marks for L {
+    /// The symbols of the legend, grouped under headings.
     fn signs(&self) -> &'static [LegendSection] {
         &tables(self.locale()).legend
     }
 
+    /// A heading, and the keyboard shortcuts.
     fn keys(&self) -> (&'static str, &'static [(&'static str, &'static str)]) {
         (self.label("key-heading"), &tables(self.locale()).shortcuts)
     }

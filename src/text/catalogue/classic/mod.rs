@@ -17,8 +17,10 @@ pub fn terminology(locale: Locale) -> Terminology {
         epoch: locale.label("raft-term"),
         entry: locale.label("raft-entry"),
         entries: locale.label("raft-entries"),
+        // The word for a position in the log, and the position of the first entry.
         place: locale.label("raft-index"),
         first: 1,
+        // The leader pushes entries; followers do not fetch them.
         pulls: false,
         source: "Raft §5.3",
         fields: [
@@ -39,7 +41,9 @@ pub fn terminology(locale: Locale) -> Terminology {
             locale.label("role-resigned"),
         ],
         observer: locale.label("raft-non-voter"),
+        // What a leader tracks for each follower.
         peers: ["matchIndex", "nextIndex", locale.label("raft-last-contact"), "CheckQuorum"],
+        // The categories of messages. The two empty ones, BeginQuorumEpoch and EndQuorumEpoch, exist only in KRaft.
         traffic: [
             locale.label("traffic-votes"),
             "",
@@ -51,7 +55,8 @@ pub fn terminology(locale: Locale) -> Terminology {
     }
 }
 
-/// The name of a message in lists.
+/// The name of a message in lists, such as `RequestVote t3` in term 3. `Vote`, `Appended` and `Stored` are the
+/// responses to RequestVote, AppendEntries and InstallSnapshot.
 pub fn message_name(locale: Locale, terminology: &Terminology, summary: &MessageSummary<MessageKind>) -> String {
     let term = summary.epoch;
     match (summary.kind, summary.verdict) {

@@ -9,7 +9,7 @@ use crate::text::catalogue::locale::{Locale, Localized};
 use crate::text::catalogue::shared;
 use crate::text::{Sentence, Terminology};
 
-/// Index 0 is the end of an empty log, and has no entry to select.
+/// Names an index, such as `index 5`, as a link to its entry. Index 0 precedes the first entry, so it is plain text.
 fn log_index(locale: Locale, terminology: &Terminology, index: u64) -> Sentence {
     index
         .checked_sub(1)
@@ -39,6 +39,7 @@ fn role_change(
     leader: Option<ReplicaId>,
 ) -> Sentence {
     match (to, cause) {
+        // The user has set the role in the state editor.
         (RoleKind::Leader, Cause::Edited) => say!(locale, "raft-starts-as-leader", node, term),
         (_, Cause::Edited) => say!(locale, "raft-starts-as-candidate", node, term),
         (RoleKind::Prospective, _) => say!(locale, "raft-pre-vote-starts", node, term).by("D §9.6"),
@@ -111,35 +112,39 @@ fn change_ended(locale: Locale, node: ReplicaId, outcome: ChangeEnd) -> Sentence
 /// Describes a note of `node`. In a vote, `theirs` is the end of the candidate's log, and `ours` that of the voter's. A
 /// sentence without a source of its own cites the protocol's default.
 pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note: &Note) -> Sentence {
+    let term_name = |term| locale.term(terminology, term);
+    let index_name = |index| log_index(locale, terminology, index);
+    // Describes a log by where it ends.
     let log = |end| log_end(locale, terminology, end);
     let sentence = match *note {
         Note::Became { from, to, term, cause, leader } => {
-            role_change(locale, node, (from, to), locale.term(terminology, term), cause, leader)
+            role_change(locale, node, (from, to), term_name(term), cause, leader)
         }
+        // This vote and the next break the standard rules, so they occur only if the user has changed those.
         Note::Granted { to, pre_vote, theirs, ours, .. } if theirs.is_behind(ours) => {
             shared::voted_for_older(locale, node, to, pre_vote, log(theirs), log(ours)).by("Raft §5.4.1")
         }
         Note::VotedAgain { to, before, term } => {
-            shared::voted_again(locale, node, to, before, locale.term(terminology, term)).by("Raft §5.2")
+            shared::voted_again(locale, node, to, before, term_name(term)).by("Raft §5.2")
         }
         Note::Granted { to, term, pre_vote: true, theirs, .. } => {
-            say!(locale, "raft-pre-vote-granted", node, to, term = locale.term(terminology, term), theirs = log(theirs))
+            say!(locale, "raft-pre-vote-granted", node, to, term = term_name(term), theirs = log(theirs))
                 .by("D §9.6")
         }
         Note::Granted { to, term, theirs, .. } => {
-            say!(locale, "event-vote-granted", node, to, term = locale.term(terminology, term), theirs = log(theirs))
+            say!(locale, "event-vote-granted", node, to, term = term_name(term), theirs = log(theirs))
                 .by("Raft §5.2 · §5.4.1")
         }
         Note::Refused { to, term, pre_vote, why: refusal, theirs, ours } => {
             let reason = match refusal {
                 Refusal::OldTerm => {
-                    say!(locale, "rejection-stale", term = locale.term(terminology, term)).by("Raft §5.1")
+                    say!(locale, "rejection-stale", term = term_name(term)).by("Raft §5.1")
                 }
                 Refusal::VotedFor(other) if other == node => {
-                    say!(locale, "rejection-own-vote", term = locale.term(terminology, term)).by("Raft §5.2")
+                    say!(locale, "rejection-own-vote", term = term_name(term)).by("Raft §5.2")
                 }
                 Refusal::VotedFor(other) => {
-                    say!(locale, "rejection-voted", other, term = locale.term(terminology, term)).by("Raft §5.2")
+                    say!(locale, "rejection-voted", other, term = term_name(term)).by("Raft §5.2")
                 }
                 Refusal::LogBehind => {
                     say!(locale, "rejection-log-behind", theirs = log(theirs), ours = log(ours)).by("Raft §5.4.1")
@@ -148,34 +153,33 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
             };
             shared::vote_rejected(locale, node, to, pre_vote, reason)
         }
+        // A RequestVote is ignored because the node has recently heard from a leader.
         Note::Ignored { from, term } => {
-            say!(locale, "raft-ignored", node, from, term = locale.term(terminology, term)).by("D §4.2.3 · Raft §6")
+            say!(locale, "raft-ignored", node, from, term = term_name(term)).by("D §4.2.3 · Raft §6")
         }
         Note::Counted { from, granted, pre_vote, have, need } => {
-            shared::vote_counted(locale, node, from, granted, pre_vote, (have, need)).by(if pre_vote {
-                "D §9.6"
-            } else {
-                "Raft §5.2"
-            })
+            let source = if pre_vote { "D §9.6" } else { "Raft §5.2" };
+            shared::vote_counted(locale, node, from, granted, pre_vote, (have, need)).by(source)
         }
         Note::Lost { term } => {
-            say!(locale, "event-election-lost", node, term = locale.term(terminology, term)).by("Raft §5.2")
+            say!(locale, "event-election-lost", node, term = term_name(term)).by("Raft §5.2")
         }
         Note::Late { from } => say!(locale, "event-late-response", node, from).by("Raft §5.1"),
         Note::Stale { from, term } => {
-            say!(locale, "raft-stale", node, from, term = locale.term(terminology, term)).by("Raft §5.1")
+            say!(locale, "raft-stale", node, from, term = term_name(term)).by("Raft §5.1")
         }
+        // Two leaders of the same term have met.
         Note::Rival { from, term } => {
-            say!(locale, "raft-rival", node, from, term = locale.term(terminology, term)).by("Raft §5.2")
+            say!(locale, "raft-rival", node, from, term = term_name(term)).by("Raft §5.2")
         }
         Note::Took { index, count: 1 } => {
-            say!(locale, "raft-command-appended", node, index = log_index(locale, terminology, index))
+            say!(locale, "raft-command-appended", node, index = index_name(index))
         }
         Note::Took { index, count } => {
-            say!(locale, "raft-commands-appended", node, count, index = log_index(locale, terminology, index))
+            say!(locale, "raft-commands-appended", node, count, index = index_name(index))
         }
         Note::NoOp { index } => {
-            say!(locale, "raft-no-op", index = log_index(locale, terminology, index)).by("Raft §8 · §5.4.2")
+            say!(locale, "raft-no-op", index = index_name(index)).by("Raft §8 · §5.4.2")
         }
         Note::Appended { count, last } => {
             say!(locale, "raft-appended", node, entries = locale.entries(terminology, count), last)
@@ -184,68 +188,70 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
             locale,
             "raft-overwrote",
             node,
-            from = log_index(locale, terminology, from),
+            from = index_name(from),
             deleted = locale.entries(terminology, deleted),
             appended = locale.entries(terminology, appended)
         ),
         Note::InStep { last } => say!(locale, "raft-up-to-date", node, last).by("Raft §5.2"),
         // `has` is the term of the follower's entry at prevLogIndex, or 0 if it has none.
         Note::Mismatch { prev: (_, index), has: 0 } => {
-            say!(locale, "raft-entry-missing", node, index = log_index(locale, terminology, index))
+            say!(locale, "raft-entry-missing", node, index = index_name(index))
         }
         Note::Mismatch { prev: (expected, index), has: found } => say!(
             locale,
             "raft-mismatch",
             node,
-            index = log_index(locale, terminology, index),
-            found = locale.term(terminology, found),
-            expected = locale.term(terminology, expected)
+            index = index_name(index),
+            found = term_name(found),
+            expected = term_name(expected)
         ),
         Note::Matched { by: follower, index } => {
-            say!(locale, "raft-matched", node, follower, index = log_index(locale, terminology, index))
+            say!(locale, "raft-matched", node, follower, index = index_name(index))
         }
         Note::Back { by: follower, next } => say!(locale, "raft-backtracks", follower, node, next),
         Note::Contradicts { by: follower, matched } => {
             say!(locale, "raft-acknowledged-entries-missing", follower, node, matched)
         }
         Note::NothingNew { by: follower } => say!(locale, "raft-nothing-new", node, follower),
+        // A follower learns the commit index from its leader; only a leader counts replicas.
         Note::Committed { to: index, by_counting: false } => {
-            say!(locale, "raft-commit-learned", node, index = log_index(locale, terminology, index))
+            say!(locale, "raft-commit-learned", node, index = index_name(index))
         }
         Note::Committed { to: index, .. } => say!(locale, "raft-committed", node, index).by("Raft §5.3 · §5.4.2"),
         Note::OlderTerm { index, term, current } => say!(
             locale,
             "raft-older-term",
-            index = log_index(locale, terminology, index),
-            term = locale.term(terminology, term),
+            index = index_name(index),
+            term = term_name(term),
             node,
-            current = locale.term(terminology, current)
+            current = term_name(current)
         )
         .by("Raft §5.4.2"),
         Note::Heartbeats { told: count } => say!(locale, "raft-heartbeats", node, count).by("Raft §5.2"),
         Note::QuorumHeard { have, need } => say!(locale, "raft-check-quorum", node, have, need).by("D §6.2"),
         Note::Applied { to: index } => {
-            say!(locale, "raft-applied", node, index = log_index(locale, terminology, index))
+            say!(locale, "raft-applied", node, index = index_name(index))
         }
         Note::NoVote => say!(locale, "raft-no-vote", node).by("D §4.2.2"),
         Note::CatchingUp { whom: nodes, goal: index } => {
-            say!(locale, "raft-catching-up", nodes, index = log_index(locale, terminology, index)).by("D §4.2.1")
+            say!(locale, "raft-catching-up", nodes, index = index_name(index)).by("D §4.2.1")
         }
         Note::Members { index, configuration } => say!(
             locale,
             "raft-members",
             node,
-            index = log_index(locale, terminology, index),
+            index = index_name(index),
             members = members(locale, configuration)
         )
         .by("D §4.1"),
         Note::ChangeEnded { how: end } => change_ended(locale, node, end),
+        // The snapshot covers the entries up to `last`, and the log is discarded up to `base`.
         Note::SnapshotTaken { last, base } => say!(
             locale,
             "raft-snapshot-taken",
             node,
-            last = log_index(locale, terminology, last),
-            base = log_index(locale, terminology, base)
+            last = index_name(last),
+            base = index_name(base)
         )
         .by("Raft §7"),
         Note::ChunkSent { to, last, chunk, chunks } => say!(
@@ -255,18 +261,18 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
             to,
             chunk = chunk + 1,
             chunks,
-            last = log_index(locale, terminology, last)
+            last = index_name(last)
         )
         .by("Raft §7"),
         Note::ChunkStored { last, stored, chunks } => {
-            say!(locale, "raft-chunk-stored", node, stored, chunks, last = log_index(locale, terminology, last))
+            say!(locale, "raft-chunk-stored", node, stored, chunks, last = index_name(last))
                 .by("Raft §7")
         }
         Note::SnapshotKnown { last } => {
-            say!(locale, "raft-snapshot-known", node, last = log_index(locale, terminology, last)).by("D §5.1")
+            say!(locale, "raft-snapshot-known", node, last = index_name(last)).by("D §5.1")
         }
         Note::SnapshotInstalled { last } => {
-            say!(locale, "raft-snapshot-installed", node, last = log_index(locale, terminology, last)).by("Raft §7")
+            say!(locale, "raft-snapshot-installed", node, last = index_name(last)).by("Raft §7")
         }
         Note::HandsOver { to, is_behind: true } => say!(locale, "raft-transfer-waits", node, to).by("D §3.10"),
         Note::HandsOver { to, .. } => say!(locale, "raft-transfer-starts", node, to).by("D §3.10"),

@@ -16,8 +16,10 @@ pub fn terminology(locale: Locale) -> Terminology {
         epoch: locale.label("kraft-epoch"),
         entry: locale.label("kraft-record"),
         entries: locale.label("kraft-records"),
+        // The word for a position in the log, and the position of the first entry.
         place: locale.label("kraft-offset"),
         first: 0,
+        // Followers fetch entries from the leader.
         pulls: true,
         source: "KIP-595",
         fields: [
@@ -38,7 +40,9 @@ pub fn terminology(locale: Locale) -> Terminology {
             locale.label("role-resigned"),
         ],
         observer: locale.label("kraft-observer"),
+        // What a leader tracks for each follower. KRaft has no next index, so that name is empty.
         peers: [locale.label("kraft-fetch-offset"), "", locale.label("kraft-last-fetch"), "check-quorum"],
+        // The categories of messages.
         traffic: [
             locale.label("traffic-votes"),
             "BeginQuorumEpoch",
@@ -50,7 +54,7 @@ pub fn terminology(locale: Locale) -> Terminology {
     }
 }
 
-/// The name of a message in lists.
+/// The name of a message in lists, such as `Fetch e3` for a fetch in epoch 3.
 pub fn message_name(locale: Locale, terminology: &Terminology, summary: &MessageSummary<MessageKind>) -> String {
     match (summary.kind, summary.verdict) {
         (

@@ -65,28 +65,32 @@ fn role_change(
 /// Describes a note of `node`. In a vote, `theirs` is the end of the candidate's log, and `ours` that of the voter's. A
 /// sentence without a source of its own cites the protocol's default.
 pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note: &Note) -> Sentence {
-    let log = |LogEnd { epoch, end }| say!(locale, "kraft-log-end", epoch = locale.term(terminology, epoch), end);
+    let epoch_name = |epoch| locale.term(terminology, epoch);
+    let offset_name = |offset| locale.index(terminology, offset);
+    // Describes a log by where it ends.
+    let log = |LogEnd { epoch, end }| say!(locale, "kraft-log-end", epoch = epoch_name(epoch), end);
     let sentence = match *note {
         Note::Became { from, to, epoch, cause, leader } => {
-            role_change(locale, node, (from, to), locale.term(terminology, epoch), cause, leader)
+            role_change(locale, node, (from, to), epoch_name(epoch), cause, leader)
         }
+        // This vote and the next break the standard rules, so they occur only if the user has changed those.
         Note::Granted { to, pre_vote, theirs, ours, .. } if theirs.is_behind(ours) => {
             shared::voted_for_older(locale, node, to, pre_vote, log(theirs), log(ours)).by("KIP-595 · Raft §5.4.1")
         }
         Note::VotedAgain { to, before, epoch } => {
-            shared::voted_again(locale, node, to, before, locale.term(terminology, epoch))
+            shared::voted_again(locale, node, to, before, epoch_name(epoch))
         }
         Note::Granted { to, epoch, pre_vote: true, theirs, .. } => say!(
             locale,
             "kraft-pre-vote-granted",
             node,
             to,
-            epoch = locale.term(terminology, epoch),
+            epoch = epoch_name(epoch),
             theirs = log(theirs)
         )
         .by("KIP-996"),
         Note::Granted { to, epoch: term, theirs, .. } => {
-            say!(locale, "event-vote-granted", node, to, term = locale.term(terminology, term), theirs = log(theirs))
+            say!(locale, "event-vote-granted", node, to, term = epoch_name(term), theirs = log(theirs))
                 .by("KIP-595 · Raft §5.4.1")
         }
         Note::Refused { to, epoch: term, pre_vote, why: refusal, theirs, ours } => {
@@ -94,22 +98,22 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
                 Refusal::LogBehind => say!(locale, "rejection-log-behind", theirs = log(theirs), ours = log(ours))
                     .by("KIP-595 · Raft §5.4.1"),
                 Refusal::VotedFor(other) => {
-                    say!(locale, "rejection-voted", other, term = locale.term(terminology, term))
+                    say!(locale, "rejection-voted", other, term = epoch_name(term))
                         .by("KIP-595 · Raft §5.2")
                 }
                 Refusal::KnowsLeader(leader) => {
-                    say!(locale, "rejection-knows-leader", leader, term = locale.term(terminology, term))
+                    say!(locale, "rejection-knows-leader", leader, term = epoch_name(term))
                 }
                 Refusal::Fetched(leader) => {
-                    say!(locale, "rejection-fetched", leader, term = locale.term(terminology, term)).by("KAFKA-17641")
+                    say!(locale, "rejection-fetched", leader, term = epoch_name(term)).by("KAFKA-17641")
                 }
                 Refusal::OwnCandidate => {
-                    say!(locale, "rejection-own-vote", term = locale.term(terminology, term)).by("Raft §5.2")
+                    say!(locale, "rejection-own-vote", term = epoch_name(term)).by("Raft §5.2")
                 }
-                Refusal::Leads => say!(locale, "rejection-leads", term = locale.term(terminology, term)),
-                Refusal::HasResigned => say!(locale, "rejection-has-resigned", term = locale.term(terminology, term)),
+                Refusal::Leads => say!(locale, "rejection-leads", term = epoch_name(term)),
+                Refusal::HasResigned => say!(locale, "rejection-has-resigned", term = epoch_name(term)),
                 Refusal::OldEpoch => {
-                    say!(locale, "rejection-stale", term = locale.term(terminology, term)).by("KIP-595 · Raft §5.1")
+                    say!(locale, "rejection-stale", term = epoch_name(term)).by("KIP-595 · Raft §5.1")
                 }
                 Refusal::NotMeant => say!(locale, "rejection-wrong-voter").by("KIP-853"),
                 Refusal::Invalid => say!(locale, "rejection-invalid"),
@@ -117,21 +121,18 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
             shared::vote_rejected(locale, node, to, pre_vote, reason)
         }
         Note::Counted { from, granted, pre_vote, have, need } => {
-            shared::vote_counted(locale, node, from, granted, pre_vote, (have, need)).by(if pre_vote {
-                "KIP-996"
-            } else {
-                "KIP-595 · Raft §5.2"
-            })
+            let source = if pre_vote { "KIP-996" } else { "KIP-595 · Raft §5.2" };
+            shared::vote_counted(locale, node, from, granted, pre_vote, (have, need)).by(source)
         }
         Note::Lost { epoch: term } => {
-            say!(locale, "event-election-lost", node, term = locale.term(terminology, term)).by("KAFKA-18345")
+            say!(locale, "event-election-lost", node, term = epoch_name(term)).by("KAFKA-18345")
         }
         Note::LateAnswer { from } => say!(locale, "event-late-response", node, from).by("KAFKA-10842"),
         Note::OldAnswer { from, epoch } => {
-            say!(locale, "kraft-stale-response", node, from, epoch = locale.term(terminology, epoch))
+            say!(locale, "kraft-stale-response", node, from, epoch = epoch_name(epoch))
         }
         Note::Fenced { from, epoch } => {
-            say!(locale, "kraft-fenced", node, from, epoch = locale.term(terminology, epoch)).by("KIP-595 · Raft §5.1")
+            say!(locale, "kraft-fenced", node, from, epoch = epoch_name(epoch)).by("KIP-595 · Raft §5.1")
         }
         Note::NotLeader { from, .. } if from == node => say!(locale, "note-fetch-to-self", node),
         Note::NotLeader { from, leader: Some(leader) } => say!(locale, "kraft-redirect", node, from, leader),
@@ -142,11 +143,12 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
             node,
             records = locale.entries(terminology, records),
             to,
-            offset = locale.index(terminology, offset)
+            offset = offset_name(offset)
         ),
+        // The leader has no new records, so it holds the Fetch until some arrive or the wait is over.
         Note::Parked { from, offset } => say!(locale, "kraft-parked", from, offset, node),
         Note::ToldDiverging { to, epoch, end_offset } => {
-            say!(locale, "kraft-diverging", node, to, epoch = locale.term(terminology, epoch), end_offset)
+            say!(locale, "kraft-diverging", node, to, epoch = epoch_name(epoch), end_offset)
         }
         Note::WaitOver { to } => say!(locale, "kraft-wait-over", node, to),
         Note::Appended { count: records, end_offset } => {
@@ -155,18 +157,20 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
         Note::Truncated { end_offset } => say!(locale, "kraft-truncated", node, end_offset).by("KIP-595 · Raft §5.3"),
         Note::UpToDate { end_offset } => say!(locale, "kraft-up-to-date", node, end_offset),
         Note::LeaderChangeAppended { offset } => {
-            say!(locale, "kraft-leader-change-appended", node, offset = locale.index(terminology, offset))
+            say!(locale, "kraft-leader-change-appended", node, offset = offset_name(offset))
                 .by("KIP-595 · Raft §5.4.2")
         }
         Note::HighWatermark { to } => say!(locale, "kraft-high-watermark", node, to).by("KIP-595 · Raft §5.3"),
+        // A majority has reached the offset `majority`, but not yet stored the first record of the leader's epoch.
         Note::HighWatermarkWaits { majority, epoch_start } => say!(
             locale,
             "kraft-high-watermark-waits",
             majority,
             node,
-            epoch_start = locale.index(terminology, epoch_start)
+            epoch_start = offset_name(epoch_start)
         )
         .by("KAFKA-12619 · Raft §5.4.2"),
+        // A follower fetches from a lower offset than before, so it has lost part of its log.
         Note::FellBack { from, before, now } => say!(locale, "kraft-fell-back", from, now, before),
         Note::HighWatermarkStays { at, have, need } => {
             say!(locale, "kraft-high-watermark-stays", node, at, have, need).by("KIP-595 · Raft §5.3")
@@ -176,7 +180,7 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
         Note::BeginQuorumRound { told: 0 } => say!(locale, "kraft-begin-quorum-skipped", node),
         Note::BeginQuorumRound { told: count } => say!(locale, "kraft-begin-quorum-round", node, count),
         Note::HeardLeader { leader, epoch } => {
-            say!(locale, "kraft-heard-leader", node, leader, epoch = locale.term(terminology, epoch))
+            say!(locale, "kraft-heard-leader", node, leader, epoch = epoch_name(epoch))
         }
         Note::Acknowledged { by: voter } => say!(locale, "kraft-acknowledged", node, voter),
         Note::AppendTaken { offset, count: records } => say!(
@@ -184,8 +188,9 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
             "kraft-append-accepted",
             node,
             records = locale.entries(terminology, records),
-            offset = locale.index(terminology, offset)
+            offset = offset_name(offset)
         ),
+        // The leader writes the batch of accepted records to its log.
         Note::Drained { count: records, end_offset } => {
             say!(locale, "kraft-drained", node, records = locale.entries(terminology, records), end_offset)
         }
@@ -204,44 +209,44 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
             locale,
             "kraft-snapshot-taken",
             node,
-            end_offset = locale.index(terminology, end_offset),
-            log_start = locale.index(terminology, log_start)
+            end_offset = offset_name(end_offset),
+            log_start = offset_name(log_start)
         )
         .by("KIP-630"),
         Note::SnapshotNeeded { end_offset } => {
-            say!(locale, "kraft-snapshot-needed", node, end_offset = locale.index(terminology, end_offset))
+            say!(locale, "kraft-snapshot-needed", node, end_offset = offset_name(end_offset))
                 .by("KIP-630")
         }
         Note::ToldSnapshot { to, end_offset } => {
-            say!(locale, "kraft-snapshot-offered", node, to, end_offset = locale.index(terminology, end_offset))
+            say!(locale, "kraft-snapshot-offered", node, to, end_offset = offset_name(end_offset))
                 .by("KIP-630")
         }
         Note::SnapshotServed { to, end_offset } => {
-            say!(locale, "kraft-snapshot-served", node, to, end_offset = locale.index(terminology, end_offset))
+            say!(locale, "kraft-snapshot-served", node, to, end_offset = offset_name(end_offset))
                 .by("KIP-630")
         }
         Note::SnapshotPiece { have, size } => say!(locale, "kraft-snapshot-chunk", node, have, size).by("KIP-630"),
         Note::SnapshotGone => say!(locale, "kraft-snapshot-gone", node).by("KIP-630"),
         Note::SnapshotLoaded { end_offset } => {
-            say!(locale, "kraft-snapshot-loaded", node, end_offset = locale.index(terminology, end_offset))
+            say!(locale, "kraft-snapshot-loaded", node, end_offset = offset_name(end_offset))
                 .by("KIP-630")
         }
         Note::Told { leader: Some(leader), epoch } => {
-            say!(locale, "kraft-listener-notified", node, leader, epoch = locale.term(terminology, epoch))
+            say!(locale, "kraft-listener-notified", node, leader, epoch = epoch_name(epoch))
                 .by("KAFKA-17333")
         }
         Note::Told { leader: None, epoch } => {
-            say!(locale, "kraft-listener-no-leader", node, epoch = locale.term(terminology, epoch)).by("KAFKA-17333")
+            say!(locale, "kraft-listener-no-leader", node, epoch = epoch_name(epoch)).by("KAFKA-17333")
         }
         Note::ResignAsked { epoch, current } if epoch < current => say!(
             locale,
             "kraft-resign-ignored",
             node,
-            epoch = locale.term(terminology, epoch),
-            current = locale.term(terminology, current)
+            epoch = epoch_name(epoch),
+            current = epoch_name(current)
         ),
         Note::ResignAsked { epoch, .. } => {
-            say!(locale, "kraft-resign-asked", node, epoch = locale.term(terminology, epoch))
+            say!(locale, "kraft-resign-asked", node, epoch = epoch_name(epoch))
         }
         Note::ShutdownAsked { timeout_ms } => say!(locale, "kraft-shutdown-asked", node, timeout_ms),
         Note::ShutdownEnded { ended: ShutdownOutcome::TimedOut, .. } => say!(locale, "kraft-shutdown-expired", node),

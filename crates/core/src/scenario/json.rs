@@ -31,11 +31,12 @@ impl Run {
     /// Like [`from_json`](Self::from_json). Errors that belong to no field have the path `root_path`.
     #[doc(hidden)]
     pub fn read(root_path: &str, text: &str) -> Result<Self, InputError> {
-        // A rejected file may be from the preview release, whose extra fields can be removed.
-        let run = run_from_wire(
-            read_json(root_path, text)
-                .or_else(|error| read_json(root_path, &v1::upgrade_file(text, &error.path).ok_or(error)?))?,
-        )?;
+        let scenario = read_json(root_path, text).or_else(|error| {
+            // Files from before version 1.0 have obsolete fields. If one caused the error, try again without them.
+            let upgraded_text = v1::upgrade_file(text, &error.path).ok_or(error)?;
+            read_json(root_path, &upgraded_text)
+        })?;
+        let run = run_from_wire(scenario)?;
         Ok(if omits_behaviour(text) { run.with_unspecified_behaviour() } else { run })
     }
 
@@ -86,13 +87,13 @@ pub fn read_json<T: DeserializeOwned>(root_path: &str, text: &str) -> Result<T, 
             path = if path.is_empty() { key.to_owned() } else { format!("{path}.{key}") };
         }
         let path = if path.is_empty() { root_path } else { &path };
-        // The path and the message quote untrusted input.
+        // The path and the message quote untrusted input, which `plain` sanitises and shortens.
         InputError::new(Code::Shape, plain(path, PATH_CHARS_MAX), plain(&message, MESSAGE_CHARS_MAX))
     })
 }
 
-/// The name of an unknown variant if it is an object's key, such as a misspelt command. The tracked path ends before
-/// it.
+/// The name of an unknown enum variant, if it is the key of an object, like `paxos` in `"protocol": {"paxos": {}}`.
+/// Serde's path ends at `protocol`, so the caller appends the key.
 fn unknown_key<'a>(text: &str, message: &'a str, error: &serde_json::Error) -> Option<&'a str> {
     let (name, _) = message.strip_prefix("unknown variant `")?.split_once('`')?;
     let rest = text.lines().nth(error.line().checked_sub(1)?)?.get(error.column()..)?;

@@ -78,7 +78,8 @@ impl Run {
         wrap_payload(&v1::pack(v1::run_out(self)))
     }
 
-    /// The run in a URL fragment; `None` if the fragment is empty. A walkthrough gives its first run.
+    /// The run in a URL fragment; `None` if the fragment is empty. The link of a walkthrough, a document with several
+    /// runs, gives the first of them.
     ///
     /// # Errors
     /// [`LinkError`] if the link is damaged, of an unknown version, or invalid.
@@ -92,6 +93,7 @@ impl Run {
             let message = "this walkthrough only refers to lessons, so it contains no run";
             return Err(InputError::new(Code::Shape, "link", message).into());
         };
+        // `unpack` gives the format's own types, and `run_in` converts them to the simulation's.
         let run = v1::run_in(v1::unpack(&bytes).map_err(payload_error)?)?;
         run.validate()?;
         Ok(Some(run))
@@ -145,28 +147,21 @@ pub(super) fn unwrap_payload(fragment: &str) -> Result<Option<Vec<u8>>, LinkErro
 /// Decodes the percent-encoded `.`, `-` and `_`. Some redirect services escape everything except letters and digits.
 #[doc(hidden)]
 pub fn unescape(text: &str) -> String {
-    let mut text = text.to_owned();
-    for (escaped, letter) in [("%2E", "."), ("%2e", "."), ("%2D", "-"), ("%2d", "-"), ("%5F", "_"), ("%5f", "_")] {
-        if text.contains(escaped) {
-            text = text.replace(escaped, letter);
-        }
-    }
-    text
+    let escapes = [("%2E", "."), ("%2e", "."), ("%2D", "-"), ("%2d", "-"), ("%5F", "_"), ("%5f", "_")];
+    escapes.into_iter().fold(text.to_owned(), |text, (escaped, letter)| text.replace(escaped, letter))
 }
 
 /// Removes the trailing punctuation and whitespace that programs append to a URL, even if they are percent-encoded.
-fn trim_tail(text: &str) -> &str {
-    let is_added = |letter: char| letter.is_whitespace() || ".,;:!?)]>'\"*".contains(letter);
-    let mut text = text;
+fn trim_tail(mut text: &str) -> &str {
+    let is_appended = |letter: char| letter.is_whitespace() || ".,;:!?)]>'\"*".contains(letter);
     loop {
-        let shorter = text.trim_end_matches(is_added);
-        let escaped = shorter.rfind('%').filter(|&offset| offset + 3 == shorter.len());
-        let digits =
-            escaped.map(|offset| &shorter[offset + 1..]).filter(|all| all.bytes().all(|b| b.is_ascii_hexdigit()));
-        let letter = digits.and_then(|digits| u8::from_str_radix(digits, 16).ok());
-        match (escaped, letter) {
-            (Some(offset), Some(letter)) if is_added(char::from(letter)) => text = &shorter[..offset],
-            _ => return shorter,
+        text = text.trim_end_matches(is_appended);
+        // A final escape, such as `%20` for a space.
+        let Some((before, digits)) = text.rsplit_once('%') else { return text };
+        let is_escape = digits.len() == 2 && digits.bytes().all(|byte| byte.is_ascii_hexdigit());
+        match u8::from_str_radix(digits, 16) {
+            Ok(byte) if is_escape && is_appended(char::from(byte)) => text = before,
+            _ => return text,
         }
     }
 }
@@ -206,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn the_payload_needs_no_escaping_and_b05_ends_in_a_letter_or_digit() {
+    fn the_payload_needs_no_escaping_and_ends_in_a_letter_or_digit() {
         for seed in 0..500 {
             let link = Run { title: "50% & up 节点 ①".into(), seed, ..Run::default() }.to_link();
             let (_, payload) = link.split_once('.').expect("an envelope");

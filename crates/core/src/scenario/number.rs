@@ -20,7 +20,9 @@ pub fn format_decimal(value: u32, unit: u32) -> String {
 pub fn ascii_number(text: &str) -> String {
     let digit = |letter: char, zero: char| char::from_digit(u32::from(letter).checked_sub(zero.into())?, 10);
     let convert = |letter| match letter {
+        // The full-width and ideographic full stops, and the Arabic decimal separator.
         '．' | '。' | '\u{66b}' => '.',
+        // The full-width, Arabic and Persian zeros. In Unicode, each is followed by its digits 1 to 9.
         _ => ['０', '\u{660}', '\u{6f0}'].into_iter().find_map(|zero| digit(letter, zero)).unwrap_or(letter),
     };
     let text: String = text.chars().map(convert).collect();
@@ -42,9 +44,11 @@ pub fn parse_decimal(path: &str, text: &str, unit: u32) -> Result<u32, InputErro
     let (whole, fraction) = text.split_once('.').unwrap_or((&text, "0"));
     let digits = unit.ilog10() as usize;
     let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
+    // One decimal place always passes here, so that a field for integers accepts "7.0".
     if !is_digits(whole) || !is_digits(fraction) || fraction.len() > digits.max(1) {
         return Err(invalid());
     }
+    // Pad on the right: with a unit of 1000, the fraction of "1.5" is 500.
     let fraction: u32 = format!("{fraction:0<digits$}").parse().map_err(|_| invalid())?;
     if unit == 1 && fraction != 0 {
         return Err(invalid());

@@ -8,18 +8,25 @@ const NAME_CHARS_MAX: usize = 16;
 /// sequences need it.
 fn is_invisible(letter: char) -> bool {
     letter.is_control()
+        // The soft hyphen, zero-width characters and direction marks.
         || matches!(letter, '\u{ad}' | '\u{61c}' | '\u{180e}' | '\u{200b}' | '\u{200c}' | '\u{200e}' | '\u{200f}')
-        || matches!(letter, '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{feff}' | '\u{fffe}'..='\u{ffff}' | '\u{e0000}'..='\u{e007f}')
+        // Line separators, direction overrides and isolates, and invisible operators.
+        || matches!(letter, '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}')
+        // The byte order mark, non-characters and tags.
+        || matches!(letter, '\u{feff}' | '\u{fffe}'..='\u{ffff}' | '\u{e0000}'..='\u{e007f}')
 }
 
-/// Whether a character is written from right to left.
+/// Whether a character is in a Unicode block for Hebrew, Arabic or another right-to-left script.
 const fn is_right_to_left(letter: char) -> bool {
-    matches!(letter, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefe}' | '\u{10800}'..='\u{10fff}' | '\u{1e800}'..='\u{1efff}')
+    matches!(letter, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefe}')
+        || matches!(letter, '\u{10800}'..='\u{10fff}' | '\u{1e800}'..='\u{1efff}')
 }
 
-/// Whether a character combines with the preceding one.
+/// Whether a character combines with the preceding one: the zero-width joiner, a mark such as an accent, a variation
+/// selector, or an emoji's skin tone.
 const fn is_combining(letter: char) -> bool {
-    matches!(letter, '\u{200d}' | '\u{300}'..='\u{36f}' | '\u{20d0}'..='\u{20ff}' | '\u{fe00}'..='\u{fe0f}' | '\u{1f3fb}'..='\u{1f3ff}')
+    matches!(letter, '\u{200d}' | '\u{300}'..='\u{36f}' | '\u{20d0}'..='\u{20ff}' | '\u{fe00}'..='\u{fe0f}')
+        || matches!(letter, '\u{1f3fb}'..='\u{1f3ff}')
 }
 
 /// Sanitises `text` to a single line of at most `max_chars` characters. Truncated text ends in an ellipsis.

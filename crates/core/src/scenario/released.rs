@@ -26,7 +26,7 @@ pub struct Record {
     pub names: Vec<String>,
     /// The seed of all random numbers.
     pub seed: u64,
-    /// The initial conditions of every link.
+    /// The initial latency and fault rates of every network link.
     pub links: LinkConditions,
     /// The executor settings of each node's Raft client.
     pub client: ClientSettings,
@@ -44,9 +44,9 @@ pub struct Record {
     pub position: u64,
     /// How many executor tasks of the next step have run at that position.
     pub tasks: u32,
-    /// The playhead at that position, in microseconds. It is between the times of the previous and the next step.
+    /// The simulated time that is shown on opening, in microseconds. It is between the previous and the next step.
     pub playhead_us: u64,
-    /// The upper 32 bits of the state digest at that position. If it is `None`, the replayed state is not verified.
+    /// 32 bits of a hash of the state at that position, which a replay must match. `None` skips that check.
     pub digest: Option<u32>,
 }
 

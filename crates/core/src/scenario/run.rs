@@ -5,7 +5,7 @@
 //!
 //! A change to the simulated rules would alter stored runs. Each run therefore names its *revision* of the rules, which
 //! files call `behaviour`: a [`Behaviour`] for KRaft, or a [`Revision`] for Raft. If a file names none, several are
-//! tried.
+//! tried. Raft keeps its revision in [`ClassicSettings::off`], together with the disabled rules and other options.
 
 use crate::raft::classic::{ClassicSettings, Reads, Revision};
 use crate::raft::kraft::Behaviour;
@@ -55,7 +55,7 @@ pub struct Run {
     pub names: Vec<String>,
     /// The seed of all random numbers.
     pub seed: u64,
-    /// The initial conditions of every link.
+    /// The initial latency and fault rates of every network link.
     pub links: LinkConditions,
     /// The executor settings of each node's Raft client.
     pub client: ClientSettings,
@@ -75,7 +75,7 @@ pub struct Run {
     pub position: u64,
     /// How many executor tasks of the next step have run at that position.
     pub tasks: u32,
-    /// The playhead at that position, in microseconds. It is between the times of the previous and the next step.
+    /// The simulated time that is shown on opening, in microseconds. It is between the previous and the next step.
     pub playhead_us: u64,
     /// The upper 32 bits of the state's [digest](crate::sim::Digests) at that position. If it is `None`, the replayed
     /// state is not verified.
@@ -92,17 +92,7 @@ impl Run {
     /// A copy with the given seed and without actions or chapters, which opens at its start.
     #[must_use]
     pub fn at_start(&self, seed: u64) -> Self {
-        Self {
-            seed,
-            commands: Vec::new(),
-            plans: Vec::new(),
-            chapters: Vec::new(),
-            position: 0,
-            tasks: 0,
-            playhead_us: 0,
-            digest: None,
-            ..self.clone()
-        }
+        Self { seed, commands: Vec::new(), plans: Vec::new(), chapters: Vec::new(), ..self.clone() }.rewound()
     }
 
     /// The same run under the latest revision of the rules.
@@ -129,8 +119,9 @@ impl Run {
         !self.commands.is_empty() || self.digest.is_some() || (self.position, self.tasks) != (0, 0)
     }
 
-    /// Whether a follower may come to lack entries that its leader counts as acknowledged. Raft's revisions differ in
-    /// no other run.
+    /// Whether a follower may come to lack entries that its leader counts as acknowledged, for example because its disk
+    /// is wiped or the user raises its matchIndex. Any disabled rule or extension is assumed to allow that. Only such a
+    /// run can tell Raft's revisions apart.
     pub(super) fn can_lose_entries(&self) -> bool {
         let planned = self.plans.iter().map(|plan| plan.command);
         let mut actions = self.commands.iter().map(|placed| placed.command).chain(planned);
@@ -146,8 +137,9 @@ impl Run {
             })
     }
 
-    /// Marks the run as naming no revision of the rules, so that the replay selects one. A Raft run with disabled rules
-    /// keeps the original one. The choice is frozen as in version 1.3: a file gets a later revision only by naming it.
+    /// Selects the rules for a file that names no revision. They are usually left `Unspecified`, so that the replay can
+    /// find the revision that fits. A KRaft run with nothing to reproduce gets `V4`, and a Raft run with disabled rules
+    /// gets `Original`. These choices must stay when revisions are added, or existing files would change their meaning.
     #[doc(hidden)]
     pub fn with_unspecified_behaviour(self) -> Self {
         let kraft = if self.is_recorded() { Behaviour::Unspecified } else { Behaviour::V4 };
@@ -155,8 +147,9 @@ impl Run {
         self.with_behaviour(kraft, raft)
     }
 
-    /// The run to replay first and, if its revision is unspecified, those to try next. The candidate that version 1.2
-    /// preferred comes first, so that a file continues as before even if later rules also reproduce its recorded part.
+    /// The run to replay first, and the fallbacks to try if that replay differs from the recording. There are fallbacks
+    /// only if the revision is unspecified: KRaft tries `V2`, `V4` and `V1`, and Raft tries `Repairing` and `Original`.
+    /// Several revisions may fit the recording and still continue differently, so the order must not change.
     pub(crate) fn into_candidates(self) -> (Self, Vec<Self>) {
         let others: &[Behaviour] = match &self.protocol {
             ProtocolSettings::KRaft(settings) if settings.behaviour == Behaviour::Unspecified => {
@@ -167,6 +160,7 @@ impl Run {
                     && self.is_recorded()
                     && self.can_lose_entries() =>
             {
+                // One fallback, which gets `Revision::Original` below. Raft ignores the KRaft value.
                 &[Behaviour::V1]
             }
             _ => return (self, Vec::new()),
@@ -175,6 +169,7 @@ impl Run {
         (self.with_behaviour(Behaviour::V2, Revision::Repairing), others)
     }
 
+    /// Sets the revision of the run's protocol. The argument for the other protocol is ignored.
     fn with_behaviour(mut self, kraft: Behaviour, raft: Revision) -> Self {
         match &mut self.protocol {
             ProtocolSettings::KRaft(settings) => settings.behaviour = kraft,
@@ -227,9 +222,7 @@ impl Run {
             digest: None,
         }
     }
-}
 
-impl Run {
     /// Converts the run to the given protocol, and rewinds it. Each action that [suits any run](Action::suits_any_run)
     /// is scheduled for its original time, and the others are dropped.
     #[must_use]
@@ -239,6 +232,7 @@ impl Run {
         let mut plans: Vec<_> = transferable.collect();
         plans.sort_by_key(|plan| plan.at_us);
         let changes_protocol = self.protocol.family() != family;
+        // Only KRaft persists the leader, so it cannot carry over to the other protocol.
         let start = |start: &Start| Start { leader: start.leader.filter(|_| !changes_protocol), ..start.clone() };
         Self {
             protocol: self.protocol.under(family),

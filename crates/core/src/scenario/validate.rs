@@ -10,8 +10,7 @@ use crate::raft::kraft::KRaftSettings;
 use crate::raft::{
     BATCH_ENTRIES, ProtocolSettings, REPLICAS_MAX, ReplicaId, ReplicaSet, StateEdit, TASKS_AT_ONCE_MAX, Voters,
 };
-use crate::sim::Durations;
-use crate::sim::{Action, CLIENTS_MAX, Command, EventName, LinkConditions, PPM, client_number};
+use crate::sim::{Action, CLIENTS_MAX, Command, Durations, EventName, LinkConditions, PPM, client_number};
 
 /// The maximum timeout: one hour, which is longer than anyone watches a run.
 const TIMEOUT_MS_MAX: u32 = 3_600_000;
@@ -87,6 +86,10 @@ impl InputError {
     }
 }
 
+fn contradiction(path: impl Into<String>, message: impl Into<String>) -> Result<(), InputError> {
+    Err(InputError::new(Code::Contradiction, path, message))
+}
+
 fn check_range(path: &str, value: u64, low: u64, high: u64) -> Result<(), InputError> {
     if (low..=high).contains(&value) {
         Ok(())
@@ -97,24 +100,23 @@ fn check_range(path: &str, value: u64, low: u64, high: u64) -> Result<(), InputE
 
 fn check_links(path: &str, conditions: &LinkConditions) -> Result<(), InputError> {
     if conditions.latency_max_us < LATENCY_MAX_US_MIN {
-        return Err(InputError::new(
-            Code::Contradiction,
+        return contradiction(
             format!("{path}.latency_max_us"),
             format!(
-                "the maximum latency must be at least {LATENCY_MAX_US_MIN} µs, or leader discovery could loop without time advancing"
+                "the maximum latency must be at least {LATENCY_MAX_US_MIN} µs, or leader discovery could loop \
+                 without time advancing"
             ),
-        ));
+        );
     }
     check_range(&format!("{path}.latency_max_us"), conditions.latency_max_us.into(), 0, LATENCY_US_MAX.into())?;
     if conditions.latency_min_us > conditions.latency_max_us {
-        return Err(InputError::new(
-            Code::Contradiction,
+        return contradiction(
             format!("{path}.latency_min_us"),
             format!(
                 "the minimum latency ({} µs) is above the maximum ({} µs)",
                 conditions.latency_min_us, conditions.latency_max_us
             ),
-        ));
+        );
     }
     for (name, value) in [
         ("loss_ppm", conditions.loss_ppm),
@@ -185,15 +187,11 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
         check_endpoint("from", from)?;
         check_endpoint("to", to)?;
         if client_number(from).is_some() && client_number(to).is_some() {
-            return Err(InputError::new(
-                Code::Contradiction,
-                format!("{path}.to"),
-                "there is no link between two clients",
-            ));
+            return contradiction(format!("{path}.to"), "there is no link between two clients");
         }
         Ok(())
     };
-    let event = |event: &EventName| match event {
+    let check_event = |event: &EventName| match event {
         EventName::Task { replica, .. } => check_node("replica", *replica),
         EventName::Timer { replica, timer, .. } => {
             check_node("replica", *replica)?;
@@ -212,6 +210,7 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
         | Command::Upgrade { replica }
         | Command::Pause { replica }
         | Command::Resume { replica }
+        | Command::Ask { replica, .. }
         | Command::Cancel { replica, .. } => check_node("replica", *replica),
         Command::ChangeMembers { replica, who, .. } => {
             check_node("replica", *replica)?;
@@ -221,7 +220,6 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
             check_node("replica", *replica)?;
             to.map_or(Ok(()), |to| check_node("to", to))
         }
-        Command::Ask { replica, .. } => check_node("replica", *replica),
         Command::Append { replica, count, .. } => {
             check_node("replica", *replica)?;
             check_range(&format!("{path}.count"), (*count).into(), 1, BATCH_ENTRIES as u64)
@@ -234,15 +232,11 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
             check_node("replica", *replica)?;
             check_range(&format!("{path}.rate_ppm"), (*rate_ppm).into(), RATE_PPM_MIN.into(), RATE_PPM_MAX.into())
         }
-        Command::RunNow { event: name } => event(name),
+        Command::RunNow { event: name } => check_event(name),
         Command::PushBack { event: name, by_us } => {
-            event(name)?;
+            check_event(name)?;
             if matches!(name, EventName::Delivery { .. } | EventName::Task { .. }) {
-                return Err(InputError::new(
-                    Code::Contradiction,
-                    format!("{path}.event"),
-                    "only timers can be postponed",
-                ));
+                return contradiction(format!("{path}.event"), "only timers can be postponed");
             }
             check_delay("by_us", *by_us)
         }
@@ -263,6 +257,7 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
             check_delay("after_us", *after_us)
         }
         Command::Partition { groups } => {
+            // Check the members outside the default group 0, and then the highest group number.
             groups.apart().try_for_each(|(id, _)| check_endpoint("groups", id))?;
             check_range(&format!("{path}.groups"), groups.last().into(), 0, GROUPS_MAX)
         }
@@ -283,6 +278,7 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
         Command::ClientRequest { client, .. } | Command::ClientRead { client, .. } => check_client("client", *client),
         Command::SetRate { client, every_us } => {
             check_client("client", *client)?;
+            // An interval of 0 stops the writes.
             if *every_us == 0 {
                 return Ok(());
             }
@@ -314,21 +310,20 @@ fn check_classic(path: &str, settings: &ClassicSettings) -> Result<(), InputErro
     check_range(&format!("{path}.lease_drift_percent"), settings.lease_drift_percent.into(), 0, 100)?;
     check_range(&format!("{path}.sessions_max"), settings.sessions_max.into(), 1, 100)?;
     if settings.reads == Reads::Lease && !settings.rules.check_quorum {
-        return Err(InputError::new(
-            Code::Contradiction,
+        return contradiction(
             format!("{path}.reads"),
             "lease reads require check_quorum, which stops followers from voting during the lease",
-        ));
+        );
     }
     Ok(())
 }
 
-/// Checks that the variants and the quorum sizes are compatible with each other and with the other settings.
+/// Checks that the variants (deliberately altered rules) and the quorum sizes are compatible with each other and with
+/// the other settings. `raft.off` holds both, as well as the disabled rules.
 fn check_variants(raft: &ClassicSettings, replicas: u8) -> Result<(), InputError> {
-    let conflict = |field: &str, message: String| {
-        Err(InputError::new(Code::Contradiction, format!("protocol.classic.{field}"), message))
-    };
+    let conflict = |field: &str, message: String| contradiction(format!("protocol.classic.{field}"), message);
     for variant in raft.off.variants() {
+        // The rule that this variant alters must be neither altered by another one nor disabled.
         let rule = variant.standard_rule();
         let variants =
             raft.off.variants().filter(|&other| other != variant && other.standard_rule() == rule).map(Variant::name);
@@ -364,11 +359,7 @@ fn check_protocol(run: &Run) -> Result<(), InputError> {
         ProtocolSettings::KRaft(kraft) => {
             check_kraft("protocol.kraft", kraft)?;
             if kraft.voters(run.replicas).all().is_empty() {
-                return Err(InputError::new(
-                    Code::Contradiction,
-                    "protocol.kraft.observers",
-                    "at least one node must be a voter",
-                ));
+                return contradiction("protocol.kraft.observers", "at least one node must be a voter");
             }
             for (field, nodes) in [("observers", kraft.observers), ("moved", kraft.moved)] {
                 if let Some(id) = nodes.without(ReplicaSet::first(run.replicas)).iter().next() {
@@ -387,14 +378,13 @@ fn check_protocol(run: &Run) -> Result<(), InputError> {
             }
             if all_nodes.without(classic.newcomers).is_empty() {
                 let message = "the initial configuration needs at least one node";
-                return Err(InputError::new(Code::Contradiction, "protocol.classic.newcomers", message));
+                return contradiction("protocol.classic.newcomers", message);
             }
             if let Some(index) = run.starts.iter().position(|start| start.leader.is_some()) {
-                return Err(InputError::new(
-                    Code::Contradiction,
+                return contradiction(
                     format!("starts[{index}].leader"),
                     "Raft does not persist the leader; run an election instead",
-                ));
+                );
             }
         }
     }
@@ -408,7 +398,7 @@ fn check_names(run: &Run) -> Result<(), InputError> {
     }
     if run.names.len() != usize::from(run.replicas) {
         let message = format!("there are {} items for {} nodes", run.names.len(), run.replicas);
-        return Err(InputError::new(Code::Contradiction, "names", message));
+        return contradiction("names", message);
     }
     for (index, name) in run.names.iter().enumerate() {
         let path = || format!("names[{index}]");
@@ -417,14 +407,10 @@ fn check_names(run: &Run) -> Result<(), InputError> {
             return Err(InputError::new(Code::Shape, path(), "a name cannot start or end with a space"));
         }
         if !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_digit()) {
-            return Err(InputError::new(
-                Code::Contradiction,
-                path(),
-                "a numeric name could be confused with another node",
-            ));
+            return contradiction(path(), "a numeric name could be confused with another node");
         }
         if !name.is_empty() && run.names[..index].contains(name) {
-            return Err(InputError::new(Code::Contradiction, path(), "two nodes have this name"));
+            return contradiction(path(), "two nodes have this name");
         }
     }
     Ok(())
@@ -448,11 +434,7 @@ fn check_chapters(run: &Run) -> Result<(), InputError> {
         previous_position = chapter.position;
         check_text(&format!("{path}.text"), &chapter.text)?;
         if chapter.choices.len() == 1 {
-            return Err(InputError::new(
-                Code::Contradiction,
-                format!("{path}.choices"),
-                "a question needs at least two choices",
-            ));
+            return contradiction(format!("{path}.choices"), "a question needs at least two choices");
         }
         for (choice_index, choice) in chapter.choices.iter().enumerate() {
             check_text(&format!("{path}.choices[{choice_index}]"), choice)?;
@@ -472,7 +454,7 @@ fn check_starts(run: &Run) -> Result<(), InputError> {
     }
     if run.starts.len() != usize::from(run.replicas) {
         let message = format!("there are {} items for {} nodes", run.starts.len(), run.replicas);
-        return Err(InputError::new(Code::Contradiction, "starts", message));
+        return contradiction("starts", message);
     }
     for (id, start) in (0..run.replicas).map(ReplicaId).zip(&run.starts) {
         check_start(&format!("starts[{}]", id.0), id, start, run.replicas, voters)?;
@@ -484,7 +466,7 @@ fn check_starts(run: &Run) -> Result<(), InputError> {
         match leaders.iter().find(|&&(epoch, _)| epoch == start.epoch) {
             Some(&(_, other)) if other != leader => {
                 let message = format!("node {other} leads epoch {} according to another node", start.epoch);
-                return Err(InputError::new(Code::Contradiction, format!("starts[{index}].leader"), message));
+                return contradiction(format!("starts[{index}].leader"), message);
             }
             Some(_) => {}
             None => leaders.push((start.epoch, leader)),
@@ -497,10 +479,11 @@ fn check_starts(run: &Run) -> Result<(), InputError> {
             let shared = last.map_or(0, |last| last + 1);
             if start.log[..shared] != theirs.log[..shared] {
                 let message = format!(
-                    "this log matches the log of node {} at position {shared} but differs earlier, which violates Log Matching",
+                    "this log matches the log of node {} at position {shared} but differs earlier, which \
+                     violates Log Matching",
                     other + 1
                 );
-                return Err(InputError::new(Code::Contradiction, format!("starts[{index}].log"), message));
+                return contradiction(format!("starts[{index}].log"), message);
             }
         }
     }
@@ -515,21 +498,21 @@ fn check_starts(run: &Run) -> Result<(), InputError> {
         let known = start.high_watermark.unwrap_or(0);
         if prefix(start, known) != prefix(source, known) {
             let message = format!("this log conflicts with a log that is committed up to {committed}");
-            return Err(InputError::new(Code::Contradiction, format!("starts[{index}].high_watermark"), message));
+            return contradiction(format!("starts[{index}].high_watermark"), message);
         }
     }
     let holds = |id: &ReplicaId| prefix(&run.starts[id.index()], committed) == prefix(source, committed);
     if !run.protocol.committers(voters).is_majority(voters.all().iter().filter(holds).collect()) {
         let index = run.starts.iter().position(|start| start == source).unwrap_or(0);
         let message = format!("no majority of the voters holds the records below {committed}");
-        return Err(InputError::new(Code::Contradiction, format!("starts[{index}].high_watermark"), message));
+        return contradiction(format!("starts[{index}].high_watermark"), message);
     }
     Ok(())
 }
 
 fn check_start(path: &str, id: ReplicaId, start: &Start, replicas: u8, voters: Voters) -> Result<(), InputError> {
     let error =
-        |field: &str, message: String| Err(InputError::new(Code::Contradiction, format!("{path}.{field}"), message));
+        |field: &str, message: String| contradiction(format!("{path}.{field}"), message);
     if start.log.len() as u64 > START_RECORDS_MAX {
         return error("log", format!("there are more than {START_RECORDS_MAX} records"));
     }
@@ -582,6 +565,7 @@ fn check_durations(path: &str, durations: Durations) -> Result<(), InputError> {
 /// Like [`validate_command`], for any action.
 #[deny(clippy::wildcard_enum_match_arm)]
 pub fn validate_action(path: &str, action: &Action, replicas: u8) -> Result<(), InputError> {
+    // The node that the action affects. The nodes of a command are left to `validate_command`.
     let replica = action.place();
     if action.as_command().is_none() && replica.0 >= replicas {
         let message = format!("there is no node {replica}");
@@ -634,7 +618,7 @@ fn check_run(run: &Run) -> Result<(), InputError> {
     for (index, placed) in run.commands.iter().enumerate() {
         let path = format!("commands[{index}]");
         if placed.step < earliest_step || placed.at_us < earliest_us {
-            return Err(InputError::new(Code::Contradiction, path, "commands must be in chronological order"));
+            return contradiction(path, "commands must be in chronological order");
         }
         check_range(&format!("{path}.step"), placed.step, 0, POSITION_MAX)?;
         check_range(&format!("{path}.tasks"), placed.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;

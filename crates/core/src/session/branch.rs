@@ -69,8 +69,8 @@ pub enum Edit {
     Name(u32),
     /// A branch was removed.
     Remove(u32),
-    /// Any other edit: [running until a condition holds](super::Session::search), adding a node, or an [`Action`] that
-    /// is not a [`Command`].
+    /// Despite its name, any other edit: [running until a condition holds](super::Session::search), adding a node, or
+    /// an [`Action`] that is not a [`Command`].
     Search,
 }
 

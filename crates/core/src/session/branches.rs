@@ -2,11 +2,13 @@
 //!
 //! An action before the end of the recorded history starts a new [branch](super::branch), or version of the run.
 //! The old branch is unchanged, and the new one records where and why it forked. Each edit saves the previous state of
-//! the session, so that it can be undone.
+//! the session, so that it can be undone. [`Edit::Search`] stands for any edit without a variant of its own.
+//!
+//! The *position* counts the steps taken, and the *playhead* is the simulated time on display.
 //!
 //! # Invariants
 //!
-//! Branch ids are never reused. The current branch is never in `other_branches`.
+//! Branch ids are never reused. The current branch is never in `other_branches`, which is sorted by id.
 
 use super::Session;
 use super::branch::{
@@ -27,6 +29,7 @@ impl Session {
     /// Discards the recorded steps and actions after the current position.
     pub fn forget_ahead(&mut self) {
         self.history.forget_ahead();
+        // Drop the cached traces of those steps too. `begun` is the position, counting a partly executed step.
         self.recent.truncate_after(self.begun());
     }
 
@@ -37,8 +40,8 @@ impl Session {
         self.redo.clear();
     }
 
-    fn current_branch_state(&self) -> Branch {
-        Branch { header: self.header.clone(), history: self.history.clone(), playhead_us: self.playhead_us }
+    fn current_branch_state(&self) -> Rc<Branch> {
+        Rc::new(Branch { header: self.header.clone(), history: self.history.clone(), playhead_us: self.playhead_us })
     }
 
     /// Pushes the state before an edit onto the undo stack, and clears the redo stack.
@@ -51,14 +54,11 @@ impl Session {
     }
 
     /// Stores the current branch as it was before `action`, and continues under a new id.
-    fn start_branch(&mut self, branch: Rc<Branch>, step: u64, at_us: u64, action: Action) {
+    fn start_branch(&mut self, branch: Rc<Branch>, step: u64, at_us: u64, action: Option<Action>) {
         let from = self.header.id;
         self.other_branches.insert(self.other_branches.partition_point(|branch| branch.header.id < from), branch);
-        self.header = BranchHeader {
-            id: self.next_branch_id,
-            name: String::new(),
-            fork: Some(Fork { from, step, at_us, command: action }),
-        };
+        let fork = action.map(|command| Fork { from, step, at_us, command });
+        self.header = BranchHeader { id: self.next_branch_id, name: String::new(), fork };
         self.next_branch_id += 1;
     }
 
@@ -82,12 +82,12 @@ impl Session {
             return Err(ActError::TooManyBranches);
         }
         let (step, at_us) = (self.position(), self.playhead_us);
-        let branch = Rc::new(self.current_branch_state());
+        let branch = self.current_branch_state();
         let before = Arc::new(self.sim().clone());
         self.perform_without_undo(action)?;
         self.push_undo(Edit::from_action(action, Edit::Act), Rc::clone(&branch));
         if starts_branch {
-            self.start_branch(branch, step, at_us, action);
+            self.start_branch(branch, step, at_us, Some(action));
         }
         self.before = Some(before);
         Ok(())
@@ -98,6 +98,7 @@ impl Session {
     #[doc(hidden)]
     pub fn perform_without_undo(&mut self, command: impl Into<Action>) -> Result<(), ActError> {
         self.check_capacity("command")?;
+        // The user may have stopped within a step, after this many of its executor tasks.
         let (step, tasks) = (self.position(), self.sim().tasks_into());
         self.history.perform(Placed { tasks, ..Placed::manual(step, self.playhead_us, command.into()) })?;
         self.before = None;
@@ -130,19 +131,19 @@ impl Session {
         copy
     }
 
-    /// Adds the continuation of a [detached](Self::detached) copy as a new branch, and stays at this moment in it.
+    /// Adds a [detached](Self::detached) copy that has since been played further as a new branch. The session switches
+    /// to that branch, but stays at this moment, so that the user can watch the continuation.
     #[doc(hidden)]
     pub fn graft(&mut self, continuation: Self, name: String) -> Result<(), ActError> {
         if self.other_branches.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
         }
-        let (step, at_us, branch) = (self.position(), self.playhead_us, Rc::new(self.current_branch_state()));
+        let (step, at_us, branch) = (self.position(), self.playhead_us, self.current_branch_state());
         let first_action =
             continuation.actions().iter().find(|placed| placed.step >= step).map(|placed| placed.command);
         self.push_undo(Edit::Search, Rc::clone(&branch));
-        // `Heal` is only a placeholder: without a first action, the fork is cleared again.
-        self.start_branch(branch, step, at_us, first_action.unwrap_or(Command::Heal.into()));
-        (self.header.name, self.header.fork) = (name, first_action.and(self.header.fork));
+        self.start_branch(branch, step, at_us, first_action);
+        self.header.name = name;
         self.history = continuation.history;
         self.recent.truncate_after(step);
         self.seek(step);
@@ -172,8 +173,7 @@ impl Session {
 
     /// Adds an undo entry that returns to this moment.
     pub fn mark_place(&mut self) {
-        let branch = Rc::new(self.current_branch_state());
-        self.push_undo(Edit::Search, branch);
+        self.push_undo(Edit::Search, self.current_branch_state());
     }
 
     /// Returns to the [marked place](Self::mark_place), if that is the last edit, and forgets the steps since then.
@@ -198,6 +198,7 @@ impl Session {
                 session.perform_without_undo(action)?;
                 session.before = Some(before);
             }
+            // The first action has created the undo entry, but the last one describes it.
             if let (Some(undo_state), Some(&last)) = (session.undo.last_mut(), rest.last()) {
                 undo_state.edit = Edit::from_action(last, Edit::Act);
             }
@@ -218,7 +219,7 @@ impl Session {
             return Err(InputError::new(Code::Range, "at", format!("the latest time is {AT_US_MAX} µs")).into());
         }
         // Reject the current instant too, because on replay the action would run before events that have already
-        // happened.
+        // happened. Nothing can be scheduled in the middle of a step (`is_open`) either.
         let is_past = plan.at_us < self.playhead_us || (self.position() > 0 && plan.at_us <= self.sim().now_us());
         if is_past || self.is_open() {
             return Err(InputError::new(Code::Contradiction, "at", "that time is in the past").into());
@@ -227,12 +228,12 @@ impl Session {
         if starts_branch && self.other_branches.len() + 1 >= BRANCHES_MAX {
             return Err(ActError::TooManyBranches);
         }
-        let branch = Rc::new(self.current_branch_state());
+        let branch = self.current_branch_state();
         self.history.schedule(plan);
         self.push_undo(Edit::from_action(plan.command, Edit::Plan), Rc::clone(&branch));
         if starts_branch {
             let (step, at_us) = (self.position(), self.playhead_us);
-            self.start_branch(branch, step, at_us, plan.command);
+            self.start_branch(branch, step, at_us, Some(plan.command));
         }
         self.recent.truncate_after(self.begun());
         Ok(())
@@ -240,8 +241,7 @@ impl Session {
 
     /// Cancels a scheduled action.
     pub fn unschedule(&mut self, plan: Plan<Action>) {
-        let branch = Rc::new(self.current_branch_state());
-        self.push_undo(Edit::from_action(plan.command, Edit::Plan), branch);
+        self.push_undo(Edit::from_action(plan.command, Edit::Plan), self.current_branch_state());
         self.history.unschedule(plan);
     }
 
@@ -262,7 +262,7 @@ impl Session {
         let UndoState { edit, branch, other_branches } = undo_state;
         let replaced = UndoState {
             edit,
-            branch: Rc::new(self.current_branch_state()),
+            branch: self.current_branch_state(),
             other_branches: std::mem::replace(&mut self.other_branches, other_branches),
         };
         self.load_branch(&branch);
@@ -273,9 +273,9 @@ impl Session {
         self.header = branch.header.clone();
         self.history = branch.history.clone();
         self.playhead_us = branch.playhead_us;
-        let at_us = self.playhead_us;
+        // Rebuild the traces of the recent steps, which a stored branch does not keep.
         self.look_back();
-        self.set_playhead(at_us);
+        self.set_playhead(branch.playhead_us);
     }
 
     /// Undoes the last edit; false if there is none.
@@ -318,12 +318,8 @@ impl Session {
     /// no such branch.
     #[must_use]
     pub fn fork_of(&self, id: u32) -> Option<Fork<Action>> {
-        self.other_branches
-            .iter()
-            .map(|branch| &branch.header)
-            .chain([&self.header])
-            .find(|header| header.id == id)?
-            .fork
+        let mut headers = self.other_branches.iter().map(|branch| &branch.header).chain([&self.header]);
+        headers.find(|header| header.id == id)?.fork
     }
 
     /// The id of each other branch, and the time at which its recorded history ends.
@@ -344,12 +340,8 @@ impl Session {
             return false;
         };
         let branch = self.other_branches.remove(index);
-        let previous = Rc::new(self.current_branch_state());
-        let previous_index = self
-            .other_branches
-            .iter()
-            .position(|branch| branch.header.id > previous.header.id)
-            .unwrap_or(self.other_branches.len());
+        let previous = self.current_branch_state();
+        let previous_index = self.other_branches.partition_point(|branch| branch.header.id <= previous.header.id);
         self.other_branches.insert(previous_index, previous);
         self.load_branch(&branch);
         true
@@ -370,23 +362,20 @@ impl Session {
         while name.len() > NAME_BYTES_MAX {
             name.pop();
         }
-        let branch = Rc::new(self.current_branch_state());
+        let branch = self.current_branch_state();
         if id == self.header.id {
             self.push_undo(Edit::Name(id), branch);
             self.header.name = name;
         } else if let Some(index) = self.other_branches.iter().position(|branch| branch.header.id == id) {
             self.push_undo(Edit::Name(id), branch);
-            let mut branch = Branch::clone(&self.other_branches[index]);
-            branch.header.name = name;
-            self.other_branches[index] = Rc::new(branch);
+            Rc::make_mut(&mut self.other_branches[index]).header.name = name;
         }
     }
 
     /// Removes a branch, unless it is the current one.
     pub fn remove(&mut self, id: u32) {
         if self.other_branches.iter().any(|branch| branch.header.id == id) {
-            let branch = Rc::new(self.current_branch_state());
-            self.push_undo(Edit::Remove(id), branch);
+            self.push_undo(Edit::Remove(id), self.current_branch_state());
             self.other_branches.retain(|branch| branch.header.id != id);
         }
     }
@@ -398,6 +387,7 @@ impl Session {
         let (ours, theirs) = (self.history.actions(), other.history.actions());
         let common_count = ours.iter().zip(theirs).take_while(|(one, other)| one == other).count();
         let step = |actions: &[Placed<Action>]| actions.get(common_count).map(|placed| placed.step);
+        // An action that only one run has is a difference only if the other run has gone past its position.
         match (step(ours), step(theirs)) {
             (Some(one), Some(other)) => Some(one.min(other)),
             (Some(one), None) if other.history.end() > one => Some(one),

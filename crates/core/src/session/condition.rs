@@ -1,5 +1,8 @@
 //! Conditions on a run's state and past events. Lessons check them, and the page and the JavaScript package can run
 //! until one holds.
+//!
+//! Past events are looked up in the [`Mark`]s, the list of notable events such as role changes, commits and faults. A
+//! [`Jump`] names a kind of event.
 
 use super::{Jump, Session};
 use crate::explain::{Question, QuestionAnswer, ask, has_quorum, reach};
@@ -195,6 +198,7 @@ impl Session {
             Condition::Leaders(count) => {
                 sim.ids().filter(|&id| role(id) == Some(RoleKind::Leader)).count() == count as usize
             }
+            // Ask why the node could not be elected. It can win if `Nothing` prevents it, or it leads already.
             Condition::CanWin { node } => node_satisfies(node, &|id| {
                 matches!(
                     ask(sim, self.playhead_us(), [], Question::WhyNotElected { replica: id }),
@@ -210,6 +214,7 @@ impl Session {
                 let spare =
                     |set: ReplicaSet| set.intersection(running).len().saturating_sub(Voters::new(set).majority());
                 let voters = sim.voters();
+                // During joint consensus, both configurations must keep their majority.
                 voters.both().map_or(spare(voters.all()), |[old, new]| spare(old).min(spare(new))) == count
             }
             Condition::Idle => self.is_idle(),
@@ -219,6 +224,7 @@ impl Session {
             }),
             Condition::Copies { offset, count } => {
                 let has_entry = |id: &ReplicaId| {
+                    // An entry before the start of the log is in the snapshot.
                     log(*id).is_some_and(|log| offset < log.start().end_offset || log.get(offset).is_some())
                 };
                 sim.ids().filter(has_entry).count() == count as usize
@@ -231,6 +237,7 @@ impl Session {
             }),
             Condition::Vanished => (0..).zip(sim.clients()).any(|(client, state)| {
                 state.requests().any(|request| {
+                    // `taken` lists where the request was appended to a log. `fate` tells what became of such an entry.
                     let is_gone = |&taken: &_| {
                         matches!(
                             fate(sim, client, request.number, taken),
@@ -241,6 +248,7 @@ impl Session {
                 })
             }),
             Condition::Value { node, x } => node_satisfies(node, &|id| {
+                // The listener is the state machine. Its pairs are sorted by key, and x is key 0.
                 sim.replica(id).and_then(|replica| replica.listener().map().first().copied()) == Some((0, x))
             }),
             Condition::Term { node, from } => {
@@ -263,6 +271,12 @@ impl Session {
         }
     }
 
+    /// Whether a client writes continuously, or is waiting for the result of a request.
+    pub(super) fn has_busy_client(&self) -> bool {
+        let mut clients = self.sim().clients().iter();
+        clients.any(|client| client.every_us() > 0 || client.requests().any(|request| !request.is_settled()))
+    }
+
     /// Whether nothing but heartbeats will happen. It runs a copy of the cluster for two of its longest timeouts, and
     /// looks for any progress.
     fn is_idle(&self) -> bool {
@@ -271,20 +285,18 @@ impl Session {
         let sim = self.sim();
         let has_commands =
             !self.scheduled().is_empty() || self.actions().last().is_some_and(|placed| placed.step >= self.position());
-        let has_requests = sim
-            .clients()
-            .iter()
-            .any(|state| state.every_us() > 0 || state.requests().any(|request| !request.is_settled()));
-        if has_commands || has_requests || sim.leader().is_none() {
+        if has_commands || self.has_busy_client() || sim.leader().is_none() {
             return self.next_due_us() == crate::executor::NEVER;
         }
-        let end_us = sim
+        // The last arrival of a message, ignoring those that the user holds or that wait at a paused node (`door_us`).
+        let last_arrival_us = sim
             .flights()
             .filter(|(_, flight)| flight.held.is_none() && flight.door_us.is_none())
             .map(|(key, _)| key.at_us)
             .max();
-        let end_us =
-            end_us.unwrap_or(0).max(sim.now_us()).saturating_add(2 * sim.settings().protocol.longest_timeout_us());
+        let quiet_us = 2 * sim.settings().protocol.longest_timeout_us();
+        let end_us = last_arrival_us.unwrap_or(0).max(sim.now_us()).saturating_add(quiet_us);
+        // Nodes report their decisions as notes. Routine ones have the category `Other`.
         let is_progress = |event: &TraceEvent| match event.what {
             TraceEventKind::Note(note) => note.summary().theme != NoteCategory::Other,
             _ => false,

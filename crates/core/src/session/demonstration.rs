@@ -13,7 +13,8 @@ use crate::sim::{Command, EventName, FlightName, LinkConditions, MarkKind, NextE
 const BUDGET: Budget = Budget(4_000);
 /// A candidate may need several elections to learn the current term before it wins.
 const ELECTIONS_MAX: u32 = 12;
-/// An election takes four waves of messages with a pre-vote, and those of an earlier one may precede them.
+/// How often all vote messages in flight are delivered, per election. The requests and responses of the pre-vote and
+/// the vote make four such waves, and four more may be left over from an earlier election.
 const WAVES_MAX: u32 = 8;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,15 +29,16 @@ pub enum Demonstration {
 struct Campaign {
     session: Session,
     node: ReplicaId,
-    /// Whether messages are dropped while it waits, so that no log changes before the election.
+    /// Whether [`run_until`](Self::run_until) drops all messages, so that no log changes before the election.
     drops_while_waiting: bool,
 }
 
 /// Whether a message is a vote request from `node` or a response to it, and its receiver is not paused.
 fn is_vote_message(sim: &Sim, node: ReplicaId, message: FlightName) -> bool {
     sim.flights().any(|(key, flight)| {
+        let candidate = if flight.message.summary().verdict == Verdict::REQUEST { key.from } else { key.to };
         (key.from, key.to, key.number, key.is_copy) == message
-            && node == if flight.message.summary().verdict == Verdict::REQUEST { key.from } else { key.to }
+            && candidate == node
             && !sim.is_paused(key.to)
             && flight.message.summary().traffic() == Traffic::Votes
     })
@@ -55,6 +57,7 @@ impl Campaign {
     fn run_until(&mut self, is_reached: impl Fn(&Sim) -> bool) {
         let after_us = u32::try_from(self.session.base().protocol.longest_timeout_us()).unwrap_or(u32::MAX);
         let intercept = |sim: &Sim, next: NextEvent| match next.name {
+            // `Sim::campaign` is the timer event that would make that node start an election.
             event if next.replica != self.node && sim.campaign(next.replica) == Some(event) => {
                 Some(Command::PushBack { event, by_us: after_us })
             }
@@ -66,12 +69,14 @@ impl Campaign {
         self.session.drive_until(BUDGET, |session| is_reached(session.sim()), intercept);
     }
 
-    /// Waits until the voters that the node needs have timed out on a leader that is gone.
+    /// A voter may refuse to vote while it still trusts a leader, even one that is gone. This waits until the voters
+    /// that the node needs have timed out on that leader.
     fn await_timeouts(&mut self) {
         let node = self.node;
         let waiting = |sim: &Sim| prospect(sim, sim.now_us(), node).votes_after_timeout;
         for voter in waiting(self.session.sim()).iter() {
             if rejects_until_timer_fires(self.session.sim(), voter, node) && self.session.time_out(voter) {
+                // The timeout may have made the voter a rival, so drop its requests.
                 self.session.drop_where(|(from, ..)| from == voter);
             }
         }
@@ -83,6 +88,7 @@ impl Campaign {
         let node = self.node;
         for (from, to) in self.session.sim().ids().filter(|&id| id != node).flat_map(|id| [(node, id), (id, node)]) {
             let link = self.session.sim().link(from, to);
+            // `PPM` parts per million are a loss of 100%.
             if (1..PPM).contains(&link.loss_ppm) {
                 self.session.apply(Command::SetLink {
                     link: Some((from, to)),
@@ -92,7 +98,8 @@ impl Campaign {
         }
     }
 
-    /// Holds elections until the node wins. With `is_instant`, their messages overtake everything else.
+    /// Finishes the election that the node is in, if any, and starts up to `elections` new ones, until it wins. With
+    /// `is_instant`, the vote messages are delivered at once, ahead of all other events.
     fn elect(&mut self, elections: u32, is_instant: bool) {
         let node = self.node;
         let leads = |sim: &Sim| role(sim, node) == Some(RoleKind::Leader);
@@ -133,6 +140,7 @@ impl Campaign {
             if is_rival || is_thorough || self.session.sim().is_paused(replica) {
                 self.session.apply(Command::Crash { replica, keep_unflushed: true });
             }
+            // This has no effect on a node that is running.
             self.session.apply(Command::Restart { replica, is_wiped: false });
         }
         if is_thorough || !self.leads() {
@@ -153,8 +161,9 @@ impl Campaign {
             sim.ids().filter_map(|id| sim.log(id)).filter_map(|log| log.get(log.end_offset().checked_sub(1)?));
         let values = last_entries
             .filter_map(|entry| if let Payload::Set { value, .. } = entry.payload { Some(value) } else { None });
-        let (value, end) =
-            (values.max().unwrap_or(0).wrapping_add(1), sim.log(replica).map_or(0, crate::raft::Log::end_offset));
+        // The new entry gets a value that sets it apart from the last entry of every log.
+        let value = values.max().unwrap_or(0).wrapping_add(1);
+        let end = sim.log(replica).map_or(0, crate::raft::Log::end_offset);
         self.session.apply(Command::Append { replica, key: 0, value, count: 1 });
         let is_replicated = |sim: &Sim| {
             let entry = sim.log(replica).and_then(|log| log.get(end));
@@ -216,6 +225,7 @@ impl Session {
     pub fn demonstrate(&self, demonstration: Demonstration) -> Option<Self> {
         match demonstration {
             Demonstration::Election(node) => {
+                // `prospect` predicts the election, and `because` is what would keep the node from winning.
                 let should_win = prospect(self.sim(), self.playhead_us(), node).because == QuestionAnswer::Nothing;
                 // Each attempt interferes more with the run than the one before.
                 [(false, false), (true, false), (true, true)].into_iter().find_map(

@@ -51,7 +51,8 @@ pub(crate) trait Driver: Sized {
         }
     }
 
-    /// Ends a node's syncs and other work at once, and runs the tasks that have waited, for as long as it is selected.
+    /// Completes the slow work of the selected nodes, such as disk syncs, at once, and runs the tasks that were waiting
+    /// for it. `is_selected` is asked again before each event.
     fn finish_work(&mut self, budget: Budget, is_selected: impl Fn(&Sim, ReplicaId) -> bool) {
         let next = |sim: &Sim| sim.ids().find(|&id| is_working(sim, id) && is_selected(sim, id));
         let finish = |sim: &Sim, _| Some(Command::RunNow { event: sim.work_event(next(sim)?)? });
@@ -71,7 +72,8 @@ pub(crate) trait Driver: Sized {
                 return true;
             }
             let Some(next) = self.sim().next_event() else { break };
-            if !intercept(self.sim(), next).is_some_and(|command| self.apply(command)) && !self.step() {
+            let is_intercepted = intercept(self.sim(), next).is_some_and(|command| self.apply(command));
+            if !is_intercepted && !self.step() {
                 break;
             }
         }

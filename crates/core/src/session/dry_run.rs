@@ -11,7 +11,7 @@ use crate::sim::{Command, Placed, Sim, TraceEventKind};
 pub(crate) struct DryRun {
     sim: Sim,
     now_us: u64,
-    /// The moves so far. `None` is a step to the next event.
+    /// The moves so far. `Some` is a command with its position and time, and `None` is a step to the next event.
     moves: Vec<Option<Placed>>,
 }
 
@@ -40,7 +40,8 @@ impl DryRun {
         self.moves.iter().flatten().copied()
     }
 
-    /// The session from which this started, continued by the same moves.
+    /// Repeats the moves on a copy of `session`, which must be the one that was passed to [`new`](Self::new). `None` if
+    /// a move fails.
     pub fn replay(&self, session: &Session) -> Option<Session> {
         let mut session = session.ending_at(session.position());
         let is_replayed = self.moves.iter().all(|placed| match placed {

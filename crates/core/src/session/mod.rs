@@ -5,6 +5,9 @@
 //! The *playhead* is a time between the last step and the next one, and the picture is drawn for this time. The
 //! position and the playhead together are the *moment*. A session reads no real clock: its caller moves the playhead.
 //!
+//! A step consists of executor *tasks*, which the user can also run one by one. A step that has run only some of its
+//! tasks is *open*, and [`Sim::tasks_into`] counts them.
+//!
 //! | File | Content |
 //! | --- | --- |
 //! | `opening` | Replaying a stored run incrementally |
@@ -85,6 +88,7 @@ pub struct Session {
     playhead_us: u64,
     lost: Vec<LostFlight>,
     last_trace: Vec<TraceEvent>,
+    /// The rest of the last trace: the events for which [`TraceEvent`] has no variant.
     last_extended: Vec<ExtendedEvent>,
     recent: RecentTraces,
     /// The cluster before the last step, for showing what the step changed. `None` while the run plays.
@@ -97,6 +101,7 @@ pub struct Session {
     redo: Vec<UndoState>,
     /// The number of branches created so far, which is also the id of the next one.
     next_branch_id: u32,
+    /// Where the replay departed from the stored run when the session was opened, if it did.
     difference: Option<Difference>,
 }
 
@@ -150,22 +155,18 @@ impl Session {
 
     /// Makes a node start an election, and runs until the election ends. Returns whether the node is the leader.
     pub fn elect(&mut self, id: ReplicaId) -> bool {
-        let leads = Condition::Role { node: id.0 + 1, role: RoleKind::Leader };
+        let role = |sim: &Sim| sim.replica(id).map(|replica| replica.status().role);
         if let Some(event) = self.sim().campaign(id)
             && self.act(Command::RunNow { event }).is_err()
         {
             return false;
         }
         for _ in 0..ELECTION_STEPS {
-            let role = self.sim().replica(id).map(|replica| replica.status().role);
-            if self.holds(leads, 0)
-                || !matches!(role, Some(RoleKind::Candidate | RoleKind::Prospective))
-                || !self.step()
-            {
+            if !matches!(role(self.sim()), Some(RoleKind::Candidate | RoleKind::Prospective)) || !self.step() {
                 break;
             }
         }
-        self.holds(leads, 0)
+        role(self.sim()) == Some(RoleKind::Leader)
     }
 
     /// The default session, which the page opens when there is no link.
@@ -281,7 +282,7 @@ impl Session {
         &self.lost
     }
 
-    /// The position after the last step. A step counts as soon as its first task has run.
+    /// The number of steps that have begun: the position, plus one if a step [is open](Self::is_open).
     #[must_use]
     pub fn begun(&self) -> u64 {
         self.position() + u64::from(self.is_open())
@@ -366,6 +367,7 @@ impl Session {
     /// The scheduled actions that are still waiting, ordered by time.
     #[must_use]
     pub fn scheduled(&self) -> &[Plan<Action>] {
+        // Leave out those that the playhead has passed although they could not be performed. `skipped` lists them.
         &self.history.scheduled()[self.history.about_to_skip(self.playhead_us).count()..]
     }
 
@@ -465,8 +467,7 @@ impl Session {
             return false;
         }
         self.playhead_us = self.sim().now_us();
-        let now_us = self.playhead_us;
-        self.lost.retain(|lost| lost.at_us > now_us);
+        self.lost.retain(|lost| lost.at_us > self.playhead_us);
         self.retain_last_trace();
         true
     }
@@ -510,6 +511,7 @@ impl Session {
             return;
         }
         let now_us = self.sim().now_us();
+        // Use the previous state if the history still has it, and otherwise replay up to it.
         let before = self.history.before().filter(|before| before.steps() + 1 == position);
         self.before = before.cloned().or_else(|| self.after_step(position.checked_sub(1)?)).map(Arc::new);
         self.lost.clear();
@@ -537,7 +539,7 @@ impl Session {
             if step + LOST_MESSAGE_WINDOW_STEPS > position && step <= position {
                 collect_lost(&mut lost, trace);
             }
-            if step + u64::from(!is_open) == position {
+            if step + 1 == self.begun() {
                 before = Some(Arc::new(sim.clone()));
             }
             if step > 0 {

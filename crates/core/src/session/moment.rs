@@ -5,16 +5,19 @@ use super::Session;
 use crate::scenario::Run;
 
 impl Session {
-    /// A copy of this session at the moment of `other`, if the known part of the current branch passes through it.
+    /// A copy of this session at the moment of `other`, if the steps played so far in the current branch include it.
     #[doc(hidden)]
     pub fn at_moment_of(&self, other: &Self) -> Option<Self> {
+        // The run without its title, actions and position, which leaves the settings and the seed.
         let settings = |session: &Self| Run { title: String::new(), ..session.base.at_start(session.base.seed) };
         if other.position() > self.length() || settings(self) != settings(other) {
             return None;
         }
         let mut copy = self.clone();
-        copy.seek_task(other.position(), other.sim().tasks_into());
+        let tasks_into_step = other.sim().tasks_into();
+        copy.seek_task(other.position(), tasks_into_step);
         copy.set_playhead(other.playhead_us());
+        // The sessions may have had different actions, so compare the hashes of their runs and states.
         (copy.digests() == other.digests()).then_some(copy)
     }
 

@@ -24,6 +24,10 @@ pub enum Difference {
     Moment,
 }
 
+/// How a replay failed to reproduce the recording. With a difference (`Ok`), the run can still be opened; with an
+/// error, it cannot.
+type Mismatch = Result<Difference, InputError>;
+
 /// A run that is being replayed.
 #[derive(Clone, Debug)]
 pub struct Opening {
@@ -41,12 +45,12 @@ enum Phase {
     /// The run is replayed as it is.
     Replaying,
     /// The first replay ended with this difference or error, and the run is being tried as one of the preview release.
-    Migrating(Box<Migration>, Result<Difference, InputError>),
+    Migrating(Box<Migration>, Mismatch),
     /// The first replay ended with this difference or error, and the fallbacks are being replayed.
-    Retrying(Box<Opening>, Result<Difference, InputError>),
+    Retrying(Box<Opening>, Mismatch),
     /// The migrated run is replayed.
     Migrated(Option<Difference>),
-    /// The run is at the run's moment.
+    /// The replay is complete, and stands at the moment at which the run opens.
     Done(Option<Difference>),
 }
 
@@ -123,7 +127,7 @@ impl Opening {
     }
 
     /// The phase that follows a first replay with a difference or an error.
-    fn after_mismatch(&mut self, outcome: Result<Difference, InputError>) -> Result<Phase, InputError> {
+    fn after_mismatch(&mut self, outcome: Mismatch) -> Result<Phase, InputError> {
         let mut fallbacks = std::mem::take(&mut self.fallbacks).into_iter();
         if let Some(fallback) = fallbacks.next() {
             let fallback = Self { fallbacks: fallbacks.collect(), ..Self::of(fallback)?.through(self.last_position) };
@@ -136,7 +140,7 @@ impl Opening {
     }
 
     /// Whether this finished replay matches the recording for longer than one that ended with `other`.
-    fn improves_on(&self, other: &Result<Difference, InputError>) -> bool {
+    fn improves_on(&self, other: &Mismatch) -> bool {
         let matching_commands = |difference: &Difference| match *difference {
             Difference::Command(index) => index,
             Difference::Moment => usize::MAX,
@@ -147,18 +151,17 @@ impl Opening {
         }
     }
 
-    /// Continues with the migrated run if the recorded digests fit the preview release better than this one.
-    fn choose_migration(
-        &mut self,
-        migration: Migration,
-        outcome: Result<Difference, InputError>,
-    ) -> Result<(), InputError> {
+    /// Continues with the migrated run if the recorded digests fit the preview release better than the current one.
+    fn choose_migration(&mut self, migration: Migration, outcome: Mismatch) -> Result<(), InputError> {
         let count = self.run.commands.len();
         let reached = self.run.commands.partition_point(|placed| placed.step < self.history.end());
         let mismatch = self.first_mismatch();
+        // How many commands replay as recorded, under each of the two releases.
         let (matching_as_current, matching_as_preview) =
             (mismatch.unwrap_or(reached), migration.diverges_at.unwrap_or(count));
-        // A run that diverges before its first distinguishing digest is migrated only if it would not open otherwise.
+        // If both match equally many, the digests do not reveal the release. The run is then migrated only if it would
+        // not open otherwise, and its error looks like a divergence: a wrong check byte, or a missing or mistimed
+        // event.
         let mut lacks_event =
             || matches!(self.history.step(), Err(CommandError::WrongTime { .. } | CommandError::NoSuchEvent));
         let is_undecided = matching_as_preview == matching_as_current
@@ -166,9 +169,9 @@ impl Opening {
             && self.run.digest.is_some()
             && (mismatch.is_some() || lacks_event());
         if migration.is_moment_verified || matching_as_preview > matching_as_current || is_undecided {
-            // The check byte of a command covers everything before it.
+            // The check byte of a command covers everything before it, so a later command also verifies the moment.
             let is_verified = migration.is_moment_verified || self.run.position < self.last_position;
-            let moment = self.run.digest.filter(|_| !is_verified).map(|_| Difference::Moment);
+            let moment = (self.run.digest.is_some() && !is_verified).then_some(Difference::Moment);
             let difference = migration.diverges_at.map(Difference::Command).or(moment);
             *self = Self { phase: Phase::Migrated(difference), ..Self::of(migration.into_run())? };
         } else {
@@ -220,10 +223,8 @@ impl Opening {
     }
 
     fn difference(&self) -> Option<Difference> {
-        let recorded = self.run.digest;
-        let moment =
-            recorded.filter(|&recorded| recorded != self.history.now().short_digest()).map(|_| Difference::Moment);
-        self.first_mismatch().map(Difference::Command).or(moment)
+        let moment_differs = self.run.digest.is_some_and(|digest| digest != self.history.now().short_digest());
+        self.first_mismatch().map(Difference::Command).or(moment_differs.then_some(Difference::Moment))
     }
 
     fn seek(&mut self, step: u64, tasks: u32) -> Result<(), InputError> {

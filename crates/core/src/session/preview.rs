@@ -15,12 +15,17 @@ const DRIFT_MAX: u64 = 100_000;
 
 #[derive(Clone, Debug)]
 pub(super) struct Migration {
+    /// The run as the preview release stored it.
     source: Run,
+    /// The replay with the preview's numbers and digests.
     preview: Sim,
+    /// The same replay with the current ones.
     current: Sim,
-    /// The commands of `source`.
+    /// The commands of `source`, each with its position and time.
     recorded: Vec<Placed>,
+    /// The renumbered commands that have been applied.
     migrated: Vec<Placed>,
+    /// The commands that have become impossible.
     skipped: Vec<Plan>,
     /// The position after each command so far: as recorded, and in the replay.
     positions: Vec<(u64, u64)>,
@@ -33,6 +38,8 @@ pub(super) struct Migration {
 impl Migration {
     /// `None` if the preview release cannot have written the run.
     pub(super) fn new(source: &Run, settings: SimSettings) -> Option<Self> {
+        // The preview had no extensions, such as slow disks, and stored a byte of the digest (`check`) with each
+        // command.
         if source.extensions != Extensions::default() || source.commands.iter().any(|placed| placed.check.is_none()) {
             return None;
         }
@@ -53,7 +60,8 @@ impl Migration {
         self.current.steps()
     }
 
-    /// The position in the replay that corresponds to a recorded one.
+    /// The position in the replay that corresponds to a recorded one. It is as many steps after the preceding command
+    /// as it was in the recording, but does not go past the next command.
     fn replayed_position(&self, recorded: u64) -> u64 {
         let (before, after) = self.positions.split_at(self.positions.partition_point(|&(old, _)| old <= recorded));
         let (old, new) = before.last().copied().unwrap_or_default();
@@ -69,11 +77,13 @@ impl Migration {
             }
             self.is_moment_verified = self.source.digest == Some(moment.short_digest());
         }
+        // After the last command, continue to the position at which the run opens.
         let Some(&placed) = self.recorded.get(self.positions.len()) else {
             return self.steps() < self.replayed_position(self.source.position)
                 && self.preview.step()
                 && self.current.step();
         };
+        // The time decides whether the next event precedes the command, and the position breaks a tie.
         let is_event_first =
             (self.current.next_due_us(), self.steps()) < (placed.at_us, self.replayed_position(placed.step));
         if is_event_first && self.steps() < placed.step + DRIFT_MAX {
@@ -83,7 +93,9 @@ impl Migration {
         true
     }
 
+    /// Applies a command to both replays, and notes whether it still behaves as recorded.
     fn apply(&mut self, recorded: Placed) {
+        // The command may have interrupted a step, after this many of the step's executor tasks.
         for _ in 0..recorded.tasks {
             if self.current.next_due_us() <= recorded.at_us {
                 self.preview.step_task();
@@ -109,13 +121,15 @@ impl Migration {
         match &mut command {
             Command::RunNow { event: EventName::Timer { replica, timer, number } }
             | Command::PushBack { event: EventName::Timer { replica, timer, number }, .. } => {
-                let timer_number = |sim: &Sim| Some(sim.timers(*replica)?.0.get(*timer).number);
+                // Shift the number by as much as the timer's current number is ahead of the preview's.
+                let timer_number = |sim: &Sim| sim.timers(*replica).map(|(timers, ..)| timers.get(*timer).number);
                 *number =
                     number.checked_add(timer_number(&self.current)?.checked_sub(timer_number(&self.preview)?)?)?;
             }
             Command::RunNow { event: EventName::Task { replica, number } } | Command::Cancel { replica, number } => {
                 let submitted_tasks =
                     |sim: &Sim| u32::try_from(sim.raft_client(*replica)?.executor().counters().0).ok();
+                // The task has the same place in the queues of both replays.
                 let queue = |sim: &Sim| Some(sim.raft_client(*replica)?.queue());
                 *number = match queue(&self.preview)?.iter().position(|&(_, queued, _)| queued == u64::from(*number)) {
                     Some(index) => {
@@ -130,7 +144,7 @@ impl Migration {
         Some(command)
     }
 
-    /// The run with current names and positions, and without digests.
+    /// The run with current numbers and positions, and without digests.
     pub(super) fn into_run(self) -> Run {
         let mut run = Run {
             position: self.replayed_position(self.source.position).min(self.steps()),

@@ -11,9 +11,10 @@ const TRACE_EVENTS_MAX: usize = 8_000;
 #[derive(Clone, Debug, Default)]
 pub(super) struct RecentTraces {
     events: Vec<TraceEvent>,
-    /// The position after each step, and the index of its first event in `events`.
+    /// For each step, its number (the position of the run after it) and the index of its first event in `events`.
     steps: Vec<(u64, usize)>,
-    /// The extended events of the steps that have any, which are few.
+    /// The second part of each trace, by position: the events for which [`TraceEvent`] has no variant. Few steps have
+    /// any.
     extended: BTreeMap<u64, Vec<ExtendedEvent>>,
 }
 
@@ -30,8 +31,8 @@ impl RecentTraces {
                 return;
             }
             if step == last {
-                // The step was incomplete. A trace that has grown replaces the stored one. A shorter trace was started
-                // by a command within the step, and is appended.
+                // The user is going through this step task by task. Its trace normally grows, and replaces the stored
+                // one. If it is shorter, a command has interrupted the step and begun a new trace, which is appended.
                 if trace.len() >= self.events.len() - start {
                     self.events.truncate(start);
                 }
@@ -77,7 +78,8 @@ impl RecentTraces {
     }
 
     pub(super) fn get(&self, step: u64) -> Option<StepTrace<'_>> {
-        self.steps.binary_search_by_key(&step, |&(step, _)| step).ok().map(|index| self.nth(index).1)
+        let (_, trace) = self.nth(self.steps.binary_search_by_key(&step, |&(step, _)| step).ok()?);
+        Some(trace)
     }
 
     pub(super) fn iter(&self) -> impl DoubleEndedIterator<Item = (u64, StepTrace<'_>)> {

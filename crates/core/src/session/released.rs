@@ -28,8 +28,8 @@ impl Session {
         &self.legacy_record
     }
 
-    /// The [run](Self::run) without its extensions. If it uses any, the record keeps the digests of the true run, so
-    /// opening it fails or reports a [difference](Self::difference). `Record::try_from` rejects such a run at once.
+    /// The [run](Self::run) without its extensions. If it uses any, the record no longer matches the hashes that it
+    /// stores, so opening it fails or reports a [difference](Self::difference). `Record::try_from` rejects such a run.
     #[must_use]
     #[deprecated(since = "1.6.0", note = "use `run`")]
     pub fn record(&self) -> Record {
@@ -47,6 +47,7 @@ impl Session {
     #[must_use]
     #[deprecated(since = "1.6.0", note = "use `scheduled`")]
     pub fn plans(&self) -> &[Plan] {
+        // Leave out those whose time has passed although they could not be applied. `missed` lists them.
         &self.history.plans()[self.history.about_to_miss(self.playhead_us).count()..]
     }
 

@@ -10,6 +10,7 @@ use crate::sim::Command;
 
 /// How many nodes are reserved at a time. Each reservation replays the run and clears the undo history.
 const RESERVED_AT_ONCE: u8 = 4;
+/// A cluster has at most 25 nodes, and starts with at least one.
 const RESERVED_MAX: u8 = 24;
 
 impl Session {
@@ -19,15 +20,18 @@ impl Session {
         if self.sim().next_reserve().is_none() {
             *self = self.with_more_reserve()?;
         }
+        // A reserve node is started by "restarting" the first unused id.
         let replica = ReplicaId(self.sim().replicas());
         self.act(Command::Restart { replica, is_wiped: false })?;
+        // The undo entry should not call this a restart. `Search` stands for any edit without a variant of its own.
         if let Some(undo_state) = self.undo.last_mut() {
             undo_state.edit = Edit::Search;
         }
         Ok(replica)
     }
 
-    /// The same branches with more reserve nodes. The events stay the same; only the state digests change.
+    /// Replays all branches with a larger reserve, each as far as it had been played. The events stay the same, but the
+    /// hash of the state changes, so the stored one (`digest`) is dropped.
     fn with_more_reserve(&self) -> Result<Self, InputError> {
         let reserve_nodes = (self.sim().capacity() - self.base.replicas + RESERVED_AT_ONCE).min(RESERVED_MAX);
         let mut branches = self.save_branches().into_iter().map(|mut saved| {

@@ -70,11 +70,6 @@ impl Session {
         if !self.scheduled().is_empty() || self.has_future() {
             return true;
         }
-        let is_writing = || {
-            sim.clients()
-                .iter()
-                .any(|client| client.every_us() > 0 || client.requests().any(|request| !request.is_settled()))
-        };
         let has_uncommitted = || {
             let commit_end = sim.ids().filter_map(|id| sim.status(id)?.committed).max().unwrap_or(0);
             sim.ids().filter_map(|id| sim.log(id)).any(|log| log.end_offset() > commit_end)
@@ -82,7 +77,8 @@ impl Session {
         match condition {
             Condition::Next(Jump::Fault) => false,
             Condition::Next(Jump::Commit) | Condition::Committed { .. } => {
-                is_writing() || has_uncommitted() || sim.leader().is_none()
+                // A leader that is yet to be elected may append an entry of its own.
+                self.has_busy_client() || has_uncommitted() || sim.leader().is_none()
             }
             _ => true,
         }

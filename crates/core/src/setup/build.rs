@@ -14,6 +14,7 @@ use crate::sim::{Command, Groups, LinkConditions};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Outcome {
+    /// The problems of the table, each with its cell.
     pub findings: Vec<Finding>,
     /// Present whenever the simulator can represent the state, even if Raft cannot reach it.
     pub run: Option<Run>,
@@ -49,12 +50,19 @@ fn default_row(state: &State, node: &Node) -> Row {
     row
 }
 
-/// The leader's nextIndex and matchIndex for a node. Lowering nextIndex lowers matchIndex with it.
+/// The leader's nextIndex and matchIndex for a follower. An empty nextIndex follows the typed matchIndex, or else the
+/// leader's last entry. matchIndex is always kept below nextIndex.
 fn progress(state: &State, node: &Node) -> Option<(u32, u32)> {
     let leader = state.leader().filter(|leader| leader.id != node.id && node.role != Role::Spare)?;
     let next =
         node.next_index.or(node.match_index.map(|index| index + 1)).or(u32::try_from(leader.log.len() + 1).ok())?;
     Some((next, node.match_index.unwrap_or(0).min(next - 1)))
+}
+
+/// One name per row, or an empty list if no row has a name.
+pub(super) fn node_names(table: &Table) -> Vec<String> {
+    let names: Vec<_> = table.rows.iter().map(|row| row.get(Column::Name).trim().to_owned()).collect();
+    if names.iter().all(String::is_empty) { Vec::new() } else { names }
 }
 
 /// A run with the table's settings, names and disks, but no commands yet.
@@ -79,10 +87,7 @@ fn initial_run(table: &Table, state: &State) -> Run {
     };
     run.replicas = u8::try_from(state.nodes.len()).unwrap_or(u8::MAX);
     run.starts = state.nodes.iter().map(start).collect();
-    run.names = table.rows.iter().map(|row| row.get(Column::Name).trim().to_owned()).collect();
-    if run.names.iter().all(String::is_empty) {
-        run.names.clear();
-    }
+    run.names = node_names(table);
     run.protocol.set_non_voters(state.nodes_where(|node| node.role == Role::Spare));
     run.at_start(run.seed)
 }
@@ -100,6 +105,7 @@ pub(super) fn fault_commands(state: &State, default_conditions: LinkConditions) 
         },
         None => Command::SetCut { from, to, is_cut: true },
     });
+    // The sides of the partition become groups 0, 1 and so on. If the last group is 0, there is no partition.
     let sides: std::collections::BTreeSet<_> = state.nodes.iter().map(|node| node.side).collect();
     let mut groups = Groups::default();
     for (group, side) in (0..).zip(sides) {
@@ -114,7 +120,8 @@ pub(super) fn fault_commands(state: &State, default_conditions: LinkConditions) 
 
 /// The commands that make Raft's leaders and candidates, and set nextIndex and matchIndex.
 fn role_commands(state: &State) -> Vec<Command> {
-    // The safety checks would compare a stale leader with any later commit that they had already seen.
+    // Leaders come first, and the newest first among them. Otherwise the safety checks would compare a stale leader
+    // with a later commit that they had already seen.
     let mut nodes: Vec<&Node> = state.nodes.iter().collect();
     nodes.sort_by_key(|node| std::cmp::Reverse((node.role == Role::Leader, node.term)));
     let roles = nodes.into_iter().filter_map(|node| match node.role {
@@ -148,8 +155,9 @@ fn build(table: &Table, state: &State) -> Result<Run, Finding> {
         |one: &Node| state.nodes.iter().any(|other| one.common_prefix(other) < one.log.len().min(other.log.len()));
     apply(&mut session, state.nodes.iter().any(conflicts).then_some(Command::NumberEntries))?;
     apply(&mut session, fault_commands(state, links))?;
-    // If another node knows a later epoch, the first attempt only learns that epoch.
-    if let Some(leader) = state.leader().filter(|_| !is_raft)
+    // KRaft's leader gets two attempts: if another node knows a later epoch, the first only learns that epoch.
+    if !is_raft
+        && let Some(leader) = state.leader()
         && !session.elect(leader.id)
         && !session.elect(leader.id)
     {

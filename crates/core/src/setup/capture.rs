@@ -16,6 +16,7 @@ impl Table {
     /// The state at the current moment. Messages in flight, clients and the content of entries are not part of it.
     #[must_use]
     pub fn at_moment(session: &Session) -> Self {
+        // The default link conditions are those last set for all links (`link: None`), or else the initial ones.
         let mut past = session.actions().iter().rev().filter(|placed| placed.step < session.position());
         let links = past.find_map(|placed| match placed.command {
             Action::Command(Command::SetLink { link: None, conditions }) => Some(conditions),
@@ -24,6 +25,7 @@ impl Table {
         let links = links.unwrap_or(session.base().links);
         let mut table = Self::empty(&Run { links, ..session.base().clone() });
         table.rows = session.sim().ids().map(|id| row(session, id, links)).collect();
+        // Either of these invalidates the checks that rely on majorities.
         table.voters_changed = session.sim().has_lost_a_disk() || has_changed_membership(session.sim());
         table.omit_what_cannot_start();
         table
@@ -38,6 +40,7 @@ impl Table {
         };
         let is_refused =
             |table: &Self| table.voters_changed && has_problem(table, |problem| matches!(problem, Problem::Invalid(_)));
+        // Give up the commit indexes first, and the replication progress only if that is not enough.
         for columns in [&[Column::Commit][..], &[Column::Next, Column::Match]] {
             if is_refused(self) {
                 self.rows.iter_mut().for_each(|row| columns.iter().for_each(|&column| row.set(column, "")));
@@ -65,12 +68,14 @@ fn has_changed_membership(sim: &Sim) -> bool {
     let mut entries =
         logs.flat_map(|log| (log.start().end_offset..log.end_offset()).filter_map(|offset| log.get(offset)));
     entries.any(|entry| match entry.payload {
+        // KRaft may also log its initial voters, whereas Raft's `Members` entry is always a change.
         Payload::Voters { members, .. } => members != initial.all(),
         payload => matches!(payload, Payload::Members { .. }),
     })
 }
 
-/// The first commands of a run, as far as a table can have produced them. Faults precede timers and roles.
+/// The commands at the start of a run that may stem from a state table. A table sets up its faults first, and then
+/// timers and roles, so a fault after those ends the list.
 fn setup_commands(session: &Session) -> impl Iterator<Item = Command> {
     (0..).zip(session.actions()).scan(false, |has_edited, (step, placed): (u64, &Placed<Action>)| {
         let command = placed.command.as_command()?;
@@ -84,6 +89,7 @@ fn setup_commands(session: &Session) -> impl Iterator<Item = Command> {
                 if !*has_edited => {}
             _ => return None,
         }
+        // Setup commands follow each other at time 0, with no event in between.
         ((placed.step, placed.at_us) == (step, 0)).then_some(command)
     })
 }
@@ -119,28 +125,31 @@ fn row(session: &Session, id: ReplicaId, default_conditions: LinkConditions) -> 
     let terms = (0..).map_while(|offset| Some(entry_on(sim, id, offset)?.epoch.to_string())).take(ENTRIES_MAX + 1);
     row.set(Column::Log, terms.collect::<Vec<_>>().join(" "));
     let mut set = |column, value: Option<u64>| row.set(column, value.map(|it| it.to_string()).unwrap_or_default());
+    // Before the first election, these cells stay empty.
     let has_terms = sim.ids().any(|id| sim.status(id).is_some_and(|status| status.epoch > 0));
     if let Some(status) = sim.status(id).filter(|_| has_terms) {
         set(Column::Term, Some(status.epoch.into()));
         set(Column::Vote, status.voted.filter(|&vote| sim.voters().contains(vote)).map(|vote| u64::from(vote.0) + 1));
         set(Column::Commit, status.committed.filter(|&index| index > 0 && sim.replica(id).is_some()));
     }
+    // The leader's nextIndex and matchIndex for this node.
     let peers = sim.leader().filter(|&(leader, _)| leader != id).and_then(|(leader, _)| sim.replica(leader)?.peers());
     if let Some(peer) = peers.into_iter().flatten().find(|peer| peer.id == id && peer.next.is_some()) {
         set(Column::Next, peer.next.map(|offset| offset + 1));
         set(Column::Match, peer.matched.filter(|&index| index > 0));
     }
+    // The node's side of the partition, if there is more than group 0.
     set(Column::Side, (sim.groups().last() > 0).then(|| u64::from(sim.groups().of(id)) + 1));
     row.set(Column::Timeout, timeout_us(session, id).map(|us| format_decimal(us, 1_000)).unwrap_or_default());
-    let latency = |conditions: LinkConditions| match [conditions.latency_min_us, conditions.latency_max_us]
-        .map(|us| format_decimal(us, 1_000))
-    {
-        [min, max] if min == max => min,
-        both => both.join("-"),
+    // In milliseconds, such as `10` or `60-120`.
+    let latency = |conditions: LinkConditions| {
+        let [min, max] = [conditions.latency_min_us, conditions.latency_max_us].map(|us| format_decimal(us, 1_000));
+        if min == max { min } else { format!("{min}-{max}") }
     };
     let delay = |from, to| if sim.is_cut(from, to) { BLOCKED.to_owned() } else { latency(sim.link(from, to)) };
     for to in sim.ids().filter(|&to| to != id) {
         let text = delay(id, to);
+        // An empty cell takes the delay of the opposite direction, so a symmetric link is listed only once.
         if text != delay(to, id) || id < to && text != latency(default_conditions) {
             row.delays.insert(to.index(), text);
         }

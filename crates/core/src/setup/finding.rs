@@ -27,8 +27,10 @@ pub enum Problem {
     NotATime(String),
     NotADelay(String),
     UnknownNode(String),
+    /// The log is longer than this limit.
     TooManyEntries(usize),
     TooManyNodes(u8),
+    /// The simulator rejects the run that was built from the table.
     Invalid(InputError),
     /// KRaft elects its leader, and this node did not win.
     NotElected,
@@ -41,7 +43,7 @@ pub enum Problem {
         term: u32,
         previous: u32,
     },
-    /// The node's term is lower than this term of its last entry.
+    /// The node's current term is lower than `term`, the term of its last entry.
     TermBelowLog {
         term: u32,
     },
@@ -80,7 +82,7 @@ pub enum Problem {
         other: ReplicaId,
         term: u32,
     },
-    /// Too few nodes have reached the term with their vote available.
+    /// No majority can have elected the leader of `term`: too many nodes are in earlier terms, or voted otherwise.
     NoMajority {
         term: u32,
     },

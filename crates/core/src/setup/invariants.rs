@@ -10,6 +10,7 @@ use crate::raft::ReplicaSet;
 
 type Check = fn(&State, &Node) -> Option<Finding>;
 
+/// All checks, for a cluster with fixed voters and intact disks.
 pub(super) fn check(state: &State) -> Vec<Finding> {
     first_findings(
         state,
@@ -46,10 +47,12 @@ fn check_log_matching(state: &State, node: &Node) -> Option<Finding> {
                 term: node.log[offset],
             });
         }
+        // A term that occurs in both logs after they diverge must start at different indexes.
         let &term = node.log[common..].iter().find(|term| other.log[common..].binary_search(term).is_ok())?;
         let [index, other_index] = [node, other].map(|it| it.entries_before(term).len() + 1);
         Some(Problem::TermStartsTwice { other: other.id, index, other_index, term })
     };
+    // Compare only with earlier rows, so that each conflict is reported once.
     Some(state.nodes[..node.id.index()].iter().find_map(compare)?.at(node.cell(Column::Log)))
 }
 
@@ -122,17 +125,19 @@ fn check_match_index(state: &State, node: &Node) -> Option<Finding> {
         .then(|| Problem::MatchTooHigh { index: limit + 1 }.at(node.cell(Column::Match)))
 }
 
-/// Nodes in later terms, each of which accounts for a voter that must have rejected the leader of `term`.
-/// `witness` is that leader or has one of its entries, so its earlier entries are the leader's log at the election.
+/// Nodes that are now in a later term, but count as votes against the leader of `term`. `witness` is that leader or has
+/// one of its entries, so its entries from before `term` are the log with which the leader was elected.
 ///
-/// Such a node may have received a more up-to-date log after voting. But that log came from a node which already had it
-/// when `term` began, and one node cannot have had two diverging logs. So each of them accounts for one rejection.
+/// Suppose that the leader of term 3 was elected with the log `[1]`, and a node in term 4 has `[1, 2]`. That node may
+/// have voted first and received the entry later. But then another node had the entry during the election, and refused
+/// its vote. One such node explains all logs that are prefixes of its own, so only diverging logs count separately.
 fn objectors(state: &State, witness: &Node, term: u32) -> ReplicaSet {
     let is_ahead = |node: &Node| {
         node.role != Role::Spare
             && node.term > term
             && log_recency(node.entries_before(term)) > log_recency(witness.entries_before(term))
     };
+    // Whether `other`'s log already accounts for `node`'s, because it extends it. Of equal logs, the first row counts.
     let covers = |other: &Node, node: &Node| {
         let (own, theirs) = (node.entries_before(term), other.entries_before(term));
         theirs.starts_with(own) && (theirs.len() > own.len() || other.id < node.id)
@@ -142,7 +147,9 @@ fn objectors(state: &State, witness: &Node, term: u32) -> ReplicaSet {
 
 /// Every term that has a leader or an entry was won by a majority.
 fn check_elections(state: &State, node: &Node) -> Option<Finding> {
+    // `winner` is `None` if the leader is unknown, and only an entry shows that the term had one.
     let election = |term: u32, winner: Option<&Node>| {
+        // The voter has voted for the winner, or the user has left its vote empty (`!has_vote`).
         let has_vote_available =
             |voter: &Node| winner.is_none_or(|it| voter.vote.map_or(!voter.has_vote, |vote| vote == it.id));
         let took_part = |voter: &Node| voter.term > term || voter.term == term && has_vote_available(voter);
@@ -158,5 +165,6 @@ fn check_elections(state: &State, node: &Node) -> Option<Finding> {
     {
         return Some(problem.at(Cell::Role(node.id.index())));
     }
+    // Check each distinct term of the log.
     Some(node.log.chunk_by(u32::eq).find_map(|run| election(run[0], None))?.at(node.cell(Column::Log)))
 }

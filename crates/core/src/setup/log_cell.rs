@@ -2,7 +2,9 @@
 //! T1, T2]` and `1 1 2` give the same words. Stored tables depend on these rules.
 
 const SEPARATORS: [char; 6] = ['|', '\t', ',', ';', '，', '、'];
+/// Ignored characters: brackets, quotes, Markdown marks, the byte order mark and the zero-width space.
 const DECORATION: [char; 12] = ['[', ']', '(', ')', '{', '}', '"', '\'', '*', '`', '\u{feff}', '\u{200b}'];
+/// The ways to write a missing entry. The last is Chinese for "empty".
 const EMPTY_WORDS: [&str; 10] = ["_", "-", "–", "—", ".", "·", "∅", "empty", "none", "空"];
 pub(super) const GAP: &str = "_";
 

@@ -57,9 +57,9 @@ impl Node {
         self.log.iter().zip(&other.log).take_while(|(ours, theirs)| ours == theirs).count()
     }
 
-    /// Whether this node's log allowed it to vote for the leader of `term`. The entries of `witness` from before that
-    /// term are the leader's log at its election. A node in a later term always qualifies, because it may have received
-    /// its log afterwards.
+    /// Whether this node's log allowed it to vote for the leader of `term`. `witness` is that leader or has one of its
+    /// entries, so its entries from before `term` are the log with which the leader was elected. A node in a later term
+    /// always qualifies, because it may have received its log afterwards.
     pub fn could_elect(&self, witness: &Self, term: u32) -> bool {
         self.term > term || log_recency(self.entries_before(term)) <= log_recency(witness.entries_before(term))
     }
@@ -72,7 +72,8 @@ impl Node {
 #[derive(Clone)]
 pub(super) struct State {
     pub nodes: Vec<Node>,
-    /// The latency range of a link in microseconds, or `None` if it is blocked.
+    /// The links that have a typed delay: the sender, the receiver, and the latency in microseconds (`None` if
+    /// blocked).
     pub links: Vec<(ReplicaId, ReplicaId, Option<RangeInclusive<u32>>)>,
 }
 
@@ -94,10 +95,12 @@ impl State {
     fn fill_terms(&mut self) {
         let newest = self.nodes.iter().max_by_key(|node| log_recency(&node.log)).expect("a table has rows");
         let log_term = last_term(&newest.log);
+        // A leader that lacks the newest log cannot have led that log's last term, and nobody leads term 0.
         let is_new_leader =
             |node: &Node| node.role == Role::Leader && !node.has_term && (log_term == 0 || node.log != newest.log);
         let needs_election =
             self.nodes.iter().any(is_new_leader) || !self.is_majority(|node| node.could_elect(newest, log_term));
+        // Empty terms are still 0. A candidate is one term ahead of the others, here and below.
         let highest_typed_term = self
             .nodes
             .iter()
@@ -105,10 +108,12 @@ impl State {
             .max()
             .unwrap_or(0);
         let leader_term = self.leader().filter(|node| node.has_term).map(|node| node.term);
+        // Move on by one term for that election, unless the user has put the leader in the last term of the logs.
         let term = highest_typed_term.max(log_term + u32::from(needs_election && leader_term != Some(log_term)));
         for node in self.nodes.iter_mut().filter(|node| !node.has_term) {
             node.term = term + u32::from(node.role == Role::Candidate);
         }
+        // A node that has voted is at least in its candidate's term.
         for index in 0..self.nodes.len() {
             if let Node { has_term: false, vote: Some(candidate), term, .. } = self.nodes[index] {
                 self.nodes[index].term = term.max(self.nodes[candidate.index()].term).max(1);
@@ -132,26 +137,22 @@ impl State {
                 && node.vote.is_none_or(|vote| vote == node.id)
                 && is_contested(node.term)
         };
-        let mut winners: Vec<Node> = self
-            .nodes
-            .iter()
-            .filter(|node| {
-                node.role == Role::Leader
-                    || node.role != Role::Spare && has_led(node) && node.has_vote == node.vote.is_some()
-            })
-            .cloned()
-            .collect();
+        // This excludes an explicit "no vote", and a candidate's own vote that was filled in above.
+        let is_vote_typed_or_empty = |node: &Node| node.has_vote == node.vote.is_some();
+        let may_have_won = |node: &&Node| {
+            node.role == Role::Leader || node.role != Role::Spare && has_led(node) && is_vote_typed_or_empty(node)
+        };
+        let mut winners: Vec<Node> = self.nodes.iter().filter(may_have_won).cloned().collect();
+        // Keep the likeliest winner of each term: a declared leader, or else the node with the longest log.
         winners.sort_by_key(|node| {
             std::cmp::Reverse((node.term, node.role == Role::Leader, node.log.len(), node.vote.is_some()))
         });
         winners.dedup_by_key(|node| node.term);
         for winner in winners {
-            for node in self
-                .nodes
-                .iter_mut()
-                .filter(|node| !node.has_vote && node.role != Role::Spare && node.term == winner.term)
-            {
-                node.vote = node.vote.or(node.could_elect(&winner, winner.term).then_some(winner.id));
+            for node in self.nodes.iter_mut().filter(|node| !node.has_vote && node.role != Role::Spare) {
+                if node.term == winner.term && node.could_elect(&winner, winner.term) {
+                    node.vote.get_or_insert(winner.id);
+                }
             }
         }
     }
@@ -186,7 +187,7 @@ pub(super) fn parse_log(text: &str) -> Result<Vec<u32>, Problem> {
     Ok(log)
 }
 
-/// A node by its name or number, or an explicit "no vote".
+/// Parses a node's name, its number (`3` or `S3`), or an explicit "no vote", such as `-` or `null`.
 fn parse_vote(table: &Table, text: &str) -> Result<Option<ReplicaId>, Problem> {
     let named = (0..).zip(&table.rows).find(|(_, row)| row.get(Column::Name).trim().eq_ignore_ascii_case(text));
     let node_number = parse_decimal("", text.trim_start_matches(['s', 'S']), 1).ok();
@@ -204,6 +205,7 @@ fn parse_delay(text: &str) -> Result<Option<RangeInclusive<u32>>, Problem> {
     }
     let (min, max) = text.split_once(['-', '–']).unwrap_or((text, text));
     match (parse_time_us(min), parse_time_us(max)) {
+        // The simulator requires a maximum latency of at least 100 µs.
         (Some(min), Some(max)) if min <= max && max >= 100 => Ok(Some(min..=max)),
         _ => Err(Problem::NotADelay(text.to_owned())),
     }
@@ -244,6 +246,7 @@ impl Parser<'_> {
             timeout_us: self.cell(id, Column::Timeout, |text| {
                 parse_time_us(text).ok_or_else(|| Problem::NotATime(text.to_owned()))
             }),
+            // At most one side for each of 25 nodes.
             side: self.cell(id, Column::Side, |text| parse_number(text, 1, 25)).unwrap_or(1),
         }
     }

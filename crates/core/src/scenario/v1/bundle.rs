@@ -6,7 +6,7 @@ use super::bounds::at_most;
 use super::layout::{PayloadError, UNPACKED_MAX, compress, decompress};
 use serde::{Deserialize, Serialize};
 
-/// The first byte of the payload.
+/// The first byte of the payload: `W` or `S` in ASCII. The payload of a single run starts with 0 or 1 instead.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DocumentKind {
     Walkthrough = 0x57,

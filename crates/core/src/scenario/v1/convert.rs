@@ -3,7 +3,8 @@
 //! files.
 //!
 //! A function named `…_in` reads a wire value, and reports an error at `path`, the value's place in the file. One named
-//! `…_out` produces a wire value. Nodes count from 1 on the wire, and from 0 in the simulation.
+//! `…_out` produces a wire value. Nodes count from 1 on the wire, and from 0 in the simulation. [`Big`] wraps a `u64`
+//! that JSON stores as a string. `Classic` is the Raft of the paper, and its field `off` holds all its [`RuleOptions`].
 
 use super::wire::{self, Big};
 use crate::raft::classic::{
@@ -82,20 +83,23 @@ fn id_in(path: &str, wire_number: u8) -> Result<ReplicaId, InputError> {
         .ok_or_else(|| InputError::new(Code::NoSuch, path, "nodes are numbered from 1"))
 }
 
+/// Like [`id_in`], but also rejects a number that is too high for any cluster.
+fn bounded_id_in(path: &str, wire_number: u8) -> Result<ReplicaId, InputError> {
+    let id = id_in(path, wire_number)?;
+    if id.0 < REPLICAS_MAX {
+        Ok(id)
+    } else {
+        Err(InputError::new(Code::NoSuch, path, format!("there is no node {id}")))
+    }
+}
+
 /// The number of the first client. Nodes and clients share one range of numbers.
 const FIRST_CLIENT_NUMBER: u8 = 101;
 
 /// Reads an endpoint of a link, which is a replica or a client.
 fn endpoint_in(path: &str, wire_number: u8) -> Result<ReplicaId, InputError> {
     match wire_number.checked_sub(FIRST_CLIENT_NUMBER) {
-        None => {
-            let id = id_in(path, wire_number)?;
-            if id.0 < REPLICAS_MAX {
-                Ok(id)
-            } else {
-                Err(InputError::new(Code::NoSuch, path, format!("there is no node {id}")))
-            }
-        }
+        None => bounded_id_in(path, wire_number),
         Some(client) if client < CLIENTS_MAX => Ok(client_id(client)),
         Some(_) => Err(InputError::new(
             Code::NoSuch,
@@ -107,7 +111,7 @@ fn endpoint_in(path: &str, wire_number: u8) -> Result<ReplicaId, InputError> {
 
 fn client_in(path: &str, wire_number: u8) -> Result<u8, InputError> {
     let message = || format!("clients are numbered from {FIRST_CLIENT_NUMBER}");
-    // The preview release numbered clients from 1.
+    // Files from before version 1.0 number their clients from 1.
     let first = if wire_number <= CLIENTS_MAX { 1 } else { FIRST_CLIENT_NUMBER };
     wire_number.checked_sub(first).ok_or_else(|| InputError::new(Code::NoSuch, path, message()))
 }
@@ -181,6 +185,7 @@ fn flight_in(path: &str, flight: &wire::Flight) -> Result<FlightName, InputError
     Ok((from, endpoint_in(&format!("{path}.to"), flight.to)?, flight.number, flight.is_copy))
 }
 
+/// Reads the sides of a network partition. They become groups 1, 2 and so on, and unlisted nodes stay in group 0.
 fn groups_in(path: &str, groups: &[Vec<u8>]) -> Result<Groups, InputError> {
     let mut partition = Groups::default();
     for (index, group) in groups.iter().enumerate() {
@@ -197,6 +202,7 @@ fn groups_in(path: &str, groups: &[Vec<u8>]) -> Result<Groups, InputError> {
     Ok(partition)
 }
 
+/// Lists the members of each side of a network partition, except those of the implicit group 0.
 fn groups_out(groups: &Groups) -> Vec<Vec<u8>> {
     let mut members_by_group = vec![Vec::new(); usize::from(groups.last())];
     for (id, group) in groups.apart() {
@@ -554,18 +560,10 @@ pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Res
 }
 
 fn nodes_in(path: &str, nodes: &[u8]) -> Result<ReplicaSet, InputError> {
-    let mut set = ReplicaSet::default();
-    for (index, &wire_number) in nodes.iter().enumerate() {
-        let path = format!("{path}[{index}]");
-        let id = id_in(&path, wire_number)?;
-        if id.0 >= REPLICAS_MAX {
-            return Err(InputError::new(Code::NoSuch, path, format!("there is no node {id}")));
-        }
-        set.insert(id);
-    }
-    Ok(set)
+    nodes.iter().enumerate().map(|(index, &number)| bounded_id_in(&format!("{path}[{index}]"), number)).collect()
 }
 
+/// Writes a node's initial state. Its log is run-length encoded: the epochs `[1, 1, 3]` become `[(1, 2), (3, 1)]`.
 fn start_out(start: &Start) -> wire::Start {
     let mut log: Vec<(u32, u32)> = Vec::new();
     for &epoch in &start.log {
@@ -726,6 +724,7 @@ fn protocol_in(protocol: wire::Protocol, behaviour: u16) -> Result<ProtocolSetti
         wire::Protocol::Kraft(kraft) => ProtocolSettings::KRaft(KRaftSettings {
             behaviour: match behaviour {
                 1 => Behaviour::V1,
+                // The protocols share the numbering, and revision 3 changed only Raft.
                 2 | 3 => Behaviour::V2,
                 _ => Behaviour::V4,
             },
@@ -839,7 +838,8 @@ pub(in crate::scenario) fn run_out(run: &Run) -> wire::Scenario {
             ProtocolSettings::KRaft(settings) => settings.behaviour as u16,
             ProtocolSettings::Classic(settings) => match settings.off.revision() {
                 Revision::Original => 1,
-                // Every release can read revision 1.
+                // Both of Raft's revisions give the same run in this case, so write the one that every release can
+                // read.
                 Revision::Unspecified if settings.off.has_pipelining() && !run.can_lose_entries() => 1,
                 _ => 3,
             },

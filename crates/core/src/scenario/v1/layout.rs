@@ -47,12 +47,12 @@ macro_rules! sparse {
 
         impl $options {
             fn of(wire: &wire::$wire) -> Vec<Self> {
-                let usual = wire::$wire::default();
+                let defaults = wire::$wire::default();
                 // There is no `..`, so a new field causes a compile error here.
                 let wire::$wire { $($field,)* $($rest: _)? } = wire;
-                let mut all = Vec::new();
-                $(if *$field != usual.$field { all.push(Self::$name($field.clone())); })*
-                all
+                let mut changed = Vec::new();
+                $(if *$field != defaults.$field { changed.push(Self::$name($field.clone())); })*
+                changed
             }
 
             fn set(self, wire: &mut wire::$wire) {
@@ -159,7 +159,7 @@ struct Commands {
     /// The indexes of the commands that were scheduled.
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     planned: Vec<u32>,
-    /// The indexes of the commands without a [check byte](wire::Placed::check).
+    /// The indexes of the commands without a [check byte](wire::Placed::check), the hash that verifies their replay.
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     unchecked: Vec<u32>,
     /// The check bytes of the others.
@@ -167,9 +167,10 @@ struct Commands {
     checks: Vec<u8>,
 }
 
+/// The commands that are scheduled for a later time, in columns.
 #[derive(Serialize, Deserialize)]
 struct Plans {
-    /// The microseconds since the previous command.
+    /// The microseconds since the previous scheduled command.
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
     times: Vec<u64>,
     #[serde(deserialize_with = "at_most::<100_000, _, _>")]
@@ -284,6 +285,7 @@ fn index_u32(index: usize) -> u32 {
     u32::try_from(index).unwrap_or(u32::MAX)
 }
 
+/// Splits the commands into columns.
 fn commands_out(commands: Vec<wire::Placed>) -> Commands {
     let mut columns = Commands {
         steps: deltas(commands.iter().map(|placed| placed.step.0)),
@@ -311,6 +313,7 @@ fn commands_out(commands: Vec<wire::Placed>) -> Commands {
     columns
 }
 
+/// Reassembles the commands from their columns. `None` if the columns do not fit together.
 fn commands_in(columns: Commands) -> Option<Vec<wire::Placed>> {
     let count = columns.commands.len();
     if columns.steps.len() != count
@@ -329,8 +332,8 @@ fn commands_in(columns: Commands) -> Option<Vec<wire::Placed>> {
             tasks: within.next_if(|&&(other, _)| other == index).map_or(0, |&(_, tasks)| tasks),
             at_us: Big(at_us),
             command,
-            is_planned: planned.next_if(|&&planned| planned == index).is_some(),
-            check: if unchecked.next_if(|&&it| it == index).is_some() { None } else { checks.next().copied() },
+            is_planned: planned.next_if_eq(&&index).is_some(),
+            check: if unchecked.next_if_eq(&&index).is_some() { None } else { checks.next().copied() },
         }
     });
     let placed: Vec<wire::Placed> = placed.collect();
@@ -359,32 +362,32 @@ fn into_layout(scenario: wire::Scenario) -> Layout {
         view: wire::View { position, tasks, playhead_us, digest },
     } = scenario;
     let mut sections = Vec::new();
-    let mut section = |is_present: bool, section: Section| {
+    let mut add_if = |is_present: bool, section: Section| {
         if is_present {
             sections.push(section);
         }
     };
-    section(!title.is_empty(), Section::Title(title));
-    section(!names.is_empty(), Section::Names(names));
-    section(links != wire::Links::default(), Section::Links(links));
-    section(raft_client != wire::RaftClient::default(), Section::RaftClient(raft_client));
-    section(!starts.is_empty(), Section::Starts(starts));
-    section(!commands.is_empty(), Section::Commands(commands_out(commands)));
+    add_if(!title.is_empty(), Section::Title(title));
+    add_if(!names.is_empty(), Section::Names(names));
+    add_if(links != wire::Links::default(), Section::Links(links));
+    add_if(raft_client != wire::RaftClient::default(), Section::RaftClient(raft_client));
+    add_if(!starts.is_empty(), Section::Starts(starts));
+    add_if(!commands.is_empty(), Section::Commands(commands_out(commands)));
     let times = deltas(plans.iter().map(|plan| plan.at_us.0));
     let planned = plans.into_iter().map(|plan| plan.command).collect();
-    section(!times.is_empty(), Section::Plans(Plans { times, commands: planned }));
+    add_if(!times.is_empty(), Section::Plans(Plans { times, commands: planned }));
     let correct_choices: Vec<(u32, u8)> =
         chapters.iter().enumerate().filter_map(|(index, chapter)| Some((index_u32(index), chapter.right?))).collect();
     let chapter =
         |chapter: wire::Chapter| Chapter { position: chapter.position.0, text: chapter.text, choices: chapter.choices };
-    section(!chapters.is_empty(), Section::Chapters(chapters.into_iter().map(chapter).collect()));
-    section(
+    add_if(!chapters.is_empty(), Section::Chapters(chapters.into_iter().map(chapter).collect()));
+    add_if(
         position.0 > 0 || tasks > 0 || playhead_us.0 > 0 || digest.is_some(),
         Section::Moment { position: position.0, tasks, playhead_us: playhead_us.0, digest },
     );
-    section(!correct_choices.is_empty(), Section::Right(correct_choices));
-    section(!disk.is_default(), Section::Disk(DiskOption::of(&disk)));
-    section(reserve_nodes > 0, Section::ReserveNodes(reserve_nodes));
+    add_if(!correct_choices.is_empty(), Section::Right(correct_choices));
+    add_if(!disk.is_default(), Section::Disk(DiskOption::of(&disk)));
+    add_if(reserve_nodes > 0, Section::ReserveNodes(reserve_nodes));
     let protocol = match protocol {
         wire::Protocol::Kraft(kraft) => Protocol::Kraft(KRaftOption::of(&kraft), KRaftRule::of(&kraft.rules)),
         wire::Protocol::Classic(classic) => {
@@ -480,9 +483,7 @@ pub(super) fn compress(uncompressed: Vec<u8>) -> Vec<u8> {
     let deflated = compress_to_vec(&uncompressed, DEFLATE_LEVEL);
     let (method, bytes) =
         if deflated.len() < uncompressed.len() { (DEFLATED, deflated) } else { (PLAIN, uncompressed) };
-    let mut payload = vec![method];
-    payload.extend(bytes);
-    payload
+    [vec![method], bytes].concat()
 }
 
 /// Decodes a payload. The scenario is not validated.
@@ -493,6 +494,7 @@ pub fn unpack(bytes: &[u8]) -> Result<wire::Scenario, PayloadError> {
     if !is_supported_version(format, behaviour) {
         return Err(PayloadError::Unknown);
     }
+    // Links from before version 1.0 carry the same version numbers, but parse only after they have been rewritten.
     parse(uncompressed)
         .or_else(|| parse(&upgrade_link::<Protocol, Section>(uncompressed)?))
         .ok_or(PayloadError::Malformed)

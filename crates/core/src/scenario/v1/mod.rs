@@ -4,11 +4,11 @@
 //! | File | Content |
 //! | --- | --- |
 //! | `wire` | The types of JSON files and of the JavaScript package |
-//! | `released`, `released_commands` | The released predecessors of the types in `wire` |
+//! | `released`, `released_commands` | Older versions of the types in `wire`, which remain in the public API |
 //! | `layout` | The binary layout of a link |
 //! | `bundle` | Links that hold a walkthrough or a state table |
 //! | `convert` | Conversions to and from the simulation's types |
-//! | `preview` | Links and files of the preview release |
+//! | `preview` | Links and files of the preview release, which preceded 1.0 |
 //! | `bounds` | Limits on the length of lists |
 //!
 //! `docs/maintaining/development.md` says how to add a setting or an action. Any other change needs a new format, in a

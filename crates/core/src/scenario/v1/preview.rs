@@ -20,7 +20,8 @@ enum Selection {
 /// The selection and the number of the open panel.
 type PageState = (Option<Selection>, Option<u8>);
 
-// Variant numbers, as in `docs/reference/link-format.md`.
+// The tags of four kinds of section and of one command. Postcard starts an enum value with the number of its variant;
+// see `docs/reference/link-format.md`.
 const COMMANDS: u8 = 5;
 const PLANS: u8 = 6;
 const CHAPTERS: u8 = 7;
@@ -48,6 +49,7 @@ impl Rewriter<'_> {
         Some(value)
     }
 
+    /// Copies a list, which postcard stores as its length followed by its elements.
     fn copy_list<T: DeserializeOwned>(&mut self) -> Option<()> {
         (0..self.copy::<u32>()?).try_for_each(|_| self.copy::<T>().map(drop))
     }
@@ -57,6 +59,7 @@ impl Rewriter<'_> {
         self.copy_list::<u64>()?;
         for _ in 0..self.copy::<u32>()? {
             if self.input.first() == Some(&ADD_CLIENT) {
+                // The tag, `timeout_ms`, `backoff_ms` and `attempts`.
                 self.copy::<(u8, u32, u32, u8)>()?;
                 self.output.push(wire::Writes::Set as u8);
             } else {
@@ -78,7 +81,8 @@ pub(super) fn upgrade_link<Protocol: DeserializeOwned, Section: DeserializeOwned
         match *rewriter.input.first()? {
             COMMANDS => {
                 rewriter.copy::<u8>()?;
-                // The columns of `layout::Commands`, in order.
+                // The columns of `layout::Commands`: steps, times and commands, then `within`, `planned`, `unchecked`
+                // and `checks`.
                 rewriter.copy_list::<u64>()?;
                 rewriter.copy_timed_commands()?;
                 rewriter.copy_list::<(u32, u32)>()?;
@@ -93,16 +97,17 @@ pub(super) fn upgrade_link<Protocol: DeserializeOwned, Section: DeserializeOwned
             CHAPTERS => {
                 rewriter.copy::<u8>()?;
                 for _ in 0..rewriter.copy::<u32>()? {
+                    // The chapter's position and text.
                     rewriter.copy::<(u64, String)>()?;
                     rewriter.skip::<PageState>()?;
-                    // No choices.
+                    // The current layout has the list of answer choices here. Its length is 0.
                     rewriter.output.push(0);
                 }
             }
             PAGE_STATE => {
                 rewriter.copy::<u8>()?;
                 rewriter.skip::<PageState>()?;
-                // This section now lists the right answers: none.
+                // In the current layout, this tag introduces the list of correct answers. Its length is 0.
                 rewriter.output.push(0);
             }
             _ => drop(rewriter.copy::<Section>()?),
@@ -113,9 +118,12 @@ pub(super) fn upgrade_link<Protocol: DeserializeOwned, Section: DeserializeOwned
 
 const PAGE_FIELDS: [&str; 2] = ["selection", "panel"];
 
-/// Rewrites a scenario file that was rejected at `path`, if that is a field of the preview.
+/// Removes the preview's page fields from a scenario file. `path` locates the error for which the file was rejected,
+/// such as `view.panel`. Returns `None` if that is not one of these fields.
 pub(in crate::scenario) fn upgrade_file(text: &str, path: &str) -> Option<String> {
-    path.rsplit_once('.').filter(|(_, field)| PAGE_FIELDS.contains(field))?;
+    if !path.rsplit_once('.').is_some_and(|(_, field)| PAGE_FIELDS.contains(&field)) {
+        return None;
+    }
     let mut file: Value = serde_json::from_str(text).ok()?;
     let strip = |part: &mut Value| {
         if let Value::Object(fields) = part {
@@ -124,7 +132,8 @@ pub(in crate::scenario) fn upgrade_file(text: &str, path: &str) -> Option<String
     };
     file.get_mut("view").into_iter().for_each(strip);
     file.get_mut("chapters").and_then(Value::as_array_mut).into_iter().flatten().for_each(strip);
-    // The preview's bundled scenarios open at the start, but carry the digest of a later moment.
+    // The preview's bundled scenarios open at the start, but carry the state hash of a later moment, which would fail
+    // verification.
     if file["view"]["position"] == "0" {
         file["view"]["digest"] = Value::Null;
     }

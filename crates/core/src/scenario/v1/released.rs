@@ -26,9 +26,9 @@ pub struct Classic {
     pub batch: u8,
     /// The backtracking strategy for nextIndex.
     pub backtracking: Backtracking,
-    /// The behaviour of a rejected candidate.
+    /// Whether a candidate that a majority has rejected steps down or waits for its timeout.
     pub refused: Refused,
-    /// Optional extensions.
+    /// Whether PreVote, CheckQuorum and the no-op entry of a new leader are enabled.
     pub rules: ClassicRules,
     /// Spare nodes, which start outside the configuration.
     #[serde(deserialize_with = "at_most::<25, _, _>")]
@@ -83,13 +83,13 @@ pub struct Scenario {
     #[serde(default)]
     #[serde(deserialize_with = "at_most::<25, _, _>")]
     pub names: Vec<String>,
-    /// The random seed.
+    /// The random seed. [`Big`] is a `u64` that JSON stores as a string.
     #[serde(default = "seed")]
     pub seed: Big,
     /// The initial conditions of every link.
     #[serde(default)]
     pub links: Links,
-    /// The executor settings.
+    /// How each node divides its work into tasks for its executor.
     #[serde(default)]
     pub raft_client: RaftClient,
     /// One initial state per node, or none if all start empty.

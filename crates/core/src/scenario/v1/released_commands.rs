@@ -34,9 +34,9 @@ pub enum Command {
         from: u8,
         /// Its receiver.
         to: u8,
-        /// Its number on the link.
+        /// Its sequence number among the messages from this sender to this receiver.
         number: u32,
-        /// Whether this is the duplicate.
+        /// Whether the duplicate of that message is meant, instead of the original.
         #[serde(default)]
         is_copy: bool,
     },
@@ -58,9 +58,9 @@ pub enum Command {
         from: u8,
         /// Its receiver.
         to: u8,
-        /// Its number on the link.
+        /// Its sequence number among the messages from this sender to this receiver.
         number: u32,
-        /// Whether this is the duplicate.
+        /// Whether the duplicate of that message is meant, instead of the original.
         #[serde(default)]
         is_copy: bool,
     },
@@ -70,7 +70,7 @@ pub enum Command {
         from: u8,
         /// Its receiver.
         to: u8,
-        /// Its number on the link.
+        /// Its sequence number among the messages from this sender to this receiver.
         number: u32,
         /// The delay, in microseconds.
         after_us: u32,
@@ -104,7 +104,7 @@ pub enum Command {
         /// The shutdown timeout.
         timeout_ms: u32,
     },
-    /// Runs a task now.
+    /// Runs a task that is waiting in a node's executor now.
     RunTask {
         /// The node.
         replica: u8,
@@ -129,15 +129,15 @@ pub enum Command {
         /// The number of records.
         count: u8,
     },
-    /// Holds or releases a message.
+    /// Holds a message in flight, so that it does not arrive, or releases it.
     SetHeld {
         /// Its sender.
         from: u8,
         /// Its receiver.
         to: u8,
-        /// Its number on the link.
+        /// Its sequence number among the messages from this sender to this receiver.
         number: u32,
-        /// Whether this is the duplicate.
+        /// Whether the duplicate of that message is meant, instead of the original.
         #[serde(default)]
         is_copy: bool,
         /// Whether it is held from now on.
@@ -149,9 +149,9 @@ pub enum Command {
         from: u8,
         /// Its receiver.
         to: u8,
-        /// Its number on the link.
+        /// Its sequence number among the messages from this sender to this receiver.
         number: u32,
-        /// Whether this is the duplicate.
+        /// Whether the duplicate of that message is meant, instead of the original.
         #[serde(default)]
         is_copy: bool,
         /// The delay, in microseconds.
@@ -377,6 +377,7 @@ pub struct Plan {
     pub command: Command,
 }
 
+/// Generates the conversions in both directions for the listed variants, which have the same fields in both enums.
 macro_rules! conversions {
     ($($name:ident { $($field:ident),* })*) => {
         impl From<Command> for wire::Command {

@@ -4,6 +4,14 @@
 //! The types are frozen, and so are the defaults of omitted fields. A new field needs a default that preserves the
 //! meaning of old files, and a new command goes at the end. 64-bit numbers are strings, because JavaScript would round
 //! them.
+//!
+//! Some terms in the descriptions:
+//!
+//! - A *link* is the network connection from one node to another. A message is *named* by its link and its sequence
+//!   number on that link. A duplicate has the number of the original, so `is_copy` tells them apart.
+//! - A *step* is one simulated event, such as a delivery. A node handles it in *tasks*, which its *executor* runs.
+//! - A *digest* is a [hash of the run or its state](crate::sim::Digests). A replay compares it with its own, to verify
+//!   that it has reproduced the run.
 
 use super::bounds::at_most;
 use serde::{Deserialize, Serialize};
@@ -25,10 +33,10 @@ impl<'de> Deserialize<'de> for Big {
             let is_canonical = !text.is_empty()
                 && text.bytes().all(|byte| byte.is_ascii_digit())
                 && (text.len() == 1 || !text.starts_with('0'));
-            let number = text.parse().ok().filter(|_| is_canonical);
-            number
-                .map(Self)
-                .ok_or_else(|| serde::de::Error::custom("expected an integer below 2^64 as a string, such as \"7\""))
+            match text.parse() {
+                Ok(number) if is_canonical => Ok(Self(number)),
+                _ => Err(serde::de::Error::custom("expected an integer below 2^64 as a string, such as \"7\"")),
+            }
         } else {
             u64::deserialize(deserializer).map(Self)
         }
@@ -242,7 +250,7 @@ pub struct Classic {
     pub quorum: Option<Quorum>,
 }
 
-/// Omitting a later option at its default keeps a file readable for earlier releases.
+/// Lets serde omit `pipelining` at its default, so that releases without that field can still read the file.
 #[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
 const fn is_true(value: &bool) -> bool {
     *value

@@ -19,7 +19,8 @@ const fn is_leader_or_candidate(node: &Node) -> bool {
     matches!(node.role, Role::Leader | Role::Candidate)
 }
 
-/// The typed term, or the lowest that the rest of the row allows.
+/// The typed term, or the lowest that the rest of the row allows: that of the last entry, one more for a candidate, and
+/// at least 1 for a node that has voted.
 fn lowest_term(node: &Node) -> u32 {
     let has_voted = is_leader_or_candidate(node) || node.has_vote && node.vote.is_some();
     let lowest = (last_term(&node.log) + u32::from(node.role == Role::Candidate)).max(has_voted.into());
@@ -30,6 +31,7 @@ fn highest_term(state: &State) -> u32 {
     state.nodes.iter().map(|node| lowest_term(node).max(last_term(&node.log))).max().unwrap_or(0)
 }
 
+/// Clears the votes that the editor has filled in, except that leaders and candidates vote for themselves.
 fn without_default_votes(state: &State) -> State {
     let mut state = state.clone();
     for node in state.nodes.iter_mut().filter(|node| !node.has_vote) {
@@ -38,13 +40,17 @@ fn without_default_votes(state: &State) -> State {
     state
 }
 
-/// A violation, if the table has one whatever its empty cells hold.
+/// A violation of Raft's invariants that no values in the empty cells can avoid. `None` if that cannot be proved.
 ///
-/// A later term only weakens the checks of a node that does not lead, so just the terms of leaders are enumerated.
+/// For a node that does not lead, a higher term can only make the checks easier to pass, so it gets the highest. Only
+/// the empty terms of leaders have to be tried one by one.
 pub(super) fn refutation(typed: &State) -> Option<Finding> {
-    check(typed).first()?;
+    if check(typed).is_empty() {
+        return None;
+    }
     let mut state = without_default_votes(typed);
     let leaders = state.nodes_where(|node| node.role == Role::Leader && !node.has_term);
+    // High enough for each of these leaders to have a new term of its own below it.
     let term_bound = highest_term(&state) + leaders.len() + 1;
     for node in state.nodes.iter_mut().filter(|node| !node.has_term) {
         node.term = term_bound;
@@ -52,13 +58,13 @@ pub(super) fn refutation(typed: &State) -> Option<Finding> {
             (node.vote, node.has_vote) = (None, false);
         }
     }
+    // First demote these leaders. A violation that remains does not depend on their terms.
     let mut without_leaders = state.clone();
     leaders.iter().for_each(|id| without_leaders.nodes[id.index()].role = Role::Candidate);
-    // Replication progress belongs to the newest leader, which is now unknown.
-    without_leaders
-        .nodes
-        .iter_mut()
-        .for_each(|node| node.match_index = node.match_index.filter(|_| leaders.is_empty()));
+    if !leaders.is_empty() {
+        // matchIndex belongs to the leader with the highest term, and it is unknown which one that is.
+        without_leaders.nodes.iter_mut().for_each(|node| node.match_index = None);
+    }
     if let Some(finding) = check(&without_leaders).into_iter().next() {
         return Some(finding);
     }
@@ -79,18 +85,24 @@ pub(super) fn refutation(typed: &State) -> Option<Finding> {
 /// Fills the empty terms at random, mostly with one common term. Low seeds keep the terms low and equal, which gives
 /// the shortest histories.
 fn random_completion(typed: &State, seed: u32) -> State {
+    // This borrows the simulator's generator for network links. The two ids only select a sequence.
     let mut random = Stream::of_link(seed.into(), ReplicaId(1), ReplicaId(0));
     let mut random_below = |end: u32| if seed == 0 { 0 } else { scale(random.draw(), end) };
     let mut state = without_default_votes(typed);
+    // Seeds 0 to 3 use the highest term, seeds 4 to 7 add up to 1, and later ones add up to 2.
     let common_term = highest_term(&state) + random_below(1 + (seed / 4).min(2));
     for node in state.nodes.iter_mut().filter(|node| !node.has_term) {
         let lowest = lowest_term(node);
+        // Half of the leaders and candidates deviate from the common term. From seed 32 on, so do a third of the
+        // others.
         let has_own_term =
             if is_leader_or_candidate(node) { random_below(2) == 0 } else { seed >= 32 && random_below(3) == 0 };
-        node.term = match has_own_term.then(|| random_below(2)) {
-            Some(0) => lowest,
-            Some(_) => lowest + random_below(common_term - lowest + 1),
-            None => common_term,
+        node.term = if !has_own_term {
+            common_term
+        } else if random_below(2) == 0 {
+            lowest
+        } else {
+            lowest + random_below(common_term - lowest + 1)
         };
     }
     // A node that has voted is usually in its candidate's term.
@@ -104,7 +116,7 @@ fn random_completion(typed: &State, seed: u32) -> State {
     state
 }
 
-/// Different states that agree with all typed cells and pass the checks. Their empty votes remain open.
+/// Distinct states that agree with all typed cells and pass the checks. Followers' empty votes are left to the search.
 pub(super) fn completions(typed: &State) -> impl Iterator<Item = State> {
     let draws = if typed.nodes.iter().all(|node| node.has_term) { 0 } else { COMBINATIONS_MAX };
     let mut seen = BTreeSet::new();

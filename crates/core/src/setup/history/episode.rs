@@ -22,13 +22,14 @@ pub struct Entries {
 /// The changes between the previous episode and `position`.
 #[derive(Clone, Debug, Default)]
 pub struct Episode {
+    /// The number of steps that the run has taken when the episode ends.
     pub position: u64,
     /// The term to which the episode belongs. `None` for the final faults.
     pub term_summary: Option<TermSummary>,
     pub is_election: bool,
     pub restarted: ReplicaSet,
     pub crashed: ReplicaSet,
-    /// The winner's earlier elections, which have failed.
+    /// How many elections the leader has lost on its way to this term: one for each term that it passed through.
     pub failed_elections: u32,
     /// The entries that the leader has added to its own log.
     pub appended: Option<Entries>,
@@ -99,26 +100,19 @@ impl History {
     /// The position before the restarts, timeouts and faults that only set up the table's state.
     fn end_of_terms(&self) -> u64 {
         use Command::{Crash, Partition, Restart, SetCut, SetLink, SetTimeout};
-        let commands = self.run.commands.iter().rev().map(|placed| placed.command.as_command());
-        let is_setup = |command: &Option<Command>| {
-            matches!(
-                command,
-                Some(
-                    Crash { .. }
-                        | Restart { .. }
-                        | SetTimeout { .. }
-                        | SetLink { .. }
-                        | SetCut { .. }
-                        | Partition { .. }
-                )
-            )
+        let commands = self.run.commands.iter().rev().map_while(|placed| placed.command.as_command());
+        let is_setup = |command: &Command| {
+            matches!(command, Crash { .. } | Restart { .. } | SetTimeout { .. })
+                || matches!(command, SetLink { .. } | SetCut { .. } | Partition { .. })
         };
+        // Each command is one step.
         self.run.position - commands.take_while(is_setup).count() as u64
     }
 
     /// Two episodes for each term, and one for the final faults.
     pub fn episodes(&self) -> Vec<Episode> {
         let Ok(mut session) = Session::from_run(self.run.clone().rewound()) else { return Vec::new() };
+        // A term ends at the position where the next one starts, which is its `event`.
         let ends =
             self.term_summaries.iter().skip(1).map(|term_summary| term_summary.event).chain([self.end_of_terms()]);
         let mut episodes = Vec::new();

@@ -19,7 +19,7 @@ pub(super) enum Vote {
 pub(super) struct Goal<'a> {
     pub id: ReplicaId,
     pub role: Role,
-    /// Whether the node may remain a leader or a candidate instead.
+    /// Whether any role will do, because the user has not chosen one.
     pub is_role_open: bool,
     /// The term of each entry.
     pub log: &'a [u32],
@@ -30,13 +30,14 @@ pub(super) struct Goal<'a> {
 }
 
 impl<'a> Goal<'a> {
-    /// With `has_defaults`, an empty vote or commit index must end at its default. Otherwise it matches any value.
+    /// With `requires_defaults`, an empty vote or commit index must end at its default. Otherwise it matches any value.
+    /// The node's `has_` flags say which cells the user has filled in.
     fn new(node: &'a Node, has_defaults: bool) -> Self {
         let is_vote_fixed = has_defaults || node.has_vote || matches!(node.role, Role::Leader | Role::Candidate);
         Self {
             id: node.id,
             role: node.role,
-            // A leader has no election timeout.
+            // A typed election timeout also fixes the role, because a leader has none.
             is_role_open: !node.has_role && node.timeout_us.is_none(),
             log: &node.log,
             term: node.term,
@@ -51,13 +52,18 @@ impl<'a> Goal<'a> {
         &self.log[..self.log.partition_point(|&it| it <= term)]
     }
 
-    /// The commit index that the node must not exceed as the leader of a term, because it will not restart afterwards.
+    /// The commit index that the node must not exceed while it leads `term`, if there is such a limit.
+    ///
+    /// A commit index that is too high can normally be reset by a restart, and learned again from a later leader. That
+    /// fails in the node's final term if it must remain the leader, or if its role is open and it must keep an index
+    /// above 0.
     pub fn commit_limit_as_leader(&self, term: u32) -> Option<usize> {
         self.commit_index
             .filter(|&index| self.term == term && (self.role == Role::Leader || self.is_role_open && index > 0))
     }
 
-    /// Whether the node may vote for a candidate in a term.
+    /// Whether a vote for `candidate` in `term` is compatible with the goal. Votes before the final term leave no
+    /// trace.
     pub fn may_vote(&self, term: u32, candidate: ReplicaId) -> bool {
         self.term > term || self.term == term && [Vote::Any, Vote::For(candidate)].contains(&self.vote)
     }
@@ -65,7 +71,8 @@ impl<'a> Goal<'a> {
 
 /// The goals with the state's terms, and with any vote and commit index in the empty cells.
 pub(super) fn open_goals(state: &State) -> Vec<Goal<'_>> {
-    state.nodes.iter().map(|node| Goal::new(node, false)).collect()
+    let requires_defaults = false;
+    state.nodes.iter().map(|node| Goal::new(node, requires_defaults)).collect()
 }
 
 /// The goals to try first, in order: with the defaults of the empty cells, then with any vote and commit index in them,
@@ -73,13 +80,13 @@ pub(super) fn open_goals(state: &State) -> Vec<Goal<'_>> {
 pub(super) fn default_goals(state: &State) -> Vec<Vec<Goal<'_>>> {
     let later_term = state.nodes.iter().map(|node| node.term).max().unwrap_or(0) + 1;
     let mut later_goals = open_goals(state);
-    for (goal, _) in
-        later_goals.iter_mut().zip(&state.nodes).filter(|(goal, node)| goal.vote == Vote::Any && !node.has_term)
-    {
-        goal.term = later_term;
+    for (goal, node) in later_goals.iter_mut().zip(&state.nodes) {
+        if goal.vote == Vote::Any && !node.has_term {
+            goal.term = later_term;
+        }
     }
-    let mut goal_sets =
-        vec![state.nodes.iter().map(|node| Goal::new(node, true)).collect(), open_goals(state), later_goals];
+    let goals_with_defaults = state.nodes.iter().map(|node| Goal::new(node, true)).collect();
+    let mut goal_sets = vec![goals_with_defaults, open_goals(state), later_goals];
     goal_sets.dedup();
     goal_sets
 }

@@ -27,6 +27,7 @@ use completion::{completions, refutation};
 use goal::{Goal, default_goals, open_goals};
 use plan::Planner;
 
+/// The largest table that is searched: its number of nodes, its highest term, and the length of each log.
 pub const NODES_MAX: usize = 9;
 pub const TERM_MAX: u32 = 50;
 pub const ENTRIES_MAX: usize = 50;
@@ -46,7 +47,7 @@ pub enum Answer {
     Unreachable(Finding),
     /// A cell cannot be read.
     Invalid(Finding),
-    /// The table is not one of Raft with fixed voters, or exceeds a limit of size.
+    /// The table is for KRaft, has spare nodes or changed voters, or is too large.
     Unsupported,
     /// The search gave up. The state may still be reachable.
     NotFound,
@@ -61,7 +62,8 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    /// Plays plans for these goals until one succeeds, or a limit is reached. Each plan is played in two ways.
+    /// Plays plans for these goals until one succeeds, or a limit is reached. Each plan gets two consecutive attempts,
+    /// one with large and one with small AppendEntries batches.
     fn try_goals(&mut self, goals: &[Goal<'_>], attempts_max: u32, states_max: u32) -> Option<History> {
         let states_max = states_max.min(STATES_MAX - self.states_examined);
         let mut planner = Planner::new(goals, states_max);
@@ -106,7 +108,9 @@ pub fn find(table: &Table, report_progress: &mut dyn FnMut(u32)) -> Answer {
         return Answer::Unsupported;
     }
     let mut search = Search { table, state: &state, report_progress, plans_played: 0, states_examined: 0 };
+    // The editor's defaults are worth trying only if they violate no invariant.
     let defaults = if check(&state).is_empty() { default_goals(&state) } else { Vec::new() };
+    // These sets of goals share half of each limit equally.
     let divisor = 2 * u32::try_from(defaults.len()).unwrap_or(1);
     let found = defaults.iter().find_map(|goals| search.try_goals(goals, ATTEMPTS_MAX / divisor, STATES_MAX / divisor));
     let found = found.or_else(|| {

@@ -23,7 +23,7 @@ pub(super) struct TermPlan<'a> {
     pub leader: Option<ReplicaId>,
     /// The nodes that must be candidates, because the table has votes for them.
     pub candidates: ReplicaSet,
-    /// The logs at the end of the term.
+    /// Each node's log at the end of the term. Until the search has chosen it, this is its log at the start.
     pub logs: Logs<'a>,
 }
 
@@ -33,7 +33,7 @@ pub(super) fn common_prefix(one: &[u32], other: &[u32]) -> usize {
 
 pub(super) struct Planner<'a> {
     goals: &'a [Goal<'a>],
-    /// The states from which no plan continues.
+    /// The states of the search from which no plan continues, as encoded by `choose_follower_logs`.
     dead_ends: BTreeSet<Vec<u32>>,
     /// How many more states may be examined.
     budget: u32,
@@ -53,12 +53,14 @@ impl<'a> Planner<'a> {
 
     /// A plan, which differs with `variation`. `None` if there is none, or the budget is used up.
     pub fn plan(&mut self, variation: u32) -> Option<Vec<TermPlan<'a>>> {
+        // This borrows the simulator's generator for network links. The two ids only select a sequence.
         self.random = (variation > 0).then(|| Stream::of_link(variation.into(), ReplicaId(0), ReplicaId(0)));
         self.plan.clear();
+        // Term 1 starts with empty logs.
         self.choose_leader(1, &vec![&[][..]; self.goals.len()]).then(|| std::mem::take(&mut self.plan))
     }
 
-    /// With a probability of one in `odds`, starts the choices at a random one.
+    /// With a probability of one in `odds`, rotates the choices so that a random one is tried first.
     fn vary<T>(&mut self, choices: &mut [T], odds: u32) {
         if let Some(random) = &mut self.random
             && scale(random.draw(), odds) == 0
@@ -78,12 +80,13 @@ impl<'a> Planner<'a> {
         };
         let voters: ReplicaSet = self.goals.iter().filter(is_voter).map(|voter| voter.id).collect();
         let all: ReplicaSet = self.goals.iter().map(|goal| goal.id).collect();
-        voters.contains(id)
-            && Voters::new(all).is_majority(voters)
-            && leader_log
-                .is_none_or(|leader_log| &leader_log[..leader_log.partition_point(|&it| it < term_plan.term)] == log)
-            && (leader.term > term_plan.term
-                || leader.role != Role::Candidate && leader_log.unwrap_or(log) == leader.log)
+        // A leader only appends, so it must start with exactly the entries from earlier terms.
+        let only_appends =
+            leader_log.is_none_or(|end| &end[..end.partition_point(|&term| term < term_plan.term)] == log);
+        // If this is its final term, it can neither become a candidate again nor receive another log.
+        let can_end_here = leader.role != Role::Candidate && leader_log.unwrap_or(log) == leader.log;
+        let can_win = voters.contains(id) && Voters::new(all).is_majority(voters);
+        can_win && only_appends && (leader.term > term_plan.term || can_end_here)
     }
 
     /// Chooses the leader of a term that starts with these logs, and plans everything after that. Returns whether it
@@ -94,6 +97,7 @@ impl<'a> Planner<'a> {
             return true;
         }
         let mut plan = TermPlan { term, leader: None, candidates: ReplicaSet::default(), logs: logs.to_vec() };
+        // Each vote in the table needs a candidate whose log is at least as up-to-date as that of the voter.
         for goal in goals.iter().filter(|goal| goal.term == term) {
             let Vote::For(candidate) = goal.vote else { continue };
             if log_recency(logs[goal.id.index()]) > log_recency(logs[candidate.index()]) {
@@ -101,6 +105,7 @@ impl<'a> Planner<'a> {
             }
             plan.candidates.insert(candidate);
         }
+        // The leader wrote all entries of this term, so it ends with the longest log that has any.
         let leader_log = goals
             .iter()
             .map(|goal| goal.entries_through(term))
@@ -111,9 +116,11 @@ impl<'a> Planner<'a> {
             .iter()
             .filter(|goal| required_leader.is_none_or(|it| it.id == goal.id) && self.can_lead(goal, &plan, leader_log))
             .collect();
-        // The leader has most of its own entries, and learns of their commit first.
+        // Try the likeliest leader first: the node that ends with the most entries of this term, and then the one with
+        // the highest commit index.
         leaders.sort_by_key(|goal| std::cmp::Reverse((log_recency(goal.entries_through(term)), goal.commit_index)));
         let mut choices: Vec<Option<ReplicaId>> = leaders.iter().map(|goal| Some(goal.id)).collect();
+        // If nothing requires a leader, first try a term without one.
         if leader_log.is_none() && required_leader.is_none() {
             choices.insert(0, None);
         }
@@ -143,6 +150,7 @@ impl<'a> Planner<'a> {
                 || leader_log.get(length) != leader_log.get(length - 1)
                 || self.goals.iter().any(|goal| common_prefix(leader_log, goal.log) == length)
         };
+        // First try as much of the leader's log as the follower's goal contains, then no change, and then the rest.
         let goal_length = common_prefix(leader_log, follower.log);
         let others = (shared_length + 1..=leader_log.len())
             .rev()
@@ -154,6 +162,8 @@ impl<'a> Planner<'a> {
 
     /// Chooses the logs of the followers from `index` on, and plans the later terms.
     fn choose_follower_logs(&mut self, term_plan: &mut TermPlan<'a>, index: usize) -> bool {
+        // The key identifies this state of the search: the term, its leader (0 for none), the next follower, and the
+        // logs. By Log Matching, the last term and the length identify a log.
         let search_point =
             [term_plan.term, term_plan.leader.map_or(0, |id| 1 + u32::from(id.0)), u32::try_from(index).unwrap_or(0)];
         let ends = term_plan.logs.iter().flat_map(|log| [last_term(log), u32::try_from(log.len()).unwrap_or(0)]);
@@ -165,6 +175,7 @@ impl<'a> Planner<'a> {
         let is_planned = match self.goals.get(index) {
             Some(follower) => {
                 let (current_log, mut options) = (term_plan.logs[index], self.possible_logs(term_plan, follower));
+                // In its final term, the follower must get the log of its goal.
                 options.retain(|&log| follower.term != term_plan.term || log == follower.log);
                 self.vary(&mut options, 6);
                 let is_planned = options.into_iter().any(|log| {

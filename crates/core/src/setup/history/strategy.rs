@@ -12,23 +12,24 @@ use super::plan::{TermPlan, common_prefix};
 use crate::raft::{ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, Status, TimerKind};
 use crate::scenario::Run;
 use crate::session::{Budget, Driver, DryRun, Session};
-use crate::setup::build::fault_commands;
+use crate::setup::build::{fault_commands, node_names};
 use crate::setup::parse::State;
-use crate::setup::table::{Column, Role, Table};
+use crate::setup::table::{Role, Table};
 use crate::sim::{Command, EventName, FlightName, LinkConditions, Sim, Stream, scale};
 
 /// The maximum number of simulation steps in a history.
 const BUDGET: Budget = Budget(20_000);
 /// How often a leader repeats its requests before the strategy gives up on a follower.
 const HEARTBEATS_MAX: u32 = 2;
-/// The maximum number of entries per AppendEntries in each attempt. Large batches need no acknowledgements, so they do
-/// not constrain the commit indexes; small ones can stop a repair at any entry.
+/// The maximum number of entries per AppendEntries, for successive attempts. With large batches, a follower gets its
+/// entries without acknowledgements that could raise the commit index. With small ones, replication can stop at any
+/// entry.
 const BATCH_SIZES: [u8; 4] = [16, 1, 16, 2];
 
 /// What happens in one term of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct TermSummary {
-    /// The position at which it starts.
+    /// The number of simulation steps before the term starts.
     #[serde(skip)]
     pub event: u64,
     pub term: u32,
@@ -88,12 +89,15 @@ impl PlanPlayer<'_> {
     }
 
     fn send_heartbeat(&mut self, leader: ReplicaId) -> Option<()> {
-        let is_heartbeat = |event: &EventName| matches!(event, EventName::Timer { replica, timer, .. } if *replica == leader && timer.kind == TimerKind::Heartbeat);
+        let is_heartbeat = |event: &EventName| match event {
+            EventName::Timer { replica, timer, .. } => *replica == leader && timer.kind == TimerKind::Heartbeat,
+            _ => false,
+        };
         let event = self.sim().pending().into_iter().map(|next| next.name).find(is_heartbeat)?;
         self.act(Command::RunNow { event })
     }
 
-    /// Whether a delivery leaves its receiver within the plan.
+    /// Whether a delivery to node `id` leaves it within the plan. `after` is a copy of the cluster after that delivery.
     fn stays_within_plan(&self, term_plan: &TermPlan<'_>, after: &Sim, id: ReplicaId) -> bool {
         let (goal, before) = (&self.goals[id.index()], self.status(id));
         let Some(status) = after.status(id) else { return false };
@@ -101,11 +105,11 @@ impl PlanPlayer<'_> {
         let is_last_term = status.epoch == goal.term;
         let is_vote_right = status.voted.is_none_or(|node| goal.may_vote(status.epoch, node));
         let keeps_role = !is_last_term || goal.role != Role::Candidate || status.role == RoleKind::Candidate;
-        // A restart can reset a commit index of 0 later.
-        let is_commit_right = term_plan.leader == Some(id)
-            || old != new
-            || commit_index(after, id)
-                <= goal.commit_index.filter(|&it| it > 0).unwrap_or(usize::MAX).max(commit_index(self.sim(), id));
+        // A goal of 0 sets no limit, because a later restart resets the commit index to 0.
+        let commit_limit = goal.commit_index.filter(|&index| index > 0).unwrap_or(usize::MAX);
+        let is_within_limit = commit_index(after, id) <= commit_limit.max(commit_index(self.sim(), id));
+        // `settle` limits the leader's commit index, and a message with new entries is needed in any case.
+        let is_commit_right = is_within_limit || term_plan.leader == Some(id) || old != new;
         status.epoch <= goal.term
             && is_vote_right
             && keeps_role
@@ -114,7 +118,8 @@ impl PlanPlayer<'_> {
             && (old == new || term_plan.logs[id.index()].starts_with(&new))
     }
 
-    /// Runs until no message is in flight. `is_open` selects the links that may deliver.
+    /// Runs until no message is in flight. `may_deliver` selects messages by sender and receiver, and the rest are
+    /// dropped. Timers that become due are postponed.
     fn settle(&mut self, term_plan: &TermPlan<'_>, is_open: &dyn Fn(ReplicaId, ReplicaId) -> bool) -> Option<()> {
         while self.sim().flights().any(|(_, flight)| flight.held.is_none())
             && BUDGET.allows_more_after(self.sim().steps())
@@ -135,6 +140,8 @@ impl PlanPlayer<'_> {
             let mut after = self.sim().clone();
             let is_wanted = is_open(from, to) && after.step() && self.stays_within_plan(term_plan, &after, to);
             let new_commit = commit_index(&after, to);
+            // An acknowledgement that lets the leader commit too far is dropped. If a goal needs exactly the resulting
+            // commit index, one such acknowledgement is held for later instead.
             let is_early =
                 term_plan.leader == Some(to) && new_commit > commit_index(self.sim(), to).max(self.commit_limit);
             let is_needed = self.goals.iter().any(|goal| goal.commit_index == Some(new_commit));
@@ -192,10 +199,12 @@ impl PlanPlayer<'_> {
         Some(())
     }
 
-    /// Grows the leader's log in steps, and stops wherever a follower's log or commit index must end.
+    /// Appends the leader's entries and replicates them. It pauses at each length at which some node's log or commit
+    /// index must end, so that this node can receive exactly that much.
     fn replicate(&mut self, term_plan: &TermPlan<'_>, leader: ReplicaId) -> Option<()> {
         let (goals, leader_log, initial_length) =
             (self.goals, term_plan.logs[leader.index()], log_terms(self.sim(), leader).len());
+        // How much of the leader's log a node must have at the end of the term.
         let shared_length = |goal: &Goal<'_>| common_prefix(term_plan.logs[goal.id.index()], leader_log);
         let followers = || goals.iter().filter(|goal| goal.id != leader && goal.term >= term_plan.term);
         let leader_goal = &goals[leader.index()];
@@ -215,10 +224,13 @@ impl PlanPlayer<'_> {
                 followers()
                     .all(|goal| log_terms(sim, goal.id).starts_with(&leader_log[..shared_length(goal).min(length)]))
             })?;
+            // Raise the commit index in stages, so that each follower can learn the value in its goal.
             for index in 1..=length.min(leader_limit) {
+                // A follower that still needs entries would receive this index with them, although its goal is lower.
                 let is_too_high = |goal: &Goal<'_>| {
                     shared_length(goal) > length && goal.commit_index.is_some_and(|it| (1..index).contains(&it))
                 };
+                // A follower must learn this index now if it is its goal, and it has all its entries.
                 let learns = |goal: &&Goal<'_>| {
                     goal.commit_index == Some(index) && (index..=length).contains(&shared_length(goal))
                 };
@@ -256,6 +268,7 @@ impl PlanPlayer<'_> {
                 }
                 self.settle(term_plan, &|from, to| [from, to] == [id, other] || [to, from] == [id, other])
             }
+            // Otherwise it can time out into the term, provided that it may end with a vote for itself.
             _ if goal.vote == Vote::Any => {
                 self.campaign(term_plan, id, term_plan.term)?;
                 self.settle(term_plan, &|_, _| false)
@@ -264,7 +277,8 @@ impl PlanPlayer<'_> {
         }
     }
 
-    /// Restarts the followers whose commit index has gone too far.
+    /// Restarts each node whose commit index is above its goal, which resets the index to 0. Nodes that end in a term
+    /// before `from_term` are left alone.
     fn reset_commits(&mut self, from_term: u32) -> Option<()> {
         for goal in self.goals.iter().filter(|goal| goal.term >= from_term) {
             if goal.commit_index.is_some_and(|it| it < commit_index(self.sim(), goal.id)) {
@@ -285,9 +299,12 @@ impl PlanPlayer<'_> {
         let logs: Vec<Vec<u32>> = self.sim().ids().map(|id| log_terms(self.sim(), id)).collect();
         self.reset_commits(number)?;
         let mut candidates = term_plan.candidates;
+        // Even a term without a leader needs a candidate to begin it.
         if term_plan.leader.is_none() && candidates.is_empty() {
             candidates.insert(goals.iter().find(|goal| goal.may_vote(number, goal.id))?.id);
         }
+        // The losing candidates go first. They reach only nodes that end in this term, and leave the unconstrained
+        // votes to the leader.
         for rival in candidates.iter().filter(|&id| Some(id) != term_plan.leader) {
             self.campaign(term_plan, rival, number)?;
             let is_asked =
@@ -345,10 +362,7 @@ fn empty_run(table: &Table, batch: u8) -> Option<Run> {
     let mut run = Run::new(settings.protocol.plain_raft(batch)?, u8::try_from(table.rows.len()).ok()?, settings.seed);
     let LinkConditions { latency_min_us, latency_max_us, .. } = settings.links;
     run.links = LinkConditions { latency_min_us, latency_max_us, ..LinkConditions::default() };
-    run.names = table.rows.iter().map(|row| row.get(Column::Name).trim().to_owned()).collect();
-    if run.names.iter().all(String::is_empty) {
-        run.names.clear();
-    }
+    run.names = node_names(table);
     Some(run.into_new_run())
 }
 
@@ -362,6 +376,7 @@ pub(super) fn play(
     attempt: u32,
 ) -> Option<History> {
     let batch = BATCH_SIZES[attempt as usize % BATCH_SIZES.len()];
+    // This borrows the simulator's generator for network links. The two ids only select a sequence.
     let mut random = Stream::of_link(attempt.into(), ReplicaId(0), ReplicaId(1));
     let base = empty_run(table, batch)?;
     let dry_run = DryRun::new(&Session::from_run(base.clone()).ok()?);
@@ -369,6 +384,7 @@ pub(super) fn play(
         PlanPlayer { dry_run, protocol: &base.protocol, goals, commit_limit: 0, held_acks: Vec::new(), last_value: 0 };
     let mut term_summaries = Vec::new();
     for term_plan in plan {
+        // The first attempt commits late and the second eagerly. Later ones toss a coin for each term.
         let commits_eagerly = if attempt < 2 { batch == 1 } else { scale(random.draw(), 2) == 0 };
         term_summaries.extend(player.play_term(term_plan, commits_eagerly)?);
     }
@@ -378,13 +394,16 @@ pub(super) fn play(
             player.restart(goal.id)?;
         }
     }
-    goals.iter().all(|goal| player.is_reached(goal)).then_some(())?;
+    if !goals.iter().all(|goal| player.is_reached(goal)) {
+        return None;
+    }
     let longest_us = u32::try_from(base.protocol.longest_timeout_us()).ok()?;
     for node in state.nodes.iter().filter(|node| matches!(node.role, Role::Follower | Role::Candidate)) {
         if player.status(node.id).role == RoleKind::Leader {
             continue;
         }
-        // The timers were postponed, so those that are not typed start again, well apart.
+        // The timers were postponed, so set them again. Unless the table gives a timeout, each node gets 5% of the
+        // longest timeout less than the one before, so that they do not expire together.
         let after_us = node.timeout_us.unwrap_or(longest_us - longest_us / 20 * u32::from(node.id.0));
         player.act(Command::SetTimeout { replica: node.id, after_us })?;
     }

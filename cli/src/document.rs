@@ -6,8 +6,7 @@ use crate::output::note;
 use anyhow::{Context, Result, bail};
 use raftwerk::experiment::Design;
 use raftwerk::page::content::{self, Content};
-use raftwerk::scenario::Run;
-use raftwerk::scenario::{link, read_json};
+use raftwerk::scenario::{Run, link, read_json};
 use raftwerk::session::Session;
 use raftwerk::setup::{Column, Table, evaluate};
 use raftwerk::view::findings::finding;
@@ -35,8 +34,8 @@ const EXPORTS: [(&str, &str); 4] = [
 /// The input of a command: a run, a walkthrough (a series of annotated runs), or a table of the nodes' starting states.
 pub(crate) struct Document {
     content: Content,
-    /// The run, or the one that the document starts with, after a replay that has validated its commands. A state table
-    /// may have none.
+    /// The replayed run. For a walkthrough, this is its first run, and for a table, the run that starts in its state.
+    /// If there is none, the error is kept for the commands that need a run.
     session: Result<Session>,
     /// The experiment's settings and number of trials, if the input is the link to one.
     pub(crate) design: Option<Design>,
@@ -63,9 +62,12 @@ fn parse(text: &str) -> Result<(Content, Option<Design>)> {
     if text.starts_with('{') {
         return Ok((content::read(text).map_err(file_error)?, None));
     }
+    // These two words enclose the result that a student hands in.
     if text.contains("RWRESULT") && text.contains("RWCLOSE") {
         bail!("this is the result of an assignment; paste it into the assignment's page, which collects results");
     }
+    // This is neither a JSON object nor a link, so the scenario reader reports what is wrong with it. The 1 is the
+    // run's number of branches.
     if text.starts_with('[') || !is_link(text) {
         return Ok((Content::Run(Box::new(Run::from_json(text)?), 1), None));
     }
@@ -79,7 +81,8 @@ fn parse(text: &str) -> Result<(Content, Option<Design>)> {
     Ok((content::read(text)?, design))
 }
 
-/// Whether a link is a bare fragment or has one. Some chat programs escape the `#`.
+/// Whether a link is a bare fragment or has one. Some chat programs escape the `#`, which turns the `#1` at the start
+/// of a fragment into `%231`.
 fn has_fragment(text: &str) -> bool {
     match text.split_once('#') {
         Some((_, fragment)) => !fragment.is_empty(),
@@ -95,8 +98,8 @@ fn file_error(error: link::LinkError) -> anyhow::Error {
     }
 }
 
-/// The run that starts in a table's state. The editor's findings are warnings if there is such a run, and else the
-/// error.
+/// The run that starts in a table's state. Any problems in the table are printed as warnings, or returned as the error
+/// if they keep the run from starting.
 fn session_from_table(table: &Table) -> Result<Session> {
     let (outcome, family) = (evaluate(table), table.settings().protocol.family());
     let names: Vec<String> = table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();

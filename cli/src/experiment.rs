@@ -22,7 +22,8 @@ use std::sync::atomic::{AtomicU64, AtomicUsize, Ordering::Relaxed};
   raftwerk experiment --preset cold_start --sweep '{"field": "latency_ms", "from": 1, "to": 900}'
   raftwerk experiment --preset figure_16 --open 2,17"#)]
 pub(crate) struct Args {
-    /// The scenario file or link whose cluster the settings change, or the link to an experiment [default: five Raft nodes]
+    /// The scenario file or link whose cluster the settings change, or the link to an experiment
+    /// [default: five Raft nodes]
     scenario: Option<PathBuf>,
     /// The state that each trial starts from [default: leader_crash]
     #[arg(long, value_name = "NAME", value_parser = presets())]
@@ -62,6 +63,7 @@ fn presets() -> impl TypedValueParser<Value = Preset> {
 fn run_trials(study: &Study) -> Result<Vec<Trial>, InputError> {
     let (next, events, progress_bar) =
         (AtomicUsize::new(0), AtomicU64::new(0), new_progress_bar(study.total_trials() as u64));
+    // Each thread keeps taking the next unplayed trial. The results are put back in order afterwards.
     let work = || {
         let positions =
             std::iter::repeat_with(|| next.fetch_add(1, Relaxed)).take_while(|&it| it < study.total_trials());
@@ -87,6 +89,7 @@ fn run_trials(study: &Study) -> Result<Vec<Trial>, InputError> {
 /// the most common outcome in each part of that range.
 fn summary_text(report: &Report) -> String {
     let mut text = String::new();
+    // A statistic has no value if it depends on trials that reached the limit of time or events.
     let cell = |value: Option<f64>| value.map_or_else(|| "limit".to_owned(), |value| format!("{value:.1}"));
     for (index, (setting, trials)) in report.settings().enumerate() {
         let _ = writeln!(text, "Setting {}: {}", index + 1, serde_json::json!(setting));
@@ -111,6 +114,7 @@ fn summary_text(report: &Report) -> String {
             .into_iter()
             .chain(summary.winners.iter().map(|winner| (format!("elected node {}", winner.node), winner.share)))
         {
+            // `low` and `high` bound the 95% confidence interval.
             let [share, low, high] = [share.share, share.low, share.high].map(|share| share * 100.0);
             let _ = writeln!(text, "  {share:5.1}% ({low:.1}-{high:.1}) {name}");
         }
@@ -135,6 +139,7 @@ pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
         }
         None => (Design::default(), Run::of(Family::PAPER).into_new_run()),
     };
+    // Options override the values from an experiment's link.
     design.preset = args.preset.unwrap_or(design.preset);
     design.trials = args.trials.unwrap_or(design.trials);
     design.seed = args.seed.unwrap_or(design.seed);
@@ -147,6 +152,8 @@ pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
     let first_seed = design.seed;
     let study = Study::of(&base, design)?;
     if let Some((setting, seed)) = args.open {
+        // The user counts settings from 1 and names a trial by its seed; the study counts both from 0. A number that is
+        // too small wraps around, and is rejected as too large.
         let fragment = study.trial_run((setting as usize).wrapping_sub(1), seed.wrapping_sub(first_seed))?.to_link();
         output.result(format!("#{fragment}"), &serde_json::json!({ "fragment": fragment }))?;
         return Ok(Verdict::Pass);

@@ -43,7 +43,8 @@ pub(crate) struct OutcomesArgs {
     #[command(flatten)]
     moment: MomentArgs,
     /// The number of random continuations that the shares come from
-    #[arg(long, value_name = "N", default_value_t = raftwerk::outcome::RUNS, value_parser = clap::value_parser!(u32).range(..=10_000))]
+    #[arg(long, value_name = "N", default_value_t = raftwerk::outcome::RUNS)]
+    #[arg(value_parser = clap::value_parser!(u32).range(..=10_000))]
     runs: u32,
 }
 
@@ -86,17 +87,19 @@ pub(crate) fn why(args: &WhyArgs, output: &mut Output) -> Result<Verdict> {
     }
     let report =
         reports::stable_causes(&session, args.about).context("nothing of that kind has happened by this event")?;
-    let link = |(number, link): (u32, &Value)| {
+    // The report's `links` are the events in its chain of causes, not URLs.
+    let describe_link = |(number, link): (u32, &Value)| {
         format!("{number}. Event {}: {} {}", text(&link["step"]), text(&link["text"]), text(&link["remark"]))
             .trim_end()
             .to_owned()
     };
     let mut lines = vec![text(&report["question"]).to_owned()];
-    lines.extend((1..).zip(items(&report["links"])).map(link));
+    lines.extend((1..).zip(items(&report["links"])).map(describe_link));
     lines.extend(report["reason"].as_str().map(str::to_owned));
     if report["has_untested_faults"] == true {
         lines.push("The run is too long to test every fault.".to_owned());
     }
+    // Each replay is the URL fragment of the same run with a cause left out.
     lines.extend(items(&report["blame"]["replays"]).map(|value| format!("Without the cause: #{}", text(value))));
     output.result(lines.join("\n"), &report)?;
     Ok(Verdict::Pass)
@@ -116,6 +119,7 @@ pub(crate) fn outcomes(args: &OutcomesArgs, output: &mut Output) -> Result<Verdi
     if report["no_election"] != 0 {
         lines.push(format!("No election ({} of {} runs).", report["no_election"], report["runs"]));
     }
+    // These are the nodes that cannot win, each with the reason.
     lines.extend(items(&report["excluded"]).map(|value| format!("Node {}: {}", value["node"], text(&value["text"]))));
     lines.push(
         if report["is_exhaustive"] == true { "The list is complete." } else { "Other outcomes may be possible." }

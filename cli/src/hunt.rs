@@ -75,6 +75,7 @@ fn cluster(args: &Args) -> Result<Option<Run>> {
     let mut run = Run::of(Family::PAPER).into_new_run();
     run.replicas = args.nodes;
     run.protocol.set_quorum(Quorum::new(election, commit));
+    // The search applies `--off` by itself. This copy only checks that the rule fits the cluster.
     let mut changed = run.clone();
     anyhow::ensure!(
         args.off.as_ref().is_none_or(|text| changed.protocol.apply_change(text)),
@@ -112,7 +113,8 @@ pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
     Ok(Verdict::violation_if(is_found && args.off.is_none() && args.quorum.is_none()))
 }
 
-/// Runs random scenarios on all cores and shrinks the first that violates a property.
+/// Runs random scenarios on all cores. The first that violates a property is then *shrunk*: actions that the violation
+/// does not need are removed.
 fn search_randomly(args: &Args, cluster: Option<&Run>) -> Report {
     let (start, bar) = (Instant::now(), new_progress_bar(args.seconds));
     let (runs, events, found) = (AtomicU64::new(0), AtomicU64::new(0), OnceLock::new());
@@ -148,7 +150,8 @@ fn search_randomly(args: &Args, cluster: Option<&Run>) -> Report {
     }
 }
 
-/// Explores the states of three nodes. Returns `None` if the protocol does not have the disabled rule.
+/// Explores every order of events on three nodes, within two terms, one write and one restart. Returns `None` if the
+/// protocol does not have the rule that `--off` names.
 fn search_exhaustively(args: &Args, family: Family) -> Option<Report> {
     let mut search = ExhaustiveSearch::of(
         minimal_cluster(family, args.off.as_deref())?,

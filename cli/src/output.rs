@@ -63,7 +63,8 @@ pub(crate) fn note(text: impl Display) {
     let _ = stderr().write_all(printable(text).as_bytes());
 }
 
-/// Messages quote their input, which must not be able to send control sequences to the terminal.
+/// Appends a line break and replaces control characters. Messages quote their input, which must not be able to send
+/// control sequences to the terminal.
 fn printable(text: impl Display) -> String {
     format!("{text}\n")
         .replace(|character: char| character.is_control() && !matches!(character, '\n' | '\t'), "\u{fffd}")

@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 /// hide other applications.
 const DEFAULT_PORT: u16 = 7238;
 
+/// The name and the content of each file of the page.
 static FILES: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
 /// The page's URL under `raftwerk serve` without options.
@@ -34,7 +35,8 @@ pub(crate) struct ServeArgs {
 
 #[derive(clap::Args)]
 #[command(
-    after_help = "Examples:\n  raftwerk site public --base-url https://example.org/raft/\n  raftwerk site --single-file raftwerk.html"
+    after_help = "Examples:\n  raftwerk site public --base-url https://example.org/raft/
+  raftwerk site --single-file raftwerk.html"
 )]
 pub(crate) struct SiteArgs {
     /// The output directory; it is created if necessary
@@ -59,6 +61,7 @@ fn embedded() -> Result<Site> {
 pub(crate) fn serve(args: &ServeArgs, output: &mut Output) -> Result<Verdict> {
     let server = Server::bind(&args.host, args.port)?;
     let mut site = embedded()?;
+    // Adds the generated files. A local server has no public URL to put in them.
     site.finish(None)?;
     let (url, others) = (server.url(), server.other_urls());
     output.result(format_args!("ready: {url}"), &json!({ "url": url, "other_urls": others }))?;
@@ -66,7 +69,8 @@ pub(crate) fn serve(args: &ServeArgs, output: &mut Output) -> Result<Verdict> {
         others.iter().for_each(|other| note(format_args!("also:  {other}")));
         if server.is_local() {
             note(
-                "note: only this computer can open this address; to serve a class, join a network and pass --host 0.0.0.0",
+                "note: only this computer can open this address; to serve a class, join a network and pass \
+                 --host 0.0.0.0",
             );
         }
     }

@@ -87,7 +87,8 @@ pub(crate) fn run(args: &RunArgs, output: &mut Output) -> Result<Verdict> {
     Ok(Verdict::violation_if(!session.sim().violations().is_empty()))
 }
 
-/// Moves the session to the end of the requested run.
+/// Moves the session to the end of the requested run. Without either limit, that is the end of what the scenario has
+/// recorded or scheduled.
 fn advance(session: &mut Session, events: Option<u64>, until_ms: Option<u32>) {
     let until_us = if events.is_some() || until_ms.is_some() {
         session.seek(0);
@@ -101,6 +102,7 @@ fn advance(session: &mut Session, events: Option<u64>, until_ms: Option<u32>) {
         }
     };
     let events = events.unwrap_or(POSITION_MAX);
+    // `step_unseen` is faster than `step`, because it keeps nothing for display.
     while session.position() < events && session.next_due_us() <= until_us && session.step_unseen() {}
 }
 
@@ -112,6 +114,7 @@ fn diagram(session: &Session) -> String {
 
 fn print_diagram(session: &Session, output: &mut Output) -> Result<()> {
     let events = session.position();
+    // Tells the user how many events give a diagram that Mermaid can still render.
     let advice = || {
         let mut shorter = session.clone();
         let fitting = last_fitting_end(0, events.min(EVENTS_PER_BATCH), |events| {
@@ -154,6 +157,8 @@ fn for_each_batch(
     Ok(())
 }
 
+/// Prints `{"events": [...], "outcome": {...}}`. The outer brackets are written by hand, so that the events can be
+/// streamed.
 fn print_json(session: &Session, output: &mut Output) -> Result<()> {
     output.line(r#"{"events":["#)?;
     for_each_batch(session, output, |lines, output| {
@@ -209,6 +214,7 @@ impl Violation {
 /// The violations up to the session's position.
 pub(crate) fn violations(session: &Session) -> Vec<Violation> {
     let (language, terminology) = (say::language(), say::words(session));
+    // `property` returns a tuple whose first item is the name. Users count nodes from 1.
     let all = session.sim().violations().iter().map(|violation| Violation {
         name: language.property(terminology, violation.property).0.to_string(),
         property: raftwerk::text::STABLE.property(terminology, violation.property).0.to_string(),

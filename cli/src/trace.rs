@@ -12,6 +12,8 @@ use std::fs::File;
 use std::io::stdin;
 use std::path::PathBuf;
 
+const PATTERNS_MAX_MB: u64 = 1;
+
 #[derive(clap::Args)]
 #[command(after_help = "\
 Examples:
@@ -31,6 +33,7 @@ pub(crate) struct Args {
 
 pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
     let import = import(args)?;
+    // A section covers one test run or Raft group of the logs.
     let mut sections = report(&import);
     for (index, section) in sections.iter_mut().enumerate() {
         section.title = stable_section_title(&import, index);
@@ -58,8 +61,8 @@ pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
 }
 
 fn import(args: &Args) -> Result<Import> {
-    let patterns = args.patterns.as_ref().map(|path| input::read_text(path, 1)).transpose()?.unwrap_or_default();
-    let mut importer = Importer::new(&patterns)?;
+    let patterns = args.patterns.as_ref().map(|path| input::read_text(path, PATTERNS_MAX_MB)).transpose()?;
+    let mut importer = Importer::new(&patterns.unwrap_or_default())?;
     let bar = new_progress_bar(args.files.iter().filter_map(|path| path.metadata().ok()).map(|file| file.len()).sum());
     for path in &args.files {
         let name = input::name(path);
@@ -76,6 +79,8 @@ fn import(args: &Args) -> Result<Import> {
     Ok(importer.finish()?)
 }
 
+/// Prints the evidence for a violation: the values that were compared, the part of the implementation to check, and the
+/// log lines.
 fn print_proof(finding: &Finding, output: &mut Output) -> Result<()> {
     for compared in &finding.values {
         output.line(format_args!("  {}: {}", compared.name, compared.value))?;
@@ -117,6 +122,7 @@ fn print_findings(section: &SectionReport, output: &mut Output) -> Result<()> {
     output.line("")
 }
 
+/// Prints the last events of each node, if the report has them.
 fn print_ending(section: &SectionReport, output: &mut Output) -> Result<()> {
     if section.ending.is_empty() {
         return Ok(());

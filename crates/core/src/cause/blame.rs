@@ -68,6 +68,8 @@ impl Builder<'_> {
             (Effect::Violation, _) => false,
             _ if factor.is_negligible(self.session.base()) => false,
             _ if self.has_observed(factor) => true,
+            // A lost quorum or a stall is a state, so only faults that are still active at the end can explain it.
+            // Random message loss never cuts off a quorum for good.
             (Effect::NoQuorum, _) if factor.is_random() => false,
             (Effect::NoQuorum, Crash | Shutdown | Pause | Partition | BlockedLinks | MessageLoss)
             | (Effect::Stall, _) => factor.is_active_during(&(end..end)),
@@ -78,6 +80,7 @@ impl Builder<'_> {
 
     /// Whether an effect follows from the faults alone, whoever leads and whenever the messages arrive.
     fn is_independent_of_timing(&self, effect: Effect) -> bool {
+        // These actions take several messages to complete, so their result depends on timing.
         let is_gradual =
             |action| matches!(action, Action::Command(Command::ChangeMembers { .. } | Command::Shutdown { .. }));
         effect == Effect::NoQuorum
@@ -85,8 +88,9 @@ impl Builder<'_> {
             && !self.session.actions().iter().any(|placed| is_gradual(placed.command))
     }
 
-    /// The position at which the replays branch off the run. An earlier start could change the leader, and so the
-    /// meaning of each later action.
+    /// The position at which the replays branch off the run: `onset`, or just before a suspect if that is earlier. It
+    /// is kept as late as possible, because a replay that elects another leader changes the meaning of each later
+    /// action.
     fn start_of_replays(&self, suspects: &[Factor], effect: Effect, onset: u64) -> u64 {
         let is_independent_of_timing = self.is_independent_of_timing(effect);
         let election = self
@@ -96,6 +100,8 @@ impl Builder<'_> {
         let starts = suspects.iter().filter_map(|factor| {
             let first =
                 factor.parts.iter().find(|part| part.is_active_during(&(onset..u64::MAX))).unwrap_or(&factor.parts[0]);
+            // An instantaneous fault can be omitted only by starting before it. A lasting one can also be ended at the
+            // start, so the replays go back for it only if it is relevant and recent.
             let is_seen = self.has_observed(factor) || is_independent_of_timing;
             first.step.checked_sub(1).filter(|&step| !factor.kind.is_lasting() || is_seen && step >= earliest)
         });
@@ -110,11 +116,13 @@ impl Builder<'_> {
         let is_suspect = |factor: &Factor| self.is_suspect(factor, effect, onset, end);
         let suspects: Vec<Factor> =
             self.factors(&(self.earliest_replay_start()..end)).into_iter().filter(is_suspect).collect();
-        suspects.first()?;
+        if suspects.is_empty() {
+            return None;
+        }
         let start = self.start_of_replays(&suspects, effect, onset);
         let mut factors = self.factors(&(start..end));
         factors.retain(|factor| factor.kind != FactorKind::MembershipChange || is_suspect(factor));
-        let set = |test: &dyn Fn(&Factor) -> bool| {
+        let set_where = |test: &dyn Fn(&Factor) -> bool| {
             (0..FactorSet::BITS)
                 .zip(&factors)
                 .filter(|(_, factor)| test(factor))
@@ -122,17 +130,19 @@ impl Builder<'_> {
         };
         let last_observed = factors.iter().rfind(|factor| self.has_observed(factor)).map_or(0, Factor::step);
         let evidence = Evidence {
-            all: set(&|_| true),
-            suspects: set(&is_suspect),
-            observed: set(&|factor| is_suspect(factor) && self.has_observed(factor)),
-            evident: set(&|factor| {
+            all: set_where(&|_| true),
+            suspects: set_where(&is_suspect),
+            observed: set_where(&|factor| is_suspect(factor) && self.has_observed(factor)),
+            evident: set_where(&|factor| {
                 effect == Effect::Stall || factor.kind.disconnects() && factor.step() < last_observed
             }),
-            random: set(&Factor::is_random),
+            random: set_where(&Factor::is_random),
             is_exact: matches!(effect, Effect::NoQuorum | Effect::Violation),
+            // If timing does not matter, one other seed beside the run's own is confirmation enough.
             continuations: if self.is_independent_of_timing(effect) { 2 } else { CONTINUATIONS },
             results: BTreeMap::new(),
         };
+        // With too many factors for a set, the empty budget abandons the search at once.
         let budget = if factors.len() > FactorSet::BITS as usize { 0 } else { REPLAYED_EVENTS_MAX };
         Some(CauseSearch {
             episode: Episode::new(session, journal, effect, start, end),
@@ -169,7 +179,8 @@ impl CauseSearch {
             match self.evidence.verdict() {
                 Ok(verdict) => {
                     let Episode { effect, ref start, end_us, .. } = self.episode;
-                    // The causes of a stall must include the one that the headline names.
+                    // The page already shows a diagnosis for a stall, so its causes must include a factor that this
+                    // diagnosis points to.
                     let agrees = |set: FactorSet| effect != Effect::Stall || set & self.evidence.observed != 0;
                     let blame = |(set, claim)| Blame {
                         effect,
@@ -180,6 +191,7 @@ impl CauseSearch {
                     };
                     return Progress::Finished(verdict.filter(|&(set, _)| agrees(set)).map(blame));
                 }
+                // The verdict needs the result of one more replay.
                 Err(trial @ (omitted, continuation)) => {
                     self.replay = Some((trial, Replay::new(&self.episode, self.factors_in(omitted), continuation)));
                     self.budget = self.budget.saturating_sub(REPLAY_SETUP_EVENTS);

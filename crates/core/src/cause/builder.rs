@@ -67,10 +67,12 @@ impl<'a> Builder<'a> {
     /// The user's action at a step. `None` if that step was an ordinary event.
     pub fn action_at(&self, step: u64) -> Option<Action> {
         let actions = self.session.actions();
+        // An action stores the position before it, whereas `step` is the position after it.
         actions.binary_search_by_key(&step, |placed| placed.step + 1).ok().map(|index| actions[index].command)
     }
 
-    /// Adds a link, unless it already exists. Links of one step keep the order in which they are added.
+    /// Adds a link, or raises its weight if it already exists. The unspecific [`Event::Other`] matches any link of its
+    /// step. Links of one step keep the order in which they are added.
     pub fn add_link(&mut self, step: u64, node: Option<ReplicaId>, event: Event, weight: u8) -> &mut Link {
         let is_same = |link: &Link| link.step == step && (link.event == event || event == Event::Other);
         let index = self.links.iter().rposition(is_same).unwrap_or_else(|| {
@@ -82,7 +84,7 @@ impl<'a> Builder<'a> {
         link
     }
 
-    /// Adds the link of a fact, with the message that caused it.
+    /// Adds the link of a [`Fact`] from the journal, with the message (a [`Hop`]) that its node was handling.
     pub fn add_fact(&mut self, fact: &Fact, event: Event, weight: u8) {
         let hop = self.journal.handled_message(fact.step, None);
         self.add_fact_with_hops(fact, event, weight, hop);
@@ -107,6 +109,7 @@ impl<'a> Builder<'a> {
                 self.add_vote(fact, weight);
             }
             [Fact { node, change: Change::Gained(entries), .. }, ..] if let Some(&entry) = entries.last() => {
+                // A leader gains an entry by creating it, and a follower by storing a copy.
                 if self.sim_after(step).status(*node).is_some_and(|status| status.leader == Some(*node)) {
                     if self.creation(entry).is_some_and(|fact| fact.step == step) {
                         self.add_append(entry, weight);
@@ -115,6 +118,7 @@ impl<'a> Builder<'a> {
                     self.add_store(*node, entry, step, weight);
                 }
             }
+            // A message made the node truncate its log.
             [fact @ Fact { change: Change::Lost(entries), .. }, ..]
                 if journal.handled_message(step, None).is_some() =>
             {
@@ -124,7 +128,8 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Adds any event, and up to `depth` events that led to it through messages.
+    /// Adds the event at `step`. If it handled a message, also adds the event that sent that message, and so on, for up
+    /// to `depth` messages.
     pub fn add_with_origins(&mut self, step: u64, weight: u8, depth: u8) {
         self.add_fact_at(step, weight);
         let hop = self.journal.handled_message(step, None);
@@ -161,6 +166,7 @@ impl<'a> Builder<'a> {
 
     /// Adds the event that sent a message whose handling went wrong.
     pub fn add_origin(&mut self, hop: Hop) {
+        // No event has sent a message of the initial state.
         if hop.sent == 0 {
             return;
         }

@@ -8,14 +8,16 @@ use super::factor::{Factor, FactorKind};
 use crate::raft::{AnyKind, AnyNote, Entry, LogEnd, MessageSummary, Payload, ReplicaId, ReplicaSet};
 use serde::Serialize;
 
-/// The length to which a chain is shortened. Each link is one sentence, and so is each remark. Only causes and
-/// essential links can exceed this number.
+/// The number of sentences to which a chain is shortened. Each link is one sentence, and so is each remark. Causes and
+/// essential links are never dropped, so they can make a chain longer.
 pub const SENTENCES_MAX: usize = 6;
 
-/// The subject of a chain. It is always the latest occurrence, except for the first violation.
+/// What a chain explains. If it has happened several times, the chain is about the latest occurrence, but for
+/// violations about the first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
     Violation,
+    /// The cluster makes no progress.
     Stall,
     /// An entry that was removed from a log, or that conflicts with the committed log.
     Loss,
@@ -87,8 +89,11 @@ impl EntryId {
 pub enum Loss {
     /// On a message from this node.
     Truncated(ReplicaId),
+    /// The node restarted with an empty disk.
     Wiped,
+    /// The node restarted from an older copy of its disk.
     Backup,
+    /// The node restarted with the end of its log cut off.
     Damaged,
     /// A crash or a restart, before the entry was on the disk.
     Unsynced,
@@ -135,7 +140,8 @@ pub enum Premise {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Event {
-    /// `leader` is the last leader that the node heard from, `silent_us` earlier.
+    /// `leader` is the last leader that the node heard from, `silent_us` earlier. `is_forced` says that the user made
+    /// the timer fire.
     StartedElection {
         term: u32,
         leader: Option<ReplicaId>,
@@ -148,8 +154,8 @@ pub enum Event {
         is_forced: bool,
         told_by: Option<ReplicaId>,
     },
-    /// Since position `since`, `nodes` were unable to send, or their messages to `to` did not arrive. `messages` were
-    /// lost.
+    /// Since position `since`, `obstacle` has kept `nodes` from sending, or their messages from reaching `to`.
+    /// `messages` is the number that were lost.
     Unheard {
         obstacle: Obstacle,
         nodes: ReplicaSet,
@@ -164,7 +170,8 @@ pub enum Event {
         #[serde(skip)]
         note: AnyNote,
     },
-    /// The leader of `term` knows that `counted` store an uncommitted entry, and needs `need` of `voters`.
+    /// The leader of `term` cannot commit `entry` yet. `holders` store it, but the leader knows that only of `counted`.
+    /// It needs `need` of the `voters`.
     Waiting {
         entry: EntryId,
         term: u32,
@@ -179,7 +186,8 @@ pub enum Event {
     Voters {
         voters: ReplicaSet,
     },
-    /// `is_second` says that the node had voted for another candidate in this term.
+    /// `own` and `theirs` are the ends of the voter's and the candidate's log. `is_second` says that the node had voted
+    /// for another candidate in this term.
     Voted {
         candidate: ReplicaId,
         term: u32,
@@ -187,7 +195,8 @@ pub enum Event {
         theirs: LogEnd,
         is_second: bool,
     },
-    /// There are no voters if the user set the role. `stale_vote` was granted in an earlier term.
+    /// `voters` voted for the node; there are none if the user made it the leader. `lacks` is the chain's entry, if the
+    /// winner does not have it. `stale_vote` was counted although it was granted in an earlier term.
     Elected {
         term: u32,
         voters: ReplicaSet,
@@ -216,8 +225,8 @@ pub enum Event {
         entry: EntryId,
         from: ReplicaId,
     },
-    /// A leader of `term` committed an entry. `against` is another entry that this contradicts. `miscounted` made the
-    /// leader count a node that does not store the entry.
+    /// A leader of `term` committed an entry. `against` is an entry that conflicts with it. `miscounted` is a response
+    /// that made the leader count a node that does not store the entry.
     Committed {
         entry: EntryId,
         term: u32,
@@ -226,7 +235,8 @@ pub enum Event {
         miscounted: Option<Response>,
         against: Option<EntryId>,
     },
-    /// A follower marked an entry of its own log as committed. `has_rejected` says that it rejected the same request.
+    /// A follower marked an entry of its own log as committed. `has_rejected` says that it took the commit index from a
+    /// request that it rejected.
     LearnedCommit {
         entry: EntryId,
         has_rejected: bool,
@@ -248,11 +258,13 @@ pub enum Event {
         actions: usize,
         kind: FactorKind,
     },
-    /// The parts of a fault in the link's factor have ended. It is serialised as `other`.
+    /// The fault in [`Link::factor`] has ended, as when blocked network links are restored. It is serialised as
+    /// `other`.
     #[serde(rename = "other")]
     Repaired {
         kind: FactorKind,
     },
+    /// The user asked for a leadership transfer, a resignation or a membership change.
     Request {
         kind: FactorKind,
     },
@@ -298,6 +310,7 @@ pub struct Link {
     /// `None` if it concerns the whole cluster.
     pub node: Option<ReplicaId>,
     pub event: Event,
+    /// The delivered messages that the event depends on.
     pub hops: Vec<Hop>,
     /// The messages that it reports as lost. `delivered` is the position after the loss.
     pub lost: Vec<Hop>,
@@ -311,6 +324,7 @@ pub struct Link {
 }
 
 impl Link {
+    /// The link that reports a fault, request or setting. It names a node only if the factor affects exactly one.
     pub(super) fn of_factor(factor: &Factor, weight: u8) -> Self {
         let (kind, step, nodes) = (factor.kind, factor.step(), factor.nodes());
         let event = match () {
@@ -348,11 +362,12 @@ pub struct Chain {
     pub links: Vec<Link>,
     /// `None` unless replays have established the causes.
     pub blame: Option<Blame>,
-    /// Whether a limit left faults untested that the chain depends on.
+    /// Whether the search for causes gave up, because the run has too many events or faults.
     pub has_untested_faults: bool,
 }
 
-/// The effect that a replay is checked for. No effect depends on which node happens to win an election.
+/// What went wrong in a run. The run is replayed without a suspected fault to see whether this still happens. No effect
+/// depends on which node happens to win an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Effect {
@@ -388,7 +403,8 @@ pub enum Effect {
 pub enum Claim {
     /// Omitting any one prevents the effect.
     EachNeeded,
-    /// Omitting all prevents the effect, and any this many produce it without any other factor.
+    /// Omitting all prevents the effect, and any subset of this size produces it alone. For example, any two of three
+    /// crashes stop a cluster of three.
     AnySufficient(u32),
     /// Omitting all prevents the effect.
     Together,

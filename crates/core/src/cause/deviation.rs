@@ -18,6 +18,7 @@ pub enum Variable {
     /// `None` if the node does not know it yet.
     Commit(Option<u64>),
     Voters(ReplicaSet),
+    /// The number of client sessions in its state machine.
     Sessions(u64),
     /// The number of entries that a leader knows a follower to store.
     Matched(ReplicaId, u64),
@@ -50,7 +51,7 @@ pub enum Difference {
     Other,
 }
 
-/// The variables of a node. Each precedes those that are derived from it.
+/// The variables of a node. Only the first that differs is reported, so each precedes those that are derived from it.
 fn variables(sim: &Sim, id: ReplicaId) -> Vec<Variable> {
     let mut variables = Vec::new();
     if let Some(replica) = sim.replica(id) {
@@ -72,13 +73,13 @@ fn variables(sim: &Sim, id: ReplicaId) -> Vec<Variable> {
 /// The first difference between a node's states in the two clusters.
 fn state_difference(standard: &Sim, actual: &Sim, id: ReplicaId) -> Option<Difference> {
     let actual_variables = variables(actual, id);
-    let pair =
+    let differing_pair =
         |variable: Variable| Some([variable, *actual_variables.iter().find(|&&other| variable.differs_from(other))?]);
     let last_entry = |sim: &Sim| sim.log(id).and_then(|log| log.get(log.end_offset().checked_sub(1)?));
     let is_joint = |sim| {
         last_entry(sim).is_some_and(|entry| matches!(entry.payload, Payload::Members { old, .. } if !old.is_empty()))
     };
-    match variables(standard, id).into_iter().find_map(pair) {
+    match variables(standard, id).into_iter().find_map(differing_pair) {
         Some(pair) => Some(Difference::State(id, pair)),
         None => (is_joint(standard) && !is_joint(actual)).then_some(Difference::Joint(id)),
     }
@@ -98,6 +99,8 @@ fn difference(standard: &Sim, actual: &Sim) -> Option<Difference> {
     if let (None, Some(event)) = (client_answer(standard), client_answer(actual)) {
         return Some(Difference::NoAnswer(event.replica));
     }
+    // A node reports each decision as a *note*. Look for one that only the standard cluster has, other than a change of
+    // role.
     let decision = effects(standard).find_map(|event| match event.what {
         TraceEventKind::Refused(_) if !actual.last_step().contains(event) => Some(Difference::Rejection(*event)),
         TraceEventKind::Note(note)
@@ -135,6 +138,8 @@ pub(super) fn first(session: &Session, end: u64) -> Option<(u64, Difference)> {
         if found.is_some() {
             return;
         }
+        // The standard cluster repeats the user's actions. An action can interrupt an event, after `tasks` of its
+        // tasks.
         let has_stepped = match actions.next_if(|placed| placed.step == standard.steps()) {
             Some(&placed) => (0..placed.tasks).all(|_| standard.step_task()) && standard.perform(placed).is_ok(),
             None => standard.step(),

@@ -12,7 +12,9 @@ const VOTES_SHOWN: usize = 2;
 /// A vote that a candidate counted.
 #[derive(Clone, Copy)]
 pub(super) struct Vote<'a> {
+    /// The event in which the voter granted it.
     pub grant: &'a Fact,
+    /// The message that carried it to the candidate.
     pub response: Hop,
 }
 
@@ -23,7 +25,7 @@ pub(super) struct Election<'a> {
     /// The winner's start as a candidate. `None` if the journal has none, as when the user set the role.
     pub campaign: Option<&'a Fact>,
     pub votes: Vec<Vote<'a>>,
-    /// Includes the winner, if its own vote counts.
+    /// The nodes that voted for the winner. This includes the winner, if its own vote counts.
     pub voters: ReplicaSet,
 }
 
@@ -49,6 +51,7 @@ impl<'a> Builder<'a> {
             node.is_none_or(|id| id == fact.node) && matches!(fact.change, Change::Elected { term: it } if it == term)
         })?;
         let campaign = self.campaign(Some(win.node), term, win.step);
+        // Without a campaign, this range is empty, and no votes are found.
         let steps = campaign.map_or(u64::MAX, |fact| fact.step)..=win.step;
         let members = self.sim_after(win.step).votes(win.node).map(|votes| votes.voters.all());
         let mut voters = campaign.map(|_| ReplicaSet::only(win.node)).unwrap_or_default();
@@ -58,6 +61,7 @@ impl<'a> Builder<'a> {
             let is_vote = |it: &Fact| {
                 it.node == voter && matches!(it.change, Change::Voted { candidate, .. } if candidate == win.node)
             };
+            // Only a voter's first response counts. It leads back to the event that granted the vote.
             let response = journal.handled_message(fact.step, Some(voter)).filter(|_| !voters.contains(voter));
             votes.extend(
                 response.and_then(|response| Some(Vote { grant: journal.last(response.sent, &is_vote)?, response })),
@@ -100,8 +104,10 @@ impl<'a> Builder<'a> {
         let Some(Fact { change: Change::Campaigned { log: theirs, .. }, .. }) =
             self.campaign(Some(candidate), term, fact.step)
         else {
+            // The candidate's log is unknown, so the vote is added as a plain event.
             return self.add_with_origins(fact.step, weight, 0);
         };
+        // A node that campaigns votes for itself.
         let is_other_vote = |it: &Fact| match it.change {
             Change::Voted { candidate: other, term: other_term, .. } => {
                 it.node == fact.node && other_term == term && other != candidate
@@ -134,6 +140,7 @@ impl<'a> Builder<'a> {
         } else {
             hops.drain(..hops.len().saturating_sub(1));
         }
+        // Only a changed rule lets a candidate count a vote from an earlier term.
         let stale = election.votes.iter().map(|vote| vote.response).find(|hop| hop.summary.epoch < election.term);
         let stale_vote = stale.map(|hop| Response { from: hop.from, term: hop.summary.epoch });
         let event = Event::Elected { term: election.term, voters: election.voters, lacks: missing_entry, stale_vote };

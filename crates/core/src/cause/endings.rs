@@ -22,11 +22,13 @@ const fn describes_action(link: &Link) -> bool {
     matches!(link.event, Event::Fault { .. } | Event::Lost { .. } | Event::Other)
 }
 
-/// Whether a link says that a part of a fault is in force.
+/// Whether a link tells the reader about a part of a fault: by naming the fault, by reporting messages that it stopped,
+/// or by describing its action.
 fn mentions(link: &Link, kind: FactorKind, part: &Part) -> bool {
     match (link.event, &link.factor) {
         (_, Some(factor)) => factor.kind == kind && factor.parts.contains(part),
         (Event::Unheard { obstacle, nodes, to, since, .. }, _) => {
+            // `to` is empty if the obstacle is in the nodes themselves, as when they are down.
             let receivers = if to.is_empty() { nodes } else { to };
             kind.disconnects()
                 && possible_causes(obstacle).contains(&kind)
@@ -79,6 +81,8 @@ impl Endings {
     pub fn missing_from(&self, links: &[Link]) -> Vec<Link> {
         let is_shown = |(factor, part): &(&Factor, Part)| links.iter().any(|link| mentions(link, factor.kind, part));
         let (mut active_parts, mut added): (Vec<_>, Vec<Link>) = (self.parts().filter(is_shown).collect(), Vec::new());
+        // `active_parts` are the parts that the reader knows of, and must still believe to be in force. Each action
+        // that ends one of them has to be shown.
         for placed in &self.actions {
             let (step, action) = (placed.step + 1, placed.command);
             let ended: Vec<_> = active_parts.extract_if(.., |(_, part)| part.until == step).collect();
@@ -88,6 +92,7 @@ impl Endings {
                     continue;
                 }
                 let all_links = || links.iter().chain(&added);
+                // The action may begin another fault: a new partition replaces the old one, and a crash ends a pause.
                 let replacement = self.parts().find(|(next_factor, next_part)| {
                     next_part.step == step && [kind, FactorKind::Crash].contains(&next_factor.kind)
                 });
@@ -98,6 +103,7 @@ impl Endings {
                             !matches!(link.event, Event::Unheard { .. }) && mentions(link, next_factor.kind, &next_part)
                         });
                     added.extend(is_needed.then(|| Link::of_factor(next_factor, ESSENTIAL)));
+                    // The replacement needs an ending too. If its whole factor is shown, so do all its parts.
                     let tracked_parts = next_factor.parts.iter().filter(|&&other| is_needed || other == next_part);
                     let new: Vec<_> = tracked_parts
                         .map(|&other| (next_factor, other))
@@ -105,6 +111,7 @@ impl Endings {
                         .collect();
                     active_parts.extend(new);
                 } else if kind.is_collective() && action != Command::Heal.into() {
+                    // Such a fault is undone one network link or node at a time.
                     add_repair(&mut added, kind, part);
                 } else if !all_links().any(|link| link.step == step && describes_action(link)) {
                     added.push(Link::new(step, node_of(action), Event::Other, ESSENTIAL));

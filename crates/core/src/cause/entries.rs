@@ -30,7 +30,8 @@ impl<'a> Builder<'a> {
         })
     }
 
-    /// The first event in which any node's commit index covered an offset.
+    /// The first event in which any node's commit index covered an offset. `None` if that happened before the journal
+    /// begins.
     pub fn first_commit(&self, offset: u64) -> Option<&'a Fact> {
         let fact = self.journal.first(&|fact| matches!(fact.change, Change::Committed { end, .. } if end > offset))?;
         let was_known = || self.sim_after(fact.step - 1).ever_committed(offset).is_some();
@@ -50,7 +51,8 @@ impl<'a> Builder<'a> {
     /// Adds the event in which a leader created an entry.
     pub fn add_append(&mut self, entry: EntryId, weight: u8) -> Option<&'a Fact> {
         let fact = self.creation(entry)?;
-        // The entries of an initial state have no such event.
+        // The node did not create the entry if a copy already existed, if the node was not leading the entry's term, or
+        // if the step only set up the initial logs (`NumberEntries`).
         if !holders(&self.sim_after(fact.step - 1), entry.offset, entry.entry()).is_empty()
             || self
                 .sim_after(fact.step)
@@ -60,11 +62,13 @@ impl<'a> Builder<'a> {
         {
             return None;
         }
+        // The client's request, if there was one. The ids of clients are higher than those of nodes.
         let request =
             self.journal.handled_message(fact.step, None).filter(|hop| hop.from.0 >= self.session.sim().replicas());
         let is_configuration = matches!(entry.payload, Payload::Members { .. } | Payload::Voters { .. });
         let voters = |step| self.sim_after(step).votes(fact.node).map(|votes| votes.voters);
         let previous_voters = is_configuration.then(|| voters(fact.step - 1)).flatten();
+        // The previous voters are mentioned only if the entry changes them, and they were not a joint configuration.
         let replaces =
             previous_voters.filter(|it| it.both().is_none() && Some(*it) != voters(fact.step)).map(|it| it.all());
         self.add_fact_with_hops(fact, Event::Appended { entry, replaces }, weight, request);
@@ -97,6 +101,7 @@ impl<'a> Builder<'a> {
             let voters = sim.votes(fact.node).map_or_else(|| sim.voters(), |votes| votes.voters);
             let is_on_majority = crate::raft::Voters::new(voters.all()).is_majority(holders);
             let peers = sim.replica(fact.node).and_then(Replica::peers).unwrap_or_default();
+            // The leader believes that the sender stores the entry, but it does not.
             let is_miscounted = |hop: &Hop| {
                 !holders.contains(hop.from)
                     && peers.iter().any(|peer| peer.id == hop.from && peer.matched > Some(entry.offset))
@@ -111,6 +116,8 @@ impl<'a> Builder<'a> {
                 against,
             }
         } else {
+            // Under changed rules, a follower can take the commit index from a request that it rejects. That is
+            // recognised by the rejection being the only message of the step.
             let is_rejection =
                 |kind| matches!(kind, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
             let mut has_rejected = false;
@@ -161,6 +168,7 @@ impl<'a> Builder<'a> {
             self.add_append(deciding_entry, ESSENTIAL);
         }
         let deciding_entry = deciding_entry.unwrap_or(entry);
+        // Show first the follower whose acknowledgement completed the majority.
         let others = holders(&sim, deciding_entry.offset, deciding_entry.entry()).without(ReplicaSet::only(fact.node));
         let deciding_follower = last_hop.map(|hop| hop.from).filter(|&id| others.contains(id));
         let followers = deciding_follower
@@ -209,6 +217,7 @@ impl<'a> Builder<'a> {
         let end = self.journal.first(&ends_replication).map_or(elected.step, |fact| fact.step.min(elected.step)) - 1;
         let period = self.period(appended.node, appended.step..end);
         let sim = self.sim_after(end);
+        // A leader that had not synced the entry could not send it, so the obstacle was its own.
         let finding = if awaits_sync(&sim, appended.node, entry.offset) && !sim.is_blocked(appended.node, elected.node)
         {
             period.final_outage(appended.node)
@@ -229,8 +238,10 @@ impl<'a> Builder<'a> {
         let step = removal.map_or(self.session.position(), |fact| fact.step);
         let (appended, sim) = (self.add_append(entry, ESSENTIAL), self.sim_after(step));
         let committed_log = sim.committed_log();
+        // Compare with the entry committed at the same offset, or with the last one if the committed log is shorter.
         let offset = entry.offset.min(committed_log.end_offset().saturating_sub(1));
         let committed_entry = committed_log.get(offset).map(|it| EntryId::new(offset, it));
+        // A leader's message removed the entry, or will remove it. Otherwise a crash or a disk fault did.
         let is_truncated = removal.is_none_or(|fact| self.journal.handled_message(fact.step, None).is_some());
         if is_truncated {
             self.add_successor(entry, appended, step);
@@ -261,13 +272,15 @@ impl<'a> Builder<'a> {
             let commit = self.first_commit(entry.offset).filter(is_about_entry);
             let covers = |it: &Fact| {
                 it.node == fact.node
-                    && matches!(it.change, Change::Committed { start, end, is_leader: false } if (start..end).contains(&entry.offset))
+                    && matches!(it.change, Change::Committed { start, end, is_leader: false }
+                        if (start..end).contains(&entry.offset))
             };
             let learned = self.journal.last(fact.step, &covers).filter(is_about_entry);
             for fact in commit.into_iter().chain(learned) {
                 self.add_commit(fact, entry, None, weight);
             }
         }
+        // Mention how reads are served. Local reads are marked as the cause of a stale result; leases are not.
         if self.session.base().has_local_reads() {
             self.add_premise(Premise::LocalReads, missed_entry.is_some());
         } else if self.session.base().protocol.has_leases() && self.session.base().protocol.changes().is_empty() {

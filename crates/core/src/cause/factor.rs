@@ -56,7 +56,8 @@ impl FactorKind {
     }
 
     /// Whether an action changes the timing so little that it could at most decide a close race: a clock that is off by
-    /// less than 10%, or a very short sync. Clocks always matter with leases, which depend on their precision.
+    /// less than 10%, or a sync that takes less than 2% of a [high latency](high_latency_us). Clocks always matter with
+    /// leases, which depend on their precision.
     pub(super) fn is_negligible(self, run: &Run, action: Action) -> bool {
         match (self, action) {
             (_, Action::Command(Command::SetClock { rate_ppm, .. })) => {
@@ -78,7 +79,7 @@ impl FactorKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Part {
     pub action: Action,
-    /// The position after it.
+    /// The run's position (its number of steps) right after the action.
     pub step: u64,
     /// The first position at which it is no longer active. `u64::MAX` if it never ends.
     pub(super) until: u64,
@@ -133,6 +134,7 @@ impl Factor {
     #[must_use]
     pub fn nodes(&self) -> ReplicaSet {
         let nodes = self.parts.iter().filter_map(|part| node_of(part.action));
+        // Higher ids belong to clients.
         nodes.filter(|id| id.0 < crate::raft::REPLICAS_MAX).collect()
     }
 
@@ -155,7 +157,8 @@ impl Factor {
     /// Whether it takes effect at random, which is true of message loss below 100%.
     pub(super) fn is_random(&self) -> bool {
         self.kind == FactorKind::MessageLoss
-            && matches!(self.parts[0].action, Action::Command(Command::SetLink { conditions, .. }) if conditions.loss_ppm < PPM)
+            && matches!(self.parts[0].action, Action::Command(Command::SetLink { conditions, .. })
+                if conditions.loss_ppm < PPM)
     }
 
     /// Whether it has the kind, the nodes and the time that the clue asks for.
@@ -195,7 +198,8 @@ pub(super) const fn node_of(action: Action) -> Option<ReplicaId> {
     }
 }
 
-/// A latency counts as high if a round trip can take more than half of the shortest timeout.
+/// The one-way latency above which a link counts as slow: a quarter of the shortest timeout, so that a round trip takes
+/// half of it.
 pub(super) fn high_latency_us(run: &Run) -> u32 {
     run.protocol.timing().shortest_timeout_ms.saturating_mul(1_000 / 4)
 }

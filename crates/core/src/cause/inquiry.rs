@@ -151,10 +151,14 @@ impl Inquiry {
         })
     }
 
-    /// The step at which a topic last applied, or the maximum for a violation or a stall. `None` if it has no chain.
+    /// How recent a topic is, for ranking: normally the step at which it last applied. A violation or a stall outranks
+    /// everything, and the last event ranks lowest unless it is a vote. `None` if the topic does not apply.
     fn recency(&self, topic: Topic) -> Option<u64> {
         let (sim, position) = (self.session.sim(), self.session.position());
-        let is_vote = |event: &TraceEvent| matches!(event.what, TraceEventKind::Note(note) if matches!(note.summary().theme, NoteCategory::Vote | NoteCategory::VoteRefused));
+        let is_vote = |event: &TraceEvent| {
+            matches!(event.what, TraceEventKind::Note(note)
+                if matches!(note.summary().theme, NoteCategory::Vote | NoteCategory::VoteRefused))
+        };
         match topic {
             Topic::Violation => {
                 sim.violations().first().filter(|violation| violation.step > self.journal.start).map(|_| u64::MAX)
@@ -175,8 +179,9 @@ impl Inquiry {
         Self { focus: Focus { topic: Topic::Event, offset: None, node: None }, ..self.clone() }
     }
 
-    /// The topics that have a chain, in the order of release 1.3: what is wrong now, then the most recent.
-    /// Programs rely on the first one, so later topics come last.
+    /// The topics that have a chain, in the order for programs: what is wrong now, then the most recent. Programs rely
+    /// on the first one staying the same between releases, so `Uncommitted` and `Election` never displace another
+    /// topic.
     #[must_use]
     pub fn stable_topics(&self) -> Vec<Topic> {
         ranked(|topic| {
@@ -207,6 +212,7 @@ impl Inquiry {
             let has_just_happened = self.focus.topic == Topic::Leader
                 && step == position
                 && !matches!(topic, Topic::Uncommitted | Topic::Commit);
+            // No step exceeds `position`, so these two priorities outrank everything but a violation or a stall.
             Some(step.max(if has_just_happened {
                 position + 2
             } else if topic == self.focus.topic {
@@ -239,11 +245,13 @@ impl Inquiry {
         match topic {
             Topic::Violation => {
                 builder.explain_violation(*sim.violations().first()?);
+                // If the chain already blames a setting of the protocol, no fault needs to be tested.
                 return Some(Effect::Violation).filter(|_| builder.links.iter().all(|link| !link.is_cause));
             }
             Topic::Stall => return Some(builder.explain_stall(self.stall()?)),
             Topic::Loss => {
                 let (node, entry) = self.subject(topic);
+                // Without a node, the entry is superseded but still in a log, so no event has removed it.
                 builder.explain_loss(entry?, fact.filter(|_| node.is_some()));
                 return Some(Effect::Loss { entry: entry? });
             }
@@ -257,8 +265,9 @@ impl Inquiry {
             Topic::Election if self.has_no_leader_or_candidate() => return builder.explain_no_leader(),
             Topic::Election => return builder.explain_campaign(fact?),
             Topic::Read => builder.explain_read(fact?, None),
-            Topic::Commit => builder.explain_commit(fact?, self.committed_write()?.1),
+            Topic::Commit => builder.explain_commit(fact?, self.committed_write().map(|(_, entry)| entry)?),
             Topic::Event => {
+                // Follow two messages back, such as a response and its request.
                 builder.add_with_origins(Some(position).filter(|&it| it > 0)?, ESSENTIAL, 2);
                 let failures =
                     self.session.last_step().iter().filter(|event| matches!(event.what, TraceEventKind::Failed(..)));
@@ -273,6 +282,7 @@ impl Inquiry {
         let (step, difference) = (end <= EVENTS_MAX).then(|| deviation::first(&self.session, end))??;
         builder.add_with_origins(step, ESSENTIAL, 0);
         let links = builder.links.iter_mut().filter(|link| link.step == step);
+        // Prefer the link that says what the node did to the one that only reports the violation.
         let link = links.max_by_key(|link| link.event != Event::Violated)?;
         (link.remark, link.weight) = (Some(Remark::Deviation(difference)), ESSENTIAL);
         if let Some(&hop) = link.hops.last() {

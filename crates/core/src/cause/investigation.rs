@@ -17,14 +17,15 @@ use crate::session::Session;
 pub struct Investigation {
     /// The chain to show. It is provisional until the investigation is finished.
     pub chain: Chain,
-    /// The links without factors, before the chain was shortened.
+    /// The links that the final chain starts from: not yet shortened, and with only those factors that are shown
+    /// whether or not they turn out to be causes.
     links: Vec<Link>,
     endings: Endings,
     search: Option<CauseSearch>,
     is_finished: bool,
 }
 
-/// The link that shows a factor, which is added if there is none.
+/// The link that shows a factor, which is added if there is none. Links that say the same less precisely are removed.
 fn find_or_add_link<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Link {
     let (kind, step, nodes) = (factor.kind, factor.step(), factor.nodes());
     for link in links.iter_mut() {
@@ -36,10 +37,12 @@ fn find_or_add_link<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Li
             link.node = subjects.iter().next();
         }
     }
+    // Drop the links that have no node left, and the generic link for the step of this crash.
     links.retain(|link| match link.event {
         Event::Unheard { nodes, .. } => !nodes.is_empty(),
         event => (link.step, event, kind) != (step, Event::Other, FactorKind::Crash),
     });
+    // The sentence about a lost entry already names the crash, and that about an election the forced timeout.
     let describes_factor = |link: &Link| {
         link.factor.as_ref() == Some(factor)
             || link.step == step
@@ -67,7 +70,7 @@ fn shorten(links: Vec<Link>, endings: &Endings) -> Vec<Link> {
     order.sort();
     let mut links: Vec<Option<Link>> = links.into_iter().map(Some).collect();
     let mut links: Vec<Link> = order.into_iter().filter_map(|(_, index)| links[index].take()).collect();
-    // A single voter appends and commits an entry in one step.
+    // A single voter appends and commits an entry in one step. The append must come first.
     for index in 1..links.len() {
         if let [Event::Committed { entry, .. }, Event::Appended { entry: appended, .. }] =
             [links[index - 1].event, links[index].event]
@@ -79,6 +82,7 @@ fn shorten(links: Vec<Link>, endings: &Endings) -> Vec<Link> {
     while links.len() + endings.missing_from(&links).len() + links.iter().filter(|link| link.remark.is_some()).count()
         > SENTENCES_MAX
     {
+        // The last link is the event that the chain explains, so it always stays.
         let optional = links[..links.len() - 1].iter().enumerate().filter(|(_, link)| link.weight < ESSENTIAL);
         let Some((index, _)) = optional.min_by_key(|(_, link)| link.weight) else { break };
         links.remove(index);
@@ -94,7 +98,8 @@ impl Investigation {
     /// the effect.
     pub(super) fn new(builder: Builder<'_>, topic: Topic, effect: Option<Effect>, end: u64) -> Self {
         let search = effect.and_then(|effect| builder.search_for_causes(effect, end));
-        // Until causes are established, the chain shows the factors whose effects it has observed, and claims nothing.
+        // Until causes are established, the chain shows the factors that match its clues (the *observed* ones), without
+        // calling them causes.
         let (mut links, mut provisional_links) = (builder.links.clone(), builder.links.clone());
         let factors = builder.factors(&(builder.journal.start..end));
         let is_circumstance = |factor: &Factor| {
@@ -102,16 +107,19 @@ impl Investigation {
                 && builder.circumstances.iter().any(|clue| factor.explains(clue))
         };
         for factor in factors.iter().filter(|factor| builder.has_observed(factor) || is_circumstance(factor)) {
-            // A violation has many events of its own, and a tolerated fault is only their context.
+            // Raft tolerates every fault but a loss of data. In the chain of a violation, the other faults are mere
+            // context, and may be dropped for space.
             let is_context =
                 topic == Topic::Violation && !matches!(factor.kind, FactorKind::DataLoss | FactorKind::SyncInterval);
             let link = find_or_add_link(&mut provisional_links, factor);
             link.weight = if is_context { link.weight } else { ESSENTIAL };
-            // The headline of a stall counts every stopped node, even if a replay cannot tell its faults apart.
+            // These factors stay in the final chain even if they are not causes. For a lost quorum, the page counts
+            // every stopped node, so the chain must show them all.
             if factor.kind.is_request() || is_circumstance(factor) || effect == Some(Effect::NoQuorum) {
                 find_or_add_link(&mut links, factor).weight = ESSENTIAL;
             }
         }
+        // For a stall or an unfinished election, also show the active faults that may be prolonging it.
         let may_hinder = |factor: &&Factor| {
             effect == Some(Effect::Stall) && !factor.is_negligible(builder.session.base())
                 || topic == Topic::Election && (factor.kind.disconnects() || factor.kind == FactorKind::MessageLoss)
@@ -143,6 +151,7 @@ impl Investigation {
         for (number, factor) in (1..).zip(&blame.causes) {
             let link = find_or_add_link(&mut links, factor);
             (link.is_cause, link.weight) = (true, ESSENTIAL);
+            // The sentence about the replays' result follows the last cause.
             link.remark = (number == blame.causes.len()).then_some(Remark::Blame);
         }
         (self.chain.links, self.chain.blame) = (shorten(links, &self.endings), Some(blame));
@@ -169,8 +178,10 @@ impl Investigation {
     #[must_use]
     pub fn replay_without(&self, causes: &[Factor]) -> Option<Session> {
         let episode = &self.search.as_ref()?.episode;
+        // Continuation 0 keeps the run's own random numbers.
         let mut replay = Replay::new(episode, causes.to_vec(), 0);
         replay.advance(episode, &mut { REPLAYED_EVENTS_MAX })?;
+        // The replay kept no traces of its steps, but the page needs them for display.
         replay.session.look_back();
         Some(replay.session)
     }

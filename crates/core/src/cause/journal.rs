@@ -33,7 +33,8 @@ pub(super) struct Contact {
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Trigger {
     pub contact: Option<Contact>,
-    /// The last contact through a replication message, even an empty one. Other messages do not reset a fetch timer.
+    /// The last contact through a replication message, even an empty one. Other messages do not reset KRaft's fetch
+    /// timer.
     pub replication: Option<Contact>,
     /// Whether the user made the timer fire.
     pub is_forced: bool,
@@ -74,12 +75,13 @@ pub(super) enum Change {
     /// These entries were added to its log.
     Gained(Vec<EntryId>),
     Lost(Vec<EntryId>),
-    /// The commit index rose from `start` to `end`, both exclusive.
+    /// The commit index rose, and now also covers the offsets `start..end`.
     Committed {
         start: u64,
         end: u64,
         is_leader: bool,
     },
+    /// The node answered a read after applying `applied` entries.
     Read {
         key: u16,
         value: Option<u64>,
@@ -128,9 +130,9 @@ struct NodeState {
     is_leader: bool,
     is_running: bool,
     trigger: Trigger,
-    /// The messages that have arrived and wait for the node's work.
+    /// The messages that have arrived, but that the node has not handled yet.
     inbox: Vec<Hop>,
-    /// The end of the last entry whose own result the node has sent to a client.
+    /// The offset after the last entry whose result, such as the sum after an `Add`, the node has sent to a client.
     answered_end: u64,
 }
 
@@ -180,6 +182,7 @@ impl Recorder {
         }
         self.instant.events += u32::from(!is_action && step > 0);
         self.journal.instants.push(self.instant);
+        // A restart from a backup or with a truncated log can be impossible. That counts as a refusal too.
         let stays_down = |(_, note)| matches!(note, ExtendedNote::NoBackup | ExtendedNote::EntryNotInLog { .. });
         if is_action
             && (matches!(trace.events.last().map(|event| event.what), Some(TraceEventKind::Refused(_)))
@@ -225,6 +228,8 @@ impl Recorder {
                 }
             }
             TraceEventKind::Task { kind: TaskKind::Poll | TaskKind::Request, .. } => {
+                // A poll handles all waiting messages. A request task handles those of clients, whose ids are higher
+                // than those of nodes.
                 let is_poll = matches!(kind, TraceEventKind::Task { kind: TaskKind::Poll, .. });
                 let is_handled = |hop: &mut Hop| is_poll || hop.from.0 >= sim.replicas();
                 self.journal
@@ -251,12 +256,14 @@ impl Recorder {
         let node = &mut self.nodes[id.index()];
         let (log, term) = (log_end(&node.log), node.term);
         if let Some(role) = note.role_change() {
+            // The leader hands over with EndQuorumEpoch in KRaft, and in Raft with TimeoutNow, whose code is "told".
             let is_handover =
                 |hop: &Hop| is_resignation(hop) || role.to == RoleKind::Candidate && reason_code(note) == "told";
             node.trigger.handover_request =
                 self.journal.handled_message(sim.steps(), None).filter(is_handover).or(node.trigger.handover_request);
             let trigger = node.trigger;
-            // The trigger of a pre-vote is also that of the election that follows it.
+            // A change of role uses up the trigger, except that a pre-vote passes it on to its election. The contacts
+            // are kept, unless the node has just started and so has no previous role.
             if role.to != RoleKind::Prospective {
                 node.trigger = role
                     .from
@@ -278,6 +285,7 @@ impl Recorder {
                 _ => {}
             }
         } else if let Some((other, true)) = note.vote().filter(|_| !note.is_pre_vote()) {
+            // A granted vote is noted twice: by the voter, and by the candidate that counts it.
             let term = sim.status(id).map_or(term, |status| status.epoch);
             let is_count = note.summary().theme == NoteCategory::Count;
             let change =
@@ -291,6 +299,7 @@ impl Recorder {
         let Some(status) = sim.status(id) else { return };
         let (node, is_running) = (&mut self.nodes[id.index()], sim.replica(id).is_some());
         let end = stored_log(sim, id).map_or(0, Log::end_offset);
+        // Find the prefix that the old and the new log share. The old rest was lost, and the new rest was gained.
         let mut common_length = node.log.len().min(usize::try_from(end).unwrap_or(usize::MAX));
         while common_length > 0
             && entry_on(sim, id, common_length as u64 - 1)
@@ -306,9 +315,11 @@ impl Recorder {
             (common_length as u64..end).map_while(|at| Some(EntryId::new(at, entry_on(sim, id, at)?))).collect();
         node.log.extend(gained.iter().map(|entry| entry.entry()));
         let committed = status.committed.filter(|_| is_running).unwrap_or(0);
+        // A node commits as the leader if it leads before or after the step.
         let (start, is_leader) = (node.committed, node.is_leader || status.role == RoleKind::Leader);
         (node.term, node.committed, node.is_leader) =
             (status.epoch, committed, is_running && status.role == RoleKind::Leader);
+        // A message from the leader of the node's term counts as a contact.
         let handled = self.journal.hops.last().filter(|(step, hop)| *step == sim.steps() && hop.to == id);
         if let Some((step, hop)) =
             handled.filter(|(_, hop)| status.leader == Some(hop.from) && hop.summary.epoch == status.epoch)
@@ -320,6 +331,7 @@ impl Recorder {
             node.trigger.handover_request =
                 Some(*hop).filter(is_resignation).or(node.trigger.handover_request.filter(|it| it.from == hop.from));
         }
+        // An idle node has no message left to handle.
         if !sim.has_unfinished_work(id) && sim.raft_client(id).is_none_or(|client| client.next_due_us() > sim.now_us())
         {
             node.inbox.clear();
@@ -345,6 +357,7 @@ impl Recorder {
         let log = node.log.get(..usize::try_from(applied).unwrap_or(usize::MAX)).unwrap_or(&node.log);
         let has_result =
             log.last().is_some_and(|entry| matches!(entry.payload, Payload::Register | Payload::Add { .. }));
+        // The first response after such an entry carries its result. Any further one answers a read.
         if has_result && std::mem::replace(&mut node.answered_end, applied) != applied {
             return;
         }

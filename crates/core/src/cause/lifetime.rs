@@ -37,6 +37,7 @@ fn is_ended_by(fault: Action, later: Action) -> bool {
         other => other,
     };
     match (fault.as_command(), later.as_command()) {
+        // The faults that are not commands are disk settings and stalls. The next one of its kind replaces each.
         (None, _) => is_same_node && std::mem::discriminant(&fault) == std::mem::discriminant(&later),
         (Some(Crash { .. } | Shutdown { .. }), None) => {
             is_same_node && matches!(later, Action::RestartFromBackup { .. } | Action::RestartTruncated { .. })
@@ -45,6 +46,7 @@ fn is_ended_by(fault: Action, later: Action) -> bool {
         | (Some(Pause { .. }), Some(Resume { .. } | Crash { .. }))
         | (Some(SetClock { .. }), Some(SetClock { .. })) => is_same_node,
         (Some(Partition { .. }), Some(Partition { .. } | Heal)) | (Some(SetCut { .. }), Some(Heal)) => true,
+        // `link: None` sets all links.
         (Some(SetLink { link, .. }), Some(SetLink { link: other, .. })) => other.is_none() || other == link,
         (Some(SetCut { to, .. }), Some(SetCut { to: other, .. })) => is_same_node && to == other,
         (Some(SetHeld { from, to, number, is_copy, .. }), later) => {
@@ -90,10 +92,13 @@ fn overwritten(earlier: &[TimedAction], action: Action) -> Vec<usize> {
     // Only a setting for all links can overwrite several actions.
     let is_for_all = matches!(action, Action::Command(Command::SetLink { link: None, .. }));
     for (index, it) in earlier.iter().enumerate().rev() {
+        // The arguments are reversed on purpose: this earlier action set everything that `action` sets, so nothing
+        // before it is left to overwrite.
         if is_ended_by(action, it.action) {
             found.push(index);
             break;
         }
+        // A setting for one link is overwritten, unless a later one had already replaced it.
         if is_for_all
             && is_ended_by(it.action, action)
             && !found.iter().any(|&later| is_ended_by(it.action, earlier[later].action))
@@ -119,6 +124,7 @@ fn trace_repetitions(
         let Some(&previous) =
             old.last().filter(|_| old.iter().all(|&it| set_same_value(kind, actions[it].action, action)))
         else {
+            // The value was new here. What it overwrote was a fault if it was significant and had not expired.
             let is_fault = |it: &TimedAction| {
                 // An action that sets a latency can also end a loss of messages.
                 let is_replaced =
@@ -184,6 +190,7 @@ pub(super) fn factors(
             // A value that an action leaves unchanged belongs to the action that first set it.
             let (indexes, replaced_step) = trace_repetitions(run, &actions, index, kind);
             let first = actions[indexes[indexes.len() - 1]];
+            // The same setting for several links or nodes at one time forms one factor, if its kind is *collective*.
             let is_same_factor = |(start_us, factor): &(Option<u64>, Factor)| {
                 let is_alike =
                     *start_us == first.at_us && without_target(factor.parts[0].action) == without_target(first.action);
@@ -198,6 +205,7 @@ pub(super) fn factors(
                 factor_index
             });
             let (_, Factor { parts, .. }) = &mut timed_factors[factor_index];
+            // Keep the parts ordered by step. Once a part is already known, so are the earlier repetitions.
             for new_part in indexes.into_iter().map(|it| part(it, kind, replaced_step)) {
                 let end = parts.partition_point(|it| it.step <= new_part.step);
                 if parts[..end].iter().rev().take_while(|it| it.step == new_part.step).any(|it| *it == new_part) {

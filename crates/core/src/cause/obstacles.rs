@@ -21,17 +21,18 @@ const LOSSES_MAX: usize = 32;
 pub(super) enum Awaited {
     /// A follower waited for a message that the leader sends without a request.
     Heartbeat,
-    /// Either node waited for a request and its response.
+    /// A node waited for the response to its request, so both directions matter.
     Exchange,
-    /// A request has yet to reach the peer, so only the nodes' present states matter.
+    /// The leader's entry has yet to reach the peer. Only the nodes' present states matter, not their past outages.
     Delivery,
-    /// The same for its response.
+    /// Like `Delivery`, but the peer has the entry, and its acknowledgement has yet to reach the leader.
     Response,
     /// The leader has yet to sync an entry that the peer lacks, so only lasting obstacles of the peer matter.
     LeaderSync,
 }
 
-/// Whether a node has an entry in its log, but must still sync it before it can send or acknowledge it.
+/// Whether a node has an entry in its log, but must still sync it before it can send or acknowledge it. A node that
+/// syncs only at intervals does not wait.
 pub fn awaits_sync(sim: &Sim, id: ReplicaId, offset: u64) -> bool {
     sim.sync_interval_us(id) == 0 && sim.first_unsynced(id, sim.now_us()).is_some_and(|first| first <= offset)
 }
@@ -131,12 +132,14 @@ impl Period {
         is_silent.then_some(Finding { obstacle: Obstacle::Unsent, endpoints, step: self.steps.end })
     }
 
-    /// The main obstacle between the leader and one peer.
+    /// The main obstacle between the leader and one peer. Each closure looks for one kind of obstacle, and they are
+    /// tried from the most convincing to the least.
     pub fn main_obstacle(&self, peer: ReplicaId, awaited: Awaited) -> Option<Finding> {
         let (leader, end) = (self.leader, self.steps.end);
+        // A heartbeat travels only from the leader to the peer.
         let directions = &[[leader, peer], [peer, leader]][..if awaited == Awaited::Heartbeat { 1 } else { 2 }];
         let at_end = |endpoints, obstacle| Finding { obstacle, endpoints, step: end };
-        let lost = || {
+        let most_frequent_loss = || {
             let is_relevant = |hop: &Hop| directions.contains(&[hop.from, hop.to]);
             let count_similar = |(obstacle, hop): &&(Obstacle, Hop)| {
                 self.lost
@@ -153,6 +156,7 @@ impl Period {
                 .iter()
                 .find_map(|&endpoints| Some(at_end(endpoints, network_obstacle(&self.sim_at_end, endpoints)?)))
         };
+        // If one particular message is still awaited, this node has to send it.
         let sender = match awaited {
             Awaited::Delivery | Awaited::LeaderSync => Some(leader),
             Awaited::Response => Some(peer),
@@ -160,6 +164,7 @@ impl Period {
         };
         let in_flight = || {
             let flights = self.sim_at_end.flights().filter(|(key, _)| directions.contains(&[key.from, key.to]));
+            // The oldest message, preferably from that sender.
             let (key, _) = flights.min_by_key(|(key, flight)| (Some(key.from) != sender, flight.sent_us))?;
             Some(at_end([key.from, key.to], Obstacle::InFlight))
         };
@@ -167,12 +172,13 @@ impl Period {
         let is_slow =
             |[from, to]: [ReplicaId; 2]| u64::from(self.sim_at_end.link(from, to).latency_min_us) > self.length_us;
         let lost = || {
-            lost().map(|finding| {
+            most_frequent_loss().map(|finding| {
                 in_flight()
                     .filter(|_| finding.obstacle == Obstacle::Lost && is_slow(finding.endpoints))
                     .unwrap_or(finding)
             })
         };
+        // A message that is still awaited is held up by the present state. Otherwise the whole period counts.
         if sender.is_some() {
             let final_outage = |id| self.final_outage(id);
             let stopped = final_outage(peer).filter(|finding| finding.obstacle == Obstacle::Down);
@@ -191,7 +197,8 @@ impl Period {
         let is_cut_off = directions.iter().any(|&endpoints| {
             network_obstacle(&self.sim_at_start, endpoints).and(network_obstacle(&self.sim_at_end, endpoints)).is_some()
         });
-        // The longest outage that covers at least `1 / divisor` of the period.
+        // The longest outage that covers at least `1 / divisor` of the period. Half of it is a strong explanation, and
+        // a quarter a weak one. A background sync is never more than a weak one.
         let longest_outage = |divisor: u64| {
             let is_relevant = |outage: &&Outage| {
                 (outage.node == peer || outage.node == leader)
@@ -283,7 +290,8 @@ impl Builder<'_> {
                 .iter()
                 .filter(|(it, hop)| *it == obstacle && nodes.contains(hop.from) && to.contains(hop.to));
             let mut lost: Vec<Hop> = lost.map(|&(_, hop)| hop).collect();
-            // A count would also name links that have not dropped anything yet.
+            // If all these links are still blocked but some have dropped nothing yet, the sentence reports the block
+            // instead of a number of lost messages.
             if similar.iter().any(|finding| lost.iter().all(|hop| [hop.from, hop.to] != finding.endpoints))
                 && similar
                     .iter()
@@ -319,8 +327,11 @@ impl Builder<'_> {
                 messages: lost.len(),
                 since: period.steps.start,
             };
+            // An outage, such as "Node 2 is down", is reported only once in a chain.
+            let is_outage = to == nodes;
             let is_repeated = self.links.iter().any(|link| {
-                matches!(link.event, Event::Unheard { obstacle: known, nodes: known_nodes, .. } if (known, known_nodes, to) == (obstacle, nodes, nodes))
+                matches!(link.event, Event::Unheard { obstacle: known, nodes: known_nodes, .. }
+                    if is_outage && known == obstacle && known_nodes == nodes)
             });
             if !is_repeated {
                 self.add_link(step, Some(first.endpoints[0]), event, ESSENTIAL).lost = lost;

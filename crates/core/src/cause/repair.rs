@@ -10,12 +10,14 @@ use crate::sim::{Action, Command, Groups, LinkConditions, PPM, client_id};
 
 /// A link's conditions without its message loss or without its high latency, depending on `kind`.
 fn healthy_conditions(run: &Run, kind: FactorKind, link: LinkConditions) -> LinkConditions {
+    if kind == FactorKind::MessageLoss {
+        return LinkConditions { loss_ppm: 0, ..link };
+    }
+    // Use the run's initial latency or the default one. If both count as high, use one well below that threshold.
     let high_us = high_latency_us(run);
-    let (latency_min_us, latency_max_us) = match [run.links, LinkConditions::default()] {
-        _ if kind == FactorKind::MessageLoss => return LinkConditions { loss_ppm: 0, ..link },
-        [usual, _] | [_, usual] if usual.latency_max_us <= high_us => (usual.latency_min_us, usual.latency_max_us),
-        _ => (high_us / 8, high_us / 4),
-    };
+    let usual = [run.links, LinkConditions::default()].into_iter().find(|usual| usual.latency_max_us <= high_us);
+    let (latency_min_us, latency_max_us) =
+        usual.map_or((high_us / 8, high_us / 4), |usual| (usual.latency_min_us, usual.latency_max_us));
     LinkConditions { latency_min_us, latency_max_us, ..link }
 }
 
@@ -31,7 +33,9 @@ pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut acti
         (Action::Command(Command::SetLink { conditions, .. }), _) => {
             *conditions = healthy_conditions(session.base(), kind, *conditions);
         }
+        // Such an id belongs to a client, which has links but no disk or clock.
         _ if id.0 >= sim.replicas() && kind != FactorKind::BlockedLinks => return None,
+        // In the remaining cases, an earlier fault of the same kind is active, and the action now ends it.
         (Action::StallDisk { duration_us, .. }, _) if sim.stalled_until_us(id, session.playhead_us()).is_some() => {
             *duration_us = 0;
         }
@@ -62,6 +66,7 @@ fn end_on_all_links(session: &Session, kind: FactorKind, faulty: LinkConditions)
         let current = sim.link(from, to);
         if severity(current) == severity(faulty) { healthy_conditions(session.base(), kind, current) } else { current }
     };
+    // One action sets all links to the repaired conditions. Further actions restore the links that differ.
     let Some(common) = links().find(|&(from, to)| severity(sim.link(from, to)) == severity(faulty)).map(repaired)
     else {
         return Vec::new();
@@ -89,7 +94,8 @@ pub(super) fn ending_actions(session: &Session, kind: FactorKind, mut action: Ac
         Action::Command(Command::SetLink { link: None, conditions }) => {
             return end_on_all_links(session, kind, *conditions);
         }
-        // Another factor of the same action may have been ended already.
+        // One action can set both loss and latency. Start from the current values, in case the other of the two has
+        // been ended already.
         Action::Command(Command::SetLink { link: Some((from, to)), conditions }) => *conditions = sim.link(*from, *to),
         Action::SetDurations { durations, .. } if replica.0 < sim.replicas() => {
             *durations = sim.disk_settings(replica).durations;

@@ -45,6 +45,7 @@ pub(super) struct Episode {
 impl Episode {
     pub fn new(session: &Session, journal: &Journal, effect: Effect, start: u64, end: u64) -> Self {
         let effect_us = if end == session.position() { session.playhead_us() } else { journal.time_us(end) };
+        // How long the replays continue after the effect. A lost quorum shows at once.
         let timeouts = match effect {
             Effect::NoQuorum => 0,
             Effect::Violation | Effect::Wait { .. } => 1,
@@ -72,6 +73,8 @@ impl Episode {
         }
     }
 
+    /// Whether the effect has occurred in a replay. The session's *marks* list its notable events, such as changes of
+    /// role.
     fn has_effect(&self, session: &Session) -> bool {
         let (sim, marks) = (session.sim(), session.marks());
         let new_marks = &marks[marks.partition_point(|mark| mark.step <= self.start.position())..];
@@ -79,7 +82,8 @@ impl Episode {
             MarkKind::Became { role, epoch } => Some((mark.replica, role, epoch)),
             _ => None,
         });
-        // A write can get another index in a replay. In another term, it is a retry.
+        // Whether a log has the entry at any index, since a write can get another one in a replay. The term must match:
+        // the same write in another term is a retry.
         let holds = |log: &Log, entry: EntryId| {
             let first = self.start.sim().committed_log().end_offset().min(entry.offset);
             (first..log.end_offset())
@@ -122,7 +126,7 @@ pub(super) struct Replay {
     next_action: usize,
     /// The number of events at the present instant.
     events_at_instant: u32,
-    /// The last position, once the time of the effect has passed.
+    /// The position at which the replay stops at the latest. It is set once the time of the effect has passed.
     last_position: Option<u64>,
 }
 
@@ -148,6 +152,7 @@ impl Replay {
     fn run_to(&mut self, at_us: u64, events_at_instant: u32, budget: &mut u64) -> Option<()> {
         loop {
             let (due_us, now_us) = (self.session.next_due_us(), self.session.sim().now_us());
+            // How many events have already run at the time of the next one.
             let done = if due_us == now_us { self.events_at_instant } else { 0 };
             if (due_us, done) >= (at_us, events_at_instant)
                 || self.last_position.is_some_and(|last_position| self.session.position() >= last_position)
@@ -175,7 +180,8 @@ impl Replay {
         else {
             return;
         };
-        // A timer can have another number in this replay.
+        // A forced timeout names a timer that may not exist in this replay. Then fire the node's current election timer
+        // instead.
         if self.session.perform_without_undo(action).is_err()
             && factor_kinds(self.session.base(), action) == [FactorKind::ForcedTimeout]
             && let Some(event) = self.session.sim().campaign(action.place())
@@ -199,6 +205,7 @@ impl Replay {
     pub fn advance(&mut self, episode: &Episode, budget: &mut u64) -> Option<bool> {
         if self.last_position.is_none() {
             self.play_to(episode, episode.effect_us, budget)?;
+            // An entry that is uncommitted or missing now may still be committed in the extra time.
             let is_final = !matches!(episode.effect, Effect::Wait { .. } | Effect::Loss { .. });
             if is_final && episode.has_effect(&self.session) {
                 return Some(true);

@@ -102,6 +102,8 @@ impl<'a> Builder<'a> {
         let (timing, node) = (protocol.timing(), timeout.node);
         let (period, steps) = (self.period(leader.node, since..timeout.step - 1), since..timeout.step);
         let silent_ms = (timeout.at_us - self.journal.time_us(since)) / 1_000;
+        // The follower timed out sooner than its settings allow. Then a message in flight is not to blame, and without
+        // another obstacle, the follower's own clock or timer is.
         let is_early = since > leader.since && silent_ms < timing.idle_timeout_ms.into();
         let finding = period
             .main_obstacle(node, self.awaited_replication())
@@ -109,6 +111,8 @@ impl<'a> Builder<'a> {
         if is_early && finding.is_none() {
             self.add_clue(&[FactorKind::Clock, FactorKind::ChangedTimer], [node; 2], steps);
         } else if !is_early && finding.is_none_or(|it| it.obstacle == Obstacle::InFlight) {
+            // The timeout was regular, and nothing stopped the messages. Either the heartbeat interval is too long, or
+            // the leader's clock or timer kept it from sending.
             if timing.idle_interval_ms >= timing.idle_timeout_ms {
                 return self.add_premise(Premise::IdleInterval, true);
             }
@@ -145,6 +149,7 @@ impl<'a> Builder<'a> {
             trigger.replication.filter(|contact| contact.leader == leader.node && contact.step > leader.since);
         let last_heard_step =
             contact.map_or_else(|| self.last_start(node, campaign.step).max(leader.since), |it| it.step);
+        // The node may have campaigned several times since it heard from the leader. The first time needs explaining.
         let timeout = self
             .journal
             .first(&|fact| fact.node == node && fact.step > last_heard_step && starts_campaign(fact))
@@ -154,25 +159,28 @@ impl<'a> Builder<'a> {
             return self.suspect_last_action(&[FactorKind::Transfer], None, timeout.step);
         }
         let since = contact.map_or(last_heard_step, |it| it.sent);
-        let is_forced = |fact: &Fact| matches!(fact.change, Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger, .. } if trigger.is_forced);
+        let is_forced = matches!(timeout.change,
+            Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger } if trigger.is_forced);
+        // The trouble began when the leader sent the last message that got through.
         if node != leader.node {
             self.onset = self.onset.min(since);
         }
-        if is_forced(timeout) {
+        if is_forced {
             self.suspect_last_action(&[FactorKind::ForcedTimeout], Some(node), timeout.step);
         }
         let has_ended = end.is_some_and(|fact| fact.step <= timeout.step);
-        // A crash just before the timeout does not explain the silence that preceded it.
+        // A crash in the second half of the wait does not explain the silence that preceded it.
         let is_late = |fact: &Fact| {
             matches!(fact.change, Change::Stopped) && fact.at_us > self.journal.time_us(since).midpoint(timeout.at_us)
         };
         if (!has_ended || end.is_some_and(is_late))
-            && !is_forced(timeout)
+            && !is_forced
             && node != leader.node
             && since < timeout.step
         {
             self.add_silence(leader, timeout, since);
         }
+        // The end of the leadership matters if it preceded the timeout, was a handover, or took the leader down.
         if let Some(end) =
             end.filter(|fact| has_ended || trigger.handover_request.is_some() || matches!(fact.change, Change::Stopped))
         {
@@ -219,6 +227,7 @@ impl<'a> Builder<'a> {
         let leader = Leadership { node: fact.node, term, since: since.min(fact.step - 1) };
         self.leader_since.get_or_insert(since);
         let Some(hop) = self.journal.handled_message(fact.step, None).filter(|_| later_term > term) else {
+            // No message brought a later term, so the leader gave up by itself.
             match reason_code(note).as_str() {
                 "quorum_lost" => self.add_lost_quorum(leader, fact),
                 "removed" => self.suspect_last_action(&[FactorKind::MembershipChange], Some(fact.node), fact.step),
@@ -233,6 +242,8 @@ impl<'a> Builder<'a> {
             self.add_fact_with_hops(fact, Event::Resigned { term, note }, ESSENTIAL, None);
             return Some(leader);
         };
+        // A message with a later term deposed it. The campaign behind that term is the one of the next leader, or else
+        // of the sender, or else the first in that term.
         let successor = self.journal.facts.iter().take_while(|it| it.step <= hop.sent).find_map(|it| match it.change {
             Change::Elected { term: next } if next > term => self.election(Some(it.node), next, it.step),
             _ => None,

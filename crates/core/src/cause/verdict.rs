@@ -37,19 +37,22 @@ fn every(
     sets.map(test).find(|result| *result != Ok(true)).unwrap_or(Ok(true))
 }
 
+/// The factors of a run by category, and the results of the replays so far.
 #[derive(Clone, Debug)]
 pub(super) struct Evidence {
     pub all: FactorSet,
-    /// The factors that may be named.
+    /// The factors that may be reported as causes.
     pub suspects: FactorSet,
-    /// The suspects whose effects the chain has observed.
+    /// The suspects that left a visible trace in the events being explained, such as a partition that dropped
+    /// heartbeats.
     pub observed: FactorSet,
-    /// The factors that may be named beside the observed ones, even if their own effects were not observed.
+    /// The factors that a reader would accept as causes without such a trace, such as an earlier crash.
     pub evident: FactorSet,
     /// The factors that take effect at random. They never suffice, and while one remains, samples are larger.
     pub random: FactorSet,
     /// Whether the search needs only the run's own random numbers.
     pub is_exact: bool,
+    /// The number of continuations in which a claim must hold.
     pub continuations: u32,
     /// Whether each replay had the effect.
     pub results: BTreeMap<Trial, bool>,
@@ -67,6 +70,7 @@ impl Evidence {
     /// In how many of [`SAMPLE_SIZE`] continuations the effect occurs if all suspects but `kept` are omitted.
     fn frequency(&self, kept: FactorSet) -> Result<u32, Trial> {
         let omitted = self.suspects & !kept;
+        // To save replays, a smaller sample that is unanimous stands for the full one.
         let initial_sample = if self.is_exact {
             1
         } else if self.random & !omitted == 0 {
@@ -83,9 +87,14 @@ impl Evidence {
 
     /// Whether the effect occurs in every continuation (`expected` is true) or in none (false).
     fn is_always(&self, omitted: FactorSet, expected: bool) -> Result<bool, Trial> {
+        // Twice as many are needed while a random factor remains in the replay.
         let continuations = self.continuations * if self.random & !omitted == 0 { 1 } else { 2 };
-        let mut results = (0..continuations).map(|it| self.occurs(omitted, it));
-        results.find(|it| *it != Ok(expected)).map_or(Ok(true), |it| it.map(|_| false))
+        for continuation in 0..continuations {
+            if self.occurs(omitted, continuation)? != expected {
+                return Ok(false);
+            }
+        }
+        Ok(true)
     }
 
     fn prevents(&self, omitted: FactorSet) -> Result<bool, Trial> {
@@ -105,6 +114,9 @@ impl Evidence {
         }
         loop {
             let before = kept;
+            // Try to drop each factor: the unobserved ones first, and later ones before earlier ones. A factor stays if
+            // the effect vanishes without it, or its frequency falls by at least `tolerance`, which is higher for an
+            // unobserved factor.
             for factor in members(kept & !self.observed).rev().chain(members(kept & self.observed).rev()) {
                 let tolerance = if factor & self.observed == 0 { RELIABLE_FREQUENCY - 1 } else { SAMPLE_SIZE / 2 };
                 let frequency_without = self.frequency(kept & !factor)?;
@@ -125,6 +137,8 @@ impl Evidence {
         while minimal_set != 0 {
             causes |= minimal_set;
             for other in members(self.suspects & !causes) {
+                // `other` replaces a member if the effect vanishes without that member, and always returns with
+                // `other`.
                 let is_irreplaceable = |it: FactorSet| {
                     Ok(self.frequency(minimal_set & !it)? > 0
                         || self.frequency(minimal_set & !it | other)? < SAMPLE_SIZE)
@@ -147,6 +161,7 @@ impl Evidence {
         if !self.prevents(causes)? {
             return Ok((self.suffices(causes)? && self.prevents(self.all)?).then_some(Claim::Sufficient));
         }
+        // Subtracting 1 and masking enumerates all subsets of a bit set.
         let subsets = std::iter::successors(Some(causes), |it| Some(it.checked_sub(1)? & causes));
         let any_subset_suffices = (size + 1..=COMBINED_MAX).contains(&causes.count_ones())
             && every(subsets.filter(|it| it.count_ones() == size), &|it| self.suffices(it))?;
@@ -167,7 +182,8 @@ impl Evidence {
 
     /// The causes, if any are established.
     pub fn verdict(&self) -> Result<Option<(FactorSet, Claim)>, Trial> {
-        // A replay by time can differ from the run, for example after an action within an event.
+        // First check that the effect recurs with nothing omitted. A replay repeats actions by their time, so it can
+        // differ from the run, for example if an action interrupted an event.
         if !self.occurs(0, 0)? {
             return Ok(None);
         }
@@ -184,7 +200,7 @@ impl Evidence {
             }
         }
         // Any shift of the timing prevents an effect that depends on chance, so only observed factors can be named.
-        let claim = if self.observed.is_power_of_two() { Claim::EachNeeded } else { Claim::Together };
+        let claim = if self.observed.count_ones() == 1 { Claim::EachNeeded } else { Claim::Together };
         Ok((self.observed != 0 && self.prevents(self.observed)?).then_some((self.observed, claim)))
     }
 }

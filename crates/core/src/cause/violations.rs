@@ -45,7 +45,8 @@ impl Builder<'_> {
             self.add_link(step, Some(replica), Event::Violated, ESSENTIAL).hops.extend(hops);
             hops.into_iter().for_each(|hop| self.add_origin(hop));
         }
-        // The leader has every committed entry, so the changed rule alone explains its high watermark.
+        // No committed entry is missing from the leader, and the only disabled rule is that it must first commit in its
+        // own epoch. That alone explains its low high watermark, so no disk is suspected.
         if property == Property::LeaderHighWatermark
             && self.entry.is_none()
             && self.session.base().protocol.changes() == ["own_epoch"]
@@ -101,17 +102,19 @@ impl Builder<'_> {
             self.add_win(election, None, double_voter.into_iter().collect(), ESSENTIAL);
         }
         let (voter, between_votes) = (double_voter?, *vote_steps.iter().min()?..*vote_steps.iter().max()?);
-        // A later crash finds the vote already forgotten.
+        // Find the stop that made the voter forget its first vote: the last one before which it still had that vote, or
+        // a later term.
         let remembers_vote = |step| {
             self.sim_after(step)
                 .status(voter)
-                .is_some_and(|status| (status.epoch, status.voted.is_some()) > (term, false))
+                .is_some_and(|status| status.epoch > term || status.epoch == term && status.voted.is_some())
         };
         let is_stop = |fact: &Fact| {
             fact.node == voter && fact.step > between_votes.start && matches!(fact.change, Change::Stopped)
         };
         let stop = self.journal.last(between_votes.end, &|fact| is_stop(fact) && remembers_vote(fact.step - 1));
         if let Some(stop) = stop.or_else(|| self.journal.last(between_votes.end, &is_stop)) {
+            // With periodic syncs, the crash itself can lose the vote.
             if self.sim_after(stop.step).sync_interval_us(voter) > 0 {
                 self.add_with_origins(stop.step, ESSENTIAL, 0);
             }
@@ -133,6 +136,8 @@ impl Builder<'_> {
     ) -> Option<()> {
         let election = self.election(Some(leader), term, step)?;
         let sim = self.sim_after(step);
+        // Choose the missing entry to show: preferably a client's write, searching from the reported offset upwards and
+        // then downwards.
         let committed = (reported_offset..sim.committed_log().end_offset()).chain((0..reported_offset).rev());
         let entries = committed.filter_map(|offset| Some(EntryId::new(offset, sim.ever_committed(offset)?)));
         let mut missing = entries.filter(|entry| {
@@ -151,7 +156,7 @@ impl Builder<'_> {
         let witness = loss.map(|fact| fact.node).or_else(|| witnesses.iter().next());
         if let Some(fact) = loss {
             self.add_store(fact.node, entry, fact.step, DETAIL);
-            // A voter that still had the entry would have rejected the candidate.
+            // Show every node that lost the entry, because with it, each would have rejected the candidate.
             for id in sim.ids() {
                 let is_lacking =
                     entry_on(&sim, id, entry.offset).is_none_or(|it| EntryId::new(entry.offset, it) != entry);
@@ -239,6 +244,7 @@ impl Builder<'_> {
                 self.add_win(&election, None, ReplicaSet::default(), CONTEXT);
             }
             self.add_commit(fact, entry, None, ESSENTIAL);
+            // Leases rely on the clocks, so the clock of any node may be at fault.
             if self.session.base().protocol.has_leases() {
                 self.session
                     .sim()
@@ -246,9 +252,11 @@ impl Builder<'_> {
                     .for_each(|id| self.add_clue(&[FactorKind::Clock], [id; 2], self.lease_start(step)..step));
             }
             let (run, restart) = (self.session.base(), self.last_start(node, step));
+            // A restarted node may answer a local read before it has applied its log again.
             if run.has_local_reads() && restart > fact.step {
                 self.add_link(restart, Some(node), Event::Other, ESSENTIAL);
             }
+            // Show what kept the news of the commit from the reading node.
             if fact.node != node && fact.step < step && (run.has_local_reads() || run.protocol.changes().is_empty()) {
                 let period = self.period(fact.node, fact.step..step - 1);
                 self.add_obstacles(&period, period.main_obstacle(node, Awaited::Heartbeat).into_iter().collect());

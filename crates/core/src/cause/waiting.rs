@@ -23,6 +23,7 @@ use crate::sim::WorkKind;
 
 const STOPPING_FAULTS: &[FactorKind] = &[FactorKind::Crash, FactorKind::Shutdown, FactorKind::Pause];
 const SLOWING_FAULTS: &[FactorKind] = &[FactorKind::SyncTime, FactorKind::Latency];
+/// How many competing candidates a chain shows.
 const RIVALS_SHOWN: usize = 2;
 
 /// The kinds of faults that can be behind the diagnosed cause of a stall.
@@ -87,9 +88,11 @@ impl Builder<'_> {
             if sim.ids().all(|from| sim.ids().all(|to| from == to || is_slow(from, to))) {
                 self.add_circumstance(&[FactorKind::Latency], end);
             }
+            // A node that the configuration lists, but that no longer counts as a voter, has lost its disk.
             for wiped in sim.voters().all().iter().filter(|&id| id.0 < sim.replicas() && !sim.is_voter(id)) {
                 self.suspect_last_action(&[FactorKind::DataLoss], Some(wiped), end);
             }
+            // If not all nodes vote, the reader needs to know which do.
             if sim.ids().any(|id| !sim.voters().contains(id)) {
                 self.add_link(end, None, Event::Voters { voters: sim.voters().all() }, ESSENTIAL);
             }
@@ -141,6 +144,7 @@ impl Builder<'_> {
             (entry.offset..log.end_offset()).find(|&at| log.get(at).is_some_and(|it| it.epoch == term));
         let awaited_offset = own_term_offset.unwrap_or(entry.offset);
         let unacknowledged = sim.committers().all().without(acknowledged(sim, leader, awaited_offset));
+        // Look for obstacles since the append or the election, but at most two timeouts back.
         let recent_us = session.playhead_us().saturating_sub(2 * session.base().protocol.longest_timeout_us());
         let since = append_step.max(election_step).max(self.journal.position_at(recent_us));
         self.onset = since.saturating_sub(1);
@@ -152,17 +156,19 @@ impl Builder<'_> {
             () if is_unsynced => Awaited::LeaderSync,
             () => Awaited::Delivery,
         };
+        // No peer is to blame if a majority already holds an old entry, and the leader has no entry of its own term.
         let peers = sim.ids().filter(|&id| {
             unacknowledged.contains(id) && (own_term_offset.is_some() || !sim.committers().is_majority(holders))
         });
         let leader_sync = period.final_outage(leader).filter(|_| is_unsynced);
-        // Until the leader has such an entry, no message in flight can lead to a commit.
+        // Until the leader has an entry of its own term, no message in flight can lead to a commit (§5.4.2).
         let can_commit = own_term_offset.is_some() || commits_older_by_count(sim);
         let findings = peers
             .filter_map(|peer| period.main_obstacle(peer, awaited(peer)))
             .filter(|finding| can_commit || finding.obstacle != Obstacle::InFlight);
         self.add_obstacles(&period, leader_sync.into_iter().chain(findings).collect());
         let counted = acknowledged(sim, leader, entry.offset);
+        // In a joint configuration, report the set of voters that still lacks a majority.
         let unmet_quorum = sim.committers().lacking(counted);
         let voters = unmet_quorum.unwrap_or_else(|| sim.committers());
         let event = Event::Waiting {
@@ -180,7 +186,7 @@ impl Builder<'_> {
     /// If the node that campaigns in `fact` has already tried after position `since` and got too few responses, adds
     /// that attempt and what kept the responses from arriving.
     fn add_failed_attempt(&mut self, fact: &Fact, since: u64) -> Option<()> {
-        // A pre-vote that led to an election has not failed.
+        // An earlier election has always failed. An earlier pre-vote has failed only if `fact` is a pre-vote again.
         let is_election = |it: &Fact| matches!(it.change, Change::Campaigned { .. });
         let (node, has_failed) = (fact.node, |it: &Fact| is_election(it) || starts_campaign(it) && !is_election(fact));
         let since = since.max(self.last_start(node, fact.step));
@@ -192,7 +198,7 @@ impl Builder<'_> {
         });
         let (period, limit_us) =
             (self.period(node, attempt.step..end).only_votes(), self.session.base().protocol.vote_timeout_us());
-        // Responses that take this long belong to earlier attempts.
+        // If a round trip outlasts the timeout, any response from that peer belonged to an earlier attempt.
         let is_late = |peer| {
             let sim = self.session.sim();
             let one_way_us = |from, to| {
@@ -237,6 +243,7 @@ impl Builder<'_> {
         }
         self.add_campaign(fact, ESSENTIAL);
         if let Some(leader) = previous_leadership {
+            // The chain must introduce the previous leader. If no other link does, its election has to stay.
             let mentions_leader = self.links.iter().any(|link| match link.event {
                 Event::StartedElection { leader: known, .. } => known == Some(leader.node),
                 event => matches!(event, Event::Resigned { .. } | Event::SteppedDown { .. }),
@@ -255,6 +262,8 @@ impl Builder<'_> {
                     .is_some_and(|status| (status.role, status.epoch) == (RoleKind::Candidate, term))
             });
             let rivals: Vec<&Fact> = candidates.filter_map(|id| self.campaign(Some(id), term, ANY_STEP)).collect();
+            // `rivals` includes this node. Stopped voters make a split vote likelier, and slowness can explain both
+            // competing candidates and terms without a winner.
             if rivals.len() > 1 {
                 self.add_circumstance(STOPPING_FAULTS, self.session.position());
             }

@@ -18,6 +18,7 @@ pub struct Compared {
     pub own: u64,
 }
 
+/// A recorded check, with the name of its rule at hand for matching.
 #[derive(Clone, Debug)]
 pub struct NamedCheck {
     pub name: RuleName,
@@ -54,7 +55,8 @@ impl NamedCheck {
         if let Value::Nodes(ids) = *self.value(names)? { Some(ids) } else { None }
     }
 
-    /// A value and the one with which it was compared.
+    /// A value and the one with which it was compared. A check records these as a group of two, such as `term` and
+    /// `currentTerm`; `names` refers to the first.
     pub fn compared(&self, names: &[&str]) -> Option<Compared> {
         self.recorded.values.iter().find_map(|group| match group.as_slice() {
             [(name, theirs), (_, own)] if names.contains(name) => {

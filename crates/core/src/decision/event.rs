@@ -29,6 +29,7 @@ pub(super) struct Finding<'a> {
     pub peer: Option<ReplicaId>,
 }
 
+/// One event, as seen by the node that acted in it.
 pub(super) struct Event<'a> {
     /// The cluster after the event.
     sim: &'a Sim,
@@ -74,6 +75,8 @@ impl<'a> Event<'a> {
         self.notes().filter_map(|note| note.role_change()).any(|change| change.from == Some(role) && change.to != role)
     }
 
+    /// Completes a finding with its peer: the node that the check names, or else the sender of the event's message.
+    /// Clients, whose ids are higher than those of nodes, are no peers.
     fn finding(&self, outcome: Outcome, check: &'a NamedCheck) -> Finding<'a> {
         let sender = self.sim.last_step().iter().find_map(|event| match event.what {
             TraceEventKind::Delivered { from, .. } if from.0 < self.sim.replicas() => Some(from),
@@ -97,6 +100,7 @@ impl<'a> Event<'a> {
             RuleName::Resign,
             RuleName::StepDown,
         ];
+        // The cause is a condition that failed, or a rule that has no result because it only acts.
         let cause = self.checks.of_rules(&causes).find(|check| check.recorded.passed != Some(true))?;
         self.has_left_role(RoleKind::Leader).then(|| self.finding(Outcome::StepDown, cause))
     }
@@ -113,10 +117,11 @@ impl<'a> Event<'a> {
     }
 
     fn find_vote(&self) -> Option<Finding<'a>> {
-        // The checks of several requests could not be told apart.
+        // The node must have answered exactly one vote request: the checks of several could not be told apart.
         let [ballot] = self.notes().filter(|note| note.ballot().is_some()).collect::<Vec<_>>()[..] else { return None };
         let (failed, (candidate, is_granted)) = (self.checks.last_failed(&VOTE_RULES), ballot.vote().unzip());
         let finding = if is_granted == Some(true) {
+            // A vote that is granted despite a failed check shows a changed rule, so that check takes precedence.
             let passed =
                 || self.checks.last(&[RuleName::UpToDate]).or_else(|| self.checks.last(&[RuleName::RepeatVote]));
             self.finding(Outcome::GrantVote, failed.or_else(passed)?)
@@ -131,6 +136,7 @@ impl<'a> Event<'a> {
             return Some(self.finding(Outcome::Truncate, check));
         }
         let append = self.checks.last(&[RuleName::Append])?;
+        // Report the condition that let the entries in, or the failed term check that a changed rule ignored.
         let condition =
             self.checks.last_failed(&[RuleName::LeaderTerm]).or_else(|| self.checks.last(&[RuleName::Consistency]));
         Some(self.finding(Outcome::Append, condition.unwrap_or(append)))
@@ -167,7 +173,8 @@ impl<'a> Event<'a> {
         // A new KRaft leader has no high watermark, but what it has applied is committed.
         let leader = self.sim.replica(self.node)?;
         let committed = leader.status().committed.unwrap_or_else(|| leader.listener().next_offset());
-        // A leader repeats these checks for every Fetch, but only a new replica makes them a decision.
+        // A leader repeats these checks for every Fetch. They are a decision only if the follower acknowledges an
+        // uncommitted entry.
         let confirmed =
             self.checks.last(&[RuleName::MatchIndex, RuleName::FetchOffset])?.number(&["matchIndex", "fetchOffset"])?;
         let check = self.checks.last_failed(&[
@@ -176,6 +183,7 @@ impl<'a> Event<'a> {
             RuleName::OwnTerm,
             RuleName::OwnEpoch,
         ])?;
+        // Raft checks an entry's term only once a majority stores it. KRaft records the majority's offset.
         let has_majority = check.name == RuleName::OwnTerm || check.number(&["majorityOffset"]) > Some(committed);
         let outcome = if has_majority { Outcome::RefuseCommit } else { Outcome::AwaitReplicas };
         (confirmed > committed).then(|| self.finding(outcome, check))
@@ -193,7 +201,8 @@ impl<'a> Event<'a> {
     }
 
     fn find_other(&self) -> Option<Finding<'a>> {
-        // A preferred successor can end one election and start the next in the same event.
+        // A node that a resigning KRaft leader prefers as its successor can end one election and start the next in the
+        // same event. It has not conceded.
         let is_candidate = self.sim.status(self.node).is_some_and(|status| status.role == RoleKind::Candidate);
         self.outcome_if_checked(
             Outcome::Concede,

@@ -42,8 +42,8 @@ pub fn verdict(protocol: &ProtocolSettings, check: &Check) -> Option<bool> {
         .filter(|&passed| is_enforced(protocol, check) && (passed || !QUORUM_CONDITIONS.contains(&check.rule.name)))
 }
 
-/// The check behind the last result of the last event of `sim`. Without a decision, that is the condition that stopped
-/// the event, or else its main action.
+/// The check that settled the last event of `sim`. If a node stepped down and then decided about the message, the
+/// second decision counts. Without a decision, this is the condition that stopped the event, or else its main action.
 pub fn deciding_check(sim: &Sim, checks: &[Check]) -> Option<Check> {
     if let Some(decision) = Decision::of(sim, checks.to_vec()) {
         return Some(decision.follow_up(sim).unwrap_or(decision).check.recorded);
@@ -53,8 +53,10 @@ pub fn deciding_check(sim: &Sim, checks: &[Check]) -> Option<Check> {
     let rejects = events
         .any(|event| matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused));
     let failed = checks.iter().find(|check| verdict(protocol, check) == Some(false));
-    // A disabled rule can still apply in part.
+    // A disabled rule can still apply in part. If the node sent a rejection although no enforced rule failed, look
+    // among the rules that have an off switch.
     let disabled = || checks.iter().find(|check| rejects && check.passed == Some(false) && check.rule.switch.is_some());
+    // The routine actions come first, in their order, then any other action, and conditions last.
     let action = || {
         checks.iter().filter(|check| is_enforced(protocol, check)).min_by_key(|check| {
             let rank = ROUTINE_ACTIONS.iter().position(|&name| name == check.rule.name);

@@ -16,7 +16,9 @@ const EVENTS_MAX: u64 = 600;
 /// The way in which the standard rules would have acted differently.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Departure {
+    /// The twin does not accept a request, such as for a vote, that the node accepted.
     DoesNotAccept,
+    /// The twin accepts a request that the node did not.
     Accepts,
     /// It does not win the election or the pre-vote.
     DoesNotWin,
@@ -37,7 +39,8 @@ fn role(sim: &Sim, node: ReplicaId) -> Option<(RoleKind, u32)> {
     sim.replica(node).map(Replica::status).map(|status| (status.role, status.epoch))
 }
 
-/// Runs the event that the session has at the position of `sim`.
+/// Takes the step that the session took at the position of `sim`, and returns whether that was possible. If the step is
+/// a user's action that interrupted an event, the first `tasks` tasks of that event run before it.
 fn repeat_event(session: &Session, sim: &mut Sim) -> bool {
     let actions = session.actions();
     match actions.binary_search_by_key(&sim.steps(), |placed| placed.step).map(|index| actions[index]) {
@@ -61,6 +64,8 @@ fn twin_state(session: &Session, node: ReplicaId, position: u64) -> Option<NodeS
         own_events.extend(trace.iter().any(|event| involves(event, node)).then_some(step));
     });
     let (mut state, mut standard): (Option<NodeState>, Option<Sim>) = (None, None);
+    // Before each of the node's events, the twin takes its place in a copy of the cluster and handles that event. The
+    // next visit compares the two results, and keeps the twin's state if it still fits.
     session.visit_states(first, position, &mut |actual| {
         if let Some(standard) = standard.take() {
             let fits = role(&standard, node) == role(actual, node) && log_end(&standard, node) == log_end(actual, node);
@@ -129,24 +134,34 @@ impl Departure {
         if before.settings().protocol.changes().is_empty() {
             return None;
         }
-        let state = (before.tasks_into() == 0).then(|| twin_state(session, node, before.steps())).flatten();
+        // The twin's state is known only between events, not after some of an event's tasks.
+        let is_between_events = before.tasks_into() == 0;
+        let state = if is_between_events { twin_state(session, node, before.steps()) } else { None };
         let mut standard = before.with_standard_rules(node, state.as_ref());
         run_event(&mut standard);
         let committed = |sim: &Sim| sim.replica(node).and_then(|replica| replica.status().committed).unwrap_or(0);
-        let (committed_before, actual_committed, standard_committed) =
-            (committed(before), committed(actual), committed(&standard));
-        let is_about_commits = actual_committed > committed_before
-            || decision.is_some_and(|it| matches!(it.outcome, Outcome::AwaitReplicas | Outcome::RefuseCommit));
-        let differs = role(actual, node) != role(&standard, node) || log_end(actual, node) != log_end(&standard, node);
-        Some(match ((wins(actual), wins(&standard)), (accepts(actual, node), accepts(&standard, node))) {
-            ((true, false), _) => Self::DoesNotWin,
-            ((false, true), _) => Self::Wins,
-            _ if actual_committed > committed_before && standard_committed < actual_committed => Self::CommitsLess,
-            (_, (true, false)) if !is_about_commits || differs => Self::DoesNotAccept,
-            (_, (false, true)) if !is_about_commits || differs => Self::Accepts,
-            _ if is_about_commits && standard_committed > actual_committed => Self::CommitsMore,
-            _ if differs || answers_client(actual) && !answers_client(&standard) => Self::ActsDifferently,
-            _ => return bookkeeping_difference(decision?, actual, &standard),
-        })
+        let has_committed = committed(actual) > committed(before);
+        let is_about_commits = has_committed
+            || decision
+                .is_some_and(|decision| matches!(decision.outcome, Outcome::AwaitReplicas | Outcome::RefuseCommit));
+        let has_other_state =
+            role(actual, node) != role(&standard, node) || log_end(actual, node) != log_end(&standard, node);
+        // In an event about commits, another response matters only if the role, the term or the log differs too.
+        let has_other_response =
+            accepts(actual, node) != accepts(&standard, node) && (!is_about_commits || has_other_state);
+        // Only the most significant difference is reported.
+        if wins(actual) != wins(&standard) {
+            Some(if wins(&standard) { Self::Wins } else { Self::DoesNotWin })
+        } else if has_committed && committed(&standard) < committed(actual) {
+            Some(Self::CommitsLess)
+        } else if has_other_response {
+            Some(if accepts(&standard, node) { Self::Accepts } else { Self::DoesNotAccept })
+        } else if is_about_commits && committed(&standard) > committed(actual) {
+            Some(Self::CommitsMore)
+        } else if has_other_state || answers_client(actual) && !answers_client(&standard) {
+            Some(Self::ActsDifferently)
+        } else {
+            bookkeeping_difference(decision?, actual, &standard)
+        }
     }
 }

@@ -71,6 +71,7 @@ impl Preset {
     pub fn settings(self) -> Vec<Setting> {
         let timeouts = |range| Setting { election_timeout_ms: Some(range), ..Setting::default() };
         match self {
+            // Five of the timeout ranges that the figure plots, in milliseconds.
             Self::Figure16 => [[150, 150], [150, 155], [150, 200], [150, 300], [12, 24]].map(timeouts).into(),
             _ => vec![Setting::default()],
         }
@@ -101,6 +102,7 @@ impl Preset {
     fn defaults(self) -> Setting {
         match self {
             Self::LossyNetwork => Setting { loss_percent: Some(20), ..Setting::default() },
+            // The paper's cluster had five servers and a round trip of about 15 ms.
             Self::Figure16 => Setting {
                 protocol: Some(ProtocolName::Classic),
                 nodes: Some(5),
@@ -208,6 +210,14 @@ impl Default for Design {
     }
 }
 
+/// Rejects a value outside `min..=max`. `path` names its field.
+pub(super) fn check_range(path: &str, value: u32, min: u32, max: u32) -> Result<(), InputError> {
+    if (min..=max).contains(&value) {
+        return Ok(());
+    }
+    Err(InputError::new(Code::Range, path, format!("{value} is not between {min} and {max}")))
+}
+
 /// `value * new / old`, but at least 1.
 fn scaled(value: u32, new: u32, old: u32) -> u32 {
     u32::try_from(u64::from(value) * u64::from(new) / u64::from(old.max(1))).unwrap_or(u32::MAX).max(1)
@@ -217,6 +227,7 @@ fn scaled(value: u32, new: u32, old: u32) -> u32 {
 fn set_timeouts(protocol: &mut ProtocolSettings, [min, max]: [u32; 2], preset: Preset) -> Result<(), InputError> {
     match protocol {
         ProtocolSettings::Classic(raft) => {
+            // In the paper's experiment, the heartbeat interval is half of the shortest timeout.
             let heartbeat_ms =
                 if preset == Preset::Figure16 { min / 2 } else { scaled(raft.heartbeat_ms, min, raft.election_min_ms) };
             (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (min, max, heartbeat_ms.max(1));
@@ -232,8 +243,9 @@ fn set_timeouts(protocol: &mut ProtocolSettings, [min, max]: [u32; 2], preset: P
                 &mut settings.request_timeout_ms,
                 &mut settings.fetch_max_wait_ms,
                 &mut settings.retry_backoff_ms,
+                &mut settings.election_backoff_max_ms,
             ];
-            for value in others.into_iter().chain([&mut settings.election_backoff_max_ms]) {
+            for value in others {
                 *value = scaled(*value, min, old);
             }
         }
@@ -251,6 +263,7 @@ impl Setting {
         match sweep.field {
             SweptParameter::NodeTimeoutMs => setting.node_timeout = Some(NodeTimeout { node: sweep.node, ms: value }),
             SweptParameter::ElectionTimeoutMs => {
+                // Raft keeps the width of its range. KRaft's range always ends at twice its start.
                 let width = if family == Family::PAPER { max.saturating_sub(min) } else { value };
                 setting.election_timeout_ms = Some([value, value.saturating_add(width)]);
             }
@@ -269,6 +282,7 @@ impl Setting {
         let defaults = preset.defaults();
         let contradiction = |path, message: &str| Err(InputError::new(Code::Contradiction, path, message));
         let family = self.protocol.or(defaults.protocol).map_or(base.protocol.family(), Family::from);
+        // Keep the base run's settings, but not its initial logs and names. Each trial replaces the seed 0.
         let mut run = Run { starts: Vec::new(), names: Vec::new(), title: String::new(), ..base.at_start(0) };
         if preset == Preset::Figure16 {
             if family != Family::PAPER {
@@ -289,23 +303,11 @@ impl Setting {
             [run.links.latency_min_us, run.links.latency_max_us] = range.map(|ms| ms.saturating_mul(1_000));
         }
         if let Some(percent) = self.loss_percent.or(defaults.loss_percent) {
-            if percent > 100 {
-                return Err(InputError::new(
-                    Code::Range,
-                    "loss_percent",
-                    format!("{percent} is not between 0 and 100"),
-                ));
-            }
+            check_range("loss_percent", percent, 0, 100)?;
             run.links.loss_ppm = percent * (PPM / 100);
         }
         if let Some(ms) = self.sync_ms {
-            if ms > SYNC_MS_MAX {
-                return Err(InputError::new(
-                    Code::Range,
-                    "sync_ms",
-                    format!("{ms} is not between 0 and {SYNC_MS_MAX}"),
-                ));
-            }
+            check_range("sync_ms", ms, 0, SYNC_MS_MAX)?;
             run.extensions.disk.durations.sync_us = ms * 1_000;
         }
         match (&mut run.protocol, self.pre_vote) {
@@ -313,12 +315,10 @@ impl Setting {
             (ProtocolSettings::KRaft(kraft), Some(is_enabled)) => kraft.rules.pre_vote = is_enabled,
             (_, None) => {}
         }
+        // `apply_change` and `set_quorum` change the protocol, and return false if it has no such option.
         if let Some(name) = self.change.as_ref().filter(|name| !run.protocol.apply_change(name)) {
-            return Err(InputError::new(
-                Code::NoSuch,
-                "change",
-                format!("this protocol has no rule or variant “{name}”"),
-            ));
+            let message = format!("this protocol has no rule or variant “{name}”");
+            return Err(InputError::new(Code::NoSuch, "change", message));
         }
         if self.quorum.is_some_and(|sizes| !run.protocol.set_quorum(Quorum::new(sizes.election, sizes.commit))) {
             return contradiction("quorum", "only the paper's Raft has separate quorum sizes");
@@ -327,10 +327,7 @@ impl Setting {
             if !(1..=run.replicas).contains(&node) {
                 return Err(InputError::new(Code::NoSuch, "node_timeout.node", format!("there is no node {node}")));
             }
-            if ms > TIMEOUT_MS_MAX {
-                let message = format!("{ms} is not between 0 and {TIMEOUT_MS_MAX}");
-                return Err(InputError::new(Code::Range, "node_timeout.ms", message));
-            }
+            check_range("node_timeout.ms", ms, 0, TIMEOUT_MS_MAX)?;
         }
         run.validate()?;
         Ok(run)

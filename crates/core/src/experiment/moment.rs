@@ -34,17 +34,12 @@ fn fixed_timers(session: &Session) -> ReplicaSet {
         });
         // A run that was built from a table edits the roles right after setting the timers, so look after those edits.
         let is_edit = |placed: &&Placed<Action>| matches!(placed.command.as_command(), Some(Command::Edit { .. }));
-        let set_at_step = last_timer_action.map(|last_timer_action| {
-            session
-                .actions()
-                .iter()
-                .filter(is_edit)
-                .rfind(|placed| placed.at_us == last_timer_action.at_us)
-                .map_or(last_timer_action.step, |placed| placed.step.max(last_timer_action.step))
-        });
-        set_at_step
-            .and_then(|step| session.after_step(step + 1)?.campaign(id))
-            .is_some_and(|name| Some(name) == session.sim().campaign(id))
+        let Some(&Placed { step, at_us, .. }) = last_timer_action else { return false };
+        let last_edit = session.actions().iter().filter(is_edit).rfind(|placed| placed.at_us == at_us);
+        let set_at_step = last_edit.map_or(step, |edit| edit.step.max(step));
+        // `campaign` identifies the node's pending election timer, which must still be the one that the user set.
+        let timer = session.after_step(set_at_step + 1).and_then(|sim| sim.campaign(id));
+        timer.is_some() && timer == session.sim().campaign(id)
     };
     session.sim().ids().filter(is_fixed).collect()
 }
@@ -55,6 +50,7 @@ impl Moment {
         let session = session.ending_at(session.position());
         let (sim, mut table) = (session.sim(), Table::at_moment(&session));
         let kept_timers = if design.keep_timers { fixed_timers(&session) } else { ReplicaSet::default() };
+        // A node whose timeout cell is empty draws a random timeout.
         for (_, row) in sim.ids().zip(&mut table.rows).filter(|&(id, _)| !kept_timers.contains(id)) {
             row.set(Column::Timeout, "");
         }
@@ -88,13 +84,13 @@ impl Moment {
         let mut table = self.table.clone();
         table.set_settings(cluster);
         let message = "a run with this setting cannot start from the current moment";
-        let mut original =
-            evaluate(&table).run.ok_or_else(|| InputError::new(Code::CannotBeDone, "protocol", message))?;
+        let mut run = evaluate(&table).run.ok_or_else(|| InputError::new(Code::CannotBeDone, "protocol", message))?;
         for action in extension_changes {
-            original.commands.push(Placed::manual(original.position, original.playhead_us, action));
-            (original.position, original.digest) = (original.position + 1, None);
+            run.commands.push(Placed::manual(run.position, run.playhead_us, action));
+            // Each action is one more step, so the recorded hash of the final state no longer applies.
+            (run.position, run.digest) = (run.position + 1, None);
         }
-        Ok(original)
+        Ok(run)
     }
 }
 
@@ -121,7 +117,7 @@ fn continuation(run: &Run, redrawn: ReplicaSet, cluster: &Run, setting: &Setting
         .election_timeout_ms
         .unwrap_or_default()
         .map(|ms| ms.saturating_mul(1_000));
-    // The two ids only select a random stream for this purpose.
+    // Random streams are keyed by network link. No node has these ids, so this stream is independent of the run's.
     let mut random = Stream::of_link(cluster.seed, ReplicaId(31), ReplicaId(30));
     for replica in redrawn.iter() {
         actions.push(Command::SetTimeout { replica, after_us: min + scale(random.draw(), max - min) }.into());

@@ -11,11 +11,13 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Measure {
+    /// The time without a leader.
     #[default]
     Leaderless,
     Terms,
     Candidates,
     CommitLatency,
+    /// The number of messages per committed write.
     Messages,
 }
 
@@ -111,6 +113,7 @@ pub struct Share {
 
 impl Share {
     fn of(trials: &[Trial], test: impl Fn(&Trial) -> bool) -> Self {
+        // 95% of a normal distribution lies within this many standard deviations of its mean.
         const Z: f64 = 1.96;
         let (count, total) = (trials.iter().filter(|trial| test(trial)).count(), trials.len().max(1) as f64);
         let (share, correction) = (count as f64 / total, Z * Z / total);

@@ -3,7 +3,7 @@
 //! A [`Study`] is a validated [`Design`]: it can simulate any [`Trial`], which is one seed under one of the compared
 //! [settings](Setting). A [`Report`] collects the trials, and exports them as JSON or CSV.
 
-use super::design::{Design, Preset, SETTINGS_MAX, Setting, TRIALS_MAX};
+use super::design::{Design, Preset, SETTINGS_MAX, Setting, TRIALS_MAX, check_range};
 use super::moment::Moment;
 use super::published::published;
 use super::statistics::{Distribution, Measure, Summary, SweepInterval};
@@ -22,7 +22,7 @@ pub struct Study {
     design: Design,
     /// The settings of the design, or one setting for each value of its sweep.
     settings: Vec<Setting>,
-    /// The cluster of each setting.
+    /// For each setting, the base run with that setting applied.
     clusters: Vec<Run>,
     /// For [`Preset::CurrentMoment`], the state that the trials start from.
     moment: Option<Moment>,
@@ -32,19 +32,10 @@ impl Study {
     /// # Errors
     /// [`InputError`] if the design exceeds a limit, or a setting describes no valid cluster.
     pub fn of(base: &Run, mut design: Design) -> Result<Self, InputError> {
-        if !(1..=TRIALS_MAX).contains(&design.trials) {
-            return Err(InputError::new(
-                Code::Range,
-                "trials",
-                format!("{} is not between 1 and {TRIALS_MAX}", design.trials),
-            ));
-        }
+        check_range("trials", design.trials, 1, TRIALS_MAX)?;
         if design.settings.len() > SETTINGS_MAX {
-            return Err(InputError::new(
-                Code::TooMuch,
-                "settings",
-                format!("there are more than {SETTINGS_MAX} items"),
-            ));
+            let message = format!("there are more than {SETTINGS_MAX} items");
+            return Err(InputError::new(Code::TooMuch, "settings", message));
         }
         if design.settings.is_empty() {
             design.settings = design.preset.settings();
@@ -79,6 +70,7 @@ impl Study {
         });
         let clusters = clusters.collect::<Result<_, _>>()?;
         let study = Self { design, settings, clusters, moment };
+        // Open the first trial of each setting, so that one that cannot start is reported now.
         for setting in 0..study.clusters.len() {
             study
                 .initial_run(setting, 0)
@@ -231,7 +223,13 @@ impl Report {
             result
         };
         let results: Vec<Value> = self.settings().enumerate().map(result).collect();
-        let mut report = json!({ "preset": design.preset, "trials": design.trials, "seed": design.seed, "events": self.events, "results": results });
+        let mut report = json!({
+            "preset": design.preset,
+            "trials": design.trials,
+            "seed": design.seed,
+            "events": self.events,
+            "results": results,
+        });
         if let Some(sweep) = design.sweep {
             report["sweep"] = json!({ "field": sweep.field, "values": sweep.values(), "stretches": self.stretches() });
         }
@@ -245,17 +243,13 @@ impl Report {
         let mut text = format!("setting,seed,reached_limit,violated,winner,{}\n", names.join(","));
         for (setting, (_, trials)) in (1..).zip(self.settings()) {
             for (seed, trial) in (u64::from(self.study.design.seed)..).zip(trials) {
+                // Numbers are rounded to three decimals.
                 let cell =
                     |value: Option<f64>| value.map(|it| ((it * 1e3).round() / 1e3).to_string()).unwrap_or_default();
                 let values: Vec<String> = Measure::ALL.iter().map(|measure| cell(measure.of(trial))).collect();
                 let winner = cell(trial.winner.map(f64::from));
-                let _ = writeln!(
-                    text,
-                    "{setting},{seed},{},{},{winner},{}",
-                    trial.is_limited,
-                    trial.is_violated,
-                    values.join(",")
-                );
+                let Trial { is_limited, is_violated, .. } = trial;
+                let _ = writeln!(text, "{setting},{seed},{is_limited},{is_violated},{winner},{}", values.join(","));
             }
         }
         text

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum SweptParameter {
+    /// The time until the election timer of [`Sweep::node`] expires.
     NodeTimeoutMs,
     /// The shortest election timeout. The width of the range stays.
     ElectionTimeoutMs,
@@ -56,7 +57,7 @@ impl Sweep {
         Self { field, node, from, to }
     }
 
-    /// At most 21 whole numbers, including both ends.
+    /// The values to try. The range is divided into at most 20 whole steps, and both ends are included.
     #[must_use]
     pub fn values(self) -> Vec<u32> {
         let step = self.to.saturating_sub(self.from).div_ceil(20).max(1);

@@ -130,6 +130,7 @@ impl Player {
     }
 
     /// Submits a write, again to each new leader, until it is committed. Its latency starts at the first submission.
+    /// `None` if the trial reaches its limit first.
     fn commit_write(&mut self, value: u64) -> Option<()> {
         let (mut checked_end, mut submitted_us) = (self.sim.committed_log().end_offset(), None);
         let mut is_committed = false;
@@ -139,12 +140,15 @@ impl Player {
             self.apply(Command::Append { replica, key: 0, value, count: 1 });
             let has_ended = self.run_until(self.limit_us, |sim| {
                 let log = sim.committed_log();
+                // Look only at the entries that were committed since the last check.
                 let mut new_entries = (std::mem::replace(&mut checked_end, log.end_offset())..log.end_offset())
                     .filter_map(|it| log.get(it));
                 is_committed |= new_entries.any(|entry| entry.payload == Payload::Set { key: 0, value });
                 is_committed || sim.leader() != Some(leader)
             });
-            has_ended.then_some(())?;
+            if !has_ended {
+                return None;
+            }
         }
         self.trial.writes += 1;
         self.trial.commit_us += self.now_us - submitted_us?;
@@ -153,7 +157,7 @@ impl Player {
 
     /// Crashes the leader at a uniformly random time within the next `within_us`.
     fn crash_leader(&mut self, within_us: u64) -> Option<()> {
-        // The two ids only select a random stream for this purpose.
+        // Random streams are keyed by network link. No node has these ids, so this stream is independent of the run's.
         let draw = Stream::of_link(self.run.seed, ReplicaId(30), ReplicaId(31)).draw();
         let delay_us = scale(draw, u32::try_from(within_us).unwrap_or(u32::MAX));
         self.run_until(self.now_us + u64::from(delay_us), |_| false);
@@ -162,13 +166,15 @@ impl Player {
         Some(())
     }
 
-    /// Brings the cluster to the moment at which the measurement starts.
+    /// Brings the cluster to the moment at which the measurement starts. Some presets commit a warm-up write for that,
+    /// with a value below those of the measured writes.
     fn prepare(&mut self, preset: Preset) -> Option<()> {
         let interval_us = u64::from(self.run.protocol.timing().idle_interval_ms) * 1_000;
         match preset {
             Preset::ColdStart | Preset::CurrentMoment => Some(()),
             Preset::SteadyWrites | Preset::LossyNetwork => self.commit_write(FIRST_VALUE - 1),
             Preset::LogRepair => {
+                // Leave a bare majority running, so that a commit needs the lagging follower.
                 for replica in self.sim.ids().skip(usize::from(self.run.replicas / 2 + 1)) {
                     self.apply(Command::Crash { replica, keep_unflushed: true });
                 }
@@ -208,6 +214,7 @@ impl Player {
     /// Plays a trial from the end of `run`.
     pub(super) fn play(mut run: Run, preset: Preset, timeout: Option<NodeTimeout>) -> Result<Self, InputError> {
         if preset == Preset::Figure16 {
+            // A log is given as the terms of its entries. A bare majority has two entries, and the others have one.
             let up_to_date = usize::from(run.replicas / 2 + 1);
             let start = |node| Start {
                 log: vec![1; if node < up_to_date { 2 } else { 1 }],
@@ -219,6 +226,7 @@ impl Player {
             run.starts = (0..run.replicas.into()).map(start).collect();
         }
         if preset == Preset::LogRepair {
+            // The last node of the majority that keeps running starts with an empty log.
             let lagging = run.replicas / 2;
             let start = |node| Start {
                 log: vec![1; if node == lagging { 0 } else { MISSING_ENTRIES }],
@@ -230,8 +238,10 @@ impl Player {
         let mut player = Self::new(run)?;
         let is_prepared = player.prepare(preset).is_some();
         if is_prepared {
+            // The measurement starts here, so discard what the preparation has counted.
             (player.trial, player.candidates) = (Trial::default(), ReplicaSet::default());
             player.limit_us = player.now_us + time_limit_us(&player.run);
+            // An election that is already under way, and has no winner yet, counts as the first.
             let running =
                 player.sim.ids().filter(|&id| player.sim.replica(id).is_some()).filter_map(|id| player.sim.status(id));
             player.first_term =

@@ -39,13 +39,17 @@ pub fn ask<'a>(
         Question::WhyRefused { by, to, number } => {
             let sends_response = |event: &TraceEvent| {
                 event.replica == by
-                    && matches!(event.what, TraceEventKind::Sent { to: receiver, number: sent_number, .. } if (receiver, sent_number) == (to, number))
+                    && matches!(event.what, TraceEventKind::Sent { to: receiver, number: sent_number, .. }
+                        if (receiver, sent_number) == (to, number))
             };
             let mut steps = steps.into_iter();
             let Some(trace) = steps.find(|trace| trace.iter().any(sends_response)) else {
                 return QuestionAnswer::Forgotten;
             };
-            let is_rejection = |event: &TraceEvent| matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
+            let is_rejection = |event: &TraceEvent| match event.what {
+                TraceEventKind::Sent { summary, .. } => summary.verdict == Verdict::Refused,
+                _ => false,
+            };
             let mut before_tasks = trace.iter().take_while(|event| !matches!(event.what, TraceEventKind::Task { .. }));
             if !before_tasks.any(|event| sends_response(event) && is_rejection(event)) {
                 return why_refused(trace, by);

@@ -38,6 +38,8 @@ fn has_stray_entries(sim: &Sim) -> bool {
     let is_raft = sim.settings().protocol.family() == Family::PAPER;
     sim.flights().any(|(key, flight)| {
         let summary = flight.message.summary();
+        // Entries travel in Raft's requests, but in KRaft's Fetch responses, where even an empty one can truncate a
+        // log.
         let changes_log = if is_raft {
             (summary.traffic(), summary.verdict) == (Traffic::Entries, Verdict::REQUEST)
         } else {
@@ -48,7 +50,8 @@ fn has_stray_entries(sim: &Sim) -> bool {
     })
 }
 
-/// The voters whose logs keep every holder of an entry from ever being elected with it.
+/// The voters whose logs keep every holder of an entry from ever being elected with it. `None` if that cannot be
+/// proved.
 pub fn blocking_voters(sim: &Sim, offset: u64, entry: Entry) -> Option<ReplicaSet> {
     let holders = holders(sim, offset, entry);
     let has_queued_tasks = |id| {
@@ -59,19 +62,24 @@ pub fn blocking_voters(sim: &Sim, offset: u64, entry: Entry) -> Option<ReplicaSe
     {
         return None;
     }
+    // Nodes that are down may return, so the argument is made with all of them restarted.
     let sim = &Some(restarted(sim)).filter(|sim| !has_stray_entries(sim))?;
     let log_end = |id| sim.log(id).map(Log::last);
+    // The node with the most up-to-date log has the latest configuration.
     let voters = sim.votes(sim.ids().max_by_key(|&id| log_end(id))?)?.voters;
     let best_holder_log = holders.iter().filter_map(log_end).max()?;
+    // Try as the bound each log that is at least as up-to-date as those of all holders.
     let bounds: BTreeSet<LastTermAndLength> =
         sim.ids().filter_map(log_end).filter(|&it| it >= best_holder_log).collect();
     bounds.into_iter().map(Some).find_map(|bound| {
         let ahead: ReplicaSet = sim.ids().filter(|&id| log_end(id) > bound).collect();
+        // The node's log must stay above the bound after a crash, and while any possible leader repairs it.
         let stays_ahead = |id| {
             let keep_unflushed = false;
             sim.replica(id).map(|replica| replica.clone().stop(keep_unflushed).log().last()) > bound
                 && ahead.iter().all(|leader| lowest_log_during_repair(sim, leader, id) > bound)
         };
+        // Every majority needs a node that is ahead, those nodes stay ahead, and no other node may already have won.
         let is_proven = !voters.is_majority(voters.all().without(ahead))
             && sim.ids().all(|id| if ahead.contains(id) { stays_ahead(id) } else { !may_lead(sim, id, ahead) });
         Some(ahead.intersection(voters.all())).filter(|nodes| is_proven && !nodes.is_empty())

@@ -40,6 +40,7 @@ fn uncommitted_from(sim: &Sim, id: ReplicaId) -> u64 {
 
 /// All entries that are not committed, ordered by offset and term.
 pub fn segments(sim: &Sim) -> Vec<Segment> {
+    // Collect each node's range of offsets for each term, keyed by the term and the last offset.
     let mut term_ranges = BTreeMap::new();
     for (id, log) in sim.ids().filter_map(|id| Some((id, stored_log(sim, id)?))) {
         let mut first = uncommitted_from(sim, id);
@@ -49,6 +50,8 @@ pub fn segments(sim: &Sim) -> Vec<Segment> {
             first = last + 1;
         }
     }
+    // The ranges of one term overlap, so each segment starts after the previous one. For example, the ranges 3 to 4 and
+    // 3 to 6 give the segments 3 to 4 and 5 to 6.
     let mut segments: Vec<Segment> = Vec::new();
     for ((term, last), (first, entry)) in term_ranges {
         let first = segments
@@ -61,7 +64,7 @@ pub fn segments(sim: &Sim) -> Vec<Segment> {
     segments
 }
 
-/// Whether Raft's guarantees apply: no change endangers the log, safety has held, and the disks keep what they
+/// Whether Raft's guarantees apply: no changed rule endangers the log, safety has held, and the disks keep what they
 /// acknowledge.
 pub fn has_guarantees(sim: &Sim) -> bool {
     let has_reliable_disks = !sim.has_lost_a_disk() && sim.ids().all(|id| sim.sync_interval_us(id) == 0);
@@ -100,6 +103,8 @@ pub fn is_protected(sim: &Sim, &Segment { last, entry, holders, .. }: &Segment) 
         })
         .collect();
     let without_durable_copy = voters.all().without(durable);
+    // A node without the entry threatens it if it leads a later term, may win one, or has a log that holders would vote
+    // for.
     let is_threat = |id: ReplicaId| {
         let later_status = sim.status(id).filter(|status| status.epoch > entry.epoch);
         let may_lead = later_status.is_some_and(|status| match status.role {
@@ -122,6 +127,8 @@ pub fn is_protected(sim: &Sim, &Segment { last, entry, holders, .. }: &Segment) 
             .filter_map(|id| sim.status(id))
             .any(|status| (status.role, status.epoch) == (RoleKind::Leader, term))
     };
+    // A message in flight from a later term can truncate a holder's log, unless that term's leader holds the entry. In
+    // KRaft, even a Fetch response without entries can.
     let may_conflict = sim.flights().map(|(_, flight)| flight.message.summary()).any(|summary| {
         let may_truncate = summary.traffic() == Traffic::Entries && summary.verdict != Verdict::Refused
             || sim.settings().protocol.family() != crate::raft::Family::PAPER

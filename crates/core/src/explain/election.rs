@@ -51,6 +51,7 @@ pub fn wiped_voters(sim: &Sim, replica: &AnyReplica) -> ReplicaSet {
 /// Whether the task of the timer that would start a node's next election was cancelled.
 pub fn is_timer_cancelled(sim: &Sim, id: ReplicaId) -> bool {
     sim.raft_client(id).is_some_and(|client| {
+        // The replica waits for a timer that is not among those that its executor has scheduled.
         client.replica().campaigns_on().is_some_and(|timer| client.waking().all(|(scheduled, _)| scheduled != timer))
     })
 }
@@ -126,8 +127,8 @@ fn simulate_election_after_timeouts(sim: &Sim, now_us: u64, id: ReplicaId, candi
     let immediate = simulate_election(sim, now_us, id, candidate, ReplicaSet::default());
     let refusing = match immediate.because {
         QuestionAnswer::OthersFollow { refusing, .. } | QuestionAnswer::LeaseActive { refusing } => refusing,
-        // Under a variant, a voter may reject every term, so that a single other voter that still follows a leader
-        // decides the result.
+        // Under a faulty variant of the rules, the election can fail for no recognised reason. Any reachable voter that
+        // withheld its vote may then be one that still follows a leader.
         QuestionAnswer::Unknown if sim.settings().protocol.variants().next().is_some() => {
             reach(sim, id, candidate.votes().voters).without(immediate.votes).without(ReplicaSet::only(id))
         }
@@ -165,13 +166,15 @@ fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyRepli
         };
         return Prospect::new(answer, reach);
     }
-    // A round can end with the candidate learning one later term or its leader, so the number of rounds is bounded.
+    // A round can fail merely because the candidate learns of a later term or of its leader. Two rounds per node and
+    // two more allow for that.
     let mut obstacle = None;
     for _ in 0..2 * sim.replicas() + 2 {
         if !trial.run_round() || trial.is_won() {
             break;
         }
         obstacle = rejection(sim, &trial, voters, reach);
+        // A voter that rejected only the term may still grant its vote in the next round.
         if obstacle.is_some() && trial.voters_with_ballot(Ballot::TermTaken).is_empty() {
             break;
         }
@@ -180,6 +183,7 @@ fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyRepli
     if !trial.is_won() {
         return obstacle.unwrap_or_else(|| Prospect::new(QuestionAnswer::Unknown, votes));
     }
+    // The node wins eventually. If it is a candidate now, its current term may still be lost to other candidates.
     let voted_for_others = votes_cast(sim, status.epoch, |other| other != id).intersection(voters.all());
     let remaining_votes = votes.without(voted_for_others).union(tally.granted);
     match (win_if_in_time(votes), voters.lacking(remaining_votes)) {
@@ -195,7 +199,8 @@ fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyRepli
     }
 }
 
-/// The rejections of the last round that deny the candidate a majority, the most lasting cause first.
+/// The rejections of the last round that deny the candidate a majority. Voters are subtracted cause by cause, the most
+/// lasting first, until the rest lack a majority. `None` if they never do.
 fn rejection(sim: &Sim, trial: &TrialElection<'_>, voters: Voters, reach: ReplicaSet) -> Option<Prospect> {
     let wiped = trial.voters_with_ballot(Ballot::WrongDisk);
     let votes = reach.without(wiped);
@@ -239,6 +244,7 @@ fn timing_obstacle(sim: &Sim, now_us: u64, id: ReplicaId, votes: ReplicaSet) -> 
     };
     let voters_within =
         |limit_us: u64| votes.iter().filter(|&voter| round_trip_us_to(voter) <= limit_us).collect::<ReplicaSet>();
+    // The candidate's clock may run fast or slow, so convert its timeout to global time.
     let timeout_us = sim.settings().protocol.vote_timeout_us() * u64::from(PPM) / u64::from(clock.rate_ppm.max(1));
     if tally.voters.is_majority(voters_within(timeout_us)) {
         return None;

@@ -22,6 +22,7 @@ pub fn entry_on(sim: &Sim, id: ReplicaId, offset: u64) -> Option<Entry> {
     if offset < log.start().end_offset { committed_entry(sim, offset) } else { log.get(offset) }
 }
 
+/// Whether a running node's commit index or snapshot covers an offset.
 fn knows_commit(sim: &Sim, id: ReplicaId, offset: u64) -> bool {
     sim.replica(id)
         .is_some_and(|replica| offset < replica.status().committed.unwrap_or(0).max(replica.log().start().end_offset))
@@ -38,7 +39,7 @@ pub fn committed_entry(sim: &Sim, offset: u64) -> Option<Entry> {
 #[must_use]
 pub fn entry_at(sim: &Sim, offset: u64) -> Option<Entry> {
     committed_entry(sim, offset)
-        .or_else(|| entry_on(sim, sim.leader()?.0, offset))
+        .or_else(|| sim.leader().and_then(|(leader, _)| entry_on(sim, leader, offset)))
         .or_else(|| sim.ids().filter_map(|id| entry_on(sim, id, offset)).max_by_key(|entry| entry.epoch))
 }
 
@@ -82,7 +83,9 @@ pub fn commit_status(sim: &Sim, offset: u64, entry: Entry) -> QuestionAnswer {
     if holders.iter().any(|id| knows_commit(sim, id, offset)) {
         return QuestionAnswer::IsCommitted { holders };
     }
+    // `commits_from` is the first offset that the leader may commit by counting replicas (§5.4.2).
     let leading = sim.leader().and_then(|(id, _)| Some((id, sim.replica(id)?.commits_from()?)));
+    // The entry was committed, but no running holder knows that any more.
     if committed_entry(sim, offset).is_some_and(|it| is_same(it, entry)) {
         return match leading {
             Some((leader, epoch_start)) if holders.contains(leader) && offset < epoch_start => {

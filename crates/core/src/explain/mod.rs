@@ -42,7 +42,7 @@ pub use reason::{Reason, reason};
 pub(crate) use trial::rejects_until_timer_fires;
 
 use crate::raft::{
-    AnyKind, AnyNote, Fault, MessageSummary, NoteCategory, NoteSummary, ReplicaId, RequestError, TaskKind, Timer,
+    AnyKind, AnyNote, Fault, MessageSummary, NoteCategory, ReplicaId, RequestError, TaskKind, Timer,
 };
 use crate::sim::{ClientNote, ClientTimer, Command, EventName, StepTrace, TraceEvent, TraceEventKind};
 
@@ -100,14 +100,14 @@ pub struct Explanation {
     pub is_open: bool,
 }
 
-/// Like [`explain_step`], for a trace without extended events.
+/// Explains a step from its trace. `is_open` is true if some of the step's tasks have not run yet.
 #[must_use]
 pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
     explain_step(StepTrace::new(trace, &[]), is_open)
 }
 
-/// Explains a step from its trace. `is_open` is true if some of the step's tasks have not run yet. [`Trigger`] cannot
-/// hold an extended action, so such an action is reported as a task of its node.
+/// Like [`explain`], but the step may also be an action that is not a [`Command`], such as a disk stall. [`Trigger`]
+/// has no variant for those, so it is reported as a task of its node.
 #[must_use]
 #[doc(hidden)]
 pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
@@ -140,15 +140,16 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
         TraceEventKind::Note(note) => Some((event.replica, note)),
         _ => None,
     });
-    let summarised_notes: Vec<_> = notes.map(|(id, note)| (id, note, note.summary())).collect();
-    let role_note = summarised_notes.iter().rev().find(|(.., summary)| summary.theme == NoteCategory::Role).copied();
-    let other_notes = summarised_notes.iter().filter(|(.., summary)| summary.theme != NoteCategory::Role);
-    let main_note = other_notes.max_by_key(|(.., summary)| summary.weight).copied();
-    let without_summary = |part: Option<(ReplicaId, AnyNote, NoteSummary)>| part.map(|(id, note, _)| (id, note));
-    let (why, consequence) = match (role_note, main_note.map(|(.., summary)| summary.theme)) {
+    let notes: Vec<_> = notes.collect();
+    let category = |(_, note): &(ReplicaId, AnyNote)| note.summary().theme;
+    let role_note = notes.iter().copied().rfind(|note| category(note) == NoteCategory::Role);
+    let other_notes = notes.iter().copied().filter(|note| category(note) != NoteCategory::Role);
+    let main_note = other_notes.max_by_key(|(_, note)| note.summary().weight);
+    let main_note_after = |cause: Option<_>| if cause.is_some() { (cause, main_note) } else { (main_note, None) };
+    let (why, consequence) = match (role_note, main_note.as_ref().map(category)) {
         _ if matches!(trigger, Trigger::Began) => (None, None),
         // The counted vote is the reason for the new role.
-        (Some(_), Some(NoteCategory::Count)) => (without_summary(main_note), without_summary(role_note)),
+        (Some(_), Some(NoteCategory::Count)) => (main_note, role_note),
         // The node first adopted the higher epoch, and then handled the request of the candidate or the new leader.
         (
             Some(_),
@@ -160,35 +161,19 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
                 | NoteCategory::Refusal
                 | NoteCategory::Snapshot,
             ),
-        ) => (without_summary(role_note), without_summary(main_note)),
-        (Some(_), _) => (without_summary(role_note), None),
+        ) => (role_note, main_note),
+        (Some(_), _) => (role_note, None),
         // The node appended entries, and learned in the same step that more entries are committed.
         (None, Some(NoteCategory::Commit)) => {
-            let log = summarised_notes
-                .iter()
-                .rev()
-                .find(|(.., summary)| matches!(summary.theme, NoteCategory::Log | NoteCategory::TRUNCATION))
-                .copied();
-            if log.is_some() {
-                (without_summary(log), without_summary(main_note))
-            } else {
-                (without_summary(main_note), None)
-            }
+            let changes_log = |note: &_| matches!(category(note), NoteCategory::Log | NoteCategory::TRUNCATION);
+            main_note_after(notes.iter().copied().rfind(changes_log))
         }
         // A commit can trigger a snapshot.
         (None, Some(NoteCategory::Snapshot)) => {
-            let snapshot =
-                summarised_notes.iter().rposition(|(.., summary)| summary.theme == NoteCategory::Snapshot).unwrap_or(0);
-            match summarised_notes[..snapshot]
-                .iter()
-                .rfind(|(.., summary)| summary.theme == NoteCategory::Commit)
-                .copied()
-            {
-                commit @ Some(_) => (without_summary(commit), without_summary(main_note)),
-                None => (without_summary(main_note), None),
-            }
+            let snapshot = notes.iter().rposition(|note| category(note) == NoteCategory::Snapshot).unwrap_or(0);
+            main_note_after(notes[..snapshot].iter().copied().rfind(|note| category(note) == NoteCategory::Commit))
         }
-        (None, _) => (without_summary(main_note), None),
+        (None, _) => (main_note, None),
     };
     let fault = trace.iter().find_map(|event| match event.what {
         TraceEventKind::Failed(fault, _) => Some((event.replica, fault)),
@@ -222,9 +207,8 @@ pub fn is_forced_timeout(trace: &[TraceEvent]) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::raft::RoleKind;
     use crate::raft::kraft::{Cause, MessageKind, Note};
-    use crate::raft::{Either, LogEnd, Verdict};
+    use crate::raft::{Either, LogEnd, RoleKind, Verdict};
 
     #[test]
     fn a_vote_is_told_after_the_epoch_and_an_election_after_the_count() {
@@ -248,13 +232,8 @@ mod tests {
             theirs: LogEnd { epoch: 0, end: 0 },
             ours: LogEnd { epoch: 0, end: 0 },
         }));
-        let vote = explain_step(
-            StepTrace::new(
-                &[event(delivered), event(became(RoleKind::Unattached, Cause::HigherEpoch)), event(granted)],
-                &[],
-            ),
-            false,
-        );
+        let trace = [event(delivered), event(became(RoleKind::Unattached, Cause::HigherEpoch)), event(granted)];
+        let vote = explain(&trace, false);
         assert!(matches!(vote.why, Some((_, Either::KRaft(Note::Became { .. })))));
         assert!(matches!(vote.then, Some((_, Either::KRaft(Note::Granted { .. })))));
         let counted = TraceEventKind::Note(Either::KRaft(Note::Counted {
@@ -264,13 +243,8 @@ mod tests {
             have: 2,
             need: 2,
         }));
-        let election = explain_step(
-            StepTrace::new(
-                &[event(delivered), event(counted), event(became(RoleKind::Leader, Cause::MajorityGranted))],
-                &[],
-            ),
-            false,
-        );
+        let trace = [event(delivered), event(counted), event(became(RoleKind::Leader, Cause::MajorityGranted))];
+        let election = explain(&trace, false);
         assert!(matches!(election.why, Some((_, Either::KRaft(Note::Counted { .. })))));
         assert!(matches!(election.then, Some((_, Either::KRaft(Note::Became { to: RoleKind::Leader, .. })))));
     }

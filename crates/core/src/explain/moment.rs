@@ -71,7 +71,8 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
         || trace.iter().any(|event| matches!(event.what, TraceEventKind::Began | TraceEventKind::Command(_)));
     let change = |event: &TraceEvent| {
         let id = event.replica;
-        // A message that has waited for work was delivered in an earlier step.
+        // The other node and the result of a vote. The note is asked first, because a message that waited for a busy
+        // node was delivered in an earlier step. Only the changes about votes use these values.
         let vote = if let TraceEventKind::Note(note) = event.what { note.vote() } else { None };
         let (sender, is_granted) = vote.or(delivered).unwrap_or((ReplicaId(0), false));
         Some(match event.what {
@@ -121,6 +122,7 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
             _ => return None,
         })
     };
+    // Only the order of these numbers matters.
     let weight = |change: &Change| match change {
         Change::Elected { .. } => 9,
         Change::Campaigns(_) | Change::Cut(_) => 8,
@@ -278,7 +280,8 @@ fn uncommitted_write_headline(sim: &Sim, leader: ReplicaId, last_change: Option<
     })
 }
 
-/// Whether each candidate lacks a majority in `epoch` only because of the votes that its rivals got.
+/// Whether each candidate lacks a majority in `epoch` only because of the votes that its rivals got. That is never
+/// certain under the changed rules that let a node vote twice or a stale vote count.
 fn is_split(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
     let had_leader =
         sim.ids().filter_map(|id| sim.status(id)).any(|status| status.epoch == epoch && status.leader.is_some());
@@ -299,6 +302,7 @@ fn is_split(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
 
 /// The latest epoch with an election or a pre-vote in progress, and its headline. `None` if there is neither.
 fn election_headline(sim: &Sim, running: &[(ReplicaId, Status, Votes)]) -> Option<(u32, Headline)> {
+    // A later epoch takes precedence, and within one epoch, an election over a pre-vote.
     let phase = |status: &Status| (status.epoch, status.role == RoleKind::Candidate);
     let campaigners =
         running.iter().filter(|(_, status, _)| matches!(status.role, RoleKind::Candidate | RoleKind::Prospective));
@@ -334,6 +338,7 @@ pub fn headline(sim: &Sim, last_change: Option<Change>) -> Headline {
             .and_then(|offset| write_of_entry(offset, sim.ever_committed(offset)?));
         return Headline::Broken { property, epoch, step, lacks: missing_write };
     }
+    // While a client writes periodically, headlines about single writes would change all the time.
     let has_steady_writes = sim.clients().iter().any(|client| client.every_us() > 0);
     if let Some(Change::Committed { leader, end }) = last_change
         && !has_steady_writes
@@ -349,12 +354,13 @@ pub fn headline(sim: &Sim, last_change: Option<Change>) -> Headline {
         .filter(|(_, status, _)| status.role == RoleKind::Leader)
         .map(|(id, status, _)| (*id, status.epoch))
         .collect();
-    leaders.sort_by_key(|&(id, epoch)| (u32::MAX - epoch, id));
+    leaders.sort_by_key(|&(id, epoch)| (std::cmp::Reverse(epoch), id));
     let election = election_headline(sim, &running);
     match leaders[..] {
         [] => {
             let up: ReplicaSet = running.iter().map(|(id, ..)| *id).collect();
             let running_voters: ReplicaSet = up.iter().filter(|&id| sim.is_voter(id)).collect();
+            // During a membership change, a node may still have a majority under its own configuration.
             let has_too_few = !voters.is_majority(running_voters) && !up.iter().any(|id| has_quorum(sim, id, |_| up));
             match election {
                 _ if has_too_few => {

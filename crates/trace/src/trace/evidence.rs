@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 
 type Filter<'a> = &'a dyn Fn(&Event) -> bool;
 
+/// The message that an event receives, if it is of this kind: a response if `is_answer`, and otherwise a request.
 fn received(event: &Event, kind: Kind, is_answer: bool) -> Option<&Message> {
     match &event.what {
         EventKind::Receive(message) if message.kind == kind && message.is_answer == is_answer => Some(message),
@@ -27,11 +28,14 @@ fn vote(event: &Event) -> Option<ReplicaId> {
 #[must_use]
 pub fn evidence(events: &[Event], fault: &Fault) -> Vec<usize> {
     let (before, event) = (&events[..fault.event], &events[fault.event]);
+    // The violating node's latest earlier event that passes the filter.
     let previous = |filter: Filter<'_>| before.iter().rposition(|it| it.node == fault.node && filter(it));
+    // No earlier line is needed for a fact that the violating line states itself.
     let previous_unless_stated = |filter: Filter<'_>| if filter(event) { None } else { previous(filter) };
     let has_log = |it: &Event| it.now.last.is_some() || it.now.log.is_some();
     let has_term = |it: &Event| it.now.term.is_some();
     let start = || previous_unless_stated(&|it| it.what == EventKind::Start);
+    // The last request that the node received. If the violating event is a response, it must be from that peer.
     let request = |kind| {
         let is_answered =
             |message: &Message| !matches!(&event.what, EventKind::Send(response) if response.to != message.from);
@@ -53,6 +57,7 @@ pub fn evidence(events: &[Event], fault: &Fault) -> Vec<usize> {
         });
         responses.map(Some).chain([since, previous_unless_stated(&|it| it.now.voters.is_some())]).collect()
     };
+    // Each kind of violation has its own evidence. A line that the log lacks is `None`.
     let positions: Vec<Option<usize>> = match fault.wrong {
         FaultKind::VotedTwice { first, .. } => vec![previous(&|it| vote(it) == Some(first))],
         FaultKind::VotedForOlderLog { .. } | FaultKind::KeptVote { .. } => {
@@ -74,17 +79,16 @@ pub fn evidence(events: &[Event], fault: &Fault) -> Vec<usize> {
         }
         FaultKind::CommittedWithoutMajority { .. } => quorum_evidence(RoleKind::Leader, Kind::Append),
         FaultKind::CommittedOther { index } => {
+            // The term of the entry at `index`, which counts from 1, in the log that an event prints.
             let term = |it: &Event| it.now.log.as_ref()?.get(usize::try_from(index).ok()?.checked_sub(1)?).copied();
-            vec![
-                before
-                    .iter()
-                    .position(|it| it.now.commit >= Some(index) && term(it).is_some() && term(it) != term(event)),
-            ]
+            let has_other_entry = |it: &Event| term(it).is_some() && term(it) != term(event);
+            vec![before.iter().position(|it| it.now.commit >= Some(index) && has_other_entry(it))]
         }
         FaultKind::ForgotTerm { .. } => vec![previous(&has_term), start()],
         FaultKind::ForgotVote { .. } => vec![previous(&|it| vote(it).is_some()), start()],
         FaultKind::ForgotLog { .. } => {
-            let acknowledges = |it: &Event| matches!(&it.what, EventKind::Send(message) if message.kind == Kind::Append && message.ok == Some(true));
+            let acknowledges =
+                |it: &Event| matches!(it.what, EventKind::Send(Message { kind: Kind::Append, ok: Some(true), .. }));
             vec![previous(&has_log), previous(&acknowledges), start()]
         }
         FaultKind::AppliedOutOfOrder { .. } => vec![previous(&|it| matches!(it.what, EventKind::Apply(_)))],

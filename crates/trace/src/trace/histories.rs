@@ -21,8 +21,8 @@ const fn moment(event: &Event) -> Moment {
     (event.at_us, event.line)
 }
 
-const fn distance(one: Moment, other: Moment) -> Moment {
-    (one.0.abs_diff(other.0), one.1.abs_diff(other.1))
+const fn distance((at_us, line): Moment, (other_us, other_line): Moment) -> Moment {
+    (at_us.abs_diff(other_us), line.abs_diff(other_line))
 }
 
 /// A line that shows who leads a term.
@@ -87,9 +87,8 @@ impl ResetFinder<'_> {
             offset.checked_sub(1).map(|it| &self.events[sequence[it]])
         {
             let is_configuration = *event_kind == EventKind::State && state.voters.is_some() && state.term.is_none();
-            if !(*event_kind == EventKind::Note(Note::Initializing)
-                || is_configuration && start_us.abs_diff(*at_us) <= 1_000_000)
-            {
+            let is_within_a_second = start_us.abs_diff(*at_us) <= 1_000_000;
+            if !(*event_kind == EventKind::Note(Note::Initializing) || is_configuration && is_within_a_second) {
                 break;
             }
             offset -= 1;
@@ -98,6 +97,8 @@ impl ResetFinder<'_> {
     }
 
     /// The resets of one node: restarts without data, with a lower or repeated term, or with a new data directory.
+    ///
+    /// A restart is judged by the first term that the node states after it. Until then, `restart` holds its offset.
     fn resets(&self, sequence: &[usize]) -> Vec<Reset> {
         let (mut resets, mut restart, mut directory) = (Vec::<Reset>::new(), None, None);
         // The highest terms since the last reset: of any line, and with a known leader.
@@ -116,10 +117,14 @@ impl ResetFinder<'_> {
                 (_, Some(_)) if event.what == EventKind::Note(Note::NewServer) => Some(Restart::Empty),
                 (Some(term), Some(start)) => {
                     let is_candidate = event.now.role == Some(RoleKind::Candidate);
+                    // It is behind a term whose leader it knew, campaigns in that term again, or is back at the
+                    // beginning.
                     let has_term_decreased = term < highest_leader_term
                         || term == highest_leader_term && highest_leader_term > 0 && is_candidate
                         || term <= 1 && highest_term > 1;
                     let started = moment(&self.events[sequence[start]]);
+                    // It is in the term of the cluster's first election, which was won before this start. That is not a
+                    // further reset if the node has had no leader since its last one.
                     let repeats_first = term == FIRST_TERM && first_victory.is_some_and(|at| at < started);
                     (has_term_decreased
                         || repeats_first && resets.last().is_none_or(|reset| reset.next_leader.is_some()))
@@ -127,6 +132,8 @@ impl ResetFinder<'_> {
                 }
                 _ => None,
             };
+            // Kafka states its directory only in some lines. A new one explains the reset since the last such line, or
+            // else shows that the last start was a reset.
             if let Some(id) = self.directories.get(&position) {
                 let is_new = directory.replace(id).is_some_and(|old| old != id);
                 match last_reset {
@@ -138,15 +145,8 @@ impl ResetFinder<'_> {
             if let Some((reason, start)) = reason.zip(restart) {
                 let (node, at, offset) =
                     (event.node, moment(&self.events[sequence[start]]), self.with_preamble(sequence, start));
-                resets.push(Reset {
-                    node,
-                    offset,
-                    at,
-                    reason,
-                    old_term: highest_leader_term,
-                    next_leader: None,
-                    misses_entries: false,
-                });
+                let old_term = highest_leader_term;
+                resets.push(Reset { node, offset, at, reason, old_term, next_leader: None, misses_entries: false });
                 (highest_term, highest_leader_term, restart, last_reset) = (0, 0, None, Some(resets.len() - 1));
             }
             if self.directories.contains_key(&position) {
@@ -167,13 +167,15 @@ impl ResetFinder<'_> {
     /// Infers, from the first line with a term, which data its node started with.
     fn reason(&self, event: &Event) -> Restart {
         match (self.format, event.now.term, event.now.last) {
+            // A restored etcd member starts in term 1, but already has entries.
             (Format::Etcd, Some(1), Some(1..)) => Restart::Snapshot,
             (_, Some(0), _) | (Format::Kafka, Some(1), _) | (Format::Hashicorp, Some(FIRST_TERM), _) => Restart::Empty,
             _ => Restart::OlderData,
         }
     }
 
-    /// Whether a reset starts a new history. `group` has it and the resets that would belong to that history.
+    /// Whether a reset starts a new history: a term is then won again, or a majority is reset together and does not
+    /// rejoin an old leader. `group` has the reset and its [`related_resets`]. The current history began at `since`.
     fn starts_new_history(&self, reset: &Reset, group: &[Reset], since: Moment) -> bool {
         let has_lines = |node: ReplicaId| !self.sequences[node.index()].is_empty();
         let victories = &self.victories[self.victories.partition_point(|sighting| sighting.at < since)..];
@@ -196,6 +198,7 @@ impl ResetFinder<'_> {
             first_leader.is_some_and(|sighting| has_lines(sighting.leader) && !nodes.contains(sighting.leader));
         let reset_count = group.iter().filter(|it| first_leader.is_none_or(|leader| it.at <= leader.at)).count();
         let authors = self.sequences.iter().filter(|sequence| !sequence.is_empty()).count();
+        // The cluster's size is the last one that the node stated before the reset. The limit only bounds the search.
         let before = self.sequences[reset.node.index()][..reset.offset].iter().rev().take(RESETS_MAX);
         let voters = before.filter_map(|&it| self.events[it].now.voters).find(|voters| !voters.is_empty());
         let voters = voters.map_or(self.sequences.len(), |voters| voters.len() as usize);
@@ -204,11 +207,12 @@ impl ResetFinder<'_> {
         is_majority && !rejoins && !group.iter().any(|it| it.misses_entries)
     }
 
-    /// The offset at which a node without a reset enters the history that `reset` starts: its first line if that is
-    /// later than the reset, or its next start if it would not log a reset.
+    /// The offset at which a node without a reset of its own enters the history that `reset` starts, searching from the
+    /// offset `from`. A node that first appears after the reset belongs to it entirely. A hashicorp/raft server enters
+    /// it with its next start, because its followers log no terms that would reveal a reset.
     fn join_offset(&self, sequence: &[usize], from: usize, reset: &Reset) -> Option<usize> {
         let events = || sequence.iter().map(|&position| &self.events[position]).enumerate().skip(from);
-        let first = events().next()?.1;
+        let (_, first) = events().next()?;
         let first_leader = || events().find_map(|(_, event)| leader_sighting(event)).map(|sighting| sighting.at);
         let is_newcomer =
             moment(first) >= reset.at || self.format != Format::Hashicorp && first_leader() > Some(reset.at);
@@ -220,8 +224,10 @@ impl ResetFinder<'_> {
     }
 }
 
-/// The reset of each node that is nearest to `first`, unless the node rejoins the old history after it, or it is nearer
-/// to a later reset of the same node as `first`.
+/// The resets that belong to the same operation as `first`, such as one restore: for each node, the nearest in time.
+///
+/// A reset is left out if its node found another leader before `first`. If the node of `first` is reset again later,
+/// the resets that are nearer to that second time are left out too.
 fn related_resets(first: &Reset, pending: &[Reset]) -> Vec<Reset> {
     let next_own_reset = pending.iter().find(|reset| reset.node == first.node && reset.offset > first.offset);
     let mut nearest = BTreeMap::from([(first.node, *first)]);
@@ -262,6 +268,7 @@ pub(super) fn split(
 
     // The reason for each history, and where it starts in each node's sequence.
     let mut starts = vec![(None, vec![Some(0); sequences.len()])];
+    // Where each node's latest history starts in its sequence, and when the latest history began.
     let (mut offsets, mut since) = (vec![0; sequences.len()], (0, 0));
     for reset in pending.clone() {
         if reset.offset <= offsets[reset.node.index()] {
@@ -277,15 +284,15 @@ pub(super) fn split(
                 .filter(|&offset| offset >= offsets[node])
         };
         let start_offsets: Vec<_> = sequences.iter().enumerate().map(start_offset).collect();
-        offsets
-            .iter_mut()
-            .zip(&start_offsets)
-            .for_each(|(offset, start_offset)| *offset = start_offset.unwrap_or(*offset));
+        for (offset, start_offset) in offsets.iter_mut().zip(&start_offsets) {
+            *offset = start_offset.unwrap_or(*offset);
+        }
         pending.retain(|it| start_offsets[it.node.index()] != Some(it.offset));
         starts.push((group.iter().map(|it| it.reason).min(), start_offsets));
         since = reset.at;
     }
 
+    // Distribute the events. The resets that are still pending have started no history.
     let empty =
         |restart| History { restart, sequences: vec![Vec::new(); sequences.len()], reformatted: ReplicaSet::default() };
     let mut histories: Vec<_> = starts.iter().map(|&(restart, _)| empty(restart)).collect();

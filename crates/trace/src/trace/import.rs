@@ -111,6 +111,7 @@ pub struct Section {
     /// The problems that the servers logged without a change of leader.
     #[doc(hidden)]
     pub troubles: Vec<ProblemReport>,
+    /// Links the lines that belong to one RPC, if the log gives them an id.
     #[doc(hidden)]
     pub calls: Calls,
     /// The mistakes in the checked program's print statements that the import has corrected.
@@ -142,8 +143,9 @@ pub struct Import {
     /// Each file's name, and the number of lines before it.
     pub(super) files: Vec<(String, u32)>,
     pub sections: Vec<Section>,
-    /// Lines that are not blank.
+    /// The number of lines that are not blank.
     pub lines: usize,
+    /// The number of lines from which something about Raft was read.
     pub understood: usize,
     /// Lines that look like trace lines but are invalid.
     pub rejected: usize,
@@ -165,6 +167,7 @@ pub struct Import {
 }
 
 impl Import {
+    /// Converts a line number that counts across all files to a file and a line within it.
     #[must_use]
     pub fn locate(&self, line: u32) -> Location<'_> {
         let files = &self.files[..self.files.partition_point(|&(_, before)| before < line)];
@@ -175,12 +178,8 @@ impl Import {
     #[must_use]
     pub fn nodes(&self) -> Vec<String> {
         let mut seen = BTreeSet::new();
-        self.sections
-            .iter()
-            .flat_map(|section| &section.trace.names)
-            .filter(|name| seen.insert(*name))
-            .cloned()
-            .collect()
+        let names = self.sections.iter().flat_map(|section| &section.trace.names);
+        names.filter(|name| seen.insert(*name)).cloned().collect()
     }
 
     /// The first rejected lines, with reasons.
@@ -215,14 +214,17 @@ impl Excerpts {
         }
     }
 
+    /// The number and the text of the retained line with this index in `ends`.
     fn at(&self, index: usize) -> (u32, &str) {
         let (line, end) = self.ends[index];
-        (line, &self.text[index.checked_sub(1).map_or(0, |before| self.ends[before].1)..end])
+        let start = self.ends[..index].last().map_or(0, |&(_, previous_end)| previous_end);
+        (line, &self.text[start..end])
     }
 
     #[must_use]
     pub fn get(&self, line: u32) -> Option<&str> {
-        self.ends.binary_search_by_key(&line, |&(line, _)| line).ok().map(|index| self.at(index).1)
+        let (_, text) = self.at(self.ends.binary_search_by_key(&line, |&(line, _)| line).ok()?);
+        Some(text)
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (u32, &str)> {

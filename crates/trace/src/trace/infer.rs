@@ -30,14 +30,17 @@ pub(super) fn drop_announcements(events: &[Event], files: &mut [Vec<usize>]) {
     for file in files {
         let has_announcements = file.iter().any(|&position| is_announcement(position));
         let has_raft = file.iter().any(|position| is_raft(&position));
-        // The pauses in a file that has only announcements are dropped with them.
+        // A file with announcements but no Raft lines is the controller's own log. Its other events, which mark pauses
+        // in its output, are dropped too.
         let is_redundant = |position: usize| is_announcement(position) || has_announcements && !has_raft;
         file.retain(|&position| events[position].at_us < first_us || !is_redundant(position));
     }
 }
 
-/// Gives a vote or a victory between two lines of one term that term, since terms never decrease.
+/// Fills in the term of a vote or a victory that states none. If the lines before and after it both state term 5, it
+/// happened in term 5 too, since terms never decrease.
 fn infer_enclosed_terms(events: &mut [Event], sequence: &[usize]) {
+    // The last line that stated a term: its index in `sequence`, and that term.
     let mut previous = None;
     for (end, &position) in sequence.iter().enumerate() {
         let Some(term) = events[position].now.term else { continue };
@@ -62,11 +65,8 @@ fn infer_initializations(events: &mut [Event], sequence: &[usize]) {
     for pair in sequence.windows(2) {
         let (first, start) = (&events[pair[0]], &events[pair[1]]);
         let is_transition = first.what == EventKind::State && first.now.role == Some(RoleKind::Follower);
-        if is_transition
-            && start.what == EventKind::Start
-            && first.now.term == start.now.term
-            && first.now.last.is_none()
-        {
+        let restates_stored_term = first.now.term == start.now.term && first.now.last.is_none();
+        if is_transition && start.what == EventKind::Start && restates_stored_term {
             (events[pair[0]].what, events[pair[0]].now) =
                 (EventKind::Note(Note::Initializing), ReportedState::default());
         }

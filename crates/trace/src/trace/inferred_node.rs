@@ -16,7 +16,8 @@ pub(super) const TRACKED_ENTRIES_MAX: u64 = 200;
 pub(super) struct PendingLogEffects {
     /// Whether some request may make the node truncate its log.
     pub may_truncate: bool,
-    /// Whether some request cannot have changed the log.
+    /// Whether some request must leave the log as it is, such as a duplicate. If the log shrinks after only such
+    /// requests, the node has truncated it wrongly.
     pub changes_nothing: bool,
 }
 
@@ -57,10 +58,11 @@ pub struct InferredNode {
     pub(super) prints_votes: bool,
     /// The last vote request from each candidate, with the term and index of this node's last entry when it arrived.
     pub(super) vote_requests: BTreeMap<u8, (Message, Option<(u32, u64)>)>,
-    /// The last request from each leader, the evidence that the log lacked its previous entry, and `match_bound` before
-    /// it.
+    /// By leader id: its last request; what the log had instead of that request's previous entry, if they did not
+    /// match; and the earlier `match_bound`, which is restored if the node rejects the request.
     pub(super) append_requests: BTreeMap<u8, (Message, Option<ActualContent>, Option<u64>)>,
-    /// The last indexes of the snapshots that it has received, unless it has applied a later entry.
+    /// The last indexes of the snapshots that it has received, unless it has applied a later entry. `None` stands for a
+    /// snapshot that may end anywhere.
     pub(super) snapshots: BTreeSet<Option<u64>>,
     /// Whether `last` is only a lower bound.
     #[doc(hidden)]
@@ -110,6 +112,7 @@ impl InferredNode {
 
     /// Handles a start. Volatile state is reset, and persistent state is expected to survive.
     pub(super) fn start(&mut self, stored_term: Option<u32>) {
+        // A term or vote that was logged but not provably persisted may be lost in a crash without any violation.
         if self.is_initializing && stored_term >= Some(self.durable_term) {
             self.term = self.term.min(stored_term);
             self.voted = self.voted.filter(|&(term, _)| term <= self.durable_vote_term);
@@ -181,6 +184,7 @@ impl InferredNode {
         if self.last.replace(last) != Some(last) {
             self.pending_effects = PendingLogEffects::default();
         }
+        // `split_off` returns the upper part: the first call keeps it, and the second discards it.
         self.log = self.log.split_off(&last.saturating_sub(TRACKED_ENTRIES_MAX));
         self.log.split_off(&last.saturating_add(1));
     }
@@ -203,8 +207,8 @@ impl InferredNode {
         ends.or_else(|| self.log.get(&index).copied().map(ActualContent::Term))
     }
 
-    /// Repeats the comparison with a request whose line also states the log, which may have changed since the node's
-    /// previous line.
+    /// Updates what was recorded about the node's log when this request arrived. It is needed if the line of the
+    /// arrival also prints the log, which may have changed since the node's previous line.
     pub(super) fn compare_again(&mut self, request: &Message) {
         let (actual_content, end) = (self.lacks_previous(request), self.last_entry());
         let from = request.from.0;
@@ -227,6 +231,7 @@ impl InferredNode {
         if message.kind == Kind::Snapshot {
             self.snapshots.insert(message.index);
             if self.snapshots.len() as u64 > TRACKED_ENTRIES_MAX {
+                // To bound the memory, treat them all as one snapshot that may end anywhere.
                 self.snapshots = BTreeSet::from([None]);
             }
         }
@@ -268,6 +273,7 @@ impl InferredNode {
         let knows_all = message.terms.len() == count as usize;
         match self.last {
             Some(last) if last > end && !has_conflict && knows_all => {}
+            // Without the new entries' terms, it is unknown whether a conflict has removed the rest of the log.
             Some(last) if last > end && !has_conflict => self.last = None,
             _ if count > 0 => self.set_last(end),
             _ => {}

@@ -12,11 +12,14 @@ pub(super) fn ascii(source: &str) -> String {
 }
 
 /// A regular expression that is compiled on first use.
-pub(super) struct LazyRegex(&'static str, OnceLock<Regex>);
+pub(super) struct LazyRegex {
+    source: &'static str,
+    regex: OnceLock<Regex>,
+}
 
 impl LazyRegex {
     pub(super) const fn new(source: &'static str) -> Self {
-        Self(source, OnceLock::new())
+        Self { source, regex: OnceLock::new() }
     }
 
     /// The first group that takes part in the first match.
@@ -29,6 +32,6 @@ impl Deref for LazyRegex {
     type Target = Regex;
 
     fn deref(&self) -> &Regex {
-        self.1.get_or_init(|| Regex::new(&ascii(self.0)).expect("built-in expressions are valid"))
+        self.regex.get_or_init(|| Regex::new(&ascii(self.source)).expect("built-in expressions are valid"))
     }
 }

@@ -8,7 +8,8 @@ use super::import::{Format, Trace};
 use super::violation::{Hint, Stall};
 use crate::raft::ReplicaId;
 
-/// Longer than a generous election timeout of 3 s. The lab's tests wait about 5 s for a leader.
+/// How long a node must be idle for a hint. It exceeds a generous election timeout of 3 s, but not the 5 s or so that
+/// the tests of the MIT Raft lab wait for a leader.
 const IDLE_US: u64 = 3_200_000;
 
 /// The nodes of a complete [recording](crate::trace#terms) whose election timer should have expired long before its
@@ -16,6 +17,7 @@ const IDLE_US: u64 = 3_200_000;
 pub(super) fn idle_nodes(trace: &Trace, calls: &Calls, activities: &[Activity]) -> Vec<Hint> {
     let events = &trace.events;
     let hint = |(node, activity): (ReplicaId, &Activity)| {
+        // The test stops all nodes when it ends, which does not count as a crash.
         let is_running = activity.stopped.is_none_or(|stop| calls.is_teardown(events, stop));
         let since = activity.timer_reset.filter(|_| is_running && !activity.is_leading)?;
         let idle_us = calls.until_end_us(events, since);
@@ -25,12 +27,10 @@ pub(super) fn idle_nodes(trace: &Trace, calls: &Calls, activities: &[Activity]) 
     let hints: Vec<_> = (0..).map(ReplicaId).zip(activities).filter_map(hint).collect();
     // An idle minority beside a working leader explains no failure.
     let is_minority = !hints.is_empty() && 2 * hints.len() < activities.len();
+    // If the log ends without a leader, the last row of the election table has the event at which it was lost.
     let outage = || listed_elections(trace, calls).pop().filter(|row| row.leader.is_none())?.cause_event;
-    if is_minority && outage().is_none_or(|from| calls.until_end_us(events, from) < IDLE_US / 2) {
-        Vec::new()
-    } else {
-        hints
-    }
+    let has_recent_leader = || outage().is_none_or(|from| calls.until_end_us(events, from) < IDLE_US / 2);
+    if is_minority && has_recent_leader() { Vec::new() } else { hints }
 }
 
 /// For each etcd or Kafka server without a leader, the candidate that it keeps rejecting. The rejections of

@@ -134,7 +134,8 @@ pub enum Kind {
     Snapshot,
 }
 
-/// A message in a trace. Readers identify its sender and receiver by name, and later stages by number.
+/// A message in a trace. Readers identify its sender and receiver by name, and later stages by number. Its fields mean
+/// the same as those of [`wire::Message`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Message<Node = ReplicaId> {
     pub kind: Kind,
@@ -184,7 +185,7 @@ impl Message<String> {
     }
 }
 
-/// The state that a line reports for its node. Any field may be unknown.
+/// The state that a line reports for its node. Any field may be unknown; [`wire::Line`] describes them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ReportedState {
     pub role: Option<RoleKind>,
@@ -209,7 +210,8 @@ fn optional_members<S: Serializer>(set: &Option<ReplicaSet>, serializer: S) -> R
     set.map(|set| set.iter().collect::<Vec<_>>()).serialize(serializer)
 }
 
-/// A statement that explains an election or the state of a node.
+/// A log message that explains an election or the state of a node. Below, "it" is the node that logged the message, and
+/// "this node" is the peer in the variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub enum Note<Node = ReplicaId> {

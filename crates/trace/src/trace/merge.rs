@@ -14,7 +14,7 @@ use super::line::{Event, EventKind, Note};
 use super::nodes::Nodes;
 use super::parsed_line::{Identity, ParsedLine};
 use super::problem_reports::ProblemReports;
-use super::split::SectionPart;
+use super::split::{Record, SectionPart};
 use super::test_outcome::TestOutcome;
 use super::timestamp::Stamp;
 use super::{infer, order, print_mistakes, rotation};
@@ -31,7 +31,7 @@ struct Cluster {
     events: Vec<Event>,
     /// The times of the events, by file.
     stamps: Vec<Vec<Option<Stamp>>>,
-    /// The events that belong to a call with an id.
+    /// For each event that states the id of its RPC: the event's index, and that id.
     tags: Vec<(u32, CallTag)>,
     test: TestOutcome,
     /// Whether the [recorder](crate::trace#terms) printed all files.
@@ -42,6 +42,7 @@ struct Cluster {
     directories: BTreeMap<usize, String>,
     /// The quorum size, for the lines that state it.
     quorums: BTreeMap<u32, u32>,
+    /// The number of understood lines that were attributed to this cluster's nodes.
     used_lines: usize,
 }
 
@@ -61,19 +62,17 @@ pub(super) fn merge(
             && events().all(|record| record.parsed_line.time.is_none())
     };
     let (mut untimed, mut timed): (Vec<_>, Vec<_>) = parts.into_iter().partition(is_untimed);
-    let has_times = || {
-        timed
-            .iter()
-            .flat_map(SectionPart::records)
-            .any(|record| record.parsed_line.is_event() && record.parsed_line.time.is_some())
-    };
+    let is_timed_event = |record: Record<'_>| record.parsed_line.is_event() && record.parsed_line.time.is_some();
+    let has_times = || timed.iter().flat_map(SectionPart::records).any(is_timed_event);
     if !untimed.is_empty() && (!has_times() || !won_terms(&untimed).is_disjoint(&won_terms(&timed))) {
         timed.append(&mut untimed);
     }
-    [timed, untimed].into_iter().filter(|it| !it.is_empty()).try_for_each(|it| merge_parts(it, import, problem_reports))
+    let mut groups = [timed, untimed].into_iter().filter(|parts| !parts.is_empty());
+    groups.try_for_each(|parts| merge_parts(parts, import, problem_reports))
 }
 
 fn won_terms(parts: &[SectionPart]) -> BTreeSet<u32> {
+    // hashicorp/raft states the term of a victory only in "election won", which is read as a tally of votes.
     let wins = |parsed_line: &ParsedLine, format| {
         parsed_line.role == Some(RoleKind::Leader)
             || format == Format::Hashicorp && matches!(parsed_line.event_kind, EventKind::Note(Note::Tally(_)))
@@ -111,6 +110,7 @@ fn merge_parts(
     import.has_mixed_servers |= authors.has_mixed_stream();
     let unattributed = (unused > 0).then(|| authors.unattributed()).flatten().into_iter().chain(import.unattributed);
     import.unattributed = unattributed.reduce(|(total, first), (count, line)| (total + count, first.min(line)));
+    // Free the parsed lines before the sections take more memory.
     drop(authors);
     drop(parts);
     let sections = clusters.into_iter().flat_map(|cluster| cluster.sections(format));
@@ -129,29 +129,29 @@ impl Cluster {
         let records =
             |file| authors.records(file).filter(|record| clusters.cluster_of(&record.parsed_line.node) == number);
         let (files, servers) = (parts.len(), &authors.servers);
+        // For JSON lines, the few that first mention a node are enough to find all nodes.
         let nodes = match parts.iter().map(|part| part.first_mentions.clone()).collect::<Option<Vec<_>>>() {
             Some(first_mentions) => Nodes::new(Format::Lines, first_mentions.into_iter().flatten(), servers)?,
             None => {
                 Nodes::new(parts[0].format, (0..files).flat_map(records).map(|record| record.parsed_line), servers)?
             }
         };
+        // An estimate: an equal share of the lines, and room for one gap marker per node and file.
         let capacity = parts.iter().map(|part| part.understood_count).sum::<usize>() / clusters.count()
             + files * nodes.names.len();
         let titles =
             Some(parts[0].title.clone()).filter(|title| !title.is_empty()).into_iter().chain(clusters.title(number));
         let outcomes = parts.iter().map(|part| &part.test);
+        let first_lost_line = parts.iter().filter_map(|part| part.lost_line).min();
         let mut cluster = Self {
             title: titles.collect::<Vec<_>>().join(", "),
             events: Vec::with_capacity(capacity),
             stamps: vec![Vec::new(); files],
             tags: Vec::new(),
+            // If the files disagree, a failure takes precedence over a pass, and a pass over no result.
             test: outcomes.min_by_key(|test| (test.has_passed.is_none(), test.has_passed)).cloned().unwrap_or_default(),
             is_recorded: parts.iter().all(|part| part.is_recorded),
-            lost_line: parts
-                .iter()
-                .filter_map(|part| part.lost_line)
-                .min()
-                .map(|line| if files > 1 { 0 } else { line }),
+            lost_line: first_lost_line.map(|line| if files > 1 { 0 } else { line }),
             directories: BTreeMap::new(),
             quorums: BTreeMap::new(),
             used_lines: 0,
@@ -218,13 +218,9 @@ impl Cluster {
             if clock.is_none() && files > 1 {
                 sequences.iter().for_each(|sequence| use_terms_as_time(&mut events, sequence));
             }
-            // Only known systems have several histories, and they have no ids.
-            let mut calls = Calls::new(
-                &events,
-                if is_single_history { std::mem::take(&mut tags) } else { Vec::new() },
-                is_recorded,
-                lost_line,
-            );
+            // Only known systems such as etcd have several histories, and their logs have no RPC ids.
+            let tags = if is_single_history { std::mem::take(&mut tags) } else { Vec::new() };
+            let mut calls = Calls::new(&events, tags, is_recorded, lost_line);
             calls.silence_us = test.silence_us;
             let mut moved =
                 order::interleave(&mut events, &mut calls, &sequences, format, clock.is_some_and(Clock::is_coarse));
@@ -253,7 +249,8 @@ impl Cluster {
     }
 }
 
-/// Copies the events of some sequences, which then refer to the copies. Their times count from the first one's second.
+/// Copies the events of one history, and rewrites `sequences` to index the copies. The times and the returned clock
+/// count from the history's first event, rounded down to a whole second.
 fn extract_history(
     events: &[Event],
     sequences: &mut [Vec<usize>],
@@ -267,7 +264,8 @@ fn extract_history(
     (positions.iter().map(copy).collect(), clock.map(|clock| clock.starting_at(start_us)))
 }
 
-/// Whether the term in a file's unterminated last line has fewer digits than the node's previous or next term.
+/// Whether a file seems to be cut off within the term of its last line, as in "at term 1" after "at term 12". The term
+/// then falls, and has fewer digits than the node's next term would have. `earlier` has the file's other events.
 fn has_truncated_term(event: &Event, earlier: &[Event]) -> bool {
     let previous = earlier.iter().rev().filter(|it| it.node == event.node).find_map(|it| it.now.term);
     let is_cut = |(term, previous): (u32, u32)| {

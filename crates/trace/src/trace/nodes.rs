@@ -11,7 +11,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The nodes of a [section](crate::trace::Section).
 pub(super) struct Nodes {
+    /// By the identifier that the log uses, such as etcd's member ID or a server's address.
     ids: BTreeMap<String, ReplicaId>,
+    /// The display names, indexed by [`ReplicaId`].
     pub names: Vec<String>,
     pub omitted_observers: usize,
 }
@@ -31,13 +33,15 @@ impl Nodes {
                 aliases.insert(parsed_line.node, alias.name);
                 continue;
             }
-            // In these two fields, 0 means "none" unless a node 0 appears elsewhere.
+            // Many programs print 0 for "no leader" or "no vote", so that alone adds no node 0. In Kafka, 0 is a valid
+            // id.
             let leader_and_vote = parsed_line.leader.iter().chain(parsed_line.vote.iter().flatten());
             let peers =
                 leader_and_vote.filter(|name| *name != "0" || format == Format::Kafka).chain(parsed_line.peers());
             members.extend(peers.map(|peer| servers.name(peer, parsed_line.time).to_owned()));
             let may_observe = matches!(parsed_line.role, None | Some(RoleKind::Follower | RoleKind::Unattached));
-            if format == Format::Kafka && may_observe { &mut observers } else { &mut members }.insert(parsed_line.node);
+            let group = if format == Format::Kafka && may_observe { &mut observers } else { &mut members };
+            group.insert(parsed_line.node);
             if members.len() > usize::from(REPLICAS_MAX) {
                 return Err(ReadError::TooManyNodes);
             }
@@ -46,6 +50,7 @@ impl Nodes {
         let free_slots = usize::from(REPLICAS_MAX) - members.len();
         let omitted_observers = observers.len().saturating_sub(free_slots);
         members.extend(observers.into_iter().take(free_slots));
+        // A node is shown under its alias, such as `infra1`, unless that is another node's identifier.
         let name = |id: &String| match aliases.get(id) {
             // A replacement often has its predecessor's name.
             Some(alias) if aliases.values().filter(|other| *other == alias).count() > 1 => format!("{alias} ({id})"),
@@ -81,13 +86,9 @@ impl Nodes {
             log: parsed_line.log,
             voters: parsed_line.voters.map(|voters| voters.iter().filter_map(|name| id(name)).collect()),
         };
-        // A message's own end is empty if the line did not name its node.
-        Some(Event {
-            line,
-            at_us: 0,
-            node,
-            what: parsed_line.event_kind.numbered(|name| id(name).unwrap_or(node)),
-            now: state,
-        })
+        // A line that does not name its own node leaves that name empty in its message, so an unknown name means
+        // `node`. The time is set later, when the clocks of the files are aligned.
+        let event_kind = parsed_line.event_kind.numbered(|name| id(name).unwrap_or(node));
+        Some(Event { line, at_us: 0, node, what: event_kind, now: state })
     }
 }

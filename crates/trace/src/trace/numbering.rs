@@ -56,10 +56,11 @@ impl Numbering {
             call_counter_matches += u64::from(increase == 1);
             (previous, pair_count) = (request, pair_count + 1);
         }
+        // The nodes' starts precede the first request, so a counter of lines is above 1 there.
         let has_all_earlier_lines = first.id > 1 && first.id == first.event_count;
         let counts_calls = call_counter_matches > line_counter_matches || first.id <= 1;
         match first_gap {
-            // The ids are not a counter.
+            // At most half of the successive pairs fit either counter, so the ids are something else.
             _ if !is_recorded && 2 * line_counter_matches.max(call_counter_matches) <= pair_count => Self::UNKNOWN,
             _ if counts_calls && !skips_calls => {
                 Self { first_call: Some(first.id), lacks_start: first.id > 1, ..Self::UNKNOWN }

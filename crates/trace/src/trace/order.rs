@@ -9,7 +9,8 @@ use super::line::{Event, EventKind, Kind, Message, Note};
 use crate::raft::{ReplicaId, RoleKind};
 use std::collections::BTreeMap;
 
-/// The fields that identify a message. Messages with equal keys are assumed to arrive in the order of sending.
+/// The fields that identify a message: its kind, whether it is a response, its sender and receiver, and its numeric
+/// fields. Messages with equal keys are assumed to arrive in the order of sending.
 pub type MessageKey = (Kind, bool, [u8; 2], [Option<u64>; 5]);
 
 pub fn message_key(message: &Message) -> MessageKey {
@@ -59,8 +60,10 @@ fn required_milestone(event: &Event) -> Option<Milestone> {
 
 /// For each event, the event on another node that must precede it.
 fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: Format) -> Vec<Option<usize>> {
+    // An event with an RPC id follows the previous line of its call. Only the others are matched by their content.
     let untagged = || sequences.iter().flatten().filter(|&&position| !calls.has_id(position));
     let untagged_events = || untagged().map(|&position| (position, &events[position]));
+    // First list the causes that some event needs: the messages that arrive, and the required milestones.
     let mut sends: BTreeMap<MessageKey, Vec<usize>> = BTreeMap::new();
     let mut reached: BTreeMap<Milestone, Option<usize>> = BTreeMap::new();
     for (_, event) in untagged_events() {
@@ -68,9 +71,9 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
             // Pre-votes repeat without anything that identifies the round.
             EventKind::Receive(message) if format.is_known_system() && message.kind == Kind::PreVote => {}
             EventKind::Receive(message) if message.from != message.to => {
-                drop(sends.insert(message_key(message), Vec::new()));
+                sends.insert(message_key(message), Vec::new());
             }
-            _ if format.is_known_system() => reached.extend(required_milestone(event).map(|it| (it, None))),
+            _ if format.is_known_system() => reached.extend(required_milestone(event).map(|needed| (needed, None))),
             _ => {}
         }
     }
@@ -81,10 +84,12 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
         for &position in sequence {
             let Event { what: event_kind, now: state, .. } = &events[position];
             stays_in_term[position] =
-                state.role == Some(RoleKind::Follower) && term.is_none_or(|it| Some(it) >= state.term);
+                state.role == Some(RoleKind::Follower) && term.is_none_or(|before| Some(before) >= state.term);
             term = state.term.or(term).filter(|_| *event_kind != EventKind::Note(Note::Gap));
         }
     }
+    // Then find these causes. Going backwards leaves the earliest event of each milestone, and lets `pop` return the
+    // earliest send of each message.
     let mut victories = BTreeMap::new();
     for (position, event) in untagged_events().rev() {
         if let EventKind::Send(message) = &event.what {
@@ -100,7 +105,8 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
         causes[position] = match &event.what {
             EventKind::Receive(message) => sends.get_mut(&message_key(message)).and_then(Vec::pop),
             _ => required_milestone(event).and_then(|milestone @ (_, term, progress)| {
-                // Without the leader's own line, its election still follows one of an earlier term at the same time.
+                // The log may lack the victory of the leader that this event names. The event must then still follow
+                // the victory of an earlier term that has the same timestamp.
                 let earlier = victories.range(..term).next_back().map(|(_, &position)| position);
                 let is_tied = |&earlier: &usize| progress == TermProgress::Won && events[earlier].at_us == event.at_us;
                 reached.get(&milestone)?.or(earlier.filter(is_tied))
@@ -111,7 +117,8 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
 }
 
 /// Sorts `events` by merging `sequences`, which list the indexes of each node's events, and drops those in no sequence.
-/// Returns the number of events that had an earlier time than their cause.
+/// Returns the number of events that had an earlier time than their cause. If the log has only whole seconds
+/// (`is_coarse`), a difference of up to one second is not counted.
 pub(super) fn interleave(
     events: &mut Vec<Event>,
     calls: &mut Calls,
@@ -121,6 +128,7 @@ pub(super) fn interleave(
 ) -> usize {
     let causes = causes(events, calls, sequences, format);
     let mut queues: Vec<&[usize]> = sequences.iter().map(Vec::as_slice).collect();
+    // The new position of each event that has been placed.
     let mut targets: Vec<Option<usize>> = vec![None; events.len()];
     let (mut length, mut moved, mut now_us) = (0, 0, 0);
     let tolerance_us = if is_coarse { 1_000_000 } else { 0 };

@@ -18,7 +18,7 @@ const NAME_MAX: usize = 300;
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Alias {
     pub name: String,
-    /// Whether the line is printed before the process logs its ID.
+    /// Whether the name is from the startup banner, which a process prints before it logs its ID.
     pub is_banner: bool,
 }
 
@@ -44,6 +44,7 @@ pub(super) struct ParsedLine {
     pub identity: Option<Identity>,
     pub time: Option<Stamp>,
     pub event_kind: EventKind<String>,
+    /// The id that the lines of one RPC share.
     pub call: Option<CallTag>,
     pub role: Option<RoleKind>,
     pub term: Option<u32>,
@@ -83,7 +84,8 @@ impl ParsedLine {
         self.event_kind.peer().into_iter().chain(self.voters.iter().flatten())
     }
 
-    /// Removes peers that cannot be identified, but keeps the fact that `node` had a leader or met a later term.
+    /// Removes the names of peers, for a line whose peers cannot be identified. The fact that `node` had a leader or
+    /// met a later term is kept; its own name then stands for the unknown peer, as [`Note::Timeout`] describes.
     pub(super) fn forget_peers(&mut self, node: &str) {
         let had_leader = self.leader.take().is_some();
         match &mut self.event_kind {

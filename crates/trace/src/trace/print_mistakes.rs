@@ -1,7 +1,7 @@
 //! Corrects common mistakes in the print statements of a user's own Raft, which would otherwise make a correct program
 //! look faulty. For example, many programs keep a *placeholder* entry at index 0, and print a length that includes it.
 
-use super::line::{Event, EventKind, Kind, ReportedState};
+use super::line::{Event, EventKind, Kind, Message, ReportedState};
 use crate::raft::{REPLICAS_MAX, RoleKind};
 use serde::{Deserialize, Serialize};
 
@@ -33,7 +33,8 @@ pub(super) fn correct_mistakes(events: &mut [Event]) -> Vec<PrintMistake> {
     corrected.into_iter().filter_map(|(applies, mistake)| applies.then_some(mistake)).collect()
 }
 
-/// Whether a printed length exceeds the last index in its node's vote requests by one. `None` without such requests.
+/// Whether the log length that the nodes print is usually one more than the last index in their vote requests, which
+/// shows that it counts the placeholder. `length` reads it from a line. `None` if there is nothing to compare.
 fn is_length_off_by_one(events: &[Event], length: fn(&ReportedState) -> Option<u64>) -> Option<bool> {
     let mut lengths = [None; REPLICAS_MAX as usize];
     let (mut equal, mut one_more) = (0_usize, 0_usize);
@@ -53,7 +54,8 @@ fn is_length_off_by_one(events: &[Event], length: fn(&ReportedState) -> Option<u
 /// Removes the placeholder from the printed logs and last indexes. Returns whether they included it.
 fn remove_placeholder(events: &mut [Event]) -> bool {
     let logs = || events.iter().filter_map(|event| event.now.log.as_ref());
-    // No real entry has term 0, and a log with a placeholder is never empty.
+    // A log with a placeholder is never empty. Without vote requests to compare, a first entry of term 0 reveals it,
+    // since no real entry has that term.
     let is_in_log = logs().next().is_some()
         && logs().all(|log| !log.is_empty())
         && is_length_off_by_one(events, |state| Some(state.log.as_ref()?.len() as u64))
@@ -72,11 +74,8 @@ fn remove_placeholder(events: &mut [Event]) -> bool {
 /// Whether the program gives the placeholder index 1, as `last` or an append request shows.
 fn is_numbered_from_placeholder(events: &[Event]) -> bool {
     events.iter().any(|event| match &event.what {
-        EventKind::Send(message) | EventKind::Receive(message)
-            if (message.index, message.log_term) == (Some(1), Some(0)) =>
-        {
-            true
-        }
+        EventKind::Send(Message { index: Some(1), log_term: Some(0), .. })
+        | EventKind::Receive(Message { index: Some(1), log_term: Some(0), .. }) => true,
         _ => event.now.log.as_deref() == Some(&[0]) && event.now.last == Some(1),
     })
 }
@@ -84,13 +83,16 @@ fn is_numbered_from_placeholder(events: &[Event]) -> bool {
 /// Removes the candidate roles if the program prints them before it increments the term, and returns whether it does.
 /// Such a node never wins the term that it has printed.
 fn ignore_early_roles(events: &mut [Event]) -> bool {
+    // For each node that is a candidate, the term that it printed with that role.
     let mut campaigns = [None; REPLICAS_MAX as usize];
     let (mut is_before_increment, mut is_after_increment) = (false, false);
     for Event { node, now: state, .. } in events.iter().filter(|event| event.what == EventKind::State) {
         let campaign = &mut campaigns[node.index()];
         match (state.role, state.term) {
             (Some(RoleKind::Candidate), term) => {
-                (*campaign, is_before_increment) = (term, is_before_increment || term == Some(0))
+                *campaign = term;
+                // No election has term 0.
+                is_before_increment |= term == Some(0);
             }
             (Some(RoleKind::Leader), Some(term)) => match campaign.take() {
                 Some(printed) if printed == term => is_after_increment = true,

@@ -20,7 +20,8 @@ use std::collections::BTreeMap;
 
 #[derive(Debug, Default)]
 pub(super) struct ProblemReports {
-    /// Each report, with the source of its first line until its node has the name that the election table uses.
+    /// Each report, with the source of its first line. The source is needed to find the node's final name, and is
+    /// `None` once the node has that name.
     reports: Vec<(ProblemReport, Option<LineSource>)>,
     /// The addresses of hashicorp/raft servers by ID, since statements name a peer by either.
     addresses: BTreeMap<String, String>,
@@ -64,9 +65,10 @@ impl ProblemReports {
     /// Counts the problem that a line states. Returns whether there is one.
     pub(super) fn read(&mut self, file: &str, line_number: u32, line: &str) -> bool {
         // The first letter of "failed" and "rejecting" is left out, since it may be a capital.
-        static STATEMENT: LazyRegex = LazyRegex::new(
-            "ailed to (?:contact|heartbeat to|[Aa]ppendEntries to|make [Rr]equestVote RPC)|ejecting (?:pre-)?vote request|sent a voter key",
-        );
+        static STATEMENT: LazyRegex = LazyRegex::new(concat!(
+            "ailed to (?:contact|heartbeat to|[Aa]ppendEntries to|make [Rr]equestVote RPC)",
+            "|ejecting (?:pre-)?vote request|sent a voter key",
+        ));
         let Some(statement) = STATEMENT.find(line) else { return false };
         let rest = &line[statement.end()..];
         let found = match statement.as_str() {
@@ -91,11 +93,14 @@ impl ProblemReports {
     /// Parses the peer and the error from the text after "failed to contact" or the like, and records the peer's
     /// address.
     fn unreachable_peer<'a>(&mut self, rest: &'a str) -> Option<(Problem, &'a str, &'a str)> {
+        // `{Voter n2 10.0.0.2:8300}`, or the same ID and address as JSON.
         static SERVER: LazyRegex = LazyRegex::new(
             r#"\{(?:Voter|Nonvoter|Staging) (\S+) ([^\s}]+)\}|"ID": ?"([^"]+)", ?"Address": ?"([^"]+)""#,
         );
+        // `server-id=n2`, `peer=n2`, or the older sentences ` n2 in 500ms` and ` 10.0.0.2:8300: `.
         static PEER: LazyRegex =
             LazyRegex::new(r#"(?:server-id|peer)(?:=|": ?")([^\s"]+)|^ (\S+) in \d|^ (?:to )?(\S+:\d+): "#);
+        // `error="connection refused"`, `error=EOF`, or the text after the peer and a colon.
         static ERROR: LazyRegex = LazyRegex::new(r#"error(?:="|": ?")((?:[^"\\]|\\.)*)|error=(\S+)|(?:\}|:\d+): (.+)"#);
         let peer = match SERVER.captures(rest) {
             Some(server) => {
@@ -111,6 +116,7 @@ impl ProblemReports {
         Some((Problem::UnreachablePeer, peer, ERROR.first_group(rest).unwrap_or_default()))
     }
 
+    /// Adds a report, or merges it into an earlier one about the same problem from the same source.
     fn add(&mut self, new: ProblemReport, line_source: Option<LineSource>) {
         let source = line_source.as_ref().map(LineSource::source);
         let mut same_source =
@@ -142,7 +148,8 @@ impl ProblemReports {
         name: impl Fn(&str) -> Option<&'a String>,
     ) {
         for (report, line_source) in &mut self.reports {
-            // Several products may share a host and its journal.
+            // Several products may share a host and its journal. The titles of Vault's and Nomad's sections end with
+            // the product's name.
             let is_same_product =
                 ["Vault", "Nomad"].iter().all(|&text| title.ends_with(text) == (report.system == text));
             let Some(LineSource { file, origin }) = line_source.as_ref().filter(|_| is_same_product) else { continue };
@@ -156,11 +163,14 @@ impl ProblemReports {
         }
     }
 
-    /// The parts of a new section for each system that has problems but no section. Their first lines are its events.
+    /// Creates the parts of a section for each system whose log has only problems and no Raft events, so that the
+    /// problems can be shown. The first line of each report becomes an event.
     pub(super) fn missing_sections(&mut self, import: &Import) -> Result<Vec<Vec<SectionPart>>, ReadError> {
+        // Merge the reports from different sources that now have the same node name.
         for (report, _) in std::mem::take(&mut self.reports) {
             self.add(report, None);
         }
+        // With `true`, each system gets a section of its own.
         let mut splitter = Splitter::new(true);
         for (report, _) in self.reports.iter().filter(|(report, _)| section_of(import, report).is_none()) {
             let parsed_line = ParsedLine { node: report.node.clone(), time: report.time, ..ParsedLine::default() };
@@ -198,12 +208,16 @@ fn section_of(import: &Import, report: &ProblemReport) -> Option<usize> {
     sections.min_by_key(|(_, section)| distance(section)).map(|(index, _)| index)
 }
 
+/// Parses the candidate and the reason from the text after "rejecting vote request", such as ` since we have a leader:
+/// from=10.0.0.2:8300`.
 fn rejected_candidate(rest: &str) -> Option<(Problem, &str, &str)> {
     static CANDIDATE: LazyRegex = LazyRegex::new(r#"^ from (\S+) since|(?:from|candidate)(?:=|": ?")([^\s"]+)"#);
     static REASON: LazyRegex = LazyRegex::new(r" since ([a-z ]*[a-z])");
     Some((Problem::RejectedCandidate, CANDIDATE.first_group(rest)?, REASON.first_group(rest)?))
 }
 
+/// Parses the key that a request was addressed to, and the node's own key, from the text after Kafka's "sent a voter
+/// key".
 fn wrong_voter_key(rest: &str) -> Option<(Problem, &str, &str)> {
     static KEYS: LazyRegex = LazyRegex::new(r"ReplicaKey\((.*?)\)\]?\) in .* local key \((.*?)\);");
     let keys = KEYS.captures(rest)?;

@@ -31,14 +31,21 @@ pub(super) struct LocatedReading {
     pub reading: Reading,
 }
 
+impl LocatedReading {
+    /// Locates the reading of a line that is not truncated at either end.
+    pub(super) fn intact(line: u32, origin: &str, reading: Reading) -> Self {
+        Self { line, origin: origin.to_owned(), may_lack_start: false, may_lack_end: false, reading }
+    }
+}
+
 /// A line with a timestamp in the layout of a known system's logger.
 #[derive(Clone, Debug, Default)]
 struct TimedLine {
     line: u32,
-    /// Grows with the time, but has jumps between months.
+    /// A cheap approximation of the time, for comparing lines. It treats every month as 31 days long.
     ordinal_ms: u64,
     text: String,
-    /// The offset before which the timestamp is found, unless it is a field.
+    /// The byte offset at which the log message begins. The timestamp precedes it, or is a field of a JSON message.
     statement_start: usize,
 }
 
@@ -58,6 +65,7 @@ fn logger_time(line: &str) -> Option<(u64, usize)> {
     );
     let found = TIME.find(line)?;
     let mut digits = found.as_str().bytes().skip_while(|byte| !byte.is_ascii_digit());
+    // Consumes `length` bytes of the timestamp, and returns the number that their digits form.
     let mut number = |length| {
         digits.by_ref().take(length).filter(u8::is_ascii_digit).fold(0, |sum, it| sum * 10 + u64::from(it - b'0'))
     };
@@ -80,6 +88,7 @@ fn is_banner(line: &str) -> bool {
 
 /// The program that a syslog prefix names: `etcd` in `host etcd[71]: `.
 fn program(line: &str) -> &str {
+    // Only the first 120 bytes are searched, since the prefix starts the line.
     let head = &line[..line.floor_char_boundary(120)];
     let tag = head.split_once("]: ").and_then(|(tag, _)| tag.rsplit_once('['));
     tag.filter(|(_, pid)| pid.parse::<u32>().is_ok()).and_then(|(name, _)| name.rsplit(' ').next()).unwrap_or_default()
@@ -90,8 +99,10 @@ fn program(line: &str) -> &str {
 struct Process {
     /// The system and group of its latest Raft statement.
     system: Option<(Format, String)>,
+    /// Its latest line with a timestamp.
     last: Option<TimedLine>,
-    /// The line before the likely downtime, among those since the latest statement, and the length of the pause.
+    /// The pause in its output that counts as the downtime if a restart follows: the last line before the pause, and
+    /// its length in milliseconds. Only pauses since the latest statement qualify.
     pause: Option<(TimedLine, u64)>,
     phase: Phase,
     /// A statement that waits for the next timestamp.
@@ -114,6 +125,7 @@ fn shows_leadership(parsed_line: &ParsedLine) -> bool {
     }
 }
 
+/// How far a process has got with a restart. A *banner* is one of the first lines that it prints.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Phase {
     #[default]
@@ -164,14 +176,7 @@ impl Process {
         let until_start_ms = self.last.as_ref()?.stamp()?.local_us.abs_diff(time.local_us) / 1000;
         let parsed_line = ParsedLine { time: Some(time), ..ParsedLine::default() }
             .with_note(Note::Pause { ms: ms.min(until_start_ms) });
-        let reading = Reading { format, group, parsed_line };
-        Some(LocatedReading {
-            line: before.line,
-            origin: origin.to_owned(),
-            may_lack_start: false,
-            may_lack_end: false,
-            reading,
-        })
+        Some(LocatedReading::intact(before.line, origin, Reading { format, group, parsed_line }))
     }
 
     /// Returns a [`Note::Follows`] for Consul's first successful write after "No cluster leader". Consul does not log
@@ -182,10 +187,11 @@ impl Process {
         let parsed_line = ParsedLine { time: timestamp::of_line(text, statement_start), ..ParsedLine::default() }
             .with_note(Note::Follows);
         let reading = Reading { format: Format::Hashicorp, group: String::new(), parsed_line };
-        Some(LocatedReading { line, origin: origin.to_owned(), may_lack_start: false, may_lack_end: false, reading })
+        Some(LocatedReading::intact(line, origin, reading))
     }
 
-    /// Releases the undated statement with the later time of its neighbours; the newest line may come first.
+    /// Emits the statement that had no timestamp. It gets the later time of the lines before and after it, which can be
+    /// either of them, because some logs list the newest line first.
     fn release_undated(&mut self, next: Option<Stamp>, ready: &mut Vec<LocatedReading>) {
         let Some(mut located) = self.undated.take() else { return };
         let neighbours = self.last.as_ref().and_then(TimedLine::stamp).into_iter().chain(next);
@@ -199,6 +205,7 @@ impl Process {
         if !parsed_line.is_event() {
             return ready.push(located);
         }
+        // The note only serves to reveal a leadership that no earlier line has shown.
         if parsed_line.event_kind == EventKind::Note(Note::SteppedDown) && self.shows_leadership {
             parsed_line.event_kind = EventKind::State;
             if parsed_line.role.is_none() {
@@ -221,22 +228,18 @@ impl Process {
         self.lacks_leader = *format == Format::Hashicorp && parsed_line.event_kind == EventKind::Note(Note::NoLeader);
         // Kafka repeats a failed connection many times per second, and etcd its health checks.
         match &parsed_line.event_kind {
-            EventKind::Note(Note::RequestFailed(peer) | Note::ProbeFailed(peer))
-                if self.failing_peers.contains(peer) =>
-            {
-                return;
-            }
             EventKind::Note(Note::RequestFailed(peer) | Note::ProbeFailed(peer)) => {
-                self.failing_peers.push(peer.clone())
+                if self.failing_peers.contains(peer) {
+                    return;
+                }
+                self.failing_peers.push(peer.clone());
             }
             _ => self.failing_peers.clear(),
         }
         self.release_undated(parsed_line.time, ready);
         // A panic is the end of its process, so the next timestamp is not its own.
-        if parsed_line.time.is_none()
-            && self.last.is_some()
-            && !matches!(parsed_line.event_kind, EventKind::Note(Note::LogLost { .. }))
-        {
+        let is_panic = matches!(parsed_line.event_kind, EventKind::Note(Note::LogLost { .. }));
+        if parsed_line.time.is_none() && self.last.is_some() && !is_panic {
             self.undated = Some(located);
         } else {
             ready.push(located);
@@ -272,10 +275,8 @@ impl Processes {
     pub(super) fn add(&mut self, located: LocatedReading, text: &str, ready: &mut Vec<LocatedReading>) {
         let is_known_system = located.reading.format.is_known_system();
         if is_known_system && self.count < PROCESSES_MAX && self.get(&located.origin, text).is_none() {
-            self.by_origin
-                .entry(located.origin.clone())
-                .or_default()
-                .insert(program(text).to_owned(), Process::default());
+            let by_program = self.by_origin.entry(located.origin.clone()).or_default();
+            by_program.insert(program(text).to_owned(), Process::default());
             self.count += 1;
         }
         let process = if is_known_system { self.get(&located.origin, text) } else { None };

@@ -34,15 +34,17 @@ struct Counts {
 pub struct Importer {
     readers: Readers,
     processes: Processes,
-    /// The entries that `processes` has released to the splitter.
+    /// The parsed lines that `processes` has finished with, and that go to `splitter` next.
     ready: Vec<LocatedReading>,
     splitter: Splitter,
     problem_reports: ProblemReports,
     counts_before_run: Counts,
-    /// The lines of the current run that may be the recorder's and precede its first call.
+    /// The number and text of the lines that look like the recorder's, but precede its first RPC in the current test
+    /// run. They are read again if that RPC appears.
     preamble: Vec<(u32, String)>,
     has_patterns: bool,
     import: Import,
+    /// The number of the current line, counted across all files.
     line: u32,
     bytes: usize,
     event_count: usize,
@@ -89,6 +91,8 @@ impl Importer {
 
     fn add_lines(&mut self, source: &mut dyn Read) -> Result<(), FileProblem> {
         let (mut lines, first) = (Lines::new(source)?, self.line + 1);
+        // The unwrapper removes a log collector's envelope, such as Docker's JSON. One record may span several lines;
+        // `record_start` then holds the number of the first.
         let (mut unwrapper, mut record_start) = (Unwrapper::new(!self.has_patterns), None);
         while !self.splitter.has_too_many_nodes
             && let Some(line) = lines.next()?
@@ -168,7 +172,8 @@ impl Importer {
         if is_call || first.is_some() && recorded::has_layout(text) {
             return readings;
         }
-        // A program's own messages have no ids, and may have any fields.
+        // An unreadable piece of a recorder line means that an event is lost. Anything else is the program's own
+        // output.
         if first.is_none() && recorded::is_fragment(text) {
             self.splitter.record_lost_line(line_number);
             return readings;
@@ -180,17 +185,12 @@ impl Importer {
     fn start_recording(&mut self) {
         let Counts { understood, rejected, unread } = self.counts_before_run;
         (self.import.understood, self.import.rejected) = (understood, rejected);
+        // Without a reason, the lines that were rejected in this run count as unrelated.
         self.import.unread[unread..].iter_mut().for_each(|line| line.why.clear());
         self.processes = Processes::default();
         self.splitter.start_recording();
         for (line, text) in std::mem::take(&mut self.preamble) {
-            let locate = |reading| LocatedReading {
-                line,
-                origin: String::new(),
-                may_lack_start: false,
-                may_lack_end: false,
-                reading,
-            };
+            let locate = |reading| LocatedReading::intact(line, "", reading);
             match self.readers.read(&text) {
                 Ok(readings) if !readings.is_empty() => {
                     self.ready.extend(readings.into_iter().map(locate));
@@ -225,6 +225,7 @@ impl Importer {
         }
     }
 
+    /// Parses and counts one line, and passes on its events. `is_first` says that it is the first line of its file.
     fn add_line(&mut self, line_number: u32, line: &Line<'_>, is_first: bool) -> Result<(), FileProblem> {
         if line.text.trim_start().is_empty() {
             return Ok(());
@@ -263,6 +264,7 @@ impl Importer {
             let located = LocatedReading {
                 line: line_number,
                 origin: if is_known_system { origin(text).to_owned() } else { String::new() },
+                // An excerpt may begin in the middle of a node's ID, or end in the middle of a number.
                 may_lack_start: is_first && is_known_system && text.starts_with(&reading.parsed_line.node),
                 may_lack_end: !line.is_terminated && text.ends_with(|character: char| character.is_ascii_digit()),
                 reading,

@@ -15,7 +15,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 const CHECKPOINT_INTERVAL: usize = 2_000;
 /// How long a message that never arrives is shown, in events.
 const LOST_MESSAGE_EVENTS: usize = 12;
-/// A later reaction is not attributed to a vote request.
+/// A node's response counts as the arrival of a vote request only if it follows within this time.
 const REACTION_US: u64 = 5_000_000;
 
 /// A message in flight, with the indexes of the events that send and receive it.
@@ -95,16 +95,9 @@ impl Replay {
             if index % CHECKPOINT_INTERVAL == 0 {
                 checkpoints.push(tracker.checkpoint());
             }
-            let displayed_state = |inferred_node: &InferredNode| {
-                (
-                    inferred_node.role.filter(|_| !inferred_node.is_down),
-                    inferred_node.term.unwrap_or(0),
-                    inferred_node.commit,
-                )
-            };
-            let voters = |inferred_node: &InferredNode| {
-                inferred_node.voters.filter(|_| inferred_node.role == Some(RoleKind::Leader))
-            };
+            let displayed_state =
+                |node: &InferredNode| (node.role.filter(|_| !node.is_down), node.term.unwrap_or(0), node.commit);
+            let voters = |node: &InferredNode| node.voters.filter(|_| node.role == Some(RoleKind::Leader));
             let inferred_node = &tracker.inferred_nodes()[event.node.index()];
             let (before @ (old_role, old_term, _), voters_before) =
                 (displayed_state(inferred_node), voters(inferred_node));
@@ -119,20 +112,19 @@ impl Replay {
             if (old_role, old_term) != (role, term) {
                 transitions.push(RoleTransition { event: index, node: event.node, role, term });
             }
-            let is_vote = matches!(&event.what, EventKind::Send(message) if message.is_answer && message.ok.is_some() && (message.kind == Kind::Vote || message.index.is_none()));
+            // Any other response with a result but no log index counts too, such as that to a pre-vote.
+            let is_vote = matches!(&event.what, EventKind::Send(message)
+                if message.is_answer && message.ok.is_some()
+                    && (message.kind == Kind::Vote || message.index.is_none()));
             notable.push(before != after || is_vote || have_voters_changed);
         }
         faults.iter().for_each(|fault| notable[fault.event] = true);
         let elections = listed_elections(&trace, &calls);
-        elections
-            .iter()
-            .flat_map(|election| election.cause_event.into_iter().chain([election.event]))
-            .for_each(|it| notable[it] = true);
-        let shows_replication = !trace.format.is_known_system()
-            || trace
-                .events
-                .iter()
-                .any(|event| matches!(&event.what, EventKind::Send(message) if message.kind == Kind::Append));
+        for event in elections.iter().flat_map(|election| election.cause_event.into_iter().chain([election.event])) {
+            notable[event] = true;
+        }
+        let sends_append = |event: &Event| matches!(event.what, EventKind::Send(Message { kind: Kind::Append, .. }));
+        let shows_replication = !trace.format.is_known_system() || trace.events.iter().any(sends_append);
         let (messages, tracker) =
             (match_messages(&trace.events, &calls, shows_replication), Tracker::new(&trace, &calls));
         let join_positions = join_positions(&trace, &elections);
@@ -159,11 +151,8 @@ impl Replay {
     fn elections_around(&self) -> (Option<&Election>, Option<&Election>) {
         let past_count =
             self.elections.partition_point(|election| election.event < self.position && election.leader.is_some());
-        let next = self
-            .elections
-            .get(past_count)
-            .filter(|election| election.cause_event.is_some_and(|cause| cause < self.position));
-        (self.elections[..past_count].last(), next)
+        let has_begun = |election: &&Election| election.cause_event.is_some_and(|cause| cause < self.position);
+        (self.elections[..past_count].last(), self.elections.get(past_count).filter(has_begun))
     }
 
     /// The election whose winner is leading now.
@@ -176,9 +165,11 @@ impl Replay {
     /// The election that ends the current period without a leader.
     #[must_use]
     pub fn outage(&self) -> Option<&Election> {
-        self.elections_around().1
+        let (_, next) = self.elections_around();
+        next
     }
 
+    /// The last of these ascending event indexes that has been replayed.
     fn latest(&self, events: &[usize]) -> Option<usize> {
         events[..events.partition_point(|&event| event < self.position)].last().copied()
     }
@@ -186,11 +177,13 @@ impl Replay {
     /// Whether the node has logged nothing since others lost contact with it, so that its state is unknown.
     #[must_use]
     pub fn is_silent(&self, id: ReplicaId) -> bool {
-        let inferred_node = &self.minds()[id.index()];
+        let inferred_node = &self.tracker.inferred_nodes()[id.index()];
         if inferred_node.is_down || self.leadership().is_some_and(|election| election.leader == Some(id)) {
             return false;
         }
         let (latest, next) = self.elections_around();
+        // A node that still appears as leader is silent if its last line precedes the event that ended its leadership.
+        // A second leader of the same term was not deposed: that is a violation, and stays visible.
         let deposed = next.or(latest).map(|election| election.cause_event.unwrap_or(election.event));
         let shares_term =
             latest.is_some_and(|election| election.term == inferred_node.term && election.leader != Some(id));
@@ -201,11 +194,13 @@ impl Replay {
     /// Whether the end of the node's log is known now. Most systems log it only during elections.
     #[must_use]
     pub fn knows_log(&self, id: ReplicaId) -> bool {
+        // Without replication lines, a stated end is outdated as soon as a leader can append. It therefore holds only
+        // if it was stated in the current election, and only up to the moment of victory.
         let stated = self.latest(&self.log_end_events[id.index()]);
         let just_won = self.leadership().filter(|election| election.event + 1 == self.position);
         let since = self.outage().or(just_won).and_then(|election| election.cause_event);
         let is_current = self.leadership() == just_won && stated >= since;
-        self.minds()[id.index()].last.is_some() && (self.shows_replication || is_current)
+        self.tracker.inferred_nodes()[id.index()].last.is_some() && (self.shows_replication || is_current)
     }
 
     /// Whether the log shows replication, and not only elections.
@@ -257,7 +252,7 @@ impl Replay {
     pub fn new_voters(&self) -> Option<ReplicaSet> {
         let last = self.position.checked_sub(1)?;
         self.voter_changes.binary_search(&last).ok()?;
-        self.minds()[self.trace.events[last].node.index()].voters
+        self.tracker.inferred_nodes()[self.trace.events[last].node.index()].voters
     }
 
     /// The time of the last event, in microseconds since the start of the trace.
@@ -329,10 +324,13 @@ fn join_positions(trace: &Trace, elections: &[Election]) -> Vec<usize> {
     join_positions
 }
 
-/// Each message that was sent, with its arrival. A message is lost only if its receiver logs all such arrivals.
+/// Pairs each sent message with its arrival. A message counts as lost only if the log would have shown that arrival.
+/// `logs_all_arrivals` is false for a server's own log, which shows only parts of elections.
 fn match_messages(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> Vec<MessageInFlight> {
+    // `waiting` has the indexes of the messages that have not arrived yet, by their content.
     let (mut messages, mut waiting): (Vec<MessageInFlight>, BTreeMap<_, VecDeque<usize>>) =
         (Vec::new(), BTreeMap::new());
+    // The kinds of message whose arrival each node logs, and the last open vote request between each pair of nodes.
     let (mut logged, mut requests) = (BTreeSet::new(), BTreeMap::new());
     for (index, event) in events.iter().enumerate() {
         // A reaction to a vote request shows that it arrived.
@@ -360,9 +358,9 @@ fn match_messages(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> V
             }
             EventKind::Receive(message) => {
                 logged.insert((message.to, message.kind, message.is_answer));
-                let by_id = |sent: usize| messages.binary_search_by_key(&sent, |it| it.sent).ok();
+                let by_id = |sent: usize| messages.binary_search_by_key(&sent, |in_flight| in_flight.sent).ok();
                 let sent = match calls.previous(index) {
-                    Some(sent) => by_id(sent).filter(|&it| messages[it].message.is_answer == message.is_answer),
+                    Some(sent) => by_id(sent).filter(|&found| messages[found].message.is_answer == message.is_answer),
                     None => waiting.get_mut(&message_key(message)).and_then(VecDeque::pop_front),
                 };
                 if let Some(sent) = sent {
@@ -375,6 +373,7 @@ fn match_messages(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> V
     for MessageInFlight { sent, arrives, message } in &mut messages {
         let may_be_lost = calls.is_recording() || logged.contains(&(message.to, message.kind, message.is_answer));
         if !logs_all_arrivals || !may_be_lost {
+            // The arrival is unknown, so the animation ends two events after the message was sent.
             arrives.get_or_insert((*sent + 2).min(events.len() - 1));
         }
     }

@@ -39,6 +39,7 @@ pub(super) fn join(
     files.retain(|file| !file.is_empty());
     // `journalctl -r` and log search tools list the newest line first.
     for file in &mut files {
+        // It takes at least three different times to tell a reversed file from a single jump of the clock.
         let has_many_times = file.chunk_by(|&one, &next| time(one) == time(next)).nth(2).is_some();
         if has_many_times && file.iter().rev().is_sorted_by_key(|&event| time(event)) {
             file.reverse();
@@ -57,13 +58,16 @@ pub(super) fn join(
     let mut is_reordered = false;
     if let Some(clock) = clock.filter(|_| block_keys.len() > 1) {
         let backward_jumps = || entries.windows(2).filter(|pair| time(pair[1].event) < time(pair[0].event));
+        // A clock that shows the uptime goes back at each restart, although the lines are in order.
         let restarts_clock =
             clock.is_elapsed() && backward_jumps().any(|pair| events[pair[1].event].what == EventKind::Start);
         let mut sorted = entries.clone();
         sorted.sort_by_key(|entry| (time(entry.event), block_keys[entry.block], entry.block));
         let sorted = without_duplicates(events, &sorted, tick_us);
+        // Rotated files that were concatenated in the wrong order: time jumps far back, and sorting moves whole blocks.
         let is_rotation = backward_jumps().any(|pair| time(pair[0].event) - time(pair[1].event) > SECOND_US)
             && sorted.chunk_by(|one, next| one.block == next.block).count() <= block_keys.len();
+        // Overlapping files: each is in order, and they share some lines.
         let is_overlap = sorted.len() < entries.len() && block_keys.len() == files.len();
         let (before, after) = (count_term_decreases(events, &entries), count_term_decreases(events, &sorted));
         if !restarts_clock && (after < before || after == before && (is_rotation || is_overlap)) {
@@ -76,19 +80,15 @@ pub(super) fn join(
         let previous = entries[index.saturating_sub(1)];
         let Event { line, at_us, node, .. } = events[entry.event];
         if previous.file != entry.file || is_reordered && previous.block != entry.block {
+            // If each block has only a single timestamp, their times do not show that one continues the other.
             let is_instant = |block: usize| matches!(block_keys[block], (first_us, last_us, ..) if first_us == last_us);
             let is_continuous = format.is_known_system()
                 && at_us.abs_diff(events[previous.event].at_us) <= CONTINUOUS_US
                 && !(is_instant(previous.block) && is_instant(entry.block));
             if !is_continuous {
                 sequence.push(events.len());
-                events.push(Event {
-                    line,
-                    at_us,
-                    node,
-                    what: EventKind::Note(Note::Gap),
-                    now: ReportedState::default(),
-                });
+                let gap = EventKind::Note(Note::Gap);
+                events.push(Event { line, at_us, node, what: gap, now: ReportedState::default() });
             }
         }
         sequence.push(entry.event);

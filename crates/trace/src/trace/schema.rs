@@ -7,7 +7,8 @@ use serde_json::json;
 #[test]
 fn the_schema_in_docs_is_that_of_the_types() {
     let mut schema = SchemaSettings::draft2020_12().into_generator().into_root_schema_for::<Line>().to_value();
-    // The released types cannot gain these fields.
+    // The reader also accepts `cut` and `id`. They are added by hand, because new fields in the public structs would
+    // break their users.
     schema["properties"]["cut"] =
         json!({ "description": "Whether the request is sent on a disabled link.", "type": ["boolean", "null"] });
     schema["$defs"]["Message"]["properties"]["id"] = json!({

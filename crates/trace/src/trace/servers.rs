@@ -18,18 +18,22 @@ const UUID_LENGTH: usize = 36;
 /// A line in which a server names itself.
 struct AddressClaim {
     at_us: i64,
+    /// `host:port`, or Vault's node ID, which has no colon.
     address: String,
     is_follower: bool,
-    /// The voters of the start that precedes the line, if any.
+    /// The voters that the server listed at its start, if this is its first claim since then.
     voters: Option<Vec<String>>,
 }
 
 impl AddressClaim {
-    /// Whether this is the server of the previous claim from the same source, at another address.
+    /// Whether this is the server of the previous claim from the same source, at another address: it has restarted, or
+    /// one of the two claims is its node ID. `has_prefix` says that the source is a pod or host named in each line,
+    /// rather than just a file.
     fn is_move(&self, previous: &Self, has_prefix: bool) -> bool {
         let port = |claim: &Self| claim.address.rsplit_once(':').map(|(_, port)| port.to_owned());
         let lists = |claim: &Self| self.voters.as_ref().is_some_and(|voters| voters.contains(&claim.address));
-        // A file without prefixes may be the concatenated logs of several servers, and a host may run several.
+        // A host may run several servers, so the port must stay the same. A file may be the concatenated logs of
+        // several, so there the stored voters must also list the old address and not the new one.
         let is_restart = self.is_follower
             && port(self) == port(previous)
             && self.at_us - previous.at_us >= SECOND_US
@@ -78,7 +82,7 @@ impl Servers {
                     _ => {}
                 }
                 if parsed_line.event_kind == EventKind::Start {
-                    voters.extend(parsed_line.voters.map(|all| (origin, all)));
+                    voters.extend(parsed_line.voters.map(|listed| (origin, listed)));
                 } else if !parsed_line.node.is_empty() {
                     claims.entry((sources.name(origin, &part.file), !origin.is_empty())).or_default().push(
                         AddressClaim {
@@ -108,25 +112,22 @@ impl Servers {
         // For each address: when it was claimed, by which source, and whether that source has had other addresses.
         let mut claimants = BTreeMap::<&str, Vec<(i64, &str, bool)>>::new();
         for (&(source, _), claims) in claims {
-            let has_moved = claims
-                .iter()
-                .map(|claim| &claim.address)
-                .filter(|text| text.contains(':'))
-                .collect::<BTreeSet<_>>()
-                .len()
-                > 1;
-            claims
-                .iter()
-                .for_each(|claim| claimants.entry(&claim.address).or_default().push((claim.at_us, source, has_moved)));
+            let with_port = claims.iter().map(|claim| &claim.address).filter(|address| address.contains(':'));
+            let has_moved = with_port.collect::<BTreeSet<_>>().len() > 1;
+            for claim in claims {
+                claimants.entry(&claim.address).or_default().push((claim.at_us, source, has_moved));
+            }
         }
+        // An address has passed between servers if several sources claim it, and one of them has had another address.
         let is_reused = |address: &str| {
-            let Some(all @ [(_, first, _), ..]) = claimants.get(address).map(Vec::as_slice) else { return false };
-            all.iter().any(|(_, source, _)| source != first) && all.iter().any(|&(.., has_moved)| has_moved)
+            let Some(users @ [(_, first, _), ..]) = claimants.get(address).map(Vec::as_slice) else { return false };
+            users.iter().any(|(_, source, _)| source != first) && users.iter().any(|&(.., has_moved)| has_moved)
         };
-        // Sources are marked with a space, which no address or ID contains.
+        // Each set collects the addresses, IDs and sources of one server. The key of a source starts with a space, so
+        // that it cannot equal an address or an ID.
         let (mut sets, key) = (DisjointSets::default(), |source: &str| format!(" {source}"));
-        for (address, all) in claimants.iter().filter(|(address, _)| !is_reused(address)) {
-            all.iter().for_each(|&(_, source, _)| sets.join(address, &key(source)));
+        for (address, users) in claimants.iter().filter(|(address, _)| !is_reused(address)) {
+            users.iter().for_each(|&(_, source, _)| sets.join(address, &key(source)));
         }
         // An address has several IDs if its server lost its data, or if it was reused.
         let mut by_id = BTreeMap::<&str, Vec<&str>>::new();
@@ -135,34 +136,36 @@ impl Servers {
         }
         // IDs other than UUIDs are not unique across clusters, which shows if several sources have the same one.
         let is_shared = |addresses: &Vec<&str>| {
-            addresses.iter().filter_map(|text| Some(claimants.get(text)?[0].1)).collect::<BTreeSet<_>>().len() > 1
+            let first_claimants = addresses.iter().filter_map(|address| Some(claimants.get(address)?[0]));
+            first_claimants.map(|(_, source, _)| source).collect::<BTreeSet<_>>().len() > 1
         };
         let has_unique_ids = !by_id.values().any(is_shared);
         for (id, addresses) in by_id.into_iter().filter(|(id, _)| has_unique_ids || id.len() == UUID_LENGTH) {
             addresses.into_iter().for_each(|address| sets.join(address, id));
         }
 
-        let all: BTreeSet<&str> = claimants.keys().copied().chain(ids.keys().map(String::as_str)).collect();
+        let all_addresses: BTreeSet<&str> = claimants.keys().copied().chain(ids.keys().map(String::as_str)).collect();
         let mut addresses = BTreeMap::<usize, Vec<&str>>::new();
-        for &address in all.iter().filter(|address| address.contains(':')) {
+        for &address in all_addresses.iter().filter(|address| address.contains(':')) {
             addresses.entry(sets.add(address)).or_default().push(address);
         }
         // A server with one address is named by it. Any other is named by its source or, without a log, by its ID.
         let mut names = BTreeMap::new();
         for (&(source, _), claims) in claims {
             let set = sets.add(&key(source));
-            if addresses.get(&set).is_none_or(|all| all.len() > 1)
+            if addresses.get(&set).is_none_or(|own_addresses| own_addresses.len() > 1)
                 || claims.iter().any(|claim| is_reused(&claim.address))
             {
+                // A source that has only ever claimed a node ID is named by that ID.
                 let is_alone = |address: &str| claims.len() == 1 && !is_reused(address);
                 let name =
                     claims.last().map(|claim| &*claim.address).filter(|text| is_alone(text) && !text.contains(':'));
                 names.entry(set).or_insert(name.unwrap_or(source));
             }
         }
-        for (set, all) in addresses {
-            let id = ids.get(all[0]).and_then(BTreeSet::first).filter(|_| all.len() > 1);
-            names.entry(set).or_insert(id.map_or(all[0], String::as_str));
+        for (set, own_addresses) in addresses {
+            let id = ids.get(own_addresses[0]).and_then(BTreeSet::first).filter(|_| own_addresses.len() > 1);
+            names.entry(set).or_insert(id.map_or(own_addresses[0], String::as_str));
         }
 
         let name = |key: &str| Some((*names.get(&sets.find(key)?)?).to_owned());
@@ -173,10 +176,8 @@ impl Servers {
             let owners = claimants[address].iter().map(|&(at_us, source, _)| Some((at_us, name(&key(source))?)));
             Some(owners.collect::<Option<BTreeSet<_>>>()?.into_iter().collect())
         };
-        Self {
-            owners: all.into_iter().filter_map(|address| Some((address.to_owned(), owners(address)?))).collect(),
-            ..Self::default()
-        }
+        let by_address = all_addresses.into_iter().filter_map(|address| Some((address.to_owned(), owners(address)?)));
+        Self { owners: by_address.collect(), ..Self::default() }
     }
 
     /// Whether a node name may be that of a leader which other lines give by its address.
@@ -194,6 +195,7 @@ impl Servers {
     pub(super) fn name<'a>(&'a self, address: &'a str, time: Option<Stamp>) -> &'a str {
         let address = self.addresses_by_name.get(address).map_or(address, String::as_str);
         let Some(owners) = self.owners.get(address) else { return address };
-        &owners[owners.partition_point(|&(since_us, _)| since_us <= time_us(time)).saturating_sub(1)].1
+        let (_, server) = &owners[owners.partition_point(|&(since_us, _)| since_us <= time_us(time)).saturating_sub(1)];
+        server
     }
 }

@@ -11,14 +11,16 @@ pub(super) struct Sources {
     names: BTreeMap<String, String>,
 }
 
-/// Identifies a source across its rotated files.
+/// Identifies a source across its rotated files: `n1/raft.log` and `n1/raft.log.1` both give `n1/raft`. `origin` is the
+/// line's prefix, and is empty if it has none.
 pub(super) fn key<'a>(origin: &'a str, file: &'a str) -> &'a str {
     let origin_or_file = if origin.is_empty() { file } else { origin };
-    // A host's name may contain `.log`.
+    // In a host name such as `eu.logistics`, `.log` is not an extension.
     let extension = |(_, suffix): &(&str, &str)| !suffix.starts_with(char::is_alphabetic);
     origin_or_file.rsplit_once(".log").filter(extension).map_or(origin_or_file, |(stem, _)| stem)
 }
 
+/// Splits a line prefix into its words, or a path into its components.
 fn words(key: &str, is_prefix: bool) -> impl DoubleEndedIterator<Item = &str> {
     let separators: &[char] = if is_prefix { &[' ', '\t', '/', '[', ']'] } else { &['/', '\\'] };
     key.split(separators).map(|word| word.trim_end_matches(':')).filter(|word| !word.is_empty())
@@ -35,8 +37,10 @@ impl Sources {
         let shared = sets.reduce(|one, other| &one & &other).unwrap_or_default();
         let name = |(&key, &is_prefix): (&&str, &bool)| {
             let distinct_words: Vec<_> = words(key, is_prefix).filter(|word| !shared.contains(word)).collect();
-            // stern prints the pod before the container.
-            let fallback = words(key, is_prefix).nth_back(usize::from(is_prefix && key.contains(' '))).unwrap_or("?");
+            // A source without a distinct word is named by its last word. The Kubernetes log tool stern prints `pod
+            // container`, so there the container is skipped.
+            let container_words = if is_prefix && key.contains(' ') { 1 } else { 0 };
+            let fallback = words(key, is_prefix).nth_back(container_words).unwrap_or("?");
             (key.to_owned(), if distinct_words.is_empty() { fallback.to_owned() } else { distinct_words.join("/") })
         };
         Self { names: keys.iter().map(name).collect() }

@@ -35,14 +35,16 @@ pub(super) struct SectionPart {
     repetition: usize,
     is_test_output: bool,
     pub test: TestOutcome,
-    /// Whether the [recorder](crate::trace#terms) has printed it, and the first line of its run that is damaged or
-    /// marks a loss.
+    /// Whether the [recorder](crate::trace#terms) has printed its lines.
     pub is_recorded: bool,
+    /// The first line of its run that is damaged, or at which the recorder stopped.
     pub lost_line: Option<u32>,
+    /// The time of its last record that has one.
     latest_us: i64,
     /// The nodes that wrote its lines.
     nodes: BTreeSet<String>,
-    /// If all records are JSON lines, which name their own node: those that name any node for the first time.
+    /// The lines that mention some node for the first time, which are enough to list all nodes. It is `None` unless all
+    /// records are JSON trace lines, since other formats do not always name their own node.
     pub first_mentions: Option<Vec<ParsedLine>>,
     mentioned_nodes: BTreeSet<String>,
     /// Serialized, because most fields of a record are absent: this takes about a seventh of the memory.
@@ -59,7 +61,7 @@ impl SectionPart {
         self.first_mentions
             .take_if(|_| format != Format::Lines || self.mentioned_nodes.len() > usize::from(REPLICAS_MAX));
         let Some(first_mentions) = &mut self.first_mentions else { return };
-        // In these two fields, 0 may mean "none".
+        // Many programs print 0 for "no leader" or "no vote".
         let leader_and_vote =
             parsed_line.leader.iter().chain(parsed_line.vote.iter().flatten()).filter(|name| *name != "0");
         let names = parsed_line.peers().chain([&parsed_line.node]).chain(leader_and_vote);
@@ -109,8 +111,9 @@ struct CurrentFile {
     name: String,
     phase: Phase,
     title: String,
+    /// The number of finished runs with each title.
     repetitions: BTreeMap<String, usize>,
-    /// The parts of the current run, by system and group.
+    /// The parts of the current run, by system and group, as indexes into `Splitter::parts`.
     open_parts: BTreeMap<(Option<Format>, String), usize>,
 }
 
@@ -118,7 +121,8 @@ struct CurrentFile {
 pub(super) struct Splitter {
     parts: Vec<SectionPart>,
     file: CurrentFile,
-    /// False if there are patterns, which may add to what a built-in reader understands.
+    /// Whether each log format gets its own section. It is false if the user gave patterns, since they may describe
+    /// further lines of a built-in system.
     separates_systems: bool,
     pub has_too_many_nodes: bool,
     /// The first runs without lines that failed, and whether any input was a test's output.
@@ -153,11 +157,13 @@ impl Splitter {
         self.close(false);
     }
 
-    /// Gives the parts of the current run its outcome.
+    /// Ends the current run, and copies its outcome to its parts. `is_test_output` is true if a test's header or result
+    /// ended the run, and false at the end of the file.
     fn close(&mut self, is_test_output: bool) {
         let TestRun { outcome_reader, is_recorded, lost_line, has_earlier_network, .. } =
             std::mem::take(&mut self.file.run);
-        // Only the clock of a test's single network starts with the test.
+        // The recorder's clock starts with each simulated network. Its times can therefore be compared with the test's
+        // duration only if the test had a single network.
         let duration_us = outcome_reader
             .duration_us
             .filter(|_| is_recorded && !has_earlier_network && self.file.open_parts.len() == 1);
@@ -184,9 +190,12 @@ impl Splitter {
     /// Reads a line that is not about Raft. Returns whether it is a header of `go test -v`, the MIT labs' tester or
     /// GoogleTest that starts a run, or a line that ends one.
     pub(super) fn read_other(&mut self, line: &str) -> bool {
-        static HEADER: LazyRegex = LazyRegex::new(
-            r"^(?:[\d:./TZ -]+ )?\s*(?:(?:=== RUN|\[ RUN +\])\s+(?<run>\S+)|(?<test>Test(?: \(\w+\))?: .*)|\.\.\. Passed)",
-        );
+        // After an optional timestamp: the framework's `=== RUN Name` or `[ RUN ] Name` (group `run`), the lab's `Test
+        // (3A): initial election ...` (group `test`), or the lab's `... Passed`.
+        static HEADER: LazyRegex = LazyRegex::new(concat!(
+            r"^(?:[\d:./TZ -]+ )?\s*",
+            r"(?:(?:=== RUN|\[ RUN +\])\s+(?<run>\S+)|(?<test>Test(?: \(\w+\))?: .*)|\.\.\. Passed)",
+        ));
         let CurrentFile { run, phase, .. } = &mut self.file;
         run.outcome_reader.read(line, *phase != Phase::NoHeader || run.is_recorded);
         let Some(captures) = HEADER.is_match(line).then(|| HEADER.captures(line)).flatten() else { return false };
@@ -209,6 +218,7 @@ impl Splitter {
         if is_boundary {
             self.end_run();
             self.file.run.has_framework_header = next == Phase::Setup;
+            // The title loses its trailing dots, and is cut to 200 characters.
             self.file.title =
                 title.map_or("", |found| found.as_str().trim_end_matches([' ', '.'])).chars().take(200).collect();
         }
@@ -273,10 +283,8 @@ impl Splitter {
         let mut open_part = self.file.open_parts.get(&key).copied();
         // The recorder's clock starts again with each network, whether or not a header says so.
         let may_restart = record.parsed_line.event_kind == EventKind::Start || self.file.phase != Phase::NoHeader;
-        if self.is_recording()
-            && may_restart
-            && open_part.zip(at_us).is_some_and(|(it, us)| us < self.parts[it].latest_us)
-        {
+        let is_clock_reset = open_part.zip(at_us).is_some_and(|(part, us)| us < self.parts[part].latest_us);
+        if self.is_recording() && may_restart && is_clock_reset {
             let has_framework_header = self.file.run.has_framework_header;
             self.end_run();
             self.file.run = TestRun {

@@ -117,6 +117,7 @@ pub struct Fault {
     /// The index of the violating event in the trace.
     pub event: usize,
     pub node: ReplicaId,
+    /// The rule that was violated.
     pub wrong: FaultKind,
 }
 
@@ -145,13 +146,9 @@ pub fn judge(nodes: usize, events: &[Event]) -> Vec<Fault> {
     let mut checker = StateChecker::new(nodes);
     let mut faults = Vec::new();
     for (position, event) in events.iter().enumerate() {
-        let fault_kinds = checker.check_event(event);
-        faults.extend(fault_kinds.iter().map(|&fault_kind| Fault {
-            line: event.line,
-            event: position,
-            node: event.node,
-            wrong: fault_kind,
-        }));
+        for &fault_kind in checker.check_event(event) {
+            faults.push(Fault { line: event.line, event: position, node: event.node, wrong: fault_kind });
+        }
         if faults.len() >= FAULTS_MAX {
             break;
         }
@@ -195,17 +192,15 @@ impl StateChecker {
         let is_arrival = matches!(event.what, EventKind::Receive(_));
         self.check_state(id, &event.now, is_arrival);
         if let EventKind::Receive(message) = &event.what
-            && event.now.last.is_some() | event.now.log.is_some()
+            && (event.now.last.is_some() || event.now.log.is_some())
         {
             self.inferred_nodes[id.index()].compare_again(message);
         }
-        // A bare change of role marks the start of a campaign; a dump of the whole state may come at any time.
+        // A line that only says "candidate" marks the start of a campaign, so the log has all votes that follow. A dump
+        // of the whole state may come at any time, and proves no such thing.
         let ReportedState { role, commit, last, log, .. } = &event.now;
-        if event.what == EventKind::State
-            && *role == Some(RoleKind::Candidate)
-            && commit.or(*last).is_none()
-            && log.is_none()
-        {
+        let is_state_dump = commit.is_some() || last.is_some() || log.is_some();
+        if event.what == EventKind::State && *role == Some(RoleKind::Candidate) && !is_state_dump {
             self.inferred_nodes[id.index()].is_term_complete = true;
         }
         match &event.what {
@@ -260,7 +255,8 @@ impl StateChecker {
         Some(ReplicaSet::first(u8::try_from(self.inferred_nodes.len()).unwrap_or(0)))
     }
 
-    /// Checks and records the state that a line reports for its node.
+    /// Checks and records the state that a line reports for its node. The line of a message's arrival (`is_arrival`)
+    /// may show the state before the node handles it, so the node need not have adopted the message's term yet.
     fn check_state(&mut self, id: ReplicaId, state: &ReportedState, is_arrival: bool) {
         let inferred_node = &mut self.inferred_nodes[id.index()];
         if state.voters.is_some() {
@@ -287,7 +283,7 @@ impl StateChecker {
             if inferred_node.has_just_restarted || state.role == Some(RoleKind::Leader) {
                 inferred_node.durable_term = term;
             }
-            // A member that has followed a leader has stored some term.
+            // A member that has followed a leader has stored at least term 1. Recording term 0 has no effect.
             inferred_node.record_persisted_term(state.leader.map_or(0, |_| 1));
         }
         self.check_vote(id, state);
@@ -297,6 +293,7 @@ impl StateChecker {
             self.check_commit(id, commit, state);
         }
         let inferred_node = &mut self.inferred_nodes[id.index()];
+        // Only the first line with any state after a restart shows what was persisted.
         inferred_node.has_just_restarted &= *state == ReportedState::default();
     }
 
@@ -305,6 +302,7 @@ impl StateChecker {
         let inferred_node = &mut self.inferred_nodes[id.index()];
         let Some(vote) = state.vote else { return };
         let Some(term) = state.term else {
+            // It may have voted in the current term, so a later rejection can no longer be judged.
             inferred_node.term_adopted_from = None;
             return;
         };
@@ -334,8 +332,9 @@ impl StateChecker {
             inferred_node.term_adopted_from = None;
             // A candidate votes for itself.
             if state.term.is_some()
-                && let Some((_, first)) =
-                    inferred_node.voted.replace((term, id)).filter(|&vote| vote.0 == term && vote.1 != id)
+                && let Some((vote_term, first)) = inferred_node.voted.replace((term, id))
+                && vote_term == term
+                && first != id
             {
                 self.fault_kinds.push(FaultKind::VotedTwice { term, first, second: id });
             }
@@ -380,15 +379,12 @@ impl StateChecker {
         let inferred_node = &mut self.inferred_nodes[id.index()];
         let last = state.last.or_else(|| state.log.as_ref().map(|log| log.len() as u64));
         if let Some(last) = last {
+            let PendingLogEffects { changes_nothing, may_truncate } = inferred_node.pending_effects;
             match inferred_node.last {
                 _ if inferred_node.has_just_restarted && last < inferred_node.acknowledged_index => {
                     self.fault_kinds.push(FaultKind::ForgotLog { from: inferred_node.acknowledged_index, to: last });
                 }
-                Some(before)
-                    if last < before
-                        && inferred_node.pending_effects.changes_nothing
-                        && !inferred_node.pending_effects.may_truncate =>
-                {
+                Some(before) if last < before && changes_nothing && !may_truncate => {
                     self.fault_kinds.push(FaultKind::CutLog { from: before, to: last });
                 }
                 _ => {}
@@ -410,6 +406,7 @@ impl StateChecker {
         inferred_node.acknowledged_index =
             inferred_node.acknowledged_index.max(index.min(inferred_node.last.unwrap_or(0)));
         let is_leader = inferred_node.role == Some(RoleKind::Leader);
+        // A leader is responsible only for increases during its leadership, not for the index that it inherited.
         let since = if is_leader { inferred_node.commit_as_leader.replace(index) } else { before };
         // Without a term, the line may belong to a different leadership.
         let Some(before) = since.filter(|&before| before < index && state.term.is_some()) else { return };
@@ -417,11 +414,7 @@ impl StateChecker {
             let is_old_term_entry =
                 inferred_node.last_when_elected.is_some_and(|last_when_elected| index <= last_when_elected);
             let detail = || Detail::Acknowledged {
-                indexes: inferred_node
-                    .match_indexes
-                    .iter()
-                    .map(|(&follower, &index)| (ReplicaId(follower), index))
-                    .collect(),
+                indexes: inferred_node.match_indexes.iter().map(|(&peer, &index)| (ReplicaId(peer), index)).collect(),
                 entry_term: state.log.as_ref().and(inferred_node.log.get(&index).copied()),
             };
             if is_old_term_entry {
@@ -440,13 +433,14 @@ impl StateChecker {
                     self.details.push((fault_kind, detail()));
                 }
             }
-        } else if let Some(agrees) = inferred_node
-            .match_bound
-            .filter(|_| inferred_node.has_heard_leader && inferred_node.role == Some(RoleKind::Follower))
-            && index > agrees.max(before)
+        } else if let Some(match_bound) = inferred_node.match_bound
+            && inferred_node.has_heard_leader
+            && inferred_node.role == Some(RoleKind::Follower)
+            && index > match_bound.max(before)
         {
-            self.fault_kinds.push(FaultKind::CommittedTooFar { index, agrees });
+            self.fault_kinds.push(FaultKind::CommittedTooFar { index, agrees: match_bound });
         }
+        // If the line prints the log, the newly committed entries must equal those committed before on any node.
         let known = inferred_node.log.range(before + 1..=index).filter(|_| state.log.is_some());
         let known: Vec<(u64, u32)> = known.map(|(&index, &term)| (index, term)).collect();
         for (index, term) in known {
@@ -460,6 +454,7 @@ impl StateChecker {
     /// Records a message that a node receives, so that its later response and state can be checked against it.
     fn receive(&mut self, id: ReplicaId, message: &Message) {
         let term = message.term.unwrap_or(0);
+        // A voter must have persisted its term and vote before its response can arrive.
         if message.kind == Kind::Vote && message.ok == Some(true) && message.from != id {
             let voter = &mut self.inferred_nodes[message.from.index()];
             voter.record_persisted_term(term);
@@ -507,7 +502,7 @@ impl StateChecker {
         let (in_current_term, _) = inferred_node.unanswered_requests.entry(message.to.0).or_default();
         *in_current_term += 1;
         if message.kind == Kind::Vote {
-            // etcd counts its own vote before it sends the requests.
+            // No response to this election has been logged yet, except in etcd, which logs its own vote first.
             inferred_node.prints_votes = inferred_node.granted.contains(id);
             self.prints_candidates = true;
         }
@@ -544,10 +539,10 @@ impl StateChecker {
             (Kind::Append, Some(false)) => {
                 let inferred_node = &mut self.inferred_nodes[id.index()];
                 inferred_node.pending_effects = PendingLogEffects::default();
-                if let Some((append, _, agrees)) = inferred_node.append_requests.remove(&to.0)
+                if let Some((append, _, earlier_bound)) = inferred_node.append_requests.remove(&to.0)
                     && append.term == inferred_node.term
                 {
-                    inferred_node.match_bound = agrees;
+                    inferred_node.match_bound = earlier_bound;
                 }
             }
             _ => {}
@@ -576,7 +571,8 @@ impl StateChecker {
         let compared = candidate_entry.map(entry).zip(inferred_node.last_entry().map(entry));
         let detail = compared.map_or(Detail::None, |(candidate, voter)| Detail::LastEntries { candidate, voter });
         if !ok {
-            // If the trace shows candidates, it would also show that this node had voted for itself.
+            // The node was free to vote if this very request brought it into the term, and it has not voted since. A
+            // vote for itself can be ruled out only if the trace shows candidates.
             let is_free = inferred_node.term_adopted_from == Some((term, to))
                 && inferred_node.term == Some(term)
                 && before.is_none();

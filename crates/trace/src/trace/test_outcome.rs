@@ -11,7 +11,9 @@ const MESSAGE_MAX: usize = 500;
 pub enum Ending {
     /// A remark of Go's testing package, such as that of the race detector.
     Framework,
+    /// A message from the test's code, such as `raft_test.go:42: expected one leader`.
     Assertion,
+    /// A `Fatal:` line of the lab's tester, or the message of Go's `log.Fatal`.
     Fatal,
     /// The lab's tester rejected an entry that a node applied.
     ApplyError,
@@ -51,6 +53,7 @@ enum StackSearch {
     #[default]
     None,
     Searching,
+    /// The last line named this function, so the next should give its location.
     Function(String),
 }
 
@@ -61,7 +64,8 @@ pub(super) struct OutcomeReader {
     /// Whether the framework has reported the result. The lab's own `Passed` comes before that.
     has_ended: bool,
     stack: StackSearch,
-    /// The last line, if Go's `log` package has printed it. `log.Fatal` prints nothing else.
+    /// The message of the previous line, if Go's `log` package printed it. `log.Fatal` prints an ordinary message and
+    /// exits, so it is recognised only by the exit that follows.
     last_log_message: Option<String>,
     compiler_error: Option<String>,
     /// The duration of a failed Go test.
@@ -72,6 +76,7 @@ pub(super) fn shortened(text: &str) -> String {
     text.trim().chars().take(MESSAGE_MAX).collect()
 }
 
+/// Reads the duration from `--- FAIL: TestName (4.56s)`. Without the point, the number counts units of 10,000 µs.
 fn duration_us(line: &str) -> Option<u64> {
     static DURATION: LazyRegex = LazyRegex::new(r"--- FAIL: \S+ \((\d{1,6}\.\d\d)s\)");
     Some(DURATION.first_group(line)?.replace('.', "").parse::<u64>().ok()? * 10_000)
@@ -88,35 +93,43 @@ impl OutcomeReader {
 
     /// Reads a line that is not about Raft. A server's log has panics too, so they count only within a test.
     pub(super) fn read(&mut self, line: &str, is_in_test: bool) {
-        static RESULT: LazyRegex = LazyRegex::new(
-            r"^(?:[\d:./TZ -]+ )?\s*(--- (?:PASS|FAIL):|\.\.\. Passed|\[ +(?:OK|FAILED) +\]|FAIL\s.*\[(?:build|setup) failed\]|[\w./\\-]+\.go:\d+:\d+: .)",
-        );
+        // After an optional timestamp: Go's `--- PASS:` or `--- FAIL:`, the lab's `... Passed`, GoogleTest's `[ OK ]`
+        // or `[ FAILED ]`, `FAIL raft [build failed]`, or a compiler error such as `raft.go:12:5: undefined: x`.
+        static RESULT: LazyRegex = LazyRegex::new(concat!(
+            r"^(?:[\d:./TZ -]+ )?\s*(--- (?:PASS|FAIL):|\.\.\. Passed|\[ +(?:OK|FAILED) +\]",
+            r"|FAIL\s.*\[(?:build|setup) failed\]|[\w./\\-]+\.go:\d+:\d+: .)",
+        ));
+        // Most lines do not match, which `is_match` finds out faster than a search for groups.
         let Some(result) = RESULT.is_match(line).then(|| RESULT.first_group(line)).flatten() else {
             if is_in_test || self.has_ended {
                 self.read_failure(line);
             }
             return;
         };
-        let known = self.outcome.has_passed.filter(|_| self.has_ended);
         if result.contains(".go:") {
             self.compiler_error.get_or_insert_with(|| shortened(line));
         } else if result.ends_with("failed]") {
             let message = self.compiler_error.take().unwrap_or_else(|| shortened(line));
             self.fail(Ending::Build, &message);
         } else {
-            // Go's race detector can fail a test that has passed. GoogleTest repeats earlier failures at the end.
-            let has_passed = !result.contains("FAIL");
-            self.outcome.has_passed = known.filter(|_| result != "--- FAIL:").or(Some(has_passed));
+            // The framework's first result stands, because GoogleTest repeats the failures of earlier tests at the end.
+            // Only Go's `--- FAIL:` overrides it, since the race detector can fail a test that has passed.
+            if !self.has_ended || result == "--- FAIL:" {
+                self.outcome.has_passed = Some(!result.contains("FAIL"));
+            }
             self.duration_us = self.duration_us.or_else(|| duration_us(line));
             self.has_ended |= !result.ends_with("Passed");
         }
     }
 
+    /// Looks for the reason of a failure: `apply error: …`, `panic: …`, `Fatal: …`, an indented `raft_test.go:42: …`,
+    /// or the end of the process, such as `exit status 1`.
     fn read_failure(&mut self, line: &str) {
         static FAILURE: LazyRegex = LazyRegex::new(concat!(
             r"(?<apply>apply error: .*)|^(?:[\d:./TZ-]+ )?(?:(?<panic>(?:panic|fatal error): .*)|Fatal: (?<fatal>.*)",
             r"|\s+(?<assertion>\w+\.go:\d+: .*)|(?<exit>exit status \d+$|signal: \w.*|FAIL\s+\S+\s+[\d.]+s$))",
         ));
+        // The prefix of Go's `log` package: `2024/05/01 12:00:03 `.
         static LOGGED: LazyRegex = LazyRegex::new(r"^\d{4}/\d\d/\d\d [\d:.]+ ");
         let last_log_message = self.last_log_message.take();
         let Some(captures) = FAILURE.is_match(line).then(|| FAILURE.captures(line)).flatten() else {
@@ -134,19 +147,17 @@ impl OutcomeReader {
         } else if let Some(message) = text("fatal") {
             self.record_failure_message(Ending::Fatal, message);
         } else if let Some(message) = text("assertion") {
-            self.record_failure_message(
-                if message.starts_with("testing.go") { Ending::Framework } else { Ending::Assertion },
-                message,
-            );
+            let ending = if message.starts_with("testing.go") { Ending::Framework } else { Ending::Assertion };
+            self.record_failure_message(ending, message);
         } else if !self.has_result() {
-            self.fail(
-                if last_log_message.is_some() { Ending::Fatal } else { Ending::Framework },
-                last_log_message.as_deref().unwrap_or(line),
-            );
+            // The process has exited without a result. If it has just logged a message, `log.Fatal` ended it.
+            let ending = if last_log_message.is_some() { Ending::Fatal } else { Ending::Framework };
+            self.fail(ending, last_log_message.as_deref().unwrap_or(line));
         }
     }
 
-    /// Adds the first frame outside Go's own packages to the message of a panic.
+    /// Adds the first frame outside Go's own packages to the message of a panic. A frame is a line such as
+    /// `6.5840/raft.(*Raft).ticker(0xc000)`, followed by an indented `/src/raft/raft.go:42 +0x1d`.
     fn read_frame(&mut self, line: &str) {
         static FUNCTION: LazyRegex = LazyRegex::new(r"^(\S+\.\S+)\([^()]*\)$");
         static GO_PACKAGE: LazyRegex =
@@ -169,7 +180,8 @@ impl OutcomeReader {
         }
     }
 
-    /// Notes a line that ends the process. Returns whether it is now the test's message.
+    /// Marks the test as failed, unless the framework has already reported a pass. Returns whether the message was
+    /// kept.
     fn fail(&mut self, ending: Ending, message: &str) -> bool {
         if self.has_ended && self.outcome.has_passed == Some(true) {
             return false;
@@ -178,10 +190,14 @@ impl OutcomeReader {
         self.record_failure_message(ending, message)
     }
 
-    /// Of several assertions the last one counts, since `t.Log` prints alike. Of several panics the first one does.
+    /// Keeps the message if it explains the failure better than the known one, and returns whether it does.
+    ///
+    /// A more informative [`Ending`] always wins. Of several assertions the last one wins, because the earlier ones may
+    /// be harmless `t.Log` output, which has the same format. Of several panics or build errors, the first is the
+    /// cause.
     fn record_failure_message(&mut self, ending: Ending, message: &str) -> bool {
-        let replaces =
-            |known: &Failure| known.ending < ending || known.ending == ending && ending <= Ending::ApplyError;
+        let keeps_first = matches!(ending, Ending::Timeout | Ending::Panic | Ending::Build);
+        let replaces = |known: &Failure| known.ending < ending || known.ending == ending && !keeps_first;
         let is_new = self.outcome.failure.as_ref().is_none_or(replaces);
         if is_new {
             self.outcome.failure = Some(Failure { ending, message: shortened(message) });

@@ -35,11 +35,13 @@ pub(super) struct Stamp {
 }
 
 impl Stamp {
-    /// A number of units, or a Unix time in any unit if the number is in the range of one (2001 to 2128).
+    /// Converts a number whose unit lasts `unit_us`. It is a Unix time if it falls between 2001 and 2128 (1e15 to 5e15
+    /// µs) in that unit, or in milliseconds, microseconds or nanoseconds. Otherwise it is an elapsed time.
     pub(super) fn from_number(number: f64, unit_us: f64) -> Option<Self> {
-        // Ten digits of a unit below one second are an uptime rather than Unix seconds.
+        // Seconds are tried only if they are the given unit: 1,700,000,000 in a field of microseconds is an uptime.
         let units = [unit_us, 1e3, 1.0, 1e-3];
         let unix_us = units.into_iter().map(|unit_us| number * unit_us).find(|us| (1e15..5e15).contains(us));
+        // The limit keeps the value well within `i64`.
         let us = Some(unix_us.unwrap_or(number * unit_us).round()).filter(|us| us.abs() < 1e18)?;
         let (scale, offset_min) = if unix_us.is_some() { (Scale::Date, Some(0)) } else { (Scale::Elapsed, None) };
         #[expect(clippy::cast_possible_truncation, reason = "the range was checked")]
@@ -71,10 +73,13 @@ fn stamp(captures: &Captures<'_>) -> Option<Stamp> {
         }
         None => (Scale::TimeOfDay, Date::constant(1970, 1, 1)),
     };
+    // Padded or cut to nine digits, the fraction of a second gives nanoseconds.
     let fraction = text(12).unwrap_or_default().bytes().chain(std::iter::repeat(b'0')).take(9);
     let nanoseconds = fraction.fold(0, |sum, digit| sum * 10 + i32::from(digit - b'0'));
+    // A leap second counts as second 59.
     let time = Time::new(number(9)?, number(10)?, number(11)?.min(59), nanoseconds).ok()?;
     let offset = || {
+        // No zone is more than 14 hours from UTC.
         let minutes = i16::from(number(15).filter(|&hours| hours <= 14)?) * 60 + i16::from(number(16)?);
         Some(if text(14)? == "-" { -minutes } else { minutes })
     };
@@ -86,7 +91,8 @@ fn stamp(captures: &Captures<'_>) -> Option<Stamp> {
     })
 }
 
-/// The most informative timestamp in a text. Of equal ones the last wins: it is the program's, not the collector's.
+/// The most informative of the first three timestamps in a text. Of equally informative ones the last wins, because a
+/// log collector such as Docker puts its own timestamp before the program's.
 pub(super) fn find(text: &str) -> Option<Stamp> {
     let stamps = STAMP.captures_iter(text).take(3).filter_map(|captures| stamp(&captures));
     stamps.max_by_key(|stamp| (stamp.scale, stamp.offset_min.is_some(), !stamp.is_coarse))
@@ -104,7 +110,8 @@ pub(super) fn parse(text: &str, unit_us: f64) -> Option<Stamp> {
     }
 }
 
-/// The time of a line whose statement begins at `start`: a timestamp before it, or a structured logger's time field.
+/// The time of a line whose message begins at the byte offset `start`: a timestamp before the message, or else a JSON
+/// field such as `"ts": 1714564803.5`, in seconds.
 pub(super) fn of_line(line: &str, start: usize) -> Option<Stamp> {
     static FIELD: LazyRegex = LazyRegex::new(r#""(?:ts|time|@?timestamp)":\s*(?:"([^"]+)"|([\d.e+]+))"#);
     find(&line[..start]).or_else(|| parse(FIELD.first_group(line)?, 1e6))

@@ -9,7 +9,7 @@ use crate::trace::line::{Event, EventKind, Note};
 pub(super) const INCIDENT_US: u64 = 10_000_000;
 /// A running voter without a leader times out within this time. etcd accepts timeouts of up to 100 s.
 pub(super) const TIMEOUT_MAX_US: u64 = 120_000_000;
-/// How many events a start may log before the one that marks it.
+/// How many of a node's next events are searched for its start. A starting process may log other things first.
 const START_EVENTS: usize = 6;
 
 /// The voters during one election.
@@ -22,7 +22,8 @@ pub(super) struct Electorate {
 }
 
 impl Electorate {
-    /// Whether the log names enough voters to account for `blocking_size`, so that none seems to be missing.
+    /// Whether the log names enough voters to account for `blocking_size`, so that none seems to be missing. For
+    /// example, if it takes 3 voters to block a majority, the cluster has at least 5.
     pub(super) fn is_fully_named(self) -> bool {
         self.voters.len() as usize + 1 >= 2 * self.blocking_size
     }
@@ -49,7 +50,7 @@ pub(super) struct TraceIndex<'a> {
     pub authors: ReplicaSet,
     /// Whether a follower logs each leader that it accepts. Otherwise a quiet follower may have any leader, or none.
     pub names_leaders: bool,
-    /// For each node, its events, and those of them before which lines may be missing.
+    /// For each node, the indexes of all its events, and of its [`Note::Gap`] events, which mark missing lines.
     events_by_node: Vec<(Vec<usize>, Vec<usize>)>,
 }
 
@@ -89,7 +90,8 @@ impl<'a> TraceIndex<'a> {
             .map(|&event| (event, &self.events[event]))
     }
 
-    /// Whether the trace has every line that the node logged between two events.
+    /// Whether the trace has every line that the node logged between two events: its log begins by `from`, and
+    /// continues without a gap until `to` or later.
     pub(super) fn covers(&self, node: ReplicaId, from: usize, to: usize) -> bool {
         let (positions, gaps) = &self.events_by_node[node.index()];
         let next_gap = gaps.get(gaps.partition_point(|&gap| gap <= from));
@@ -98,7 +100,8 @@ impl<'a> TraceIndex<'a> {
             && next.is_some_and(|(next, _)| next_gap.is_none_or(|&gap| gap > next))
     }
 
-    /// Whether the node's next event from `position` on is a start.
+    /// Whether the next thing that the node does from `position` on is to start. Lines that a stopping or starting
+    /// process may log, such as failed connections, are skipped.
     pub(super) fn starts_next(&self, node: ReplicaId, position: usize) -> bool {
         let is_preliminary = |event: &Event| match event.what {
             EventKind::State => event.now.role.is_none() && event.now.term.is_none(),

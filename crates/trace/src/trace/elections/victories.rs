@@ -14,7 +14,8 @@ pub(super) struct Victory {
     pub event: usize,
     /// Whether the event is the election itself. Other lines name a leader some time after it was elected.
     pub is_exact: bool,
-    /// Whether a slightly later line names a leader of an earlier term, which therefore has no row.
+    /// Whether the previous leader has no row of its own. That happens if a lagging node names the leader of term 4
+    /// only after the victory in term 5 has appeared.
     pub follows_unlisted: bool,
 }
 
@@ -22,6 +23,7 @@ pub(super) struct Victory {
 pub(super) fn victories(trace: &Trace, trace_index: &TraceIndex<'_>) -> Vec<Victory> {
     let logs_roles: ReplicaSet =
         trace.events.iter().filter(|event| event.now.role.is_some()).map(|event| event.node).collect();
+    // `seen` has the term and leader of each victory so far. `leading` has the nodes whose last logged role is leader.
     let (mut victories, mut seen, mut leading) = (Vec::<Victory>::new(), BTreeSet::new(), ReplicaSet::default());
     // `informed` pairs the event of a victory with each server to which Consul has announced it.
     let (mut highest_term, mut informed) = (None, BTreeSet::new());
@@ -32,7 +34,8 @@ pub(super) fn victories(trace: &Trace, trace_index: &TraceIndex<'_>) -> Vec<Vict
             Some(_) => leading.remove(*node),
             None => {}
         }
-        // Other programs may print a new term beside the old leader.
+        // A follower's line can name the leader, unless its term is outdated. A user's own program may print a new term
+        // beside the old leader, so there, and in a line without a term, the leader's own lines are preferred.
         let is_reliable = |leader: &ReplicaId| {
             (trace.format.is_known_system() && state.term.is_some() || !logs_roles.contains(*leader))
                 && (state.term.is_none() || state.term >= highest_term)
@@ -44,7 +47,8 @@ pub(super) fn victories(trace: &Trace, trace_index: &TraceIndex<'_>) -> Vec<Vict
         if let (Format::Hashicorp, EventKind::Note(Note::Announced), Some(leader)) =
             (trace.format, event_kind, state.leader)
         {
-            // Gossip repeats the leader's own line on each server, with a delay.
+            // Consul gossips "New leader elected" to each server, with a delay. The announcement repeats a known
+            // victory of that leader if that is recent, or is the last one and this server has not been told of it yet.
             let is_recent = |victory: &&Victory| trace_index.is_same_incident(victory.event, event);
             let is_known =
                 victories.last().into_iter().chain(victories.iter().rev().take_while(is_recent)).any(|victory| {
@@ -52,6 +56,7 @@ pub(super) fn victories(trace: &Trace, trace_index: &TraceIndex<'_>) -> Vec<Vict
                         && (trace_index.is_same_incident(victory.event, event)
                             || !informed.contains(&(victory.event, *node)))
                 });
+            // If the leader's own log covers this moment, the victory is taken from there.
             let is_logged = logs_roles.contains(leader) && trace_index.covers(leader, event, event);
             if !is_known && !is_logged {
                 victories.push(Victory { leader, term: None, event, is_exact: false, follows_unlisted: false });
@@ -59,6 +64,7 @@ pub(super) fn victories(trace: &Trace, trace_index: &TraceIndex<'_>) -> Vec<Vict
             informed.extend(victories.last().map(|victory| (victory.event, *node)));
             continue;
         }
+        // A leader of an earlier term appears too late for a row, so its successor is marked instead.
         if let Some(named) = state.term.zip(state.leader)
             && trace.format.is_known_system()
             && *event_kind != EventKind::Start
@@ -69,7 +75,9 @@ pub(super) fn victories(trace: &Trace, trace_index: &TraceIndex<'_>) -> Vec<Vict
                 .iter_mut()
                 .rev()
                 .take_while(|victory| victory.term > state.term && trace_index.is_same_incident(victory.event, event));
-            later.last().into_iter().for_each(|victory| victory.follows_unlisted = true);
+            if let Some(successor) = later.last() {
+                successor.follows_unlisted = true;
+            }
         }
         let Some(leader) = claims_leadership.then_some(*node).or(state.leader.filter(is_reliable)) else { continue };
         let is_new = match state.term {

@@ -10,15 +10,17 @@ use crate::trace::calls::Calls;
 use crate::trace::import::Trace;
 use crate::trace::line::{EventKind, Note};
 
-/// The explanation, and the longest time without a leader on one server. `None` if the cluster may have a leader.
+/// Returns the explanation, and the leaderless period of the server that began to wait first. `evidence` covers the end
+/// of the log. The result is `None` if the cluster may have a leader.
 pub(super) fn explain(trace: &Trace, evidence: &ElectionEvidence) -> Option<(Explanation, Interval)> {
     let node_activities = trace.format.is_known_system().then(|| activities(trace, &Calls::default()))?;
     let nodes = || (0..).map(ReplicaId).zip(&node_activities).filter(|(_, activity)| activity.has_lines);
-    // A single line is part of any election or start.
+    // A node's repeated reports that it has no leader. A single report is normal in any election or start.
     let wait = |activity: &Activity| {
         activity.leaderless.filter(|repetitions| repetitions.count > 1 && repetitions.events[0] >= evidence.start)
     };
     let waiting: ReplicaSet = nodes().filter(|(_, activity)| wait(activity).is_some()).map(|(node, _)| node).collect();
+    // There is no leader if all running servers wait, or so many voters that the others are no majority.
     let is_unanimous = nodes().all(|(node, activity)| waiting.contains(node) || activity.stopped.is_some());
     let is_blocking =
         waiting.intersection(evidence.electorate.voters).len() as usize >= evidence.electorate.blocking_size;
@@ -28,7 +30,7 @@ pub(super) fn explain(trace: &Trace, evidence: &ElectionEvidence) -> Option<(Exp
         .filter(|_| is_unanimous || is_blocking)?;
     let cause = |node: ReplicaId| match node_activities[node.index()].aborted.map(|event| &trace.events[event].what) {
         Some(&EventKind::Note(Note::ElectionAborted { has_peers })) => Some(Cause::ElectionAborted { node, has_peers }),
-        _ => Some(Cause::RejectedCandidate(node_activities[node.index()].rejected_candidate()?.0)),
+        _ => node_activities[node.index()].rejected_candidate().map(|(id, _)| Cause::RejectedCandidate(id)),
     };
     let fallback = if evidence.has_startup && evidence.leader.is_none() { Cause::Startup } else { Cause::Unknown };
     let explanation = Explanation {

@@ -40,8 +40,8 @@ const STATEMENTS: &[Statement] = &[
         found.event(EventKind::Receive(vote(found)?.reversed()))
     }),
     (r"<node> (?:\[quorum:#quorum#\] )?has received #votes# Msg(?<pre>Pre)?VoteResp votes", |found| {
-        let tally = if found.text("pre").is_some() { Note::PreVoteTally } else { Note::Tally }(found.get("votes")?);
-        Some(ParsedLine { quorum: found.get("quorum"), ..found.note(tally)? })
+        let tally = if found.text("pre").is_some() { Note::PreVoteTally } else { Note::Tally };
+        Some(ParsedLine { quorum: found.get("quorum"), ..found.note(tally(found.get("votes")?))? })
     }),
     (r"<node> \[term: #term#\] received a \w+ message with higher term from <peer> \[term: #higher#\]", |found| {
         found.note(Note::HigherTerm { from: found.get("peer")?, term: found.get("higher")? })
@@ -57,14 +57,18 @@ const STATEMENTS: &[Statement] = &[
     (r"<node> \[term #term#\] received MsgTimeoutNow from <peer>", |found| {
         found.note(Note::TimeoutNow(found.get("peer")?))
     }),
-    // A joint configuration also needs a majority of this first, incoming half. Only here are IDs decimal.
+    // A joint configuration is printed as `(1 2 3)&&(1 2)`. Only the first, incoming set is read, since a leader needs
+    // its majority in any case. This message has decimal IDs, while all others have hexadecimal ones.
     (r"<node> switched to configuration voters=\((?<voters>[\d ]*)\)", |found| {
         let hexadecimal = |id: &str| Some(format!("{:x}", id.parse::<u64>().ok()?));
         Some(ParsedLine { voters: numbers(found.text("voters")?).map(hexadecimal).collect(), ..found.state() })
     }),
     // `peers` is not used: before 3.4, the library does not log later changes to it.
     (
-        r"newRaft <node> \[peers: \[[^\]]*\], term: #term#, commit: #commit#, applied: \d+, lastindex: #last#, lastterm: #last_term#\]",
+        concat!(
+            r"newRaft <node> \[peers: \[[^\]]*\], term: #term#, commit: #commit#, applied: \d+, ",
+            r"lastindex: #last#, lastterm: #last_term#\]"
+        ),
         |found| Some(ParsedLine { event_kind: EventKind::Start, role: Some(RoleKind::Follower), ..found.state() }),
     ),
     (r"tocommit\(#wanted#\) is out of range \[lastIndex\(#has#\)\]", |found| {
@@ -79,6 +83,7 @@ const STATEMENTS: &[Statement] = &[
     (r"leadership transfer failed|<node> failed to transfer leadership \(", |found| found.note(Note::TransferFailed)),
     (r"forcing restart (?:member|of member <node>)", |found| found.note(Note::ForcedNewCluster)),
     (r"closed etcd server|data-dir used by this member must be removed", |found| found.event(EventKind::Stop)),
+    // Two messages give the member's name. The argument of `alias` says whether it is logged before the member's ID.
     (r"published (?:local member to cluster through raft[^N]*)?\{Name:(?<name>\S+) ClientURLs", |found| {
         found.alias(false)
     }),
@@ -93,21 +98,24 @@ const STATEMENTS: &[Statement] = &[
     }),
 ];
 
+/// The ID of the member that wrote a line: empty if the line does not say, and `None` if it is not from etcd.
 fn node<'a>(matched: &StatementMatch<'a>) -> Option<&'a str> {
     match matched.text("node") {
-        // Ports of the library print the same statements without an ID.
+        // Ports of the library print the same messages without an ID, so `<node>` captures the log level instead.
         Some("INFO" | "WARN" | "DEBUG" | "info" | "-") => None,
         node => Some(node.or_else(|| field(matched.line, "local-member-id")).unwrap_or_default()),
     }
 }
 
-/// A group label, a CockroachDB range or a Hyperledger Fabric channel.
+/// The Raft group that a line names: a label such as `shard_id=3`, a Hyperledger Fabric channel (`channel=orders`), or
+/// a CockroachDB range (`r7` in `[n1,s1,r7/1]`).
 fn group(line: &str) -> Option<String> {
     static GROUP: LazyRegex =
         LazyRegex::new(r"\b((?:group|shard|region)(?:[_-]?id)?[ =:]+\d+|channel=[\w.-]+)|[\[,](r\d+)/");
     GROUP.first_group(line).map(str::to_owned)
 }
 
+/// This node's vote response to `<peer>`. The capture `pre` marks a pre-vote, and `no` a rejection.
 fn vote(matched: &StatementMatch<'_>) -> Option<Message<String>> {
     Some(matched.vote(matched.get("peer")?, matched.text("pre").is_some(), matched.text("no").is_none()))
 }

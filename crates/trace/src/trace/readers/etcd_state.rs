@@ -23,10 +23,13 @@ enum Time {
 #[derive(Deserialize)]
 struct Event {
     name: String,
+    /// The node's ID.
     nid: String,
     state: State,
     role: String,
+    /// The index of its last entry.
     log: u64,
+    /// Two sets of voters: the current one, and the outgoing one during joint consensus.
     #[serde(default)]
     conf: Vec<Vec<String>>,
     msg: Option<Msg>,
@@ -69,13 +72,15 @@ pub(super) fn read(text: &str) -> Result<Option<ParsedLine>, String> {
         Some(message) if name.starts_with("Receive") => EventKind::Receive(message),
         _ => EventKind::State,
     };
-    // During joint consensus the voters count as unknown, because a majority of one set alone proves nothing.
+    // An empty list means that the voters are unknown. That applies during joint consensus, because a majority of one
+    // set alone proves nothing.
     let voters = match conf.as_slice() {
         [voters, old] if old.is_empty() && !voters.is_empty() => Some(voters.clone()),
         _ => Some(Vec::new()),
     };
     Ok(Some(ParsedLine {
         time: ts.and_then(|ts| match ts {
+            // The unit is given in microseconds.
             Time::Seconds(seconds) => Stamp::from_number(seconds, 1e6),
             Time::Date(date) => timestamp::find(&date),
         }),
@@ -92,6 +97,7 @@ pub(super) fn read(text: &str) -> Result<Option<ParsedLine>, String> {
     }))
 }
 
+/// Converts a message. etcd prints every field, so only those that have a meaning for its type are kept.
 fn message(msg: Msg) -> Option<Message<String>> {
     let (kind, is_answer) = match msg.r#type.as_str() {
         "MsgVote" => (Kind::Vote, false),

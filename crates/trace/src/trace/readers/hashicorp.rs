@@ -30,11 +30,11 @@ const STATEMENTS: &[Statement] = &[
     (r"not part of (?:a )?stable configuration(?:, aborting election| or a non-voter)", |found| {
         found.note(Note::ElectionAborted { has_peers: true })
     }),
-    // Consul's periodic writes. In an RPC error, another server has no leader.
+    // Consul's periodic writes fail with "No cluster leader". If the line also says "rpc error", that is the answer of
+    // another server, and says nothing about this one.
     (r"failed to sync (?:remote state|changes)|[Cc]oordinate update error", |found| {
-        found
-            .note(Note::NoLeader)
-            .filter(|_| found.line.contains("No cluster leader") && !found.line.contains("rpc error"))
+        let lacks_leader = found.line.contains("No cluster leader") && !found.line.contains("rpc error");
+        found.note(Note::NoLeader).filter(|_| lacks_leader)
     }),
     (r"pre-vote successful, starting election", pre_vote_result),
     (r"pre-vote campaign failed", |found| {
@@ -46,7 +46,8 @@ const STATEMENTS: &[Statement] = &[
     }),
     (r"[Rr]ejecting (?<pre>pre-)?vote request (?:from (?<peer>\S+) )?since", |found| {
         let candidate = found.get("peer").or_else(|| address(found, &["from", "candidate"]))?;
-        found.event(EventKind::Send(found.vote(candidate, found.text("pre").is_some(), false)))
+        let (is_pre_vote, is_granted) = (found.text("pre").is_some(), false);
+        found.event(EventKind::Send(found.vote(candidate, is_pre_vote, is_granted)))
     }),
     (r"[Ff]ailed to make [Rr]equestVote RPC", |found| found.note(Note::RequestFailed(server(found)?))),
     (r"peer (?:\{[^}]*\} )?has newer term, stopping replication", |found| found.note(Note::NewerTerm(server(found)?))),
@@ -82,9 +83,12 @@ const STATEMENTS: &[Statement] = &[
         let identity = Identity::Name { name: found.get("name")?, address: found.get("address")? };
         Some(ParsedLine { identity: Some(identity), ..found.state() })
     }),
+    // Consul's startup banner, which names the server before it logs its address.
     (r"Node name: '(?<name>[^']+)'", |found| found.alias(true)),
 ];
 
+/// The address of the server that wrote a line, as in `Node at 10.0.0.1:8300 [Leader]`. It is empty if the line does
+/// not say, and `None` if the line is from another program.
 fn node<'a>(matched: &StatementMatch<'a>) -> Option<&'a str> {
     static NODE: LazyRegex = LazyRegex::new(r"Node at (\S+) \[");
     let address = NODE.first_group(matched.line);
@@ -112,15 +116,14 @@ fn server(matched: &StatementMatch<'_>) -> Option<String> {
     SERVER.first_group(matched.line).map(str::to_owned)
 }
 
+/// The value of the first of these fields that the line has. Their names differ between versions.
 fn address(matched: &StatementMatch<'_>, keys: &[&str]) -> Option<String> {
     keys.iter().find_map(|key| field(matched.rest(), key)).map(str::to_owned)
 }
 
 fn pre_vote_result(matched: &StatementMatch<'_>) -> Option<ParsedLine> {
-    Some(ParsedLine {
-        quorum: matched.field("votesNeeded"),
-        ..matched.note(Note::PreVoteTally(matched.field("tally")?))?
-    })
+    let tally = Note::PreVoteTally(matched.field("tally")?);
+    Some(ParsedLine { quorum: matched.field("votesNeeded"), ..matched.note(tally)? })
 }
 
 /// Parses the "initial configuration" that a starting server logs. Index 0 means that it has no data.

@@ -15,7 +15,9 @@ pub(super) fn read(format: Format, line: &str) -> Option<Identity> {
 }
 
 fn addresses(line: &str) -> Option<Identity> {
+    // `{Suffrage:Voter ID:n1 Address:10.0.0.1:8300}` or `{Voter n1 10.0.0.1:8300}`
     static ID_FIRST: LazyRegex = LazyRegex::new(r"(?:ID:|\{(?:Voter|Nonvoter) )(\S+) (?:Address:)?([^\s}]+)\}");
+    // `leader-address=10.0.0.1:8300 leader-id=n1`
     static ADDRESS_FIRST: LazyRegex = LazyRegex::new(r"leader-addr(?:ess)?=(\S+) (?:last-)?leader-id=(\S+)");
     let pairs = ID_FIRST.captures_iter(line).map(|captures| (captures[1].to_owned(), captures[2].to_owned()));
     let pairs =
@@ -24,6 +26,7 @@ fn addresses(line: &str) -> Option<Identity> {
 }
 
 fn directory(line: &str) -> Option<Identity> {
+    // `localDirectoryId=Ab-3,` or `localReplicaKey=ReplicaKey(id=1, directoryId=Optional[Ab-3])`
     static DIRECTORY: LazyRegex = LazyRegex::new(
         r"local(?:DirectoryId=|ReplicaKey=ReplicaKey\(id=\d+, directoryId=)(?:Optional\[)?([\w-]+)[,)\]]",
     );

@@ -28,7 +28,7 @@ const ALIASES: [(&str, [&str; 2]); 4] = [
 pub(super) fn read(line: &str) -> Result<Vec<(String, ParsedLine)>, String> {
     static NODE: LazyRegex = LazyRegex::new(r#"["']node["']\s*:"#);
     static OBJECT: LazyRegex = LazyRegex::new(r#"\{\s*["']"#);
-    // hclog's JSON layout has a field `node` too.
+    // The JSON logs of Consul and Vault have a field `node` too, and are recognised by `@message`.
     if !line.contains("node") || !NODE.is_match(line) || line.contains("\"@message\"") {
         return Ok(Vec::new());
     }
@@ -55,16 +55,16 @@ pub(super) fn read(line: &str) -> Result<Vec<(String, ParsedLine)>, String> {
         let object = Object { fields: &fields, path: "" };
         if let Some(parsed_line) = object.parsed_line()? {
             let group = object.get("group").and_then(name).map(|group| format!("group {group}"));
-            events.push((
-                group.unwrap_or_default(),
-                ParsedLine { time: parsed_line.time.or(prefix_time), ..parsed_line },
-            ));
+            let time = parsed_line.time.or(prefix_time);
+            events.push((group.unwrap_or_default(), ParsedLine { time, ..parsed_line }));
         }
         rest = rest[values.byte_offset()..].trim_start_matches([' ', ',']);
     }
     Ok(events)
 }
 
+/// Converts a printed Python dictionary: `'text'` and enums such as `<Role.LEADER: 2>` become JSON strings, and `None`,
+/// `True` and `False` become JSON's constants. Strings in double quotes stay as they are.
 fn python_to_json(text: &str) -> String {
     static TOKEN: LazyRegex =
         LazyRegex::new(r#""(?:[^"\\]|\\.)*"|'((?:[^'\\]|\\.)*)'|<([\w.]+): [^<>]*>|\b(?:None|True|False)\b"#);
@@ -78,6 +78,7 @@ fn python_to_json(text: &str) -> String {
     TOKEN.replace_all(text, convert).into_owned()
 }
 
+/// A string or a number as text. `1`, `1.0` and `"1"` all give `1`.
 fn name(value: &Value) -> Option<String> {
     match value {
         Value::String(text) => Some(text.trim().to_owned()),
@@ -90,12 +91,14 @@ fn integer<T: TryFrom<u64>>(value: &Value) -> Option<T> {
     value.as_u64().or_else(|| name(value)?.trim_end_matches(".0").parse().ok())?.try_into().ok()
 }
 
-/// The terms of entries, given as numbers or as objects with a `term`. A placeholder may have term -1.
+/// The terms of entries, given as numbers or as objects with a `term`. Many programs start their log with a dummy
+/// entry; its term may be -1, which is read as 0.
 fn terms(value: &Value) -> Option<Vec<u32>> {
     let terms = value.as_array()?.iter().map(|entry| entry.get("term").unwrap_or(entry)).enumerate();
     terms.map(|(index, term)| if index == 0 && term.as_i64() == Some(-1) { Some(0) } else { integer(term) }).collect()
 }
 
+/// A string in lower case and without separators, so that `Pre_Vote` equals `prevote`.
 fn keyword(value: &Value) -> Option<String> {
     Some(value.as_str()?.to_ascii_lowercase().replace(['_', '-', ' '], ""))
 }
@@ -104,6 +107,7 @@ fn boolean(value: &Value) -> Option<bool> {
     value.as_bool().or_else(|| keyword(value)?.parse().ok()).or_else(|| integer::<u8>(value).map(|number| number > 0))
 }
 
+/// A timestamp, or a number of seconds (a unit of 1e6 microseconds).
 fn time(value: &Value) -> Option<Stamp> {
     value.as_f64().map_or_else(|| timestamp::parse(value.as_str()?, 1e6), |number| Stamp::from_number(number, 1e6))
 }
@@ -134,6 +138,7 @@ impl Object<'_> {
         self.fields.get(key).or_else(|| aliases.find_map(|&alias| self.fields.get(alias)))
     }
 
+    /// Converts a field with `read`, unless it is absent or null. If that fails, the error asks for `expected`.
     fn optional<T>(&self, key: &str, expected: &str, read: fn(&Value) -> Option<T>) -> Result<Option<T>, String> {
         let Some(value) = self.get(key).filter(|value| !value.is_null()) else { return Ok(None) };
         read(value)
@@ -169,6 +174,7 @@ impl Object<'_> {
         }
         let event_kind = self.event_kind()?;
         let state = self.get("state").and_then(|state| role(state.as_str()?));
+        // An object that says nothing about Raft counts only if it has no foreign fields either.
         if event_kind == EventKind::State && state.is_none() && RAFT_FIELDS.iter().all(|key| self.get(key).is_none()) {
             self.check_spelling()?;
             if !self.fields.keys().all(|key| matches!(key.as_str(), "node" | "time" | "text" | "index")) {
@@ -185,6 +191,7 @@ impl Object<'_> {
             event_kind,
             role: self.optional("role", roles, |value| role(value.as_str()?))?.or(state),
             term: self.number("term")?,
+            // `"vote": null` states that the node has not voted, while an absent field states nothing.
             vote: self.optional_node("vote")?.or_else(|| self.get("vote").map(|_| None)),
             leader: self.optional_node("leader")?.flatten(),
             commit: self.number("commit")?,
@@ -196,7 +203,8 @@ impl Object<'_> {
         }))
     }
 
-    /// The id of the message's call. An `id` that is not a number belongs to the program, like any other extra field.
+    /// The id of the message's RPC, and whether it was sent on a disabled link (`cut`). An `id` that is not a number
+    /// belongs to the program, like any other extra field.
     fn tag(&self) -> Option<CallTag> {
         let id = integer(self.get("message")?.get("id")?)?;
         Some(CallTag::new(id, self.get("cut").and_then(boolean).unwrap_or(false)))

@@ -11,6 +11,7 @@ use crate::trace::parsed_line::ParsedLine;
 pub(super) static GRAMMAR: LogGrammar =
     LogGrammar { format: Format::Kafka, statements: STATEMENTS, node, group: |_| None };
 
+/// In these patterns, `<name>` captures a word and `#name#` a number.
 const STATEMENTS: &[Statement] = &[
     (r"Completed transition to <state>\(", transition),
     (r"Vote request VoteRequestData\(", vote),
@@ -35,24 +36,26 @@ const STATEMENTS: &[Statement] = &[
     (r"(?:Starting voters are|Latest set of voters is) VoterSet\(", |found| {
         Some(ParsedLine { voters: voters(found.rest()), ..found.state() })
     }),
-    // The controller, which has a log file of its own.
+    // The controller, which has a log file of its own. The capture `controller` only tells `node` which prefix to read.
     (r"Becoming the (?<controller>active) controller at epoch #term#,", |found| announcement(found, RoleKind::Leader)),
     (r"[Ii]n the (?<controller>new) epoch #term#, the leader is (?:#leader#\.|\(none\))", |found| {
         announcement(found, if found.text("leader").is_some() { RoleKind::Follower } else { RoleKind::Unattached })
     }),
 ];
 
+/// The id of the node that wrote a line, from its prefix: `[RaftManager id=1]` or `[QuorumController id=1]`.
 fn node<'a>(matched: &StatementMatch<'a>) -> Option<&'a str> {
     static NODE: LazyRegex = LazyRegex::new(r"\[RaftManager (?:id|nodeId)=(\d+)\]");
     static CONTROLLER: LazyRegex = LazyRegex::new(r"\[(?:QuorumController id=|Controller (?:id=)?)(\d+)\]");
-    if matched.text("controller").is_some() { &CONTROLLER } else { &NODE }.first_group(matched.line)
+    let prefix = if matched.text("controller").is_some() { &CONTROLLER } else { &NODE };
+    prefix.first_group(matched.line)
 }
 
 fn announcement(matched: &StatementMatch<'_>, role: RoleKind) -> Option<ParsedLine> {
     Some(ParsedLine { role: Some(role), ..matched.note(Note::Announced)? })
 }
 
-/// The voters as a list, or as the keys of a map.
+/// Reads the voters from a list, `voters=[1, 2, 3]`, or from the keys of a map, `{1=GRANTED, 2=UNRECORDED}`.
 fn voters(state: &str) -> Option<Vec<String>> {
     static LIST: LazyRegex = LazyRegex::new(r"\bvoters=\[([\d, ]*)\]");
     static KEY: LazyRegex = LazyRegex::new(r"(?:\{|, )(\d+)=");
@@ -62,7 +65,8 @@ fn voters(state: &str) -> Option<Vec<String>> {
     Some(KEY.captures_iter(state).map(|key| key[1].to_owned()).collect::<Vec<_>>()).filter(|keys| !keys.is_empty())
 }
 
-/// `CandidateState(localId=1, epoch=5, ...) from FollowerState(...)`
+/// Parses a change of state, such as `CandidateState(localId=1, epoch=5, ...) from FollowerState(...)`. A node that has
+/// just started comes `from null`.
 fn transition(matched: &StatementMatch<'_>) -> Option<ParsedLine> {
     static EPOCH: LazyRegex = LazyRegex::new(r"\bepoch=(\d+)[,)]");
     static VOTE: LazyRegex = LazyRegex::new(r"\bvoted(?:Id|Key=(?:Optional\[)?ReplicaKey\(id)=(\d+)[,)]");
@@ -79,11 +83,8 @@ fn transition(matched: &StatementMatch<'_>) -> Option<ParsedLine> {
         _ => return None,
     };
     let parsed_line = matched.state();
-    let vote = if matches!(role, RoleKind::Candidate | RoleKind::Leader) {
-        Some(&*parsed_line.node)
-    } else {
-        VOTE.first_group(state)
-    };
+    let votes_for_itself = matches!(role, RoleKind::Candidate | RoleKind::Leader);
+    let vote = if votes_for_itself { Some(&*parsed_line.node) } else { VOTE.first_group(state) };
     let has_led = ["Leader", "Resigned"].iter().any(|state| before.starts_with(state));
     Some(ParsedLine {
         event_kind: match role {
@@ -102,18 +103,15 @@ fn transition(matched: &StatementMatch<'_>) -> Option<ParsedLine> {
     })
 }
 
-/// `VoteRequestData(...) with epoch 5 is granted`
+/// Parses the decision on a vote request, such as `VoteRequestData(...) with epoch 5 is granted`.
 fn vote(matched: &StatementMatch<'_>) -> Option<ParsedLine> {
     static RESULT: LazyRegex = LazyRegex::new(r" with epoch \d+ is (granted|rejected)");
     let candidate = matched.field("replicaId").or_else(|| matched.field("candidateId"))?;
+    let is_granted = RESULT.first_group(matched.rest())? == "granted";
     matched.event(EventKind::Send(Message {
         term: matched.field("replicaEpoch").or_else(|| matched.field("candidateEpoch")),
         index: matched.field("lastOffset"),
         log_term: matched.field("lastOffsetEpoch"),
-        ..matched.vote(
-            candidate,
-            matched.field("preVote").unwrap_or(false),
-            RESULT.first_group(matched.rest())? == "granted",
-        )
+        ..matched.vote(candidate, matched.field("preVote").unwrap_or(false), is_granted)
     }))
 }

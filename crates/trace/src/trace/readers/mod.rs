@@ -22,7 +22,8 @@ use pattern::Pattern;
 use statement::Catalogue;
 use std::sync::LazyLock;
 
-/// raft-rs precedes etcd, from which it inherited the wording of its statements.
+/// The log messages of all built-in systems. The first match wins, so raft-rs precedes etcd, whose wording it
+/// inherited.
 static CATALOGUE: LazyLock<Catalogue> =
     LazyLock::new(|| Catalogue::new(&[&kafka::GRAMMAR, &raft_rs::GRAMMAR, &etcd::GRAMMAR, &hashicorp::GRAMMAR]));
 
@@ -59,6 +60,7 @@ impl Readers {
         if let Some(parsed_line) = etcd_state::read(line)? {
             return Ok(vec![reading(Format::Etcd, String::new(), parsed_line)?]);
         }
+        // A JSON error is reported only if the line is no built-in log message either.
         let objects = json::read(line);
         if !objects.as_ref().is_ok_and(|objects| !objects.is_empty())
             && let Some((grammar, start, parsed_line)) = CATALOGUE.read(line)

@@ -19,6 +19,7 @@ const NAME: &str = concat!(
     r"(?:(?:\.|-+)[\w\u{c0}-\u{1fff}\u{3040}-\u{d7ff}]+)*(?::\d{2,5}\b)?"
 );
 const NUMBER: &str = r"-?\d+|None|null|nil";
+/// A time with an optional date and zone, such as `2024-05-01T12:00:03.5Z` or `00:03`, or a plain number.
 const TIME: &str = r"(?:\d{4}[-/]\d\d[-/]\d\d[T ])?\d+(?::\d+)+(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?|\d+(?:\.\d+)?";
 
 const PLACEHOLDERS: [(&str, &str); 13] = [
@@ -55,6 +56,8 @@ const MEANINGS: [(&str, &str); 10] = [
 pub(super) struct Pattern {
     regex: Regex,
     meaning: &'static str,
+    /// The unit of a `{time}` that is a plain number. It is a millisecond, unless the pattern says `{time:us}` or the
+    /// like.
     time_unit_us: f64,
 }
 
@@ -66,6 +69,7 @@ fn unit_us(unit: &str) -> Option<f64> {
     (factor > 0.0 && factor.is_finite()).then_some(factor * us)
 }
 
+/// The number that a placeholder has captured. A negative one, `None`, `null` and `nil` count as unknown.
 fn number<T: FromStr>(captures: &Captures<'_>, name: &str) -> Result<Option<T>, String> {
     let digits = captures
         .name(name)
@@ -85,11 +89,14 @@ impl Pattern {
     }
 
     fn new(line: &str) -> Result<Self, String> {
+        // A placeholder (group 1), a time with its unit (group 2), the wildcard `...` with or without surrounding
+        // spaces, a run of spaces, or any other character.
         static TOKEN: LazyRegex = LazyRegex::new(r"(?s)\{([a-z_]+)\}|\{time:([^{}]*)\}|\s+\.\.\.\s+|\.\.\.|\s+|.");
         if line.len() > LENGTH_MAX {
             return Err(format!("the limit is {LENGTH_MAX} bytes; replace constant text with ..."));
         }
-        let (text, meaning) = line.rsplit_once("=>").map_or((line, "state"), |(text, it)| (text.trim_end(), it.trim()));
+        let (text, meaning) =
+            line.rsplit_once("=>").map_or((line, "state"), |(text, meaning)| (text.trim_end(), meaning.trim()));
         let (meaning, required) = MEANINGS.into_iter().find(|(known, _)| *known == meaning).ok_or_else(|| {
             format!("“{meaning}” means nothing; a line can mean {}", MEANINGS.map(|(known, _)| known).join(", "))
         })?;
@@ -102,6 +109,7 @@ impl Pattern {
             let Some(name) = token.get(1).map(|name| name.as_str()).or(token.get(2).map(|_| "time")) else {
                 source += &match &token[0] {
                     "..." => ".*?".into(),
+                    // `a ... b` also matches `a b`, with a single space.
                     gap if gap.contains("...") => r"[ \t](?:.*?[ \t])??".into(),
                     space if space.trim_ascii().is_empty() => r"[ \t]+".into(),
                     literal => regex::escape(literal),
@@ -111,7 +119,8 @@ impl Pattern {
             let (name, value) = PLACEHOLDERS.into_iter().find(|(known, _)| *known == name).ok_or_else(|| {
                 format!("{{{name}}} is unknown; there are {}", PLACEHOLDERS.map(|(known, _)| known).join(", "))
             })?;
-            // The first occurrence supplies the value. Numbers may be padded.
+            // Only the first occurrence of a placeholder captures, as `(?<term>…)`; later ones become `(?:…)`. The
+            // added alternative accepts a number that is padded with spaces.
             let group = if used.contains(&name) { ":".into() } else { format!("<{name}>") };
             source += &ascii(&format!("(?{group}{value}| +\\d+\\b)"));
             used.push(name);

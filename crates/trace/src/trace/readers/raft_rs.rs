@@ -10,6 +10,8 @@ use crate::trace::parsed_line::ParsedLine;
 
 pub(super) static GRAMMAR: LogGrammar = LogGrammar { format: Format::RaftRs, statements: STATEMENTS, node, group };
 
+/// In these patterns, `<name>` captures a word and `#name#` a number. `get` reads such a capture, and `field` reads a
+/// structured field of the line, such as `[log_index=7]`.
 const STATEMENTS: &[Statement] = &[
     (r"became (?<role>follower|pre-candidate|candidate|leader) at term #term#", |found| Some(found.state())),
     (r"starting a new election", |found| Some(state(found).with_note(Note::Timeout { leader: None }))),
@@ -22,11 +24,8 @@ const STATEMENTS: &[Statement] = &[
             r"<peer> \[logterm: #log_term#, index: #index#\] at term #term#"
         ),
         |found| {
-            found.event(EventKind::Send(found.vote(
-                found.get("peer")?,
-                is_pre_vote(found)?,
-                found.text("no").is_none(),
-            )))
+            let is_granted = found.text("no").is_none();
+            found.event(EventKind::Send(found.vote(found.get("peer")?, is_pre_vote(found)?, is_granted)))
         },
     ),
     (r"ignored vote from <peer> \[", |found| found.note(Note::IgnoredVote(found.get("peer")?))),
@@ -63,6 +62,8 @@ const STATEMENTS: &[Statement] = &[
     }),
 ];
 
+/// The node that wrote a line. A line that is cut off within a `[key=value]` field is ignored, since a number in it may
+/// be incomplete.
 fn node<'a>(matched: &StatementMatch<'a>) -> Option<&'a str> {
     let is_truncated = matched.line.contains("[raft_id=") && matched.line.rfind('[') > matched.line.rfind(']');
     field(matched.line, "raft_id").filter(|_| !is_truncated)
@@ -74,6 +75,7 @@ fn group(line: &str) -> Option<String> {
 
 /// The node's state, with the field `term`, which must not be confused with `last term`.
 fn state(matched: &StatementMatch<'_>) -> ParsedLine {
+    // `[term=5`, `, term: 5`, `"term":5` or ` term=5`. The `[^t]` excludes `last term=5`.
     static TERM: LazyRegex = LazyRegex::new(r#"(?:\[term=|, term: |"term":"?|[^t] term=)(\d+)"#);
     ParsedLine { term: TERM.first_group(matched.line).and_then(|term| term.parse().ok()), ..matched.state() }
 }

@@ -38,17 +38,19 @@ struct Message {
     ok: Option<bool>,
 }
 
-/// Whether a line has the recorder's layout, which distinguishes it from the tested program's own output.
+/// Whether a line has the recorder's layout, `{"time":0.1234,"node":1,…`, with exactly four decimals. That
+/// distinguishes it from the tested program's own output.
 pub(in crate::trace) fn has_layout(text: &str) -> bool {
     static LAYOUT: LazyRegex = LazyRegex::new(r#"\{"time":\d+\.\d{4},"node":\d"#);
     LAYOUT.is_match(text)
 }
 
+/// Whether a line has a message whose fields begin in the recorder's order.
 pub(in crate::trace) fn has_message_layout(text: &str) -> bool {
     text.contains(r#"","message":{"type":""#)
 }
 
-/// Whether an unread line may be a part of one of the recorder's.
+/// Whether a line that could not be parsed looks like a piece of a recorder line, so that an event may be lost.
 pub(in crate::trace) fn is_fragment(text: &str) -> bool {
     static FRAGMENT: LazyRegex =
         LazyRegex::new(r#""message":\{"|"event":"(?:start|stop)"|"(?:id|to|from)":\d+,"(?:to|from|term)":\d"#);
@@ -57,6 +59,7 @@ pub(in crate::trace) fn is_fragment(text: &str) -> bool {
 
 /// The Raft group and the content of a line; `None` unless it is a message in exactly the recorder's format.
 pub(super) fn read(text: &str) -> Option<(String, ParsedLine)> {
+    // A cheap test that spares most other lines the parser. The last field is `message`, `cut` or a string.
     let may_be_recorded =
         text.starts_with("{\"time\":") && ["}}", "true}", "\"}"].iter().any(|end| text.ends_with(end));
     let Line { time, node, group, event, message, cut } =
@@ -90,6 +93,7 @@ pub(super) fn read(text: &str) -> Option<(String, ParsedLine)> {
         wire::Event::Receive => EventKind::Receive(message(from?, node)),
         _ => return None,
     };
+    // The time is in seconds, a unit of 1e6 microseconds.
     let (time, call) = (Some(Stamp::from_number(time, 1e6)?), Some(CallTag::new(id, cut)));
     let parsed_line = ParsedLine { node: node.to_string(), time, event_kind, call, ..ParsedLine::default() };
     Some((group.map(|group| format!("group {}", group.trim())).unwrap_or_default(), parsed_line))

@@ -34,6 +34,7 @@ pub(super) struct Catalogue {
 
 /// Replaces `<name>` and `#name#` with named capture groups.
 fn expand(source: &str) -> String {
+    // A `<name>` after a question mark is already a group, as in `(?<role>…)`.
     static WORD: LazyRegex = LazyRegex::new(r"(^|[^?])<(\w+)>");
     static NUMBER: LazyRegex = LazyRegex::new(r"#(\w+)#");
     ascii(&NUMBER.replace_all(&WORD.replace_all(source, r"${1}(?<${2}>[\w-]+)"), r"(?<${1}>\d+)"))
@@ -72,14 +73,17 @@ pub(super) struct StatementMatch<'a> {
 }
 
 impl<'a> StatementMatch<'a> {
+    /// The text that a named group of the pattern has captured.
     pub(super) fn text(&self, group: &str) -> Option<&'a str> {
         self.captures.name(group).map(|matched| matched.as_str())
     }
 
+    /// Parses the text that a named group has captured.
     pub(super) fn get<T: FromStr>(&self, group: &str) -> Option<T> {
         self.text(group)?.parse().ok()
     }
 
+    /// Parses a structured field, such as `term=5`, from anywhere in the line.
     pub(super) fn field<T: FromStr>(&self, key: &str) -> Option<T> {
         field(self.line, key)?.parse().ok()
     }
@@ -111,7 +115,8 @@ impl<'a> StatementMatch<'a> {
         Some(self.state().with_note(note))
     }
 
-    /// A parsed line that gives its node the captured `name`. A banner is printed before the process logs its ID.
+    /// A parsed line that gives its node the captured `name`, cut to 100 characters, as its display name. `is_banner`
+    /// says that the line is printed at startup, before the process logs its ID.
     pub(super) fn alias(&self, is_banner: bool) -> Option<ParsedLine> {
         let name = self.text("name")?.chars().take(100).collect();
         Some(ParsedLine { alias: Some(Alias { name, is_banner }), ..self.state() })
@@ -142,6 +147,7 @@ pub(super) fn role(name: &str) -> Option<RoleKind> {
 
 /// The last value of a structured logger's field: `key=value`, `[key="a value"]`, `key: value` or `"key":value`.
 pub(super) fn field<'a>(line: &'a str, key: &str) -> Option<&'a str> {
+    // The separator, and then a quoted value, an IPv6 address such as `[::1]:8300`, or a bare word.
     static VALUE: LazyRegex = LazyRegex::new(r#"^(?:"?=|": ?|: )(?:"([^"]+)"|(\[[\w:]+\]:\d+|[^\s",\]})]+))"#);
     let mut keys = line.rmatch_indices(key).filter(|(at, _)| line[..*at].ends_with([' ', '[', '"', ',', '(']));
     keys.find_map(|(at, _)| VALUE.first_group(&line[at + key.len()..]))

@@ -35,8 +35,10 @@ pub(in crate::trace) struct CheckSummary {
     pub is_intact: bool,
     /// Whether the trace also starts with the cluster, so that commits were checked.
     pub is_complete: bool,
-    /// Whether the extent of every request that may have been acknowledged is known.
+    /// Whether every append request that may have succeeded states its last index. Otherwise any commit index might be
+    /// justified.
     pub bounds_acknowledgements: bool,
+    /// The number of elections whose majority was checked.
     pub counted_elections: usize,
     pub hints: Vec<Hint>,
 }
@@ -66,7 +68,7 @@ struct Checker<'a> {
     received_terms: Vec<u32>,
     /// For each node and term, its last response to a request of that term.
     responses: BTreeMap<(ReplicaId, u32), usize>,
-    /// For each node. They are computed on demand.
+    /// An upper bound on each node's term. They are computed on demand.
     term_upper_bounds: Option<Vec<TermUpperBound>>,
     counted_elections: usize,
     /// Whether any heartbeat of the trace is accepted. It is computed on demand.
@@ -75,12 +77,13 @@ struct Checker<'a> {
     /// For each node, its latest term as leader and the entries that it has sent in it but not committed.
     uncommitted: Vec<(u32, SentEntries)>,
     committed: BTreeMap<u64, Committed>,
-    /// A node's repetitions of a violation within a term add nothing.
+    /// The rule, node and term of each reported violation, so that repetitions are left out.
     reported: BTreeSet<(&'static str, ReplicaId, u32)>,
     report: &'a mut dyn FnMut(Violation),
 }
 
-/// Reports every violation, in order. Without ids, only the requests of different leaders are compared.
+/// Reports every violation, in order. If the log has no RPC ids (`calls` is empty), responses cannot be paired with
+/// requests, so only the requests of different leaders are compared.
 pub(in crate::trace) fn check(
     nodes: usize,
     events: &[Event],
@@ -140,6 +143,8 @@ impl Checker<'_> {
         &self.observer.nodes[self.id().index()]
     }
 
+    /// Checks the current event. An RPC has four lines, or *stages*: the request is sent, the receiver's handler
+    /// starts, the handler ends with a response, and that response arrives.
     fn check_event(&mut self) {
         let Some((stage, message)) =
             stage(&self.events[self.position]).filter(|(_, message)| message.from != message.to)
@@ -233,7 +238,7 @@ impl Checker<'_> {
     }
 
     fn request_of(&self, response: Option<usize>) -> Option<usize> {
-        Some(self.calls.request(self.events, response?)?.0)
+        self.calls.request(self.events, response?).map(|(position, _)| position)
     }
 
     /// Records the node's vote, and checks that it has voted for no other candidate in the term.
@@ -245,7 +250,7 @@ impl Checker<'_> {
         }
     }
 
-    /// Reports that the node lacks an entry that it had.
+    /// Reports that the node lacks an entry that it had: its log now ends at the index `remaining` or before it.
     fn report_lost_entries(&mut self, term: u32, remaining: u64, detail: Detail, handler_start: Option<usize>) {
         let node = self.node();
         let (known, success, extended) = (node.log.last().index, node.last_success, node.log.extended_by);
@@ -256,9 +261,11 @@ impl Checker<'_> {
         };
         let last = match detail {
             Detail::Advertised { sent, .. } => sent,
+            // A rejection does not show the term of the last entry, so any term is allowed.
             _ => Entry { term: u32::MAX, index: remaining },
         };
         let truncation = node.possible_truncation(last).filter(|_| restart.is_none());
+        // If neither a restart nor a truncation explains the loss, the vote request probably has wrong fields.
         let is_misstated = matches!(detail, Detail::Advertised { .. }) && restart.or(truncation).is_none();
         let responses = [extended, success, truncation];
         let evidence = [&responses[..], &responses.map(|it| self.request_of(it)), &[restart, handler_start]].concat();
@@ -297,6 +304,8 @@ impl Checker<'_> {
             let evidence = [handler.min_term.event, self.restart_since(handler.min_term.event), Some(handler_start)];
             return self.report_violation(term, fault_kind, Detail::request(request), &evidence);
         }
+        // The request names the candidate's last entry, or the entry before the new ones. It can be compared with the
+        // log only if no concurrent handler or missing line may have changed the log.
         let Some(named_entry) = Entry::named_by(request)
             .filter(|_| node.is_only_log_writer(&handler) && self.position < self.observer.intact_count)
         else {
@@ -324,19 +333,17 @@ impl Checker<'_> {
                 let Some(actual_content) = node.log.lacks(named_entry) else { return };
                 let detail = Detail::mismatch(request, actual_content);
                 let evidence = [success, node.log.bounded_by, Some(handler_start)];
-                self.report_violation(
-                    term,
-                    FaultKind::TookWithoutMatch { index: named_entry.index },
-                    detail,
-                    &evidence,
-                );
+                let fault_kind = FaultKind::TookWithoutMatch { index: named_entry.index };
+                self.report_violation(term, fault_kind, detail, &evidence);
                 // This success does not show that the node has the entries.
                 let id = self.id();
                 self.observer.nodes[id.index()].mark_outcome_unknown(handler_start);
             }
             (Kind::Append, Some(false)) => {
                 let states_term = response.term == Some(term);
-                // Some implementations reject the first request of a term. Without a term, `min_term` stays low.
+                // Some implementations reject the first request of a term, so the node must have adopted the term
+                // before. If its responses state no term, `min_term` does not show that, but an earlier response in
+                // this term does.
                 let earlier =
                     self.responses.get(&(self.id(), term)).filter(|&&it| it < handler_start && !states_term).copied();
                 let has_adopted =
@@ -366,12 +373,8 @@ impl Checker<'_> {
             Conflict::At(index) => Stall::RejectedConflict { index },
             Conflict::None if request.entries == Some(0) && !self.accepts_heartbeats() => Stall::RejectedHeartbeats,
             Conflict::None => {
-                return self.report_lost_entries(
-                    term,
-                    previous.index - 1,
-                    Detail::Rejected(previous),
-                    Some(handler_start),
-                );
+                let remaining = previous.index - 1;
+                return self.report_lost_entries(term, remaining, Detail::Rejected(previous), Some(handler_start));
             }
         };
         self.add_hint(handler_start, stall);
@@ -397,7 +400,8 @@ impl Checker<'_> {
         *self.accepts_heartbeats.get_or_insert_with(|| accepts_heartbeats(self.events, self.calls))
     }
 
-    /// The message from which a node adopted a term, if it never campaigned in it.
+    /// If a node acts as leader of a term in which it never campaigned, it is probably a deposed leader that adopted
+    /// the term without stepping down. Returns that suspicion, and the event from which it learned the term.
     fn term_adoption(&self, node: ReplicaId, term: u32) -> Option<(Suspect, usize)> {
         let candidacy = self.candidacies.get(&(node, term)).filter(|candidacy| candidacy.campaign.is_none())?;
         Some((Suspect::DeposedLeader(node), candidacy.first_heard.filter(|_| self.observer.is_complete)?))
@@ -431,6 +435,7 @@ impl Checker<'_> {
             return;
         }
         let (deposed, adoption) = self.term_adoption(id, term).unzip();
+        // It may have counted votes from its earlier elections that arrived during this one.
         let earlier = self.candidacies.range((id, 0)..(id, term)).flat_map(|(_, candidacy)| &candidacy.grants);
         let late: Vec<_> = earlier.filter(|&&grant| campaign.or(adoption).is_some_and(|since| grant > since)).collect();
         let suspect = deposed.or((!late.is_empty()).then_some(Suspect::EarlierGrants));
@@ -452,8 +457,10 @@ impl Checker<'_> {
         if !is_too_high && !node.commits_earlier_term(request, index, self.observer.nodes.len()) {
             return;
         }
+        // `acknowledgements` includes responses whose lines may be missing, and `delivered` only the logged ones.
         let acknowledgements = if is_too_high { &node.acknowledgements } else { &node.delivered };
         let acknowledged = || acknowledgements.iter().filter(|_| node.led_term == term);
+        // The count starts at 1 for the leader itself.
         let have =
             acknowledged().filter(|(_, acknowledgement)| acknowledgement.index >= index).fold(1, |count, _| count + 1);
         let fault_kind = match self.majority() {
@@ -483,21 +490,15 @@ impl Checker<'_> {
         let named_entry = request.log_term.filter(|_| previous > 0).map(|term| (previous, term));
         let entries = || named_entry.into_iter().chain((previous + 1..).zip(request.terms.iter().copied()));
         let replaced = entries().find_map(|(index, sent)| {
-            let committed = self
-                .committed
-                .get(&index)
-                .filter(|committed| committed.term != sent && committed.leader_term < leader_term)?;
-            Some((index, sent, *committed))
+            let committed = *self.committed.get(&index)?;
+            (committed.term != sent && committed.leader_term < leader_term).then_some((index, sent, committed))
         });
         if let Some((index, sent, committed)) = replaced {
             let detail = Detail::Replaced { committed: committed.term, sent };
-            self.report_violation(
-                leader_term,
-                FaultKind::CommittedOther { index },
-                detail,
-                &committed.events.map(Some),
-            );
+            let evidence = committed.events.map(Some);
+            self.report_violation(leader_term, FaultKind::CommittedOther { index }, detail, &evidence);
         }
+        // Remember the entries that this leader sends, and move them to `committed` once its commit index covers them.
         let (term, uncommitted) = &mut self.uncommitted[request.from.index()];
         if leader_term > *term {
             (*term, *uncommitted) = (leader_term, BTreeMap::new());

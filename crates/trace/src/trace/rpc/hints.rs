@@ -15,6 +15,7 @@ const PASSIVE_TERMS_MIN: (u32, u64) = (5, 3 * SECOND_US);
 /// Consecutive rejections by one node.
 #[derive(Clone, Copy)]
 struct Streak {
+    /// The indexes of the events with the first and the last rejection.
     first: usize,
     last: usize,
     count: u32,
@@ -45,7 +46,7 @@ struct HintDetector {
 
 fn is_campaign(event: &Event) -> bool {
     matches!(event.now.role, Some(RoleKind::Candidate | RoleKind::Prospective)) && event.what == EventKind::State
-        || matches!(stage(event), Some((CallStage::Request, request)) if matches!(request.kind, Kind::Vote | Kind::PreVote))
+        || matches!(stage(event), Some((CallStage::Request, Message { kind: Kind::Vote | Kind::PreVote, .. })))
 }
 
 impl HintDetector {
@@ -80,11 +81,12 @@ pub(super) fn accepts_heartbeats(events: &[Event], calls: &Calls) -> bool {
     })
 }
 
-/// At most one hint of each kind per node. The events must have real times.
+/// Returns at most one hint of each kind per node. The log must have timestamps, since the hints depend on durations.
 pub(in crate::trace) fn hints(nodes: usize, events: &[Event], calls: &Calls) -> Vec<Hint> {
     let mut detectors = vec![HintDetector::default(); nodes];
     let counts_heartbeats = calls.is_empty() || accepts_heartbeats(events, calls);
-    // Without ids, a response belongs to the last request that its node has received from that peer.
+    // The last request for each pair of receiver (row) and sender (column). In a log without RPC ids, a response is
+    // assumed to answer that request.
     let mut received: Vec<Option<&Message>> = vec![None; nodes * nodes];
     for (position, event) in events.iter().enumerate() {
         let detector = &mut detectors[event.node.index()];
@@ -94,6 +96,7 @@ pub(in crate::trace) fn hints(nodes: usize, events: &[Event], calls: &Calls) -> 
         match stage(event) {
             Some((CallStage::HandlerStart, request)) => {
                 received[request.to.index() * nodes + request.from.index()] = Some(request);
+                // A node that hears from a leader has no reason to campaign.
                 if !matches!(request.kind, Kind::Vote | Kind::PreVote) {
                     detector.rejected_votes = None;
                 }
@@ -116,6 +119,7 @@ pub(in crate::trace) fn hints(nodes: usize, events: &[Event], calls: &Calls) -> 
         |streak: Streak, stall| Hint { node: events[streak.first].node, events: [streak.first, streak.last], stall };
     let refusals = detectors.iter().filter_map(|detector| detector.rejected_appends).filter_map(|streak| {
         let Streak { term, peer: leader, count, index, .. } = streak;
+        // Rejections explain a stall only if they continue into the last second of the log.
         let lasts = streak.reaches(events, REJECTIONS_MIN) && events[streak.last].at_us + SECOND_US >= end_us;
         lasts.then(|| hint(streak, Stall::Refusals { term, leader, count, previous_index: index }))
     });

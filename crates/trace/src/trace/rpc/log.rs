@@ -11,7 +11,7 @@ pub(super) struct AppendSlice<'a> {
 }
 
 impl<'a> AppendSlice<'a> {
-    /// `None` unless the message states all their terms.
+    /// Returns `None` unless the message states the previous entry and the terms of all new ones.
     pub(super) fn of(message: &'a Message) -> Option<Self> {
         let is_whole = message.entries? as usize == message.terms.len();
         is_whole.then_some(Self { previous: Entry::named_by(message)?, terms: &message.terms })
@@ -23,7 +23,8 @@ impl<'a> AppendSlice<'a> {
     }
 }
 
-/// Whether a log has an entry of another term at the index of a new one.
+/// Whether the new entries of a request conflict with the log, by having another term at the same index. A conflict is
+/// `Possible` where the log's entry is unknown.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Conflict {
     None,
@@ -31,6 +32,8 @@ pub(super) enum Conflict {
     At(u64),
 }
 
+/// What is certain about a node's log: the terms of one contiguous *known range* of entries, and upper bounds on the
+/// index and term of all others. Events are identified by their index in the trace.
 #[derive(Clone, Debug)]
 pub(super) struct KnownLog {
     /// The first entry of each term in the known range. Compaction is invisible, so the node may have discarded some.
@@ -132,6 +135,7 @@ impl KnownLog {
         if self.has(slice.last()) {
             return;
         }
+        // The known range must be contiguous, so it starts afresh if the slice does not connect to it.
         if !self.has(slice.previous) {
             self.forget_from(0);
             self.push(slice.previous);

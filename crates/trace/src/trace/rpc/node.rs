@@ -29,8 +29,10 @@ pub(super) struct Handler {
     pub min_term: TermLowerBound,
     pub allowed_commit: u64,
     pub last_entry: Entry,
+    /// The event that revealed `last_entry`.
     pub extended_by: Option<usize>,
-    /// The node's `log_writers` after the start, if no other handler could change the log then.
+    /// The node's count of started writers at that moment, or `None` if another writer was running. If the count is the
+    /// same at the handler's end, no writer has overlapped it.
     writers_if_alone: Option<u64>,
 }
 
@@ -48,8 +50,8 @@ fn committable(acknowledged: &BTreeMap<ReplicaId, Acknowledgement>, term: u32, n
     let followers = |index: u64| acknowledged.values().filter(|acknowledgement| acknowledgement.index >= index).count();
     // An entry that every node stores is committed whatever its term (§5.4.2).
     let may_commit = |acknowledgement: &&Acknowledgement| {
-        followers(acknowledgement.index)
-            >= if acknowledgement.term.is_none_or(|entry_term| entry_term == term) { nodes / 2 } else { nodes - 1 }
+        let may_be_own_term = acknowledgement.term.is_none_or(|entry_term| entry_term == term);
+        followers(acknowledgement.index) >= if may_be_own_term { nodes / 2 } else { nodes - 1 }
     };
     acknowledged.values().filter(may_commit).map(|acknowledgement| acknowledgement.index).max().unwrap_or(0)
 }
@@ -74,7 +76,8 @@ pub(super) struct ObservedNode {
     open_writers: u64,
     /// Its last successful response to an append request.
     pub last_success: Option<usize>,
-    /// The accepted request that ends furthest before the end of its log: its response, and its last entry.
+    /// Of the accepted appends that ended before the end of its log, the one that ended earliest: the event of the
+    /// response, and the request's last entry. See [`Self::possible_truncation`].
     shortest_append: Option<(usize, Entry)>,
     /// Its last restart, and its `durable_term` then.
     pub restart: Option<(usize, TermLowerBound)>,
@@ -90,6 +93,7 @@ pub(super) struct ObservedNode {
     pub inherited_commit: u64,
     /// Whether a request of unknown extent may have been acknowledged, which allows any commit index.
     pub has_unbounded_acknowledgement: bool,
+    /// Whether it has logged any event, so that its next start is a restart.
     pub has_run: bool,
     displayed: DisplayedState,
 }
@@ -137,8 +141,8 @@ impl ObservedNode {
         }
     }
 
-    /// Its response to an append that would explain why its log ends at or before `last`, if it wrongly deletes all
-    /// entries after those in a request.
+    /// A common bug is to delete all entries after those in an append request, even without a conflict. Returns the
+    /// node's response to a request at which that bug would have cut its log to `last` or less.
     pub(super) fn possible_truncation(&self, last: Entry) -> Option<usize> {
         let (event, end) = self.shortest_append?;
         (Some(event) > self.log.extended_by && end <= last).then_some(event)
@@ -188,6 +192,8 @@ impl ObservedNode {
             (Kind::Snapshot, Some(last), _) => self.log.receive_snapshot(last),
             (Kind::Append, _, Some(slice)) if term >= self.log_term => {
                 if !self.log.has(slice.last()) {
+                    // The request may have replaced everything after its previous entry. That entry itself is certain
+                    // to remain only if it matches.
                     self.log.forget_from(slice.previous.index + u64::from(self.log.has(slice.previous)));
                     self.log.allow(slice.last());
                 }
@@ -204,6 +210,7 @@ impl ObservedNode {
             self.record_possible_write(request);
             finished += 1;
         }
+        // Some writers are not in `handlers`, so their requests are unknown.
         if std::mem::take(&mut self.open_writers) > finished {
             self.record_unknown_log_change(self.leader_term);
         }
@@ -264,6 +271,8 @@ impl ObservedNode {
         self.record_leader_request(request);
     }
 
+    /// Raises the bounds on term and commit index for a leader's request. A field that is not printed may have any
+    /// value.
     fn record_leader_request(&mut self, request: &Message) {
         if writes_log(request) {
             let commit = if request.kind == Kind::Snapshot { request.index } else { request.commit };
@@ -288,9 +297,8 @@ impl ObservedNode {
         self.raise_min_term(response.term.unwrap_or(0), event);
         let (Some(handler), Some((_, request @ &Message { term: Some(term), .. }))) = (handler, request) else {
             if writes_log(response) {
-                self.record_unknown_log_change(
-                    self.leader_term.max(response.term.filter(|&term| term > 0).unwrap_or(u32::MAX)),
-                );
+                let highest_possible_term = response.term.filter(|&term| term > 0).unwrap_or(u32::MAX);
+                self.record_unknown_log_change(self.leader_term.max(highest_possible_term));
             }
             return;
         };
@@ -309,22 +317,22 @@ impl ObservedNode {
             let peer = if writes_log(request) { &mut self.displayed.leader } else { &mut self.displayed.voted };
             *peer = Some((term, request.from));
         }
+        // Neither a vote request nor a stale request that was not accepted changes the log.
         if !writes_log(request) || term < handler.min_term.term && response.ok != Some(true) {
             return;
         }
         match (request.kind, response.ok, AppendSlice::of(request)) {
             (Kind::Append, Some(true), Some(slice)) if term >= self.log_term => {
-                if self.log.has(slice.last())
-                    && slice.last() < self.log.last()
-                    && self.possible_truncation(slice.last()).is_none()
-                {
+                let ends_within_log = self.log.has(slice.last()) && slice.last() < self.log.last();
+                if ends_within_log && self.possible_truncation(slice.last()).is_none() {
                     self.shortest_append = Some((event, slice.last()));
                 }
                 self.log.accept(slice, event);
                 (self.log_term, self.last_success) = (term, Some(event));
             }
             (Kind::Append, Some(false), _) => {
-                // Some implementations delete a conflicting entry when they reject the request.
+                // Some implementations delete conflicting entries when they reject the request. The log is therefore
+                // forgotten from the request's previous entry on, or after that entry if it certainly matched.
                 let is_kept = is_only_writer && Entry::named_by(request).is_some_and(|previous| self.log.has(previous));
                 let has_conflict =
                     AppendSlice::of(request).is_none_or(|slice| self.log.conflict(slice) != Conflict::None);
@@ -337,6 +345,7 @@ impl ObservedNode {
         }
     }
 
+    /// Counts a vote or an acknowledgement that the node receives. A response without a result may be a success.
     pub(super) fn receive_response(&mut self, response: &Message, request: &Message, event: usize, nodes: usize) {
         let Some(term) = request.term.filter(|_| response.ok != Some(false)) else { return };
         if request.kind == Kind::Vote {
@@ -388,8 +397,11 @@ impl ObservedNode {
         }
     }
 
-    /// Whether a request commits up to an entry of an earlier term, which no delivered response allows. A response
-    /// whose line is missing cannot explain that, since it would have moved the index to an entry of the leader's term.
+    /// Whether this leader has committed an entry of an earlier term by counting replicas (§5.4.2). `index` is the
+    /// request's commit index.
+    ///
+    /// Only logged responses count for the majority. A missing one cannot justify the commit, since it would have moved
+    /// the index on to an entry of the leader's own term. The exception is an entry that every follower may have.
     pub(super) fn commits_earlier_term(&self, request: &Message, index: u64, nodes: usize) -> bool {
         let (term, assumed) = (self.led_term, &self.acknowledgements);
         // Some leaders send no higher commit index than the follower can use.

@@ -10,7 +10,7 @@ use crate::trace::calls::{CallStage, Calls, stage};
 use crate::trace::inferred_node::InferredNode;
 use crate::trace::line::{Event, EventKind, Kind, Message, Note};
 
-/// Far longer than the lab's network delays a request.
+/// How long a request may be in flight. The simulated network of the MIT Raft lab delays it far less.
 const IN_FLIGHT_US: u64 = 500_000;
 
 /// The state of all nodes, as far as the messages so far prove it.
@@ -22,7 +22,8 @@ pub(in crate::trace) struct Observer {
     visible_from: Vec<usize>,
     /// The number of events before the first sign of a missing line. After it, nothing is inferred from absence.
     pub(super) intact_count: usize,
-    /// The last request, if the ids count lines. Nothing shows whether lines are missing after it.
+    /// The event of the last request, if the RPC ids are [line numbers](crate::trace::numbering). Such ids reveal any
+    /// missing line before that request, but none after it.
     last_numbered_request: Option<usize>,
     /// Whether the trace has all messages so far of a cluster with fixed members, from its first start.
     pub(super) is_complete: bool,
@@ -30,16 +31,16 @@ pub(in crate::trace) struct Observer {
 
 /// Whether the nodes start, and the first message is the vote request of a cluster's first election.
 fn starts_at_beginning(events: &[Event]) -> bool {
-    let first = events.iter().position(|event| stage(event).is_some());
-    let Some((before, message)) = first.and_then(|first| Some((&events[..first], stage(&events[first])?.1))) else {
-        return false;
-    };
+    let mut messages = events.iter().enumerate().filter_map(|(position, event)| Some((position, stage(event)?)));
+    let Some((first, (_, message))) = messages.next() else { return false };
+    // The candidate's log is empty. Its term is 1, or 2 in a program whose nodes start in term 1.
     let is_first_election = matches!(message.kind, Kind::Vote | Kind::PreVote)
         && message.index == Some(0)
         && message.term.is_some_and(|term| term <= 2);
-    is_first_election && before.iter().any(|event| event.what == EventKind::Start)
+    is_first_election && events[..first].iter().any(|event| event.what == EventKind::Start)
 }
 
+/// The number of events before the first missing line, message without an RPC id, or request without a term.
 fn intact_count(events: &[Event], calls: &Calls) -> usize {
     let is_damaged = |(position, event): (usize, &Event)| {
         calls.missing_from().is_some_and(|line| event.line >= line)
@@ -50,6 +51,8 @@ fn intact_count(events: &[Event], calls: &Calls) -> usize {
 }
 
 impl Observer {
+    /// Scans the whole trace to find out how complete it is. A complete RPC has four lines, one for each [`CallStage`]:
+    /// the request, the start and the end of its handler, and the arrival of the response.
     pub(in crate::trace) fn new(nodes: usize, events: &[Event], calls: &Calls) -> Self {
         let (mut lines_by_stage, mut authors) = ([0_usize; 4], ReplicaSet::default());
         let (intact_count, lacks_start) = (intact_count(events, calls), calls.numbering().lacks_start);
@@ -58,11 +61,13 @@ impl Observer {
         let mut visible_from = vec![events.iter().position(is_request).filter(|_| lacks_start).unwrap_or(0); nodes];
         for (position, event) in events[..intact_count].iter().enumerate() {
             authors.insert(event.node);
+            // A line that lists the voters suggests that the membership can change.
             has_all_lines &= event.what != EventKind::Note(Note::Gap) && event.now.voters.is_none();
             let Some((own_stage, _)) = stage(event) else { continue };
-            let previous = calls.previous(position).and_then(|previous| stage(&events[previous])).map(|it| it.0);
+            let (previous, _) = calls.previous(position).and_then(|previous| stage(&events[previous])).unzip();
             lines_by_stage[own_stage as usize] += 1;
-            // The request of a killed instance is handled although its line was dropped.
+            // A line must follow the preceding stage of its call. The start of a handler is exempt, because the request
+            // of a killed node is handled although its line was dropped.
             let is_linked = own_stage <= CallStage::HandlerStart
                 || previous.is_some_and(|stage| stage as u8 + 1 == own_stage as u8);
             has_all_lines &= is_linked;
@@ -71,6 +76,7 @@ impl Observer {
             }
             skips_handlers |= own_stage == CallStage::Response && previous == Some(CallStage::Request);
         }
+        // If the log does not show all handlers, no node's log is ever known.
         if skips_handlers || lines_by_stage[CallStage::HandlerStart as usize] == 0 {
             visible_from.fill(usize::MAX);
         }
@@ -111,7 +117,9 @@ impl Observer {
         }
     }
 
-    /// The request of a call that ends at this line, if it may have succeeded in lines that are missing.
+    /// If this is the last line of an unfinished call, the call may still have succeeded in lines that are missing.
+    /// Returns its request then. That is ruled out if the ids would reveal missing lines, if the request was sent on a
+    /// disabled link, or if it was rejected.
     pub(super) fn unfinished_request<'a>(
         &self,
         events: &'a [Event],
@@ -129,6 +137,7 @@ impl Observer {
         }
     }
 
+    /// Passes an event to its node, and accounts for the unseen rest of an unfinished call.
     fn read(&mut self, events: &[Event], calls: &Calls, position: usize) {
         let (event, nodes) = (&events[position], self.nodes.len());
         let node = &mut self.nodes[event.node.index()];

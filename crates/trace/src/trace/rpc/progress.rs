@@ -9,13 +9,17 @@ use crate::trace::calls::{CallStage, Calls, stage};
 use crate::trace::line::{Event, EventKind, Kind, Message};
 use crate::trace::violation::{Hint, Stall};
 
-/// Twice the usual interval between heartbeats.
+/// A leader is silent if it sends a follower nothing for this long: twice the usual interval between heartbeats.
 const SILENCE_US: u64 = 200_000;
+/// How many leaders must be deposed after such a silence before it gives a hint.
 const SILENT_LEADERS_MIN: u32 = 3;
+/// How long a leader may take to commit an entry that a majority has acknowledged.
 const COMMIT_DELAY_US: u64 = 1_000_000;
+/// A handler that has not returned after this time counts as blocked.
 const BLOCKED_US: u64 = 2_000_000;
-/// The shortest series of elections without a leader, as terms and a duration, if they were won and if not.
+/// A hint needs this many terms, over this many microseconds, in which a candidate won but never acted as leader.
 const WON_MIN: (u32, u64) = (3, 1_000_000);
+/// The same for terms in which a majority responded to a candidate, whether or not it granted its votes.
 const ANSWERED_MIN: (u32, u64) = (5, 2_000_000);
 
 #[derive(Clone, Copy, Default)]
@@ -37,6 +41,7 @@ struct Leader {
     committable: Option<(u64, usize)>,
 }
 
+/// A node's latest candidacy, with the voters that have responded and those that have granted their vote.
 #[derive(Clone, Copy, Default)]
 struct Election {
     term: u32,
@@ -44,7 +49,8 @@ struct Election {
     granted: ReplicaSet,
 }
 
-/// Elections since the last append: the responses that completed the first and the last majority, and their number.
+/// Successive elections since a leader last sent a request. `terms` counts them, and `events` has the responses that
+/// completed a majority in the first and in the last one.
 #[derive(Clone, Copy)]
 struct ElectionSeries {
     events: [usize; 2],
@@ -100,6 +106,7 @@ impl ProgressMonitor<'_> {
             }
             (CallStage::Request, _) => self.record_leader_request(message, position),
             (CallStage::HandlerStart, kind) => {
+                // The call has no later line, so this handler never returns.
                 if !self.calls.is_continued(position) {
                     self.blocked[event.node.index()].get_or_insert((position, kind));
                 }
@@ -115,6 +122,7 @@ impl ProgressMonitor<'_> {
     }
 
     fn record_leader_request(&mut self, request: &Message, position: usize) {
+        // A leader's request ends a series of elections, unless an old leader sends it on a disabled link.
         let (node, term) = (request.from, request.term.unwrap_or(0));
         if term > self.highest_leader_term {
             let followers = vec![Follower::default(); self.elections.len()];
@@ -148,12 +156,14 @@ impl ProgressMonitor<'_> {
         if let Some((sent, is_answered)) = &mut follower.request {
             *is_answered |= first_line == Some(*sent);
         }
+        // Only an entry of the leader's own term can be committed by counting replicas (§5.4.2).
         let is_new = response.ok == Some(true) && request.terms.last() == Some(&leader.term);
         let Some(previous) = request.index.filter(|_| is_new) else { return };
         follower.acknowledged = follower.acknowledged.max(previous + request.terms.len() as u64);
         if leader.committable.is_none() {
             let mut indexes: Vec<u64> = leader.followers.iter().map(|it| it.acknowledged).collect();
             indexes.sort();
+            // With the leader, n / 2 followers are a majority: of five nodes, take the second highest index.
             let index = indexes[indexes.len() - (indexes.len() / 2).max(1)];
             leader.committable = (index > leader.commit).then_some((index, position));
         }
@@ -164,6 +174,7 @@ impl ProgressMonitor<'_> {
     fn check_silent_leader(&mut self, request: &Message, position: usize) {
         let is_deposed = |leader: &&Leader| leader.node == request.to && Some(leader.term) < request.term;
         let Some(leader) = self.leader.as_ref().filter(is_deposed) else { return };
+        // If the leader has sent this follower nothing, the silence began with its election, and no response is due.
         let (since, is_answered) = leader.followers[request.from.index()].request.unwrap_or((leader.elected, true));
         let campaign = self.calls.previous(position).unwrap_or(position);
         if is_answered && elapsed_us(self.events, [since, campaign]) >= SILENCE_US {
@@ -224,8 +235,6 @@ pub(in crate::trace) fn progress_hints(nodes: usize, events: &[Event], calls: &C
     });
     let lost = monitor.no_leader_hint(monitor.answered, false).filter(|_| !is_explained);
     let silence = monitor.silence.filter(|_| monitor.silent_leaders >= SILENT_LEADERS_MIN);
-    [blocked, silence, monitor.late_commit, monitor.no_leader_hint(monitor.won, true).or(lost)]
-        .into_iter()
-        .flatten()
-        .collect()
+    let no_leader = monitor.no_leader_hint(monitor.won, true).or(lost);
+    [blocked, silence, monitor.late_commit, no_leader].into_iter().flatten().collect()
 }

@@ -20,7 +20,7 @@ struct Voter {
     /// The highest term that it has seen, and the highest in which it may have led or followed a leader.
     term: u32,
     leader_term: u32,
-    /// The terms in which it has campaigned or voted, since the last election.
+    /// The terms in which it has campaigned or may have voted, since a leader was last elected.
     voted_terms: BTreeSet<u32>,
     /// By term, its rejections of up-to-date candidates since the last election.
     rejections: BTreeMap<u32, Rejection>,
@@ -37,6 +37,8 @@ struct Rejection {
 }
 
 impl Voter {
+    /// Describes its last rejection, if it has rejected up-to-date candidates in enough terms without voting for
+    /// anyone.
     fn hint(&self, node: ReplicaId) -> Option<Hint> {
         let withheld: Vec<_> = self.rejections.iter().filter(|(term, _)| !self.voted_terms.contains(term)).collect();
         let (&term, &Rejection { events, candidate, offered, own }) = *withheld.last()?;
@@ -50,6 +52,7 @@ pub(in crate::trace) fn strict_voters(nodes: usize, events: &[Event], calls: &Ca
     let (mut voters, mut leader_term) = (vec![Voter::default(); nodes], 0);
     for (position, event) in events.iter().enumerate() {
         let voter = &mut voters[event.node.index()];
+        // A restart may lose entries that were not persisted.
         voter.advertised.take_if(|_| event.what == EventKind::Start);
         let Some((stage, message)) = stage(event).filter(|(_, message)| message.kind != Kind::PreVote) else {
             continue;
@@ -59,6 +62,7 @@ pub(in crate::trace) fn strict_voters(nodes: usize, events: &[Event], calls: &Ca
         match (stage, message.kind) {
             (CallStage::Request, Kind::Vote) => {
                 voter.voted_terms.insert(term);
+                // A delayed request is outdated if the node has since had a leader in that term or a later one.
                 voter.advertised = Entry::named_by(message).filter(|_| term > voter.leader_term).zip(Some(position));
             }
             (CallStage::HandlerEnd, Kind::Vote) => {
@@ -76,8 +80,10 @@ pub(in crate::trace) fn strict_voters(nodes: usize, events: &[Event], calls: &Ca
             }
             (_, Kind::Vote) | (CallStage::Response | CallStage::HandlerStart, _) => {}
             (CallStage::HandlerEnd, _) if message.ok == Some(false) => {}
+            // The node leads, or has accepted a leader's request, so its log may have changed.
             (CallStage::Request | CallStage::HandlerEnd, _) => {
                 (voter.advertised, voter.leader_term) = (None, voter.term);
+                // A new leader was elected, so the earlier rejections did no lasting harm.
                 if stage == CallStage::Request && term > leader_term {
                     leader_term = term;
                     for voter in &mut voters {

@@ -9,9 +9,11 @@ use std::collections::BTreeMap;
 
 #[derive(Clone, Default)]
 pub(super) struct TermUpperBound {
-    /// By term, the start of the last handler that accepted a request.
+    /// For each term, the index of the event at which the node began to handle the last request of that term that it
+    /// accepted.
     accepted: BTreeMap<u32, usize>,
-    /// The highest term of its own requests and of their responses. A response without a term may have had any.
+    /// The highest term of its own requests and of their responses. A response without a term counts as the highest
+    /// term of the whole trace.
     highest_call_term: u32,
     /// A node that crashes may have persisted a term that no message shows.
     has_crashed: bool,
@@ -20,11 +22,12 @@ pub(super) struct TermUpperBound {
 impl TermUpperBound {
     pub(super) fn for_each_node(nodes: usize, events: &[Event], calls: &Calls) -> Vec<Self> {
         let (mut bounds, mut has_run) = (vec![Self::default(); nodes], vec![false; nodes]);
-        let highest = events.iter().filter_map(|event| stage(event)?.1.term).max().unwrap_or(0);
+        let highest = events.iter().filter_map(stage).filter_map(|(_, message)| message.term).max().unwrap_or(0);
         for (position, event) in events.iter().enumerate() {
             let bound = &mut bounds[event.node.index()];
-            let is_restart =
-                std::mem::replace(&mut has_run[event.node.index()], true) && event.what == EventKind::Start;
+            let is_restart = has_run[event.node.index()] && event.what == EventKind::Start;
+            has_run[event.node.index()] = true;
+            // The test stops all nodes when it ends, which does not count as a crash.
             bound.has_crashed |= is_restart || event.what == EventKind::Stop && !calls.is_teardown(events, position);
             match stage(event) {
                 Some((CallStage::Request, request)) => {
@@ -45,8 +48,10 @@ impl TermUpperBound {
         bounds
     }
 
-    /// Whether the node's term was at most `term` at an event. `received_term` is the highest term that it had received
-    /// by then, if the trace has all messages.
+    /// Whether the node's term was at most `term` at an event. There are two proofs: it later accepted a request of
+    /// that term, or it had no way to reach a higher one.
+    ///
+    /// `received_term` is the highest term that it had received by then, if the trace has all messages.
     pub(super) fn is_at_most(&self, term: u32, event: usize, received_term: Option<u32>) -> bool {
         self.accepted.get(&term).is_some_and(|&start| start > event)
             || received_term.is_some_and(|received_term| received_term.max(self.highest_call_term) <= term)

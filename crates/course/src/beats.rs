@@ -14,6 +14,7 @@ use raftwerk::raft::checks::RuleName;
 impl Script {
     /// A beat at the last event, which must have made this change.
     pub fn beat_at_change(&mut self, expected: Change) -> Result<Beat, String> {
+        // `false` says that the event is not treated as a commit. Beats at commits use `decision_after`.
         let found = change(self.session.last_step(), false);
         claim(found == Some(expected), &format!("expected {expected:?}, but the event made {found:?}"))?;
         Ok(Beat { position: self.bookmark_position(), ..Beat::default() })
@@ -59,6 +60,8 @@ impl Script {
     }
 }
 
+/// A beat at the first matching decision. Each decision comes with its position in the run. `node` and the beat count
+/// nodes from 1, while a decision counts them from 0.
 fn find_decision(
     decisions: impl IntoIterator<Item = (u64, Decision)>,
     node: u8,

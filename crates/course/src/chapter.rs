@@ -32,9 +32,9 @@ impl Chapter {
         Self::default()
     }
 
-    /// Multiple choice, with a condition for each choice: the correct one is that whose condition holds at the answer.
-    /// The text may have one more choice, which is correct if no condition holds, so one condition makes a yes-or-no
-    /// question. A second extra choice is always wrong.
+    /// Multiple choice. The conditions correspond in order to the `choices` in the text, and the correct choice is the
+    /// one whose condition holds at the answer. If none holds, the first choice without a condition is correct. So
+    /// `choices(&[leads(1)])` with "yes" and "no" asks whether node 1 will lead.
     pub fn choices(conditions: &[Condition]) -> Self {
         Self::asking(Question::Choices(conditions.to_vec()))
     }
@@ -69,14 +69,15 @@ impl Chapter {
         self
     }
 
-    /// Marks nodes in a chapter without beats.
+    /// Highlights these nodes, in a chapter that has no beats to do so.
     pub fn marking(mut self, nodes: &[u8]) -> Self {
         self.shared.looks_at = nodes.to_vec();
         self
     }
 
-    /// Names what the text needs on screen, separated by spaces, such as `"log partition"`. `<votes` is needed only
-    /// before the answer, and `>votes` only after it. `docs/maintaining/lessons.md` lists the names.
+    /// Names what the page must show for the text to make sense, separated by spaces. For example, `"entry-3 <votes"`
+    /// asks for the log entries at index 3, and for the votes only before the answer. `>votes` would ask for them only
+    /// after it. `docs/maintaining/lessons.md` lists the names.
     pub fn on_screen(self, on_screen: &'static str) -> Self {
         Self { on_screen, ..self }
     }

@@ -38,7 +38,7 @@ struct LessonEntry {
     /// The ungraded challenges, by the number of the chapter that they follow.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     exercises: BTreeMap<usize, Challenge>,
-    /// For each chapter in which the student selects a majority, which one that is.
+    /// For each chapter in which the student selects a majority: whether that majority stores an entry, or votes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     groups: Vec<Group>,
     /// What each chapter, and then the challenge, needs on screen. This is compiled into the page, so it is written to
@@ -151,6 +151,7 @@ fn lesson_entry(name: String, plan: &LessonPlan, next: String, text: &LessonText
     let beats =
         |(_, played): &(u64, PlayedLesson)| played.chapters.iter().map(|chapter| chapter.beats.clone()).collect();
     Ok(LessonEntry {
+        // In the file format, `path` is the topic, and `still` is the link of the run that the thumbnail shows.
         lesson: Lesson {
             name,
             path: plan.topic as usize,
@@ -182,6 +183,7 @@ fn all_or_errors<T>(results: impl Iterator<Item = Result<T, String>>) -> Result<
 
 fn entries(english: &BTreeMap<String, LessonText>) -> Result<Vec<LessonEntry>, String> {
     let lessons = lessons::ALL.iter().enumerate().map(|(index, (folder, plan))| {
+        // A lesson with a successor has been replaced by it. It leads to that successor, and other lessons skip it.
         let next_listed = lessons::ALL[index + 1..].iter().find(|(_, plan)| plan.successor.is_none());
         let next = plan.successor.or(next_listed.map(|&(folder, _)| folder)).map(lesson_id).unwrap_or_default();
         let name = lesson_id(folder);

@@ -47,11 +47,11 @@ pub enum Role {
 #[serde(default, deny_unknown_fields)]
 pub struct Row {
     pub role: Role,
-    /// Whether "follower" is only the default. A stored row without this field has a chosen role.
+    /// Whether the user has left the role open; see [`Self::chosen_role`]. It is false if a stored row lacks the field.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     any_role: bool,
     cells: BTreeMap<Column, String>,
-    /// The delay of the link to each node, by its row.
+    /// The network delay from this node to each other node, as typed. The key is the other node's row.
     pub delays: BTreeMap<usize, String>,
 }
 
@@ -99,7 +99,7 @@ impl Row {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Table {
-    /// The link of a run that has the protocol, its settings and the seed.
+    /// The protocol, its settings and the seed, encoded as the URL fragment of an otherwise empty run.
     settings: String,
     pub rows: Vec<Row>,
     /// Whether it was taken from a run in which the membership changed or a disk was lost.
@@ -148,7 +148,7 @@ impl Table {
         Run::from_link(&self.settings).ok().flatten().unwrap_or_else(Run::newcomer)
     }
 
-    /// The delay of a link. An empty cell takes the value of the opposite direction.
+    /// The network delay between the nodes in two rows. An empty cell takes the value of the opposite direction.
     #[must_use]
     pub fn delay(&self, from: usize, to: usize) -> Option<&str> {
         let cell =

@@ -67,6 +67,7 @@ pub fn production_raft(change: impl FnOnce(&mut ClassicSettings)) -> Run {
     })
 }
 
+/// Like [`production_raft`], with election timeouts between `election_ms` and twice that.
 pub fn with_election_and_heartbeat_ms(election_ms: u32, heartbeat_ms: u32) -> Run {
     production_raft(|raft| {
         (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (election_ms, 2 * election_ms, heartbeat_ms);

@@ -48,10 +48,12 @@ impl Renumbering {
 
     fn map_cluster(&self, mut run: Run) -> Run {
         let ProtocolSettings::Classic(raft) = &mut run.protocol else { panic!("expected a Raft cluster") };
+        // Newcomers are not voters yet, so their logs stay empty. Their ids count from 0, and roles from 1.
         raft.newcomers = raft.newcomers.iter().map(|node| id(self.map_node(node.0 + 1))).collect();
         if self.prefix_length > 0 || !run.starts.is_empty() {
             let mut starts = vec![Start::default(); self.roles.len()];
-            for (index, &node) in self.roles.iter().enumerate().filter(|&(_, &it)| !raft.newcomers.contains(id(it))) {
+            let voters = self.roles.iter().enumerate().filter(|&(_, &node)| !raft.newcomers.contains(id(node)));
+            for (index, &node) in voters {
                 let original = run.starts.get(index).cloned().unwrap_or_default();
                 let log = [vec![1; self.prefix_length.into()], original.log].concat();
                 let committed = original.high_watermark.unwrap_or(0) + u64::from(self.prefix_length);

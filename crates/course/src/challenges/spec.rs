@@ -92,7 +92,7 @@ pub fn not(check: Check) -> Check {
     Check::Not(Box::new(check))
 }
 
-/// Gives each step its time, from `at_ms` onward and `leaderless_ms` apart. Also returns the time after the last step.
+/// Gives each step its time, from `at_ms` onward and `gap_ms` apart. Also returns the time after the last step.
 fn assign_times(steps: &[Step], mut at_ms: u64, gap_ms: u64) -> (Vec<(u64, Step)>, u64) {
     let mut timed_steps = Vec::new();
     for &step in steps {
@@ -110,6 +110,7 @@ impl ChallengeSpec {
     /// Keeps the first `count` fair seeds from `first` onward.
     pub fn build_with_seeds(self, first: u64, count: usize) -> Result<Challenge, String> {
         let (setup, end_ms) = assign_times(self.setup, 0, 0);
+        // The student takes over just after the last step of the setup.
         let start_ms = end_ms + 10;
         let (scheduled_steps, _) = assign_times(self.scheduled_steps, start_ms, 0);
         let (solution_steps, _) = assign_times(self.solution, start_ms, self.play_after_action_ms);
@@ -118,6 +119,7 @@ impl ChallengeSpec {
         steps.extend(solution_steps.into_iter().map(|step| (step, true)));
         steps.sort_by_key(|&((at_ms, _), _)| at_ms);
 
+        // A plan is a command with its time. `solution` has the indexes of the plans that belong to the solution.
         let (mut plans, mut solution) = (Vec::new(), Vec::new());
         for ((at_ms, step), is_solution) in steps {
             // Some steps name a message, so they need the run up to their time.
@@ -129,12 +131,9 @@ impl ChallengeSpec {
                 plans.push(Plan { at_us: at_ms * 1_000, command: action });
             }
         }
+        let to_link = |cluster: &Run| uncompressed_link(&with_plans(cluster, &plans).to_link());
         let mut challenge = Challenge {
-            runs: self
-                .clusters
-                .iter()
-                .map(|cluster| uncompressed_link(&with_plans(cluster, &plans).to_link()))
-                .collect(),
+            runs: self.clusters.iter().map(to_link).collect(),
             seeds: Vec::new(),
             start_ms,
             limit_ms: self.time_limit_ms,
@@ -152,6 +151,7 @@ impl ChallengeSpec {
         let verdict = |seed| check_fairness(&challenge, &self.true_at_start, seed);
         let seeds: Vec<u64> = (first..first + SEEDS_TRIED).filter(|&seed| verdict(seed).is_ok()).take(count).collect();
         if seeds.len() < count {
+            // Two examples keep the message short.
             let errors: Vec<_> = (first..first + SEEDS_TRIED).filter_map(|seed| verdict(seed).err()).take(2).collect();
             return Err(format!("{} seeds pass; {}", seeds.len(), errors.join("; ")));
         }
@@ -167,11 +167,9 @@ fn with_plans(cluster: &Run, plans: &[Plan<raftwerk::sim::Action>]) -> Run {
 }
 
 fn describe(attempt: &str, outcome: Outcome, session: &Session) -> String {
-    let nodes: Vec<_> = session.sim().ids().map(|id| session.sim().status(id)).collect();
-    let nodes: Vec<_> = nodes
-        .iter()
-        .map(|status| status.map(|status| (status.role, status.epoch, status.end_offset, status.committed)))
-        .collect();
+    let sim = session.sim();
+    let summarize = |id| sim.status(id).map(|status| (status.role, status.epoch, status.end_offset, status.committed));
+    let nodes: Vec<_> = sim.ids().map(summarize).collect();
     format!("{attempt} ends with {outcome:?} at {} ms: {nodes:?}", session.playhead_us() / 1_000)
 }
 

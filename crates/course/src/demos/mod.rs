@@ -33,6 +33,7 @@ fn demo_file(name: &str, demos: Vec<(&str, ProtocolSettings, u8, &str)>) -> (Str
         let link = Play::demo_link(servers, protocol, events);
         let mut session =
             Session::from_run(Run::from_link(&link).expect("a good link").expect("a link")).expect("it opens");
+        // Replay the link until its last recorded action has run.
         while session.actions().iter().any(|action| action.step >= session.position()) {
             assert!(session.step(), "the script goes on");
         }

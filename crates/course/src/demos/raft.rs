@@ -1,8 +1,9 @@
 //! For each rule of Raft that can be disabled, a sequence of events that goes wrong without it.
 //!
 //! The events are in the [short notation](crate::play): `T1 1>3 K3 U3 P1 *` times out node 1, delivers its message to
-//! node 3, crashes and restarts node 3, writes at node 1, and delivers everything. `tests/engine/classic/switches.rs`
-//! plays each sequence with and without its rule.
+//! node 3, crashes and restarts node 3, writes at node 1, and delivers everything. `*23` delivers only between nodes 2
+//! and 3, and `x` drops what is in flight. `tests/engine/classic/switches.rs` plays each sequence with and
+//! without its rule.
 
 use crate::play::default_settings;
 use raftwerk::raft::classic::{Backtracking, ClassicSettings, Reads, Rule, WhenRefused};
@@ -14,11 +15,13 @@ pub struct Cluster {
     pub servers: u8,
     /// How many of them belong to the cluster at first.
     members: u8,
+    /// Adjusts the default settings.
     change: fn(&mut ClassicSettings),
 }
 
 pub const THREE_NODES: Cluster = Cluster { servers: 3, members: 3, change: |_| () };
 
+/// A cluster of `servers` running nodes, of which the first `members` are voters. The others can be added later.
 pub const fn members(members: u8, servers: u8) -> Cluster {
     Cluster { servers, members, change: |_| () }
 }

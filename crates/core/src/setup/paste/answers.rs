@@ -65,12 +65,14 @@ impl Meaning {
 pub enum Scope {
     /// Those in the same column, after the same key, or at the same place in a tuple.
     Similar,
-    /// Of the similar parts of each node, the one at the same position.
+    /// One similar part of each node, at the same distance from the start: for example, the first number of each log.
     FromStart,
+    /// Likewise from the end: for example, the last number of each log.
     FromEnd,
     /// Every second one of the similar parts of each node.
     Alternate,
     Line,
+    /// No other part.
     Single,
     /// All numbers outside names and headings.
     Numbers,
@@ -85,6 +87,7 @@ impl Scope {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Choice {
+    /// The text is not a table.
     NoHeadings,
     RowsAreNodes,
     ColumnsAreNodes,
@@ -98,7 +101,7 @@ pub enum Choice {
     /// A line without a name continues the node above it.
     UnnamedContinue,
     UnnamedAreNodes,
-    /// Repeated names describe several states, of which this one is used. They count from 1.
+    /// Names repeat because the text shows the cluster at several times. `State(1)` uses the first of those states.
     State(usize),
     /// A line that repeats a name continues that node.
     RepeatsContinue,
@@ -140,6 +143,7 @@ impl Questions<'_> {
         chosen
     }
 
+    /// Asks whether values belong to the headings above them, rather than filling the columns from the left.
     pub fn ask_if_aligned(&mut self) -> bool {
         self.ask(&[Choice::Aligned, Choice::Packed], Choice::Aligned) == Choice::Aligned
     }

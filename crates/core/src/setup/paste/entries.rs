@@ -11,7 +11,7 @@ use crate::setup::table::Column;
 /// How the text writes its entries. It is detected from the whole text, because a log with one entry is ambiguous.
 #[derive(Clone, Copy, Default)]
 pub struct Notation {
-    /// The bracket around each entry.
+    /// The bracket that opens each entry, such as `(` in `(1,1) (2,1)`.
     tuple_bracket: Option<Kind>,
     /// Whether commas join the numbers of an entry, as in `1,1 2,1`, instead of separating entries.
     has_comma_pairs: bool,
@@ -27,6 +27,7 @@ fn is_unmarked_value(token: &Token<'_>) -> bool {
 impl Notation {
     pub fn detect(tokens: Tokens<'_>) -> Self {
         let mut notation = Self::default();
+        // Whether the three tokens from `at` are two numbers joined by the symbol, as in `1,2`.
         let is_pair = |at: usize, symbol| {
             number_at(tokens, at)
                 && symbol_at(tokens, at + 1, symbol)
@@ -37,6 +38,8 @@ impl Notation {
         for (at, token) in tokens.iter().enumerate() {
             notation.has_comma_pairs |= is_pair(at, ",") && is_pair(at + 3, ",") && !symbol_at(tokens, at + 6, ",");
             notation.has_tab_cells |= is_pair(at, "\t");
+            // The rest of the loop concerns only an opening bracket that contains numbers, and no bracket of its own
+            // kind.
             let (end, inner) = (end_of(tokens, at), &tokens[at + 1..end_of(tokens, at)]);
             let numbers = inner.iter().filter(|it| it.is_number()).count();
             if numbers == 0 || inner.iter().any(|it| it.kind == token.kind) {
@@ -44,6 +47,7 @@ impl Notation {
             }
             let is_gap =
                 |it: &&Token<'_>| it.is_separator() && (it.depth > 0 || !it.is_symbol("\n")) || it.is(Word::Log);
+            // The start of the next item, after a short gap such as `, ` or `, Entry`.
             let next = end + tokens[end..].iter().take(3).take_while(is_gap).count();
             // `[1, 1, 2]` is a whole log. A bracket encloses an entry if it repeats or is nested, as in `[(1, 1)]`.
             if numbers != 2 && token.is_symbol("[") && inner.iter().all(|it| it.word().is_none() && it.span == 1) {
@@ -55,6 +59,7 @@ impl Notation {
                 notation.tuple_bracket = notation.tuple_bracket.or(Some(token.kind));
             }
         }
+        // A bracket that encloses a whole log anywhere in the text does not also enclose single entries.
         notation.tuple_bracket.take_if(|kind| list_brackets.contains(kind));
         notation
     }
@@ -70,10 +75,12 @@ impl Notation {
             let (previous, token) = (&tokens[at - 1], &tokens[at]);
             let starts_next_bracket =
                 previous.text.ends_with([')', ']', '}', '>']) && token.text.starts_with(['(', '[', '{', '<']);
+            // An operator holds a phrase together despite spaces, as in `x ← 5` or `2: 1`. So does the key in `term 2`.
             let is_linked = token.is_symbol("←=@:×")
                 || previous.is_symbol("←=@×")
                 || previous.is_symbol(":") && at > 1 && (is_unmarked_value(&tokens[at - 2]) || !token.is_unmarked())
                 || previous.is(Word::Term) && !token.is_unmarked();
+            // In `term 2:1 1`, the log after the colon is not part of the variable before it.
             let follows_key = previous.is_symbol(":=") && at > 1 && tokens[at - 2].meaning().is_variable();
             !is_break(at)
                 && !is_break(at - 1)
@@ -86,19 +93,18 @@ impl Notation {
     }
 
     /// Marks each phrase of a log as an entry, and descends into brackets that hold a list. A *bare* value is one
-    /// outside brackets.
+    /// outside brackets, such as the 1 in `1 (lags by 2)`.
     fn mark_sequence(self, tokens: Tokens<'_>) {
         let phrases = self.phrases(tokens);
         let phrases_with_values = || phrases.iter().filter(|it| it.iter().any(is_unmarked_value));
         let has_bare = phrases_with_values().any(|it| is_unmarked_value(&it[0]) || it[0].is_symbol("["));
-        let (is_single, last_value_id) = (
-            phrases_with_values().count() == 1,
-            tokens.iter().rfind(|token| is_unmarked_value(token)).map(|token| token.id),
-        );
+        let is_single = phrases_with_values().count() == 1;
+        let last_value_id = tokens.iter().rfind(|token| is_unmarked_value(token)).map(|token| token.id);
         let mut has_entries = false;
         for (at, phrase) in phrases.iter().enumerate() {
             let next = phrases.get(at + 1).map(|it| &it[0]);
             let is_bare = top_level(phrase).any(|at| is_unmarked_value(&phrase[at]));
+            // Only an opening bracket spans more than one token.
             let bracket = top_level(phrase).filter(|&at| phrase[at].span > 1 && !is_bare).last();
             let has_values = phrase.iter().any(is_unmarked_value);
             match phrase {
@@ -117,20 +123,23 @@ impl Notation {
                 [dash]
                     if dash.is_symbol("-")
                         && next.is_some_and(|token| token.word().is_some() && !is_unmarked_value(token)) => {}
+                // "3 entries" gives the length of the log.
                 [count]
                     if is_unmarked_value(count)
                         && next.is_some_and(|token| token.text == "entries" || token.text == "entry") =>
                 {
                     count.mark(Meaning::Length);
                 }
-                // A remark beside the log.
+                // Where the entries are not in parentheses, those hold a remark, as in `1 1 (lags by 2)`.
                 _ if has_bare && phrase[0].is_symbol("(") && !is_bare => mark_unmarked(phrase, Meaning::Unused),
+                // A bracket that holds a list of entries, such as `[1, 1, 2]`.
                 _ if let Some(at) = bracket
                     && let inner = &phrase[at + 1..(at + phrase[at].span - 1).min(phrase.len())]
                     && (self.tuple_bracket != Some(phrase[at].kind) || inner.iter().any(|token| token.text == "[")) =>
                 {
                     self.mark_sequence(inner);
                 }
+                // The whole log is one phrase, such as `1-1-2`.
                 _ if is_single
                     && has_values
                     && phrase.iter().all(|token| is_unmarked_value(token) || token.is_symbol("-/")) =>
@@ -146,6 +155,7 @@ impl Notation {
 
     /// Marks the entries in the text after a name, or in a cell.
     pub fn mark_log(self, mut tokens: Tokens<'_>) {
+        // A comment looks like `# stale` or `1 2 ← stale`, but `#3` is a number and `x←3` is a command.
         let starts_comment = |&at: &usize| {
             tokens[at].is_symbol("#%") && !(number_at(tokens, at + 1) && adjacent_at(tokens, at + 1))
                 || tokens[at].is_symbol("←") && at > 0 && word_at(tokens, at - 1).is_none()
@@ -153,19 +163,21 @@ impl Notation {
         let end = top_level(tokens).find(starts_comment).unwrap_or(tokens.len());
         mark_unmarked(&tokens[end..], Meaning::Unused);
         tokens = &tokens[..end];
+        // Skip everything up to `log:` or `log=`.
         let is_key = |&at: &usize| tokens[at].is(Word::Log) && symbol_at(tokens, at + 1, ":=");
         if let Some(at) = (0..tokens.len()).find(is_key) {
             tokens = &tokens[at + 2..];
         }
-        if symbol_at(tokens, 0, "[") && symbol_at(tokens, end_of(tokens, 0), ",") {
-            let end = end_of(tokens, 0);
-            tokens = if word_at(tokens, end + 1).is_some() { &tokens[..end] } else { tokens };
+        // In `[1, 1], lag 3`, the log ends with its bracket.
+        let list_end = end_of(tokens, 0);
+        if symbol_at(tokens, 0, "[") && symbol_at(tokens, list_end, ",") && word_at(tokens, list_end + 1).is_some() {
+            tokens = &tokens[..list_end];
         }
         self.mark_sequence(tokens);
     }
 }
 
-/// Marks the tokens of at most one entry, such as `2`, `(3, 1, x←5)` or `1×3`.
+/// Marks a phrase or a table cell, which usually holds one entry: `2`, `(3, 1, x←5)`, or a placeholder such as `_`.
 pub fn mark_entry(tokens: Tokens<'_>) {
     let unmarked: Vec<usize> = (0..tokens.len()).filter(|&at| is_unmarked_value(&tokens[at])).collect();
     let explicit_term = tokens.iter().find(|token| {
@@ -177,17 +189,17 @@ pub fn mark_entry(tokens: Tokens<'_>) {
             let is_placeholder = |token: &&Token<'_>| {
                 token.is(Word::Empty) || token.is(Word::Invalid) || tokens.len() == 1 && token.is_symbol("_-.…")
             };
-            tokens
-                .iter()
-                .filter(|token| token.is_unmarked())
-                .find(is_placeholder)
-                .inspect(|token| token.mark(Meaning::Entry));
+            if let Some(placeholder) = tokens.iter().filter(|token| token.is_unmarked()).find(is_placeholder) {
+                placeholder.mark(Meaning::Entry);
+            }
         }
+        // A repetition, such as `1×3` or `3×T1`.
         [one, other] if symbol_at(tokens, other - 1, "×^") => {
             let (term, count) = if tokens[other].is(Word::PrefixedTerm) { (other, one) } else { (one, other) };
             mark(term, Meaning::Entry);
             mark(count, Meaning::Repeat);
         }
+        // Several terms without spaces, such as `T1-T2`.
         [one, other, ..] if tokens[one].is(Word::PrefixedTerm) && tokens[other].is(Word::PrefixedTerm) => {
             mark_unmarked(tokens, Meaning::Entry);
         }
@@ -196,12 +208,10 @@ pub fn mark_entry(tokens: Tokens<'_>) {
             term.mark(Meaning::Entry);
             if !tokens.iter().any(|token| token.means(Meaning::Index)) {
                 let mut rest = unmarked.iter().copied().filter(|&at| tokens[at].is_unmarked());
-                rest.next().inspect(|&at| {
-                    mark(
-                        at,
-                        if tokens.iter().any(|token| token.is_symbol("×")) { Meaning::Repeat } else { Meaning::Index },
-                    );
-                });
+                if let Some(at) = rest.next() {
+                    let is_count = tokens.iter().any(|token| token.is_symbol("×"));
+                    mark(at, if is_count { Meaning::Repeat } else { Meaning::Index });
+                }
                 rest.next().filter(|at| symbol_at(tokens, at - 1, "-.")).inspect(|&at| mark(at, Meaning::RangeEnd));
             }
         }

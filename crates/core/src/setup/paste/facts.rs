@@ -21,14 +21,15 @@ fn is_qualified(tokens: Tokens<'_>, at: usize) -> bool {
     })
 }
 
-/// The number of tokens in a list of evenly separated numbers at the start.
+/// The number of tokens in a list of evenly separated numbers at the start: 3 for `1 1 2`, and 5 for `1, 1, 2`.
 fn list_length(tokens: Tokens<'_>) -> usize {
-    let step = 1 + usize::from(tokens.get(1).is_some_and(Token::is_separator));
+    let step = if tokens.get(1).is_some_and(Token::is_separator) { 2 } else { 1 };
     let is_next = |&at: &usize| {
         (number_at(tokens, at) || symbol_at(tokens, at, "…"))
             && (at == 0 || step == 1 || tokens[at - 1].kind == tokens[1].kind)
     };
     let length = (0..).step_by(step).take_while(is_next).last().map_or(0, |at| at + 1);
+    // If the separator changes, as in `3, 1 1 2`, the first number stands alone.
     if number_at(tokens, length) { 1 } else { length }
 }
 
@@ -37,9 +38,11 @@ fn list_length(tokens: Tokens<'_>) -> usize {
 fn mark_value(tokens: Tokens<'_>, meaning: Meaning, starts_line: bool) {
     let is_connector =
         |token: &&Token<'_>| token.is_symbol(":=←\t|") || token.is(Word::Filler) || starts_line && token.is_separator();
+    // Up to two tokens may stand between the key and its value, as in "term is now 3".
     let rest = &tokens[1 + tokens[1..].iter().take(2).take_while(is_connector).count()..];
     let Some(value) = rest.first() else { return };
     let (is_vote, value_length) = (meaning == Meaning::Variable(Column::Vote), list_length(rest).max(end_of(rest, 0)));
+    // How many tokens of the value are marked, and as what. A `span` above 1 means that the value is in brackets.
     let (length, meaning) = match value.kind {
         // In `term: 1 1 2`, the numbers are the log, which is marked later.
         _ if value_length > 1
@@ -48,16 +51,20 @@ fn mark_value(tokens: Tokens<'_>, meaning: Meaning, starts_line: bool) {
         {
             (0, meaning)
         }
+        // A list of indexes, as in `index: 1 2 3`. Within a line, it must be longer than a pair such as `1, 2`.
         _ if value_length > 1 && meaning == Meaning::Index && (starts_line || value_length > 3) => {
             (value_length, meaning)
         }
+        // A list such as `nextIndex = [3, 2]` does not fit into one node's cell.
         _ if value_length > 1 && (starts_line || value.span > 1) => (value_length, Meaning::Unused),
         // A range, as in `index 1-3`.
         Kind::Number if meaning == Meaning::Index && symbol_at(rest, 1, "-.…") && number_at(rest, 2) => {
             rest[2].mark(Meaning::RangeEnd);
             (1, meaning)
         }
+        // `1.5` or `150-300` is one value of three tokens.
         Kind::Number if symbol_at(rest, 1, ".-") && adjacent_at(rest, 2) && number_at(rest, 2) => (3, meaning),
+        // A name of two tokens, as in "voted for Server 2".
         Kind::Word(Word::Node) if is_vote => (end_of(rest, 1), meaning),
         Kind::Number | Kind::Symbol('-' | '_') | Kind::Word(Word::Empty | Word::PrefixedTerm | Word::Invalid) => {
             (1, meaning)
@@ -72,20 +79,24 @@ fn mark_value(tokens: Tokens<'_>, meaning: Meaning, starts_line: bool) {
         .for_each(|token| token.mark(meaning));
 }
 
-/// The number of tokens in the command at the start: `x←3`, `put(x, 3)`, `SET x 3` or `cmd: …`.
+/// The number of tokens in the state machine command at the start, or 0 if there is none.
 fn command_length(tokens: Tokens<'_>, starts_line: bool) -> usize {
     let is_inside =
         |token: &&Token<'_>| token.depth >= tokens[0].depth && token.word().and_then(Word::value_meaning).is_none();
     let is_letter = |at: usize| matches!(word_at(tokens, at), Some(Word::Letter(_)));
     if tokens[0].is(Word::Command) {
+        // `cmd: …` extends to the next key or closing bracket. Within a line, a separator also ends it.
         let continues = |token: &&Token<'_>| starts_line || !token.is_separator() || token.depth > tokens[0].depth;
         tokens.iter().take_while(is_inside).take_while(continues).count()
     } else if (symbol_at(tokens, 1, "←=") || is_letter(0) && symbol_at(tokens, 1, "→")) && !symbol_at(tokens, 2, "[{")
     {
+        // `x←y+1` or `x←3`.
         end_of(tokens, if symbol_at(tokens, 3, "+-") && adjacent_at(tokens, 3) { 4 } else { 2 })
     } else if symbol_at(tokens, 1, "(") && adjacent_at(tokens, 1) && is_letter(2) && !symbol_at(tokens, 3, "=:") {
+        // `put(x, 3)`.
         end_of(tokens, 1)
     } else if is_letter(1) && number_at(tokens, 2) || tokens[0].is(Word::Other) && symbol_at(tokens, 1, ":") {
+        // `SET x 3` or `size: 3`, unless the value is a list, which may be the log.
         if list_length(&tokens[2..]) > 1 || symbol_at(tokens, 2, "[{") { 0 } else { end_of(tokens, 2) }
     } else {
         0
@@ -99,6 +110,7 @@ pub fn mark(tokens: Tokens<'_>) {
     for (at, token) in tokens.iter().enumerate().filter(|(_, token)| token.is_unmarked()) {
         let (Some(word), rest, starts_line) = (token.word(), &tokens[at..], Some(at) == first) else { continue };
         let is_assigned = symbol_at(rest, 1, ":=");
+        // `t=2` and `(i 3)` abbreviate "term" and "index". In `entry 3:` and `entries 1-3`, the numbers are indexes.
         let key = match word {
             Word::Letter('t') if is_assigned || token.depth > 0 => Word::Term.value_meaning(),
             Word::Letter('i') if is_assigned || token.depth > 0 => Word::Index.value_meaning(),
@@ -110,13 +122,12 @@ pub fn mark(tokens: Tokens<'_>) {
         match word {
             _ if let Some(meaning) = key => {
                 let is_irrelevant = !is_assigned && is_qualified(tokens, at);
-                mark_value(
-                    rest,
-                    if is_irrelevant { Meaning::Unused } else { meaning },
-                    starts_line && token.depth == 0,
-                );
+                let meaning = if is_irrelevant { Meaning::Unused } else { meaning };
+                mark_value(rest, meaning, starts_line && token.depth == 0);
             }
             Word::Role(role) => {
+                // In "follower, now leader", only the last role counts. A phrase such as "leader election" gives no
+                // role.
                 let is_former_role =
                     role != Role::Crashed && last_role.is_some_and(|it| it > at && !is_qualified(tokens, it));
                 if !(is_former_role || is_qualified(tokens, at) || word_at(rest, 1) == Some(Word::Other)) {
@@ -129,7 +140,8 @@ pub fn mark(tokens: Tokens<'_>) {
             }
             Word::Log | Word::Filler | Word::State => token.mark(Meaning::Label),
             Word::PrefixedIndex => token.mark(Meaning::Index),
-            // Its terms are unknown, so it stays in the log cell until the user replaces it.
+            // The terms in a snapshot are unknown, so the word is copied into the log cell for the user to replace. A
+            // bracket after it, as in `snapshot(1-5)`, is ignored.
             Word::Snapshot => {
                 token.mark(Meaning::Entry);
                 mark_unmarked(&rest[..end_of(rest, usize::from(symbol_at(rest, 1, "([")))], Meaning::Unused);

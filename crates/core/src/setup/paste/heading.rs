@@ -37,21 +37,25 @@ impl Heading {
         match (&words[..], number_count) {
             ([], 0) if cell.iter().any(|token| token.is_symbol("…")) => Self::Entry,
             ([], 0) if cell.iter().all(|token| token.is_punctuation() && !token.is_symbol("#")) => Self::Blank,
+            // `3`, "Index 3" or `I3`.
             ([] | [Word::Index | Word::Log | Word::Letter('i')], 1) | ([Word::PrefixedIndex], 0) => Self::Entry,
             ([Word::Letter('i')], 0) => Self::Index,
             // An empty log with a remark, such as "∅ (candidate)".
             ([], _) if cell[0].is_blank() => Self::Data,
+            // `T2`, "none" or `x=3`.
             _ if cell
                 .iter()
                 .any(|token| token.is(Word::PrefixedTerm) || token.is(Word::Empty) || token.is_symbol("=←")) =>
             {
                 Self::Data
             }
+            // `S1`, `a` or "Leader (term 2)".
             ([Word::Identifier(_) | Word::Letter(_) | Word::Role(_), ..], _)
                 if top_level(cell).all(|at| !cell[at].is_number()) =>
             {
                 Self::Node
             }
+            // "Server 1", "Follower 2" or "Node A".
             ([Word::Node | Word::Role(_), ..], 1) | ([Word::Node, Word::Letter(_) | Word::Identifier(_), ..], 0) => {
                 Self::Node
             }
@@ -70,6 +74,7 @@ impl Heading {
         }
     }
 
+    /// Whether the heading names what its column holds, as "Server", "Log" and "Term" do.
     pub const fn is_keyword(self) -> bool {
         matches!(self, Self::Name | Self::Log | Self::Index | Self::Term | Self::Value(_))
     }

@@ -12,7 +12,7 @@ use crate::setup::parse::ENTRIES_MAX;
 
 /// Stands for an entry that the paste does not show. A log cell rejects it.
 const UNKNOWN_TERM: &str = "?";
-/// The term of entries that are only counted. It conflicts with no later entry.
+/// The term given to entries whose term the text omits, as in "3 entries". No later entry can have a lower one.
 const ASSUMED_TERM: &str = "1";
 
 /// One or more consecutive entries whose term is given by one token.
@@ -43,8 +43,10 @@ fn paired_values(node: &Node<'_>, meaning: Meaning) -> Vec<Option<u64>> {
         let distance =
             |&at: &usize| (entries[at].token.line != value.line, entries[at].token.start.abs_diff(value.start));
         let nearest = (next.saturating_sub(1)..entries.len().min(next + 1)).min_by_key(distance);
-        match if is_in_order { Some(position) } else { nearest }.and_then(|at| partners.get_mut(at)) {
+        let owner = if is_in_order { Some(position) } else { nearest };
+        match owner.and_then(|at| partners.get_mut(at)) {
             Some(partner @ None) => *partner = value.value(),
+            // Indexes without entries still give the log's length; see `summary`.
             _ if entries.is_empty() && meaning == Meaning::Index => {}
             _ => value.mark(Meaning::Unused),
         }
@@ -58,6 +60,7 @@ fn packed_indexes(node: &Node<'_>) -> Vec<Option<u64>> {
     let mut index = |token: &Token<'_>| {
         let has_ellipsis = ruler.next_if(|it| it.value().is_none()).is_some();
         if token.is_symbol("…") && !has_ellipsis {
+            // The log skips entries where the ruler does not, so the rest of the ruler no longer applies.
             ruler.by_ref().for_each(drop);
         }
         if has_ellipsis && token.value().is_none() { None } else { ruler.next()?.value() }
@@ -80,10 +83,13 @@ fn aligned_indexes(node: &Node<'_>) -> Option<Vec<Option<u64>>> {
 fn spans<'a>(node: &Node<'a>, is_lined_up: bool, questions: &mut Questions<'_>) -> Vec<EntrySpan<'a>> {
     let [indexes, counts, ends] =
         [Meaning::Index, Meaning::Repeat, Meaning::RangeEnd].map(|meaning| paired_values(node, meaning));
-    let (packed, is_padded) =
-        (packed_indexes(node), is_lined_up && node.entries.iter().any(|entry| entry.token.spaces_before > 1));
-    let ruler =
-        aligned_indexes(node).filter(|it| is_padded && *it != packed && questions.ask_if_aligned()).unwrap_or(packed);
+    let packed = packed_indexes(node);
+    let is_padded = is_lined_up && node.entries.iter().any(|entry| entry.token.spaces_before > 1);
+    // Extra spaces may stand for skipped indexes. The user is asked only if that makes a difference.
+    let ruler = match aligned_indexes(node) {
+        Some(aligned) if is_padded && aligned != packed && questions.ask_if_aligned() => aligned,
+        _ => packed,
+    };
     let span = |(at, &Entry { token, heading }): (usize, &Entry<'a>)| EntrySpan {
         token,
         index: indexes[at].or(heading.and_then(Token::value)).or(ruler[at]),
@@ -91,13 +97,14 @@ fn spans<'a>(node: &Node<'a>, is_lined_up: bool, questions: &mut Questions<'_>) 
         end: ends[at],
     };
     let mut spans: Vec<EntrySpan<'a>> = node.entries.iter().enumerate().map(span).collect();
-    while let Some(EntrySpan { token, .. }) = spans.pop_if(|it| it.is_placeholder()) {
+    while let Some(EntrySpan { token, .. }) = spans.pop_if(|span| span.is_placeholder()) {
         if token.is_symbol("…") && token.means(Meaning::Entry) {
             token.mark(Meaning::Unused);
         }
     }
-    let start = spans.iter().take_while(|it| it.is_placeholder()).count();
-    spans.split_off(if spans.get(start).is_some_and(|it| it.index.is_some()) { start } else { 0 })
+    // Leading placeholders are not needed if the first real entry has its own index.
+    let start = spans.iter().take_while(|span| span.is_placeholder()).count();
+    spans.split_off(if spans.get(start).is_some_and(|span| span.index.is_some()) { start } else { 0 })
 }
 
 /// Splits terms that have lost their spaces. Terms have two digits from the first zero on: `891011` is `8 9 10 11`.
@@ -134,6 +141,7 @@ fn append_spans(
             _ if token.means(Meaning::BareEntry) => ASSUMED_TERM.to_owned(),
             Some(term) => term.to_string(),
             None if span.is_placeholder() && !token.is_symbol("…") => GAP.to_owned(),
+            // Other text is copied, cut to a readable length, so that the log cell reports it as an error.
             None => token.text.chars().take(40).collect(),
         };
         // In `2 … 2`, the omitted entries must have the same term.
@@ -142,6 +150,7 @@ fn append_spans(
             notes.push(Note::AssumedTerms);
         }
         match span.index {
+            // This index is already taken. The entry becomes `2?`, for example, which the user must correct.
             Some(index) if index < base + log.len() as u64 => word += UNKNOWN_TERM,
             Some(index) => extend_to(log, index - base, if is_bridged { &word } else { UNKNOWN_TERM })?,
             None => {}
@@ -159,8 +168,9 @@ fn append_spans(
 fn summary(node: &Node<'_>) -> Option<(u64, u64)> {
     let value = |meaning| node.values_meaning(meaning).first()?.value();
     let (term, indexes) = (value(Meaning::LastTerm), node.values_meaning(Meaning::Index));
-    let last_index = indexes.last().and_then(|token| token.value()).map(|it| it.max(indexes.len() as u64));
-    let length = value(Meaning::Length).or(last_index).or(term.map(|it| it.min(1)))?;
+    let last_index = indexes.last().and_then(|token| token.value()).map(|last| last.max(indexes.len() as u64));
+    // If only the last term is given, the log has one entry, or none for term 0.
+    let length = value(Meaning::Length).or(last_index).or(term.map(|term| term.min(1)))?;
     node.entries.iter().all(|entry| entry.token.is_blank()).then_some((length, term.unwrap_or(1)))
 }
 
@@ -175,23 +185,19 @@ pub fn log_cells(
     let mut spans_by_node: Vec<Vec<EntrySpan<'_>>> =
         nodes.iter().map(|node| spans(node, is_lined_up, questions)).collect();
     // Many implementations keep a dummy entry of term 0 at index 0.
-    if spans_by_node
-        .iter()
-        .filter_map(|it| it.first())
-        .all(|span| span.token.value() == Some(0) && span.index.unwrap_or(0) == 0)
-    {
-        spans_by_node.iter_mut().filter(|it| !it.is_empty()).for_each(|it| it.remove(0).token.mark(Meaning::Unused));
+    let is_dummy = |span: &EntrySpan<'_>| span.token.value() == Some(0) && span.index.unwrap_or(0) == 0;
+    if spans_by_node.iter().filter_map(|spans| spans.first()).all(is_dummy) {
+        for spans in spans_by_node.iter_mut().filter(|spans| !spans.is_empty()) {
+            spans.remove(0).token.mark(Meaning::Unused);
+        }
     }
-    let first_index =
-        spans_by_node.iter().filter_map(|it| it.first()).map(|span| span.index.unwrap_or(1)).min().unwrap_or(1);
-    let options = [Choice::KeepIndexes(first_index), Choice::Renumber(first_index)];
+    let first_spans = spans_by_node.iter().filter_map(|spans| spans.first());
+    let first_index = first_spans.map(|span| span.index.unwrap_or(1)).min().unwrap_or(1);
+    let (keep, renumber) = (Choice::KeepIndexes(first_index), Choice::Renumber(first_index));
     let must_renumber = first_index == 0 || first_index > ENTRIES_MAX as u64;
     notes.extend(must_renumber.then_some(Note::Renumbered(first_index)));
-    let base = if must_renumber || first_index > 1 && questions.ask(&options, options[0]) == options[1] {
-        first_index
-    } else {
-        1
-    };
+    let renumbers = must_renumber || first_index > 1 && questions.ask(&[keep, renumber], keep) == renumber;
+    let base = if renumbers { first_index } else { 1 };
     let summaries: Vec<_> = nodes.iter().map(summary).collect();
     let mut cells = Vec::new();
     for ((node, spans), summary) in nodes.iter().zip(&spans_by_node).zip(&summaries) {
@@ -208,12 +214,12 @@ pub fn log_cells(
             append_spans(&mut log, spans, base, notes)?;
         }
         let terms: Vec<u64> = log.iter().filter_map(|text| text.parse().ok()).collect();
-        for (meaning, actual) in [(Meaning::Length, log.len() as u64), (Meaning::LastTerm, *terms.last().unwrap_or(&0))]
-        {
-            node.values_meaning(meaning)
-                .iter()
-                .filter(|token| token.value() != Some(actual))
-                .for_each(|token| token.mark(Meaning::Unused));
+        let last_term = *terms.last().unwrap_or(&0);
+        // A stated length or last term that contradicts the log is shown as unused.
+        for (meaning, actual) in [(Meaning::Length, log.len() as u64), (Meaning::LastTerm, last_term)] {
+            for token in node.values_meaning(meaning).iter().filter(|token| token.value() != Some(actual)) {
+                token.mark(Meaning::Unused);
+            }
         }
         notes.extend((terms.len() < log.len()).then_some(Note::MissingTerms));
         notes.extend((!terms.is_sorted()).then_some(Note::Decreasing));
@@ -221,7 +227,7 @@ pub fn log_cells(
     }
     // Report each note only once.
     for note in std::mem::take(notes) {
-        notes.extend(Some(note).filter(|it| !notes.contains(it)));
+        notes.extend(Some(note).filter(|note| !notes.contains(note)));
     }
     Ok((cells, base))
 }

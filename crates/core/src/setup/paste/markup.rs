@@ -27,6 +27,7 @@ fn quotes_only_cells(text: &str) -> bool {
     const DELIMITERS: [char; 4] = ['\t', ',', ';', '\n'];
     let text = format!("\n{text}\n");
     let pieces: Vec<&str> = text.split('"').collect();
+    // The pieces alternate: even ones are outside the quotation marks, and odd ones inside.
     let is_right = |(at, piece): (usize, &&str)| match at % 2 {
         0 => piece.starts_with(DELIMITERS) && piece.ends_with(DELIMITERS),
         _ => piece.contains(char::is_alphanumeric) && !piece.contains('\n'),
@@ -91,12 +92,16 @@ fn plain_char(letter: char) -> Option<char> {
     Some(match letter {
         '\t' | '\n' => letter,
         '\r' | '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}' => '\n',
+        // The soft hyphen, joiners and direction marks; then the byte order mark and the emoji selector.
         '\u{ad}' | '\u{200c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' => {
             return None;
         }
         '\u{feff}' | '\u{fe0f}' => return None,
+        // The two codes are the zero-width space and the keycap around an emoji digit.
         _ if letter.is_whitespace() || letter.is_control() || matches!(letter, '\u{200b}' | '\u{20e3}') => ' ',
+        // Full-width forms lie at a fixed distance from their ASCII equivalents.
         '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0)?,
+        // Arabic and Persian digits.
         '\u{660}'..='\u{669}' | '\u{6f0}'..='\u{6f9}' => ascii_number(&letter.to_string()).chars().next()?,
         '。' => '.',
         '∶' => ':',
@@ -107,6 +112,7 @@ fn plain_char(letter: char) -> Option<char> {
         '“' | '”' | '„' => '"',
         '‘' | '’' => '\'',
         '│' | '┃' | '║' | '¦' | '∣' => '|',
+        // Dashes and box-drawing characters.
         '\u{2010}'..='\u{2015}' | '−' | '\u{2500}'..='\u{257f}' => '-',
         '⟵' | '⇐' | '⬅' => '←',
         '⟶' | '⇒' | '➔' | '➜' => '→',
@@ -130,6 +136,7 @@ fn plain_numbers(text: &str) -> String {
     for letter in text.chars() {
         let super_or_subscript = || "⁰¹²³⁴⁵⁶⁷⁸⁹₀₁₂₃₄₅₆₇₈₉".chars().position(|character| character == letter);
         if letter.is_ascii() || !letter.is_numeric() {
+            // Keep the last two numbers of `1³2` apart.
             plain.extend((letter.is_ascii_digit() && previous.is_numeric() && !previous.is_ascii()).then_some(' '));
             plain.push(letter);
         } else if let Some(number) = circled_number(letter) {
@@ -148,6 +155,7 @@ fn plain_numbers(text: &str) -> String {
 /// Turns the cells of an HTML table into tab-separated lines. Unknown tags stay as text.
 fn strip_html(text: &str) -> String {
     let mut pieces = text.split('<');
+    // `cells_in_row` counts the cells of the current row so far, and is `None` outside a table.
     let (mut plain, mut cells_in_row) = (pieces.next().unwrap_or_default().to_owned(), None);
     for piece in pieces {
         let (tag, mut rest) = piece.split_once('>').unwrap_or_default();
@@ -171,10 +179,8 @@ fn strip_html(text: &str) -> String {
                 rest = piece;
             }
         }
-        plain.extend(
-            rest.chars()
-                .map(|character| if cells_in_row.is_some() && character.is_whitespace() { ' ' } else { character }),
-        );
+        let is_in_row = cells_in_row.is_some();
+        plain.extend(rest.chars().map(|letter| if is_in_row && letter.is_whitespace() { ' ' } else { letter }));
     }
     plain
 }
@@ -201,7 +207,8 @@ fn latex_command(name: &str) -> Option<(&'static str, usize)> {
     })
 }
 
-/// The text after one argument in braces, and after the options before it.
+/// The text after one LaTeX argument and its options, such as `[gray]{0.9}`. The search is limited to 20 bytes for `]`
+/// and 200 for `}`, so that unclosed brackets cannot make it slow.
 fn skip_argument(text: &str) -> &str {
     let start =
         text.strip_prefix('[').and_then(|rest| rest.get(rest.bytes().take(20).position(|it| it == b']')? + 1..));
@@ -222,6 +229,7 @@ fn strip_latex(mut text: &str) -> String {
         text = &text[letter.len_utf8()..];
         match letter {
             '$' | '{' | '}' => {}
+            // `S_1` becomes `S1`.
             '_' if plain.ends_with(char::is_alphabetic) => {}
             '~' => plain.push(' '),
             '\\' => {
@@ -252,15 +260,14 @@ fn strip_latex(mut text: &str) -> String {
 /// Removes double quotes. The commas and line breaks between them are replaced, so that they do not end a CSV cell.
 fn strip_quotes(text: &str) -> String {
     let (mut plain, mut rest) = (String::new(), text);
-    loop {
-        let (outside, after) = rest.split_once('"').map_or((rest, None), |(outside, after)| (outside, Some(after)));
+    while let Some((outside, after)) = rest.split_once('"') {
         plain.push_str(outside);
-        let Some(after) = after else { return plain };
         let is_cell = plain.ends_with(['\t', ',', ';']);
         plain.push(' ');
         rest = after;
-        if let Some((inside, after)) =
-            after.split_once('"').filter(|(it, _)| it.matches('\n').count() <= usize::from(is_cell))
+        // A quoted cell may contain one line break. Any other quotation must end on its own line.
+        if let Some((inside, after)) = after.split_once('"')
+            && inside.matches('\n').count() <= usize::from(is_cell)
         {
             plain.extend(inside.chars().map(|letter| match letter {
                 ',' | ';' => SOFT_COMMA,
@@ -271,4 +278,5 @@ fn strip_quotes(text: &str) -> String {
             rest = after;
         }
     }
+    plain + rest
 }

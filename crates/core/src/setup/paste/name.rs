@@ -7,7 +7,7 @@ use super::answers::Meaning;
 use super::token::{Kind, Token, Tokens, adjacent_at, end_of, has_word, mark_unmarked, number_at, symbol_at, word_at};
 use super::words::Word;
 
-/// Longer labels are sentences, whose exact end does not matter.
+/// The most tokens in a label. Longer labels are sentences, whose exact end does not matter.
 const LENGTH_MAX: usize = 24;
 
 /// How much a label looks like the name of a node.
@@ -37,8 +37,9 @@ fn colon_position(tokens: Tokens<'_>, at: usize) -> Option<usize> {
     let at = if is_remark { end_of(tokens, at) } else { at };
     let is_only_colon = || tokens.len() > at + 2 && !tokens[at + 1..].iter().any(|token| token.is_symbol(":←"));
     let joins_pair = || at > 0 && number_at(tokens, at - 1) && adjacent_at(tokens, at + 1) && number_at(tokens, at + 1);
-    (symbol_at(tokens, at, ":=") && (!joins_pair() || at > 1 && tokens[at - 2].is(Word::Node) || is_only_colon()))
-        .then_some(at)
+    // `Server 1:1` and `1:1 1 2` have a label, although they start like a pair.
+    let ends_label = || !joins_pair() || at > 1 && tokens[at - 2].is(Word::Node) || is_only_colon();
+    (symbol_at(tokens, at, ":=") && ends_label()).then_some(at)
 }
 
 /// Whether the token at a position continues the label before it. For `is_numbered`, see [`mark`].
@@ -46,7 +47,9 @@ fn continues_label(tokens: Tokens<'_>, at: usize, is_numbered: bool) -> bool {
     let (previous, has_colon) = (word_at(tokens, at.wrapping_sub(1)), || colon_position(tokens, at + 1).is_some());
     let is_identifier = |at: usize| matches!(word_at(tokens, at), Some(Word::Identifier(_)));
     match tokens[at].kind {
+        // `T1` is a name in `T1: 1 1`, and a term elsewhere.
         Kind::Word(Word::PrefixedTerm) => at == 0 && has_colon() && !adjacent_at(tokens, 2),
+        // A command ends the label, as in `S1 x=3`. An assigned list is the log, as in `a ← [1, 1]`.
         Kind::Word(Word::Letter(_) | Word::Other) => {
             let is_variable = at > 0 && !matches!(previous, Some(Word::Node | Word::Role(_) | Word::Log));
             let assigns = symbol_at(tokens, at + 1, "←") || is_variable && symbol_at(tokens, at + 1, "=");
@@ -68,6 +71,7 @@ fn continues_label(tokens: Tokens<'_>, at: usize, is_numbered: bool) -> bool {
         Kind::Symbol('#') => number_at(tokens, at + 1),
         // "S1, S2: 1 1"
         Kind::Symbol(',' | '、' | '&' | '…') => at > 0 && is_identifier(at - 1) && is_identifier(at + 1),
+        // One token in brackets, as in `log[1]:` or `Leader (S1)`.
         Kind::Symbol('[' | '(') => {
             let takes_id = matches!(previous, Some(Word::Log | Word::Node)) && colon_position(tokens, at).is_some();
             tokens[at].span == 3 && (takes_id || matches!(previous, Some(Word::Role(_))) && is_identifier(at + 1))
@@ -79,26 +83,31 @@ fn continues_label(tokens: Tokens<'_>, at: usize, is_numbered: bool) -> bool {
                 && symbol_at(tokens, at + 2, ":")
                 && !adjacent_at(tokens, at + 3)
         }
+        // Punctuation inside a name, as in `db.east/1`.
         Kind::Symbol(mark) => "-_./".contains(mark) && at > 0 && adjacent_at(tokens, at) && adjacent_at(tokens, at + 1),
     }
 }
 
 /// Marks the value of `id: 1` or `node=S1`, wherever it is.
 fn mark_name_after_key(tokens: Tokens<'_>) -> Option<Label> {
+    // The position of the name's last token. It follows the key, the colon, and perhaps a word such as "Server".
+    let last_of_name = |key: usize| if tokens[key + 2].is(Word::Node) { key + 3 } else { key + 2 };
+    // `node: 1 1 2` is a log, `client id: 1` is not about a node, and a deeply nested id belongs to an entry.
     let is_key = |&at: &usize| {
         (tokens[at].is(Word::Id) || tokens[at].is(Word::Node))
             && symbol_at(tokens, at + 1, ":=")
             && tokens.get(at + 2).is_some_and(|token| !token.is_punctuation())
-            && !number_at(tokens, at + 3 + usize::from(tokens[at + 2].is(Word::Node)))
+            && !number_at(tokens, last_of_name(at) + 1)
             && tokens[at].depth <= tokens[0].depth + 1
             && word_at(tokens, at.wrapping_sub(1)).is_none()
     };
     let at = (0..tokens.len()).find(is_key)?;
+    // A name at the start of the line takes precedence, as in `S1: id=7`.
     if at > 0 && matches!(tokens[0].word(), Some(Word::Identifier(_) | Word::Letter(_) | Word::Node)) {
         return None;
     }
     tokens[at].mark(Meaning::Label);
-    mark_unmarked(&tokens[at + 2..end_of(tokens, at + 2 + usize::from(tokens[at + 2].is(Word::Node)))], Meaning::Name);
+    mark_unmarked(&tokens[at + 2..end_of(tokens, last_of_name(at))], Meaning::Name);
     Some(Label { kind: LabelKind::Node, end: 0, has_colon: true })
 }
 
@@ -108,10 +117,12 @@ fn name_in_label(label: Tokens<'_>) -> Tokens<'_> {
     let is_padding = |token: &&Token<'_>| token.is(Word::Filler) || token.is(Word::Log) || token.is_punctuation();
     let name =
         if let Some((first, last)) = label.iter().position(is_identifier).zip(label.iter().rposition(is_identifier)) {
+            // Take the identifiers with a word such as "Server" before them and any attached text, as in `n1.local`.
             let unspaced_length =
                 label[last + 1..].iter().take_while(|token| token.spaces_before == 0 && !token.is_role()).count();
             &label[first - usize::from(first > 0 && label[first - 1].is(Word::Node))..=last + unspaced_length]
         } else {
+            // Without an identifier, take the words before a role: "Alice" in "Alice is leader".
             let label = &label[label.iter().take_while(is_padding).count()..];
             let is_extra = |token: &Token<'_>| token.is_role() || token.is(Word::Negation);
             &label[..label.iter().position(is_extra).filter(|&at| at > 0).unwrap_or(label.len())]
@@ -127,7 +138,7 @@ pub fn mark(line: Tokens<'_>, is_numbered: bool) -> Label {
     }
     let is_bullet = |token: &&Token<'_>| token.is_punctuation() && !token.is_symbol("_") || token.is_symbol("*!");
     let mut start = line.iter().take_while(is_bullet).count();
-    // A list number, or the role in "Leader: S1".
+    // Skip a list number such as `1.`, or the role in "Leader: S1". Either is two tokens, and a tab may follow.
     let second = start + 2 + usize::from(symbol_at(line, start + 2, "\t"));
     let is_name = matches!(word_at(line, second), Some(Word::Identifier(_) | Word::Node));
     if number_at(line, start) && symbol_at(line, start + 1, ".)、") && word_at(line, second).is_some() {
@@ -156,11 +167,14 @@ pub fn mark(line: Tokens<'_>, is_numbered: bool) -> Label {
         }
     }
     let (label, name) = (&tokens[..length], name_in_label(&tokens[..length]));
+    // In `(x, 1)` or `[t=1]`, the first word is part of an entry.
     let is_tuple = start > 0 && line[start - 1].is_symbol("([") && symbol_at(tokens, length, "=,");
     if name.is_empty() || is_tuple {
+        // The log starts after the bullet, if there is one.
         let end = usize::from(symbol_at(line, 0, "-•*#>") && !adjacent_at(line, 1));
         return Label { kind: LabelKind::Absent, end, has_colon: false };
     }
+    // Include a closing mark, as in `(a)` or `a.`.
     let label_end = length + usize::from(symbol_at(tokens, length, ")]>."));
     let colon = colon_position(tokens, label_end);
     let is_typical =

@@ -17,7 +17,7 @@ const STATES_MAX: usize = 12;
 
 pub struct Entry<'a> {
     pub token: &'a Token<'a>,
-    /// The index in the heading of its cell.
+    /// In a table with one column per log index, the index above this entry.
     pub heading: Option<&'a Token<'a>>,
 }
 
@@ -25,11 +25,11 @@ pub struct Entry<'a> {
 pub struct Node<'a> {
     pub name: Vec<&'a Token<'a>>,
     pub entries: Vec<Entry<'a>>,
-    /// Its other values.
+    /// Everything else that is used, such as its role, its current term and the indexes beside its entries.
     pub values: Vec<&'a Token<'a>>,
     /// The line of indexes, such as `1 2 3 4`, that numbers its entries.
     pub ruler: Rc<Vec<&'a Token<'a>>>,
-    /// See [`Record::is_separate`].
+    /// Whether it is a node of its own even without a name, like each item of `[[1, 1], [1]]`.
     is_separate: bool,
 }
 
@@ -38,12 +38,16 @@ impl<'a> Node<'a> {
         self.values.iter().copied().filter(|token| token.means(meaning)).collect()
     }
 
+    fn has_value(&self, meaning: Meaning) -> bool {
+        self.values.iter().any(|token| token.means(meaning))
+    }
+
     fn has_only_name(&self) -> bool {
         self.entries.is_empty() && self.values.is_empty()
     }
 
     fn has_log(&self) -> bool {
-        !self.entries.is_empty() || self.values.iter().any(|token| token.means(Meaning::Length))
+        !self.entries.is_empty() || self.has_value(Meaning::Length)
     }
 
     fn merge(&mut self, mut other: Self) {
@@ -60,10 +64,12 @@ impl<'a> Node<'a> {
     }
 }
 
-/// The nodes that one record describes. A name after a name and its values starts another node.
+/// The nodes that one record describes. In `S1 1 1 S2 1`, the name after the first log starts another node.
 fn mentions<'a>(record: &Record<'a>) -> Vec<Node<'a>> {
     let (mut nodes, mut node) = (Vec::new(), Node { is_separate: record.is_separate, ..Node::default() });
     for field in &record.fields {
+        // A heading such as "Index 3" numbers the first entry of its cell. Such headings are short, so only the first
+        // four tokens are searched.
         let mut index = field.title.iter().take(4).find(|token| token.means(Meaning::Index));
         for token in field.tokens {
             match token.meaning() {
@@ -79,15 +85,17 @@ fn mentions<'a>(record: &Record<'a>) -> Vec<Node<'a>> {
                 _ => {}
             }
         }
-        // An empty cell under an ellipsis is part of that ellipsis.
+        // Under the headings `1 | … | 9`, an empty middle cell stands for omitted entries, as if it held the ellipsis.
         let ellipsis = index.filter(|token| token.is_symbol("…") && field.tokens.is_empty());
         node.entries.extend(ellipsis.map(|token| Entry { token, heading: None }));
     }
-    nodes.extend(Some(node).filter(|it| !it.name.is_empty() || !it.has_only_name()));
+    if !node.name.is_empty() || !node.has_only_name() {
+        nodes.push(node);
+    }
     nodes
 }
 
-/// Gives each mention the last line of indexes above it, or else the first one.
+/// The mentions in all records, each with the nearest [ruler](Node::ruler) above it.
 fn with_rulers<'a>(records: &[Record<'a>]) -> Vec<Node<'a>> {
     let (mut nodes, mut ruler) = (Vec::<Node<'a>>::new(), Rc::<Vec<_>>::default());
     for node in records.iter().flat_map(mentions) {
@@ -95,8 +103,10 @@ fn with_rulers<'a>(records: &[Record<'a>]) -> Vec<Node<'a>> {
             && node.entries.is_empty()
             && node.values.iter().all(|token| token.means(Meaning::Index));
         if is_ruler && nodes.is_empty() {
+            // Above the first node, a ruler may be spread over several lines.
             Rc::make_mut(&mut ruler).extend(node.values);
         } else if is_ruler && node.values.len() > 1 {
+            // If there was no ruler before, this one also numbers the logs above it.
             if std::mem::replace(&mut ruler, Rc::new(node.values)).is_empty() {
                 nodes.iter_mut().for_each(|it| it.ruler = ruler.clone());
             }
@@ -107,7 +117,7 @@ fn with_rulers<'a>(records: &[Record<'a>]) -> Vec<Node<'a>> {
     nodes
 }
 
-/// Adds the lines without a name to the node above them.
+/// Merges each mention without a name into the node above it, unless it is a node of its own.
 fn join_unnamed<'a>(mut mentions: Vec<Node<'a>>, questions: &mut Questions<'_>) -> Vec<Node<'a>> {
     // A slide with the names in one text box and the logs in another is copied as all names, then all logs.
     let name_count = mentions.iter().take_while(|node| !node.name.is_empty() && !node.has_log()).count();
@@ -118,12 +128,16 @@ fn join_unnamed<'a>(mut mentions: Vec<Node<'a>>, questions: &mut Questions<'_>) 
     let mut nodes: Vec<Node<'a>> = Vec::new();
     for node in mentions {
         let mut continues = |above: &Node<'_>| {
-            let is_entry = node.entries.len() == 1
+            // If only one of the two lines has entries, the named node still gets just one log.
+            if !above.name.is_empty() && (node.entries.is_empty() || above.entries.is_empty()) {
+                return true;
+            }
+            // A line such as `index 2, term 1` cannot be the start of a log.
+            let is_later_entry = node.entries.len() == 1
                 && node.values_meaning(Meaning::Index).iter().any(|token| token.value() > Some(1));
-            let options = [Choice::UnnamedContinue, Choice::UnnamedAreNodes];
-            let is_new_node = above.name.is_empty() && !is_entry || !node.values_meaning(Meaning::Role).is_empty();
-            !above.name.is_empty() && (node.entries.is_empty() || above.entries.is_empty())
-                || questions.ask(&options, options[usize::from(is_new_node)]) == Choice::UnnamedContinue
+            let is_new_node = above.name.is_empty() && !is_later_entry || node.has_value(Meaning::Role);
+            let proposed = if is_new_node { Choice::UnnamedAreNodes } else { Choice::UnnamedContinue };
+            questions.ask(&[Choice::UnnamedContinue, Choice::UnnamedAreNodes], proposed) == Choice::UnnamedContinue
         };
         match nodes.last_mut() {
             Some(above) if node.name.is_empty() && !node.is_separate && continues(above) => above.merge(node),
@@ -133,21 +147,19 @@ fn join_unnamed<'a>(mut mentions: Vec<Node<'a>>, questions: &mut Questions<'_>) 
     nodes
 }
 
-/// Resolves repeated names, which can describe several states, one entry at a time, or different nodes.
+/// Resolves repeated names. Two lines that start with `S1` can show that node at two times, list one of its entries
+/// each, or describe different nodes.
 fn join_repeats<'a>(unmerged: Vec<Node<'a>>, questions: &mut Questions<'_>) -> Result<Vec<Node<'a>>, PasteError> {
     let mut by_name: Vec<(String, Vec<Node<'a>>)> = Vec::new();
+    // A line such as `S1: commitIndex=2` adds to the line with S1's log, and does not count as a repetition.
+    let has_only_variables = |node: &Node<'_>| !node.values.is_empty() && !node.has_log();
     for node in unmerged {
         let name = joined_text(&node.name).to_lowercase();
+        // Several nodes can be called "Follower" or "old leader", or have no name.
         let is_unique = !node.name.iter().all(|token| token.is_role() || token.is(Word::Negation));
         match by_name.iter_mut().find(|(other, _)| is_unique && *other == name) {
             Some((_, same_name)) => match same_name.last_mut() {
-                Some(last)
-                    if [&*last, &node]
-                        .iter()
-                        .any(|it| it.entries.is_empty() && !it.has_only_name() && !it.has_log()) =>
-                {
-                    last.merge(node);
-                }
+                Some(last) if has_only_variables(last) || has_only_variables(&node) => last.merge(node),
                 _ => same_name.push(node),
             },
             None => by_name.push((name, vec![node])),
@@ -158,13 +170,14 @@ fn join_repeats<'a>(unmerged: Vec<Node<'a>>, questions: &mut Questions<'_>) -> R
     }
     let state_count = by_name.iter().map(|(_, same_name)| same_name.len()).max().ok_or(PasteError::NoLogs)?;
     let mentions = || by_name.iter().flat_map(|(_, same_name)| same_name);
-    let is_by_entry = mentions().all(|node| node.entries.len() < 2 && node.values_meaning(Meaning::Length).is_empty());
-    let proposed = match by_name.iter().filter(|(_, same_name)| same_name.len() > 1).count() {
-        _ if is_by_entry && (by_name.len() > 1 || mentions().any(|node| !node.values.is_empty())) => {
-            Choice::RepeatsContinue
-        }
-        0 | 1 => Choice::RepeatsAreNodes,
-        _ => Choice::State(1),
+    let is_by_entry = mentions().all(|node| node.entries.len() < 2 && !node.has_value(Meaning::Length));
+    let repeated_names = by_name.iter().filter(|(_, same_name)| same_name.len() > 1).count();
+    let proposed = if is_by_entry && (by_name.len() > 1 || mentions().any(|node| !node.values.is_empty())) {
+        Choice::RepeatsContinue
+    } else if repeated_names > 1 {
+        Choice::State(1)
+    } else {
+        Choice::RepeatsAreNodes
     };
     let options = (1..=state_count.min(STATES_MAX)).map(Choice::State);
     let options: Vec<Choice> = options.chain([Choice::RepeatsContinue, Choice::RepeatsAreNodes]).collect();
@@ -187,6 +200,7 @@ fn join_repeats<'a>(unmerged: Vec<Node<'a>>, questions: &mut Questions<'_>) -> R
 /// The nodes that the text describes. It fails if there are too many, or if nothing looks like a log.
 pub fn collect<'a>(records: &[Record<'a>], questions: &mut Questions<'_>) -> Result<Vec<Node<'a>>, PasteError> {
     let nodes = join_repeats(join_unnamed(with_rulers(records), questions), questions)?;
+    // A name alone is an empty log only in a table, or with a colon as in `S1:`.
     let is_empty_log = |record: &Record<'_>| {
         record.has(Meaning::Name) && record.as_line().is_none_or(|line| line[line.len() - 1].is_symbol(":"))
     };

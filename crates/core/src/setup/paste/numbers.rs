@@ -19,11 +19,13 @@ fn keyed_terms<'a>(all_tokens: Tokens<'a>, block: &[Record<'a>]) -> (Vec<&'a Tok
         .iter()
         .find(|token| token.is(Word::Log) && token.means(Meaning::Label) && symbol_at(all_tokens, token.id + 1, ":="));
     let is_candidate = |token: &&Token<'_>| {
+        // The key and the token before it, nearest first. Six tokens leave room for punctuation and words such as "in".
         let mut before =
             all_tokens[..token.id].iter().rev().take(6).filter(|it| !it.is_symbol(":=,") && !it.is(Word::Filler));
         let is_in_log = |log_key: &&Token<'_>| {
             log_key.id < token.id && (token.depth > log_key.depth || !symbol_at(all_tokens, log_key.id + 2, "["))
         };
+        // In "leader, term 2" and `S1 (term 2):`, and outside an explicit `log: […]`, it is the node's current term.
         token.means(Meaning::Variable(Column::Term))
             && before.next().is_some_and(|key| key.is(Word::Term) || key.is(Word::Letter('t')))
             && !before.next().is_some_and(Token::is_role)
@@ -33,7 +35,8 @@ fn keyed_terms<'a>(all_tokens: Tokens<'a>, block: &[Record<'a>]) -> (Vec<&'a Tok
     let has = |meaning| tokens.iter().any(|token| token.means(meaning));
     let terms: Vec<_> =
         if has(Meaning::Entry) { Vec::new() } else { tokens.iter().copied().filter(is_candidate).collect() };
-    let is_clear = terms.len() > usize::from(log_key.is_none() && !has(Meaning::Index) && !has(Meaning::Command));
+    let describes_entries = log_key.is_some() || has(Meaning::Index) || has(Meaning::Command);
+    let is_clear = terms.len() > 1 || !terms.is_empty() && describes_entries;
     (terms, is_clear)
 }
 
@@ -49,6 +52,7 @@ fn resolve_terms(tokens: Tokens<'_>, records: &[Record<'_>]) {
 /// In pairs, the number that counts upwards is the index, unless a legend such as "(term, index)" gives the order.
 fn resolve_pairs(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Questions<'_>) {
     let logs: Vec<&Record<'_>> = records.iter().filter(|record| record.has(Meaning::Entry)).collect();
+    // For each log, the first (slot 1) or the second (slot 2) number of each pair.
     let slot = |slot| -> Vec<Vec<&Token<'_>>> {
         logs.iter().map(|log| log.tokens().filter(|token| token.tuple_slot.get() == slot).collect()).collect()
     };
@@ -67,20 +71,23 @@ fn resolve_pairs(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Que
     let fit = |log: &Vec<&Token<'_>>| {
         let values = || log.iter().filter_map(|token| token.value());
         let is_consecutive = values().is_sorted_by(|one, next| one + 1 == *next);
-        (values().is_sorted_by(|one, next| one < next), is_consecutive, values().next().is_none_or(|it| it < 2))
+        (values().is_sorted_by(|one, next| one < next), is_consecutive, values().next().is_none_or(|start| start < 2))
     };
+    // The log that fits worst decides.
     let [first_fit, second_fit] = [&first, &second].map(|logs| logs.iter().map(fit).min().unwrap_or_default());
-    let legend =
-        tokens.windows(3).filter(|it| it[1].is_symbol(",.:/@、")).find_map(|it| match (it[0].word()?, it[2].word()?) {
-            (Word::Index, Word::Term) => Some(Choice::IndexFirst),
-            (Word::Term, Word::Index) => Some(Choice::TermFirst),
-            _ => None,
-        });
+    let legend = tokens.windows(3).find_map(|triple| match (triple[0].word()?, triple[2].word()?) {
+        _ if !triple[1].is_symbol(",.:/@、") => None,
+        (Word::Index, Word::Term) => Some(Choice::IndexFirst),
+        (Word::Term, Word::Index) => Some(Choice::TermFirst),
+        _ => None,
+    });
     let mixes_pairs_and_terms = logs.iter().zip(&first).any(|(log, pairs)| {
-        (1..log.tokens_meaning(Meaning::Entry).iter().filter(|token| token.is_number()).count()).contains(&pairs.len())
+        let entry_count = log.tokens_meaning(Meaning::Entry).iter().filter(|token| token.is_number()).count();
+        !pairs.is_empty() && pairs.len() < entry_count
     });
     let ((first_increases, ..), (second_increases, ..)) = (first_fit, second_fit);
     if (first_increases || second_increases) && !mixes_pairs_and_terms {
+        // Terms start at 1, so if only second numbers are 0, those are indexes.
         let has_zero = second.iter().flatten().any(|token| token.text == "0")
             && first.iter().flatten().all(|token| token.text != "0");
         let proposed = if first_fit >= second_fit && !has_zero { Choice::IndexFirst } else { Choice::TermFirst };
@@ -91,8 +98,9 @@ fn resolve_pairs(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Que
     }
 }
 
-/// Handles lines such as `S1 | 2 | 1 1 2`, which have sections but no headings. Each token is told its section. If the
-/// terms would decrease across sections, only the first section with several numbers is kept as the log.
+/// Handles lines such as `S1 | 2 | 1 1 2`, which delimiters or wide gaps divide into sections without headings. Each
+/// entry's section is stored in [`Token::field`]. If the terms would decrease across sections, only the first section
+/// with several numbers is kept as the log.
 fn resolve_sections(tokens: Tokens<'_>, logs: &[Vec<&Token<'_>>]) {
     let is_joined = |one: &&Token<'_>, next: &&Token<'_>| {
         let is_break = |token: &Token<'_>| token.is_symbol("\t|;&→[]/") || token.spaces_before > 2;
@@ -126,12 +134,13 @@ pub fn resolve(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Quest
     let is_key =
         |(index, token): (u64, &&Token<'_>)| token.value() == Some(index) && symbol_at(tokens, token.id + 1, ":");
     if !has_indexes && longest > 2 && logs.iter().all(|log| (1..).zip(log).all(is_key)) {
-        // "1:x=3 2:y=7 3:z=1"
+        // In `1:x=3 2:y=7 3:z=1`, the numbers before the colons are indexes.
         numbers().for_each(|token| token.mark(Meaning::Index));
     } else if !has_indexes
         && longest == 1
         && numbers().any(|token| token.text.len() > 1 && token.text.as_bytes().is_sorted())
     {
+        // Each log is a single number such as `1123`, so its terms have probably lost their spaces.
         numbers().for_each(|token| token.mark(Meaning::Digits));
     } else {
         resolve_sections(tokens, &logs);

@@ -28,12 +28,13 @@ pub struct Part {
     pub(super) token: usize,
     /// The index of its [`Record`], the line or row about one node. `None` in a table's header.
     record: Option<usize>,
-    /// See [`Token::field`].
+    /// The number of its table heading, from 1, or of its section in a line such as `S1 | 2 | 1 1 2`.
     field: usize,
     /// Similar parts have the same group.
     group: usize,
-    /// Whether it was proposed as a key or as a name.
+    /// Whether the parser took it for a word that introduces a value, such as "term" in `term=3`.
     is_key: bool,
+    /// Whether the parser took it for part of a node's name. The user's corrections do not change this.
     is_name: bool,
 }
 
@@ -50,6 +51,7 @@ impl Part {
 
 /// The word or mark that introduces an unused value, such as "ct" in `ct=3`.
 fn preceding_key<'a>(tokens: Tokens<'a>, token: &Token<'a>) -> &'a str {
+    // Skip at most two `:` or `=` signs.
     let previous = tokens[..token.id].iter().rev().take(3).find(|it| !it.is_symbol(":="));
     previous
         .filter(|it| !it.means(Meaning::Name) && !it.is_separator() && it.value().is_none())
@@ -61,7 +63,7 @@ pub(super) fn collect(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
     // For each token: its record, whether that has a name, and whether the token is in a cell for a single entry.
     let mut owners = vec![(None, false, false); tokens.len()];
     for (at, record) in records.iter().enumerate() {
-        // A title and a numbered line differ from the lines that have a name and values.
+        // Whether the record looks like `S1: 1 1`. Its parts are not grouped with those of a title or a numbered line.
         let is_named = record.tokens_meaning(Meaning::Name).iter().any(|token| token.word().is_some())
             && record
                 .tokens()
@@ -81,18 +83,22 @@ pub(super) fn collect(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
         let previous = parts.last().filter(|part| part.line() == token.line);
         let place = (token.line, previous.map_or(0, |&Part { place: (_, position), .. }| position + 1));
         let follows_sign = tokens[..token.id].last().is_some_and(|it| it.is_symbol(":="));
-        // The numbers of a list share the key of the first one.
+        // Unused values are grouped by their key, so that correcting `ct=3` changes every `ct` but no `ci`. An empty
+        // string means no key.
         last_key = match preceding_key(tokens, token) {
             _ if meaning.is_used() || token.tuple_slot.get() > 0 => "",
-            // In a line without a name, a word before a colon and a space may be that name.
+            // Without a recognised name, `ct:3` has a key, but the word in `Alice: 3` may be the name.
             key if !is_named && follows_sign && token.spaces_before == 0 => key,
             _ if !is_named => "",
+            // The numbers of a list share the key of the first one.
             "" if previous.is_some_and(|part| part.meaning == meaning && part.is_value) && is_number => last_key,
             key if is_number || follows_sign => key,
             _ => "",
         };
+        // The cells of a log are similar across columns, and so are the headings.
         let field = if is_cell || record.is_none() { 0 } else { token.field.get() };
         let follows_name = previous.is_some_and(|part| part.meaning == Meaning::Name) && meaning == Meaning::Name;
+        // Parts are similar if they agree in these traits, and in their field, place in a tuple, meaning and key.
         let class = (is_number && !follows_name, token.is_role() && meaning != Meaning::Name, is_named && field == 0);
         let next_group = groups.len();
         parts.push(Part {
@@ -123,6 +129,7 @@ pub fn targets(parts: &[Part], selected: usize, scope: Scope) -> Vec<usize> {
         Scope::Single => return vec![selected],
         Scope::Numbers => return parts_where(&|part| part.is_value && part.record.is_some() && !part.is_name),
         Scope::Line => return parts_where(&|part| part.line() == selected_part.line()),
+        // A heading selects the cells below it.
         _ if selected_part.record.is_none() && selected_part.field > 0 => {
             return parts_where(&|part| part.record.is_some() && part.field == selected_part.field);
         }
@@ -148,7 +155,7 @@ pub fn targets(parts: &[Part], selected: usize, scope: Scope) -> Vec<usize> {
         _ => 0,
     };
     let wanted = ranked.iter().find(|&&(at, _)| at == selected).map(position);
-    ranked.iter().filter(|it| Some(position(it)) == wanted).map(|&(at, _)| at).collect()
+    ranked.iter().filter(|ranked_part| Some(position(ranked_part)) == wanted).map(|&(at, _)| at).collect()
 }
 
 /// Narrows the scope of a correction if necessary. A node has one name and one value of each variable, so those
@@ -161,6 +168,7 @@ pub fn fitting_scope(parts: &[Part], selected: usize, scope: Scope, meaning: Mea
     };
     let is_last = has_sibling(&parts[..selected]) && !has_sibling(&parts[selected + 1..]);
     let narrow = if is_last { Scope::FromEnd } else { Scope::FromStart };
+    // For example, marking the 3 in `S1: 3 1 1` as the current term changes only the first number of each line.
     let is_single = scope == Scope::Similar && (meaning.is_variable() || meaning == Meaning::Name);
     if is_single && targets(parts, selected, narrow) != targets(parts, selected, scope) { narrow } else { scope }
 }

@@ -21,7 +21,9 @@ const TERM_STEP_MAX: u32 = 8;
 /// also label entries or variables.
 fn is_plain_name(tokens: Tokens<'_>) -> bool {
     let is_id = |token: &Token<'_>| match token.word() {
+        // The initials of server, node, peer and follower, with a number.
         Some(Word::Identifier(first)) => "snpf".contains(first) && token.text[1..].parse::<u8>().is_ok(),
+        // Later letters are often variables, such as `i`, `t` and `x`.
         Some(Word::Letter(letter)) => letter <= 'h',
         _ => false,
     };
@@ -42,6 +44,7 @@ fn is_plain_log(tokens: Tokens<'_>) -> bool {
     match tokens {
         [] => true,
         [only] if only.is_blank() => true,
+        // One word in brackets, such as `(empty)`.
         [open, only, _] if open.span == 3 && only.is(Word::Empty) => true,
         [open, inner @ .., _] if open.is_symbol("[") && open.span == tokens.len() => {
             !symbol_at(inner, 0, "[") && is_plain_log(inner)
@@ -59,7 +62,8 @@ fn is_plain_log(tokens: Tokens<'_>) -> bool {
     }
 }
 
-/// Whether it is a variable's full name. For example, "vote" could also count votes.
+/// Whether it is a variable's full name. For example, "vote" could also count votes. The Chinese words are "vote" and
+/// "partition".
 fn is_plain_key(token: &Token<'_>) -> bool {
     matches!(token.word(), Some(Word::Key(Meaning::Variable(_))))
         && !["vote", "voted", "commit", "partition", "投票", "分区"].contains(&token.text.to_lowercase().as_str())
@@ -67,7 +71,7 @@ fn is_plain_key(token: &Token<'_>) -> bool {
 
 /// Whether the tokens are at most one value of a variable: a number, or a node's name for a vote.
 fn is_plain_value(tokens: Tokens<'_>) -> bool {
-    // A vote for a number depends on whether the nodes count from 0.
+    // A vote must be a name, because a number depends on whether the nodes count from 0. Other values must be numbers.
     let is_vote = tokens.iter().all(|token| token.means(Meaning::Variable(Column::Vote)));
     match tokens {
         [only] => matches!(only.meaning(), Meaning::Variable(_)) && (only.is_blank() || only.is_number() != is_vote),
@@ -100,6 +104,7 @@ fn is_plain_line(line: Tokens<'_>) -> bool {
     let (remark, rest) = rest.split_at(if symbol_at(rest, 0, "(") { end_of(rest, 0) } else { 0 });
     let [colon, body @ ..] = rest else { return false };
     let last = body.iter().rposition(|token| token.means(Meaning::Entry));
+    // The log ends after its last entry or its closing bracket.
     let (log, facts) = body.split_at(last.map_or(0, |at| end_of(body, 0).max(at + 1)));
     is_plain_name(name)
         && are_facts(remark, true)
@@ -109,6 +114,7 @@ fn is_plain_line(line: Tokens<'_>) -> bool {
         && (facts.is_empty() || !log.is_empty())
 }
 
+/// Whether a table cell is unambiguous. `title` is the text of its heading, which may have at most one token.
 fn is_plain_cell(&Field { tokens, heading, title }: &Field<'_>, has_log_column: bool) -> bool {
     match (heading, title) {
         (Heading::Name, []) => is_plain_name(tokens),
@@ -123,6 +129,7 @@ fn is_plain_cell(&Field { tokens, heading, title }: &Field<'_>, has_log_column: 
                 && (split(tokens, ',').len() == 1 || tokens.get(2).is_some_and(|token| token.spaces_before > 0))
         }
         (Heading::Entry, [only]) => only.is_number() && tokens.len() < 2 && is_plain_log(tokens),
+        // Without a column "Log", "Term" could also mean the terms of entries.
         (Heading::Term, [_]) => has_log_column && is_plain_value(tokens),
         (Heading::Value(Meaning::Role), [_]) => tokens.iter().all(Token::is_role),
         (Heading::Value(_), [only]) => is_plain_key(only) && is_plain_value(tokens),
@@ -136,6 +143,7 @@ fn is_plain_row(record: &Record<'_>) -> bool {
         |heading| record.fields.iter().filter(|field| field.heading == heading && !field.title.is_empty()).count();
     let logs = count(Heading::Log);
     record.has(Meaning::Name)
+        // The columns of single entries together count as one log.
         && logs + count(Heading::Entry).min(1) == 1
         && record.fields.iter().all(|field| is_plain_cell(field, logs == 1))
 }
@@ -148,10 +156,13 @@ fn are_aligned(tokens: Tokens<'_>, records: &[Record<'_>]) -> bool {
         Some((first.spaces_before + bracket.map_or(0, |token| token.spaces_before), first.text_columns.start))
     };
     let (indents, columns): (Vec<usize>, Vec<usize>) = records.iter().filter_map(start).unzip();
+    // All logs have the same gap before them (no space counts as one), or all start in the same column. Here and below,
+    // `is_sorted_by` tests each pair of neighbours.
     indents.is_sorted_by(|&one, &next| one.max(1) == next.max(1)) || columns.is_sorted_by(|one, next| one == next)
 }
 
-/// Whether no rule, blank line or empty column divides the nodes into groups, such as the sides of a partition.
+/// Whether no line of dashes, blank line or empty column divides the nodes into groups, such as the sides of a
+/// partition.
 fn are_evenly_spaced(tokens: Tokens<'_>, records: &[Record<'_>]) -> bool {
     let starts: Vec<&Token<'_>> = records.iter().filter_map(|record| record.tokens().next()).collect();
     let neighbours = || starts.iter().zip(starts.iter().skip(1));
@@ -193,11 +204,13 @@ pub fn is_plain(tokens: Tokens<'_>, records: &[Record<'_>], rows: &[Row], questi
     let lines = || records.iter().filter_map(|record| record.tokens().next()).map(|token| token.line);
     let is_list = records.iter().all(|record| record.as_line().is_some_and(is_plain_line))
         && lines().is_sorted_by(|one, next| one < next);
+    let uses_every_token = checked.filter(|token| token.meaning() != Meaning::Unused).count()
+        == tokens.iter().filter(|token| !token.is_punctuation()).count();
     (is_list || has_delimiters && records.iter().all(is_plain_row))
-        && checked.filter(|token| token.meaning() != Meaning::Unused).count()
-            == tokens.iter().filter(|token| !token.is_punctuation()).count()
+        && uses_every_token
         && records.len() == rows.len()
         && rows.iter().all(|row| !row.get(Column::Name).is_empty())
+        // The only question allowed is whether the text is a table, which almost any text raises.
         && questions.iter().all(|question| question.options.contains(&Choice::NoHeadings))
         && logs.iter().all(has_small_steps)
         && are_names_alike

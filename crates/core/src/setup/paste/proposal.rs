@@ -28,6 +28,7 @@ fn strip_decimals(cell: Tokens<'_>) -> Tokens<'_> {
     }
 }
 
+/// Marks the text of a column's heading. Above a single entry, a number is that entry's index.
 fn mark_title(&Field { title, heading, .. }: &Field<'_>) {
     for token in strip_decimals(title).iter().filter(|token| !token.is_punctuation()) {
         let is_index = heading == Heading::Entry && (token.value().is_some() || token.is_symbol("…"));
@@ -41,6 +42,7 @@ fn mark_row(record: &Record<'_>, notation: Notation) -> Label {
     // A cell such as "value" says what the rest of its row holds.
     let mut row_meaning = None;
     for (at, field @ &Field { tokens, heading, title }) in (1..).zip(&record.fields) {
+        // Fields are numbered from 1, so 0 means that no earlier row has marked this heading.
         if title.first().is_some_and(|token| token.field.get() == 0) {
             mark_title(field);
             title.iter().for_each(|token| token.field.set(at));
@@ -54,10 +56,12 @@ fn mark_row(record: &Record<'_>, notation: Notation) -> Label {
                 if let Some(word @ (Word::Command | Word::Term | Word::Index | Word::Key(_))) = key.word() =>
             {
                 key.mark(Meaning::Label);
+                // A row labelled "term" holds ordinary entries.
                 row_meaning = (word != Word::Term).then(|| word.value_meaning().unwrap_or(Meaning::Command));
             }
             _ if let Some(meaning) = row_meaning.filter(|_| heading.holds_entries()) => mark_unmarked(tokens, meaning),
             (Heading::Name, _) => {
+                // In a column of names, a number is always part of the name.
                 label.kind = name::mark(strip_decimals(tokens), true).kind;
                 facts::mark(tokens);
             }
@@ -93,8 +97,9 @@ fn mark_line(line: Tokens<'_>, is_numbered: bool, notation: Notation) -> Label {
     let label = name::mark(line, is_numbered);
     facts::mark(line);
     let body = &line[label.end..];
+    // In `S1 - 1 1 2`, the dash replaces the colon and is not a missing entry.
     let has_dash = label.kind != LabelKind::Absent && !label.has_colon && body.len() > 1 && symbol_at(body, 0, "-");
-    notation.mark_log(&body[usize::from(has_dash)..]);
+    notation.mark_log(if has_dash { &body[1..] } else { body });
     label
 }
 
@@ -103,12 +108,14 @@ fn mark_line(line: Tokens<'_>, is_numbered: bool, notation: Notation) -> Label {
 fn mark_rulers(records: &[Record<'_>], labels: &mut [Label]) {
     let has_names =
         |kind| records.iter().zip(&*labels).any(|(record, label)| label.kind == kind && record.has(Meaning::Entry));
+    // Whether some log has a clear name such as `S1`, and whether some log is named by ordinary words, such as "Alice".
     let (has_nodes, has_words) = (has_names(LabelKind::Node), has_names(LabelKind::Words));
     let (mut is_above_logs, mut follows_title) = (true, false);
     for (record, label) in records.iter().zip(labels) {
         let Some(line) = record.as_line() else { break };
         let values: Vec<u64> = line.iter().filter(|token| token.is_number()).filter_map(Token::value).collect();
         let is_consecutive = values.len() > 1 && values.is_sorted_by(|one, next| one + 1 == *next);
+        // `i 1 2 3` and `Server 1 2 3` look like named logs, but are rulers if no other line starts in that way.
         let is_title = line[0].is(Word::Letter('i')) || line[0].is(Word::Node) && !label.has_colon && values.len() > 2;
         let is_unique = || {
             records.iter().filter(|it| it.tokens().next().is_some_and(|token| token.kind == line[0].kind)).count() == 1
@@ -121,6 +128,7 @@ fn mark_rulers(records: &[Record<'_>], labels: &mut [Label]) {
             LabelKind::Words => has_nodes,
             _ => is_title && label.kind == LabelKind::Node && records.len() > 1 && is_unique(),
         };
+        // A ruler can be copied with one token per line: "index", `1`, `2` and so on.
         follows_title = is_ruler && is_above_logs && line.len() == 1;
         if is_ruler {
             for token in line.iter().filter(|token| !token.is_punctuation()) {
@@ -128,6 +136,7 @@ fn mark_rulers(records: &[Record<'_>], labels: &mut [Label]) {
             }
             label.kind = LabelKind::Absent;
         }
+        // The area above the logs ends at the first clear name, or after the first line of consecutive numbers.
         is_above_logs &=
             follows_title || label.kind != LabelKind::Node && (!is_consecutive || label.kind == LabelKind::Caption);
     }
@@ -136,8 +145,6 @@ fn mark_rulers(records: &[Record<'_>], labels: &mut [Label]) {
 /// Discards captions, sentences, and variables that belong to no node. A *block* is a line with a name but no entries,
 /// together with the unnamed lines that follow it.
 fn discard_text(records: &[Record<'_>], labels: &[Label]) {
-    let is_log =
-        |at: usize, kind| labels.get(at).is_some_and(|label| label.kind == kind) && records[at].has(Meaning::Entry);
     let has_content =
         |at: usize| records[at].tokens().any(|token| token.meaning().is_used() && !token.means(Meaning::Name));
     let heads_block = |at: usize| {
@@ -148,6 +155,7 @@ fn discard_text(records: &[Record<'_>], labels: &[Label]) {
     let count = |test: &dyn Fn(usize) -> bool| (0..records.len()).filter(|&at| test(at)).count();
     let node_count = count(&|at| labels[at].kind == LabelKind::Node && (has_content(at) || heads_block(at)));
     let word_blocks = count(&|at| labels[at].kind == LabelKind::Words && heads_block(at));
+    // `is_in_block` and `indent` describe the last named line that was kept.
     let (mut is_in_block, mut follows_log_named_by_words, mut indent) = (false, false, None);
     for (at, (record, label)) in records.iter().zip(labels).enumerate() {
         let Some(line) = record.as_line() else {
@@ -162,6 +170,8 @@ fn discard_text(records: &[Record<'_>], labels: &[Label]) {
         let is_sentence = unknown_words > 0
             && (entry_count < 2 || unknown_words > entry_count)
             && !line.iter().any(|token| token.is_symbol("["));
+        // The less a label resembles a name, the more evidence its line needs. `Node` is a clear name such as `S1`,
+        // while `Words` could be a name ("Alice") or a title ("Midterm").
         let is_kept = match label.kind {
             LabelKind::Caption => false,
             LabelKind::Node => label.has_colon || !is_sentence,
@@ -171,7 +181,9 @@ fn discard_text(records: &[Record<'_>], labels: &[Label]) {
                 node_count < 2
                     || record.tokens_meaning(Meaning::Entry).iter().filter_map(|token| token.value()).is_sorted()
             }
+            // After `Alice: 1 1`, `Bob:` is a node too.
             LabelKind::Words if follows_log_named_by_words && label.has_colon => true,
+            // Beside clear names, or with more than two words, it is a title.
             LabelKind::Words if node_count > 1 || record.tokens_meaning(Meaning::Name).len() > 2 => false,
             LabelKind::Words => has_content(at) || word_blocks > 1 && heads_block(at),
             LabelKind::Absent if is_sentence && !is_in_block => false,
@@ -184,7 +196,7 @@ fn discard_text(records: &[Record<'_>], labels: &[Label]) {
             record.discard();
         } else if label.kind != LabelKind::Absent {
             (is_in_block, indent) = (entry_count == 0, Some(line[0].text_columns.start));
-            follows_log_named_by_words |= is_log(at, LabelKind::Words);
+            follows_log_named_by_words |= label.kind == LabelKind::Words && entry_count > 0;
         }
     }
 }

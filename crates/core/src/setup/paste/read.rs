@@ -26,7 +26,9 @@ pub fn read(source: &str, answers: &[Answer]) -> Reading {
     } else {
         nodes::collect(&records, &mut questions).and_then(|nodes| rows::build(&nodes, &mut questions, &mut notes))
     };
+    // The corrections and the building of rows have changed some meanings, and the user must see the final ones.
     parts.iter_mut().for_each(|part| part.meaning = tokens[part.token].meaning());
+    // Only a plain text, which has a single sensible interpretation, is used without the user's confirmation.
     let is_plain = answers.is_empty()
         && notes.is_empty()
         && !markup::has_formatting(source)

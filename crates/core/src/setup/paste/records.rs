@@ -60,21 +60,26 @@ fn starts_list_item(line: Tokens<'_>, at: usize, allows_unnamed: bool) -> bool {
 /// Whether another name like `current_name` starts at a position, as in `S1: 1 1 S2: 1`.
 fn is_next_name(line: Tokens<'_>, at: usize, current_name: &Token<'_>) -> bool {
     let token = &line[at];
-    let previous_word = word_at(line, at.wrapping_sub(1 + usize::from(line[at - 1].is_symbol(":="))));
+    // A name after a key is that key's value, as in `votedFor: S2`.
+    let previous_word = word_at(line, at.wrapping_sub(if line[at - 1].is_symbol(":=") { 2 } else { 1 }));
     if token.depth != current_name.depth
         || matches!(previous_word, Some(Word::Key(_) | Word::Node | Word::Id | Word::State))
     {
         return false;
     }
+    // Find the end of the name. It can have a second token and a remark, as in `Server 2 (leader)`.
     let has_suffix =
         (token.is(Word::Node) || token.is_role()) && line.get(at + 1).is_some_and(|it| !it.is_punctuation());
     let end = at + 1 + usize::from(has_suffix);
     let end = if symbol_at(line, end, "(") && !number_at(line, end + 1) { end_of(line, end) } else { end };
     let has_colon = symbol_at(line, end, ":") || symbol_at(line, end, "=") && symbol_at(line, end + 1, "[(<{");
+    // Whether a log starts soon after the name. Four tokens leave room for something like `log = [1`.
     let has_value = || line[end..].iter().take(4).any(|it| it.is_number() || it.is(Word::Empty));
     match (token.word(), current_name.word()) {
         (Some(Word::Identifier(_) | Word::Node), _) => has_colon || token.kind == current_name.kind && has_value(),
+        // In `S1, term 2, leader: 1 1`, the role still describes S1.
         (Some(Word::Role(_)), _) => has_colon && (!line[at - 1].is_symbol(",") || current_name.is_role()),
+        // Without a colon, the word must repeat, or be the next letter as in `a [1, 1] b [1]`.
         (Some(Word::Letter(_)), Some(Word::Letter(_) | Word::Role(_))) | (Some(Word::Other), Some(Word::Other)) => {
             let is_next_letter =
                 token.text.len() == 1 && token.text.as_bytes()[0] == current_name.text.as_bytes()[0] + 1;
@@ -88,27 +93,29 @@ fn is_next_name(line: Tokens<'_>, at: usize, current_name: &Token<'_>) -> bool {
 /// Appends a record for each node in a line that is not part of a table. If `is_only_line`, no other line has values,
 /// so semicolons and slashes also end a node.
 pub fn push_line_records<'a>(line: Tokens<'a>, is_only_line: bool, records: &mut Vec<Record<'a>>) {
-    // `starts` has each record's first position and `is_separate` flag. The other two describe the current record.
+    // `starts` has each record's first position and `is_separate` flag. `current_name` and `has_values` say what has
+    // been seen of the current record.
     let (mut starts, mut current_name, mut has_values) = (vec![(0, false)], None::<&Token<'_>>, false);
     for (at, token) in line.iter().enumerate() {
         let follows_separator =
             at > 0 && (line[at - 1].is_symbol(";") || line[at - 1].is_symbol("/") && token.spaces_before > 0);
-        let allows_unnamed = is_only_line && current_name.is_none_or(|it| it.is(Word::Other));
+        let lacks_clear_name = current_name.is_none_or(|name| name.is(Word::Other));
+        let allows_unnamed = is_only_line && lacks_clear_name;
         let is_separate =
             is_only_line && follows_separator && token.depth == 0 || starts_list_item(line, at, allows_unnamed);
         // In `logs = {S1: [1]}`, the words before the brace are a title.
         let opens_map = !has_values
             && matches!(token.word(), Some(Word::Identifier(_) | Word::Letter(_) | Word::Other))
             && token.depth > 0
-            && current_name.is_none_or(|it| it.is(Word::Other) && it.depth < token.depth)
+            && current_name.is_none_or(|name| name.is(Word::Other) && name.depth < token.depth)
             && symbol_at(line, at + 1, ":")
             && symbol_at(line, at + 2, "[{");
         // In `{1: [1, 1], 2: [1]}`, numbers name the nodes.
-        let is_numbered = current_name.is_none_or(|it| it.is(Word::Other))
+        let is_numbered = lacks_clear_name
             && token.is_number()
             && symbol_at(line, at.wrapping_sub(1), "{,\n")
             && symbol_at(line, at + 1, ":")
-            && line.get(at + 2).is_some_and(|it| it.text.starts_with(['[', '{']));
+            && line.get(at + 2).is_some_and(|value| value.text.starts_with(['[', '{']));
         if is_separate
             || opens_map
             || is_numbered
@@ -120,9 +127,12 @@ pub fn push_line_records<'a>(line: Tokens<'a>, is_only_line: bool, records: &mut
         let is_clear_name = matches!(token.word(), Some(Word::Identifier(_) | Word::Role(_)))
             || token.is(Word::Node) && !symbol_at(line, at + 1, ":=");
         let is_possible_name = matches!(token.word(), Some(Word::Letter(_) | Word::Other));
-        if current_name.map_or(is_clear_name || is_possible_name, |it| {
-            is_clear_name && it.is(Word::Other) && it.depth == token.depth
-        }) {
+        let becomes_name = match current_name {
+            None => is_clear_name || is_possible_name,
+            // In "Initially S1: 1 1", the clear name replaces the ordinary word.
+            Some(name) => is_clear_name && name.is(Word::Other) && name.depth == token.depth,
+        };
+        if becomes_name {
             current_name = Some(token);
         }
         has_values |=

@@ -19,10 +19,9 @@ fn resolve_role(node: &Node<'_>) -> Option<Role> {
     let in_name = node.name.first().filter(|token| token.is_role()).and_then(role_of);
     let crashed = marked.iter().filter_map(role_of).find(|role| *role == Role::Crashed);
     let role = crashed.or(marked.iter().rev().find_map(role_of)).or(in_name);
-    marked
-        .iter()
-        .filter(|token| role_of(token) != Some(role.unwrap_or_default()))
-        .for_each(|token| token.mark(Meaning::Unused));
+    for token in marked.iter().filter(|token| role_of(token) != Some(role.unwrap_or_default())) {
+        token.mark(Meaning::Unused);
+    }
     role
 }
 
@@ -32,7 +31,8 @@ fn suffix(name: &str) -> &str {
     if digits < name.len() { &name[digits..] } else { name.rsplit(' ').next().unwrap_or(name) }
 }
 
-/// The row that a vote names.
+/// The row of the node that a vote names. Without an exact match, "Server 2" or `2` also finds `S2`, provided that only
+/// one name ends in that way.
 fn voted_row(text: &str, own_row: usize, names: &[String]) -> Option<usize> {
     if ["self", "itself", "自己"].contains(&text.to_lowercase().as_str()) {
         return Some(own_row);
@@ -55,7 +55,9 @@ fn cell_text(tokens: &[&Token<'_>], column: Column, first_index: u64) -> String 
         (Column::Vote, _) if is_nothing => NO_VOTE.to_owned(),
         _ if is_nothing => String::new(),
         (Column::Commit | Column::Next | Column::Match, Some(index)) if first_index != 1 => {
+            // A high watermark already points one past the last committed entry.
             let index = index + u64::from(!only.means(Meaning::HighWatermark));
+            // nextIndex is at least 1, while the other indexes can be 0.
             index.saturating_sub(first_index).max(u64::from(column == Column::Next)).to_string()
         }
         (Column::Vote, _) | (_, None) => only.text.to_owned(),
@@ -63,7 +65,8 @@ fn cell_text(tokens: &[&Token<'_>], column: Column, first_index: u64) -> String 
     }
 }
 
-/// The names for the table, where a name cannot be a number or be used twice.
+/// The names for the table, where a name cannot be a number or be used twice. An empty name gives the node its default
+/// name.
 fn table_names(names: &[String]) -> Vec<String> {
     let is_number = |name: &str| !name.is_empty() && name.bytes().all(|it| it.is_ascii_digit());
     let is_row_number = (1..).zip(names).all(|(row, name)| !is_number(name) || *name == format!("{row}"));
@@ -78,11 +81,11 @@ fn table_names(names: &[String]) -> Vec<String> {
 
 /// The names in a label. `S1, S2` and `S1-S3` give several nodes the same log.
 fn expand_names(tokens: &[&Token<'_>]) -> Vec<String> {
+    let is_like_first = |token: &Token<'_>| token.kind == tokens[0].kind;
+    // Names and separators alternate. Identifiers have the same kind if they start with the same letter.
     let is_list = tokens.len() > 2
-        && tokens
-            .iter()
-            .step_by(2)
-            .all(|token| matches!(token.word(), Some(Word::Identifier(_))) && token.kind == tokens[0].kind);
+        && matches!(tokens[0].word(), Some(Word::Identifier(_)))
+        && tokens.iter().copied().step_by(2).all(is_like_first);
     if !is_list {
         return vec![joined_text(tokens)];
     }
@@ -113,6 +116,7 @@ pub fn build(nodes: &[Node<'_>], questions: &mut Questions<'_>, notes: &mut Vec<
         row.choose_role(resolve_role(&nodes[at]));
         row.set(Column::Name, &display_names[own_row]);
         row.set(Column::Log, &logs[at]);
+        // Adjacent tokens with the same meaning are one value, such as "Server 2" in a vote.
         for tokens in nodes[at].values.chunk_by(|one, next| one.id + 1 == next.id && one.meaning() == next.meaning()) {
             let column = match tokens[0].meaning() {
                 _ if tokens.iter().all(|token| token.is_punctuation() && !token.is_blank()) => continue,
@@ -124,13 +128,10 @@ pub fn build(nodes: &[Node<'_>], questions: &mut Questions<'_>, notes: &mut Vec<
             if column == Column::Vote
                 && let Some(voted) = voted_row(&text, own_row, &names)
             {
-                text = if display_names[voted].is_empty() {
-                    (voted + 1).to_string()
-                } else {
-                    display_names[voted].clone()
-                };
+                let name = &display_names[voted];
+                text = if name.is_empty() { (voted + 1).to_string() } else { name.clone() };
             }
-            if ["", &text].contains(&row.get(column)) {
+            if row.get(column).is_empty() || row.get(column) == text {
                 row.set(column, text);
             } else {
                 tokens.iter().for_each(|token| token.mark(Meaning::Unused));

@@ -28,7 +28,9 @@ fn is_padded(line: Tokens<'_>) -> bool {
 
 /// The cells between spaces. A remark, a command or the number in "Server 1" stays with the cell before it.
 fn split_at_spaces(line: Tokens<'_>, is_header: bool) -> Cells<'_> {
+    // Where wide gaps separate the titles, a single space is inside one, as in "Last seen".
     let has_long_titles = is_header && is_padded(line);
+    // In a header, a single "Server" is a title, while `Server 1 Server 2` are names.
     let has_names = !is_header || line.iter().filter(|token| token.is(Word::Node)).count() > 1;
     let joins_previous = |at: usize| {
         let (previous, token) = (&line[at - 1], &line[at]);
@@ -77,10 +79,12 @@ impl<'a> Header<'a> {
         let mut cells = self.delimiter.map_or_else(|| split_at_spaces(line, false), |character| split(line, character));
         let first = *cells.iter().find(|it| !it.is_empty())?;
         let words = if self.delimiter.is_some() { first } else { line };
+        // A caption or a sentence, such as "Figure 7" or "S1 is the leader".
         let is_text = first[0].is(Word::Caption)
             || word_at(words, 1) == Some(Word::Filler)
             || top_level(words).filter(|&at| words[at].is(Word::Other)).count() > 2;
         let is_row = cells.len() > 1 || self.delimiter.is_none() && first[0].is_number();
+        // In `S1: 1 | 1 | 2`, the colon also separates two cells.
         if let [name, rest @ [_, ..]] = split(cells[0], ':')[..]
             && word_at(name, 0).is_some()
         {
@@ -98,21 +102,25 @@ impl<'a> Header<'a> {
         let keywords = self.headings.iter().filter(|heading| heading.is_keyword()).count();
         let [nodes, unknown, entries] =
             [Heading::Node, Heading::Unknown, Heading::Entry].map(|heading| self.count(heading));
+        // Commas also occur in sentences, so they count only if the next line has enough cells.
         let is_grid = self.delimiter.is_some_and(|character| character != ',' || row.len() >= self.titles.len())
             || is_padded(line);
         let is_sentence =
             line.iter().any(|token| token.is_symbol(":.?") || token.is(Word::Filler) || token.is(Word::Caption));
-        if self.count(Heading::Data) > 0 || keywords + nodes + unknown + entries < 2 - usize::from(start < corner) {
+        let has_blank_corner = start < corner;
+        let titles_min = if has_blank_corner { 1 } else { 2 };
+        if self.count(Heading::Data) > 0 || keywords + nodes + unknown + entries < titles_min {
             return None;
         }
         // The next line is the header, and this one groups its columns.
         if below == Heading::Name && first != Heading::Name {
             return None;
         }
+        // A header of indexes, such as `Server | 1 | 2 | 3`. Its corner distinguishes it from a log.
         if entries > 0 {
             let indexes = self.titles.iter().filter_map(|it| it.iter().find_map(Token::value));
             let has_corner = matches!(first, Heading::Name | Heading::Index) && below != first
-                || start < corner
+                || has_blank_corner
                 || (first.is_keyword() || keywords > 0) && below == Heading::Node;
             let is_header = nodes == 0
                 && has_corner
@@ -120,10 +128,12 @@ impl<'a> Header<'a> {
                 && (self.delimiter.is_some() || keywords > 1 && entries > 1 && !is_sentence && first != Heading::Entry);
             return is_header.then_some(Choice::RowsAreNodes);
         }
+        // A header of names, such as `S1 | S2 | S3` or `Index | Alice | Bob`.
         let has_plain_names = is_grid && keywords == self.count(Heading::Index) && below != Heading::Unknown;
         if below != Heading::Node && (nodes > unknown.max(1) && (is_grid || !is_sentence) || has_plain_names) {
             return Some(Choice::ColumnsAreNodes);
         }
+        // A header of keywords, such as `Server | Term | Log`. Colons suggest a sentence above lines like `S1: 1 1`.
         let is_header = first != Heading::Node
             && (keywords > 2 || !symbol_at(next, row[0].len().saturating_sub(1), ":"))
             && (is_grid && !symbol_at(line, line.len() - 1, ":.") || keywords > unknown.max(1) && !is_sentence);
@@ -132,15 +142,14 @@ impl<'a> Header<'a> {
 
     /// Takes the indexes from a second line, as under a merged cell "Log". Returns whether it did.
     fn merge_second_line(&mut self, second: &Self) -> bool {
+        let fits_header =
+            |heading: &Heading| heading.is_keyword() || matches!(heading, Heading::Entry | Heading::Blank);
         let is_header = self.delimiter.is_some()
             && self.count(Heading::Entry) == 0
             && second.count(Heading::Entry) > 1
             && second.position(Heading::Entry) > self.position(Heading::Name).or(Some(0))
             && second.titles.iter().filter_map(|it| it.first()?.value()).is_sorted_by(|one, next| one + 1 == *next)
-            && second
-                .headings
-                .iter()
-                .all(|heading| heading.is_keyword() || matches!(heading, Heading::Entry | Heading::Blank));
+            && second.headings.iter().all(fits_header);
         if is_header {
             self.titles.resize(self.titles.len().max(second.titles.len()), &[]);
             for (title, lower) in self.titles.iter_mut().zip(&second.titles).filter(|(_, lower)| !lower.is_empty()) {
@@ -166,6 +175,7 @@ impl<'a> Header<'a> {
             self.headings.remove(at - 1);
             mark_unmarked(self.titles.remove(at - 1), Meaning::Label);
         }
+        // No heading says "Server". The names are then in an unknown column that starts with one, or else in the first.
         if let Some(row) = rows.first().filter(|_| self.count(Heading::Name) == 0) {
             let named = row.iter().zip(&self.headings).position(|(cell, heading)| {
                 *heading == Heading::Unknown && Heading::classify(cell) == Heading::Node && !cell[0].is_role()
@@ -181,6 +191,8 @@ impl<'a> Header<'a> {
                 _ => {}
             }
         }
+        // The rest finds the log. With "Index" and "Term", each row is one entry. Otherwise, columns with lists such as
+        // `1 1 2` are preferred.
         let has_log = has_entries || self.count(Heading::Value(Meaning::Length)) > 0;
         let is_by_entry = self.count(Heading::Index) > 0 && self.count(Heading::Term) > 0;
         let has_unknown = self.count(Heading::Unknown) + self.count(Heading::Node) > 0;
@@ -194,6 +206,7 @@ impl<'a> Header<'a> {
             let is_merged = self.headings.get(at + 1) == Some(&Heading::Blank);
             self.headings[at] = match self.headings[at] {
                 Heading::Name if Some(at) != last_name => Heading::Unknown,
+                // "Entries" above single numbers counts the entries.
                 Heading::Log if may_count && !(has_lists || is_wider || is_merged) => Heading::Value(Meaning::Length),
                 Heading::Term if is_by_entry && !has_log => Heading::Log,
                 Heading::Term | Heading::Index if fits_log && !is_by_entry && (has_lists || !has_unknown) => {
@@ -231,10 +244,10 @@ impl<'a> Header<'a> {
         let (mut cells, width) = (self.cells(line)?, self.titles.len());
         while cells.len() > width && cells.pop_if(|it| it.is_empty()).is_some() {}
         let is_spaced = self.delimiter.is_none();
-        let aligned = (is_spaced && line.iter().any(|token| token.spaces_before > 1))
-            .then(|| self.aligned_cells(line, &cells))
-            .flatten();
+        let may_be_aligned = is_spaced && line.iter().any(|token| token.spaces_before > 1);
+        let aligned = if may_be_aligned { self.aligned_cells(line, &cells) } else { None };
         if let Some(last) = self.headings.iter().rposition(|heading| heading.holds_entries()) {
+            // The log's cells end where one cell is left for each later heading.
             let end = (cells.len() + last + 1).saturating_sub(width);
             if cells.len() > width && self.headings[last] == Heading::Log {
                 let log = joined(line, &cells[last..end]);
@@ -245,7 +258,7 @@ impl<'a> Header<'a> {
         }
         cells.resize(cells.len().max(width), &[]);
         let differs = |other: &Cells<'_>| !other.iter().map(|it| it.len()).eq(cells.iter().map(|it| it.len()));
-        let cells = aligned.filter(|it| differs(it) && questions.ask_if_aligned()).unwrap_or(cells);
+        let cells = aligned.filter(|aligned| differs(aligned) && questions.ask_if_aligned()).unwrap_or(cells);
         number_columns(&cells);
         Some(cells)
     }
@@ -260,10 +273,10 @@ impl<'a> Header<'a> {
         if lines.len() > 1 && self.merge_second_line(&Self::new(lines[0])) {
             lines = &lines[1..];
         }
-        self.infer_headings(
-            &lines.iter().take(REPLICAS_MAX.into()).filter_map(|it| self.cells(it)).collect::<Vec<_>>(),
-        );
+        let first_rows: Vec<_> = lines.iter().take(REPLICAS_MAX.into()).filter_map(|line| self.cells(line)).collect();
+        self.infer_headings(&first_rows);
         number_columns(&self.titles);
+        // The heading of cells beyond the header's end. After a row of indexes, they continue the log.
         let extra_heading = if self.headings.last() == Some(&Heading::Entry) { Heading::Log } else { Heading::Unknown };
         for line in lines {
             let Some(cells) = self.fit_to_headings(line, questions) else {
@@ -294,19 +307,22 @@ impl<'a> Header<'a> {
         questions: &mut Questions<'_>,
         records: &mut Vec<Record<'a>>,
     ) {
-        let first = lines.iter().find_map(|it| self.cells(it)).unwrap_or_default();
+        let first = lines.iter().find_map(|line| self.cells(line)).unwrap_or_default();
         let start = first.iter().position(|it| !it.is_empty()).unwrap_or(0).min(self.titles.len() - 1);
         let has_names = self.count(Heading::Node) > 1;
+        // The column that labels the rows, if there is one.
         let mut corner = self.position(Heading::Index).or(match self.headings[start] {
             Heading::Node | Heading::Entry | Heading::Data => None,
             Heading::Unknown if !has_names => None,
             _ => Some(start),
         });
+        // If the first row is wider than the header, the header has lost its corner.
         if corner.is_none() && first.iter().rposition(|it| !it.is_empty()) >= Some(self.titles.len()) {
             self.add_corner(Heading::Index);
             corner = Some(0);
         }
         number_columns(&self.titles);
+        // A header that holds values instead of names is the first entry of each log.
         let is_unnamed = corner.is_none() && self.count(Heading::Entry) + self.count(Heading::Data) > 0;
         let mut rows = vec![(if is_unnamed { Heading::Log } else { Heading::Name }, self.titles.clone())];
         let mut rest = Vec::new();
@@ -316,7 +332,8 @@ impl<'a> Header<'a> {
                 continue;
             };
             let (heading, above) = &rows[rows.len() - 1];
-            // Between single spaces, the values skip the logs that have ended.
+            // Single spaces cannot show an empty cell. So a log that was empty in the row above has ended, and the
+            // values go to the other columns.
             if self.delimiter.is_none() && heading.holds_entries() && line.iter().all(|token| token.spaces_before < 2) {
                 let mut values = cells.into_iter();
                 cells = above.iter().map(|it| if it.is_empty() { it } else { values.next().unwrap_or(&[]) }).collect();
@@ -331,6 +348,7 @@ impl<'a> Header<'a> {
                 title: corner.map_or(&[], |corner| cells[corner]),
             };
             let record = Record { fields: rows.iter().map(field).collect(), is_separate: true };
+            // A column such as "Command" or "Remarks" is not a node.
             if self.headings[at].is_keyword() || has_names && self.headings[at] == Heading::Unknown {
                 record.discard();
             }
@@ -363,6 +381,7 @@ pub fn records<'a>(lines: &[Tokens<'a>], questions: &mut Questions<'_>) -> Vec<R
     let table = found.or_else(possible).map(|(at, proposed, header)| (at, questions.ask(&options, proposed), header));
     let table = table.filter(|&(_, layout, _)| layout != Choice::NoHeadings);
     let has_values = |line: &&Tokens<'_>| line.iter().any(Token::is_number) && !has_word(line, Word::Caption);
+    // If only one line has numbers, it may hold all logs, as in `1 1 2; 1 1`.
     let (is_only_line, mut records) = (lines.iter().filter(has_values).count() == 1, Vec::new());
     for line in &lines[..table.as_ref().map_or(lines.len(), |&(header_line, ..)| header_line)] {
         push_line_records(line, is_only_line, &mut records);

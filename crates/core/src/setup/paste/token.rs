@@ -41,7 +41,7 @@ pub struct Token<'a> {
     meaning: Cell<Option<Meaning>>,
     /// Its position among the numbers of a tuple such as `(3, 1)`, from 1; 0 outside a tuple.
     pub tuple_slot: Cell<usize>,
-    /// Which heading, or which section of a line, it belongs to.
+    /// The number of its table heading, from 1. In a line such as `S1 | 2 | 1 1 2`, the number of its section, from 0.
     pub field: Cell<usize>,
     /// Its column in a table.
     pub table_column: Cell<Option<usize>>,
@@ -174,6 +174,7 @@ fn length_while(text: &str, test: impl Fn(char) -> bool) -> usize {
 /// Chinese has no spaces, so a word is the longest keyword, or else everything up to the next keyword.
 fn chinese_word(text: &str) -> (Word, usize) {
     let longest = |text: &str| {
+        // The longest Chinese keyword has five characters, and all of these characters have the same length in UTF-8.
         let letters = text.chars().take(5).take_while(|&character| is_chinese(character)).count();
         (1..=letters).rev().map(|count| count * '字'.len_utf8()).find_map(|end| Some((keyword(&text[..end])?, end)))
     };
@@ -193,6 +194,7 @@ fn word(text: &str) -> (Word, usize) {
         (length > 1).then_some(end + 1 + length)
     };
     let first = length_while(text, is_letter);
+    // A keyword has up to three parts, as in "last log index", and none is a single letter.
     let ends: Vec<usize> = std::iter::successors(Some(first), next_part).take(if first > 1 { 3 } else { 1 }).collect();
     let known = ends.into_iter().rev().find_map(|end| Some((keyword(&text[..end])?, end)));
     known.unwrap_or_else(|| {
@@ -216,7 +218,9 @@ fn next_token(before: &str, text: &str, first: char) -> (Kind, usize) {
     let follows_number = before.trim_end_matches(' ').ends_with(|character: char| character.is_ascii_digit());
     match first {
         '0'..='9' => (Kind::Number, 1 + digits),
+        // A repetition, as in `1x3`.
         'x' | '*' if digits > 0 && follows_number && !before.ends_with(' ') => (Kind::Symbol('×'), 1),
+        // A negative number, as opposed to the range `1-3`.
         '-' if digits > 0 && before.ends_with([' ', '\t', ',', ';', '=', ':', '[', '(', '|']) => {
             (Kind::Word(Word::Invalid), 1 + digits)
         }
@@ -229,6 +233,7 @@ fn next_token(before: &str, text: &str, first: char) -> (Kind, usize) {
             let (word, end) = if is_chinese(first) { chinese_word(text) } else { word(text) };
             (Kind::Word(word), end)
         }
+        // A run such as `---` is one token.
         '-' | '_' | '…' | '.' => (Kind::Symbol(first), length_while(text, |character| character == first)),
         _ => (Kind::Symbol(first), first.len_utf8()),
     }
@@ -261,6 +266,7 @@ pub fn tokenize(text: &str) -> Vec<Token<'_>> {
             table_column: Cell::default(),
         });
         (start, column, spaces_before) = (start + length, tokens[id].text_columns.end, 0);
+        // A closing bracket pairs with the nearest open one of its kind. Unclosed brackets between them stay unpaired.
         let opener = ")]}>".find(first).map(|at| &"([{<"[at..=at]);
         if let Some(depth) = open_brackets.iter().rposition(|&at| Some(tokens[at].text) == opener) {
             tokens[open_brackets[depth]].span = id + 1 - open_brackets[depth];

@@ -4,7 +4,7 @@
 use super::answers::Meaning;
 use crate::setup::table::{Column, Role};
 use std::collections::BTreeMap;
-use std::sync::OnceLock;
+use std::sync::LazyLock;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Word {
@@ -19,7 +19,7 @@ pub enum Word {
     /// The name of a variable.
     Key(Meaning),
     Command,
-    /// It stands for entries whose terms are unknown.
+    /// "snapshot", which stands for entries whose terms are unknown.
     Snapshot,
     /// "role", "state"
     State,
@@ -55,7 +55,7 @@ impl Word {
         }
     }
 
-    /// The role that it stands for if it is marked as one.
+    /// The role that this word can stand for. The caller decides whether a letter is an abbreviation, as in `S1 (L)`.
     pub const fn role(self) -> Option<Role> {
         match self {
             Self::Role(role) => Some(role),
@@ -100,6 +100,7 @@ const KEYWORDS: &[(Word, &str)] = &[
         "lastindex lastidx lastlogindex length len loglength loglen logsize logendoffset 长度 日志长度 最后索引",
     ),
     (Word::Key(Meaning::LastTerm), "lastterm lastlogterm lastepoch 最后任期"),
+    // The state table has no column for these. They are recognised so that their values are not taken for entries.
     (Word::Key(Meaning::Unused), "lastapplied applied committed 已提交"),
     (Word::Command, "command commands cmd cmds value values op data 命令 指令"),
     (Word::Snapshot, "snapshot snap 快照"),
@@ -125,13 +126,12 @@ const KEYWORDS: &[(Word, &str)] = &[
 
 /// The meaning of a keyword, whatever its case, spaces, hyphens and underscores.
 pub fn keyword(text: &str) -> Option<Word> {
-    static INDEX: OnceLock<BTreeMap<&str, Word>> = OnceLock::new();
-    let index = INDEX.get_or_init(|| {
+    static INDEX: LazyLock<BTreeMap<&str, Word>> = LazyLock::new(|| {
         KEYWORDS.iter().flat_map(|&(word, texts)| texts.split(' ').map(move |text| (text, word))).collect()
     });
     let key: String =
         text.chars().filter(|character| !" -_".contains(*character)).flat_map(char::to_lowercase).collect();
-    index.get(key.as_str()).copied()
+    INDEX.get(key.as_str()).copied()
 }
 
 /// The meaning of a word that is not a keyword.

@@ -18,6 +18,7 @@ pub fn spec() -> ChallengeSpec {
             RestartWiped(2),
             WaitMs(200),
         ],
+        // Only one log still has the record x = 7, at offset 1.
         true_at_start: vec![Is(Copies { offset: 1, count: 1 })],
         allowed_tools: &[Tool::Restart],
         max_actions: 2,

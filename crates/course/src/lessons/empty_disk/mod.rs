@@ -37,6 +37,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let restarted = script.bookmark_position();
     script.wait_ms(6_000);
     let truncated = script.bookmark_position();
+    // A log lists the epoch of each record. The lost record was at offset 1, in epoch 1.
     claim(script.log(1) == script.log(3) && script.log(1).get(1) != Some(&1), "the record is cut")?;
     let mut with_disk = commit_on_two_and_restart(seed, Script::restart)?;
     let disk_kept = with_disk.bookmark_position();

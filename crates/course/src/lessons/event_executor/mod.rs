@@ -13,6 +13,7 @@ use raftwerk::sim::TraceEventKind;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::KRaft, play, challenge::spec).minutes(5);
 
+/// Three controllers whose executors run in this mode, after node 1 has been elected.
 fn controllers(seed: u64, mode: ExecutorMode) -> Result<Script, String> {
     let mut run = Script::kraft_with_brokers(seed, 0).session.base().at_start(seed);
     run.client.form = mode;
@@ -99,6 +100,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(has_run(&event_driven, TaskKind::PollListeners), "the commit reaches the listeners")?;
     let [crashed, timeout, elected] = fail_over(&mut event_driven)?;
 
+    // The digest is a hash of the protocol's actions so far.
     let outcome = |script: &Script| (script.session.sim().now_us(), script.session.digests().protocol);
     claim(outcome(&polling) == outcome(&event_driven), "both modes take the same actions at the same times")?;
     claim(task_count(&event_driven) > task_count(&polling), "separate events need more tasks")?;

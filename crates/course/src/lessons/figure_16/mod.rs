@@ -3,7 +3,8 @@
 //! After the leader crashes, a fixed timeout of 150 ms splits every vote. With 150 to 200 ms, a leader is soon elected
 //! (§9.3, Figure 16).
 //!
-//! Each [`Chapter`] places a part of `en.toml` at a position in the run.
+//! Each [`Chapter`] places a part of `en.toml` at a position in the run. [`Chapter::on_screen()`] lists what the page
+//! must show: `sequence` is the sequence diagram.
 
 pub mod challenge;
 
@@ -18,9 +19,7 @@ fn after_crash(seed: u64, max_ms: u32) -> Result<Script, String> {
         (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (150, max_ms, 75);
     });
     let links = LinkConditions { latency_min_us: 7_000, latency_max_us: 8_000, ..LinkConditions::default() };
-    let mut base = script.session.base().clone();
-    base.links = links;
-    let mut script = Script::from_run(base);
+    let mut script = script.rebuild(|run| run.links = links);
     script.force_timeout(1);
     script.await_all_messages();
     claim(script.leaders() == [1], "node 1 leads")?;

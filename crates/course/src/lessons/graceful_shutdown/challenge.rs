@@ -14,6 +14,7 @@ pub fn spec() -> ChallengeSpec {
         time_limit_ms: 20_000,
         play_after_action_ms: 1_000,
         goal: vec![TimedOut(1)],
+        // Node 1 also stops after a timeout, but a goal that is reached takes precedence.
         failures: vec![Down(1)],
         solution: &[Partition(&[&[2, 3], &[1]]), ShutDown(1)],
         on_screen: "executor",

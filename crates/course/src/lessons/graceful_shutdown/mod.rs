@@ -38,6 +38,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         "the shutdown completes in time",
     )?;
     claim(script.leaders().len() == 1 && script.tasks(1).is_empty(), "node 1 has a successor and no tasks")?;
+    // For the follow-up question, a task fails on the new leader.
     let successor = script.leaders()[0];
     script.wait_ms(1_000);
     script.fail_next_task(successor)?;

@@ -13,6 +13,7 @@ pub fn spec() -> ChallengeSpec {
         allows_violation: true,
         solution: &[ForceTimeout(3), Write(3, 3)],
         on_screen: "log",
+        // Each log lists the terms of its entries, and all nodes are in term 1.
         ..defaults_for(without_rule(raft_with_logs(&[&[1], &[1], &[1, 1]], 1), "check_prev"))
     }
 }

@@ -3,7 +3,8 @@
 //! The consistency check also applies to an empty request, so a heartbeat reveals a missing entry (§5.3). A second run
 //! disables the check, and loses a committed entry.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `entry-2` is log index 2; `<heartbeat` is a heartbeat in flight before the answer.
 
 mod challenge;
 
@@ -11,7 +12,7 @@ use crate::prelude::*;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Rules, play, challenge::spec).minutes(4);
 
-/// Node 1 has an entry that the others lack.
+/// Three nodes in term 1 that have committed index 1. Node 1 has a second entry, which the others lack.
 fn cluster(seed: u64) -> Script {
     let logs = [&[1, 1][..], &[1], &[1]];
     Script::new(3, seed, Timeouts::Forced).starting_from(logs.map(|log| initial_state(log, 1, 1)).into())
@@ -43,6 +44,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         unchecked.decision_after(written.position, 2, Append, RuleName::Consistency)?.pausing(),
         unchecked.decision_after(written.position, 1, Commit, RuleName::OwnTerm)?,
     ];
+    // Is the committed entry at index 3 stored on one node, or on all three?
     let chapter_2 = Chapter::choices(&[1, 3].map(|count| Condition::Copies { offset: 2, count }))
         .in_run(1)
         .on_screen("log")

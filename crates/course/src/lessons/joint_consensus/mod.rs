@@ -3,7 +3,8 @@
 //! The voters change from {1, 2, 3} to {4, 5, 6} (§6). Three runs show that learners do not count, that C_old,new needs
 //! a majority of each set, and that the removed leader steps down.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `entry-3` is log index 3.
 
 mod challenge;
 
@@ -58,6 +59,7 @@ fn stall_joint_change(script: &mut Script, sides: &'static [&'static [u8]]) -> R
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
+    // A partition that cuts the leader off from the other old voters.
     const WITHOUT_OLD: &[&[u8]] = &[&[1, 4, 5, 6], &[2, 3]];
 
     let mut learners_only = with_learners(seed)?;
@@ -67,16 +69,12 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let written = learners_only.beat_now();
     learners_only.await_all_messages();
     claim(holders(&learners_only, 3) == [1, 4, 5, 6] && learners_only.commit_index(1) == 2, "learners do not count")?;
+    let awaiting = learners_only.last_decision_after(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
     let mut chapters = vec![
         Chapter::choices(&[committed_offset(1, 2)])
             .on_screen("entry-3 membership partition")
             .opening_beats(&[learners.clone(), learners, written.marking(&[2, 3])])
-            .answer_beats(&[learners_only.last_decision_after(
-                written.position,
-                1,
-                AwaitReplicas,
-                RuleName::MajorityMatch,
-            )?]),
+            .answer_beats(&[awaiting]),
     ];
 
     let mut without_old = with_learners(seed)?;

@@ -3,7 +3,8 @@
 //! The leader crashes. The first follower to time out is refused a pre-vote; the second wins, announces itself and
 //! commits its first record (KIP-595, KIP-996).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `<BeginQuorumEpoch` is that request in flight before the answer; `states` is the state diagram.
 
 mod challenge;
 
@@ -41,7 +42,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&[rejection]),
     );
 
-    // Node 2 would become a follower again at its election timeout, and then look like node 3 when that refused.
+    // Node 3 must ask while node 2 is still prospective. After its election timeout, node 2 would be a follower again,
+    // and the student would see one follower grant the pre-vote that another has just refused.
     script.perform_steps(&[ForceTimeout(3)])?;
     script.run_until("node 3's timeout", |script| script.role(3) != Some(Follower))?;
     let second_timeout = script.beat_now();

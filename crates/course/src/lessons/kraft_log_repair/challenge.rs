@@ -14,7 +14,8 @@ pub fn spec() -> ChallengeSpec {
         goal: vec![not(Is(EntryTerm { node: 1, offset: 1, term: 1 }))],
         failures: vec![Is(committed_offset(1, 1))],
         solution: &[ForceTimeout(3), ForceTimeout(2), Heal],
-        on_screen: "log <partition", // `<`: only at the start.
+        // `<` means that the page must show the partition only at the start.
+        on_screen: "log <partition",
         ..defaults_for(kraft_with_manual_elections())
     }
 }

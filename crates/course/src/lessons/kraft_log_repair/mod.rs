@@ -3,7 +3,8 @@
 //! The leader answers a Fetch with the epoch at which the logs diverge (KIP-595). The logs of the lesson on Raft's
 //! repair need one round trip, and those of a second run need two.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `entry-1` is log index 1.
 
 mod challenge;
 
@@ -24,7 +25,8 @@ fn elected(seed: u64, logs: [&[u32]; 3]) -> Result<Script, String> {
     let mut script = Script::from_run(run);
     script.assign_entry_values();
     script.run_until("node 1's election", |script| script.leaders() == [1])?;
-    // An unattached node fetches too, but abandons that request when it learns of the leader.
+    // An unattached node fetches too, but abandons that request when it learns of the leader. Those requests are
+    // dropped, so that the lesson shows only the Fetch that matters.
     while script.role(2) != Some(RoleKind::Follower) {
         for node in [2, 3] {
             if script.role(node) != Some(RoleKind::Follower) {
@@ -50,6 +52,7 @@ fn round_trip(script: &mut Script, length: usize) -> Result<[Beat; 2], String> {
     Ok([diverges, script.decision_after(start, 2, Truncate, RuleName::Truncate)?])
 }
 
+/// Runs until node 2, whose log has been truncated to one record, appends the rest of the leader's log.
 fn catch_up(script: &mut Script) -> Result<Beat, String> {
     let start = script.session.position();
     script.run_until("the next response", |script| script.log(2).len() != 1)?;

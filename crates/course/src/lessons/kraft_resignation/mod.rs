@@ -3,7 +3,8 @@
 //! In the first run, the leader is cut off from the other voters, and fails its quorum check. In the second, it shuts
 //! down gracefully, and a successor follows without a fetch timeout (KIP-595).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `states` is the state diagram.
 
 mod challenge;
 
@@ -19,6 +20,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut isolated = Script::kraft_with_brokers(seed, 1);
     claim(isolated.leaders() == [1], "node 1 leads")?;
     let initial = isolated.beat_now();
+    // Node 4 is the broker. It still fetches from node 1, but is not a voter.
     isolated.partition(&[&[2, 3], &[1, 4]]);
     let split = isolated.beat_now();
     isolated.run_until("node 1's resignation", |script| script.role(1) != Some(Leader))?;

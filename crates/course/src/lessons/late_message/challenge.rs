@@ -13,9 +13,11 @@ pub fn spec() -> ChallengeSpec {
         goal: vec![Is(SAFETY_VIOLATED)],
         allows_violation: true,
         solution: &[Hold(1, 2), Write(1, 2), Release(1, 2)],
-        on_screen: "log <AppendEntries", // `<`: only at the start.
+        // `<` means that the page must show this request only at the start.
+        on_screen: "log <AppendEntries",
         ..defaults_for(without_rule(
             raft_with_manual_elections(3, |raft| {
+                // No heartbeat interferes, and the leader sends the second request without waiting for a response.
                 raft.heartbeat_ms = 30_000;
                 raft.off.set_pipelining(true);
             }),

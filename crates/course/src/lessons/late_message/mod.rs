@@ -12,6 +12,8 @@ use raftwerk::sim::FlightName;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(4);
 
+/// Three nodes whose leader sends a request without waiting for the previous response, so that one can overtake
+/// another.
 fn cluster(seed: u64) -> Script {
     Script::new(3, seed, Timeouts::Forced).configure(|raft| raft.off.set_pipelining(true))
 }

@@ -25,6 +25,7 @@ pub fn spec() -> ChallengeSpec {
         allowed_tools: &[Tool::Restart, Tool::Timeout, Tool::Write],
         max_actions: 4,
         goal: vec![not(Is(EntryTerm { node: ANY_NODE, offset: 2, term: 1 }))],
+        // If x = 3 reaches node 2, the entry has spread instead of being lost.
         failures: vec![Is(EntryTerm { node: 2, offset: 2, term: 1 })],
         solution: &[ForceTimeout(2), Write(2, 4), Restart(1)],
         on_screen: "entry-3",

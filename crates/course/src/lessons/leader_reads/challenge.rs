@@ -10,6 +10,7 @@ pub fn spec() -> ChallengeSpec {
         setup: &[
             ForceTimeout(1),
             WaitMs(1_000),
+            // The client waits up to 1.5 s for a response, and writes x = 1.
             AddClient(Writes::Set, 1_500),
             ClientWrite(1),
             WaitMs(2_500),
@@ -42,6 +43,7 @@ pub fn blocked_read() -> ChallengeSpec {
             WaitMs(1_000),
         ],
         allowed_tools: &[Tool::Read, Tool::Partition],
+        // The read returns x = 2.
         goal: vec![Returned(2)],
         solution: &[ClientRead, Heal],
         on_screen: "receipts machine",

@@ -19,7 +19,8 @@ pub fn spec() -> ChallengeSpec {
         goal: vec![Is(EntryTerm { node: 2, offset: 1, term: 4 })],
         failures: vec![Sent(12)],
         solution: &[ForceTimeout(3)],
-        on_screen: "log >nextIndex", // `>`: only at the end.
+        // `>` means that the page must show nextIndex only at the end.
+        on_screen: "log >nextIndex",
         ..choice_of_settings([Backtracking::OneByOne, Backtracking::TermHint].map(with_conflicting_logs).into())
     }
 }

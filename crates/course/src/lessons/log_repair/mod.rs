@@ -3,7 +3,8 @@
 //! The leader lowers nextIndex until a follower's log matches (§5.3). The three runs backtrack one entry at a time, a
 //! term at a time, and further than necessary.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `entry-4` is log index 4.
 
 mod challenge;
 
@@ -16,7 +17,8 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec
 pub const LEADER_LOG: &[u32] = &[4, 6, 6, 6];
 pub const FOLLOWER_LOG: &[u32] = &[4, 5, 5];
 
-/// Node 1 has just been elected. Node 3 has the same log, and node 2 has a conflicting one.
+/// Node 1 has just been elected with the `leader` log, which node 3 shares. Node 2 has the conflicting `follower` log.
+/// All started in term 6, with index 1 committed.
 fn elected(seed: u64, leader: &[u32], follower: &[u32], backtracking: Backtracking) -> Result<Script, String> {
     let starts = [leader, follower, leader].map(|log| initial_state(log, 6, 1)).to_vec();
     let mut script =
@@ -106,6 +108,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(overshooting.has_noted(Note::Overwrote { from: 4, cut: 1, count: 1 }), "only index 4 is replaced")?;
     let confirmed = await_acknowledgement(&mut overshooting)?;
     chapters.push(
+        // Does node 2 end with four entries, or with seven because it appends all three that were sent?
         Chapter::choices(&[4, 7].map(|count| Condition::Entries { node: 2, count }))
             .in_run(2)
             .on_screen("entry-4 nextIndex matchIndex")

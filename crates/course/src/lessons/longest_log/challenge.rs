@@ -25,6 +25,7 @@ pub fn spec() -> ChallengeSpec {
         solution: &[ForceTimeout(3)],
         on_screen: "log",
         vary_case: Some(|spec, case| {
+            // Some cases have entries of term 3, so all nodes start in that term, with index 1 committed.
             spec.clusters[0].starts = ELECTION_LOGS[case].map(|log| initial_state(log, 3, 1)).into();
         }),
         varies_log_length: false,

@@ -3,7 +3,8 @@
 //! Voters compare the last terms of the logs, and only then their lengths (§5.4.1). So node 1 loses with the longest
 //! log. It wins a second run, in which only a minority has an entry of a later term.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `entry-3` is log index 3; `<votes` is the votes before the answer.
 
 mod challenge;
 
@@ -11,30 +12,31 @@ use crate::prelude::*;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(5);
 
-/// Node 1 has the longest log. `committed` is node 2's commitIndex.
-fn cluster(seed: u64, log_of_4: &[u32], committed: u64) -> Script {
-    let starts = vec![
-        initial_state(&[1, 1, 1, 1, 1], 2, 2),
-        initial_state(&[1, 1, 2], 2, committed),
-        initial_state(&[1, 1, 2], 2, 2),
-        initial_state(log_of_4, 2, 2),
-        initial_state(&[1, 1], 2, 2),
-    ];
+/// Five nodes in term 2, of which node 1 has the longest log. A log lists the term of each entry. Index 2 is committed
+/// everywhere, and only node 2 may know of a later commit.
+fn cluster(seed: u64, log_of_4: &[u32], commit_index_of_2: u64) -> Script {
+    let (term, commit_index) = (2, 2);
+    let logs: [&[u32]; 5] = [&[1, 1, 1, 1, 1], &[1, 1, 2], &[1, 1, 2], log_of_4, &[1, 1]];
+    let mut starts = logs.map(|log| initial_state(log, term, commit_index)).to_vec();
+    starts[1] = initial_state(logs[1], term, commit_index_of_2);
     let mut script = Script::new(5, seed, Timeouts::Forced).with_no_op().starting_from(starts);
     script.assign_entry_values();
     script
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
+    // Nodes 2, 3 and 4 store the entry of term 2 at index 3, and node 2 has committed it.
     let mut script = cluster(seed, &[1, 1, 2], 3);
     let initial = script.beat_now();
     script.force_timeout(1);
     let campaigning = script.beat_now();
     script.await_all_messages();
+    // In the last event, node 1 has received the final response, and still lacks a majority.
     let lost = script.decision_after(script.session.position() - 1, 1, AwaitVotes, RuleName::MajorityVotes)?;
     claim(script.leaders().is_empty() && script.votes(1) == [1, 5], "only node 5 grants its vote")?;
     let rejection = script.decision_after(campaigning.position, 2, RejectVote, RuleName::UpToDate)?;
     let mut chapters = vec![
+        // Will node 1 win?
         Chapter::choices(&[leads(1)])
             .on_screen("entry-3 entry-5 <votes")
             .opening_beats(&[initial.clone(), initial, campaigning.marking(&[1])])
@@ -48,6 +50,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.await_timeout(2)?;
     script.await_all_messages();
     script.await_heartbeat_round();
+    // Node 1's failed election used term 3, so node 2's no-op entry is from term 4.
     claim(script.nodes().all(|node| script.log(node) == [1, 1, 2, 4]), "all logs are node 2's")?;
     let won = script.decision_after(lost.position, 2, Win, RuleName::MajorityVotes)?;
     let repaired = script.decision_after(won.position, 1, Truncate, RuleName::Conflict)?;
@@ -57,6 +60,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         repaired,
     ]));
 
+    // In the second run, node 4 lacks the entry at index 3, so that entry is not committed.
     let mut uncommitted = cluster(seed, &[1, 1], 2);
     let initial = uncommitted.beat_now();
     uncommitted.force_timeout(1);

@@ -8,6 +8,8 @@ use crate::challenges::prelude::*;
 /// Varies the start for each [case](crate::challenges::cases) of the challenge: up to three additions have completed,
 /// and the next one is still in flight as a request, a response or a log entry.
 fn vary_request(spec: &mut ChallengeSpec, case: usize) {
+    // Each message takes 100 ms. So after 30 ms the request is in flight, after 130 ms the entry, and after 330 ms the
+    // response.
     let (age_ms, solution): (u64, &[Step]) = match case % 3 {
         0 => (30, &[Duplicate(CLIENT, 1)]),
         1 => (330, &[DropMessage(1, CLIENT)]),
@@ -21,6 +23,7 @@ fn vary_request(spec: &mut ChallengeSpec, case: usize) {
         &earlier,
         &[ClientWrite(1), WaitMs(age_ms)],
     ]);
+    // Each earlier addition counts once, and the last one twice.
     spec.goal = vec![Is(Value { node: 1, x: count as u64 + 2 })];
     spec.solution = solution;
 }
@@ -54,6 +57,7 @@ pub fn repeated_request() -> ChallengeSpec {
         ],
         allowed_tools: &[Tool::Messages],
         time_limit_ms: 10_000,
+        // Offset 0 registers the session, 1 and 2 are the additions, and 3 is the duplicate.
         goal: vec![Is(committed_offset(1, 3)), Is(Value { node: 1, x: 2 })],
         solution: &[Duplicate(CLIENT, 1)],
         on_screen: "log machine",

@@ -3,7 +3,9 @@
 //! A response is lost, so the client retries a write that was already committed. Without a session, it is applied
 //! twice; in a second run, the session prevents that (§8).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `>` means after the answer.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `entry-3` is log index 3; `>entry-5` is log index 5 after the answer; `machine` is the state machines;
+//! `receipts` is the results of the client's requests; `without-run_once` is a link to what breaks without that rule.
 
 mod challenge;
 
@@ -22,27 +24,24 @@ fn with_two_clients(seed: u64, writes: Writes) -> Script {
     script
 }
 
-/// Blocks or restores the link from node 1 to client 1.
-fn block_responses(script: &mut Script, is_blocked: bool) {
-    script.set_blocked(1, CLIENT, is_blocked);
-}
-
 /// The session of the addition at an index of node 1's log.
 fn session_at(script: &Script, index: u64) -> Option<u32> {
     let Payload::Add { session, .. } = script.raft(1)?.log().get(index - 1)?.payload else { return None };
     Some(session)
 }
 
+/// The second run and its chapter. Indexes 1 and 2 register the clients' sessions. Client 1 then adds 1 to x at index
+/// 3, client 2 adds 2 at index 4, and client 1's retry is at index 5.
 fn with_sessions(seed: u64) -> Result<(Script, Chapter), String> {
     let mut script = with_two_clients(seed, Writes::AddOnce);
     script.client_write(1, 1);
     script.run_until("client 1's session", |script| script.log(1).len() == 1)?;
     script.client_write(2, 2);
     script.run_until("client 1's addition", |script| script.log(1).len() == 3)?;
-    block_responses(&mut script, true);
+    script.set_blocked(1, CLIENT, true);
     let first_added = script.beat_now();
     script.run_until("the response to client 2", |script| script.value_of_x(1) == Some(3) && script.is_answered(2))?;
-    block_responses(&mut script, false);
+    script.set_blocked(1, CLIENT, false);
     let second_added = script.beat_now();
     claim(!script.is_answered(1), "client 1 has no response")?;
     script.run_until("the response to client 1", |script| script.is_answered(1))?;
@@ -54,25 +53,23 @@ fn with_sessions(seed: u64) -> Result<(Script, Chapter), String> {
     let commit = script.decision_after(second_added.position, 1, Commit, RuleName::OwnTerm)?;
     let opening = [first_added.marking(&[]), first_added.marking_entry(&[1], 3), second_added.marking_entry(&[1], 4)];
     let answer = [commit.marking_entry(&[1], 5).pausing(), script.beat_now().marking_client(1)];
-    Ok((
-        script,
-        Chapter::choices(&[3, 4].map(|x| Condition::Value { node: 1, x }))
-            .in_run(1)
-            .on_screen("receipts entry-3 >entry-5 machine without-run_once")
-            .opening_beats(&opening)
-            .answer_beats(&answer)
-            .exercise(challenge::repeated_request),
-    ))
+    let chapter = Chapter::choices(&[3, 4].map(|x| Condition::Value { node: 1, x }))
+        .in_run(1)
+        .on_screen("receipts entry-3 >entry-5 machine without-run_once")
+        .opening_beats(&opening)
+        .answer_beats(&answer)
+        .exercise(challenge::repeated_request);
+    Ok((script, chapter))
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut script = with_two_clients(seed, Writes::Set);
-    block_responses(&mut script, true);
+    script.set_blocked(1, CLIENT, true);
     script.client_write(1, 1);
     script.wait_ms(600);
     script.client_write(2, 2);
     script.wait_ms(500);
-    block_responses(&mut script, false);
+    script.set_blocked(1, CLIENT, false);
     script.wait_ms(200);
     let unanswered = script.beat_now();
     claim(

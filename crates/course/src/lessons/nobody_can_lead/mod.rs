@@ -43,6 +43,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Ok::<_, String>((script, blocked, later, restored))
     };
     let (mut script, blocked, later, restored) = play_restoring((2, 4))?;
+    // The isolated node 3 still considers itself the leader, so a new leader makes two.
     claim(script.leaders().len() == 2, "somebody new leads")?;
     let elected = script.bookmark_position();
     let (mut second_run, _, _, joined) = play_restoring((1, 3))?;

@@ -3,7 +3,8 @@
 //! It plays Figure 8 of the paper (§5.4.2) three times: an entry of an earlier term is overwritten although a majority
 //! stores it; a newer entry protects it; and a leader wrongly commits it by counting replicas.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `entry-2` is log index 2.
 
 mod challenge;
 
@@ -35,6 +36,7 @@ fn write_conflicting_entries(script: &mut Script) -> Result<Chapter, String> {
     campaign(script, 5, 3)?;
     script.await_all_messages();
     let elected = script.decision_after(first_crash.position, 5, Win, RuleName::MajorityVotes)?;
+    // This only checks that node 2 has refused its vote because of its log; no sentence needs the beat.
     script.decision_after(first_crash.position, 2, RejectVote, RuleName::UpToDate)?;
     script.write(5, 3);
     script.drop_messages(5, &[1, 2, 3, 4]);
@@ -80,7 +82,8 @@ fn overwrite_beat(script: &Script, after: u64) -> Result<Beat, String> {
     Ok(Beat { nodes: vec![2, 3], ..std::cmp::max_by_key(second?, third?, |beat| beat.position) })
 }
 
-/// Part (e): the new entry is the reason for which node 5 loses.
+/// Part (e): node 5 loses, because nodes 2 and 3 have node 1's entry of term 4. Returns node 2's rejection, and the
+/// last event, after which node 5 still lacks a majority.
 fn defeat_beats(script: &Script, after: u64) -> Result<Vec<Beat>, String> {
     let rejection = script.decision_after(after, 2, RejectVote, RuleName::UpToDate)?;
     script.decision_after(after, 3, RejectVote, RuleName::UpToDate)?;
@@ -92,6 +95,7 @@ fn defeat_beats(script: &Script, after: u64) -> Result<Vec<Beat>, String> {
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
+    // Each node starts in term 1, with one committed entry of that term.
     let cluster = || Script::new(5, seed, Timeouts::Forced).starting_from(vec![initial_state(&[1], 1, 1); 5]);
 
     let mut script = cluster();
@@ -164,6 +168,7 @@ mod tests {
 
     #[test]
     fn a_run_in_which_the_candidate_loses_for_another_reason_is_rejected() {
+        // The positions of that chapter's question and answer in the run.
         let (question, answer) = (70, 78);
         let released = Variant { seed: 1, runs: vec![RELEASED_RUN.to_owned()], places: Vec::new() };
         let script = Script { session: released.at(&raftwerk::lesson::Chapter::default(), answer).unwrap() };

@@ -32,6 +32,7 @@ pub fn spec() -> ChallengeSpec {
         allowed_tools: &[Tool::SyncInterval],
         time_limit_ms: 15_000,
         play_after_action_ms: 500,
+        // One election has taken place since the start, and some node has applied x = 7.
         goal: vec![Is(Elected(1)), Is(Value { node: ANY_NODE, x: 7 })],
         solution: &[SetSyncInterval(1, 0), SetSyncInterval(2, 0), SetSyncInterval(3, 0)],
         on_screen: "log",

@@ -3,7 +3,8 @@
 //! The nodes acknowledge an entry before they sync it to disk. All of them then lose power together, and restart
 //! without it.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `machine` is the state machines.
 
 mod challenge;
 

@@ -10,6 +10,7 @@ pub fn spec() -> ChallengeSpec {
         setup: &[
             ForceTimeout(1),
             WaitMs(1_000),
+            // The client waits up to 1.5 s for a response, and writes x = 1.
             AddClient(Writes::Set, 1_500),
             ClientWrite(1),
             WaitMs(1_700),

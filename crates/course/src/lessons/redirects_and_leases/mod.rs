@@ -3,7 +3,8 @@
 //! A client is redirected to the leader, which then serves reads alone until its lease expires. In a second run, a slow
 //! clock makes such a read stale (§8; dissertation §6.2, §6.4.1).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `machine` is the state machines; `receipts` is the results of the client's requests.
 
 mod challenge;
 
@@ -57,6 +58,7 @@ fn await_response(script: &mut Script) -> Result<Beat, String> {
     Ok(script.beat_now().marking_client(1))
 }
 
+/// The second run and its chapter. Node 2's clock runs at 50%, so its lease outlasts the election of node 3.
 fn with_slow_clock(seed: u64) -> Result<(Script, Chapter), String> {
     let mut script = misdirected(seed);
     await_response(&mut script)?;
@@ -88,6 +90,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.run_until("a redirect to node 2", |script| {
         response(script) == Some(ReplyStatus::Declined { leader: Some(id(2)) })
     })?;
+    // The redirect is still in flight, so the client still takes node 1 for the leader.
     claim(script.log(1).is_empty() && script.session.sim().clients()[0].believes() == id(1), "node 1 appends nothing")?;
     let mut chapters = vec![
         Chapter::choices(&[Condition::Entries { node: 1, count: 1 }])
@@ -125,6 +128,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&[script.decision_after(candidate.position, 1, RejectVote, RuleName::LeaderContact)?]),
     );
 
+    // 19 s after its renewal, the lease has expired, but the shortest election timeout of 20 s has not.
     script.wait_ms(19_000 - (script.session.playhead_us() - renewed_us) / 1_000);
     let (sent, value) = read(&mut script)?;
     claim(

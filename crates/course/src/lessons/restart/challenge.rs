@@ -13,6 +13,7 @@ pub fn spec() -> ChallengeSpec {
         max_actions: 1,
         time_limit_ms: 15_000,
         play_after_action_ms: 5_000,
+        // Exactly one election, after an outage of at most 1,200 ms.
         goal: vec![Is(Elected(1)), not(Is(leaderless_for_ms(1_201)))],
         failures: vec![Is(leaderless_for_ms(1_201))],
         solution: &[ShutDown(1)],

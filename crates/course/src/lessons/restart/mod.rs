@@ -54,6 +54,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         rolling.restart(node);
         rolling.wait_ms(4_000);
     }
+    // The student must restart every node, and end with one leader after only one election.
     let chapter_3 = Chapter::task(&[Condition::Restarted, Condition::Leaders(1), Condition::Elected(1)])
         .in_run(2)
         .at(start)

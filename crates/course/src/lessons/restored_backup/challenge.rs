@@ -22,6 +22,7 @@ pub fn spec() -> ChallengeSpec {
         allowed_tools: &[Tool::Partition, Tool::Backup],
         max_actions: 1,
         time_limit_ms: 20_000,
+        // After seven seconds, and so after the restore, there has been one election and node 3 has applied x = 7.
         goal: vec![Elapsed(7), Is(Elected(1)), Is(Value { node: 3, x: 7 })],
         solution: &[Heal],
         on_screen: "log",

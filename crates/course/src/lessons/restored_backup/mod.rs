@@ -3,7 +3,8 @@
 //! Node 2 restarts from a backup, and so forgets an entry that it has acknowledged. A leader without that committed
 //! entry is then elected.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `entry-2` is log index 2.
 
 mod challenge;
 
@@ -40,7 +41,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .on_screen("log")
             .opening_beats(&[isolated.marking(&[1]), restored.marking(&[2])])
             .answer_beats(&[vote.pausing(), won.marking_entry(&script.leaders(), 2)]),
-        // The right choice is that node 2 forgot the entry. No condition says so; the second leader stands for it.
+        // The student chooses the cause. The right one is that node 2 forgot the entry. No condition expresses that, so
+        // `two_leaders`, which holds here, marks that choice as correct.
         Chapter::choices(&[two_leaders, no_quorum, crash])
             .on_screen("log")
             .opening_beats(&[stored.marking(&[1, 2]), stored.marking(&[2])])

@@ -16,6 +16,7 @@ pub struct Attack {
 }
 
 const ELECTION: &[Step] = &[WaitMs(10), ForceTimeout(1), WaitMs(1_000)];
+/// Node 1 writes x = 7, and its requests to nodes 4 and 5 are lost.
 const WRITE: &[Step] = &[Write(1, VALUE), WaitMs(1), DropMessage(1, 4), DropMessage(1, 5)];
 const SETTLE: &[Step] = &[WaitMs(1_000)];
 
@@ -45,14 +46,16 @@ impl Attack {
             raft.heartbeat_ms = 55_000;
             raft.off.set_pipelining(true);
         });
+        // All nodes start in term 1, with index 1 committed.
         run.starts = [&[1], &[1], &[1], &[1], self.log_of_5].map(|log| initial_state(log, 1, 1)).into();
+        // Record the command that gives the initial entries distinct values, so that each attempt replays it.
         let mut numbered = Script::from_run(run.clone());
         numbered.assign_entry_values();
         run.commands = numbered.session.run().commands;
         run
     }
 
-    /// The cluster with numbered entries, before the setup.
+    /// The same cluster as a script for the lesson's chapters, before the steps of the setup.
     pub fn script(&self, seed: u64) -> Script {
         let mut run = self.cluster();
         (run.seed, run.commands) = (seed, Vec::new());

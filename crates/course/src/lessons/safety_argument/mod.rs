@@ -3,7 +3,9 @@
 //! It presents the argument for Leader Completeness (§5.4.3) as a series of attacks: attempts to elect a leader that
 //! lacks a committed entry. A chapter prepares an attack, and the student tries it in an exercise.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `entry-2` is log index 2; `<held` is the held message before the answer; `machine` is the state machines;
+//! `without-refuse_old_term` is a link to what breaks without that rule.
 
 mod challenge;
 
@@ -41,7 +43,8 @@ fn with_delayed_heartbeat(seed: u64) -> Result<(Script, FlightName), String> {
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    // The page replaces this run with that of the student's choice.
+    // The student first selects the majority that stores x = 7, and then the one that votes. The page replaces this run
+    // with one built from those choices.
     let choosing = Script { session: majorities::cluster(seed).ok_or("the cluster is invalid")? };
     let start = choosing.session.position();
     let mut chapters = vec![

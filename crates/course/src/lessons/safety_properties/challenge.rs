@@ -11,6 +11,7 @@ pub fn spec() -> ChallengeSpec {
         allowed_tools: &[Tool::Partition, Tool::Timeout],
         max_actions: 3,
         goal: vec![Is(SAFETY_VIOLATED)],
+        // The entry has reached all three nodes.
         failures: vec![Is(Copies { offset: 0, count: 3 })],
         allows_violation: true,
         solution: &[Partition(&[&[2, 3], &[1]]), ForceTimeout(3)],

@@ -3,7 +3,8 @@
 //! One run shows the properties of Figure 3, one per chapter: Election Safety, Leader Append-Only, Log Matching, Leader
 //! Completeness and State Machine Safety.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `entry-2` is log index 2; `<votes` is the votes before the answer; `machine` is the state machines.
 
 mod challenge;
 
@@ -12,6 +13,7 @@ use crate::prelude::*;
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(5);
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
+    // Election Safety: two candidates compete in one term.
     let mut script = Script::new(3, seed, Timeouts::Forced).configure(|raft| raft.off.set_pipelining(true));
     let start = script.beat_now();
     script.force_timeout(1);
@@ -33,6 +35,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&answer),
     ];
 
+    // Leader Append-Only: a second write to x adds an entry, and leaves the first in place.
     script.write(1, 1);
     script.await_all_messages();
     let committed = script.beat_now();
@@ -53,6 +56,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&[commit]),
     );
 
+    // Log Matching: node 3 cannot accept index 3 without index 2.
     script.partition(&[&[1, 3], &[2]]);
     let switched = script.beat_now();
     script.write(1, 3);
@@ -67,6 +71,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&[rejection]),
     );
 
+    // Leader Completeness: node 3 lacks a committed entry, so it cannot win.
     script.crash(1);
     script.await_all_messages();
     script.heal();
@@ -84,6 +89,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .use_as_thumbnail(),
     );
 
+    // State Machine Safety: node 1 never applies its own uncommitted entry at index 3.
     script.force_timeout(2);
     script.await_all_messages();
     script.write(2, 4);

@@ -3,7 +3,8 @@
 //! The leader's slow disk delays every write. It syncs in the background, so its heartbeats stay on time, and no
 //! election replaces it.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `entry-3` is log index 3; `receipts` is the results of the client's requests.
 
 mod challenge;
 
@@ -25,6 +26,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.commit_index(1) == 1, "a heartbeat arrives during the sync")?;
     let heartbeat = script.beat_now().marking(&[2, 3]);
     script.run_until("the commit", |script| script.commit_index(1) == 2)?;
+    // The write was sent just after the setup, which takes 1.5 s.
     claim(script.session.playhead_us() > 3_500_000, "the write takes over two seconds")?;
     let commit = script.decision_after(arrived.position, 1, Commit, RuleName::OwnTerm)?;
     script.wait_ms(300);
@@ -41,6 +43,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             idle.clone(),
             idle.marking(&[1, 2, 3]),
         ]),
+        // Will there be an election, which would raise the term to at least 2?
         Chapter::choices(&[Condition::Term { node: ANY_NODE, from: 2 }])
             .on_screen("receipts log")
             .opening_beats(&[arrived.marking(&[1, 2, 3]), arrived.marking_client(1)])

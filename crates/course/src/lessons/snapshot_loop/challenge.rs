@@ -10,6 +10,7 @@ pub const LAGGING: &[Step] = &[
     ForceTimeout(1),
     WaitMs(1_000),
     Crash(3),
+    // The client waits up to 1.5 s for a response.
     AddClient(Writes::Set, 1_500),
     WriteEveryMs(500),
     WaitMs(9_000),

@@ -20,9 +20,11 @@ pub fn spec() -> ChallengeSpec {
         allowed_tools: &[Tool::Restart, Tool::Snapshot],
         max_actions: 2,
         goal: vec![HasSnapshot(3), Is(Value { node: 3, x: 3 })],
+        // Node 3 has received index 2 as an ordinary entry.
         failures: vec![Is(EntryTerm { node: 3, offset: 1, term: 1 })],
         solution: &[TakeSnapshot(1), Restart(3)],
-        on_screen: "log machine >snapshot", // `>`: only at the end.
+        // `>` means that the page must show the snapshot only at the end.
+        on_screen: "log machine >snapshot",
         ..defaults_for(raft_with_manual_elections(3, |_| ()))
     }
 }

@@ -3,8 +3,9 @@
 //! The leader compacts entries that node 3 lacks, so it must send InstallSnapshot (§7). In a second run, only a
 //! follower compacts, and node 3 receives ordinary entries.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer, and `>`
-//! after it.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `entry-6` is log index 6; `<InstallSnapshot` is that request in flight before the answer; `>snapshot` is the
+//! snapshot after the answer; `machine` is the state machines.
 
 mod challenge;
 
@@ -21,6 +22,7 @@ fn lagging(seed: u64) -> Result<Script, String> {
     script.write(1, 1);
     script.await_all_messages();
     script.crash(3);
+    // Four writes: x = 2 to x = 5.
     script.write_batch(1, 2, 4);
     script.await_all_messages();
     script.await_heartbeat_round();

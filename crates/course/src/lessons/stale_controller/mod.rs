@@ -12,6 +12,7 @@ use crate::prelude::*;
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::spec).minutes(5);
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
+    // No quorum check, and the default fetch timeout of 2 s.
     let mut script = Script::after_setup(challenge::controllers(false, 2_000), seed, challenge::ISOLATED_CONTROLLER)?;
     let blocked = script.beat_now();
     claim(script.leaders() == [1], "node 1 leads")?;

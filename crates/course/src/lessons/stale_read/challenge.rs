@@ -20,9 +20,9 @@ pub const DEPOSED: &[Step] = &[
 ];
 
 /// Three nodes. Unless `confirms_leadership` is set, a leader answers reads without contacting a majority.
-pub fn cluster(reads: Reads, confirms_leadership: bool, heartbeat_ms: u32) -> Run {
+pub fn cluster(confirms_leadership: bool, heartbeat_ms: u32) -> Run {
     let run = raft_with_manual_elections(3, |raft| {
-        (raft.reads, raft.rules.no_op, raft.heartbeat_ms) = (reads, true, heartbeat_ms)
+        (raft.reads, raft.rules.no_op, raft.heartbeat_ms) = (Reads::Index, true, heartbeat_ms)
     });
     if confirms_leadership { run } else { without_rule(run, "round_for_reads") }
 }
@@ -37,10 +37,6 @@ pub fn spec() -> ChallengeSpec {
         allows_violation: true,
         on_screen: "machine",
         solution_setting: 1,
-        ..choice_of_settings(vec![
-            cluster(Reads::Index, false, 2_000),
-            cluster(Reads::Index, true, 2_000),
-            cluster(Reads::Index, false, 500),
-        ])
+        ..choice_of_settings(vec![cluster(false, 2_000), cluster(true, 2_000), cluster(false, 500)])
     }
 }

@@ -11,9 +11,11 @@ pub fn spec() -> ChallengeSpec {
         setup: &[ForceTimeout(1), WaitMs(1_000), Crash(3)],
         allowed_tools: &[Tool::Voters],
         max_actions: 2,
+        // Offset 0 is the leader's no-op, so offset 2 is the second change of the voters.
         goal: vec![Is(tolerates_failures(1)), Is(committed_offset(ANY_NODE, 2))],
         solution: &[ChangeMembers(1, Add, &[4]), ChangeMembers(1, Add, &[5])],
-        on_screen: "voters <membership", // `<`: only at the start.
+        // `<` means that the page must show the membership only at the start.
+        on_screen: "voters <membership",
         ..defaults_for(raft_with_newcomers(5, &[4, 5]))
     }
 }

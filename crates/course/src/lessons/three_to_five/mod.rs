@@ -3,7 +3,8 @@
 //! Adding two voters at once lets both sides of a partition commit. A second run adds only one, and stays safe (§6;
 //! dissertation §4.1).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `without-change_after_own_entry` is a link to what breaks without that rule.
 
 mod challenge;
 
@@ -12,6 +13,7 @@ use crate::prelude::*;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(6);
 
+/// Nodes 1 to 3 are the voters. Nodes 4 and 5 are running, but are not members yet.
 fn cluster(seed: u64) -> Script {
     Script::new(5, seed, Timeouts::Forced).with_no_op().configure(|raft| raft.newcomers = ids(&[4, 5]).collect())
 }

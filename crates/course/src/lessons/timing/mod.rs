@@ -3,7 +3,8 @@
 //! Three runs compare the timeout with the round-trip time (§5.6). A timeout of 150 ms suits a local network, but
 //! elects nobody on a worldwide one. There, 5 s works, but prolongs the outage after a crash.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `sequence` is the sequence diagram.
 
 mod challenge;
 
@@ -29,13 +30,8 @@ fn elect(script: &mut Script, term: u32) -> Result<[Beat; 2], String> {
     while script.leaders().is_empty() {
         let candidates = script.candidates();
         script.run_until("an election", |script| script.candidates() != candidates)?;
-        timeouts.extend(
-            script
-                .candidates()
-                .into_iter()
-                .filter(|node| !candidates.contains(node))
-                .map(|node| script.beat_now().marking(&[node])),
-        );
+        let new_candidates = script.candidates().into_iter().filter(|node| !candidates.contains(node));
+        timeouts.extend(new_candidates.map(|node| script.beat_now().marking(&[node])));
     }
     let leader = script.leaders()[0];
     claim(script.term(leader) == term, "the first attempt succeeds")?;

@@ -8,6 +8,7 @@ use crate::challenges::prelude::*;
 pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
         setup: &[
+            // The sender, the receiver, and the latency in milliseconds.
             SetLatency(1, 3, 300),
             SetLatency(2, 4, 300),
             SetLatency(1, 4, 600),
@@ -21,7 +22,8 @@ pub fn spec() -> ChallengeSpec {
         time_limit_ms: 10_000,
         goal: vec![leader(ANY_NODE)],
         solution: &[DropMessage(2, 4)],
-        on_screen: "<RequestVote", // `<`: only at the start.
+        // `<` means that the page must show this request only at the start.
+        on_screen: "<RequestVote",
         ..defaults_for(raft_with_manual_elections(4, |_| ()))
     }
 }

@@ -3,7 +3,8 @@
 //! Two candidates get two of four votes each. The random timeouts then let one node start first, and win the next term
 //! (§5.2).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! show: `<RequestVote` is that request in flight before the answer.
 
 mod challenge;
 

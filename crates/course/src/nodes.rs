@@ -5,7 +5,8 @@ use raftwerk::raft::ReplicaId;
 /// In place of a node number, matches any node.
 pub const ANY_NODE: u8 = 0;
 
-/// Stands for the first client where a node number is expected, such as on one side of a partition.
+/// Stands for the first client where a node number is expected, such as on one side of a partition. The network numbers
+/// the clients after the 32 places that it reserves for nodes.
 pub const CLIENT: u8 = 33;
 
 pub const fn id(node: u8) -> ReplicaId {

@@ -27,7 +27,7 @@ pub struct LessonPlan {
     pub challenge: fn() -> ChallengeSpec,
     /// How long a student is expected to need.
     pub minutes: u8,
-    /// The seeds to try before all others. The first one that passes becomes the default variant.
+    /// The seeds to try before all others. A student first sees the run of the first seed that the script accepts.
     pub seeds: &'static [u64],
     /// The id of the lesson that takes this one's place in the list.
     pub successor: Option<&'static str>,
@@ -72,6 +72,8 @@ impl PlayedLesson {
         Self::new(scripts, chapters)
     }
 
+    /// Rejects the seed if the narration would have to go back in time. A *beat* ties one sentence of a chapter to a
+    /// position in the run.
     fn new(scripts: &[&Script], chapters: Vec<Chapter>) -> Result<Self, String> {
         for (chapter, number) in chapters.iter().zip(1..) {
             let is_ordered =

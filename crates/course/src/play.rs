@@ -1,8 +1,8 @@
 //! Plays a sequence of events that is written in a short notation, for the rule demos and the engine's tests.
 //!
-//! Messages arrive and election timers expire only where the sequence says so. A node that an event affects runs all its
-//! due tasks at once. During `+`, the time advances in one jump, and the nodes then run their due tasks in order. An event
-//! that has nothing to act on is skipped.
+//! Messages arrive and election timers expire only where the sequence says so. A node that an event affects runs all
+//! its due tasks at once. During `+`, the time advances in one jump, and the nodes then run their due tasks in order.
+//! An event that has nothing to act on is skipped.
 //!
 //! | Event | Meaning |
 //! |---|---|
@@ -50,7 +50,7 @@ pub struct Play {
     value: u64,
     /// The fatal errors with which nodes have stopped.
     pub faults: Vec<String>,
-    /// How much time passes between two events, as long as nothing is due.
+    /// The time that passes before each command, so that a viewer can tell them apart. It is 0 in tests.
     event_gap_us: u64,
 }
 
@@ -62,7 +62,8 @@ fn parse_nodes(text: &str) -> ReplicaSet {
     digits(text).into_iter().map(id).collect()
 }
 
-/// The settings that sequences assume unless they say otherwise.
+/// The settings that sequences assume unless they say otherwise. Election timeouts of up to an hour keep elections from
+/// starting by themselves.
 pub fn default_settings() -> ClassicSettings {
     ClassicSettings {
         election_max_ms: 3_600_000,
@@ -72,7 +73,8 @@ pub fn default_settings() -> ClassicSettings {
     }
 }
 
-/// The same Raft cluster in each of the two executor modes.
+/// The same Raft cluster twice: with nodes that run each task as an event of its own, and with nodes that do all their
+/// work in one poll. Tests play a sequence on both.
 pub fn in_both_modes(servers: u8, change: impl Fn(&mut ClassicSettings)) -> [Play; 2] {
     [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll].map(|mode| Play::new(servers, mode, &change))
 }
@@ -105,8 +107,7 @@ impl Play {
         play.play(events);
         let mut run = play.session.run().rewound();
         let last = run.commands.last().map_or(0, |command| command.step);
-        let opening_position = play.session.sim().violations().first().map_or(last, |violation| violation.step - 1);
-        run.position = opening_position;
+        run.position = play.session.sim().violations().first().map_or(last, |violation| violation.step - 1);
         run.to_link()
     }
 
@@ -135,6 +136,7 @@ impl Play {
 
     /// Performs a command if it is possible, and records the messages, responses and faults that result.
     fn act(&mut self, command: Command) {
+        // The gap ends before the next scheduled event, which must not run by itself.
         let now_us = self.session.playhead_us();
         let next_us = self.session.next_due_us().saturating_sub(1);
         self.session.set_playhead((now_us + self.event_gap_us).min(next_us).max(now_us));
@@ -175,18 +177,20 @@ impl Play {
     fn fire_timer(&mut self, replica: ReplicaId, kind: TimerKind) {
         let timer = Timer::new(kind);
         let Some((timers, _)) = self.session.sim().timers(replica) else { return };
+        // The number identifies the timer's current deadline among those that it has had.
         let number = timers.get(timer).number;
         self.act(Command::RunNow { event: EventName::Timer { replica, timer, number } });
     }
 
+    /// Delivers a message now, or its duplicate if `is_copy` is set.
     fn deliver(&mut self, (from, to, number): Flight, is_copy: bool) {
         self.act(Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } });
     }
 
     fn drop_messages(&mut self, is_lost: impl Fn(&Flight) -> bool) {
-        let (lost, left) = std::mem::take(&mut self.flights).into_iter().partition(is_lost);
+        let (lost, left): (Vec<_>, _) = std::mem::take(&mut self.flights).into_iter().partition(is_lost);
         self.flights = left;
-        for (from, to, number) in Vec::from_iter::<Vec<Flight>>(lost) {
+        for (from, to, number) in lost {
             self.act(Command::Drop { from, to, number, is_copy: false });
         }
     }
@@ -281,6 +285,7 @@ impl Play {
             }
             return;
         }
+        // `P1x4` has the verb `P`, the node `1` and the factor `4`.
         let (verb, rest) = event.split_at(event.find(|c: char| c.is_ascii_digit()).unwrap_or(event.len()));
         let (node_digits, times) = rest.split_once('x').unwrap_or((rest, "1"));
         let first = || id(digits(node_digits)[0]);
@@ -355,10 +360,12 @@ impl Play {
         (start.epoch, start.end_offset)
     }
 
+    /// The term and index of the last entry in the node's snapshot.
     pub fn snapshot(&self, node: u8) -> Option<(u32, u64)> {
         self.replica(node).snapshot().map(|snapshot| snapshot.last)
     }
 
+    /// The value of the key `x` in the node's state machine.
     pub fn x(&self, node: u8) -> Option<u64> {
         self.replica(node).listener().value(0)
     }
@@ -367,6 +374,7 @@ impl Play {
         self.replica(node).commit_index()
     }
 
+    /// The node's role and term.
     pub fn role(&self, node: u8) -> (RoleKind, u32) {
         (self.replica(node).role().kind(), self.replica(node).term())
     }
@@ -412,6 +420,7 @@ impl Play {
     }
 }
 
+/// Parses the part of an event before its `@`, such as `add4` or `2#1`, into a request to `replica`.
 fn parse_request(replica: ReplicaId, request_text: &str) -> Command {
     if let Some((session, number)) = request_text.split_once('#') {
         let [session, number] = [session, number].map(|text| text.parse().expect("a number"));

@@ -28,7 +28,7 @@ pub enum Step {
     Block(u8, u8),
     /// Sets the latency from one node to another.
     SetLatency(u8, u8, u32),
-    /// These four act on the oldest message from one node to another.
+    /// This step and the next three act on the oldest message from the first node to the second.
     DropMessage(u8, u8),
     Hold(u8, u8),
     Release(u8, u8),
@@ -42,6 +42,7 @@ pub enum Step {
     SetClockRate(u8, u32),
     /// Adds a client with this request timeout.
     AddClient(Writes, u32),
+    /// The first client writes this value.
     ClientWrite(u64),
     ClientRead,
     /// The client writes at this interval.
@@ -110,10 +111,9 @@ impl Step {
             Self::ClientRead => Command::ClientRead { client: 0, key: 0 },
             Self::WriteEveryMs(ms) => Command::SetRate { client: 0, every_us: ms * 1_000 },
             Self::SetSyncTime(node, ms, mode) => {
-                return vec![Action::SetDurations {
-                    replica: id(node),
-                    durations: Durations::new(ms * 1_000, 0, 0, mode),
-                }];
+                // Applying an entry and taking a snapshot take no time.
+                let durations = Durations::new(ms * 1_000, 0, 0, mode);
+                return vec![Action::SetDurations { replica: id(node), durations }];
             }
             Self::SetSyncInterval(node, ms) => {
                 return vec![Action::SetSyncInterval { replica: id(node), interval_us: ms * 1_000 }];

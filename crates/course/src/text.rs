@@ -88,11 +88,13 @@ struct Choice {
 pub struct ChallengeText {
     says: String,
     asks: String,
+    /// The labels of the settings among which the student chooses, if any.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     settings: Vec<String>,
     hints: Vec<String>,
     /// For each check of the goal, what is missing while that check fails.
     lacks: Vec<String>,
+    /// For each check that ends an attempt as a failure, the message that explains it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     failures: Vec<String>,
     /// Replaces the usual message of success.
@@ -132,6 +134,7 @@ pub struct LessonText {
     pub answers: Vec<Answer>,
 }
 
+/// A [`WrittenChapter`] without its markup. Fields of the same name have the same meaning.
 #[derive(Serialize)]
 pub struct ChapterText {
     says: String,
@@ -139,8 +142,10 @@ pub struct ChapterText {
     asks: Option<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     choices: Vec<String>,
+    /// Why each choice is wrong, or the one feedback on picking a wrong node.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     wrong: Vec<String>,
+    /// See [`choice_order`].
     #[serde(skip_serializing_if = "Vec::is_empty")]
     order: Vec<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -181,7 +186,8 @@ fn parse_sentence(written: &str) -> Result<(String, String), String> {
     }
 }
 
-/// The indexes of the choices by their positions. Empty if they have none.
+/// For a question whose choices must be sorted, their indexes in the correct order: the positions 2, 3, 1 give `[2, 0,
+/// 1]`. Empty for any other question.
 fn choice_order(choices: &[Choice]) -> Result<Vec<usize>, String> {
     if choices.iter().all(|choice| choice.position.is_none()) {
         return Ok(Vec::new());
@@ -218,6 +224,7 @@ impl WrittenChapter {
         let mut says = says.flatten(language, &mut marked)?;
         let shows = shows.map(|shows| shows.flatten(language, &mut marked)).transpose()?;
         if let Some(rule) = rule {
+            // “Rule: …” is appended to the chapter's last text: the explanation, or else the opening.
             let last = then.as_mut().unwrap_or(&mut says);
             *last = [last.as_str(), constant(language, "lessons-rule"), &rule].join(separator(language));
         }

@@ -95,6 +95,7 @@ fn add_binary(site: &mut Site, tag: &StartTag<usize>, compile: impl FnOnce(&Bina
     if attribute(tag, "data-type") == Some("worker") {
         ensure!(attribute(tag, "data-bindgen-target") == Some("web"), r#"a worker needs data-bindgen-target="web""#);
     } else {
+        // The page's own binary gets hashed names and a script tag. A worker is loaded by a script, and needs no tag.
         let stem = format!("{name}-{}", hash(&output.files));
         let bytes = output.files.get(&format!("{name}_bg.wasm")).map_or(0, Vec::len);
         for suffix in [".js", "_bg.wasm"] {

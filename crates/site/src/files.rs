@@ -18,7 +18,8 @@ pub(crate) const LOG_READER: &str = "raftwerk-logs";
 pub(crate) const LINKED_LESSONS: &str = "lessons/linked/";
 
 /// For a file that the page loads on demand, the group with which it shares the hash in its name; otherwise `None`. The
-/// files of a language form one group, so that their versions never mix.
+/// files of a language form one group, so that their versions never mix: `locales/zh/page.ftl`, `lessons/zh.json` and
+/// `lessons/zh-story.json` are all in `zh`.
 pub(crate) fn on_demand_group(name: &str) -> Option<&str> {
     match name.split('/').collect::<Vec<_>>()[..] {
         ["locales", language, _] => Some(language),
@@ -30,8 +31,8 @@ pub(crate) fn on_demand_group(name: &str) -> Option<&str> {
     }
 }
 
-/// Whether the service worker lists a file for offline use. The page never loads type declarations, and has the demos
-/// of `lessons/rules/` compiled in.
+/// Whether the service worker lists a file for offline use. Of a file that is loaded on demand, it lists only the
+/// hashed copy. The page never loads type declarations, and has the demos of `lessons/rules/` compiled in.
 fn is_cached(name: &str) -> bool {
     !ONLINE_ONLY.contains(&name)
         && (is_hashed(name) || on_demand_group(name).is_none())
@@ -58,7 +59,8 @@ pub(crate) fn hash(content: &impl Hash) -> String {
     format!("{:016x}", hasher.finish())
 }
 
-/// Whether a file name has a content hash, by the same rule as in `www/offline.js`. Trunk omits leading zeros.
+/// Whether a file name has a content hash, like `page-0123456789abcdef.css`, by the same rule as in `www/offline.js`.
+/// The hash may be shorter, because Trunk omits leading zeros.
 pub(crate) fn is_hashed(name: &str) -> bool {
     let stem = name.rsplit_once('.').map_or("", |(stem, _)| stem.trim_end_matches("_bg"));
     let hash = stem.rsplit_once('-').map_or("", |(_, hash)| hash);
@@ -112,6 +114,7 @@ impl Site {
             joined.extend(self.files.remove(name).with_context(|| format!("the site has no {name}"))?);
             links.push((line, name));
         }
+        // The first link is pointed at the joined file, and the others are removed.
         let ((_, first), others) = links.split_first().context("index.html has no stylesheet")?;
         let name = format!("page-{}.css", hash(&joined));
         self.replace("index.html", first, &name)?;
@@ -122,6 +125,7 @@ impl Site {
     /// Writes the site's version and file list into the service worker. Without them it caches nothing.
     pub fn enable_offline(&mut self) -> Result<()> {
         let names = self.files.keys().map(String::as_str).filter(|name| is_cached(name));
+        // The script has the placeholder `["FILES"]`, which supplies the outer quotes.
         let list = ["./"].into_iter().chain(names).collect::<Vec<_>>().join("\",\"");
         self.replace("offline.js", "VERSION", &hash(&self.files))?;
         self.replace("offline.js", "FILES", &list)

@@ -12,8 +12,8 @@ impl Site {
         self.add_hashed_copies()
     }
 
-    /// Adds a hash to the names of the log reader's script and wasm. They have none yet, because a script loads them,
-    /// not the HTML.
+    /// Adds a hash to the names of the script and the wasm of the worker that parses imported logs. They have none yet,
+    /// because a script loads them, not the HTML.
     fn hash_log_reader(&mut self) -> Result<()> {
         let mut files = Vec::new();
         for suffix in [".js", "_bg.wasm"] {
@@ -25,8 +25,8 @@ impl Site {
         self.replace("bridge/reader.js", LOG_READER, &stem)
     }
 
-    /// Copies each on-demand file to a hashed name. The originals stay, because cached pages of version 1.3 request
-    /// them.
+    /// Copies each on-demand file to a hashed name. The files of a group, such as those of one language, share one
+    /// hash. The originals stay, because cached pages of version 1.3 request them.
     fn add_hashed_copies(&mut self) -> Result<()> {
         let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (name, content) in &self.files {
@@ -41,6 +41,7 @@ impl Site {
                 copies.insert(format!("{stem}-{hash}.{extension}"), content.clone());
             }
         }
+        // The placeholder in the script is a string in an array, and so supplies the outer quotes.
         let list = copies.keys().map(String::as_str).collect::<Vec<_>>().join("\",\"");
         self.files.append(&mut copies);
         self.replace("bridge/assets.js", "HASHED_FILES", &list)

@@ -6,6 +6,7 @@ use anyhow::Result;
 
 /// The pages with this tag get preview tags and are listed in the sitemap.
 const PUBLIC_PAGE: &str = r#"<meta property="og:type""#;
+/// The start of the tag for the preview's image, up to its URL.
 const PREVIEW_IMAGE: &str = r#"<meta property="og:image" content=""#;
 
 /// A static page. `content` and `navigation` are HTML; the other fields are plain text.
@@ -94,13 +95,15 @@ impl Site {
             let url = public_url(base, name);
             entries += &format!("<url><loc>{url}</loc></url>\n");
             let mut tags = String::from(r#"<meta name="twitter:card" content="summary_large_image">"#);
-            // On the application, a canonical URL would replace the query of a shared link.
+            // The application, `index.html`, gets no canonical URL: a preview would use it in place of a shared link,
+            // and so lose a query such as `?lesson=…`.
             if name != "index.html" {
                 tags += &format!(r#"<link rel="canonical" href="{url}"><meta property="og:url" content="{url}">"#);
                 tags += &format!(r#"{PREVIEW_IMAGE}picture.png">"#);
                 tags += &translations(base, name, &paths);
             }
             let html = html.replacen(PUBLIC_PAGE, &(tags + PUBLIC_PAGE), 1);
+            // Makes the image's URL absolute.
             *content = html.replace(PREVIEW_IMAGE, &format!("{PREVIEW_IMAGE}{base}")).into_bytes();
         }
         let sitemap = format!(

@@ -14,7 +14,8 @@ pub struct Recipe<'a> {
     pub compiler: &'a Compiler,
     /// Minifies the scripts and stylesheets.
     pub minify: Option<fn(&mut Site) -> Result<()>>,
-    /// Omits the offline cache, which would hide an edit, and the reading pages, which the server adds on request.
+    /// Whether the build is for the development server. It omits the offline cache, which would hide an edit, and the
+    /// *reading pages* (the manual and the lessons' articles), which that server adds on request.
     pub is_for_editing: bool,
 }
 

@@ -14,14 +14,16 @@ use std::io::Write;
 /// The name of the single file within the site, from which *Share* downloads it.
 pub const SINGLE_FILE: &str = "raftwerk.html";
 
-/// Files that have a use only on a server. So do the reading pages, whose links open the lessons instead.
+/// Files that have a use only on a server. The lessons' articles in `read/` are left out too; in the single file, a
+/// link to one opens the interactive lesson instead.
 const SERVER_ONLY: [&str; 6] =
     [SINGLE_FILE, "embed.html", "offline.js", "page.webmanifest", "picture.png", "sitemap.xml"];
 
-/// Mail allows 998 characters in a line.
+/// These make 960 characters. The file may be sent by mail, which allows 998 in a line.
 const BYTES_PER_LINE: usize = 768;
 
-/// Writes four bytes as five of the characters from `(` to `}`, without `<`.
+/// Writes every four bytes as five of the characters from `(` to `}`. It skips `<`, which could end the script element
+/// that holds the text.
 fn base85(bytes: &[u8]) -> String {
     let mut text = String::new();
     for line in bytes.chunks(BYTES_PER_LINE) {

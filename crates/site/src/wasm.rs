@@ -36,7 +36,7 @@ pub struct Compiler {
     pub cargo: Box<dyn Fn() -> Command + Send + Sync>,
     /// Cargo's target directory, as an absolute path.
     pub target_dir: PathBuf,
-    /// `quick` or `web`.
+    /// The Cargo profile: `quick` for development, or `web` for a release.
     pub profile: &'static str,
     /// The path of `wasm-opt`, if the output is to be optimised further.
     pub wasm_opt: Option<PathBuf>,
@@ -68,6 +68,8 @@ impl Compiler {
     /// so their output is reused until Cargo writes a new wasm file.
     fn bind(&self, binary: &Binary, module: &str, typescript: bool) -> Result<Site> {
         let wasm = self.target_dir.join(TARGET).join(self.profile).join(binary.name).with_extension("wasm");
+        // The stamp file records the inputs from which the output was made. It is emptied first, so that an interrupted
+        // run is not reused.
         let (output, stamp) = (wasm.with_extension("bindings"), wasm.with_extension("stamp"));
         let inputs = format!("{:?}", (fs_err::metadata(&wasm)?.modified()?, &self.wasm_opt, binary.wasm_opt_options));
         if !output.is_dir() || !fs_err::read_to_string(&stamp).is_ok_and(|bound| bound == inputs) {

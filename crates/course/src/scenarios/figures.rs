@@ -32,6 +32,7 @@ pub fn figure_7() -> Result<Vec<Step>, String> {
         &[1, 1, 1, 4, 4, 4, 4],
         &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
     ];
+    // Seven nodes with seed 1. Each starts in term 7, with commit index 0.
     let script = Script::new(7, 1, Timeouts::Forced).starting_from(logs.map(|log| initial_state(log, 7, 0)).into());
     let mut script = with_node_names(&script, &["L", "a", "b", "c", "d", "e", "f"]);
     script.assign_entry_values();
@@ -39,6 +40,7 @@ pub fn figure_7() -> Result<Vec<Step>, String> {
     script.run_until("L is elected", |script| script.leaders() == [1])?;
     let mut steps = vec![capture(&script, "simple")];
 
+    // A side branch of the run shows who could be elected if L crashed now. Ids count from 0, so 1 is node a.
     let mut without_leader = Script { session: script.session.clone() };
     without_leader.drop_messages(1, &[2, 3, 4, 5, 6, 7]);
     without_leader.crash(1);
@@ -63,6 +65,7 @@ pub fn figure_7() -> Result<Vec<Step>, String> {
     )?;
     steps.push(capture(&script, "state"));
 
+    // The extra entries of c and d are removed only when a new entry conflicts with them.
     script.write(1, 30);
     script.await_all_messages();
     claim(
@@ -84,11 +87,13 @@ fn restart_and_run_for_leader(script: &mut Script, node: u8) {
 /// An entry of an earlier term reaches a majority, and is then either overwritten (d) or committed (e).
 pub fn figure_8() -> Result<Vec<Step>, String> {
     let mut script = with_node_names(
+        // Five nodes with seed 1. Each starts in term 1, with one committed entry of that term.
         &Script::new(5, 1, Timeouts::Forced).starting_from(vec![initial_state(&[1], 1, 1); 5]),
         &["S1", "S2", "S3", "S4", "S5"],
     );
     script.force_timeout(1);
     script.await_all_messages();
+    // (a) S1 leads term 2, and replicates index 2 only to S2.
     script.write(1, 2);
     script.drop_messages(1, &[3, 4, 5]);
     script.await_all_messages();
@@ -96,6 +101,7 @@ pub fn figure_8() -> Result<Vec<Step>, String> {
     let mut steps = vec![capture(&script, "simple")];
 
     script.crash(1);
+    // (b) S5 wins term 3, and appends another entry at index 2, which reaches nobody.
     script.force_timeout(5);
     script.await_all_messages();
     script.write(5, 3);
@@ -103,6 +109,7 @@ pub fn figure_8() -> Result<Vec<Step>, String> {
     claim(has_logs(&script, &[&[1, 2], &[1, 2], &[1], &[1], &[1, 3]]), "(b)")?;
     steps.push(capture(&script, "simple"));
 
+    // (c) S1 wins term 4, and replicates its old entry to a majority.
     script.crash(5);
     restart_and_run_for_leader(&mut script, 1);
     script.run_until("S1 is elected", |script| script.leaders() == [1])?;
@@ -113,6 +120,7 @@ pub fn figure_8() -> Result<Vec<Step>, String> {
     claim(has_logs(&script, &[&[1, 2, 4], &[1, 2], &[1, 2], &[1], &[1, 3]]) && script.commit_index(1) < 2, "(c)")?;
     steps.push(capture(&script, "simple"));
 
+    // (d) In a copy of the run, S1 crashes, and S5 overwrites that entry.
     let mut lost = Script { session: script.session.clone() };
     lost.drop_messages(1, &[2, 3, 4, 5]);
     lost.crash(1);
@@ -123,6 +131,7 @@ pub fn figure_8() -> Result<Vec<Step>, String> {
     claim(lost.term(5) == 5 && lost.nodes().all(|node| lost.log(node) == [1, 3]), "(d)")?;
     steps.push(capture(&lost, "simple"));
 
+    // (e) In the original run, the entry of term 4 reaches a majority, which commits the old entry too.
     script.await_all_messages();
     claim(
         has_logs(&script, &[&[1, 2, 4], &[1, 2, 4], &[1, 2, 4], &[1], &[1, 3]]) && script.commit_index(1) == 3,

@@ -22,7 +22,8 @@ pub const ALL: [&str; 8] = [
     "bad-network",
 ];
 
-/// A scenario's entry in the list: a [`Lesson`] without chapters, whose `link` is the link that it opens.
+/// A scenario's entry in the list: a [`Lesson`] without chapters. Its field `still`, from which a lesson's thumbnail is
+/// drawn, holds the link that the scenario opens.
 pub fn card(name: &str) -> Lesson {
     let walkthrough =
         |steps: Result<_, String>| Walkthrough::new(String::new(), steps.expect(name)).link().expect(name);

@@ -33,6 +33,7 @@ impl Script {
     pub fn force_timeout(&mut self, node: u8) {
         let (replica, timer) = (id(node), Timer::new(TimerKind::Election));
         let (timers, _) = self.session.sim().timers(replica).expect("the node is running");
+        // The number identifies the timer's current deadline among those that it has had.
         let number = timers.get(timer).number;
         self.act(Command::RunNow { event: EventName::Timer { replica, timer, number } });
         self.run_until("an election", |script| script.role(node) == Some(RoleKind::Candidate))
@@ -51,6 +52,7 @@ impl Script {
         self.run_until("the write", |script| script.log(leader).len() > length).expect("the node accepts it at once");
     }
 
+    /// A client, counted from 1, sends a request to write x.
     pub fn client_write(&mut self, client: u8, value: u64) {
         self.act(Command::ClientRequest { client: client - 1, key: 0, value });
     }
@@ -76,6 +78,8 @@ impl Script {
         self.act(Command::SetCut { from: id(from), to: id(to), is_cut: is_blocked });
     }
 
+    /// Identifies the message in flight on a link by its sender, its receiver, its number on the link, and whether it
+    /// is a duplicate. Fails unless there is exactly one.
     fn only_message(&self, from: u8, to: u8) -> Result<FlightName, String> {
         let &[name] = self.in_flight(from, to).as_slice() else {
             return Err(format!("one message is in flight from {from} to {to}"));

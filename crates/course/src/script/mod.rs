@@ -74,6 +74,7 @@ impl Script {
     pub fn kraft(seed: u64, brokers: u8, mut settings: KRaftSettings) -> Self {
         let nodes = 3 + brokers;
         (3..nodes).for_each(|broker| settings.observers.insert(ReplicaId(broker)));
+        // Node 1, whose id is 0, has already voted for itself in epoch 1.
         let start = |node: u8| Start { epoch: 1, voted: (node == 0).then_some(ReplicaId(0)), ..Start::default() };
         let mut run = Run::new(ProtocolSettings::KRaft(settings), nodes, seed);
         run.starts = (0..nodes).map(start).collect();

@@ -10,12 +10,9 @@ use raftwerk::sim::{FlightName, NetworkMessage, Outcome, Property, TraceEventKin
 impl Script {
     /// The messages in flight from one node to another, without those that are held.
     pub fn in_flight(&self, from: u8, to: u8) -> Vec<FlightName> {
-        let all = self
-            .session
-            .sim()
-            .flights()
-            .filter(|(key, flight)| flight.held.is_none() && (key.from, key.to) == (id(from), id(to)));
-        all.map(|(key, _)| (key.from, key.to, key.number, key.is_copy)).collect()
+        let moving = self.session.sim().flights().filter(|(_, flight)| flight.held.is_none());
+        let on_link = moving.filter(|(key, _)| (key.from, key.to) == (id(from), id(to)));
+        on_link.map(|(key, _)| (key.from, key.to, key.number, key.is_copy)).collect()
     }
 
     /// `None` if the node is down.
@@ -39,7 +36,7 @@ impl Script {
         1..=self.session.sim().replicas()
     }
 
-    /// The terms of a node's entries.
+    /// The terms of a node's entries. For a node that is down, they are read from its disk.
     pub fn log(&self, node: u8) -> Vec<u32> {
         let sim = self.session.sim();
         let log = sim.log(id(node)).or_else(|| sim.disk_log(id(node)));
@@ -62,10 +59,12 @@ impl Script {
 
     /// The value of x in a node's state machine.
     pub fn value_of_x(&self, node: u8) -> Option<u64> {
+        // The listener is the state machine. Scripts write no other key, so x is the first.
         let map = self.session.sim().replica(id(node))?.listener().map();
         map.first().map(|&(_, value)| value)
     }
 
+    /// `None` if the node is down, or runs KRaft instead of the paper's Raft.
     pub fn raft(&self, node: u8) -> Option<&ClassicReplica> {
         self.session.sim().replica(id(node))?.classic()
     }

@@ -23,7 +23,8 @@ impl Script {
         self.session.set_playhead((now_us + 20_000).min(self.session.next_due_us().saturating_sub(1)).max(now_us));
     }
 
-    /// Returns the current position, at which a chapter can be placed, and [idles briefly](Self::idle_briefly).
+    /// Returns the current position, the number of events so far, at which a chapter can be placed. Also [idles
+    /// briefly](Self::idle_briefly).
     pub fn bookmark_position(&mut self) -> u64 {
         self.idle_briefly();
         self.session.position()
@@ -72,6 +73,7 @@ impl Script {
     /// Runs until the newest leader has sent its next heartbeat.
     pub fn await_heartbeat(&mut self) {
         let (leader, _) = self.session.leader().expect("there is a leader");
+        // The timer gets a new number each time that it is set, which the leader does after each heartbeat.
         let timer_number = |script: &Self| {
             script.session.sim().timers(leader).map(|(timers, _)| timers.get(Timer::new(TimerKind::Heartbeat)).number)
         };

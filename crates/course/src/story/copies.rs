@@ -2,7 +2,8 @@
 //!
 //! The servers store the auction bids of Alice and Bob. In each part, the student breaks a design, chooses among three
 //! repairs, and retests the right one. Each [clip](ProtocolDesign::clip) is an animation, given as its setup, its
-//! steps, and a cue for each sentence.
+//! steps, and a cue for each sentence. `Write(1, 2)` sends bid 2 to node 1; the cues `Stored(1, 2)` and `Saved(2)`
+//! wait until that bid is in its log, and until it is committed.
 
 use super::cues::Event::{Crashed, HasFlaw, Leads, Partitioned, Receives, Restarted, Saved, Sends, Stored, TimesOut};
 use super::cues::{at, same_moment};
@@ -28,11 +29,12 @@ const NO_BID: &[Step] = &[ForceTimeout(1), WaitMs(300)];
 /// Long enough for a timeout of two seconds.
 const TAKEOVER_MS: u64 = 2_100;
 
-/// The primary answers without waiting for a copy.
+/// The primary answers without waiting for a copy: one server suffices both to lead and to commit.
 fn copied_later(servers: u8) -> ProtocolDesign {
     ProtocolDesign::naive(servers, Vocabulary::Backups).with_quorums(1, 1)
 }
 
+/// One server suffices to lead, but a bid is saved only once all of them store it.
 fn confirmed_by_all(servers: u8) -> ProtocolDesign {
     ProtocolDesign::naive(servers, Vocabulary::Confirmations).with_quorums(1, servers)
 }
@@ -224,6 +226,7 @@ pub fn waiting_for_both() -> Vec<Chapter> {
         [either_continues, only_primary.ending_with(Stuck), all_three.ending_with(Stuck)],
         retest,
     );
+    // This repair suspends the rule of part 2, to wait for a confirmation, until part 4 adds the next rule.
     vec![attack, Chapter { suspends_rule: true, ..repair }]
 }
 
@@ -243,6 +246,7 @@ pub fn going_on_alone() -> Vec<Chapter> {
         &[same_moment()],
         &[at(Partitioned), at(Leads(2)).with_callout(), at(Saved(2)).marking_bidder(Alice), at(HasFlaw(Disagreement))],
     );
+    // Two runs that the backup cannot tell apart, shortly before its timeout.
     let [crashed, separated] = [Crash(1), SPLIT_SERVERS]
         .map(|fault| design.clip(&[FIRST_BID, &[fault, WaitMs(1_800)]].concat(), &[], &[same_moment(), same_moment()]));
     let both_bid = |steps: &[Step]| [steps, &[Write(1, 2), SHORT_WAIT, Write(2, 3)]].concat();
@@ -256,7 +260,7 @@ pub fn going_on_alone() -> Vec<Chapter> {
         &[SPLIT_SERVERS, WaitMs(1_000), Heal, SHORT_WAIT, Crash(1)],
         &[at(Partitioned), at(HasFlaw(Stuck))],
     );
-    // Node 3 has the slower timer. Parts 5 and 6 show what happens otherwise.
+    // Node 3's clock runs at 70 %, so that node 2 times out first. Parts 5 and 6 show what happens otherwise.
     let setup: &[Step] = [&[SetClockRate(3, 70)], FIRST_BID].concat().leak();
     let voting = ProtocolDesign::naive(3, Vocabulary::Votes).with_timeout_ms(2_000);
     let majority = voting.clip(

@@ -91,7 +91,7 @@ impl Cue {
         self
     }
 
-    /// The sentence introduces a term, so the run waits for the reader.
+    /// The sentence defines a technical word, such as “heartbeat”, so playback pauses for the reader.
     pub const fn defining_term(mut self) -> Self {
         self.beat.stops = true;
         self
@@ -99,16 +99,17 @@ impl Cue {
 }
 
 impl Event {
+    /// Whether the session's last step was this event. `decision` is what a node decided in that step, if anything.
     fn has_happened(self, session: &Session, decision: Option<Decision>) -> bool {
         let sim = session.sim();
         let has_event = |node, predicate: &dyn Fn(TraceEventKind) -> bool| {
             sim.last_step().iter().any(|event| event.replica == id(node) && predicate(event.what))
         };
         let becomes = |node, role| {
-            has_event(
-                node,
-                &|kind| matches!(kind, TraceEventKind::Note(note) if note.role_change().is_some_and(|change| change.to == role)),
-            )
+            has_event(node, &|kind| match kind {
+                TraceEventKind::Note(note) => note.role_change().is_some_and(|change| change.to == role),
+                _ => false,
+            })
         };
         let is_command = |predicate: &dyn Fn(Command) -> bool| {
             sim.last_step()
@@ -129,6 +130,7 @@ impl Event {
                 node,
                 &|kind| matches!(kind, TraceEventKind::Sent { summary, .. } if summary.traffic() != Traffic::Votes),
             ),
+            // A delivery is wasted if the node is down.
             Self::Receives(node) => {
                 has_event(node, &|kind| matches!(kind, TraceEventKind::Delivered { is_wasted: false, .. }))
             }
@@ -142,7 +144,7 @@ impl Event {
         }
     }
 
-    /// Steps the session to this event. One that describes a state may hold already.
+    /// Steps the session to this event. A state, such as `Saved`, needs no step if it holds already.
     fn run_to(self, session: &mut Session) {
         let is_state = matches!(self, Self::SameMoment | Self::HasFlaw(_) | Self::Saved(_));
         if is_state && self.has_happened(session, None) {

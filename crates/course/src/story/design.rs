@@ -29,7 +29,7 @@ pub const FIRST_BID: &[Step] = &[Step::ForceTimeout(1), Step::WaitMs(300), Step:
 #[derive(Clone)]
 pub struct ProtocolDesign {
     run: Run,
-    /// The terms that the story has introduced so far, and that the picture may use.
+    /// The technical words that the story has introduced so far, and that the picture may use.
     vocabulary: Vocabulary,
 }
 
@@ -53,10 +53,12 @@ impl ProtocolDesign {
         Self { vocabulary, ..self.clone() }
     }
 
+    /// Enables a rule, by removing it from the set of those that are `off`.
     pub fn with_rule(&self, rule: Rule) -> Self {
         self.configure(|raft| raft.off.set(rule, false))
     }
 
+    /// Uses a faulty variant of a rule, such as “the longest log wins”.
     pub fn with_variant(&self, variant: Variant) -> Self {
         self.configure(|raft| raft.off.set_variant(variant, true))
     }
@@ -70,8 +72,8 @@ impl ProtocolDesign {
         self.configure(|raft| (raft.election_min_ms, raft.election_max_ms) = (ms, ms))
     }
 
-    /// Makes the election timeouts random, with a seed at which node 2 is clearly the first to time out after
-    /// [`FIRST_BID`], as the text says.
+    /// Makes the election timeouts random. Tries seeds until one fits the text: if the leader crashes after
+    /// [`FIRST_BID`], node 2 replaces it within 1.7 s.
     pub fn with_random_timeouts(&self) -> Self {
         let mut design = self.configure(|raft| (raft.election_min_ms, raft.election_max_ms) = (1_500, 3_000));
         loop {
@@ -101,6 +103,8 @@ impl ProtocolDesign {
     pub fn clip_from(&self, session: &Session, cues: &[Cue]) -> Clip {
         let (run, start) = (uncompressed_link(&session.run().rewound().to_link()), session.position());
         let vocabulary = self.vocabulary;
+        // The cues are found by replaying the clip, so its end, its beats and the `deciding` beat, which the article
+        // shows as a figure, are filled in afterwards.
         let clip = Clip { run, start, end: start, vocabulary, flaw: None, beats: Vec::new(), deciding: 0 };
         let beats = resolve_cues(&mut clip.at(start).expect("a valid run"), cues);
         Clip { end: beats[beats.len() - 1].position, beats, deciding: figure_index(cues), ..clip }
@@ -141,6 +145,7 @@ impl ProtocolDesign {
         spec.goal.push(Check::Flaw(flaw));
         let challenge = build_challenge(id, spec);
         let seed = challenge.seeds[0];
+        // The run as the student gets it, with its initial setting (0), and the same run after the author's solution.
         let (start, (mut solved, _)) = challenge.start(0, seed).zip(challenge.solve(seed)).expect("it was solved");
         let end = solved.position();
         solved.seek(start.position());
@@ -172,6 +177,7 @@ pub fn build_challenge(id: &str, spec: ChallengeSpec) -> Box<Challenge> {
     Box::new(spec.build_with_seeds(first_seed, 1).unwrap_or_else(|error| panic!("{id}: {error}")))
 }
 
+/// The chapter's `part` is filled in when the story is assembled.
 pub fn chapter(id: &str, clip: Clip, activity: Activity) -> Chapter {
     Chapter { id: id.to_owned(), part: 0, clip, activity, suspends_rule: false }
 }

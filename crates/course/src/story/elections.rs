@@ -2,7 +2,8 @@
 //!
 //! The nodes store the auction bids of Alice and Bob. In each part, the student breaks a design, chooses among three
 //! repairs, and retests the right one. Each [clip](ProtocolDesign::clip) is an animation, given as its setup, its
-//! steps, and a cue for each sentence.
+//! steps, and a cue for each sentence. `Write(1, 2)` sends bid 2 to node 1; the cues `Stored(1, 2)` and `Saved(2)`
+//! wait until that bid is in its log, and until it is committed.
 
 use super::copies::ISOLATE_FIRST;
 use super::cues::Event::{Crashed, Decides, HasFlaw, Healed, Leads, Restarted, Saved, Stored, TimesOut};
@@ -22,6 +23,7 @@ use raftwerk::raft::checks::RuleName;
 use raftwerk::raft::classic::{Rule, Variant};
 use raftwerk::session::Condition;
 
+/// Nodes 1 and 2 time out so close together that neither has received the other's vote request.
 pub const TWO_CANDIDATES: &[Step] = &[ForceTimeout(1), WaitMs(10), ForceTimeout(2), WaitMs(250)];
 const SECOND_TERM: Check = Check::Is(Condition::Term { node: ANY_NODE, from: 2 });
 
@@ -68,9 +70,11 @@ pub fn free_voting() -> Vec<Chapter> {
         ],
     );
     let both_bid = [Write(2, 1), SHORT_WAIT, Write(1, 2)];
-    // Alice's bid is shown before its answer. Node 3 would confirm it without storing it, as it has an entry there.
+    // The clip stops before Alice's bid is answered. Node 3 already has Bob's bid at that index, and would confirm hers
+    // without storing it.
     let cues = [at(Saved(1)).marking_bidder(Bob), at(Stored(1, 2)).marking_bidder(Alice), same_moment().marking(&[3])];
     let split_brain = design.clip(TWO_CANDIDATES, &both_bid, &cues);
+    // The three repairs: require all three votes (and still two copies), vote once per term, or vote only once ever.
     let unanimous = design.with_quorums(3, 2).clip(
         &[],
         TWO_CANDIDATES,
@@ -101,6 +105,7 @@ pub fn free_voting() -> Vec<Chapter> {
     };
     let trials = [unanimous.ending_with(TwoLeaders), one_vote_per_term, one_vote_forever.ending_with(NoWinner)];
     let repair = repair_chapter("one-vote", split_brain.ending_with(TwoLeaders), trials, retest);
+    // Two further clips: a restarted node forgets its vote, and an old leader learns of a later term.
     let forgotten = with_terms(3).with_variant(Variant::VolatileVote).clip(
         &[Partition(&[&[1, 3], &[2]])],
         &[ForceTimeout(1), WaitMs(250), Crash(3), SHORT_WAIT, ISOLATE_FIRST, Restart(3), SHORT_WAIT, ForceTimeout(2)],
@@ -122,10 +127,9 @@ pub fn free_voting() -> Vec<Chapter> {
 }
 
 fn crashing_the_leader(design: &ProtocolDesign) -> ChallengeSpec {
-    let followers = [Check::Down(2), Check::Down(3)];
     ChallengeSpec {
         allowed_tools: &[Tool::Crash],
-        failures: followers.into(),
+        failures: vec![Check::Down(2), Check::Down(3)],
         solution: &[Crash(1)],
         ..design.challenge_defaults()
     }

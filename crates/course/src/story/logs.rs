@@ -2,7 +2,8 @@
 //!
 //! The entries are the auction bids of Alice and Bob. In each part, the student breaks a design, chooses among three
 //! repairs, and retests the right one. Each [clip](ProtocolDesign::clip) is an animation, given as its setup, its
-//! steps, and a cue for each sentence.
+//! steps, and a cue for each sentence. `Write(1, 2)` sends bid 2 to node 1; the cues `Stored(1, 2)` and `Saved(2)`
+//! wait until that bid is in its log, and until it is committed.
 
 use super::copies::ISOLATE_FIRST;
 use super::cues::Event::{Crashed, Decides, HasFlaw, Healed, Leads, Receives, Restarted, Stored, TimesOut};
@@ -11,6 +12,7 @@ use super::design::{
     EndingWith, FIRST_BID, ProtocolDesign, SHORT_WAIT, clip_after_attack, repair_chapter, watch_chapter,
 };
 use super::elections::with_terms;
+use crate::challenges::cases::concat_steps;
 use crate::challenges::spec::{ChallengeSpec, leader, not};
 use crate::steps::Step::{self, Crash, DropMessage, Duplicate, ForceTimeout, Heal, Restart, WaitMs, Write};
 use raftwerk::decision::Outcome::{
@@ -27,56 +29,44 @@ use raftwerk::session::Condition;
 const TOOLS: &[Tool] = &[Tool::Crash, Tool::Restart, Tool::Timeout];
 /// How long the run plays after a student's action: enough for a heartbeat, and the repair of a log that may follow.
 const TURN_MS: u64 = 1_200;
+/// The leader crashes. Node 3 returns with its outdated log, and campaigns.
 pub const STALE_CANDIDATE: &[Step] = &[Crash(1), SHORT_WAIT, Restart(3), SHORT_WAIT, ForceTimeout(3), SHORT_WAIT];
+/// Node 3 returns without bid 2, and the leader, node 2, sends it bid 3.
 pub const MISSED_ENTRY: &[Step] = &[Restart(3), SHORT_WAIT, Write(2, 3), WaitMs(250)];
-
-/// Concatenates steps. The result is leaked, because a challenge holds static slices.
-fn join(first: &[Step], second: &[Step]) -> &'static [Step] {
-    [first, second].concat().leak()
-}
 
 /// Node 3 is down, and has missed the second bid.
 pub fn one_behind() -> &'static [Step] {
-    join(FIRST_BID, &[Crash(3), Write(1, 2), WaitMs(1_000)])
+    concat_steps(&[FIRST_BID, &[Crash(3), Write(1, 2), WaitMs(1_000)]])
 }
 
 /// Node 2 has become the leader while node 3 is down and one entry behind.
 pub fn new_leader() -> &'static [Step] {
-    join(one_behind(), &[ForceTimeout(2), WaitMs(250)])
+    concat_steps(&[one_behind(), &[ForceTimeout(2), WaitMs(250)]])
 }
 
 /// Figure 8 (b) on three nodes. Node 1 has restarted and learned of term 2.
 fn conflicting_entries() -> &'static [Step] {
-    let first = join(FIRST_BID, &[ISOLATE_FIRST, Write(1, 2), SHORT_WAIT, Crash(1), ForceTimeout(3), WaitMs(250)]);
-    join(
-        first,
-        &[
-            Heal,
-            Write(3, 3),
-            WaitMs(1),
-            DropMessage(3, 2),
-            WaitMs(169),
-            Crash(3),
-            Restart(1),
-            ForceTimeout(1),
-            SHORT_WAIT,
-            Crash(1),
-            Restart(1),
-            SHORT_WAIT,
-        ],
-    )
+    concat_steps(&[
+        FIRST_BID,
+        // Only node 1 stores bid 2, in term 1. Node 3 then wins term 2.
+        &[ISOLATE_FIRST, Write(1, 2), SHORT_WAIT, Crash(1), ForceTimeout(3), WaitMs(250)],
+        // Only node 3 stores bid 3, at the same index. The two waits add up to a `SHORT_WAIT`.
+        &[Heal, Write(3, 3), WaitMs(1), DropMessage(3, 2), WaitMs(169), Crash(3)],
+        // Node 1 campaigns for term 2 in vain, and another restart makes it a follower.
+        &[Restart(1), ForceTimeout(1), SHORT_WAIT, Crash(1), Restart(1), SHORT_WAIT],
+    ])
 }
 
 const REELECTION: &[Step] = &[ForceTimeout(1), WaitMs(350)];
 
-/// Figure 8 (c).
+/// Figure 8 (c): node 1 leads again, and has replicated its entry of term 1 to a majority.
 pub fn old_entry() -> &'static [Step] {
-    join(conflicting_entries(), REELECTION)
+    concat_steps(&[conflicting_entries(), REELECTION])
 }
 
 /// Node 3 returns and times out twice, because node 2 has already voted in the first of those terms.
 pub fn second_try() -> &'static [Step] {
-    join(STALE_CANDIDATE, &[ForceTimeout(3)])
+    concat_steps(&[STALE_CANDIDATE, &[ForceTimeout(3)]])
 }
 
 /// Three nodes with terms, one vote per term and these further rules.
@@ -101,7 +91,8 @@ fn electing_node_3(design: &ProtocolDesign, setup: &'static [Step], solution: &'
 
 /// Node 1 is isolated with the longest log, and the others have committed a later bid.
 fn long_log() -> &'static [Step] {
-    join(FIRST_BID, &[ISOLATE_FIRST, Write(1, 2), Write(1, 3), ForceTimeout(2), WaitMs(250), Write(2, 4), SHORT_WAIT])
+    let uncommitted_bids = &[ISOLATE_FIRST, Write(1, 2), Write(1, 3)];
+    concat_steps(&[FIRST_BID, uncommitted_bids, &[ForceTimeout(2), WaitMs(250), Write(2, 4), SHORT_WAIT]])
 }
 
 const LONG_LOG_RETURNS: &[Step] = &[Crash(2), SHORT_WAIT, Heal, WaitMs(400), ForceTimeout(1)];
@@ -129,6 +120,7 @@ pub fn anyone_may_win() -> Vec<Chapter> {
         &[same_moment(), same_moment().marking_entry(&[3], 2)],
         &[at(Restarted(3)), at(Decides(2, GrantVote, RuleName::UpToDate)), at(HasFlaw(Erased)).marking_entry(&[3], 2)],
     );
+    // The three repairs: compare the logs by length, by last term and then length, or by last term alone.
     let by_length = with_log_comparison.with_variant(Variant::LongestLogWins).clip(
         long_log(),
         LONG_LOG_RETURNS,
@@ -141,7 +133,7 @@ pub fn anyone_may_win() -> Vec<Chapter> {
     );
     let by_both = with_log_comparison.clip(
         one_behind(),
-        join(STALE_CANDIDATE, &[ForceTimeout(2)]),
+        concat_steps(&[STALE_CANDIDATE, &[ForceTimeout(2)]]),
         &[
             same_moment().defining_term(),
             at(TimesOut(3)).marking(&[3]),
@@ -207,6 +199,7 @@ pub fn blind_appends() -> Vec<Chapter> {
         &[same_moment().marking_entry(&[3], 2), same_moment()],
         &[at(Restarted(3)), at(Stored(2, 3)).marking_entry(&[2], 3), disagreement().with_callout()],
     );
+    // The three repairs: send each entry twice, commit only on all three nodes, or check the previous entry.
     let twice = design.clip(
         new_leader(),
         &[Restart(3), SHORT_WAIT, Write(2, 3), WaitMs(1), Duplicate(2, 3)],
@@ -266,6 +259,7 @@ pub fn counting_copies() -> Vec<Chapter> {
             at(HasFlaw(Erased)).marking_entry(&[2, 3], 2),
         ],
     );
+    // The three repairs: count only entries of the own term, elect the longest log, or commit only on all three nodes.
     let (with_own_term_rule, bid) = (design.with_rule(Rule::CountOwnTerm), &[SHORT_WAIT, Write(1, 5), SHORT_WAIT]);
     let own_term = with_own_term_rule.clip(
         conflicting_entries(),

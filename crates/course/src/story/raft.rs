@@ -26,6 +26,8 @@ pub fn raft() -> Vec<Chapter> {
     let raft = manual_elections.with_random_timeouts();
     let uncommitted_bid = || at(Stored(1, 2)).marking_bidder(Alice).with_callout();
     let trials = vec![
+        // Parts 1 to 4: the leader crashes; it crashes before its copy arrives; a follower crashes; the network splits.
+        // A new leader is elected within 1.9 s.
         raft.clip(FIRST_BID, &[Crash(1), WaitMs(1_900), Write(2, 2)], &[at(Crashed(1)), at(Saved(2)).with_callout()]),
         raft.clip(
             FIRST_BID,
@@ -38,6 +40,7 @@ pub fn raft() -> Vec<Chapter> {
             &[ISOLATE_FIRST, WaitMs(1_900), Write(1, 2), SHORT_WAIT, Write(2, 3), SHORT_WAIT, Heal],
             &[uncommitted_bid(), at(Saved(3)).marking_bidder(Bob).with_callout(), at(Stored(1, 3)).with_callout()],
         ),
+        // Part 5: two candidates. Then parts 7 to 9: a stale candidate, a missed entry, and Figure 8.
         raft.clip(&[], TWO_CANDIDATES, &[at(TimesOut(2)), at(Decides(3, RejectVote, RuleName::OneVote))]),
         manual_elections.clip(
             one_behind(),
@@ -64,6 +67,7 @@ pub fn raft() -> Vec<Chapter> {
         Flaw::Stuck,
         ChallengeSpec {
             allowed_tools: &[Tool::Write, Tool::Crash, Tool::Restart, Tool::Partition, Tool::Timeout],
+            // Enough for the longest election timeout, 3 s, and the election.
             play_after_action_ms: 3_200,
             time_limit_ms: 300_000,
             solution: &[Crash(2), Crash(3), Write(1, 2)],
@@ -79,7 +83,8 @@ pub fn raft() -> Vec<Chapter> {
     free_attack.goal = vec![Check::Flaw(Flaw::Erased)];
     let healthy = |cues: &[Cue]| raft.clip(FIRST_BID, &[], cues);
     let mut free_opening = attack.clip.clone();
-    (free_opening.beats, free_opening.deciding) = (free_opening.beats[..1].to_vec(), 0);
+    free_opening.beats.truncate(1);
+    free_opening.deciding = 0; // The index of the beat that the article shows as its figure.
     vec![
         chapter("rematch", healthy(&[same_moment().defining_term(), same_moment()]), Activity::Rematch(trials)),
         chapter("free-attack", free_opening, Activity::Explore(free_attack)),

@@ -19,6 +19,7 @@ pub(super) struct Lesson {
     pub name: String,
     /// The section of the lesson list; see [`COURSE_SECTION`].
     pub path: usize,
+    /// The name of the lesson that follows this one, or empty.
     #[serde(default)]
     pub next: String,
     /// `None` for a scenario, which is a ready-made run rather than a lesson.
@@ -41,6 +42,7 @@ pub(super) struct LessonText {
 /// One step in the outline of a lesson's argument, or a case of the step before it.
 #[derive(Deserialize)]
 pub(super) struct OutlineLine {
+    /// What this step establishes.
     pub result: String,
     pub is_case: bool,
 }
@@ -86,6 +88,7 @@ pub(super) struct Chapter {
 #[serde(default)]
 pub(super) struct StoryChapterText {
     pub title: String,
+    /// The label of a trial's option.
     pub choice: String,
     pub says: Vec<String>,
     pub asks: String,
@@ -98,12 +101,14 @@ pub(super) struct StoryChapterText {
 pub(super) struct StoryChapter {
     pub id: String,
     pub part: usize,
+    /// What the student does, such as `"watch"` or `{"repair": …}`.
     pub activity: Value,
 }
 
 #[derive(Deserialize)]
 pub(super) struct StoryText {
     pub title: String,
+    /// The title of each part.
     pub parts: Vec<String>,
     pub chapters: BTreeMap<String, StoryChapterText>,
     /// The boxes of Figure 2.
@@ -130,7 +135,8 @@ pub(super) struct Figure {
     pub width: u32,
     pub height: u32,
     pub description: String,
-    /// The value of the URL parameter `play`, if the figure plays at once.
+    /// The part of the chapter that the figure's link plays, such as `opening` or `answer`. With `None`, the link only
+    /// opens the chapter.
     pub play: Option<String>,
 }
 
@@ -144,6 +150,7 @@ pub(super) struct Story {
 }
 
 impl Story {
+    /// `name` identifies it in URLs, such as `invent-raft`, and `stem` in file names, such as `story`.
     fn read(root: &Path, name: &'static str, stem: &str, language: &str) -> Result<Self> {
         let (runs, text) = (format!("lessons/{stem}.json"), format!("lessons/{language}-{stem}.json"));
         Ok(Self { name, chapters: read_json(root, &runs)?, text: read_json(root, &text)?, files: [runs, text] })

@@ -1,5 +1,8 @@
 //! Renders one lesson as a static HTML article: each [`Chapter`] with its figure, its question and its collapsed
 //! answer, followed by links to the interactive challenge and the next lesson.
+//!
+//! A chapter `says` its opening and `asks` a question. It `shows` what happens in the run, `then` explains the answer,
+//! and may ask `why`.
 
 use super::content::{Chapter, Content, Lesson, LessonText, OutlineLine, Successor};
 use super::markup::{ChapterRef, collapsed, element, link, prose, question};
@@ -14,11 +17,12 @@ fn text_and_rule(content: &Content, text: &str) -> [String; 2] {
 /// A question that asks why, with the reason against each wrong choice.
 fn follow_up(content: &Content, follow_up_text: &Chapter) -> String {
     let mut answer = text_and_rule(content, &follow_up_text.then).concat();
-    for (choice, reason) in
-        follow_up_text.choices.iter().zip(&follow_up_text.wrong).filter(|_| follow_up_text.order.is_empty())
-    {
-        let mark = if reason.is_empty() { "✓" } else { "✗" };
-        answer += &format!("<p class=\"verdict\"><b>{mark} {}</b> {}</p>\n", escape(choice), escape(reason));
+    // Choices that are to be put in order are neither right nor wrong.
+    if follow_up_text.order.is_empty() {
+        for (choice, reason) in follow_up_text.choices.iter().zip(&follow_up_text.wrong) {
+            let mark = if reason.is_empty() { "✓" } else { "✗" };
+            answer += &format!("<p class=\"verdict\"><b>{mark} {}</b> {}</p>\n", escape(choice), escape(reason));
+        }
     }
     [element("p", &follow_up_text.says), question(follow_up_text), collapsed(content.label("reading-answer"), &answer)]
         .concat()
@@ -33,6 +37,8 @@ fn exercise(content: &Content, chapter_text: &Chapter) -> String {
 fn chapter(chapter_ref: ChapterRef<'_>, chapter: &Chapter) -> String {
     let content = chapter_ref.content;
     let (opening, question_html) = (text_and_rule(content, &chapter.says).concat(), question(chapter));
+    // The opening's figure has no suffix in its name, and the answer's has `-result`. If the former is missing, an
+    // empty figure still provides the link to the application.
     let mut html = chapter_ref
         .with_figure(&opening, "", &question_html)
         .unwrap_or_else(|| [opening, chapter_ref.figure(""), question_html].concat());
@@ -40,9 +46,8 @@ fn chapter(chapter_ref: ChapterRef<'_>, chapter: &Chapter) -> String {
         // The rule concludes the lesson, so it is not folded.
         let [answer, rule] = text_and_rule(content, &chapter.then);
         let answer = element("p", &chapter.shows) + &answer;
-        html +=
-            &(collapsed(content.label("reading-answer"), &chapter_ref.with_optional_figure(&answer, "-result", ""))
-                + &rule);
+        html += &collapsed(content.label("reading-answer"), &chapter_ref.with_optional_figure(&answer, "-result", ""));
+        html += &rule;
     }
     html.extend(chapter.why.as_ref().map(|follow_up_text| follow_up(content, follow_up_text)));
     html.extend(chapter.exercise.as_ref().map(|chapter_text| exercise(content, chapter_text)));
@@ -83,11 +88,9 @@ pub(super) fn article(content: &Content, lesson: &Lesson, text: &LessonText) -> 
     html += &format!("<p class=\"controls\">{challenge} {}</p>\n", next.unwrap_or_default());
     if !text.answers.is_empty() {
         html += &element("h2", content.label("reading-questions"));
-        html.extend(
-            text.answers
-                .iter()
-                .filter_map(|answer| Some(collapsed(answer.questions.first()?, &element("p", &answer.answer)))),
-        );
+        for answer in &text.answers {
+            html.extend(answer.questions.first().map(|question| collapsed(question, &element("p", &answer.answer))));
+        }
     }
     html
 }

@@ -31,6 +31,7 @@ struct Preview {
     /// Only the chapters of the story have a title.
     title: String,
     sentence: String,
+    /// A still picture of the cluster.
     still: Option<PreviewFigure>,
 }
 
@@ -40,6 +41,7 @@ struct PreviewFigure {
     description: String,
 }
 
+/// The first sentence of an English or Chinese text, without the asterisks that mark a phrase.
 fn first_sentence(text: &str) -> String {
     let parts = text.split_inclusive(['。', '？', '?']).flat_map(|part| part.split_inclusive(". "));
     parts.take(1).collect::<String>().trim().replace('*', "")
@@ -47,6 +49,8 @@ fn first_sentence(text: &str) -> String {
 
 /// The figure of a chapter's opening, if there is one. Any other figure would give away the answer.
 fn opening_figure(content: &Content, lesson: &str, number: usize) -> Option<PreviewFigure> {
+    // The opening's figure usually has no suffix. In a chapter that is only watched, the `-result` figure shows the
+    // opening too, as its field `play` says.
     ["", "-result"].into_iter().find_map(|suffix| {
         let name = format!("{lesson}-{number}{suffix}");
         let figure = content.figures.get(&name)?;
@@ -120,6 +124,7 @@ impl Site {
         self.files
             .extend(files.into_iter().map(|(stem, file)| (format!("{LINKED_LESSONS}{stem}-{version}.json"), file)));
         let index = json!({ "version": version, "titles": titles }).to_string();
+        // The JSON is encoded a second time, because it replaces a string literal in the script.
         self.replace("opening.js", r#""LESSON_INDEX""#, &serde_json::to_string(&index)?)
     }
 }

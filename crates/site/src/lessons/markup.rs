@@ -55,8 +55,9 @@ impl ChapterRef<'_> {
         format!("<section id=\"chapter-{}\">\n{html}</section>\n", self.chapter)
     }
 
-    /// The HTML `before` and `after` a figure that links to the chapter; `None` if there is no such figure. `suffix`
-    /// selects among the chapter's figures, such as `-result` for its answer; `tests/e2e/figures.mjs` defines them.
+    /// Renders the HTML `before`, then one of the chapter's figures, and then the HTML `after`. Returns `None` if there
+    /// is no such figure. `suffix` ends the figure's name: it is empty for the opening, and `-result` for the answer.
+    /// `tests/e2e/figures.mjs` draws the figures.
     pub(super) fn with_figure(self, before: &str, suffix: &str, after: &str) -> Option<String> {
         let name = format!("{}-{}{suffix}", self.lesson, self.chapter);
         let Figure { width, height, description, play } = self.content.figures.get(&name)?;
@@ -64,6 +65,7 @@ impl ChapterRef<'_> {
             r#"<img src="figures/{name}.svg" width="{width}" height="{height}" loading="lazy" alt="{}">"#,
             escape(description)
         );
+        // `play` names a part of the chapter, such as `answer`, that the caption's link starts playing.
         let figure = match play {
             Some(play) => figure(&image, &format!("{}&play={play}", self.url()), self.content.label("reading-play")),
             None => self.figure(&image),
@@ -82,7 +84,8 @@ impl ChapterRef<'_> {
         figure(html, &self.url(), self.content.label("reading-run"))
     }
 
-    /// The title and the controls of a page. `reading.js` shows the checkbox and uses the button.
+    /// The title and the controls of a page. The checkbox that expands all answers and the button that closes a running
+    /// figure need JavaScript, so they stay hidden until `reading.js` uses them.
     pub(super) fn page_start(self, title: &str) -> String {
         let label = |id| self.content.label(id);
         format!(

@@ -40,6 +40,7 @@ impl Site {
 
     /// Adds the index and all articles of one language.
     fn add_language(&mut self, content: &Content, languages: &[Content]) -> Result<()> {
+        // The navigation beside a page lists the lessons of its `section`.
         let mut add = |name: &str, section: Option<usize>, title: &str, summary: &str, html: String| {
             let page = Page {
                 language: &content.language,
@@ -51,30 +52,15 @@ impl Site {
             };
             self.add_page(&format!("read/{}/{name}.html", content.language), &page);
         };
-        add(
-            navigation::INDEX,
-            None,
-            content.label("reading-title"),
-            content.label("welcome-about"),
-            navigation::index(content),
-        );
+        let (title, summary) = (content.label("reading-title"), content.label("welcome-about"));
+        add(navigation::INDEX, None, title, summary, navigation::index(content));
         let (story, tour) = (&content.story, &content.tour);
-        add(
-            story.name,
-            Some(COURSE_SECTION),
-            &story.text.title,
-            content.label("welcome-story-about"),
-            story::article(content)?,
-        );
+        let story_summary = content.label("welcome-story-about");
+        add(story.name, Some(COURSE_SECTION), &story.text.title, story_summary, story::article(content)?);
         add(tour.name, Some(COURSE_SECTION), &tour.text.title, content.label("tour-about"), story::tour(content)?);
         for (lesson, text) in &content.lessons {
-            add(
-                &lesson.name,
-                Some(lesson.path),
-                &text.title,
-                &text.chapters[0].says,
-                lesson::article(content, lesson, text),
-            );
+            let (section, opening_text) = (lesson.path, &text.chapters[0].says);
+            add(&lesson.name, Some(section), &text.title, opening_text, lesson::article(content, lesson, text));
         }
         Ok(())
     }

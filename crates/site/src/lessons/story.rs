@@ -15,18 +15,15 @@ fn join_sentences(chapter_ref: ChapterRef<'_>, sentences: &[String]) -> String {
     sentences.join(separator).replace('*', "")
 }
 
-/// The wrong repairs, and then the right one with its `rule`. `trials` has the recorded run of each, and that of the
-/// right one ends without a flaw.
+/// Renders the wrong repairs, and then the right one followed by the HTML `rule`. A *trial* is the run that tries out
+/// one repair; the right repair's trial ends without a flaw. The names of their figures end in `-1`, `-2` and `-3`.
 fn repairs(chapter_ref: ChapterRef<'_>, chapter_text: &StoryChapterText, trials: &Value, rule: &str) -> String {
     let (mut wrong, mut right) = (String::new(), String::new());
     for (index, trial) in chapter_text.trials.iter().enumerate() {
         let (text, suffix) = (element("p", &join_sentences(chapter_ref, &trial.shows)), format!("-{}", index + 1));
         if trials[index]["flaw"].is_null() {
-            right = chapter_ref.with_optional_figure(
-                &(element(r#"p class="repair""#, &trial.choice) + &text),
-                &suffix,
-                rule,
-            );
+            let repair = element(r#"p class="repair""#, &trial.choice) + &text;
+            right = chapter_ref.with_optional_figure(&repair, &suffix, rule);
         } else {
             wrong += &collapsed(&format!("✗ {}", trial.choice), &chapter_ref.with_optional_figure(&text, &suffix, ""));
         }
@@ -38,14 +35,13 @@ fn repairs(chapter_ref: ChapterRef<'_>, chapter_text: &StoryChapterText, trials:
 /// (`rematch`), trying to tell two runs apart (`compare`), or any other.
 fn chapter(chapter_ref: ChapterRef<'_>, chapter_text: &StoryChapterText, activity: &Value, rule: &str) -> String {
     let opening = element("h3", &chapter_text.title) + &element("p", &join_sentences(chapter_ref, &chapter_text.says));
-    let (question, answer) = (
-        element(r#"p class="question""#, &chapter_text.asks),
-        element("p", &join_sentences(chapter_ref, &chapter_text.shows)),
-    );
+    let question = element(r#"p class="question""#, &chapter_text.asks);
+    let answer = element("p", &join_sentences(chapter_ref, &chapter_text.shows));
     let trial_item = |trial: &StoryChapterText| {
         format!("<li><b>{}</b><br>{}</li>\n", escape(&trial.choice), prose(&join_sentences(chapter_ref, &trial.shows)))
     };
     let is_activity = |kind| activity.get(kind).is_some();
+    // A figure is selected by the suffix of its name: none for the chapter's opening, and `-result` for its outcome.
     chapter_ref.section(&if is_activity("repair") {
         opening + &question + &repairs(chapter_ref, chapter_text, &activity["repair"]["trials"], rule)
     } else if is_activity("rematch") {
@@ -81,6 +77,7 @@ fn chapters(content: &Content, Story { name, chapters, text, .. }: &Story, note:
     let (mut part_count, mut rule_count) = (0, 0);
     for (StoryChapter { id, part, activity }, number) in chapters.iter().zip(1..) {
         let chapter_text = text.chapters.get(id).with_context(|| format!("chapter {id} of {name} has no text"))?;
+        // The first chapter of each part is preceded by the part's heading.
         if let Some(name) = text.parts.get(part_count).filter(|_| *part == part_count) {
             part_count += 1;
             html += &element("h2", &format!("{part_count}. {name}"));

@@ -15,6 +15,7 @@ pub(super) fn parse(text: &str) -> Parser<'_> {
     Parser::new_ext(text, Options::ENABLE_TABLES)
 }
 
+/// Whether a link starts with a scheme, such as `https:`.
 pub(super) fn is_external(link: &str) -> bool {
     link.split(['/', '?', '#']).next().is_some_and(|start| start.contains(':'))
 }
@@ -49,7 +50,9 @@ pub(super) fn summary(text: &str) -> Option<(String, String)> {
     Some((text_of(&events[heading..]), description(&paragraph)))
 }
 
+/// Extracts the navigation from the Markdown of the index page.
 pub(super) fn sections(index: &str) -> Vec<Section> {
+    // In a list with blank lines, a paragraph would come between each item and its link.
     let events: Vec<_> = parse(index).filter(|event| *event != Event::Start(Tag::Paragraph)).collect();
     let mut sections: Vec<Section> = Vec::new();
     for rest in (0..events.len()).map(|at| &events[at..]) {
@@ -68,7 +71,8 @@ pub(super) fn sections(index: &str) -> Vec<Section> {
     sections
 }
 
-/// The anchor that GitHub gives a heading, so that the same links work in both places.
+/// The anchor that GitHub gives a heading, so that the same links work in both places. `counts` numbers repeated
+/// headings: `why`, `why-1`, and so on.
 fn anchor(heading: &str, counts: &mut BTreeMap<String, usize>) -> String {
     let mut anchor = heading.to_lowercase().replace(' ', "-");
     anchor.retain(|letter| letter.is_alphanumeric() || "-_".contains(letter));
@@ -83,12 +87,14 @@ pub(super) fn to_html(text: &str) -> String {
     let converted = events.iter().cloned().enumerate().map(|(at, mut event)| {
         match &mut event {
             Event::Start(Tag::Heading { id, .. }) => *id = Some(anchor(&text_of(&events[at..]), &mut anchors).into()),
-            // The instructions must stay open beside the application.
+            // A link into the application opens a new tab, so that the reader keeps the instructions.
             Event::Start(Tag::Link { dest_url, .. }) if dest_url.contains("../index.html?") => {
                 return Event::Html(format!(r#"<a href="{}" target="_blank">"#, escape(dest_url)).into());
             }
             Event::Start(Tag::Link { dest_url, .. }) => *dest_url = html_path(dest_url).into(),
+            // Raw HTML is escaped.
             Event::Html(markup) | Event::InlineHtml(markup) => return Event::Text(markup.clone()),
+            // Also closes the scrolling `div`, which the replacements below open.
             Event::End(TagEnd::Table) => return Event::Html("</tbody></table></div>\n".into()),
             _ => {}
         }

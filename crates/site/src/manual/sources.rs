@@ -22,7 +22,8 @@ pub fn with_published_links(text: &str) -> String {
     SECTIONS.iter().fold(text.to_owned(), |text, section| text.replace(&format!("](docs/{section}"), "](docs/"))
 }
 
-/// The link from the published `page` to a path in the repository, with the query and the anchor of `link`.
+/// Rewrites a `link` of `page` for publication, given the path in the repository to which it leads (`target`). In
+/// `guides/guide.md`, `../reference/interface.md#tabs` becomes `interface.md#tabs`.
 fn relink(page: &str, target: &str, link: &str) -> String {
     let path =
         target.strip_prefix("docs/").map_or_else(|| format!("../{target}"), |name| published_path(name).to_owned());
@@ -58,9 +59,11 @@ pub(super) fn read(root: &Path, is_shipped: impl Fn(&str) -> bool) -> Result<Sit
                 continue;
             }
             let target = resolve(page, &link);
+            // The application and the lessons' articles are pages of the built site, not source files.
             let is_page = target == "index.html" || target.starts_with("read/");
             let exists = is_page || is_shipped(&target) || root.join(&target).exists();
             ensure!(exists, "docs/{page} links to {target}, which does not exist");
+            // Of `[text](url)`, the label is `[text`. A link that starts before `copied_up_to` is inside the last one.
             let Some((label, _)) = source[range.clone()].rsplit_once("](").filter(|_| range.start >= copied_up_to)
             else {
                 bail!("docs/{page}: the link to {target} must be an inline link, outside other links");

@@ -21,14 +21,17 @@ const DESCRIPTORS_WANTED: u64 = 10_000;
 /// Assumed if the limit cannot be read; it is the default of macOS.
 const DESCRIPTORS_MIN: u64 = 256;
 const ACCEPT_RETRY: Duration = Duration::from_millis(10);
-/// How long a new connection may stay silent while others cannot be accepted, and how many such periods otherwise.
+/// How long a new connection may stay silent while others cannot be accepted.
 const SILENCE: Duration = Duration::from_secs(3);
+/// If the server has room, a new connection may stay silent for this many times [`SILENCE`].
 const SILENCES_MAX: usize = 10;
 
 type FileProvider = Arc<dyn Fn(&str) -> Result<Files> + Send + Sync>;
 
 struct Load {
+    /// The number of open connections.
     open: AtomicU64,
+    /// With more open connections than this, each is closed after its response.
     keep_alive_max: u64,
     /// Whether the last attempt to accept a connection failed, usually for lack of a descriptor.
     is_full: AtomicBool,
@@ -57,7 +60,8 @@ pub(super) async fn accept(listener: std::net::TcpListener, files: FileProvider)
     }
 }
 
-/// Waits for the first request. Browsers open connections in advance, and may never use them.
+/// Waits for the first request, and returns `false` if none comes in time. Browsers open connections in advance, and
+/// may never use them.
 async fn await_first_request(stream: &TcpStream, load: &Load) -> bool {
     for _ in 0..SILENCES_MAX {
         if timeout(SILENCE, stream.peek(&mut [0])).await.is_ok() {

@@ -35,6 +35,7 @@ pub(super) async fn respond(files: Result<Files>, request: Request<Incoming>) ->
         Err(error) => failure(StatusCode::INTERNAL_SERVER_ERROR, format!("{error:#}\n")),
     };
     let is_found = response.status().is_success() || response.status() == StatusCode::NOT_MODIFIED;
+    // A file with a content hash in its name never changes, so it may be cached for a year.
     let caching = if is_hashed && is_found { "public, max-age=31536000, immutable" } else { "no-cache" };
     let headers = [
         (CACHE_CONTROL, caching),
@@ -91,6 +92,7 @@ impl Backend for MemoryBackend {
     fn open(&self, path: PathBuf) -> Self::OpenFuture {
         let Files { contents, modified } = &self.0;
         let path = path.strip_prefix(".").unwrap_or(&path);
+        // Only files are stored. A path counts as a directory if it is the root or has an index page.
         let is_directory = path.as_os_str().is_empty() || contents.contains_key(&path.join("index.html"));
         let content = contents.get(path).cloned().or(is_directory.then(Bytes::new)).ok_or(ErrorKind::NotFound.into());
         ready(content.map(|content| Entry { content: Cursor::new(content), modified: *modified, is_directory }))

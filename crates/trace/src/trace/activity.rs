@@ -68,14 +68,18 @@ impl Repetitions {
 /// The state of one node at the end of a trace. Each `usize` is an index into the trace's events.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Activity {
+    /// Whether the log has lines of this node. Otherwise it is known only from those of its peers.
     pub has_lines: bool,
+    /// The last time that it had a leader.
     pub contact: Option<Contact>,
     pub campaign: Option<Campaign>,
-    /// The node's last start, and its last stop unless it has restarted since.
+    /// The node's last start.
     pub started: Option<usize>,
+    /// Its last stop, unless it has restarted since.
     pub stopped: Option<usize>,
-    /// Since the node last had a leader: the lines that report no leader, and the election that it aborted.
+    /// The lines since it last had a leader which show that it has none.
     pub leaderless: Option<Repetitions>,
+    /// The last timeout since then at which it started no election, because it knows no peers or is not a voter.
     pub aborted: Option<usize>,
     /// Since it last had a leader: its consecutive rejections of each candidate.
     rejections: BTreeMap<ReplicaId, Repetitions>,
@@ -86,11 +90,13 @@ pub struct Activity {
     term: Option<u32>,
     /// The last term that `leaderless` has counted.
     leaderless_term: Option<u32>,
+    /// The peers that it has logged as unreachable.
     #[serde(skip)]
     unreachable: ReplicaSet,
-    /// For hashicorp/raft: whether it has logged a pre-vote, and whether it has timed out since its last campaign.
+    /// For hashicorp/raft: whether it has logged a pre-vote.
     #[serde(skip)]
     uses_pre_vote: bool,
+    /// For hashicorp/raft: whether it has timed out since its last campaign.
     #[serde(skip)]
     has_timed_out: bool,
 }
@@ -103,6 +109,7 @@ impl Activity {
         (repetitions.count > 1 && self.leaderless.is_some()).then_some((candidate, repetitions))
     }
 
+    /// Adopts a higher term. That deposes a leader, whose election timer then starts again.
     fn observe_term(&mut self, term: Option<u32>, event: usize) {
         if term > self.term {
             self.term = term;
@@ -115,15 +122,13 @@ impl Activity {
     fn record_leader_contact(&mut self, contact: Contact) {
         (self.contact, self.timer_reset) = (Some(contact), Some(contact.event));
         (self.leaderless, self.leaderless_term, self.aborted) = (None, None, None);
-        if !self.rejections.is_empty() {
-            self.rejections.clear();
-        }
+        self.rejections.clear();
     }
 
     /// Records a line which shows that the node has no leader. Several lines about one term count once.
     fn record_no_leader(&mut self, event: usize, term: Option<u32>) {
         if self.leaderless.is_none() {
-            // It rejected those candidates because it had a leader.
+            // It rejected the earlier candidates because it still had a leader, so those rejections explain nothing.
             self.rejections.retain(|_, repetitions| repetitions.events[0] == event);
         }
         match &mut self.leaderless {
@@ -138,7 +143,9 @@ impl Activity {
         (self.campaign, self.timer_reset) = (Some(Campaign { event, term, is_pre_vote, replies }), Some(event));
     }
 
-    /// The campaign that a message belongs to, if that is the latest. Systems differ in the term of a pre-vote.
+    /// The node's latest campaign, if a message of this kind and term belongs to it. A pre-vote may carry the
+    /// candidate's current term or the next, depending on the system. If either term is unknown, it is assumed to
+    /// match.
     fn campaign_of(&mut self, kind: Kind, term: Option<u32>) -> Option<&mut Campaign> {
         self.campaign.as_mut().filter(|campaign| match campaign.term.zip(term) {
             Some((own, term)) if campaign.is_pre_vote => kind == Kind::PreVote && term >= own,
@@ -149,6 +156,7 @@ impl Activity {
 
     fn record_unreachable(&mut self, peer: ReplicaId, event: usize) {
         self.unreachable.insert(peer);
+        // A campaign is over once the node has had a leader after it.
         let contact = self.contact.map(|contact| contact.event);
         if let Some(campaign) = self.campaign.as_mut().filter(|campaign| Some(campaign.event) >= contact) {
             campaign.record_reply(peer, Reply::Unreachable);
@@ -162,11 +170,8 @@ impl Activity {
         // The line in which it gives up on a leader may be the only one that names it.
         match note {
             Note::Timeout { leader: Some(leader) } => {
-                self.record_leader_contact(Contact {
-                    event,
-                    leader: Some(leader).filter(|&it| it != node),
-                    term: None,
-                });
+                // The node's own id stands for a leader that cannot be identified.
+                self.record_leader_contact(Contact { event, leader: (leader != node).then_some(leader), term: None });
             }
             Note::LostLeader(leader) if self.contact.is_none() => {
                 self.record_leader_contact(Contact { event, leader: Some(leader), term: None });
@@ -205,13 +210,15 @@ impl Activity {
         match (event_kind, state.role) {
             (EventKind::Note(Note::Timeout { .. }), _) => self.has_timed_out = true,
             (_, Some(RoleKind::Candidate)) => {
-                // An election uses up its term. The target of a transfer skips both the timeout and the pre-vote.
+                // A real election increments the term, so a second campaign for the same term must be a pre-vote. A
+                // campaign without a timeout follows a leadership transfer, which skips the pre-vote.
                 let repeats_term =
                     state.term.is_some() && self.campaign.as_ref().is_some_and(|campaign| campaign.term == state.term);
                 let has_timed_out = std::mem::take(&mut self.has_timed_out);
                 self.start_campaign(event, state.term, has_timed_out && (self.uses_pre_vote || repeats_term));
             }
             (EventKind::Note(note @ (Note::PreVoteTally(_) | Note::Tally(_))), role) => {
+                // Only the tally of a failed pre-vote has this role. After any other, the campaign is a real election.
                 let has_failed = role == Some(RoleKind::Prospective);
                 self.uses_pre_vote |= matches!(note, Note::PreVoteTally(_));
                 match &mut self.campaign {
@@ -245,7 +252,8 @@ impl Activity {
             (Some(RoleKind::Candidate | RoleKind::Prospective), _) if format == Format::Hashicorp => {}
             (Some(role @ (RoleKind::Candidate | RoleKind::Prospective)), _) => {
                 let is_pre_vote = role == RoleKind::Prospective;
-                // A known system logs changes of role, while another program may repeat its role in every line.
+                // etcd and Kafka log a role when it changes, so each such line is a new campaign. A user's own program
+                // may repeat its role in every line, so there the term must differ, if it is stated.
                 let is_known = self
                     .campaign
                     .as_ref()
@@ -263,7 +271,7 @@ impl Activity {
                 }
             }
             (Some(RoleKind::Unattached), _) => self.record_no_leader(event, term),
-            // It does not log whether it then finds a leader.
+            // A hashicorp/raft follower does not log whether it finds a leader, so it may have one from now on.
             (Some(RoleKind::Follower), _) if format == Format::Hashicorp => {
                 (self.leaderless, self.aborted, self.unreachable) = (None, None, ReplicaSet::default());
             }
@@ -271,21 +279,25 @@ impl Activity {
         }
     }
 
+    /// Reads an append, heartbeat or snapshot message. A request that is not from an old term shows that its sender
+    /// leads, whether this node sends it or receives it.
     fn read_replication(&mut self, stage: CallStage, message: &Message, event: usize) {
-        if stage <= CallStage::HandlerStart && (message.term.is_none() || message.term >= self.term) {
+        let is_request = matches!(stage, CallStage::Request | CallStage::HandlerStart);
+        if is_request && (message.term.is_none() || message.term >= self.term) {
             self.record_leader_contact(Contact { event, leader: Some(message.from), term: message.term });
             self.is_leading = stage == CallStage::Request;
         }
     }
 
     /// Adds a vote request to the node's campaign, or starts a new campaign with it. `is_cut` says that its link was
-    /// disabled.
+    /// disabled, and `logs_roles` that the system logs the start of each campaign as a change of role.
     fn record_vote_request(&mut self, request: &Message, event: usize, is_cut: bool, logs_roles: bool) {
         let (term, is_pre_vote) = (request.term, request.kind == Kind::PreVote);
-        // Rounds of pre-votes have the same term.
+        // Rounds of pre-votes have the same term, so a new round shows only in that a voter is asked again.
         let is_next_round =
             |campaign: &mut Campaign| is_pre_vote && !logs_roles && campaign.replies.contains_key(&request.to);
-        // A pre-vote request may leave after the election for its term has begun.
+        // A late request must not replace a newer campaign: a pre-vote request may leave after the election for its
+        // term has begun.
         let is_earlier =
             |campaign: &Campaign| campaign.term < term || campaign.term == term && (campaign.is_pre_vote || logs_roles);
         if self.campaign_of(request.kind, term).is_none_or(is_next_round)
@@ -299,6 +311,7 @@ impl Activity {
         }
     }
 
+    /// Records a response that this node sends as a voter. Granting a real vote resets its election timer.
     fn record_vote_response(&mut self, response: &Message, event: usize) {
         if response.ok == Some(false) {
             let earlier = self.rejections.get(&response.to).copied();
@@ -333,10 +346,12 @@ fn read_vote(
         CallStage::HandlerEnd => {
             let voter = &mut activities[from.index()];
             voter.record_vote_response(message, event);
+            // etcd and Kafka log each leader that they accept. A voter that has entered a later term thus has none yet.
             let is_new_term = term == voter.term && term > voter.contact.and_then(|contact| contact.term);
             if matches!(trace.format, Format::Etcd | Format::Kafka) && kind == Kind::Vote && is_new_term {
                 voter.record_no_leader(event, term);
             }
+            // If the candidate's log is missing, a higher term or a voter's second response reveals its next campaign.
             let candidate = &mut activities[to.index()];
             let is_next = |campaign: &Campaign| {
                 campaign.term < term || campaign.term == term && campaign.replies.contains_key(&from)
@@ -344,6 +359,7 @@ fn read_vote(
             if !candidate.has_lines && candidate.campaign.as_ref().is_none_or(is_next) {
                 candidate.start_campaign(event, term, kind == Kind::PreVote);
             }
+            // This recording numbers its lines, so a response without a line for its arrival was really not delivered.
             if calls.numbering().counts_lines && !calls.is_continued(event) {
                 reply = Reply::Undelivered;
             }

@@ -39,6 +39,8 @@ impl Stream {
             (_, Some(role)) => role,
             _ => return,
         };
+        // A leader does not time out, and a timeout does not lead straight to leadership. Nor does a server enter the
+        // same role twice in a row, although it may time out repeatedly.
         self.is_mixed |= match (self.role.replace(role), role) {
             (Some(Prospective), Leader) | (Some(Leader), Prospective) => true,
             (previous, _) => previous == Some(role) && role != Prospective,
@@ -46,7 +48,7 @@ impl Stream {
     }
 
     /// The author of a line that names none, unless the lines of several nodes are interleaved around it. Between the
-    /// lines of two nodes, a startup message (`is_banner`) belongs to the next node, and any other to the previous one.
+    /// lines of two nodes, a startup message belongs to the next node, and any other to the previous one.
     fn author(&self, line: u32, is_banner: bool) -> Option<&String> {
         let mut enclosing = self.spans.iter().filter(|(_, (first, last))| (first..=last).contains(&&line));
         if let Some((node, _)) = enclosing.next() {
@@ -62,7 +64,8 @@ impl Stream {
     }
 }
 
-/// Attributes the lines of a section to nodes.
+/// Attributes log lines to nodes. The lines of one section of the input come in *parts*, one for each file, and a
+/// *record* is a line that a parser has recognised. A record's `origin` is its prefix.
 pub(super) struct Authors<'a> {
     parts: &'a [SectionPart],
     /// The streams of each part, by prefix.
@@ -78,6 +81,7 @@ impl<'a> Authors<'a> {
         let sources = Sources::new(parts);
         let servers = Servers::new(parts, &sources);
         let (mut streams_by_part, mut nodes_by_source) = (Vec::new(), BTreeMap::<_, BTreeSet<_>>::new());
+        // JSON lines always name their author. If the input has no others, the streams are not needed and stay empty.
         let names_all_authors = parts.iter().all(|part| part.first_mentions.is_some());
         for part in parts {
             let mut streams = BTreeMap::<_, Stream>::new();
@@ -87,12 +91,11 @@ impl<'a> Authors<'a> {
                 let stream = streams.entry(origin).or_default();
                 stream.is_raft |= parsed_line.role.is_some();
                 stream.track_role(&parsed_line);
+                // If the start of the line may be cut off, its node's name may be incomplete.
                 if !parsed_line.node.is_empty() && !may_lack_start {
-                    stream
-                        .spans
-                        .entry(servers.name(&parsed_line.node, parsed_line.time).to_owned())
-                        .or_insert((line, line))
-                        .1 = line;
+                    let node = servers.name(&parsed_line.node, parsed_line.time).to_owned();
+                    let (_, last_line) = stream.spans.entry(node).or_insert((line, line));
+                    *last_line = line;
                 }
                 if stream.spans.len() > STREAM_NODES_MAX && part.format != Format::Kafka {
                     return Err(ReadError::TooManyNodes);
@@ -124,21 +127,17 @@ impl<'a> Authors<'a> {
             .flat_map(|part_index| self.attributed_records(part_index))
             .filter(|record| record.parsed_line.node.is_empty());
         // Any program may log that it shuts down, and periodic errors repeat what other lines say.
-        let is_raft = |parsed_line: &ParsedLine| {
-            parsed_line.is_event()
-                && !matches!(
-                    parsed_line.event_kind,
-                    EventKind::Stop
-                        | EventKind::Note(
-                            Note::ShuttingDown | Note::Pause { .. } | Note::ProbeFailed(_) | Note::NoLeader
-                        )
-                )
+        let is_raft = |parsed_line: &ParsedLine| match parsed_line.event_kind {
+            EventKind::Stop | EventKind::Note(Note::ShuttingDown | Note::Pause { .. }) => false,
+            EventKind::Note(Note::ProbeFailed(_) | Note::NoLeader) => false,
+            _ => parsed_line.is_event(),
         };
         let lines = records.filter(|record| is_raft(&record.parsed_line)).map(|record| (1, record.line));
         lines.reduce(|(total, first), (count, line)| (total + count, first.min(line)))
     }
 
-    /// The only node of a source. A rotated file may have no line in which its node names itself.
+    /// The only node of a source, unless the source itself is unknown (`?`). This attributes a rotated file, which may
+    /// have no line in which its node names itself.
     fn only_node(&self, source: &str) -> Option<&String> {
         self.nodes_by_source.get(source).filter(|nodes| nodes.len() == 1 && source != "?")?.first()
     }
@@ -167,7 +166,8 @@ impl<'a> Authors<'a> {
                 return None;
             }
             if !parsed_line.node.is_empty() {
-                // etcd's IDs have about 16 digits; shorter names may really end in one another.
+                // A name is truncated if it is the end of a longer ID. That holds only for long IDs, such as etcd's
+                // with about 16 digits: short names, such as `1` and `11`, may really end in one another.
                 let completes =
                     |id: &String| id.len() > parsed_line.node.len().max(12) && id.ends_with(&parsed_line.node);
                 let is_truncated = record.may_lack_start && self.nodes_by_source.values().flatten().any(completes);
@@ -182,6 +182,7 @@ impl<'a> Authors<'a> {
                     parsed_line.event_kind,
                     EventKind::Start | EventKind::Note(Note::NewServer | Note::Timeout { .. })
                 );
+            // Whether this line alone is reason enough to count its source as a node.
             let implies_raft_node = match parsed_line.event_kind {
                 EventKind::Note(Note::LogLost { .. }) => true,
                 EventKind::Note(Note::Timeout { .. } | Note::QuorumLost | Note::Tally(_) | Note::Announced)
@@ -193,7 +194,8 @@ impl<'a> Authors<'a> {
             parsed_line.node = match stream.author(record.line, is_banner).or_else(|| self.only_node(source)) {
                 Some(node) => node.clone(),
                 None if implies_raft_node || stream.is_raft && stream.spans.is_empty() => {
-                    // Peers know this node by an address that cannot be related to the file.
+                    // The node is named after its source, but its peers know it by an address. Lists of voters, and
+                    // with several streams any mention of a peer, could therefore make one node appear as two.
                     parsed_line.voters = None;
                     if !is_excerpt || self.streams().nth(1).is_some() {
                         if parsed_line.announced_leader().is_some() {

@@ -8,7 +8,7 @@ use super::numbering::{NumberedRequest, Numbering};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// The call id and link state that a line states in addition to its message.
+/// What a line says about its call, besides the message itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct CallTag {
     id: u32,
@@ -46,9 +46,10 @@ pub(super) const fn stage(event: &Event) -> Option<(CallStage, &Message)> {
 /// Connects one event to the other lines of its call.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
 struct CallLink {
-    /// One more than the position of the call's previous line, or 0. A million links must stay small.
+    /// One more than the position of the call's previous line, or 0. This is smaller than an `Option`, which matters
+    /// with a million events.
     previous: u32,
-    /// Whether the line has a call id.
+    /// Whether the line has a [`CallTag`], from which `is_cut` is copied.
     is_tagged: bool,
     is_cut: bool,
     /// Whether its call has a later line.
@@ -59,11 +60,14 @@ struct CallLink {
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Calls {
     links: Vec<CallLink>,
+    /// See [`Self::is_recording`].
     has_only_messages: bool,
+    /// What the sequence of ids reveals about missing lines.
     numbering: Numbering,
     /// How long the recording continued after its last line.
     pub(super) silence_us: u64,
-    /// The quorum size that a line states, by line number. `Event` is released and has no field for it.
+    /// The quorum size that a line states, by line number. It is kept here because the public `Event` cannot gain a
+    /// field.
     pub(super) quorums: BTreeMap<u32, u32>,
 }
 
@@ -104,6 +108,7 @@ impl Calls {
         is_recorded: bool,
         lost_line: Option<u32>,
     ) -> Self {
+        // Orders lines by their call (id, caller and callee, kind of RPC), then by stage, and then by position.
         let key = |&(position, tag): &(u32, CallTag)| {
             let (stage, message) = stage(&events[position as usize]).expect("only messages have tags");
             let ends = if message.is_answer { (message.to, message.from) } else { (message.from, message.to) };
@@ -119,23 +124,25 @@ impl Calls {
         tags.sort_by_key(|(_, tag)| tag.id);
         tags.chunk_by_mut(|(_, one), (_, next)| one.id == next.id).for_each(|lines| lines.sort_by_key(key));
         let mut links = vec![CallLink::default(); events.len()];
+        // The counts for the nine-in-ten test. A request is `ambiguous` if another has the same id, and a response is
+        // `linked` if its request is in the log.
         let (mut requests, mut ambiguous, mut responses, mut linked) = (0, 0, 0, 0);
         for call in tags.chunk_by(|one, next| call_of(one) == call_of(next)) {
-            let (last @ (_, CallTag { id, .. }), stages) = (&call[call.len() - 1], call.len());
-            // The call has fewer lines than its last stage requires.
-            if is_recorded
-                && numbering.first_call.is_some_and(|first| *id >= first)
-                && stage_of(last) as usize >= stages
-            {
+            let last @ (_, CallTag { id, .. }) = &call[call.len() - 1];
+            // A call that reaches its third stage, for example, must have three lines, unless it began before the log.
+            let lacks_line = stage_of(last) as usize >= call.len();
+            if is_recorded && lacks_line && numbering.first_call.is_some_and(|first| *id >= first) {
                 numbering.missing_from = Some(0);
             }
             // An id above that of the last request shows that this call's request line is missing.
             if let Some(request) = last_request.filter(|request| *id > request.id) {
                 numbering.missing_from = numbering.missing_from.into_iter().chain([request.line + 1]).min();
             }
+            // Links the lines of each stage to those of the stage before, which are in `earlier`.
             let mut earlier: &[(u32, CallTag)] = &[];
             for lines in call.chunk_by(|one, next| stage_of(one) == stage_of(next)) {
                 let stage = stage_of(&lines[0]);
+                // The first two stages carry the request, and the last two the response.
                 if earlier.is_empty() && stage <= CallStage::HandlerStart {
                     requests += lines.len();
                     if lines.len() > 1 {
@@ -246,6 +253,9 @@ impl Calls {
     /// The latest earlier line of a call that shows its request.
     pub fn request<'a>(&self, events: &'a [Event], position: usize) -> Option<(usize, &'a Message)> {
         let mut earlier = std::iter::successors(self.previous(position), |&position| self.previous(position));
-        earlier.find_map(|position| Some((position, stage(&events[position]).filter(|it| !it.1.is_answer)?.1)))
+        earlier.find_map(|position| {
+            let (_, message) = stage(&events[position])?;
+            (!message.is_answer).then_some((position, message))
+        })
     }
 }

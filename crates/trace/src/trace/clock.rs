@@ -6,7 +6,7 @@ use jiff::civil::DateTime;
 use jiff::tz::Offset;
 use serde::{Deserialize, Serialize};
 
-/// Relates the times of a trace's events to the times in the log.
+/// Relates the times of a trace's events to the times in the log. It holds the timestamp that corresponds to time 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Clock(Stamp);
 
@@ -22,6 +22,7 @@ impl Clock {
         self.0.is_coarse
     }
 
+    /// Whether the log counts from an arbitrary start, such as that of a test, instead of stating the time of day.
     pub(super) fn is_elapsed(self) -> bool {
         self.0.scale == Scale::Elapsed
     }
@@ -76,17 +77,22 @@ fn in_nearest_year(us: i64, reference_us: i64) -> Option<i64> {
 /// other lines, or in UTC if they differ.
 pub(super) fn align(files: &[Vec<Option<Stamp>>]) -> Option<(Clock, Vec<u64>)> {
     let stamps = || files.iter().flatten().flatten();
+    // A scale says how much a timestamp states: elapsed time, time of day, month and day, or a full date, in ascending
+    // order. The first of the most complete timestamps supplies what the others lack.
     let scale = stamps().map(|stamp| stamp.scale).max()?;
     let reference_us = stamps().find(|stamp| stamp.scale == scale)?.local_us;
     let offset_min =
         stamps().filter_map(|stamp| stamp.offset_min).reduce(|one, other| if one == other { one } else { 0 });
+    // The clock shows whole seconds if more than a quarter of the timestamps do.
     let is_coarse = stamps().filter(|stamp| stamp.is_coarse).count() * 4 > stamps().count();
     let convert = |stamp: Stamp, previous_us: i64| {
         let shift_min = offset_min.zip(stamp.offset_min).map_or(0, |(common, own)| common - own);
         let us = stamp.local_us + i64::from(shift_min) * MINUTE_US;
         match stamp.scale {
             Scale::MonthAndDay => in_nearest_year(us, previous_us),
+            // Chooses the day that puts it within 12 hours of the previous line, so that a log can pass midnight.
             Scale::TimeOfDay => Some(us + (previous_us - us + DAY_US / 2).div_euclid(DAY_US) * DAY_US),
+            // An elapsed time cannot be placed among calendar times.
             Scale::Elapsed | Scale::Date => (stamp.scale == scale).then_some(us),
         }
     };

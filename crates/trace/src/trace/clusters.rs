@@ -10,15 +10,18 @@ use std::collections::BTreeMap;
 
 #[derive(Default)]
 pub(super) struct Clusters {
+    /// The groups of related nodes.
     sets: DisjointSets,
-    /// The set of each cluster, and its ID or else one of its members. Empty if there is only one cluster.
+    /// For each cluster, its number in `sets` and its label: its ID, or else the name of a member. Empty if there is
+    /// only one cluster.
     clusters: Vec<(usize, String)>,
-    /// Whether some nodes are in none of them. They come last.
+    /// Whether some nodes are in none of these clusters. They form one more, the last, which is titled `cluster ?`.
     has_unassigned_nodes: bool,
 }
 
 impl Clusters {
     pub(super) fn new(parsed_lines: impl Iterator<Item = ParsedLine>, servers: &Servers) -> Self {
+        // `labels` has each node that logs a configuration or a cluster ID, with that ID if there is one.
         let (mut sets, mut labels) = (DisjointSets::default(), BTreeMap::<String, Option<String>>::new());
         let mut authors = Vec::new();
         for parsed_line in parsed_lines {
@@ -29,6 +32,7 @@ impl Clusters {
             let peers = parsed_line.peers().chain(&parsed_line.leader).chain(parsed_line.vote.iter().flatten());
             peers.for_each(|peer| sets.join(&parsed_line.node, servers.name(peer, parsed_line.time)));
             if let Some(Identity::Cluster(id)) = parsed_line.identity {
+                // The ID is treated like a node, which joins all nodes that log it.
                 sets.join(&parsed_line.node, &format!("cluster {id}"));
                 labels.insert(parsed_line.node, Some(id));
             } else if parsed_line.voters.is_some_and(|voters| !voters.is_empty()) {
@@ -37,8 +41,11 @@ impl Clusters {
         }
         let mut clusters = BTreeMap::<usize, String>::new();
         for (node, id) in labels {
+            // For a known node, `add` only looks up its set.
             let label = clusters.entry(sets.add(&node)).or_insert(node);
-            *label = id.unwrap_or_else(|| std::mem::take(label));
+            if let Some(id) = id {
+                *label = id;
+            }
         }
         if clusters.len() < 2 {
             return Self::default();

@@ -1,8 +1,8 @@
 //! Reports the checks for which a log lacks the information, so that "no findings" is not mistaken for "correct".
 
-use super::calls::Calls;
+use super::calls::{Calls, stage};
 use super::import::Trace;
-use super::line::{Event, EventKind, Kind};
+use super::line::{Event, EventKind, Kind, Message};
 use super::rpc::CheckSummary;
 use super::state_checker::StateChecker;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
@@ -24,6 +24,7 @@ pub enum Check {
 }
 
 impl Check {
+    /// All but `FollowerCommit`, which only [`Coverage::add_messages`] reports.
     const ALL: [Self; 7] = [
         Self::OneLeader,
         Self::OneVote,
@@ -49,19 +50,13 @@ impl Check {
         }
     }
 
-    /// Whether the events state the values that this check compares.
+    /// Whether the events state the values that this check compares. `event.now` is the state that a line prints.
     fn is_possible(self, events: &[Event]) -> bool {
         let any = |filter: fn(&Event) -> bool| events.iter().any(filter);
-        let has_grants = || {
-            any(
-                |event| matches!(&event.what, EventKind::Send(message) if message.kind == Kind::Vote && message.ok == Some(true) && message.term.is_some()),
-            )
-        };
-        let has_appends = || {
-            any(
-                |event| matches!(&event.what, EventKind::Receive(message) if message.kind == Kind::Append && message.index.is_some()),
-            )
-        };
+        let sent = || events.iter().filter(|event| matches!(event.what, EventKind::Send(_)));
+        let received = || events.iter().filter(|event| matches!(event.what, EventKind::Receive(_)));
+        let has_grants = || messages(sent(), Kind::Vote).any(|vote| vote.ok == Some(true) && vote.term.is_some());
+        let has_appends = || messages(received(), Kind::Append).any(|message| message.index.is_some());
         match self {
             Self::OneLeader => any(|event| event.now.role == Some(RoleKind::Leader) && event.now.term.is_some()),
             Self::OneVote => {
@@ -70,9 +65,7 @@ impl Check {
             Self::UpToDate => {
                 has_grants()
                     && any(|event| event.now.last_term.is_some() || event.now.log.is_some())
-                    && any(
-                        |event| matches!(&event.what, EventKind::Send(message) | EventKind::Receive(message) if message.kind == Kind::Vote && message.log_term.is_some()),
-                    )
+                    && messages(events, Kind::Vote).any(|message| message.log_term.is_some())
             }
             Self::Persistence => any(|event| event.what == EventKind::Start) && any(|event| event.now.term.is_some()),
             Self::Replication => has_appends() && any(|event| event.now.last.is_some() || event.now.log.is_some()),
@@ -84,10 +77,16 @@ impl Check {
     }
 }
 
+/// The requests and responses of one kind of RPC that these events send or receive.
+fn messages<'a>(events: impl IntoIterator<Item = &'a Event>, kind: Kind) -> impl Iterator<Item = &'a Message> {
+    events.into_iter().filter_map(stage).map(|(_, message)| message).filter(move |message| message.kind == kind)
+}
+
 /// Reports which checks a trace allowed, and which it did not.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Coverage {
+    /// The checks for which the log lacks the information.
     pub impossible: Vec<Check>,
     /// The number of elections whose votes and voters are in the log, so that the majority was checked.
     pub counted_elections: usize,
@@ -112,7 +111,7 @@ impl Coverage {
         Self { impossible, counted_elections: checker.counted_elections, nodes_without_lines }
     }
 
-    /// Adds the coverage of the message checks. In a complete trace, they can count majorities.
+    /// Removes from `impossible` the checks that the recorded RPCs allow, even if no line prints a node's state.
     pub(super) fn add_messages(&mut self, events: &[Event], calls: &Calls, summary: &CheckSummary) {
         let requests = |kind: Kind| {
             events.iter().filter_map(move |event| match &event.what {
@@ -120,20 +119,24 @@ impl Coverage {
                 _ => None,
             })
         };
+        // Whether the log shows handlers responding, with ids that link each response to its request.
         let has_handlers = !calls.is_empty()
             && events.iter().any(|event| matches!(&event.what, EventKind::Send(message) if message.is_answer));
         let states_results = |kind: Kind| {
-            let lacks_result = |event: &Event| matches!(&event.what, EventKind::Send(message) | EventKind::Receive(message) if message.kind == kind && message.is_answer && message.ok.is_none());
-            has_handlers && !events.iter().any(lacks_result)
+            has_handlers && !messages(events, kind).any(|message| message.is_answer && message.ok.is_none())
         };
         let (has_votes, has_acknowledgements) = (states_results(Kind::Vote), states_results(Kind::Append));
+        // Whether no line is missing, and requests name a log entry by its index and term.
         let states_entries = |kind| {
             summary.is_intact
                 && requests(kind).any(|message| message.term.and(message.index).and(message.log_term).is_some())
         };
+        // The nodes' logs can be reconstructed if each append also lists the terms of all its entries.
         let has_logs = has_acknowledgements
             && states_entries(Kind::Append)
             && requests(Kind::Append).all(|message| message.entries == message.terms.len().try_into().ok());
+        // A leader's commits can be verified if the log starts with the cluster, and shows up to which index each
+        // acknowledgement reaches. The followers' commit indexes still appear in no message.
         let counts_commits = summary.is_complete
             && has_acknowledgements
             && summary.bounds_acknowledgements

@@ -22,12 +22,14 @@ type DecodeCodeUnit = fn([u8; 2]) -> u16;
 /// The lines of one file. Memory use is bounded by the longest line.
 pub(super) struct Lines<'a> {
     source: Box<dyn Read + 'a>,
+    /// For a UTF-16 file, the conversion for its byte order.
     utf16: Option<DecodeCodeUnit>,
     /// A high surrogate whose partner is in the next chunk.
     surrogate: Option<u16>,
     /// UTF-8 text, of which `start` bytes have been returned.
     buffer: Vec<u8>,
     start: usize,
+    /// Whether the last line ended with CR, so that an LF right after it belongs to the same line end.
     after_carriage_return: bool,
     /// Bytes read so far, after decompression.
     pub bytes: usize,
@@ -50,6 +52,7 @@ impl<'a> Lines<'a> {
     pub(super) fn new(source: &'a mut dyn Read) -> Result<Self, FileProblem> {
         let mut head = read_chunk(source)?;
         let mut source: Box<dyn Read> = Box::new(source);
+        // The signature of gzip.
         if head.starts_with(b"\x1f\x8b") {
             source = Box::new(MultiGzDecoder::new(Cursor::new(head).chain(source)));
             head = read_chunk(&mut source)?;
@@ -59,12 +62,14 @@ impl<'a> Lines<'a> {
                 return Err(FileProblem::Archive(name.into()));
             }
         }
+        // UTF-16 shows in a byte order mark, or in the zero byte beside each of the first two characters.
         let utf16: Option<DecodeCodeUnit> = match head[..] {
             [0xff, 0xfe, ..] | [1..=255, 0, 1..=255, 0, ..] => Some(u16::from_le_bytes),
             [0xfe, 0xff, ..] | [0, 1..=255, 0, 1..=255, ..] => Some(u16::from_be_bytes),
             _ => None,
         };
-        // NUL does not count: rotation by truncation leaves runs of it in a text log.
+        // A file is binary if more than 4 % of its first 4 KiB are control characters that no terminal output has. NUL
+        // does not count: rotation by truncation leaves runs of it in a text log.
         let controls = head.iter().take(4096).filter(|byte| matches!(byte, 1..=6 | 14..=26 | 28..=31)).count();
         if head.starts_with(b"\x89PNG") || utf16.is_none() && controls * 25 > head.len().min(4096) {
             return Err(FileProblem::Binary);
@@ -91,6 +96,7 @@ impl<'a> Lines<'a> {
         self.buffer.extend_from_slice(String::from_utf16_lossy(&units).as_bytes());
     }
 
+    /// The next line, which may end with LF, CR or both. Returns `None` at the end of the file.
     pub(super) fn next(&mut self) -> Result<Option<Line<'_>>, FileProblem> {
         let mut length = 0;
         let is_terminated = loop {
@@ -105,6 +111,7 @@ impl<'a> Lines<'a> {
                 self.after_carriage_return = rest[end] == b'\r';
                 break true;
             }
+            // The buffer has no further line end. Discards the lines that were returned, and reads on.
             self.buffer.drain(..std::mem::take(&mut self.start));
             match read_chunk(&mut self.source)? {
                 more if !more.is_empty() => self.append(&more),
@@ -122,6 +129,8 @@ impl<'a> Lines<'a> {
     }
 }
 
+/// Whether the first 512 bytes, the size of a tar header, are not all ASCII text. A text log may contain an archive's
+/// signature by chance.
 fn is_binary_header(head: &[u8]) -> bool {
     head.iter().take(512).any(|byte| !matches!(byte, 9..=126))
 }
@@ -129,6 +138,7 @@ fn is_binary_header(head: &[u8]) -> bool {
 /// Removes terminal escape sequences, and leading byte order marks and NULs. Restores the spaces that a web
 /// page or a mail program has turned into no-break spaces.
 pub(super) fn clean(text: &str) -> Cow<'_, str> {
+    // Matches, for example, ESC followed by `[1;31m`, which selects bold red.
     static ESCAPE: LazyRegex = LazyRegex::new(r"\x1b\[[0-9;?]*[A-Za-z]");
     let text = text.trim_start_matches(['\u{feff}', '\0']);
     // 0xc2 is the first byte of a no-break space.

@@ -15,7 +15,7 @@ pub struct Entry {
 impl Entry {
     /// The entry that a request identifies: a candidate's or a snapshot's last entry, or the one at `prevLogIndex`.
     pub(crate) fn named_by(request: &Message) -> Option<Self> {
-        // The placeholder at index 0 has any term, often -1.
+        // Index 0 means an empty log. Programs give it an arbitrary term, often -1, which is read as 0.
         let index = request.index?;
         Some(Self { term: if index == 0 { 0 } else { request.log_term? }, index })
     }
@@ -26,6 +26,7 @@ impl Entry {
 pub enum ActualContent {
     /// The log has no entry after this index.
     Ends(u64),
+    /// The entry at that index has this term.
     Term(u32),
     /// No entry of the log has a higher term.
     TermsUpTo(u32),
@@ -36,7 +37,7 @@ pub enum ActualContent {
 pub enum Detail {
     #[default]
     None,
-    /// The request that the node sent or accepted. An append request without entries is a heartbeat.
+    /// The kind of request that the node sent or accepted. An append request without entries counts as a heartbeat.
     Request(Kind),
     /// The last log entries of a candidate and of the node that answered its vote request.
     LastEntries { candidate: Entry, voter: Entry },

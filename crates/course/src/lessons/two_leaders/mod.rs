@@ -3,7 +3,8 @@
 //! A partition leaves a leader on each side, in different terms. Only the one with a majority commits, and the other
 //! steps down when the partition heals (§5.1, §5.2).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! display: `<votes` shows the votes only before the answer.
 
 mod challenge;
 
@@ -12,6 +13,7 @@ use crate::prelude::*;
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(4);
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
+    // Chapter 1: node 3 times out on the majority's side. How many leaders will there be?
     let mut script = Script::new(5, seed, Timeouts::Forced);
     script.force_timeout(1);
     script.await_all_messages();
@@ -33,6 +35,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&answer),
     ];
 
+    // Chapter 2: node 1 appends x = 1, and node 3 appends x = 2. Which of them commits index 1 (offset 0)?
     script.write(1, 1);
     script.write(3, 2);
     let written = script.beat_now();
@@ -41,6 +44,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let replicated = script.beat_now();
     script.idle_briefly();
     claim((script.commit_index(1), script.commit_index(3)) == (0, 1), "only node 3 commits its write")?;
+    // No sentence uses this beat. The call only checks that node 1 waits for a majority.
     script.decision_after(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
     let answer =
         [script.decision_after(written.position, 3, Commit, RuleName::OwnTerm)?, replicated.marking_entry(&[1, 2], 1)];
@@ -52,6 +56,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .use_as_thumbnail(),
     );
 
+    // Chapter 3: node 1 steps down, and every log ends up with the one entry of term 2.
     script.heal();
     let healed = script.beat_now();
     script.await_heartbeat_round();
@@ -66,6 +71,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         repaired.marking_entry(&[1, 2], 1),
     ]));
 
+    // Chapter 4: the student must leave no side with a majority. This partition is the model answer.
     script.partition(&[&[1, 2], &[3, 4], &[5]]);
     chapters.push(
         Chapter::task(&[Condition::NoMajority])

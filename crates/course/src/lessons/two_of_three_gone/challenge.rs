@@ -11,6 +11,7 @@ pub fn spec() -> ChallengeSpec {
         true_at_start: vec![leader(1)],
         allowed_tools: &[Tool::Crash, Tool::Write],
         play_after_action_ms: 1_000,
+        // With one controller down, the other two are still a majority, but cannot tolerate another failure.
         goal: vec![Down(4), Down(5), Is(tolerates_failures(0)), Progress, not(Is(NoMajority))],
         failures: vec![Is(NoMajority)],
         solution: &[Crash(3), Crash(4), Crash(5), Write(1, 1)],

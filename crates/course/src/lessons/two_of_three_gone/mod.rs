@@ -17,6 +17,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.leaders() == [1], "node 1 leads")?;
     script.crash(2);
     script.crash(3);
+    // The record gets offset 1, after the leader's own first record. It is committed once `commit_index` reaches 2.
     script.write(1, 1);
     let down = script.bookmark_position();
     script.run_until("node 1 resigns", |script| script.leaders().is_empty())?;
@@ -31,12 +32,15 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let record_committed = script.bookmark_position();
     claim(script.commit_index(1) >= 2, "the record is committed")?;
     let chapters = vec![
+        // Who will lead: controller 1, broker 4, or nobody?
         Chapter::choices(&[leads(1), leads(4)])
             .marking(&[1])
             .on_screen("log membership")
             .at(down)
             .answered_at(leaderless),
+        // The student must get a leader elected.
         Chapter::task(&[Condition::Elected(1)]).on_screen("log membership").at(leaderless).answered_at(elected),
+        // Will the record be committed after all?
         Chapter::choices(&[committed_offset(ANY_NODE, 1)])
             .marking(&[1])
             .on_screen("log membership")

@@ -35,6 +35,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         wiped.decision_after(campaigning.position, 2, GrantVote, RuleName::UpToDate)?.pausing(),
         wiped.decision_after(campaigning.position, 3, Win, RuleName::MajorityVotes)?,
     ];
+    // Both chapters ask whether there will be one leader or two. The first two sentences are both about the vote.
     let chapter_1 = Chapter::choices(&[1, 2].map(Condition::Leaders))
         .on_screen("votedFor")
         .opening_beats(&[vote.clone(), vote.marking(&[]), restarted, campaigning.marking(&[3])])

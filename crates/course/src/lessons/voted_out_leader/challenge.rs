@@ -10,6 +10,7 @@ pub fn spec() -> ChallengeSpec {
         setup: &[
             ForceTimeout(1),
             WaitMs(1_000),
+            // The entry reaches only nodes 1 and 2, one short of a majority.
             Partition(&[&[1, 2], &[3], &[4, 5]]),
             Write(1, 1),
             WaitMs(500),
@@ -20,9 +21,11 @@ pub fn spec() -> ChallengeSpec {
         true_at_start: vec![leader(1), leader(2)],
         allowed_tools: &[Tool::Partition],
         max_actions: 2,
+        // Node 1 has committed its first entry (offset 0), while both leaders are still in office.
         goal: vec![Is(committed_offset(1, 0)), leader(1), Is(Leaders(2))],
         failures: vec![not(leader(1))],
         solution: &[Partition(&[&[2, 4, 5], &[1, 3]])],
+        // The page displays which nodes have the entry at index 1, and the sides of the partition.
         on_screen: "entry-1 partition",
         ..defaults_for(raft_with_manual_elections(5, |_| ()))
     }

@@ -12,7 +12,7 @@ use raftwerk::sim::FlightName;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(5);
 
-/// The write is on nodes 1 and 2. Returns the held request for node 3.
+/// Elects node 1, which replicates a write to node 2 only. Its request to node 3 is held in flight, and is returned.
 fn delay_request(script: &mut Script) -> Result<FlightName, String> {
     script.force_timeout(1);
     script.await_all_messages();
@@ -25,6 +25,7 @@ fn delay_request(script: &mut Script) -> Result<FlightName, String> {
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
+    // Chapter 1: node 2 is elected without node 3. The page displays the entry at index 1 and the held request.
     let mut script = Script::new(5, seed, Timeouts::Forced);
     let request = delay_request(&mut script)?;
     let delayed = script.beat_now();
@@ -37,6 +38,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         elected,
     ])];
 
+    // Chapters 2 and 3: the request arrives. Does node 1 commit index 1 (offset 0), and does that violate safety?
     script.idle_briefly();
     script.release(request);
     let released = script.beat_now();
@@ -60,6 +62,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     );
 
     script.await_all_messages();
+    // Chapter 4: the new leader keeps that entry of term 1, and appends one of term 2.
     script.heal();
     script.write(2, 2);
     script.await_heartbeat_round();
@@ -70,6 +73,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .opening_beats(&[commit.marking(&[2]), script.beat_now().marking_entry(&[1, 2, 3, 4, 5], 1)]),
     );
 
+    // Chapter 5, in a second run: node 3 votes in term 2 before the request arrives. Does node 1 still commit?
     let mut fenced = Script::new(5, seed, Timeouts::Forced);
     let request = delay_request(&mut fenced)?;
     fenced.partition(&[&[3, 4, 5], &[1, 2]]);

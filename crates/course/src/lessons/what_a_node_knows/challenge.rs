@@ -11,6 +11,7 @@ pub fn spec() -> ChallengeSpec {
         true_at_start: vec![leader(1)],
         allowed_tools: &[Tool::Partition, Tool::Timeout, Tool::Write],
         max_actions: 4,
+        // Offsets count from 0, so offset 0 is the entry at index 1.
         goal: vec![leader(1), Is(Entries { node: 1, count: 0 }), Is(committed_offset(ANY_NODE, 0))],
         failures: vec![not(leader(1))],
         solution: &[Partition(&[&[2, 3, 4, 5], &[1]]), ForceTimeout(3), Write(3, 1)],
@@ -34,6 +35,7 @@ pub fn unannounced_commit() -> ChallengeSpec {
         failures: vec![Is(committed_offset(3, 0))],
         solution: &[Write(1, 1), Partition(&[&[1, 2], &[3]])],
         on_screen: "entry-1 commitIndex",
+        // Heartbeats are rare, because the next one would tell node 3 of the commit.
         ..defaults_for(raft_with_manual_elections(3, |raft| raft.heartbeat_ms = 10_000))
     }
 }

@@ -13,7 +13,7 @@ use crate::steps::Step::{self, Crash, DropMessage, ForceTimeout, Partition, Writ
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(7);
 
-/// Elects node 1, and then takes each group of steps half a second after the one before.
+/// Elects node 1, and then takes each group of steps half a second after the one before. An empty group only waits.
 fn play_steps(seed: u64, groups: &[&[Step]]) -> Result<Script, String> {
     let mut script = Script::new(5, seed, Timeouts::Forced);
     script.force_timeout(1);
@@ -25,7 +25,8 @@ fn play_steps(seed: u64, groups: &[&[Step]]) -> Result<Script, String> {
     Ok(script)
 }
 
-/// Advances `second` to the time of `first`, which must have an event then. Returns a beat at that event.
+/// Lets the run `second` catch up with the time of `first`, so that the two can be shown side by side. Returns a beat
+/// at the last event of `first`, which must be at that time.
 fn align_times(first: &mut Script, second: &mut Script) -> Beat {
     second.wait_ms(first.session.playhead_us().saturating_sub(second.session.playhead_us()) / 1_000);
     first.beat_now()
@@ -36,11 +37,13 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     const ISOLATE_1_AND_3: Step = Partition(&[&[2, 4, 5], &[1, 3]]);
 
     let start = play_steps(seed, &[])?.beat_now();
+    // Runs 0 and 1: node 3 hears nothing from the leader.
     let (mut crashed, mut isolated) = (play_steps(seed, &[&[Crash(1)]])?, play_steps(seed, &[&[ISOLATE_1]])?);
     crashed.await_timeout(3)?;
     let silence = align_times(&mut crashed, &mut isolated);
     claim(crashed.role(1).is_none() && isolated.leaders() == [1], "node 1 is down in one run, and leads in the other")?;
 
+    // Runs 2 and 3: node 3 stores x = 1, but does not know whether it is committed. `log` lists the entries' terms.
     let mut lost = play_steps(seed, &[&[ISOLATE_1_AND_3, Write(1, 1)], &[ForceTimeout(5)], &[Write(5, 2)], &[]])?;
     let mut kept = play_steps(seed, &[&[Write(1, 1)]])?;
     let stored = align_times(&mut lost, &mut kept);
@@ -53,6 +56,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         "node 3 only stores x = 1",
     )?;
 
+    // Runs 4 and 5: node 1 acts as the leader, but cannot know whether its value of x is the latest.
     let mut deposed = play_steps(seed, &[&[Write(1, 1)], &[ISOLATE_1, ForceTimeout(3)], &[Write(3, 2)], &[]])?;
     let mut current = play_steps(seed, &[&[Write(1, 1)]])?;
     let leading = align_times(&mut deposed, &mut current);
@@ -62,11 +66,13 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     )?;
     claim(current.leaders() == [1] && current.value_of_x(1) == Some(1), "node 1 has the latest value")?;
 
+    // Runs 6 and 7: node 1 gets no response to its write. Sending the entry again is right in both.
     let mut no_response = play_steps(seed, &[&[Write(1, 1)]])?;
     let mut no_request = play_steps(
         seed,
         &[&[Write(1, 1), DropMessage(1, 2), DropMessage(1, 3), DropMessage(1, 4), DropMessage(1, 5)]],
     )?;
+    // Drops the response of each of the four followers as soon as it is sent.
     for _ in 2..=5 {
         let responder = |script: &Script| (2..=5).find(|&node| !script.in_flight(node, 1).is_empty());
         no_response.run_until("a response", |script| responder(script).is_some())?;

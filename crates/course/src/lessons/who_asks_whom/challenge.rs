@@ -13,6 +13,7 @@ pub fn spec() -> ChallengeSpec {
         max_actions: 1,
         time_limit_ms: 20_000,
         play_after_action_ms: 1_000,
+        // The waiting record has offset 1, after the record with which the leader began its epoch.
         goal: vec![Is(committed_offset(ANY_NODE, 1))],
         solution: &[Resume(2)],
         on_screen: "membership log",

@@ -11,7 +11,8 @@ use crate::prelude::*;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::KRaft, play, challenge::spec).minutes(6);
 
-/// Holds the next Fetch of each node, and releases them together, so that one picture shows them all.
+/// Holds the next Fetch of each of the four other nodes to the leader, and releases them together, so that one picture
+/// shows them all.
 fn align_fetches(script: &mut Script) -> Claim {
     let sender = |script: &Script| (2..=5).find(|&node| !script.in_flight(node, 1).is_empty());
     let mut held = Vec::new();
@@ -26,6 +27,7 @@ fn align_fetches(script: &mut Script) -> Claim {
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
+    // Chapter 1 points out the leader, the nodes that fetch, the three controllers and the two brokers.
     let mut script = Script::kraft_with_brokers(seed, 2);
     claim(script.leaders() == [1], "node 1 leads")?;
     align_fetches(&mut script)?;
@@ -34,6 +36,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         [initial.marking(&[1]), initial.marking(&[2, 3, 4, 5]), initial.marking(&[1, 2, 3]), initial.marking(&[4, 5])];
     let mut chapters = vec![Chapter::text().on_screen("membership").opening_beats(&opening)];
 
+    // Chapter 2: only the brokers fetch a new record. Is it committed? It is the second in the log: offset 1, index 2.
     script.pause(2);
     script.pause(3);
     let paused = script.beat_now();
@@ -49,6 +52,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&[script.beat_now().marking_entry(&[1], 2)]),
     );
 
+    // Chapter 3: a controller fetches it too. Which node is the first to know that it is committed?
     script.resume(2);
     script.resume(3);
     let holders = |script: &Script| [2, 3].into_iter().filter(|&node| script.log(node).len() == 2).collect::<Vec<_>>();
@@ -64,6 +68,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(std::slice::from_ref(&commit)),
     );
 
+    // Chapter 4: the others learn the high watermark from their Fetch responses.
     script.wait_ms(900);
     claim(script.nodes().all(|node| script.commit_index(node) == 2), "then all know")?;
     let commit_learned = script.decision_after(commit.position, ANY_NODE, LearnCommit, RuleName::FollowerWatermark)?;

@@ -3,8 +3,8 @@
 //! The first node to time out is elected, and sends heartbeats. It crashes and is replaced, and the student then
 //! prevents any further majority (§5.2).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer, and `>`
-//! after it.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! display: `<timers` shows the timers only before the answer, and `>votes` the votes only after it.
 
 mod challenge;
 
@@ -14,12 +14,13 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec
 
 /// Runs until a node times out, and returns it.
 fn next_candidate(script: &mut Script) -> Result<u8, String> {
-    let candidate = |script: &Script| script.nodes().find(|&node| script.role(node) == Some(RoleKind::Candidate));
+    let candidate = |script: &Script| script.candidates().first().copied();
     script.run_until("a timeout", |script| candidate(script).is_some())?;
     candidate(script).ok_or_else(|| "no node is a candidate".to_owned())
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
+    // Chapter 1: which node will be the first candidate? All three opening sentences are about the initial state.
     let mut script = Script::new(5, seed, Timeouts::Natural);
     let start = script.beat_now();
     let leader = next_candidate(&mut script)?;
@@ -33,13 +34,12 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&[timed_out.marking(&[leader])]),
     ];
 
+    // Chapter 2: it collects a majority of votes.
     script.run_until("a leader", |script| !script.leaders().is_empty())?;
     script.idle_briefly();
     claim(script.leaders() == [leader] && script.term(leader) == 1, "the first candidate leads term 1")?;
-    let (vote, won) = (
-        script.decision_after(RUN_START, ANY_NODE, GrantVote, RuleName::UpToDate)?,
-        script.decision_after(RUN_START, leader, Win, RuleName::MajorityVotes)?,
-    );
+    let vote = script.decision_after(RUN_START, ANY_NODE, GrantVote, RuleName::UpToDate)?;
+    let won = script.decision_after(RUN_START, leader, Win, RuleName::MajorityVotes)?;
     chapters.push(
         Chapter::text()
             .on_screen("votes currentTerm votedFor")
@@ -48,6 +48,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .use_as_thumbnail(),
     );
 
+    // Chapter 3: its heartbeats keep the followers from timing out.
     let followers: Vec<u8> = script.nodes().filter(|&node| node != leader).collect();
     script.await_heartbeat_response();
     let heartbeat = script.beat_now();
@@ -61,6 +62,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.idle_briefly();
     claim(script.leaders() == [leader], "it still leads")?;
 
+    // Chapter 4: it crashes. Which node will succeed it?
     script.crash(leader);
     let crashed = script.beat_now();
     script.await_all_messages();
@@ -83,6 +85,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&answer),
     );
 
+    // Chapter 5: the student must prevent any majority. The model answer crashes two more nodes.
     script.wait_ms(500);
     script.crash(successor);
     let third = script.nodes().find(|&node| script.role(node).is_some()).expect("three are left");

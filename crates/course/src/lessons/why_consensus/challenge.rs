@@ -12,7 +12,9 @@ pub fn spec() -> ChallengeSpec {
         max_actions: 2,
         goal: vec![Is(Value { node: 3, x: 2 })],
         solution: &[Restart(3), ForceTimeout(2)],
+        // The page displays the logs and the state machines.
         on_screen: "log machine",
+        // The new leader's no-op entry commits the earlier ones, so the student needs no write.
         ..defaults_for(raft_with_manual_elections(3, |raft| raft.rules.no_op = true))
     }
 }

@@ -3,7 +3,8 @@
 //! It introduces replicated state machines, the three roles, and when a follower applies an entry (§2, Figure 4). In a
 //! second run, a node votes twice, and the state machines diverge.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! display: `machine` is the state machine, and `<heartbeat` is needed only before the answer.
 
 mod challenge;
 
@@ -13,7 +14,7 @@ use raftwerk::raft::classic::ClassicMessage;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(5);
 
-/// Node 3 votes twice, and then confirms both leaders' entries.
+/// The second run, and its chapter. Node 3 votes twice in one term, and then confirms both leaders' entries.
 fn two_leaders(seed: u64) -> Result<(Script, Chapter), String> {
     let mut script = Script::new(3, seed, Timeouts::Forced).without_rule("one_vote");
     script.set_blocked(1, 2, true);
@@ -35,17 +36,17 @@ fn two_leaders(seed: u64) -> Result<(Script, Chapter), String> {
     claim((script.value_of_x(1), script.value_of_x(2)) == (Some(1), Some(2)), "the state machines differ")?;
     claim(script.violates(Property::StateMachineSafety), "the run is unsafe")?;
     let opening = [elected.marking(&[]), elected.marking(&[1, 2]), first_commit, conflicting.marking_entry(&[2], 1)];
-    Ok((
-        script,
-        Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
-            .in_run(1)
-            .on_screen("log machine")
-            .opening_beats(&opening)
-            .answer_beats(&[confirmed.marking_entry(&[3], 1).pausing(), second_commit]),
-    ))
+    // The last chapter: what is x on node 2?
+    let chapter = Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
+        .in_run(1)
+        .on_screen("log machine")
+        .opening_beats(&opening)
+        .answer_beats(&[confirmed.marking_entry(&[3], 1).pausing(), second_commit]);
+    Ok((script, chapter))
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
+    // Chapter 1 introduces the three replicas, in four sentences about the initial state.
     let mut script = Script::new(3, seed, Timeouts::Forced);
     let start = script.beat_now();
     claim(script.nodes().all(|node| script.role(node) == Some(Follower)), "all nodes start as followers")?;
@@ -54,6 +55,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         vec![Chapter::text().on_screen("machine").opening_beats(&[start.clone(), all.clone(), all, start.clone()])];
 
     script.force_timeout(1);
+    // Chapter 2: node 1 has timed out. Which role will it end up in?
     let candidate = script.beat_now().marking(&[1]);
     script.await_all_messages();
     let answer = [
@@ -67,7 +69,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&answer),
     );
 
-    // One request carries both entries, so the followers learn of no commit in between.
+    // Chapter 3: node 1 appends x = 1 and x = 2. Which node applies them first? One request carries both entries, so
+    // the followers learn of no commit in between.
     script.write_batch(1, 1, 2);
     let appended = script.beat_now();
     script.await_all_messages();
@@ -87,6 +90,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .use_as_thumbnail(),
     );
 
+    // Chapter 4: what is x on node 2 after the next heartbeat?
     script.run_until("a heartbeat with leaderCommit 2", |script| {
         matches!(script.message(1, 2), Some(ClassicMessage::AppendEntries { commit: 2, .. }))
     })?;
@@ -102,6 +106,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&[applied]),
     );
 
+    // Chapter 5: node 2 campaigns in a later term. Which role does node 1 have once it hears of that?
     let initial = script.beat_now();
     script.force_timeout(2);
     let challenged = script.beat_now();

@@ -3,7 +3,9 @@
 //! The leader commits a write once three of five nodes store it, without waiting for the two distant ones. The
 //! followers learn of the commit from the next heartbeat (§5.3).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. On screen, `<` means before the answer.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
+//! display: `entry-1` is the entry at index 1, `receipts` are the results of the client's requests,
+//! `machine` is the state machine, and `<AppendEntries` is needed only before the answer.
 
 mod challenge;
 
@@ -16,6 +18,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.force_timeout(1);
     script.await_all_messages();
     claim(script.leaders() == [1], "node 1 leads")?;
+    // Chapter 1 introduces the client, the leader and the two distant nodes, whose requests take 3 s to arrive.
     for far in [4, 5] {
         script.set_latency(1, far, 3_000);
     }
@@ -28,6 +31,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         initial.marking(&[4, 5]),
     ])];
 
+    // Chapter 2: client 1 writes x = 7 at index 1 (offset 0). How many nodes store it when the client gets its answer?
     script.client_write(1, 7);
     script.run_until("node 1 has the write", |script| script.log(1).len() == 1)?;
     let written = script.beat_now();
@@ -47,6 +51,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&answer)
             .use_as_thumbnail(),
     );
+    // Chapter 3: which node knows at that moment that the write is committed?
     let opening = [answered.marking_entry(&[1, 2, 3], 1), answered.clone(), answered.clone()];
     chapters.push(
         Chapter::pick_node(committed_offset(ANY_NODE, 0))
@@ -55,6 +60,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&[answered.marking_entry(&[1], 1)]),
     );
 
+    // Chapter 4: the next heartbeat tells the followers.
     script.await_heartbeat_round();
     claim(script.nodes().all(|node| script.commit_index(node) == 1), "all know")?;
     let commit_learned = script.decision_after(answered.position, ANY_NODE, LearnCommit, RuleName::FollowerCommit)?;

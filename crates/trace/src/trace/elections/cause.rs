@@ -34,9 +34,10 @@ pub(super) fn explain(
     evidence: &ElectionEvidence,
     victory: Option<Victory>,
 ) -> Option<Explanation> {
-    let event = victory.map_or(trace_index.events.len().checked_sub(1)?, |it| it.event);
-    // At the end of the log, a quiet follower may have found a leader.
+    let event = victory.map_or(trace_index.events.len().checked_sub(1)?, |victory| victory.event);
+    // A quiet follower does not log whether it finds a leader, so at the end of the log it may well have one.
     let is_settled = |node: ReplicaId| victory.is_none() && evidence.quiet_followers.contains(node);
+    // The followers whose signs count. One that has restarted times out whatever became of the leader.
     let followers = || {
         let all = (0..).map(ReplicaId).zip(&evidence.followers);
         all.filter(|&(node, it)| !is_settled(node) && (!it.has_restarted || evidence.leader.is_none()))
@@ -44,9 +45,11 @@ pub(super) fn explain(
     };
     let first_signs: BTreeSet<usize> = followers().filter_map(FollowerEvidence::first_sign).collect();
     let step_down = evidence.step_down.filter(|&(_, cause)| cause != Cause::Restart).map(|(position, _)| position);
-    // By this event the leadership was over. A follower that gave up long before was isolated.
+    // The sign with which enough followers had left to cost the leader its majority.
     let by_majority = first_signs.iter().nth(evidence.electorate.blocking_size.saturating_sub(1)).copied();
+    // By this event the leadership was over. A follower that gave up long before was merely isolated.
     let ended_by = by_majority.into_iter().chain(step_down).min().or(first_signs.last().copied()).unwrap_or(event);
+    // Without a previous leader, no sign is too old.
     let ended_by = if evidence.leader.is_none() { 0 } else { ended_by };
     let transfer =
         transfer(trace_index, evidence, victory).filter(|&position| trace_index.is_same_incident(position, ended_by));
@@ -61,6 +64,7 @@ pub(super) fn explain(
     let recent = || followers().filter(|it| it.first_sign().is_some_and(is_recent));
     let gave_up_at = recent().filter_map(|it| it.gave_up_at).min();
 
+    // Whether the leader is clearly out of office, and cannot have quietly followed a successor after being deposed.
     let has_left = evidence.step_down.is_some_and(|(_, cause)| {
         matches!(cause, Cause::Shutdown | Cause::QuorumLost) || !evidence.leader.is_some_and(is_settled)
     });
@@ -68,10 +72,13 @@ pub(super) fn explain(
     if victory.is_none() && !has_left {
         let follower_ids =
             evidence.leader.map_or(trace_index.authors, |node| trace_index.authors.without(ReplicaSet::only(node)));
+        // The leader's own log is missing, and every node that has one has lost the leader.
         let is_unanimous = follower_ids == trace_index.authors && first_signs.len() >= follower_ids.len() as usize;
-        gave_up_at.filter(|_| {
-            evidence.leader.is_none() || is_unanimous || by_majority.is_some() || evidence.step_down.is_some()
-        })?;
+        let are_enough =
+            evidence.leader.is_none() || is_unanimous || by_majority.is_some() || evidence.step_down.is_some();
+        if gave_up_at.is_none() || !are_enough {
+            return None;
+        }
     }
     let timeout = if recent().any(|it| it.timeouts > 0) { Cause::Timeout } else { Cause::Unknown };
     let restart = cluster_restart(trace_index, evidence, event);
@@ -85,6 +92,7 @@ pub(super) fn explain(
     ];
     let first = candidates.into_iter().flatten().min_by_key(|&(position, _)| position);
     let is_startup = evidence.leader.is_none() && evidence.has_startup && evidence.forced_new_cluster.is_none();
+    // The earliest sign gives the cause, but the leader's own reason for stepping down may make it more precise.
     let cause = match (first.map(|(_, cause)| cause), evidence.step_down.map(|(_, cause)| cause)) {
         _ if is_startup => Cause::Startup,
         (Some(Cause::Shutdown), _) if transfer.is_some() => Cause::ShutdownWithTransfer,
@@ -106,8 +114,10 @@ pub(super) fn explain(
         cause == Cause::Shutdown && cluster_cause.is_none() && is_late
     };
     let first = if first.as_ref().is_some_and(is_misdated) { gave_up_at.map(|it| (it, timeout)) } else { first };
+    // The first election of a new cluster ends no outage.
     let has_duration = victory.is_none() || !is_startup;
-    // One election that could not reach a quorum explains why the log ends without a leader.
+    // Unreachable voters are reported only if elections failed repeatedly. At the end of a Kafka log, one attempt is
+    // enough.
     let is_stuck = |it: &FollowerEvidence| {
         it.rounds() > 1 || it.rounds() > 0 && trace_index.format == Format::Kafka && victory.is_none()
     };
@@ -132,7 +142,8 @@ fn transfer(trace_index: &TraceIndex<'_>, evidence: &ElectionEvidence, victory: 
     let winner = &evidence.followers[victory.leader.index()];
     // The target of a transfer starts its election without waiting for a timeout.
     let is_prompted = winner.timeouts == 0 && evidence.leader != Some(victory.leader);
-    // Nomad and Consul log a transfer when it is over, which may be after the election.
+    // Nomad and Consul log a transfer when it is over, which may be after the election. The old leader's next four
+    // events are therefore searched too.
     let is_confirmed = evidence.is_transferred
         || evidence.leader.is_some_and(|leader| {
             let later = trace_index
@@ -162,6 +173,8 @@ fn cluster_restart(
     // A Kafka node resumes following its stored leader, so only a prompt timeout shows that it did not find it.
     let timeout_max_us = if trace_index.format == Format::Kafka { INCIDENT_US } else { TIMEOUT_MAX_US };
     let last_in_office = shutdown.or(evidence.pause);
+    // The node's restart, if it is part of this outage: a follower must have started after the leader's last line in
+    // office, and have given up on it soon afterwards.
     let start = |node: ReplicaId| {
         let follower = &evidence.followers[node.index()];
         let noticed = follower.gave_up_at.filter(|&it| Some(it) > follower.started_at).unwrap_or(end);

@@ -15,13 +15,16 @@ pub enum Cause {
     Timeout,
     /// The followers lost their connections to the leader.
     Unreachable,
+    /// The leader handed leadership to another node.
     Transfer,
+    /// The leader shut down.
     Shutdown,
+    /// The leader handed leadership over as it shut down.
     ShutdownWithTransfer,
     /// The leader stepped down because it did not hear from a majority.
     QuorumLost,
-    /// The leader stepped down because this node had a higher term. It is the leader itself if the peer is
-    /// unidentified.
+    /// The leader stepped down because this node had a higher term. If the log does not identify that node, this is the
+    /// leader's own id.
     HigherTerm(ReplicaId),
     /// The leader restarted before any follower noticed.
     Restart,
@@ -61,7 +64,9 @@ impl Interval {
     }
 }
 
-/// A row of the election table. Its positions are indexes into the trace's events.
+/// A row of the election table. Each `usize` is an index into the trace's events. A log rarely shows exactly when the
+/// *outage*, the time without a leader before this election, began. The row therefore has a lower and an upper bound
+/// for it, and two weaker measures. Each is `None` if the log does not establish it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Election {
@@ -70,36 +75,44 @@ pub struct Election {
     pub term: Option<u32>,
     /// The first event that shows the leader, or the last event of a log that ends without one.
     pub event: usize,
-    /// Whether `event` only names a leader that was elected some time before it.
+    /// Whether the election itself is missing from the log. `event` is then a later line, such as one in which a
+    /// follower names its new leader.
     #[doc(hidden)]
     pub is_after_election: bool,
+    /// The leader before this election, if it is known.
     pub previous: Option<ReplicaId>,
     pub cause: Cause,
-    /// The first sign that the previous leadership ended.
+    /// The first line which suggests that the previous leadership ended, such as a follower's timeout.
     pub cause_event: Option<usize>,
     /// The first event in which a node gave up on the previous leader.
     pub detection_event: Option<usize>,
     /// The unreachable voters, if they were too many for a quorum.
     pub missing_quorum: Option<ReplicaSet>,
-    /// The cluster had no leader at any time in this interval.
+    /// The lower bound of the outage: the cluster certainly had no leader at any time in this interval.
     pub shortest: Option<Interval>,
-    /// The whole outage lies within this interval.
+    /// The upper bound of the outage: from the last line that shows the old leader in office to the first that shows
+    /// the new one.
     pub longest: Option<Interval>,
-    /// The node of these events had no leader between them. The others may have had one.
+    /// The longest time for which a single node had no leader, between two of its own lines. It may have been isolated
+    /// while the others had one.
     pub on_one_node: Option<Interval>,
-    /// The interval from the line in which the leader stepped down. Another node may have led during it.
+    /// The time from the previous leader's step-down to `event`. Another node may have led during it.
     #[doc(hidden)]
     pub since_step_down: Option<Interval>,
-    /// Whether a leader that has no row may have been elected since the previous row.
+    /// Whether the table may lack a leader between the previous row and this one. For example, the term jumps from 3 to
+    /// 6, and the logs that would show a winner of term 4 or 5 were not imported.
     pub may_follow_unlisted: bool,
-    /// The event from which the leader is unknown, if the next row's cause does not mark the end of this leadership.
+    /// The event after which the log no longer tells who leads. For example, this row's leader steps down there, and
+    /// the election of its successor is missing. It is `None` in the usual case, in which this leader stays in office
+    /// until the next row's `cause_event` or the end of the log.
     pub unknown_from: Option<usize>,
-    /// Whether an unlisted leader may have been in office for long after the first sign.
+    /// Whether `cause_event` may belong to an earlier outage, which a leader that is missing from the table ended. The
+    /// time since then would overstate this outage, so it is not reported.
     pub(super) is_sign_stale: bool,
 }
 
 impl Election {
-    /// The time from the first sign of the cause to the election. It is not a bound; see `shortest` and `longest`.
+    /// An estimate of the outage: the time from `cause_event` to the election. `shortest` and `longest` are its bounds.
     #[must_use]
     pub fn leaderless_us(&self, events: &[Event]) -> Option<u64> {
         self.since(self.cause_event, events)

@@ -3,6 +3,9 @@
 //! Each such line is a *sign*: for example, a follower times out, or the leader shuts down. Signs that a later line
 //! revokes are forgotten. [`cause`](super::cause) chooses among the rest, and the [parent module](super) defines the
 //! terms. Each `usize` is an index into the trace's events.
+//!
+//! Each election in the log is a *row* of the election table. A leader whose election is not in the imported lines has
+//! no row, and is called *unlisted*.
 
 use super::election::Cause;
 use super::trace_index::{Electorate, TIMEOUT_MAX_US, TraceIndex, blocking_size, is_start};
@@ -23,10 +26,12 @@ pub(super) struct FollowerEvidence {
     /// The first event in which it timed out, campaigned or reported the loss of its leader.
     pub gave_up_at: Option<usize>,
     pub timeouts: u32,
+    /// The rounds of pre-votes that it began. For hashicorp/raft, it is 2 once the node has timed out again.
     campaigns: u32,
     /// The epochs in which it was a Kafka candidate. Kafka 3 has no pre-vote, and logs few of its timeouts.
     pub candidacies: u32,
-    /// After a restart, the time at which it gives up says nothing about the leader.
+    /// Whether it restarted before it logged any sign. The time at which it then gives up says nothing about the
+    /// leader.
     pub has_restarted: bool,
     pub shut_down_at: Option<usize>,
     pub started_at: Option<usize>,
@@ -51,12 +56,13 @@ impl FollowerEvidence {
 pub(super) struct ElectionEvidence {
     /// The first event that concerns this leadership.
     pub start: usize,
+    /// The leader whose loss the signs are about, if it is known.
     pub leader: Option<ReplicaId>,
     /// Its election, if the table has it.
     pub elected: Option<Victory>,
     /// Whether a line shows that a leader without a row was in office since the previous row.
     pub is_after_unlisted: bool,
-    /// If so, the first sign that the leader of the previous row was out of office.
+    /// With `is_after_unlisted`: the first sign that the leader of the previous row was out of office.
     pub listed_end: Option<usize>,
     pub electorate: Electorate,
     /// Indexed by node.
@@ -67,15 +73,19 @@ pub(super) struct ElectionEvidence {
     pub step_down: Option<(usize, Cause)>,
     /// The leader's last line before it restarted, if it was still in office.
     pub pause: Option<usize>,
+    /// The leader's first restart in this period.
     pub leader_started_at: Option<usize>,
     /// Whether the leader could not reach a majority when it gave up.
     pub was_cut_off: bool,
     /// The start of a transfer that is not known to have failed.
     pub transfer: Option<usize>,
+    /// Whether the leader logged that the transfer is complete.
     pub is_transferred: bool,
     /// The first start with a configuration that an operator has forced.
     pub forced_new_cluster: Option<usize>,
+    /// The voters that a node could not reach in its elections, if they were too many for a quorum.
     pub missing_quorum: Option<ReplicaSet>,
+    /// Whether the cluster started in this period.
     pub has_startup: bool,
     /// The timeouts of an etcd leader since it stepped down for lack of a quorum.
     pub leader_timeouts: u32,
@@ -92,11 +102,13 @@ impl ElectionEvidence {
 struct Peers {
     voters: ReplicaSet,
     unreachable: ReplicaSet,
-    /// The peers whose connection it has logged. That outranks a health check, which may be older.
+    /// The peers that it has logged as reachable. A failed health check of one is ignored, because its result may be
+    /// older than the connection.
     connected: ReplicaSet,
     /// The votes that it counted in its latest campaign.
     tally: u32,
-    /// The signs that it had logged before it returned to a leader that it may only remember.
+    /// After a failed pre-vote, a Kafka node follows its last leader again, even if that is down. These are its signs
+    /// from before, which are restored if a request to that leader promptly fails.
     before_return: Option<FollowerEvidence>,
 }
 
@@ -145,6 +157,7 @@ impl<'a> EvidenceCollector<'a> {
             self.read(&mut evidence, position);
         }
         let after = self.electorate(next);
+        // The membership may have changed in this period, so the larger number of voters is required.
         evidence.electorate = Electorate {
             blocking_size: after.blocking_size.max(before.map_or(0, |electorate| electorate.blocking_size)),
             ..after
@@ -161,26 +174,20 @@ impl<'a> EvidenceCollector<'a> {
     }
 
     fn empty_evidence(&self, start: usize) -> ElectionEvidence {
-        ElectionEvidence {
-            start,
-            followers: vec![FollowerEvidence::default(); self.peers.len()],
-            ..ElectionEvidence::default()
-        }
+        let followers = vec![FollowerEvidence::default(); self.peers.len()];
+        ElectionEvidence { start, followers, ..ElectionEvidence::default() }
     }
 
     /// The voters at a victory: the winner's configuration, or else the largest logged one, or else all nodes.
     fn electorate(&self, victory: Option<Victory>) -> Electorate {
         let TraceIndex { format, nodes, events, .. } = *self.trace_index;
-        let winner = victory.map(|it| &self.peers[it.leader.index()]);
+        let winner = victory.map(|victory| &self.peers[victory.leader.index()]);
         let largest_configuration = || self.peers.iter().map(|peers| peers.voters).max_by_key(|voters| voters.len());
-        let own =
-            victory.and_then(|it| events[it.event].now.voters).into_iter().chain(winner.map(|peers| peers.voters));
-        // hashicorp/raft logs its configuration only at startup.
-        match own
-            .chain(largest_configuration())
-            .find(|voters| !voters.is_empty())
-            .filter(|_| format != Format::Hashicorp)
-        {
+        let stated_at_victory = victory.and_then(|victory| events[victory.event].now.voters);
+        let own = stated_at_victory.into_iter().chain(winner.map(|peers| peers.voters));
+        let logged_voters = own.chain(largest_configuration()).find(|voters| !voters.is_empty());
+        // hashicorp/raft logs its configuration only at startup, so it may be outdated.
+        match logged_voters.filter(|_| format != Format::Hashicorp) {
             Some(voters) => Electorate { voters, blocking_size: blocking_size(voters) },
             None => {
                 // A real cluster has three voters unless its winner needed another number of votes.
@@ -191,8 +198,9 @@ impl<'a> EvidenceCollector<'a> {
         }
     }
 
-    /// How many voters certainly block a majority, given that the log may not name them all. It is 0 if a logged
-    /// configuration accounts for the quorum size.
+    /// How many failed voters certainly block a majority, judging by the logged quorum size alone. With a quorum of 3,
+    /// there may be five voters even if the log names only three, so it takes 3. Returns 0 if a logged configuration is
+    /// large enough to explain the quorum size.
     fn blocking_by_quorum(&self) -> usize {
         let quorum = self.quorum as usize;
         let is_stated =
@@ -220,6 +228,7 @@ impl<'a> EvidenceCollector<'a> {
     fn steps_down_after(&self, evidence: &ElectionEvidence, victory: Victory) -> bool {
         let Some((position, _)) = evidence.step_down.filter(|_| !victory.is_exact) else { return false };
         let Event { node, what: event_kind, .. } = &self.trace_index.events[position];
+        // The next two lines may be the change of role and the one that names the new leader.
         let next = self.trace_index.events_from(*node, position + 1).map(|(_, event)| event).take(2);
         let mut states = next.take_while(|event| event.what == EventKind::State && event.now.term == victory.term);
         victory.term.is_some_and(|term| *event_kind == EventKind::Note(Note::HigherTerm { from: victory.leader, term }))
@@ -262,15 +271,16 @@ impl<'a> EvidenceCollector<'a> {
         }
     }
 
-    /// Follows a line that shows who was leader without being a victory. A change of leader voids all earlier signs.
+    /// Updates `evidence.leader` from a line that reveals a leader in passing, such as a timeout that names the leader
+    /// that was lost. If that is an unlisted successor, the signs so far concern an earlier outage, and are discarded.
     fn track_leader(&self, evidence: &mut ElectionEvidence, position: usize, next: Option<Victory>) {
         let trace_index = self.trace_index;
         let event = &trace_index.events[position];
         let follower = evidence.followers[event.node.index()];
-        // Whether the leader that the node had just now cannot be the one that the signs are about.
-        let has_outlived = evidence.step_down.is_some_and(|(_, cause)| match follower.gave_up_at {
-            _ if evidence.leader == Some(event.node) => true,
-            gave_up_at => gave_up_at.is_some() && cause != Cause::Shutdown,
+        // Whether the known leader has stepped down, and this node has already seen that leadership end. Any leader
+        // that the node has had since then must be a new one.
+        let has_outlived = evidence.step_down.is_some_and(|(_, cause)| {
+            evidence.leader == Some(event.node) || follower.gave_up_at.is_some() && cause != Cause::Shutdown
         });
         // A quiet follower starts a campaign without a timeout only if a leader tells it to.
         let is_prompted = event.now.role == Some(RoleKind::Candidate)
@@ -285,10 +295,12 @@ impl<'a> EvidenceCollector<'a> {
                 && !trace_index.covers(leader, evidence.start, position)
         };
         let is_later_term = evidence.term().is_some() && event.now.term > evidence.term();
+        // The leader that the line names, if any, and whether it shows a later leadership than the known one.
         let (named, is_another) = match event.what {
             _ if is_prompted => (None, has_outlived || follower.gave_up_at.is_some() && evidence.transfer.is_none()),
             EventKind::Note(Note::Timeout { leader: Some(leader) }) if leader != event.node => {
                 let others_noticed = || evidence.followers.iter().filter_map(FollowerEvidence::first_sign);
+                // A follower that never heard of the current leader still names the one before.
                 let is_lagging = Some(leader) == self.predecessor
                     && follower.last_event.is_none()
                     && others_noticed().any(|sign| trace_index.is_same_incident(sign, position));
@@ -312,7 +324,7 @@ impl<'a> EvidenceCollector<'a> {
             let first_signs = evidence.followers.iter().filter_map(FollowerEvidence::first_sign);
             let end = first_signs.chain(evidence.step_down.map(|(at, _)| at)).min().unwrap_or(position);
             let listed_end = evidence.listed_end.or(Some(end));
-            let transfer = Some(position).filter(|_| is_prompted);
+            let transfer = is_prompted.then_some(position);
             *evidence = ElectionEvidence {
                 leader: named,
                 is_after_unlisted: true,
@@ -323,6 +335,7 @@ impl<'a> EvidenceCollector<'a> {
         } else if evidence.leader.is_none()
             && matches!(event.what, EventKind::Note(Note::Timeout { .. } | Note::Follows))
         {
+            // No leader was known, but this node had one. After a startup or a timeout, an election must be missing.
             let is_after_unlisted = evidence.is_after_unlisted || follower.gave_up_at.is_some() || evidence.has_startup;
             if is_after_unlisted && follower.last_event.is_some() {
                 *evidence = ElectionEvidence {
@@ -392,6 +405,7 @@ impl<'a> EvidenceCollector<'a> {
         }
     }
 
+    /// Records the start of a transfer. Of several lines about one transfer, the first counts.
     fn start_transfer(&self, evidence: &mut ElectionEvidence, position: usize) {
         evidence.transfer =
             evidence.transfer.filter(|&first| self.trace_index.is_same_incident(first, position)).or(Some(position));
@@ -468,7 +482,7 @@ impl<'a> EvidenceCollector<'a> {
         let is_leader = |peer: ReplicaId| evidence.leader == Some(peer);
         let is_later_term = state.term.is_none() || state.term > term;
 
-        // A running node that stopped timing out had found a leader.
+        // Some systems do not log that they find a leader. A running node that stopped timing out must have found one.
         let was_quiet = !trace_index.names_leaders
             && follower.last_event.is_some_and(|last| trace_index.elapsed_us(last, position) > TIMEOUT_MAX_US)
             && follower.shut_down_at.is_none_or(|it| Some(it) < follower.started_at)
@@ -482,15 +496,18 @@ impl<'a> EvidenceCollector<'a> {
                 false
             }
             EventKind::Note(Note::Reachable(peer)) if is_leader(peer) && follower.gave_up_at.is_none() => {
+                // A new connection revokes the sign, unless the leader has stepped down meanwhile.
                 follower.disconnected_at = follower.disconnected_at.filter(|_| evidence.step_down.is_some());
                 false
             }
             EventKind::Note(Note::RequestFailed(peer)) if is_leader(peer) => {
+                // The leader to which it has just returned is still down, so its earlier signs count again.
                 let is_prompt = follower.last_event.is_some_and(|last| trace_index.is_same_incident(last, position));
                 *follower = peers.before_return.take().filter(|_| is_prompt).unwrap_or(*follower);
                 false
             }
             EventKind::Stop | EventKind::Note(Note::ShuttingDown) => {
+                // Keeps the first shutdown line since its last start.
                 follower.shut_down_at =
                     follower.shut_down_at.filter(|&it| Some(it) > follower.started_at).or(Some(position));
                 false
@@ -526,6 +543,7 @@ impl<'a> EvidenceCollector<'a> {
             follower.started_at =
                 follower.started_at.filter(|&it| trace_index.is_same_incident(it, position)).or(Some(position));
         }
+        // Once its elections keep failing, the peers that it cannot reach may be the reason.
         let is_failure =
             matches!(event_kind, EventKind::Note(Note::Timeout { .. } | Note::RequestFailed(_) | Note::ProbeFailed(_)));
         if (follower.rounds() > 1 || follower.candidacies > 0) && (is_failure || gives_up && follower.candidacies > 0) {

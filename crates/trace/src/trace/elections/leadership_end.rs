@@ -20,16 +20,21 @@ pub(super) fn leadership_end(
     elected: usize,
 ) -> Option<(usize, Cause)> {
     let events = &trace.events;
+    // If the log does not show appends arriving, a missing arrival is no sign of a loss.
+    let mut messages = events.iter().filter_map(stage);
     let shows_arrivals =
-        events.iter().any(|event| matches!(&event.what, EventKind::Receive(message) if message.kind == Kind::Append && !message.is_answer));
-    // For each node: since when the leader has not reached it, and since when it has a later term.
+        messages.any(|(stage, message)| stage == CallStage::HandlerStart && message.kind == Kind::Append);
+    // Two signs for each node that it has left the leader, each an event with a cause: since when the leader has not
+    // reached it, and since when it has a later term.
     let mut nodes = vec![[None; 2]; trace.names.len()];
+    // The first of the leader's own events that ends its leadership, with the cause.
     let mut own_end = None;
     for (position, event) in events.iter().enumerate() {
         let (is_leader, is_in_office) = (event.node == leader, position >= elected);
         let [unreached, in_later_term] = &mut nodes[event.node.index()];
         match (&event.what, stage(event).filter(|(_, message)| message.kind != Kind::PreVote)) {
             (EventKind::Stop, _) if is_leader && is_in_office => {
+                // A stop in the last line is only the test's cleanup.
                 let is_last_moment = position + 1 == events.len() && calls.is_teardown(events, position);
                 own_end = own_end.or((!is_last_moment).then_some((position, Cause::Shutdown)));
             }
@@ -49,12 +54,15 @@ pub(super) fn leadership_end(
             },
             (_, Some((CallStage::HandlerStart, request))) if request.from == leader => *unreached = None,
             (_, Some((CallStage::Request, request)))
-                if is_leader && is_in_office && shows_arrivals | calls.is_cut(position) =>
+                if is_leader && is_in_office && (shows_arrivals || calls.is_cut(position)) =>
             {
-                // A faulty leader may ignore a later term.
+                // A faulty leader may ignore a later term. If it still sends requests a second later, it was not
+                // deposed.
                 own_end.take_if(|(at, cause)| {
                     matches!(cause, Cause::HigherTerm(_)) && events[*at].at_us + LOST_US < event.at_us
                 });
+                // The receiver counts as unreached until a request arrives, unless this one may still be on its way
+                // when the log ends. `is_cut` means that the test has disabled the link.
                 if calls.is_cut(position) || calls.until_end_us(events, position) >= LOST_US {
                     let [unreached, _] = &mut nodes[request.to.index()];
                     unreached.get_or_insert((position, Cause::QuorumLost));
@@ -65,11 +73,13 @@ pub(super) fn leadership_end(
     }
     let mut lost: Vec<_> = nodes.iter().filter_map(|signs| signs.iter().flatten().min_by_key(|(at, _)| *at)).collect();
     lost.sort_by_key(|(at, _)| *at);
-    let by_followers = lost.get(nodes.len().div_ceil(2) - 1).map(|&&it| it);
-    // A tester that stops all nodes may begin with the followers.
+    // The leader loses its majority when half of the nodes, rounded up, have left: the third of five, for example.
+    let by_followers = lost.get(nodes.len().div_ceil(2) - 1).map(|&&sign| sign);
+    // A tester that stops all nodes may begin with the followers. If the leader's own end follows without a message in
+    // between, that end is the cause.
     let stops_too = |event: usize| {
         own_end.is_some_and(|(stop, _)| {
-            events.get(event..=stop).is_some_and(|all| all.iter().all(|it| stage(it).is_none()))
+            events.get(event..=stop).is_some_and(|between| between.iter().all(|event| stage(event).is_none()))
         })
     };
     let by_followers = by_followers.filter(|&(at, _)| !stops_too(at));

@@ -10,21 +10,27 @@ use crate::trace::line::{Event, EventKind, Kind};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// Whether the trace is of this kind: JSON lines, none of which states a role or a leader.
+/// Whether this module must find the elections: the trace has JSON lines, none of which states a role or a leader.
 pub(super) fn applies(trace: &Trace) -> bool {
     trace.format == Format::Lines
         && trace.events.iter().all(|event| event.now.role.is_none() && event.now.leader.is_none())
 }
 
-/// The term of a request that the event sends as a leader, or as a candidate.
+/// The term of the request that the event sends, if it is a kind of request that a node in `role` sends.
 fn request_term(event: &Event, role: RoleKind) -> Option<u32> {
     let (CallStage::Request, request) = stage(event)? else { return None };
-    request.term.filter(|_| request.kind != Kind::PreVote && (role == RoleKind::Leader) == (request.kind != Kind::Vote))
+    let sender_role = match request.kind {
+        Kind::PreVote => return None,
+        Kind::Vote => RoleKind::Candidate,
+        Kind::Append | Kind::Heartbeat | Kind::Snapshot => RoleKind::Leader,
+    };
+    request.term.filter(|_| sender_role == role)
 }
 
 /// The last event at which a majority still followed a leader: the start of a handler that accepted its request.
 fn last_majority_contact(trace: &Trace, leader: ReplicaId, term: u32, window: Range<usize>) -> usize {
     let nodes = trace.names.len();
+    // For each node: the arrival of its oldest unanswered request, and that of the last request that it accepted.
     let (mut unanswered, mut followed) = (vec![None; nodes], vec![window.start; nodes]);
     for position in window {
         match stage(&trace.events[position]) {
@@ -38,6 +44,7 @@ fn last_majority_contact(trace: &Trace, leader: ReplicaId, term: u32, window: Ra
             _ => {}
         }
     }
+    // Besides itself, the leader needs half of the nodes, rounded down. Of five, the second latest contact decides.
     followed.sort();
     followed[nodes - (nodes / 2).max(1)]
 }
@@ -71,20 +78,21 @@ fn row(trace: &Trace, previous: Option<&Election>, (leader, term): (ReplicaId, u
     let find = |filter: &dyn Fn(&Event) -> bool| window.clone().find(|&position| filter(&events[position]));
     let row = Election { leader: Some(leader), term, ..unexplained(event) };
     let Some((old_leader, old_term)) = previous.and_then(|election| election.leader.zip(election.term)) else {
-        return Election {
-            cause: find(&|it| it.what == EventKind::Start).map_or(Cause::Unknown, |_| Cause::Startup),
-            ..row
-        };
+        let has_start = find(&|event| event.what == EventKind::Start).is_some();
+        return Election { cause: if has_start { Cause::Startup } else { Cause::Unknown }, ..row };
     };
+    // A leader of the same or an earlier term does not succeed the previous row's, so there is no outage to explain.
     if term.is_some_and(|term| term <= old_term) {
         return row;
     }
-    let stop = find(&|it| it.node == old_leader && it.what == EventKind::Stop);
-    let campaign = find(&|it| row.leader == Some(it.node) && request_term(it, RoleKind::Candidate) == term);
-    let detection = find(&|it| row.leader == Some(it.node) && request_term(it, RoleKind::Candidate) > Some(old_term));
+    let stop = find(&|event| event.node == old_leader && event.what == EventKind::Stop);
+    // The winner's first vote request in the term that it won, and its first in any term after the old leader's.
+    let campaign = find(&|event| event.node == leader && request_term(event, RoleKind::Candidate) == term);
+    let detection = find(&|event| event.node == leader && request_term(event, RoleKind::Candidate) > Some(old_term));
     let first = [stop.map(|it| (it, Cause::Shutdown)), detection.map(|it| (it, Cause::Timeout))];
     let first = first.into_iter().flatten().min_by_key(|&(position, _)| position);
-    // The winner is elected after its first vote request, and before its first request as leader.
+    // The winner is elected after its first vote request, and before its first request as leader. These give the lower
+    // bound (`shortest`) and the upper bound (`longest`) of the time without a leader.
     let shortest = stop.zip(campaign).filter(|(from, to)| from < to);
     let from = last_majority_contact(trace, old_leader, old_term, window.start..stop.unwrap_or(event));
     Election {
@@ -107,7 +115,8 @@ fn last_row(trace: &Trace, calls: &Calls, latest: Option<&Election>) -> Option<E
     let (from, cause) = match latest {
         Some(row) => leadership_end::leadership_end(trace, calls, row.leader?, row.term?, row.event)?,
         None => {
-            // Another program may print its votes but not its appends.
+            // No leader was seen. That proves an outage only in a recording of all RPCs, because a program that logs
+            // for itself may print its votes but not its appends.
             let mut messages = events.iter().filter_map(stage);
             let has_only_votes =
                 calls.is_recording() && messages.all(|(_, message)| matches!(message.kind, Kind::Vote | Kind::PreVote));

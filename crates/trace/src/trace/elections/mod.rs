@@ -47,13 +47,13 @@ fn row(
 ) -> Election {
     let outage = Outage::new(trace_index, evidence, explanation, victory);
     let shortest = outage.shortest();
-    // The proven part of an outage is a sign of it, too.
+    // `shortest` is the part of the outage that the log proves. It may begin before the first sign.
     let cause_event = explanation.first_sign.into_iter().chain(shortest.map(|interval| interval.from)).min();
     let row = Election {
-        leader: victory.map(|it| it.leader),
-        term: victory.and_then(|it| it.term),
+        leader: victory.map(|victory| victory.leader),
+        term: victory.and_then(|victory| victory.term),
         event: explanation.event,
-        is_after_election: victory.is_some_and(|it| !it.is_exact),
+        is_after_election: victory.is_some_and(|victory| !victory.is_exact),
         previous: evidence.leader,
         cause: explanation.cause,
         cause_event,
@@ -70,7 +70,8 @@ fn row(
     if !row.is_sign_stale || !row.may_follow_unlisted || row.cause.is_cluster_wide() {
         return row;
     }
-    // The signs explain the end of the previous row's leadership, but not this election. Only its own campaign does.
+    // An unlisted leader may have been in office since the signs, so they explain only how the previous row's
+    // leadership ended. This election is explained from the start of the search that directly led to it.
     let campaign = row.on_one_node.map(|interval| interval.from);
     let is_timeout = |&event: &usize| matches!(trace_index.events[event].what, EventKind::Note(Note::Timeout { .. }));
     Election {
@@ -85,7 +86,8 @@ fn row(
     }
 }
 
-/// The elections, without a last row that claims an outage where lines are missing.
+/// The rows that the report shows. If lines are missing, a last row without a leader is omitted, because the missing
+/// lines may contain an election.
 pub fn listed_elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
     let mut rows = rows(trace, calls);
     rows.pop_if(|row| row.leader.is_none() && calls.missing_from().is_some());
@@ -105,6 +107,7 @@ fn rows(trace: &Trace, calls: &Calls) -> Vec<Election> {
     let trace_index = TraceIndex::new(trace);
     let mut collector = EvidenceCollector::new(&trace_index, &calls.quorums);
     let (mut rows, mut previous) = (Vec::<Election>::new(), None::<Victory>);
+    // The final `None` stands for the period from the last victory to the end of the log.
     for victory in victories(trace, &trace_index).into_iter().map(Some).chain([None]) {
         let evidence = collector.collect(previous, victory);
         let explanation = cause::explain(&trace_index, &evidence, victory);
@@ -112,11 +115,14 @@ fn rows(trace: &Trace, calls: &Calls) -> Vec<Election> {
             let (explanation, wait) = waiting::explain(trace, &evidence)?;
             Some(Election { on_one_node: Some(wait), ..row(&trace_index, &evidence, &explanation, None) })
         });
+        // The previous row's leader normally stays in office until this row's cause. Otherwise, its row records the
+        // event from which it is unknown who led.
         if let Some(last) = rows.last_mut() {
             last.unknown_from = match row {
                 _ if evidence.is_after_unlisted => evidence.listed_end,
+                // The leader's last line before it restarted.
                 Some(Election { cause: Cause::ClusterRestart(_), .. }) => evidence.pause,
-                Some(row) if row.may_follow_unlisted => explanation.and_then(|it| it.first_sign),
+                Some(row) if row.may_follow_unlisted => explanation.and_then(|explanation| explanation.first_sign),
                 Some(_) => None,
                 None => evidence.step_down.map(|(event, _)| event),
             };

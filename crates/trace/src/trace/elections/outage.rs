@@ -1,13 +1,16 @@
 //! Computes lower and upper bounds on the length of an *outage*, the time without a leader before an election in an
 //! imported log. They hold wherever the files were truncated. The [parent module](super) defines the terms.
 //!
-//! The shortest runs from a line that proves the end of the old leadership to one that proves that the new one has not
+//! `shortest` runs from a line that proves the end of the old leadership to one that proves that the new one has not
 //! begun, and only if no other leader can have come between. One node without a leader proves nothing: it may be
-//! isolated. The longest runs from the last line that shows the old leader in office to the first that shows the new
+//! isolated. `longest` runs from the last line that shows the old leader in office to the first that shows the new
 //! one.
 //!
 //! Both assume that the clocks agree, and that a leader which logs no problem remains leader until it shuts down,
 //! transfers leadership, or writes its last line before a restart.
+//!
+//! A node *searches* while it has no leader. Its log *covers* a period if none of its lines from then is missing. Each
+//! `usize` is an index into the trace's events.
 
 use super::cause::Explanation;
 use super::election::{Cause, Interval};
@@ -46,12 +49,13 @@ impl LeaderAbsence {
         let is_campaigning = matches!(state.role, Some(RoleKind::Prospective | RoleKind::Candidate));
         let had_leader = state.leader.is_some() && !is_campaigning
             || matches!(event_kind, EventKind::Note(Note::Follows | Note::Timeout { leader: Some(_) }));
+        // Missing lines (a `Gap`) may hide a return to the old leader, unless the node already has a later term.
         if had_leader || *event_kind == EventKind::Note(Note::Gap) && !self.has_later_term {
             *self = Self::default();
         }
         match *event_kind {
             EventKind::Note(Note::Gap) => self.searching_since = None,
-            // It reports a change of leader some time afterwards.
+            // The application reports a change of leader with a delay, so the time of its line proves nothing.
             EventKind::Note(Note::Announced) => {}
             EventKind::Note(Note::Unreachable(peer)) if evidence.leader == Some(peer) => {
                 self.record_lost_leader(position)
@@ -59,7 +63,9 @@ impl LeaderAbsence {
             EventKind::Note(Note::Reachable(peer))
                 if evidence.leader == Some(peer) && self.searching_since.is_none() =>
             {
-                *self = if self.has_later_term { *self } else { Self::default() };
+                if !self.has_later_term {
+                    *self = Self::default();
+                }
             }
             EventKind::Note(Note::RequestFailed(peer)) => self.has_missed_leader |= evidence.leader == Some(peer),
             EventKind::Note(Note::Timeout { .. }) => {
@@ -74,6 +80,8 @@ impl LeaderAbsence {
                 self.first_campaign = self.first_campaign.or(state.term);
                 self.record_leaderless(position);
             }
+            // If the system logs each leader that it accepts, a node that starts has none until it says so. In other
+            // systems, a node that starts or becomes a follower may have found one without a line.
             _ if trace_index.names_leaders && (is_start(event) || state.role == Some(RoleKind::Unattached)) => {
                 self.record_leaderless(position);
             }
@@ -82,11 +90,9 @@ impl LeaderAbsence {
                 let was_candidate = self.searching_since.is_some() && !is_start(event);
                 self.has_later_term |= was_candidate && trace_index.format == Format::Hashicorp;
                 self.end_search(trace_index, if is_start(event) { self.last_event } else { position });
-                *self = if self.has_later_term {
-                    *self
-                } else {
-                    Self { previous_search: self.previous_search, ..Self::default() }
-                };
+                if !self.has_later_term {
+                    *self = Self { previous_search: self.previous_search, ..Self::default() };
+                }
             }
             _ => {}
         }
@@ -99,13 +105,15 @@ impl LeaderAbsence {
         self.last_event = position;
     }
 
+    /// Ends the current search at the event `to`, and merges it with the previous search if it continues that.
     fn end_search(&mut self, trace_index: &TraceIndex<'_>, to: usize) {
         let Some(since) = self.searching_since.take() else { return };
         let earlier = self.previous_search.filter(|interval| continues(trace_index, *interval, since));
         self.previous_search = Some(Interval { from: earlier.map_or(since, |interval| interval.from), to });
     }
 
-    /// Whether it had lost only its connection to the old leader, and logs a new one at the time of this event.
+    /// Whether the node may be following the old leader again at this event: it had lost only the connection, and logs
+    /// a new connection with the same timestamp.
     fn may_have_returned(
         &self,
         trace_index: &TraceIndex<'_>,
@@ -134,7 +142,8 @@ impl LeaderAbsence {
     }
 }
 
-/// Whether a search for a leader continues an earlier one. A campaign without a timeout was prompted by a leader.
+/// Whether the search that starts at `since` continues an earlier one, with no leader in between. It does not if it
+/// starts with a candidacy instead of a timeout, because only a leader's transfer causes that.
 fn continues(trace_index: &TraceIndex<'_>, earlier: Interval, since: usize) -> bool {
     trace_index.is_same_incident(earlier.to, since) && trace_index.events[since].now.role != Some(RoleKind::Candidate)
 }
@@ -156,7 +165,7 @@ impl<'a> Outage<'a> {
         victory: Option<Victory>,
     ) -> Self {
         let mut absences = vec![LeaderAbsence::default(); evidence.followers.len()];
-        for position in evidence.start..victory.map_or(trace_index.events.len(), |it| it.event) {
+        for position in evidence.start..victory.map_or(trace_index.events.len(), |victory| victory.event) {
             absences[trace_index.events[position].node.index()].read(trace_index, evidence, position);
         }
         Self { trace_index, evidence, explanation, victory, absences }
@@ -166,6 +175,7 @@ impl<'a> Outage<'a> {
         self.evidence.electorate.voters.iter().map(|node| (node, &self.absences[node.index()]))
     }
 
+    /// Whether the winner's term directly follows the old leader's, so that no other leader can have come between.
     fn is_next_term(&self) -> bool {
         let terms = self.evidence.term().zip(self.victory.and_then(|victory| victory.term));
         terms.is_some_and(|(old, new)| old.checked_add(1) == Some(new))
@@ -190,6 +200,7 @@ impl<'a> Outage<'a> {
                 && absence.searching_since.is_some_and(|since| self.trace_index.is_same_incident(sign, since))
         });
         let is_known = |node: ReplicaId| covered.contains(node) || is_gone && self.evidence.leader == Some(node);
+        // Either the log of every possible leader is there, or every majority includes a node that would have named it.
         electorate.is_fully_named() && electorate.voters.iter().all(is_known)
             || self.trace_index.names_leaders && covered.len() as usize >= electorate.blocking_size
     }
@@ -204,6 +215,7 @@ impl<'a> Outage<'a> {
 
     /// Whether a leader whose election is not in the log may have been in office since the previous row.
     pub(super) fn may_follow_unlisted(&self) -> bool {
+        // Whether there is a term between the two victories, or may be one because their terms are not logged.
         let has_spare_term = match self.evidence.elected.zip(self.victory).map(|(old, new)| old.term.zip(new.term)) {
             Some(Some((old, new))) => new.saturating_sub(old) > 1,
             Some(None) => {
@@ -221,6 +233,7 @@ impl<'a> Outage<'a> {
     /// for a leader throughout. One node's search may continue another's.
     pub(super) fn is_stale(&self, sign: usize) -> bool {
         let (trace_index, end) = (self.trace_index, self.explanation.event);
+        // Goes back from the last searches through those that they continue, to the start of the unbroken chain.
         let mut search = self.absences.iter().filter_map(|absence| absence.searching_since).min().unwrap_or(end);
         let earlier = || self.absences.iter().filter_map(|absence| absence.previous_search);
         while let Some(interval) =
@@ -245,8 +258,8 @@ impl<'a> Outage<'a> {
         (from < to && is_only_outage && !victory.follows_unlisted).then_some(Interval { from, to })
     }
 
-    /// The first event in the winner's term. The election comes later if the logs of enough voters to block a majority
-    /// are complete.
+    /// Stands in for an election that is not in the log: the first event in the winner's term. The election cannot be
+    /// earlier, provided that the log of one of its voters is complete, which the caller checks.
     fn before_any_vote(&self, victory: Victory) -> Option<usize> {
         let events = self.trace_index.events;
         let first =
@@ -255,7 +268,8 @@ impl<'a> Outage<'a> {
         (is_prompt && victory.term.is_some()).then_some(first)
     }
 
-    /// The interval in which enough voters to block a majority had no leader.
+    /// For a log that ends without a leader: an interval in which enough voters to block a majority had none. It is the
+    /// overlap of the searches of those voters whose logs end last.
     fn shortest_at_end(&self) -> Option<Interval> {
         let mut searches: Vec<_> =
             self.voters().filter_map(|(_, absence)| Some((absence.last_event, absence.searching_since?))).collect();
@@ -346,18 +360,17 @@ impl<'a> Outage<'a> {
         let shows_leader = |&position: &usize| {
             let Event { node, what: event_kind, now: state, .. } = &trace_index.events[position];
             let is_same_term = state.term.is_none() || state.term == elected.term;
-            // A node may name a leader that it only remembers, except where it logs this on the leader's message.
+            // etcd and hashicorp/raft name a leader on receiving its message. Others may name one that they only
+            // remember.
             let is_contact =
                 matches!(trace_index.format, Format::Etcd | Format::Hashicorp) && *event_kind == EventKind::State;
-            // Only in a small cluster does one follower complete the leader's majority.
+            // Only in a cluster of up to three does one follower complete the leader's majority.
             let is_majority = evidence.electorate.voters.len() <= 3 && evidence.electorate.blocking_size <= 2;
             let is_contact = is_contact && (is_majority || position == elected.event);
-            evidence.pause == Some(position)
-                || is_same_term
-                    && *node == elected.leader
-                    && state.role == Some(RoleKind::Leader)
-                    && position == elected.event
-                || is_same_term && is_contact && state.leader == Some(elected.leader)
+            let is_victory =
+                position == elected.event && *node == elected.leader && state.role == Some(RoleKind::Leader);
+            let is_followed = is_contact && state.leader == Some(elected.leader);
+            evidence.pause == Some(position) || is_same_term && (is_victory || is_followed)
         };
         (elected.event..end).rev().find(shows_leader)
     }
@@ -375,10 +388,11 @@ impl<'a> Outage<'a> {
         let is_same_outage = self.explanation.cause != Cause::Unknown || self.is_next_term();
         let sign = self.explanation.first_sign.filter(|_| is_same_outage)?;
         let interval = |(node, absence): (ReplicaId, &LeaderAbsence)| {
+            // Both ends must be the node's own lines, so after a victory, only the node that logged it qualifies.
             let victory = self.victory.filter(|victory| self.trace_index.events[victory.event].node == node);
             let to = if self.victory.is_some() { victory?.event } else { absence.last_event };
             // The candidate became a follower when the winner asked for its vote, and learned the result only now.
-            let campaign = absence.lost_at.filter(|_| victory.is_some_and(|it| self.is_announced(it)));
+            let campaign = absence.lost_at.filter(|_| victory.is_some_and(|victory| self.is_announced(victory)));
             Some(Interval { from: absence.searching_since.or(campaign)?, to })
                 .filter(|interval| sign <= interval.from && interval.from < to)
         };
@@ -386,6 +400,6 @@ impl<'a> Outage<'a> {
             .map(ReplicaId)
             .zip(&self.absences)
             .filter_map(interval)
-            .max_by_key(|it| it.length_us(self.trace_index.events))
+            .max_by_key(|interval| interval.length_us(self.trace_index.events))
     }
 }

@@ -78,6 +78,7 @@ pub enum Reason {
 }
 
 impl Reason {
+    /// The reason for a node whose log the voters in `ahead` reject.
     #[doc(hidden)]
     pub fn log_behind(sim: &Sim, id: ReplicaId, ahead: ReplicaSet) -> Self {
         let log_end = |id| sim.log(id).map_or((0, 0), |log| log.last());
@@ -85,6 +86,7 @@ impl Reason {
     }
 }
 
+/// Explains the state of the node `id`, from what is true of the whole cluster and not only from what the node knows.
 #[must_use]
 pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
     let Some(replica) = sim.replica(id) else {
@@ -97,15 +99,20 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
     let (status, votes) = (replica.status(), replica.votes());
     let voters = votes.voters;
     let compares_as_usual = !sim.settings().protocol.changes_log_comparison();
+    // What would keep this node from winning an election now.
     let election_obstacle = || prospect(sim, sim.now_us(), id).because;
     match status.role {
         RoleKind::Leader => {
+            // The same voters, with the quorum size that a commit needs. A run can set another size for elections.
             let voters = sim.settings().protocol.committers(voters);
+            // The leader is stale if another node leads a later epoch, or if voters that it needs have reached one.
             let deposing = deposing_voters(sim, id).unwrap_or_default().iter().filter_map(|id| sim.status(id));
             let latest_epoch = deposing.map(|it| it.epoch).fold(sim.leader().map_or(0, |(_, epoch)| epoch), u32::max);
             let (reach, voter_count) = (reach(sim, id, voters).without(wiped_voters(sim, replica)), voters.all().len());
             match voters.lacking(reach) {
                 _ if latest_epoch > status.epoch => Reason::LeftBehind { epoch: latest_epoch },
+                // During a membership change, the voters that count are not obvious, so they are named: there are two
+                // sets, or the leader is removing itself.
                 Some(unmet_quorum) if unmet_quorum != voters || !voters.contains(id) => {
                     Reason::LacksMajorityOf(unmet_quorum.all())
                 }
@@ -123,6 +130,7 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
             }
         }
         _ if !sim.voters().contains(id) => Reason::Observes { voters: sim.voters().all() },
+        // The voter set has the node's id, but with the disk that it had before.
         _ if !sim.is_voter(id) => Reason::NewDisk,
         RoleKind::Resigned => Reason::Resigned,
         RoleKind::Follower | RoleKind::Unattached => {

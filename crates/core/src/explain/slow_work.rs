@@ -20,7 +20,7 @@ pub enum Slowness {
 pub struct SlowNodes {
     pub nodes: ReplicaSet,
     pub slowness: Slowness,
-    /// The longest of their durations for that work.
+    /// The longest time that this work is configured to take on any of the nodes; 0 for a stalled disk.
     pub duration_us: u32,
 }
 
@@ -32,14 +32,19 @@ fn threshold_us(sim: &Sim) -> u64 {
 
 /// The reason why a node is slow now, if its work in progress is long or has kept tasks queued for long.
 pub fn current_slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slowness> {
-    sim.work_event(id).filter(|_| is_running(sim, id))?;
+    if sim.work_event(id).is_none() || !is_running(sim, id) {
+        return None;
+    }
     let node_work = sim.node_work(id, now_us);
+    // How long the first task in the node's queue has been overdue.
     let waited_us = node_work.ready.first().map_or(0, |task| now_us - task.due_us);
     let mut in_progress = node_work.busy.into_iter().chain(node_work.background_sync);
     let kind = in_progress.find(|work| waited_us.max(work.end_us - work.start_us) >= threshold_us(sim))?.kind;
+    // Applying entries does not use the disk, so a stall cannot be what delays it.
     if kind != WorkKind::Apply && node_work.stalled_until_us.is_some() {
         return Some(Slowness::Stalled);
     }
+    // The configured duration is to blame only if the node waits for this kind of work.
     (sim.disk_settings(id).wait_us(kind) > 0).then_some(Slowness::Duration(kind))
 }
 
@@ -47,6 +52,7 @@ pub fn current_slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slownes
 /// snapshots count only if the cluster `is_committing`. A stalled disk counts as a practically endless delay.
 pub(crate) fn delay_us(sim: &Sim, now_us: u64, id: ReplicaId, is_committing: bool) -> Option<(u64, Slowness)> {
     let current = current_slowness(sim, now_us, id);
+    // A node whose disk syncs periodically does not wait for its writes, so a stall does not delay them.
     let is_stalled = sim.stalled_until_us(id, now_us).is_some() && sim.sync_interval_us(id) == 0;
     if is_stalled || current == Some(Slowness::Stalled) {
         return is_running(sim, id).then_some((u32::MAX.into(), Slowness::Stalled));
@@ -59,6 +65,8 @@ pub(crate) fn delay_us(sim: &Sim, now_us: u64, id: ReplicaId, is_committing: boo
             let busy_us = node_work.busy.filter(|work| work.kind == kind).map_or(0, |work| work.end_us - work.start_us);
             return Some((wait_us.max(waited_us).max(busy_us), slowness));
         }
+        // This work is not what slows the node now. Applies and snapshots are expected only if there have been some
+        // before.
         let is_used = match kind {
             WorkKind::Apply => is_committing && sim.committed_log().end_offset() > 0,
             WorkKind::Snapshot => is_committing && sim.latest_snapshot(id).is_some(),
@@ -75,7 +83,8 @@ pub fn slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slowness> {
 }
 
 impl SlowNodes {
-    /// The nodes that are slow like the leader, or else like the first slow node.
+    /// The nodes that are slow for the same reason as the leader. If no leader is slow, the first slow node sets the
+    /// reason.
     pub fn find(sim: &Sim, slowness_of: impl Fn(ReplicaId) -> Option<Slowness>) -> Option<Self> {
         let slowness = sim.leader().map(|(leader, _)| leader).into_iter().chain(sim.ids()).find_map(&slowness_of)?;
         let nodes: ReplicaSet = sim.ids().filter(|&id| slowness_of(id) == Some(slowness)).collect();

@@ -2,21 +2,13 @@
 //!
 //! No time passes for the candidate, and only the candidate's vote requests and their responses are delivered.
 
+use crate::practice::NoJitter;
 use crate::raft::{
-    AnyMessage, AnyNote, AnyReplica, Ballot, Context, Effects, NoteCategory, Purpose, Random, Replica, ReplicaId,
+    AnyMessage, AnyNote, AnyReplica, Ballot, Context, Effects, NoteCategory, Replica, ReplicaId,
     ReplicaSet, RoleKind, Traffic, Verdict,
 };
 use crate::sim::{NetworkMessage, Sim};
 use std::collections::VecDeque;
-
-/// The length of a timeout does not matter in a trial.
-struct NoJitter;
-
-impl Random for NoJitter {
-    fn below(&mut self, _: Purpose, _: u32) -> u32 {
-        0
-    }
-}
 
 pub(super) struct TrialElection<'a> {
     sim: &'a Sim,
@@ -32,6 +24,7 @@ pub(super) struct TrialElection<'a> {
     /// The voters that were sent a request since the candidate's last transition. KRaft would retry some requests
     /// indefinitely.
     asked: ReplicaSet,
+    /// The responses that the candidate has yet to receive, each with its sender.
     responses: VecDeque<(ReplicaId, AnyMessage)>,
     /// The voters that receive the request only after they have timed out.
     timed_out: ReplicaSet,
@@ -66,13 +59,13 @@ impl<'a> TrialElection<'a> {
     /// Lets voters time out on their leader. A voter that rejects candidates until its timer fires becomes prospective.
     pub(super) fn let_time_out(&mut self, voters: ReplicaSet) {
         self.timed_out = voters;
-        for candidate_id in voters.iter() {
-            let now_us = self.request_time_us(candidate_id);
-            let Some(voter) = &mut self.voters[candidate_id.index()] else { continue };
-            if let Some(timer) =
-                voter.campaigns_on().filter(|_| rejects_until_timer_fires(self.sim, candidate_id, self.candidate_id))
+        for voter_id in voters.iter() {
+            let now_us = self.request_time_us(voter_id);
+            let Some(voter) = &mut self.voters[voter_id.index()] else { continue };
+            if let Some(timer) = voter.campaigns_on()
+                && rejects_until_timer_fires(self.sim, voter_id, self.candidate_id)
             {
-                with_context(self.sim, now_us, candidate_id, |cx| {
+                with_context(self.sim, now_us, voter_id, |cx| {
                     voter.fire(timer, cx);
                     while voter.poll_state(cx) {}
                 });
@@ -96,7 +89,7 @@ impl<'a> TrialElection<'a> {
 
     /// The voters that gave this response in the last round.
     pub(super) fn voters_with_ballot(&self, ballot: Ballot) -> ReplicaSet {
-        self.sim.ids().filter(|candidate_id| self.ballots[candidate_id.index()] == Some(ballot)).collect()
+        self.sim.ids().filter(|voter_id| self.ballots[voter_id.index()] == Some(ballot)).collect()
     }
 
     /// The voters that voted for the candidate in the last round, including the candidate if its own vote counts.
@@ -154,6 +147,7 @@ impl<'a> TrialElection<'a> {
         });
         self.has_failed |= effects.fault.is_some();
         let mut transitions = effects.notes.iter().filter_map(AnyNote::role_change);
+        // A pre-vote or a vote has begun, so the tally starts again with the candidate's own vote.
         if transitions.any(|change| matches!(change.to, RoleKind::Prospective | RoleKind::Candidate)) {
             self.ballots.fill(None);
             (self.asked, self.counted) = (ReplicaSet::default(), ReplicaSet::only(self.candidate_id));
@@ -166,21 +160,23 @@ impl<'a> TrialElection<'a> {
         }
     }
 
-    fn deliver_request(&mut self, candidate_id: ReplicaId, request: AnyMessage) {
-        let now_us = self.request_time_us(candidate_id);
-        let Some(voter) = &mut self.voters[candidate_id.index()] else { return };
-        let effects = with_context(self.sim, now_us, candidate_id, |cx| voter.handle(self.candidate_id, request, cx));
-        self.ballots[candidate_id.index()] = effects.notes.iter().find_map(AnyNote::ballot);
+    /// Lets a voter handle a request, records its ballot, and queues its response.
+    fn deliver_request(&mut self, voter_id: ReplicaId, request: AnyMessage) {
+        let now_us = self.request_time_us(voter_id);
+        let Some(voter) = &mut self.voters[voter_id.index()] else { return };
+        let effects = with_context(self.sim, now_us, voter_id, |cx| voter.handle(self.candidate_id, request, cx));
+        self.ballots[voter_id.index()] = effects.notes.iter().find_map(AnyNote::ballot);
         let responses = effects
             .sends
             .into_iter()
             .filter(|(to, message)| *to == self.candidate_id && message.summary().traffic() == Traffic::Votes);
-        self.responses.extend(responses.map(|(_, message)| (candidate_id, message)));
+        self.responses.extend(responses.map(|(_, message)| (voter_id, message)));
     }
 }
 
 /// Whether a voter rejects a candidate, however much time passes, until its own timer fires.
 pub(crate) fn rejects_until_timer_fires(sim: &Sim, voter: ReplicaId, candidate: ReplicaId) -> bool {
+    // Asks whether the voter would still stick to its leader at the end of time.
     sim.replica(voter).is_some_and(|replica| replica.loyal_to(&sim.settings().protocol, u64::MAX, candidate).is_some())
 }
 
@@ -196,6 +192,8 @@ pub(super) fn is_counted(sim: &Sim, now_us: u64, id: ReplicaId, from: ReplicaId,
 
 type Cx<'a> = Context<'a, crate::raft::ProtocolSettings>;
 
+/// Runs `call` with the context of the node `id` at the global time `now_us`, and returns the effects, such as messages
+/// to send.
 fn with_context(sim: &Sim, now_us: u64, id: ReplicaId, call: impl FnOnce(&mut Cx<'_>)) -> Effects {
     let (mut effects, now_us) = (Effects::default(), sim.clock(id).local_us(now_us));
     call(&mut Context { now_us, settings: &sim.settings().protocol, random: &mut NoJitter, effects: &mut effects });

@@ -87,10 +87,7 @@ pub fn minimal_cluster(family: Family, disabled_rule: Option<&str>) -> Option<Ru
         settings.rules.pre_vote = false;
     }
     let mut run = Run { replicas: 3, links, protocol, ..Run::default() };
-    if let Some(disabled_rule) = disabled_rule {
-        return run.protocol.apply_change(disabled_rule).then_some(run);
-    }
-    Some(run)
+    disabled_rule.is_none_or(|rule| run.protocol.apply_change(rule)).then_some(run)
 }
 
 /// Whether the Raft clients use separate events instead of one poll. Each protocol gets both modes.
@@ -114,6 +111,7 @@ fn random_classic_settings(random: &mut Stream, replicas: u8) -> ClassicSettings
         // Leases require CheckQuorum.
         reads: if check_quorum { Reads::Lease } else { [Reads::Index, Reads::Log][draw(2) as usize] },
         sessions_max: [2, 8][draw(2) as usize],
+        // In half of the larger clusters, the fourth node starts outside the configuration, so that it can be added.
         newcomers: if replicas > 3 && draw(2) == 0 { ReplicaSet::only(ReplicaId(3)) } else { ReplicaSet::default() },
         ..ClassicSettings::default()
     }
@@ -129,6 +127,7 @@ pub(super) fn random_member_change(
         0..=3 => (MemberChange::Add, target),
         4 | 5 => (MemberChange::Remove, target),
         6 => (MemberChange::Learn, target),
+        // The new members are the target and a random subset, which is drawn as a bit mask.
         _ => (MemberChange::Replace, ReplicaSet(scale(random.draw(), 1 << replicas)).union(target)),
     }
 }
@@ -156,17 +155,18 @@ pub fn random_command(
     let queue = sim.raft_client(replica).map(|client| client.queue()).unwrap_or_default();
     let task = queue.first().map(|&(_, number, _)| u32::try_from(number).expect("few"));
     let client = u8::try_from(scale(random.draw(), 3)).expect("small");
-    // Each number is one chance in 40. A command that lacks its event or message falls through to the last arm.
+    let leader = sim.leader().map_or(replica, |(leader, _)| leader);
+    // Each number is one chance in 40. A command that lacks its event or message falls through to the last arm. Client
+    // requests all use the same key, 7, so that reads and writes can conflict.
     match (scale(random.draw(), 40), event, delivery) {
-        (0 | 1, ..) if with_tasks && task.is_some() => match (scale(random.draw(), 2), task) {
-            (0, Some(number)) => Command::Cancel { replica, number },
-            (_, number) => Command::RunNow { event: EventName::Task { replica, number: number.unwrap_or_default() } },
+        (0 | 1, ..) if with_tasks && let Some(number) = task => match scale(random.draw(), 2) {
+            0 => Command::Cancel { replica, number },
+            _ => Command::RunNow { event: EventName::Task { replica, number } },
         },
         (8, ..) => Command::Resign { replica },
         (10 | 11, ..) => {
             let value = u64::from(scale(random.draw(), 1_000));
             let count = 1 + u8::try_from(scale(random.draw(), 5)).expect("small");
-            let leader = sim.leader().map_or(replica, |(leader, _)| leader);
             Command::Append { replica: leader, key: 1, value, count }
         }
         (9, ..) => Command::Shutdown { replica, timeout_ms: 1_000 + scale(random.draw(), 4_000) },
@@ -194,10 +194,10 @@ pub fn random_command(
         }
         (20, ..) => Command::SetClock { replica, rate_ppm: 500_000 + scale(random.draw(), 1_500_000) },
         (21, ..) => {
+            // Puts each node and each client on one of two sides.
             let mut groups = Groups::default();
-            for id in
-                sim.ids().chain((0..sim.clients().len()).map(|client| client_id(u8::try_from(client).expect("few"))))
-            {
+            let client_ids = (0..).zip(sim.clients()).map(|(client, _)| client_id(client));
+            for id in sim.ids().chain(client_ids) {
                 groups.put(id, u8::try_from(scale(random.draw(), 2)).expect("small"));
             }
             Command::Partition { groups }
@@ -230,12 +230,11 @@ pub fn random_command(
         }
         (25 | 26, ..) => Command::ClientRequest { client, key: 7, value: scale(random.draw(), 1_000).into() },
         (28 | 29, ..) => {
-            let leader = sim.leader().map_or(replica, |(leader, _)| leader);
             let (change, members) = random_member_change(random, ReplicaSet::only(to), sim.replicas());
             Command::ChangeMembers { replica: leader, how: change, who: members }
         }
         (30 | 31, ..) => Command::TakeSnapshot { replica },
-        (32, ..) => Command::Upgrade { replica: sim.leader().map_or(replica, |(leader, _)| leader) },
+        (32, ..) => Command::Upgrade { replica: leader },
         (27, ..) => Command::SetRate { client, every_us: scale(random.draw(), 3) * 200_000 },
         _ => Command::SetLink {
             link: Some((from, to)),

@@ -9,8 +9,7 @@ use super::replay::{FoundRun, SearchFinding};
 use crate::raft::{Encoder, Replica, ReplicaId, RoleKind, encode_entry};
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::Durations;
-use crate::sim::{Action, Command, EventName, NetworkMessage, Placed, Sim};
+use crate::sim::{Action, Command, Durations, EventName, NetworkMessage, Placed, Sim};
 use std::collections::BTreeSet;
 
 /// The limits that make the state space finite.
@@ -178,6 +177,7 @@ fn transition_commands(command: Command) -> impl Iterator<Item = Command> {
 fn apply_transition(sim: &mut Sim, command: Command) -> Option<Vec<Placed>> {
     let mut applied = Vec::new();
     for command in transition_commands(command) {
+        // The command is recorded as a user's action at the current step and at time 0, where the clock stays.
         let placed = Placed::by_hand(sim.steps(), 0, command);
         sim.apply(placed).ok()?;
         applied.push(placed);
@@ -210,6 +210,7 @@ fn digest(state: &State) -> u64 {
         Some([u64::from(key.from.0), u64::from(key.to.0), encoder.digest(0)])
     });
     let mut flights: Vec<[u64; 3]> = flights.collect();
+    // Messages can be delivered in any order, so the order in which they were sent must not distinguish states.
     flights.sort_unstable();
     for flight in flights {
         flight.into_iter().for_each(|part| encoder.u64(part));

@@ -34,8 +34,10 @@ fn election_timer_node(event: EventName) -> Option<ReplicaId> {
 /// A run in progress that injects random faults.
 #[derive(Clone, Debug)]
 pub struct RandomRun {
+    /// The settings with which the run started.
     run: Run,
     sim: Sim,
+    /// The actions so far, each with its step and time, from which the run can be replayed.
     actions: Vec<Placed<Action>>,
     random: Stream,
     /// Whether disks may be lost.
@@ -72,12 +74,12 @@ impl RandomRun {
             may_wipe_disks,
             has_leases,
             forbids_early_timeouts,
-            fault_interval_events: 20,
+            // Drawn below, once the random stream is in place.
+            fault_interval_events: 0,
         };
         random_run.fault_interval_events = [3, 6, 12, 30][random_run.random_below(4) as usize];
-        // If the protocol has client sessions, one of the clients uses one.
-        let second_client_writes =
-            if random_run.run.protocol.answers_clients() { Writes::AddOnce } else { Writes::Set };
+        let has_client_sessions = random_run.run.protocol.answers_clients();
+        let second_client_writes = if has_client_sessions { Writes::AddOnce } else { Writes::Set };
         for (client, writes) in [(0, Writes::Set), (1, second_client_writes)] {
             let options = ClientOptions { timeout_ms: 400, writes, ..ClientOptions::default() };
             random_run.try_perform(Command::AddClient { options });
@@ -190,9 +192,7 @@ impl RandomRun {
             3 => {
                 let leader = self.random_leader()?;
                 match self.random_below(5) {
-                    0 => {
-                        self.try_perform(Command::Transfer { replica: leader, to: Some(node) });
-                    }
+                    0 => _ = self.try_perform(Command::Transfer { replica: leader, to: Some(node) }),
                     2 => {
                         let change = self.draw_change();
                         self.try_perform(change);
@@ -227,6 +227,7 @@ impl RandomRun {
     /// A stall of up to a timeout, or a crash during a sync.
     fn draw_disk_fault(&mut self) -> Action {
         let replica = self.random_node();
+        // A pending work event means that the node is in the middle of a sync, an apply or a snapshot.
         if self.sim.work_event(replica).is_some() {
             return self.crash_for_restart(replica).into();
         }
@@ -252,6 +253,7 @@ impl RandomRun {
             Command::SetClock { replica, rate_ppm } if self.has_leases => {
                 Command::SetClock { replica, rate_ppm: PPM - 40_000 + rate_ppm % 80_000 }
             }
+            // A forbidden early timeout is replaced by a harmless command.
             Command::RunNow { event } if self.forbids_early_timeouts && election_timer_node(event).is_some() => {
                 Command::Heal
             }
@@ -268,12 +270,15 @@ impl RandomRun {
                 Command::Restart { replica: node, is_wiped: true }
             }
             (Some(_), 0) => Command::ClientRead { client: 0, key: 1 },
+            // The paper's Raft, the only protocol that `answers_clients`, gets a transfer. KRaft gets an upgrade to a
+            // dynamic quorum.
             (Some(leader), 1) if self.run.protocol.answers_clients() => {
                 Command::Transfer { replica: leader, to: Some(node) }
             }
             (Some(leader), 1) => Command::Upgrade { replica: leader },
             (Some(leader), _) => {
                 let target = ReplicaSet::only(node);
+                // An addition or a removal is adjusted to the node: a voter is removed, and any other node is added.
                 let (change, members) = match draw::random_member_change(&mut self.random, target, self.sim.replicas())
                 {
                     (MemberChange::Add | MemberChange::Remove, _) if self.sim.voters().contains(node) => {

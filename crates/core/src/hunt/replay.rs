@@ -35,12 +35,14 @@ impl FoundRun {
         let violation = session.sim().violations().first()?;
         let mut run = session.run();
         run.commands.retain(|placed| placed.step < violation.step);
+        // Actions that are scheduled for later are not needed.
         run.plans.clear();
         Some(Self { shows: SearchFinding::Broken(violation.property), run: Run { position: violation.step, ..run } })
     }
 }
 
-/// An action and its time. It is performed after `events_at_instant` of the events that are due at `at_us`.
+/// An action that is tied to a time instead of a step, so that it keeps its place when other actions are removed.
+/// Several events can be due at `at_us`, and the action is performed after `events_at_instant` of them.
 #[derive(Clone, Copy, Debug)]
 pub struct TimedAction {
     pub at_us: u64,
@@ -67,6 +69,8 @@ impl Player {
         has_stepped
     }
 
+    /// Whether an action comes before the next event: its time is earlier, or it is now and enough events of this
+    /// instant have run.
     fn is_time_for(&self, action: &TimedAction) -> bool {
         let now_us = self.sim.now_us();
         action.at_us < now_us.max(self.sim.next_due_us())
@@ -85,6 +89,7 @@ impl Player {
             return self.sim.next_due_us() < NEVER && self.step();
         };
         let placed = Placed::manual(self.sim.steps(), action.at_us.max(self.sim.now_us()), action.action);
+        // The action may name a node that has been removed. The error is discarded, so it needs no path.
         if validate_action("", &action.action, replicas).is_ok() && self.sim.perform(placed).is_ok() {
             performed.push(placed);
         }
@@ -96,6 +101,7 @@ impl Player {
 pub fn run_until_condition(run: &Run, condition: Condition) -> Option<FoundRun> {
     let mut session = Session::from_run(Run { position: 0, ..run.clone() }).ok()?;
     while session.position() < run.position && session.step_unseen() {
+        // Events count from step 0.
         if session.holds(condition, 0) {
             let position = session.position();
             let mut run = run.clone();

@@ -52,7 +52,9 @@ impl SearchCriteria {
 #[derive(Debug)]
 pub struct RandomSearch {
     criteria: SearchCriteria,
+    /// The only cluster to search. It takes precedence over the one in `criteria`.
     cluster: Option<Run>,
+    /// The seed of the next run.
     seed: u64,
     /// The current run, and its number of remaining events.
     run: Option<(RandomRun, u64)>,
@@ -101,26 +103,30 @@ impl RandomSearch {
             let found = run.advance(events_left.min(end - self.events));
             let events_run = run.events() - before;
             self.events += events_run;
-            match self.criteria.condition {
+            let matching_run = match self.criteria.condition {
+                // If a rule was changed, a violation counts only if that change causes it.
                 None if found.is_some() => {
-                    let found = found.filter(|found| self.criteria.off.is_none() || depends_on_rule_change(found));
-                    if found.is_some() {
-                        return found;
-                    }
+                    found.filter(|found| self.criteria.off.is_none() || depends_on_rule_change(found))
                 }
+                // A condition is sought in a replay, once the run has ended.
                 Some(condition) if found.is_some() || events_run >= events_left => {
-                    let found = run_until_condition(&run.run(), condition);
-                    if found.is_some() {
-                        return found;
-                    }
+                    run_until_condition(&run.run(), condition)
                 }
-                _ if events_run > 0 && events_run < events_left => self.run = Some((run, events_left - events_run)),
-                _ => {}
+                _ => {
+                    let is_unfinished = events_run > 0 && events_run < events_left;
+                    self.run = is_unfinished.then(|| (run, events_left - events_run));
+                    None
+                }
+            };
+            if matching_run.is_some() {
+                return matching_run;
             }
         }
         None
     }
 
+    /// Starts the run for the next seed, and returns it with its length in events. `None` if that seed's cluster does
+    /// not match.
     fn next_run(&mut self) -> Option<(RandomRun, u64)> {
         let current_seed = self.seed;
         self.seed = current_seed.wrapping_add(1);

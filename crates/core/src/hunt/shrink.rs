@@ -6,8 +6,7 @@
 
 use super::replay::{FoundRun, Player, TimedAction, depends_on_rule_change, play, timed_actions};
 use crate::scenario::Run;
-use crate::sim::Durations;
-use crate::sim::{Extensions, LinkConditions};
+use crate::sim::{Durations, Extensions, LinkConditions};
 
 /// A simpler run may need more events than the original, up to this factor.
 const LENGTH_FACTOR_MAX: u64 = 2;
@@ -37,7 +36,7 @@ enum ShrinkStep {
 #[derive(Debug)]
 pub struct RunShrinker {
     smallest: FoundRun,
-    /// The value that [`smallest`](Self::least) returns.
+    /// A copy of `smallest` in the deprecated type, to which [`least`](Self::least) returns a reference.
     #[expect(deprecated, reason = "a released call returns a reference to it")]
     pub(super) legacy_smallest: super::found::Found,
     actions: Vec<TimedAction>,
@@ -79,11 +78,14 @@ impl RunShrinker {
     pub fn step(&mut self) -> bool {
         let Some(next) = self.next else { return false };
         let half = self.actions.len().div_ceil(2);
+        let start_removing = ShrinkStep::RemoveActions { from: 0, size: half };
         self.next = match next {
             ShrinkStep::ResetLinks => {
                 let run = &self.smallest.run;
                 let links = LinkConditions::default();
-                let _ = run.links != links && self.try_candidate(Run { links, ..run.clone() }, self.actions.clone());
+                if run.links != links {
+                    self.try_candidate(Run { links, ..run.clone() }, self.actions.clone());
+                }
                 Some(ShrinkStep::ResetExtensions)
             }
             ShrinkStep::ResetExtensions => {
@@ -93,26 +95,28 @@ impl RunShrinker {
                 let mut simpler = [Extensions::default(), instant_disks, reliable_disks]
                     .into_iter()
                     .filter(|extensions| *extensions != run.extensions);
+                // Stops at the first one that is accepted.
                 let _ = simpler
                     .any(|extensions| self.try_candidate(Run { extensions, ..run.clone() }, self.actions.clone()));
                 Some(ShrinkStep::RemoveNode)
             }
             // Quorum sizes mean something else in a smaller cluster.
-            ShrinkStep::RemoveNode if self.smallest.run.protocol.quorum().is_some() => {
-                Some(ShrinkStep::RemoveActions { from: 0, size: half })
-            }
+            ShrinkStep::RemoveNode if self.smallest.run.protocol.quorum().is_some() => Some(start_removing),
             ShrinkStep::RemoveNode => {
                 let mut run = self.smallest.run.clone();
                 run.replicas -= 1;
                 run.names.truncate(run.replicas.into());
                 run.starts.truncate(run.replicas.into());
                 let is_accepted = run.replicas > 0 && self.try_candidate(run, self.actions.clone());
-                Some(if is_accepted { next } else { ShrinkStep::RemoveActions { from: 0, size: half } })
+                Some(if is_accepted { next } else { start_removing })
             }
+            // All block sizes have been tried. A success may have enabled other simplifications, so the pass starts
+            // again.
             ShrinkStep::RemoveActions { size: 0, .. } if std::mem::take(&mut self.has_changed) => {
                 Some(ShrinkStep::ResetLinks)
             }
             ShrinkStep::RemoveActions { size: 0, .. } => Some(self.shift_attempt(0)),
+            // The end of the actions is reached, so blocks of half the size are next.
             ShrinkStep::RemoveActions { from, size } if from >= self.actions.len() => {
                 Some(ShrinkStep::RemoveActions { from: 0, size: size.min(half) / 2 })
             }
@@ -138,15 +142,12 @@ impl RunShrinker {
             ShrinkStep::TrySeeds { left: 0 } => self.has_changed.then_some(ShrinkStep::ResetLinks),
             ShrinkStep::TrySeeds { left } => {
                 let run = self.smallest.run.clone();
+                // For this one replay, the limit admits only a shorter run.
                 let events_max = std::mem::replace(&mut self.events_max, run.position - 1);
                 let is_accepted =
                     self.try_candidate(Run { seed: run.seed.wrapping_add(left), ..run }, self.actions.clone());
                 self.events_max = events_max;
-                Some(if is_accepted {
-                    ShrinkStep::RemoveActions { from: 0, size: half }
-                } else {
-                    ShrinkStep::TrySeeds { left: left - 1 }
-                })
+                Some(if is_accepted { start_removing } else { ShrinkStep::TrySeeds { left: left - 1 } })
             }
         };
         true
@@ -192,6 +193,7 @@ impl FoundRun {
 /// If the run cannot be opened.
 #[must_use]
 pub fn without_action(run: &Run, action_index: usize) -> Run {
+    // The original run is played only to find the time at which it ends.
     let mut original = Player::new(run).expect("the run can be opened");
     let mut actions = timed_actions(run);
     let mut original_actions = actions.iter().peekable();

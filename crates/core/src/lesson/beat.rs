@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub struct Beat {
-    /// The position after the event.
+    /// The position of the run after the event, as a number of steps from its start.
     pub position: u64,
     /// The nodes to mark, counted from 1.
     pub nodes: Vec<u8>,
@@ -34,6 +34,7 @@ pub struct Beat {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum TaskMark {
+    /// The first task that is still waiting in the queue.
     WaitingPoll,
     /// The task that handled the last message.
     Message,

@@ -53,13 +53,15 @@ pub fn cluster(seed: u64) -> Option<Session> {
         ..ClassicSettings::default()
     };
     let mut run = Run::new(ProtocolSettings::Classic(settings), NODES, seed);
+    // Every node starts in term 1, with one committed entry of that term.
     run.starts = vec![Start { log: vec![1], epoch: 1, high_watermark: Some(1), ..Start::default() }; NODES.into()];
     let mut session = Session::from_run(run.into_new_run()).ok()?;
     session.act(Command::NumberEntries).ok()?;
     Some(session)
 }
 
-/// Runs until `is_over` holds, and drops every message to a node outside the group.
+/// Runs until `is_over` holds, and drops every message to a node outside the group. `is_over` also gets what a node
+/// decided in the last event, such as to commit. Returns the position reached.
 fn run_within(
     session: &mut Session,
     group: ReplicaSet,
@@ -133,6 +135,7 @@ impl Majorities {
     pub fn complete(&mut self, group: Group) {
         let (all, holders) = (ReplicaSet::first(NODES), self.holders);
         let lacking = if group == Group::Voters { all.without(holders) } else { all };
+        // If the nodes without the entry are too few, holders follow, from the highest id down.
         let preferred: Vec<_> = lacking.iter().chain(Vec::from_iter(holders.iter()).into_iter().rev()).collect();
         for id in preferred {
             if !self.is_complete(group) {
@@ -195,12 +198,8 @@ mod tests {
     }
 
     fn stores_entry(session: &Session, id: ReplicaId) -> bool {
-        session
-            .sim()
-            .log(id)
-            .unwrap()
-            .get(1)
-            .is_some_and(|entry| entry.payload == Payload::Set { key: 0, value: VALUE })
+        let entry = session.sim().log(id).unwrap().get(1);
+        entry.is_some_and(|entry| entry.payload == Payload::Set { key: 0, value: VALUE })
     }
 
     #[test]

@@ -75,11 +75,9 @@ impl Lesson {
     pub fn fragment(&self, wording: &LessonWording) -> String {
         let translated = walkthrough::Walkthrough::from_link(&self.still).ok().flatten().and_then(|mut walkthrough| {
             walkthrough.title.clone_from(&wording.title);
-            walkthrough
-                .steps
-                .iter_mut()
-                .zip(&wording.chapters)
-                .for_each(|(step, chapter)| step.note.clone_from(&chapter.says));
+            for (step, chapter) in walkthrough.steps.iter_mut().zip(&wording.chapters) {
+                step.note.clone_from(&chapter.says);
+            }
             walkthrough.link().ok()
         });
         translated.unwrap_or_else(|| self.still.clone())

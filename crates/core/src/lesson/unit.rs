@@ -31,10 +31,12 @@ pub struct Unit {
     pub exercises: Vec<Option<Exercise>>,
     /// For each of the first chapters, the [majority](super::majorities) whose nodes the student selects in it.
     pub groups: Vec<Group>,
+    /// The common questions for which the search offers this lesson.
     pub answers: Vec<Answer>,
     /// For each [variant](super::Variant) and each chapter, the [events that its sentences describe](super::beat).
     /// Empty if the lesson has none.
     pub beats: Vec<Vec<Beats>>,
+    /// For each chapter, the text that goes with its beats.
     pub beat_wordings: Vec<BeatWording>,
 }
 
@@ -72,7 +74,8 @@ pub struct OutlineLine {
     pub question: String,
     /// The text that replaces the question afterwards.
     pub result: String,
-    /// Whether it is a case of the closest preceding line that is not itself a case.
+    /// Whether the line is one branch of a case distinction. It then belongs under the closest earlier line that is
+    /// not.
     #[serde(default)]
     pub is_case: bool,
 }
@@ -188,12 +191,14 @@ struct TextEntry {
     notes: Notes,
 }
 
+/// A chapter in a language's file. `wrong` says why each choice is wrong.
 #[derive(Deserialize)]
 struct ChapterEntry {
     #[serde(flatten)]
     words: ChapterWording,
     #[serde(default)]
     wrong: Vec<String>,
+    /// The follow-up question.
     why: Option<FollowUp>,
     exercise: Option<ChallengeWording>,
     #[serde(flatten)]
@@ -202,6 +207,7 @@ struct ChapterEntry {
 
 fn build_unit(LessonEntry { lesson, challenge, beats, mut exercises, groups }: LessonEntry, text: TextEntry) -> Unit {
     let TextEntry { title, found_by, mut chapters, answers, mut notes } = text;
+    // The file has the template. Until the student gets a variation of the challenge, `{2}` simply becomes node 2.
     (notes.challenge, notes.template) = (notes.challenge.with_roles(&[]), notes.challenge);
     let follow_ups = chapters.iter_mut().map(|entry| entry.why.take()).collect();
     let exercise = |(chapter, number): (&mut ChapterEntry, usize)| {
@@ -211,20 +217,8 @@ fn build_unit(LessonEntry { lesson, challenge, beats, mut exercises, groups }: L
     let beat_wordings = chapters.iter().map(|chapter| chapter.beat_words.clone()).collect();
     let (chapters, corrections) = chapters.into_iter().map(|entry| (entry.words, entry.wrong)).unzip();
     let wording = LessonWording { title, found_by, chapters };
-    Unit {
-        story: None,
-        lesson,
-        wording,
-        challenge,
-        notes,
-        corrections,
-        follow_ups,
-        exercises,
-        groups,
-        answers,
-        beats,
-        beat_wordings,
-    }
+    let base = Unit::from((lesson, wording));
+    Unit { challenge, notes, corrections, follow_ups, exercises, groups, answers, beats, beat_wordings, ..base }
 }
 
 impl Unit {

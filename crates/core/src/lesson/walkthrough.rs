@@ -108,6 +108,7 @@ impl Step {
             return Err(("chapters", "expected the first and the last chapter of a lesson, counted from 1".into()));
         }
         if self.is_lesson() {
+            // All other fields must have their defaults.
             if *self != (Self { view: self.view.clone(), chapters: self.chapters, ..Self::of_lesson(&self.lesson) }) {
                 return Err(("lesson", "a step with a lesson can only have `chapters` and `view`".into()));
             }
@@ -150,9 +151,8 @@ impl Step {
     pub fn run(&self) -> Result<Run, LinkError> {
         let run = Run::from_link(link::fragment_of(&self.link))?.ok_or(LinkError::Damaged)?;
         if run.commands.last().map_or(0, |last| last.step).max(run.position) > EVENTS_MAX {
-            return Err(
-                InputError::new(Code::TooMuch, "link", format!("the run has more than {EVENTS_MAX} events")).into()
-            );
+            let message = format!("the run has more than {EVENTS_MAX} events");
+            return Err(InputError::new(Code::TooMuch, "link", message).into());
         }
         Ok(Run { chapters: Vec::new(), ..run })
     }
@@ -230,11 +230,10 @@ impl Walkthrough {
     /// # Errors
     /// If the link or the walkthrough is invalid.
     pub fn from_link(fragment: &str) -> Result<Option<Self>, LinkError> {
-        Self::decode(fragment)?
-            .map(|walkthrough| {
-                walkthrough.check_structure().and_then(|()| walkthrough.check_text()).map(|()| walkthrough)
-            })
-            .transpose()
+        let Some(walkthrough) = Self::decode(fragment)? else { return Ok(None) };
+        walkthrough.check_structure()?;
+        walkthrough.check_text()?;
+        Ok(Some(walkthrough))
     }
 
     /// `None` if the text is not a walkthrough file. A downloaded draft opens even if its text exceeds a limit.
@@ -242,6 +241,7 @@ impl Walkthrough {
     /// # Errors
     /// If the file is invalid.
     pub fn from_file(text: &str) -> Result<Option<Self>, LinkError> {
+        // Some editors begin a file with a byte order mark.
         let text = text.trim_start_matches('\u{feff}').trim();
         let has_marker = text.split("\"raftwerk_walkthrough\"").skip(1).any(|rest| rest.trim_start().starts_with(':'));
         if !text.starts_with('{') || !has_marker {

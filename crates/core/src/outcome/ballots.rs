@@ -1,9 +1,9 @@
 //! Follows the votes of one term through a run, and says how the term ended.
 //!
-//! Scripted and random elections are classified alike.
+//! It serves both the elections that are steered to an outcome and those that are left to chance.
 
 use crate::explain::{is_running, reach};
-use crate::raft::{AnyNote, Ballot, Log, ReplicaId, ReplicaSet, RoleKind, Voters};
+use crate::raft::{AnyNote, Ballot, Log, ReplicaId, ReplicaSet, RoleKind, Status, Voters};
 use crate::sim::{Sim, TraceEventKind};
 use serde::{Deserialize, Serialize};
 
@@ -32,8 +32,14 @@ pub enum Outcome {
 
 /// The nodes that are candidates in a term.
 pub(super) fn candidates(sim: &Sim, term: u32) -> ReplicaSet {
-    let is_candidate = |status: crate::raft::Status| (status.role, status.epoch) == (RoleKind::Candidate, term);
+    let is_candidate = |status: Status| (status.role, status.epoch) == (RoleKind::Candidate, term);
     sim.ids().filter(|&id| sim.replica(id).is_some() && sim.status(id).is_some_and(is_candidate)).collect()
+}
+
+/// The nodes that are in `term`, and have voted for `candidate` in it.
+pub(super) fn supporters(sim: &Sim, candidate: ReplicaId, term: u32) -> ReplicaSet {
+    let has_voted = |status: Status| (status.epoch, status.voted) == (term, Some(candidate));
+    sim.ids().filter(|&id| sim.status(id).is_some_and(has_voted)).collect()
 }
 
 /// The highest term that has a candidate, unless that term or a later one has a leader.
@@ -47,7 +53,7 @@ pub(super) fn contested_term(sim: &Sim) -> Option<u32> {
 /// How the voters have responded to one node.
 #[derive(Clone, Copy, Default)]
 struct Candidacy {
-    /// `None` unless the node was seen as a candidate.
+    /// The voters according to this node. `None` unless it was seen as a candidate.
     voters: Option<Voters>,
     reachable: ReplicaSet,
     /// The voters that have voted for it.
@@ -66,7 +72,7 @@ pub(super) struct Ballots {
     candidacies: Vec<Candidacy>,
     /// The voters that have ignored a request because they still hear from a leader.
     following_leader: ReplicaSet,
-    /// Whether a vote is for one term, and excludes any other in it.
+    /// Whether each voter has exactly one vote per term. The user can change that rule.
     is_vote_final: bool,
 }
 
@@ -86,6 +92,8 @@ impl Ballots {
         }
         for id in candidates(sim, term).iter() {
             ballots.add_candidate(sim, id);
+            // Rejections are not stored. A node in this term that has not voted and has a better log is taken to have
+            // rejected the candidate.
             let is_ahead = |node| compares_logs && sim.log(node).map(Log::last) > sim.log(id).map(Log::last);
             ballots.candidacies[id.index()].rejecting_log =
                 in_term().filter(|&(node, voted)| voted.is_none() && is_ahead(node)).map(|(node, _)| node).collect();
@@ -110,6 +118,7 @@ impl Ballots {
         }
     }
 
+    /// Counts a note, in which the node `id` reports what it has just done.
     fn add_note(&mut self, sim: &Sim, id: ReplicaId, note: AnyNote) {
         match note.role_change().filter(|change| change.epoch == self.term).map(|change| change.to) {
             Some(RoleKind::Candidate) => self.add_candidate(sim, id),
@@ -117,6 +126,8 @@ impl Ballots {
             _ => {}
         }
         let term = || sim.status(id).map_or(0, |status| status.epoch);
+        // A note with a ballot is a voter's decision, and `other` is the candidate. A vote without a ballot is a
+        // response that a candidate has received, and `other` is the voter.
         match (note.ballot(), note.vote()) {
             _ if note.is_pre_vote() => {}
             (Some(Ballot::HasLeader), _) if term() < self.term && !candidates(sim, self.term).is_empty() => {
@@ -133,11 +144,8 @@ impl Ballots {
     }
 
     fn nodes_where(&self, test: impl Fn(&Candidacy) -> bool) -> ReplicaSet {
-        (0..)
-            .zip(&self.candidacies)
-            .filter(|(_, candidacy)| test(candidacy))
-            .map(|(index, _)| ReplicaId(index))
-            .collect()
+        let indexed = (0..).zip(&self.candidacies);
+        indexed.filter_map(|(index, candidacy)| test(candidacy).then_some(ReplicaId(index))).collect()
     }
 
     /// Why a candidate loses. Voters are subtracted for one reason after another, until the rest are no majority.
@@ -146,6 +154,7 @@ impl Ballots {
         let (voters, mut remaining) = (candidacy.voters?, candidacy.reachable);
         let cast = self.candidacies.iter().filter(|_| self.is_vote_final).flat_map(|it| it.cast.iter()).collect();
         let losses = [
+            // `remaining` starts without the unreachable voters.
             (Defeat::Unreachable, ReplicaSet::default()),
             (Defeat::LogRejected, candidacy.rejecting_log),
             (Defeat::LeaderActive, self.following_leader),
@@ -164,12 +173,8 @@ impl Ballots {
             let Candidacy { voters, received, .. } = self.candidacies[id.index()];
             return (Outcome::Winner(id), received.intersection(voters.unwrap_or_default().all()));
         }
-        let defeat = self
-            .candidacies
-            .iter()
-            .filter_map(|candidacy| self.defeat(candidacy))
-            .max()
-            .unwrap_or(Defeat::VotesMissing);
+        let defeats = self.candidacies.iter().filter_map(|candidacy| self.defeat(candidacy));
+        let defeat = defeats.max().unwrap_or(Defeat::VotesMissing);
         let candidacies = match defeat {
             Defeat::SplitVote => self.nodes_where(|candidacy| !candidacy.cast.is_empty()),
             _ => self.nodes_where(|candidacy| self.defeat(candidacy) == Some(defeat)),

@@ -4,7 +4,7 @@
 //! Otherwise nothing is claimed.
 
 use super::obstacle::{Obstacle, Proofs};
-use super::script::{BUDGET, flush_vote_messages};
+use super::script::{BUDGET, deliver_vote_messages};
 use crate::explain::{is_running, reach};
 use crate::raft::{Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::session::{Driver, DryRun, Session};
@@ -64,7 +64,9 @@ fn vote_obstacle(session: &Session, id: ReplicaId, voter: ReplicaId) -> Option<V
     let has_changed_rules = !protocol.changes().is_empty();
     let now_us = sim.clock(voter).local_us(session.playhead_us());
     let has_leader = || sim.replica(voter).and_then(|replica| replica.loyal_to(protocol, now_us, id)).is_some();
-    Some(match tally.refused.contains(voter) {
+    let has_rejected = tally.refused.contains(voter);
+    Some(match has_rejected {
+        // Under changed rules, the reason for a rejection cannot be inferred from the voter's state.
         true if has_changed_rules => VoteObstacle::Rejected,
         _ if theirs.epoch > own.epoch => VoteObstacle::LaterTerm,
         _ if !is_pre_vote && theirs.epoch == own.epoch && theirs.voted.is_some_and(|voted| voted != id) => {
@@ -105,18 +107,9 @@ fn defeat(session: &Session, id: ReplicaId, unavailable: ReplicaSet) -> Candidat
 fn wins_by_delivery(session: &Session, id: ReplicaId) -> bool {
     let mut dry_run = DryRun::new(session);
     let term = dry_run.sim().status(id).map(|status| status.epoch);
-    for request in flush_vote_messages(&mut dry_run)
-        .into_iter()
-        .filter(|message| (message.from, message.verdict) == (id, Verdict::REQUEST))
-    {
-        dry_run.run_now(request.event);
-    }
-    for vote in flush_vote_messages(&mut dry_run)
-        .into_iter()
-        .filter(|message| (message.to, message.verdict) == (id, Verdict::Granted))
-    {
-        dry_run.run_now(vote.event);
-    }
+    deliver_vote_messages(&mut dry_run, |message| (message.from, message.verdict) == (id, Verdict::REQUEST));
+    deliver_vote_messages(&mut dry_run, |message| (message.to, message.verdict) == (id, Verdict::Granted));
+    // The candidate may have to finish a disk sync before it handles the votes.
     dry_run.finish_work(BUDGET, |_, node| node == id);
     dry_run.sim().status(id).is_some_and(|status| status.role == RoleKind::Leader && Some(status.epoch) == term)
 }

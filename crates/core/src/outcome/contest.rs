@@ -2,8 +2,8 @@
 //!
 //! The commands are tried on a [`DryRun`], a throwaway copy of the cluster, and are returned only if they work.
 
-use super::ballots::{candidates, contested_term};
-use super::script::{BUDGET, flush_vote_messages};
+use super::ballots::{candidates, contested_term, supporters};
+use super::script::{BUDGET, deliver_vote_messages, flush_vote_messages};
 use crate::explain::{change, is_running, rejects_until_timer_fires};
 use crate::raft::{Log, ReplicaId, ReplicaSet, RoleKind, Verdict};
 use crate::session::{Driver, DryRun, Session};
@@ -12,7 +12,8 @@ use std::cmp::Reverse;
 
 /// How many pairs of candidates are tried.
 const PAIRS_MAX: usize = 12;
-/// How long after the last vote of a tie the rivals' other requests arrive.
+/// In a tie, each voter hears from its own candidate first. The rival's request, which it rejects, arrives at least
+/// this long after the last vote is cast.
 const REJECTIONS_AFTER_US: u64 = 1_000;
 
 fn running_voters(sim: &Sim) -> Vec<ReplicaId> {
@@ -31,6 +32,7 @@ pub fn tie_crash(sim: &Sim) -> Option<ReplicaId> {
 /// ring in which the page draws the nodes.
 fn candidate_pairs(sim: &Sim) -> Vec<[ReplicaId; 2]> {
     let mut nodes = running_voters(sim);
+    // A possible candidate has an election timer that can be fired.
     nodes.retain(|&id| {
         sim.campaign(id).is_some() && sim.status(id).is_some_and(|status| status.role != RoleKind::Leader)
     });
@@ -61,22 +63,14 @@ fn nominate(dry_run: &mut DryRun, pair: [ReplicaId; 2]) -> Option<u32> {
                 && !pair.contains(&voter)
                 && dry_run.time_out(voter)
             {
+                // Its own requests are dropped, so that it does not become a third candidate.
                 dry_run.drop_where(|(from, ..)| from == voter);
             }
         }
-        let requests = flush_vote_messages(dry_run)
-            .into_iter()
-            .filter(|message| pair.contains(&message.from) && message.verdict == Verdict::REQUEST);
-        for request in requests {
-            dry_run.run_now(request.event);
-        }
-        // A response that arrives after the pre-vote is won has no effect, but would crowd the picture.
-        let responses = flush_vote_messages(dry_run)
-            .into_iter()
-            .filter(|message| pair.contains(&message.to) && message.verdict != Verdict::REQUEST);
-        for response in responses {
-            dry_run.run_now(response.event);
-        }
+        deliver_vote_messages(dry_run, |message| pair.contains(&message.from) && message.verdict == Verdict::REQUEST);
+        // All responses are delivered, even after the pre-vote is won, because they would crowd the picture if they
+        // stayed in flight.
+        deliver_vote_messages(dry_run, |message| pair.contains(&message.to) && message.verdict != Verdict::REQUEST);
     }
     dry_run.finish_work(BUDGET, |_, id| pair.contains(&id));
     let term = contested_term(dry_run.sim()).filter(|&term| term > term_before)?;
@@ -110,15 +104,10 @@ fn divide_voters(dry_run: &mut DryRun, pair: [ReplicaId; 2], term: u32) -> Optio
 /// How many steps with a visible [change] it takes to elect a leader after the tie. `None` unless both candidates get
 /// half of the votes in `term`, and a later term has a winner.
 fn changes_to_resolve(mut dry_run: DryRun, pair: [ReplicaId; 2], term: u32) -> Option<usize> {
-    let votes = |sim: &Sim, id| {
-        sim.ids()
-            .filter(|&voter| sim.status(voter).is_some_and(|status| (status.epoch, status.voted) == (term, Some(id))))
-            .count()
-    };
     let half = running_voters(dry_run.sim()).len() / 2;
     let (mut changes, mut has_tied) = (0, false);
     for _ in 0..BUDGET.0 {
-        has_tied |= pair.iter().all(|&id| votes(dry_run.sim(), id) == half);
+        has_tied |= pair.iter().all(|&id| supporters(dry_run.sim(), id, term).len() as usize == half);
         if let Some((_, leader_term)) = dry_run.sim().leader().filter(|&(_, leader_term)| leader_term >= term) {
             return (has_tied && leader_term > term).then_some(changes);
         }

@@ -35,9 +35,9 @@ use win::win;
 pub enum Example {
     /// The node times out first, as [`prospect`] assumes.
     Campaign(ReplicaId),
-    /// The script that elects the node in this term.
+    /// Messages and timers are steered so that the node wins this term.
     Win(ReplicaId, u32),
-    /// The script that elects no node.
+    /// Messages and timers are steered so that no node wins.
     NoWinner,
     /// The random continuation with this seed.
     Sample(u32),
@@ -70,6 +70,7 @@ pub struct Outcomes {
     pub term: Option<u32>,
     /// The winners come first.
     pub possible: Vec<Possibility>,
+    /// The nodes for which no win was found, each with the reason.
     pub excluded: Vec<(ReplicaId, Obstacle)>,
     /// Whether it is decided for every node if it can win, and for the election if it can end without a winner.
     pub is_exhaustive: bool,
@@ -81,6 +82,7 @@ impl Outcomes {
     pub fn with_samples(&self, shares: &Shares) -> Self {
         let mut merged = self.clone();
         for &Share { outcome, nodes, seed, .. } in &shares.outcomes {
+            // A node that has won a random run is not excluded after all.
             merged.excluded.retain(|&(id, _)| outcome != Outcome::Winner(id));
             merged
                 .possible
@@ -102,6 +104,8 @@ fn scripted_win(session: &Session, id: ReplicaId, term: u32) -> Option<Possibili
 /// Whether a node can be elected next, if no election is in progress.
 fn next_winner(session: &Session, id: ReplicaId) -> Result<Possibility, Obstacle> {
     let (sim, example) = (session.sim(), Example::Campaign(id));
+    // The prospect predicts the result if this node times out first. `because` is what stops it, so `Nothing` means
+    // that it wins.
     let prospect = prospect(sim, session.playhead_us(), id);
     // The prospect covers neither the states after a violation nor messages that wait at a busy node.
     let is_doubtful = !sim.violations().is_empty() || sim.ids().any(|id| sim.has_unfinished_work(id));
@@ -118,12 +122,15 @@ fn next_winner(session: &Session, id: ReplicaId) -> Result<Possibility, Obstacle
         }
         answer => Obstacle::Now(answer),
     };
+    // The obstacle may be temporary. Unless that is proven futile, try to steer the node to a win in the first term
+    // that neither it nor its peers have reached.
     let peers = reach(sim, id, sim.votes(id).unwrap_or_default().voters);
     let term = peers.iter().chain([id]).filter_map(|node| Some(sim.status(node)?.epoch + 1)).max();
     let term = term.filter(|&term| Proofs::new(session, term).obstacle(id).is_none());
     term.and_then(|term| scripted_win(session, id, term)).ok_or(obstacle)
 }
 
+/// How the election in progress can end, or else the next one.
 #[must_use]
 pub fn outcomes(session: &Session) -> Outcomes {
     let (sim, term) = (session.sim(), contested_term(session.sim()));
@@ -142,6 +149,8 @@ pub fn outcomes(session: &Session) -> Outcomes {
     }
     let without_winner = no_winner(session).map(|script| script.ballots.outcome());
     possible.extend(without_winner.map(|(outcome, nodes)| Possibility { outcome, nodes, example: Example::NoWinner }));
+    // Every exclusion must be proven, and no scheduled action may interfere. A single node needs no example without a
+    // winner.
     let is_exhaustive = excluded.iter().all(|(_, obstacle)| !matches!(obstacle, Obstacle::NotFound | Obstacle::Now(_)))
         && (without_winner.is_some() || sim.replicas() == 1)
         && session.scheduled().is_empty();

@@ -1,11 +1,12 @@
 //! Shows that an election can end without a winner, by steering a copy of the cluster (a [`Script`]) to such an end.
 
-use super::ballots::{Defeat, Outcome, candidates, contested_term};
-use super::script::{BUDGET, Script, VoteMessage, flush_vote_messages, is_vote_message};
+use super::ballots::{Defeat, Outcome, candidates, contested_term, supporters};
+use super::script::{BUDGET, Script, VoteMessage, deliver_vote_messages, flush_vote_messages, is_vote_message};
 use crate::raft::{ReplicaSet, Verdict};
 use crate::session::{Driver, DryRun, Session};
 use crate::sim::{Command, EventName, NextEvent, Sim};
 
+/// What happens to the election's messages during the rest of the term.
 #[derive(Clone, Copy, PartialEq)]
 enum VoteMessages {
     Delivered,
@@ -21,9 +22,7 @@ fn start_election(dry_run: &mut DryRun) -> Option<u32> {
     // A pre-vote takes two rounds of deliveries: the requests, and then the responses.
     for _ in 0..2 {
         if contested_term(dry_run.sim()).is_none() {
-            for message in flush_vote_messages(dry_run) {
-                dry_run.run_now(message.event);
-            }
+            deliver_vote_messages(dry_run, |_| true);
         }
     }
     contested_term(dry_run.sim())
@@ -31,23 +30,19 @@ fn start_election(dry_run: &mut DryRun) -> Option<u32> {
 
 /// Gives each undecided voter to the candidate with the fewest votes, unless that would elect it.
 fn divide_votes(script: &mut Script, term: u32) {
-    let votes = |sim: &Sim, candidate| -> ReplicaSet {
-        sim.ids()
-            .filter(|&id| sim.status(id).is_some_and(|status| (status.epoch, status.voted) == (term, Some(candidate))))
-            .collect()
-    };
     for voter in script.sim().ids() {
         let requests = flush_vote_messages(script)
             .into_iter()
             .filter(|message| (message.to, message.verdict) == (voter, Verdict::REQUEST));
         let sim = script.sim();
         let is_harmless = |message: &VoteMessage| {
-            let with_voter = votes(sim, message.from).union(ReplicaSet::only(voter));
+            let with_voter = supporters(sim, message.from, term).union(ReplicaSet::only(voter));
             candidates(sim, term).contains(message.from)
                 && sim.votes(message.from).is_some_and(|it| !it.voters.is_majority(with_voter))
         };
-        match requests.filter(is_harmless).min_by_key(|message| votes(sim, message.from).len()) {
+        match requests.filter(is_harmless).min_by_key(|message| supporters(sim, message.from, term).len()) {
             Some(request) => _ = script.run_now(request.event),
+            // No candidate can be given this vote, so the voter times out to spend it on itself.
             None if sim.status(voter).is_some_and(|status| status.epoch + 1 == term) => _ = script.time_out(voter),
             None => {}
         }
@@ -60,12 +55,11 @@ fn end_term(mut script: Script, votes: VoteMessages) -> Option<Script> {
         script.ballots.winner.is_some()
             || candidates(script.sim(), script.ballots.term).iter().all(|id| script.sim().is_paused(id))
     };
-    let drop_vote =
-        |sim: &Sim, next: NextEvent| {
-            let EventName::Delivery { from, to, number, is_copy } = next.name else { return None };
-            (votes == VoteMessages::Dropped && is_vote_message(sim, (from, to, number, is_copy)))
-                .then_some(Command::Drop { from, to, number, is_copy })
-        };
+    let drop_vote = |sim: &Sim, next: NextEvent| {
+        let EventName::Delivery { from, to, number, is_copy } = next.name else { return None };
+        let is_dropped = votes == VoteMessages::Dropped && is_vote_message(sim, (from, to, number, is_copy));
+        is_dropped.then_some(Command::Drop { from, to, number, is_copy })
+    };
     (script.drive_until(BUDGET, is_over, drop_vote) && script.ballots.winner.is_none()).then_some(script)
 }
 

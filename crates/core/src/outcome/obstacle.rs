@@ -26,6 +26,7 @@ pub enum Obstacle {
     /// These voters have voted otherwise, or cannot exchange messages with it.
     TooFewVotes {
         unavailable: ReplicaSet,
+        /// How many votes it can get at most.
         left: u32,
         need: u32,
     },
@@ -43,6 +44,7 @@ pub enum Obstacle {
 pub(super) struct Proofs<'a> {
     sim: &'a Sim,
     term: u32,
+    /// Whether the protocol is the paper's Raft, and not KRaft.
     is_raft: bool,
     /// Whether no node's voter set can change.
     are_voters_fixed: bool,
@@ -83,8 +85,11 @@ impl<'a> Proofs<'a> {
         self.sim.status(id).is_some_and(test)
     }
 
+    /// The nodes in earlier terms that may still append or truncate: entries are on their way to them, or a leader of
+    /// an earlier term can reach them.
     fn find_changing_logs(&self) -> ReplicaSet {
         let Self { sim, term, .. } = *self;
+        // A node can lead an earlier term if it can still start one, or is already the leader or a candidate of one.
         let may_lead_earlier = |status: Status| {
             status.epoch + 1 < term
                 || status.epoch < term && matches!(status.role, RoleKind::Leader | RoleKind::Candidate)
@@ -98,6 +103,7 @@ impl<'a> Proofs<'a> {
         let log_messages = sim.flights().filter(|(_, flight)| {
             let summary = flight.message.summary();
             match summary.traffic() {
+                // In Raft, only the request carries entries.
                 Traffic::Entries => !self.is_raft || summary.verdict == Verdict::REQUEST,
                 // An empty Fetch response can truncate.
                 Traffic::HEARTBEATS => !self.is_raft && summary.verdict != Verdict::REQUEST,
@@ -121,7 +127,8 @@ impl<'a> Proofs<'a> {
             })
     }
 
-    /// Whether a node in the previous term can enter this one only by learning of it.
+    /// Whether a node in the previous term cannot become a candidate in this one, so that its next election is for a
+    /// later one.
     fn skips_term(&self, id: ReplicaId, status: Status) -> bool {
         let (sim, tally) = (self.sim, self.sim.votes(id).unwrap_or_default());
         // A KRaft voter responds to a pre-vote with its own epoch, which the prospective node then adopts.
@@ -132,7 +139,9 @@ impl<'a> Proofs<'a> {
         };
         status.epoch + 1 == self.term
             && match status.role {
+                // A Raft leader never starts an election, unless CheckQuorum makes it step down first.
                 RoleKind::Leader if self.is_raft => !sim.settings().protocol.has_check_quorum(),
+                // A KRaft leader first resigns, and then enters the next epoch without being a candidate in it.
                 RoleKind::Leader | RoleKind::Resigned => true,
                 _ if self.is_raft || !sim.settings().protocol.has_pre_vote() => false,
                 _ => !tally.voters.is_majority(sim.ids().filter(may_pre_vote).collect()),
@@ -151,6 +160,8 @@ impl<'a> Proofs<'a> {
         self.status_satisfies(id, |status| (status.role, status.epoch) == (RoleKind::Candidate, self.term))
     }
 
+    /// Whether `voter` may already have voted for `id` in the term. A voter in a later term no longer shows how it
+    /// voted.
     fn may_have_voted(&self, voter: ReplicaId, id: ReplicaId) -> bool {
         let is_possible =
             |status: Status| status.epoch > self.term || (status.epoch, status.voted) == (self.term, Some(id));

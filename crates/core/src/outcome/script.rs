@@ -48,9 +48,11 @@ pub(super) fn is_vote_message(sim: &Sim, name: FlightName) -> bool {
 /// A request for a vote or a pre-vote, or its response.
 #[derive(Clone, Copy)]
 pub(super) struct VoteMessage {
+    /// The event that delivers it.
     pub event: EventName,
     pub from: ReplicaId,
     pub to: ReplicaId,
+    /// Whether it is a request, a granted vote or a rejection.
     pub verdict: Verdict,
     pub term: u32,
 }
@@ -70,4 +72,11 @@ pub(super) fn flush_vote_messages(run: &mut impl Driver) -> Vec<VoteMessage> {
         term: flight.message.summary().epoch,
     });
     messages.collect()
+}
+
+/// Delivers the selected ones of the election's messages at once. Any responses to them are not delivered.
+pub(super) fn deliver_vote_messages(driver: &mut impl Driver, is_selected: impl Fn(&VoteMessage) -> bool) {
+    for message in flush_vote_messages(driver).into_iter().filter(is_selected) {
+        driver.run_now(message.event);
+    }
 }

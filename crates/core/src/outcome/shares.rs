@@ -29,11 +29,11 @@ pub struct Share {
     pub nodes: ReplicaSet,
     /// Whether all runs have these `nodes`.
     pub has_same_nodes: bool,
-    /// Without a winner: how often each node is the next to be elected, by its index.
+    /// If the outcome has no winner: how often each node, by its index, won a later term instead.
     pub next: Vec<u32>,
 }
 
-/// The counts and `no_election` add up to `runs`.
+/// How often each outcome occurred. The counts of the outcomes and `no_election` add up to `runs`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Shares {
     pub runs: u32,
@@ -53,7 +53,7 @@ impl Shares {
 struct Sample<'a> {
     session: &'a Session,
     sim: Sim,
-    /// The first node that it has elected, and its term.
+    /// The first node that was elected in this continuation, and its term.
     elected: Option<(ReplicaId, u32)>,
 }
 
@@ -86,12 +86,15 @@ impl<'a> Sample<'a> {
         }
         let term = self.elected.map(|(_, term)| term).or_else(|| contested_term(&self.sim))?;
         let mut ballots = Ballots::new(&self.sim, term);
+        // A node has won without being seen as a candidate between two events, as a sole voter does.
         if self.elected.is_some() {
             ballots.observe(&self.sim);
             return Some(ballots.outcome());
         }
         self.run_until(|Sample { sim, elected, .. }| {
             ballots.observe(sim);
+            // A term without candidates is not over yet while a node in an earlier term could still become one, unless
+            // a later term has been won.
             let is_behind = |id| sim.replica(id).is_some() && sim.status(id).is_some_and(|status| status.epoch < term);
             let is_closed = || elected.is_some_and(|(_, won_term)| won_term > term) || !sim.ids().any(is_behind);
             ballots.winner.is_some() || candidates(sim, term).is_empty() && is_closed()

@@ -30,6 +30,8 @@ fn catch_up(script: &mut Script, id: ReplicaId) {
         script.deliver_where(|sim, name @ (from, to, ..)| {
             (from == id || to == id) && is_behind(sim) && !is_vote_message(sim, name)
         });
+        // If nothing has happened and the node is still behind, a heartbeat makes the leader send more. Without one,
+        // this is the end.
         let leader = script.sim().leader().filter(|_| is_behind(script.sim()));
         if script.sim().steps() == start
             && !leader.is_some_and(|(leader, _)| fire_timers(script, leader, TimerKind::Heartbeat))
@@ -57,6 +59,7 @@ fn silence_leader(script: &mut Script, id: ReplicaId) {
             Some(Command::Delay { from, to, number, is_copy, by_us })
         }
         EventName::Delivery { from, to, number, is_copy } => Some(Command::Drop { from, to, number, is_copy }),
+        // An election timeout is postponed. Any other event runs.
         event => (sim.campaign(next.replica) == Some(event)).then_some(Command::PushBack { event, by_us }),
     };
     script.drive_until(BUDGET, |script| script.sim().next_due_us() > end_us, postpone);
@@ -83,10 +86,17 @@ fn campaign(mut script: Script, id: ReplicaId) -> Option<Script> {
         if script.ballots.winner.is_some() {
             break;
         }
-        let retry_requests = |script: &mut Script| {
-            fire_timers(script, id, TimerKind::RetryBackoff) || fire_timers(script, id, TimerKind::Request)
+        if has_moved {
+            continue;
+        }
+        // Nothing useful was in flight. In the target term, the node has to resend its requests. Before that term, it
+        // has to start another election.
+        let has_fired_timer = if status.epoch == target_term {
+            fire_timers(&mut script, id, TimerKind::RetryBackoff) || fire_timers(&mut script, id, TimerKind::Request)
+        } else {
+            script.time_out(id)
         };
-        if !(has_moved || if status.epoch == target_term { retry_requests(&mut script) } else { script.time_out(id) }) {
+        if !has_fired_timer {
             break;
         }
     }

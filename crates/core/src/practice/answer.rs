@@ -48,6 +48,7 @@ impl Problem {
         given.iter().eq(self.answer().iter().map(|(_, values)| values))
     }
 
+    /// The correct value of each field, in the order of the form.
     #[must_use]
     pub fn answer(&self) -> Answer {
         match &self.question {
@@ -60,6 +61,7 @@ impl Problem {
                 match self.kind {
                     Kind::Vote => vec![(Field::VoteGranted, reply), term],
                     Kind::Append => vec![(Field::Success, reply), term, log, commit],
+                    // `Kind::Commit` is the only other kind that asks about a delivery.
                     _ => vec![commit],
                 }
             }
@@ -67,11 +69,9 @@ impl Problem {
             Question::Response(response) => match response.next_index {
                 Some(index) => vec![(Field::NextIndex, vec![index])],
                 None => {
-                    let role = (0..)
-                        .zip(Field::ROLES)
-                        .filter(|&(_, role)| role == response.after.role)
-                        .map(|(index, _)| index);
-                    vec![(Field::Role, role.collect()), (Field::Term, vec![response.after.term.into()])]
+                    let role_index = Field::ROLES.iter().position(|&role| role == response.after.role);
+                    let role = role_index.into_iter().map(|index| index as u64).collect();
+                    vec![(Field::Role, role), (Field::Term, vec![response.after.term.into()])]
                 }
             },
             Question::Election(election) => {

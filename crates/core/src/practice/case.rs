@@ -28,23 +28,29 @@ pub enum Case {
     // RequestVote. Each rejection has exactly one reason.
     StaleCandidate,
     AlreadyVoted,
+    /// The candidate's last entry has an older term than the voter's.
     OlderLastTerm,
     ShorterLog,
     NewerLastTerm,
     LongEnoughLog,
+    /// The voter has voted for a rival, but in an earlier term.
     VoteInNewTerm,
     RepeatedRequest,
     // AppendEntries.
     StaleLeader,
+    /// The follower has no entry at prevLogIndex.
     MissingEntry,
+    /// The follower's entry at prevLogIndex has another term than prevLogTerm.
     TermMismatch,
     Conflict,
     NewEntries,
+    /// The follower already has these entries and later ones, which it must keep.
     KnownEntries,
     /// leaderCommit is beyond the last new entry.
     CommitLimited,
     // A successful AppendEntries response.
     NoMajority,
+    /// A majority stores the entry, but it is from an earlier term (§5.4.2).
     OldTermEntry,
     MajorityReached,
     /// A majority stores new entries, but not all of the acknowledged ones.
@@ -62,11 +68,12 @@ pub enum Case {
     VoteRepeated,
     Elected,
     StepsDown,
+    /// The leader lowers nextIndex after a rejection.
     Backtracks,
 }
 
 impl Kind {
-    /// In the order of the page.
+    /// All kinds, in the order in which the page lists them.
     pub const OFFERED: [Self; 6] = [Self::Node, Self::Vote, Self::Append, Self::Election, Self::Commit, Self::Bug];
     /// The kinds that ask a single question.
     pub const SINGLE_QUESTION: [Self; 5] = [Self::Vote, Self::Append, Self::Election, Self::Commit, Self::Bug];
@@ -113,7 +120,8 @@ impl Kind {
             Self::Election => &[LongerLogLoses, ShorterLogLoses, WinsDespiteRejection, TooFewRunning],
             Self::Commit => &[NoMajority, OldTermEntry, MajorityReached, MajorityBehind, IndirectCommit],
             Self::Bug => &[AlreadyVoted, OlderLastTerm, StaleLeader, TermMismatch, KnownEntries, OldTermEntry],
-            // Whether the student starts with entries that the next leader lacks.
+            // Here the case only selects the opening. With `Conflict`, two times in three, the student's node has
+            // entries that the next leader lacks.
             Self::Node => &[Conflict, Conflict, NewEntries],
         }
     }

@@ -21,7 +21,7 @@ pub struct NodeState {
     /// The term of each entry.
     pub log: Vec<u32>,
     pub commit_index: u64,
-    /// By node, with the leader's last index in its own place. Empty unless the node is a leader.
+    /// A leader's matchIndex for each node, and its own last index for itself. Empty unless the node is a leader.
     pub match_index: Vec<u64>,
 }
 
@@ -79,6 +79,7 @@ pub enum Message {
         term: u32,
         prev_term: u32,
         prev_index: u64,
+        /// The term of each entry.
         entries: Vec<u32>,
         commit: u64,
     },
@@ -108,6 +109,7 @@ impl Message {
     }
 }
 
+/// The receiver's reply, and its state after the delivery.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
     /// voteGranted or success, if the node replies.
@@ -176,6 +178,9 @@ fn classify(node: &NodeState, from: ReplicaId, message: &Message) -> Option<Case
     }
 }
 
+/// Classifies a RequestVote, whose candidate's last entry is given as (term, index). A rejection must have only one
+/// reason. If the last terms differ, the lengths must not favour the same log, or comparing lengths would give the
+/// right answer too.
 fn vote_case(node: &NodeState, from: ReplicaId, term: u32, theirs: (u32, u64)) -> Option<Case> {
     let (ours, has_rival) = (node.last_entry(), node.voted_for.is_some_and(|id| id != from));
     let (their_term, their_index) = theirs;
@@ -208,6 +213,7 @@ fn append_case(
     let conflicts =
         (prev_index + 1..).zip(entries).any(|(index, &new)| node.term_at(index).is_some_and(|own| own != new));
     match node.term_at(prev_index) {
+        // The logs must match, so that the stale term is the only reason for the rejection.
         own if term < node.term => (own == Some(prev_term)).then_some(Case::StaleLeader),
         None => Some(Case::MissingEntry),
         Some(own) if own != prev_term => Some(Case::TermMismatch),
@@ -218,6 +224,8 @@ fn append_case(
     }
 }
 
+/// Classifies a follower's acknowledgement of the log up to `index`. It must tell the leader something new about an
+/// uncommitted entry.
 fn commit_case(node: &NodeState, from: ReplicaId, index: u64) -> Option<Case> {
     if index <= node.commit_index.max(*node.match_index.get(from.index())?) || index > node.last_index() {
         return None;

@@ -33,17 +33,12 @@ pub struct Election {
     pub example: usize,
 }
 
-fn drop_messages(run: &mut PracticeRun) {
-    for (from, to, number, is_copy) in run.flights() {
-        run.apply(Command::Drop { from, to, number, is_copy });
-    }
-}
-
 /// Holds an election in `term`, which no node has reached.
 fn hold_election(mut run: PracticeRun, id: ReplicaId, term: u32) -> Option<Candidacy> {
+    // Each timeout raises the node's term by one. The other nodes hear nothing of the elections before `term`.
     for _ in run.replica(id)?.term() + 1..term {
         run.time_out(id);
-        drop_messages(&mut run);
+        run.drop_messages();
     }
     let position = run.sim.steps();
     run.time_out(id);
@@ -62,6 +57,7 @@ fn hold_election(mut run: PracticeRun, id: ReplicaId, term: u32) -> Option<Candi
 
 /// The index of a running node whose log illustrates the case.
 fn find_example(running: &[&NodeState], case: Case) -> Option<usize> {
+    // A practice cluster has five nodes.
     const MAJORITY: usize = 3;
     let vote_count = |node: &NodeState| running.iter().filter(|voter| voter.last_entry() <= node.last_entry()).count();
     let winners = || running.iter().filter(|node| vote_count(node) >= MAJORITY).map(|node| node.last_entry());
@@ -71,6 +67,7 @@ fn find_example(running: &[&NodeState], case: Case) -> Option<usize> {
             Case::LongerLogLoses => votes < MAJORITY && winners().any(|(_, winner_index)| winner_index < index),
             Case::ShorterLogLoses => votes < MAJORITY && winners().any(|(winner_term, _)| winner_term == term),
             Case::WinsDespiteRejection => (MAJORITY..running.len()).contains(&votes),
+            // `TooFewRunning`: the node gets a majority of the running nodes, but not of the cluster.
             _ => votes < MAJORITY && 2 * votes > running.len(),
         }
     })
@@ -87,7 +84,8 @@ impl Election {
         let crashed: ReplicaSet = (0..crashes).filter_map(|_| random.pick(ids())).collect();
         let running: Vec<_> = nodes.iter().filter(|node| !crashed.contains(node.id)).collect();
         let has_one_last_term = nodes.iter().all(|node| node.last_term() == nodes[0].last_term());
-        // A timer that is due right now would start a second election.
+        // If all logs end in one term, only their lengths would matter. A timer that is due right now would start a
+        // second election.
         if has_one_last_term || run.sim.next_due_us() == run.sim.now_us() {
             return None;
         }
@@ -100,7 +98,7 @@ impl Election {
                 start.apply(Command::Restart { replica, is_wiped: false });
             }
         }
-        drop_messages(&mut start);
+        start.drop_messages();
         let term = nodes.iter().map(|node| node.term).max()? + 1;
         let candidacies =
             running.iter().map(|node| hold_election(start.clone(), node.id, term)).collect::<Option<_>>()?;

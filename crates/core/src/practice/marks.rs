@@ -45,11 +45,8 @@ impl Problem {
     pub fn marks(&self, given: &[Vec<u64>]) -> Vec<Mark> {
         if self.kind == Kind::Node {
             let mark = |(decision, given): (&Self, _)| {
-                decision
-                    .marks(given)
-                    .into_iter()
-                    .find(|mark| !mark.is_correct)
-                    .unwrap_or_else(|| Mark { rule: decision.case.rule(), is_correct: true })
+                let first_mistake = decision.marks(given).into_iter().find(|mark| !mark.is_correct);
+                first_mistake.unwrap_or_else(|| Mark { rule: decision.case.rule(), is_correct: true })
             };
             return self.split_answer(given).map(mark).collect();
         }
@@ -85,25 +82,31 @@ impl Problem {
     }
 }
 
-// The following functions return a case of the rule behind a field, or `None` for the problem's deciding rule.
-
+/// The rule that determines one field of the answer to an AppendEntries. `None` if it is the rule of `case` itself.
 fn append_case(case: Case, field: Field) -> Option<Case> {
     match (case, field) {
         // The reason for a rejection is also why nothing changes.
         (Case::StaleLeader | Case::MissingEntry | Case::TermMismatch, _) => None,
+        // In an accepted request, the reply tests the consistency check, and commitIndex tests the follower's commit
+        // rule.
         (_, Field::Success) => Some(Case::TermMismatch),
         (_, Field::CommitIndex) => Some(Case::CommitLimited),
+        // The remaining field is the log, on which the commit rule has no bearing.
         (Case::CommitLimited, _) => Some(Case::NewEntries),
         _ => None,
     }
 }
 
+/// The rule that a wrong commitIndex violates: that only entries of the current term are committed by counting, or that
+/// a majority is needed. `None` if the student did not advance commitIndex.
 fn commit_mistake(Delivery { before, correct, .. }: &Delivery, given: &[u64]) -> Option<Case> {
     let index = *given.first().filter(|&&index| index > before.commit_index)?;
     let is_old = index <= correct.state.majority_index() && before.term_at(index) != Some(before.term);
     Some(if is_old { Case::OldTermEntry } else { Case::NoMajority })
 }
 
+/// The rule that a wrong selection of winners points to: the comparison of logs, or that a majority suffices. `given`
+/// has the node numbers, from 1. `None` if the selection suggests neither.
 fn election_mistake(election: &Election, given: &[u64]) -> Option<Case> {
     let last = |id: ReplicaId| election.nodes[id.index()].last_entry();
     let logs = |is_selected| {
@@ -117,8 +120,7 @@ fn election_mistake(election: &Election, given: &[u64]) -> Option<Case> {
         Some(Case::LongerLogLoses)
     } else {
         // Only the most up-to-date log is selected, as if a candidate needed every vote.
-        (selected().all(|log| log == worst)
-            && given.len() < election.candidacies.iter().filter(|candidacy| candidacy.wins).count())
-        .then_some(Case::WinsDespiteRejection)
+        let winner_count = election.candidacies.iter().filter(|candidacy| candidacy.wins).count();
+        (selected().all(|log| log == worst) && given.len() < winner_count).then_some(Case::WinsDespiteRejection)
     }
 }

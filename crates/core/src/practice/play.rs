@@ -6,6 +6,7 @@
 //! decided for the student.
 //!
 //! The run is built in random phases. A phase returns `None` if it does not work out, and is then tried again.
+//! Repeated items weight a draw: `pick([1, 1, 2])` gives 1 two times in three.
 
 use super::case::{Case, Kind};
 use super::delivery::{Delivery, Message, NodeState};
@@ -22,7 +23,7 @@ const FOLLOWER_DECISIONS: RangeInclusive<usize> = 4..=6;
 /// The maximum number of events in one phase, and how often a phase is tried from the same state.
 const EVENTS_MAX: u32 = 120;
 const TRIES: u32 = 6;
-/// Every term and index, and the next one, has a single digit.
+/// The highest term and log index. An answer that is one higher still has a single digit.
 const NUMBER_MAX: u32 = 8;
 
 #[derive(Clone)]
@@ -111,11 +112,8 @@ impl Play {
 
     /// The number of positive replies of a kind, minus the number of rejections.
     fn positive_reply_surplus(&self, kind: Kind) -> i32 {
-        self.decisions
-            .iter()
-            .filter(|decision| decision.kind() == kind)
-            .map(|decision| if decision.is_positive_reply() { 1 } else { -1 })
-            .sum()
+        let decisions = self.decisions.iter().filter(|decision| decision.kind() == kind);
+        decisions.map(|decision| if decision.is_positive_reply() { 1 } else { -1 }).sum()
     }
 
     /// Runs the next event. A message to the student becomes a decision if it `is_wanted`, and its [`Case`] has not
@@ -148,12 +146,6 @@ impl Play {
         true
     }
 
-    fn drop_all(&mut self) {
-        for (from, to, number, is_copy) in self.run.flights() {
-            self.run.apply(Command::Drop { from, to, number, is_copy });
-        }
-    }
-
     /// Tries a phase on copies until it succeeds.
     fn try_phase(
         &self,
@@ -163,8 +155,8 @@ impl Play {
         (0..TRIES).find_map(|_| phase(self.clone(), random))
     }
 
-    /// Elects a leader while the student and `old_leader` are isolated. With a case, the student does get the
-    /// RequestVote.
+    /// Elects a leader while the student and `old_leader` are isolated. If `case` is given, the RequestVote can still
+    /// reach the student, and becomes a decision if it is of that case.
     fn elect_without_student(&mut self, leader: ReplicaId, old_leader: ReplicaId, case: Option<Case>) -> Option<()> {
         let Some(case) = case else {
             elect(&mut self.run, leader);
@@ -188,8 +180,10 @@ impl Play {
         let first_leader = random.pick(self.others())?;
         let second_leader = random.pick(self.others().filter(|&id| id != first_leader))?;
 
-        // These two comparisons need the extra entries, so they hardly occur once the node has caught up.
-        let [asks_shorter, asks_newer] = [2, 2].map(|odds| has_conflict && random.below(odds) == 0);
+        // Whether the student will judge a candidate with a shorter log, and one with a newer last term. Both need the
+        // node's extra entries, so they hardly occur once it has caught up.
+        let asks_shorter = has_conflict && random.below(2) == 0;
+        let asks_newer = has_conflict && random.below(2) == 0;
         let run = &mut self.run;
         for leader in [first_leader, second_leader] {
             elect(run, leader);
@@ -235,6 +229,7 @@ impl Play {
 
     /// One event of the student as a follower, with late and duplicated messages, and without its own timeout.
     fn step_as_follower(&mut self, random: &mut RandomStream) -> Option<()> {
+        // If the student's election timeout is next, it is postponed by a second.
         if self.run.sim.campaign(self.student) == Some(self.run.sim.next_event()?.name) {
             self.run.apply(Command::SetTimeout { replica: self.student, after_us: 1_000_000 });
         }
@@ -269,8 +264,10 @@ impl Play {
     /// Lets other nodes ask for votes. Ends when the student has made enough decisions, could win an election, and
     /// would then have a follower to repair.
     fn vote(mut self, random: &mut RandomStream) -> Option<Self> {
+        // The student may grant at most `surplus_max` more votes than they reject.
         let (surplus_max, earlier_votes) = (random.pick([0, 0, 1])?, self.decision_count(Kind::Vote));
         for event in 0..EVENTS_MAX / 2 {
+            // Two more terms must fit: the one that the student wins, and the one that deposes them.
             let own = self
                 .state(self.student)
                 .filter(|state| state.role == RoleKind::Follower && state.term + 2 <= NUMBER_MAX)?;
@@ -280,6 +277,7 @@ impl Play {
             {
                 let logs: Vec<_> =
                     self.others().filter_map(|id| self.state(id)).map(|state| state.last_entry()).collect();
+                // Two votes besides its own are a majority of five, and a log that is behind will need repair.
                 if logs.iter().filter(|&&last| last <= own.last_entry()).count() >= 2
                     && logs.iter().any(|&last| last < own.last_entry())
                 {
@@ -289,6 +287,7 @@ impl Play {
             if self.decisions.len() == *FOLLOWER_DECISIONS.end() {
                 break;
             }
+            // Every 20 events, about two thirds of the other nodes start an election.
             if event % 20 == 0 {
                 let candidates: Vec<_> = self.others().filter(|_| random.below(3) > 0).collect();
                 candidates.into_iter().for_each(|id| self.run.time_out(id));
@@ -302,7 +301,7 @@ impl Play {
     fn campaign(mut self, random: &mut RandomStream) -> Option<Self> {
         self.run.apply(Command::Heal);
         // Entries that are still in flight would spoil the election.
-        self.drop_all();
+        self.run.drop_messages();
         self.run.time_out(self.student);
 
         let (term, mut repeats_vote) = (self.state(self.student)?.term, random.below(3) == 0);
@@ -310,6 +309,8 @@ impl Play {
             if self.state(self.student).filter(|state| state.term == term)?.role == RoleKind::Leader {
                 return Some(self);
             }
+            // In a third of the runs, the first message to the student arrives twice, to test that a vote is counted
+            // once.
             repeats_vote = repeats_vote && !self.duplicate_next(1_000);
             self.step(|_, decision| decision.kind() == Kind::Election)?;
         }
@@ -319,6 +320,7 @@ impl Play {
     /// Ends when the node has lowered a nextIndex and committed an entry.
     fn lead(mut self, random: &mut RandomStream) -> Option<Self> {
         let (committed, write_at) = (self.state(self.student)?.commit_index, random.below(24));
+        // Whether the student also gets one acknowledgement that commits nothing.
         let asks_before_commit = random.below(3) > 0;
         for event in 0..EVENTS_MAX {
             if event == write_at {

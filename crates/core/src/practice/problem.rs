@@ -26,7 +26,7 @@ pub enum Question {
     Delivery(Box<Delivery>),
     /// Which nodes can win an election?
     Election(Election),
-    /// Which of these events violates a rule? Exactly one does.
+    /// Which of these events violates a rule? Only the one at the index `violation` does.
     Bug { events: Vec<Delivery>, violation: usize },
     /// What does a candidate or a leader do with this response? It is only asked as part of [`Question::Run`].
     Response(Box<Response>),
@@ -50,22 +50,19 @@ impl Problem {
     #[must_use]
     pub fn generate(kind: Kind, seed: u64) -> Option<Self> {
         let (case, mut random) = kind.draw_case(seed);
+        // For a bug problem, the cluster runs without the rule that decides the case.
         let is_disabled = |rule: &Rule| kind == Kind::Bug && case.rule().switch == Some(rule.name());
         let disabled_rules = Rule::ALL.into_iter().filter(is_disabled).collect();
-        // Drawn before the search, so that every place is equally likely.
+        // The index of the faulty event in a bug problem. It is drawn before the search, so that every index is equally
+        // likely.
         let violation = random.index(BUG_EVENTS);
         (0..RUNS_MAX).find_map(|_| {
             let mut run = PracticeRun::new(random.below(u32::MAX).into(), disabled_rules);
             let question = match kind {
                 Kind::Node => {
                     let (node, decisions) = play(&mut run, &mut random, case)?;
-                    Question::Run {
-                        node,
-                        decisions: (0..)
-                            .zip(decisions)
-                            .map(|(index, decision)| Self::of_decision(decision, &run, seed, index))
-                            .collect(),
-                    }
+                    let to_problem = |(index, decision)| Self::of_decision(decision, &run, seed, index);
+                    Question::Run { node, decisions: (0..).zip(decisions).map(to_problem).collect() }
                 }
                 Kind::Vote | Kind::Append | Kind::Commit => Question::Delivery(
                     search(&mut run, &mut random, |run, _| Delivery::peek(run, |it| it == case))?.into(),
@@ -86,7 +83,9 @@ impl Problem {
             Decision::Delivery(delivery) => (delivery.position, Question::Delivery(delivery)),
             Decision::Response(response) => (response.position, Question::Response(response)),
         };
-        // The stored progress recognises a repeated answer by its seed, so each decision gets a distinct one.
+        // The stored progress recognises a repeated answer by its seed, so each decision gets a distinct one. A problem
+        // has fewer than 16 decisions, and inverting the bits keeps the result away from the small seeds of ordinary
+        // problems.
         let seed = !seed.wrapping_mul(16).wrapping_add(index);
         Self { kind, seed, case, question, run: scenario::Run { position, ..run.to_run() } }
     }
@@ -156,6 +155,7 @@ fn search<T>(
 fn bug_events(run: &mut PracticeRun, random: &mut RandomStream, case: Case, violation: usize) -> Option<Vec<Delivery>> {
     let (mut events, mut is_found) = (Vec::<Delivery>::new(), false);
     search(run, random, |run, random| {
+        // The violation is wanted once, after enough correct events. Any other case is wanted if it is not listed yet.
         let event = Delivery::peek(run, |next| {
             if next == case {
                 !is_found && events.len() >= violation
@@ -163,9 +163,11 @@ fn bug_events(run: &mut PracticeRun, random: &mut RandomStream, case: Case, viol
                 events.iter().all(|delivery| delivery.case != next)
             }
         });
+        // The event of `case` must be handled wrongly, and all others correctly.
         let event = event.filter(|delivery| delivery.is_violation() == (delivery.case == case))?;
         if event.is_violation() {
             is_found = true;
+            // Surplus events are removed, so that the violation lands at its index.
             while events.len() > violation {
                 events.remove(random.index(events.len()));
             }

@@ -39,6 +39,7 @@ impl Response {
         let NetworkMessage::Peer(Either::Classic(message)) = &flight.message else { return None };
         let (before, after) = (NodeState::of(to, run.replica(to)?), NodeState::of(to, later.replica(to)?));
         let votes = run.replica(to)?.votes().granted;
+        // The leader's nextIndex for the sender. The engine reports an offset from 0, and the paper counts from 1.
         let next_index_in =
             |run: &PracticeRun| Some(run.replica(to)?.peers()?.into_iter().find(|peer| peer.id == from)?.next? + 1);
         let case = match (message, before.role) {
@@ -48,6 +49,7 @@ impl Response {
             {
                 Case::StepsDown
             }
+            // `asked` is the term of the request, so this excludes responses from earlier elections.
             (&ClassicMessage::Vote { asked, granted, .. }, RoleKind::Candidate) if asked == before.term => {
                 match after.role {
                     RoleKind::Leader => Case::Elected,
@@ -56,7 +58,8 @@ impl Response {
                     _ => Case::VoteCounted,
                 }
             }
-            // Figure 2 does not say what to do with the rejection of an earlier request.
+            // `prev` is the rejected prevLogIndex. It must belong to the latest request, and nextIndex must drop by
+            // one: Figure 2 does not say what to do with the rejection of an earlier request.
             (&ClassicMessage::Appended { outcome: AppendOutcome::Refused { prev, .. }, .. }, RoleKind::Leader)
                 if next_index_in(run)? == prev + 1 && next_index_in(later)? == prev =>
             {

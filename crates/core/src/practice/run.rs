@@ -74,6 +74,13 @@ impl PracticeRun {
         }
     }
 
+    pub fn drop_messages(&mut self) {
+        for (from, to, number, is_copy) in self.flights() {
+            self.apply(Command::Drop { from, to, number, is_copy });
+        }
+    }
+
+    /// Fires a node's election timer now, if it has one.
     pub fn time_out(&mut self, id: ReplicaId) {
         if let Some(event) = self.sim.campaign(id) {
             self.apply(Command::RunNow { event });
@@ -86,8 +93,7 @@ impl PracticeRun {
         self.value += u64::from(count);
     }
 
-    /// Whether the run has too many steps or terms, or a node is down. That happens only if a disabled rule made it
-    /// fail.
+    /// Whether the run has too many steps or terms, or a node is down because a disabled rule has made it fail.
     pub fn is_over(&self) -> bool {
         self.sim.steps() >= STEPS_MAX
             || self.sim.ids().any(|id| self.replica(id).is_none_or(|replica| replica.term() > TERM_MAX))
@@ -107,14 +113,17 @@ impl PracticeRun {
             0..7 => {
                 let replica = random.pick(ids.filter(|&id| self.is_leader(id)))?;
                 let (count, value, leader) = (random.pick([1, 1, 2])?, self.value, self.replica(replica)?);
-                // Early leaders leave room for the entries of later terms.
+                // A log may have 3 more entries than the term's number, so that early leaders leave room for the
+                // entries of later terms.
                 if leader.last_index() + u64::from(count) > ENTRIES_MAX.min(u64::from(leader.term()) + 3) {
                     return None;
                 }
                 self.value += u64::from(count);
                 Command::Append { replica, key: 0, value, count }
             }
+            // A random node's election timer fires early.
             7..9 => Command::RunNow { event: self.sim.campaign(random.pick(ids)?)? },
+            // The leader and a random node, which may be the leader again, are cut off from the rest.
             9..12 => {
                 let mut groups = Groups::default();
                 let (leader, _) = self.sim.leader()?;
@@ -132,18 +141,13 @@ impl PracticeRun {
                     _ => Command::Duplicate { from, to, number, after_us: by_us },
                 }
             }
-            // Entries that arrive after their successors are otherwise rare.
+            // A late copy of an AppendEntries, because entries that arrive after their successors are otherwise rare.
             31..37 => {
                 let has_entries = |name: &FlightName| {
                     self.sim.flights().any(|(key, flight)| {
+                        let NetworkMessage::Peer(Either::Classic(message)) = &flight.message else { return false };
                         (key.from, key.to, key.number, key.is_copy) == *name
-                            && matches!(
-                                flight.message,
-                                NetworkMessage::Peer(Either::Classic(ClassicMessage::AppendEntries {
-                                    records: Some(_),
-                                    ..
-                                }))
-                            )
+                            && matches!(message, ClassicMessage::AppendEntries { records: Some(_), .. })
                     })
                 };
                 let (from, to, number, _) = random.pick(self.flights().into_iter().filter(has_entries))?;

@@ -6,7 +6,8 @@ use crate::explain::election::{delivers, is_running, reach, wiped_voters};
 use crate::raft::{AnyReplica, Replica, ReplicaId, ReplicaSet, Voters};
 use crate::sim::{PPM, Sim};
 
-/// Voters with the quorum that is needed next: the one that commits if there is a leader, or else the one that elects.
+/// Gives `voters` the quorum size that matters next: that of a commit if there is a leader, or else that of an
+/// election. The two differ only if the run sets separate sizes.
 fn deciding_voters(sim: &Sim, voters: Voters) -> Voters {
     if sim.leader().is_some() { sim.settings().protocol.committers(voters) } else { voters }
 }
@@ -16,13 +17,12 @@ pub(super) fn prevents_commits(sim: &Sim) -> bool {
     let running = || sim.ids().filter(|&id| is_running(sim, id));
     let replicas = || running().filter_map(|id| sim.replica(id));
     // A message that is still in flight from a disconnected node can complete or undo a membership change.
+    let is_changing = |voters: Voters| voters != sim.voters() || voters.both().is_some();
+    let can_send = |from, to| is_running(sim, from) && delivers(sim, from, to);
     let may_reconfigure = || {
         sim.settings().protocol.changes_voters()
-            && replicas()
-                .any(|replica| replica.votes().voters != sim.voters() || replica.votes().voters.both().is_some())
-            && sim.flights().any(|(key, _)| {
-                running().any(|id| id == key.to) && !(is_running(sim, key.from) && delivers(sim, key.from, key.to))
-            })
+            && replicas().any(|replica| is_changing(replica.votes().voters))
+            && sim.flights().any(|(key, _)| running().any(|id| id == key.to) && !can_send(key.from, key.to))
     };
     let has_majority = |replica: &AnyReplica| {
         let (voters, wiped) = (deciding_voters(sim, replica.votes().voters), wiped_voters(sim, replica));
@@ -79,11 +79,8 @@ pub(super) fn suggested_repair(sim: &Sim) -> Repair {
         .chain(sim.leader().map(|(id, _)| ReplicaSet::only(id)))
         .fold(sim.voters().all(), ReplicaSet::union);
     let running = || members.iter().filter(|&id| is_running(sim, id));
-    let links = running().flat_map(|from| running().filter(move |&to| to != from).map(move |to| (from, to)));
-    links
-        .into_iter()
-        .find_map(|(from, to)| link_repair(sim, from, to))
-        .unwrap_or_else(|| restart_suggestion(sim, members))
+    let mut links = running().flat_map(|from| running().filter(move |&to| to != from).map(move |to| (from, to)));
+    links.find_map(|(from, to)| link_repair(sim, from, to)).unwrap_or_else(|| restart_suggestion(sim, members))
 }
 
 /// The cause, if no voter and no leader is connected to a majority of the current voters.
@@ -91,23 +88,23 @@ pub(super) fn cause(sim: &Sim) -> Option<Cause> {
     let voters = deciding_voters(sim, sim.voters());
     // If no running node knows the voters, the initial ones are assumed, but a node with a new disk is not among them.
     let are_voters_known = sim.ids().any(|id| sim.votes(id).is_some_and(|votes| !votes.voters.all().is_empty()));
+    // KRaft numbers the disks of a node from 1, so a higher directory id means a replacement.
     let has_new_disk = |id| sim.replica(id).is_some_and(|replica| replica.directory() > 1);
     let intact: ReplicaSet =
         sim.ids().filter(|&id| sim.is_voter(id) && (are_voters_known || !has_new_disk(id))).collect();
     let running: ReplicaSet = intact.iter().filter(|&id| is_running(sim, id)).collect();
     let down: ReplicaSet = sim.ids().filter(|&id| sim.replica(id).is_none()).collect();
+    // A node that is down may still have the voters on its disk, so the disks are not blamed while those are unknown.
     if !voters.is_majority(intact) && (are_voters_known || down.is_empty()) {
         return Some(Cause::LostDisks(voters.all().without(intact)));
     }
+    // `lacking` is the voter set without a running majority. A joint configuration has two sets.
     if let Some(lacking) = voters.lacking(running) {
         let joint_set =
             voters.both().map(|[old, _]| if lacking == Voters::new(old) { JointSet::Old } else { JointSet::New });
         let (count, needed_voters) = (running.intersection(lacking.all()).len(), intact.intersection(lacking.all()));
-        let (need, repair) = (
-            lacking.majority(),
-            restart_suggestion(sim, if are_voters_known { needed_voters } else { needed_voters.union(down) }),
-        );
-        return Some(Cause::TooFewRunning { running: count, need, set: joint_set, repair });
+        let repair = restart_suggestion(sim, if are_voters_known { needed_voters } else { needed_voters.union(down) });
+        return Some(Cause::TooFewRunning { running: count, need: lacking.majority(), set: joint_set, repair });
     }
     if running.iter().chain(sim.leader().map(|(id, _)| id)).any(|id| is_connected(sim, id)) {
         return None;

@@ -13,10 +13,13 @@ pub struct Stall {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Symptom {
-    /// This symptom follows from the current state. The others are observed over time.
+    /// No majority can communicate. This follows from the current state, while the other symptoms are observed over
+    /// time.
     CannotCommit,
     NoLeader,
+    /// The leader keeps being replaced.
     UnstableLeader,
+    /// There is a leader, but a request has long been waiting for a commit.
     NoCommits,
 }
 
@@ -42,13 +45,17 @@ pub enum Cause {
     TooFewRunning {
         running: u32,
         need: u32,
+        /// During a membership change, the voter set in which too few are running.
         set: Option<JointSet>,
         repair: Repair,
     },
+    /// These voters have lost their disks, and the rest are no majority.
     LostDisks(ReplicaSet),
+    /// No side of the partition has a majority.
     Partitioned,
+    /// Enough voters are running on one side, but the links between them deliver nothing.
     Disconnected(Repair),
-    /// The leader's messages still suppress elections.
+    /// The leader cannot exchange messages with a majority, but its heartbeats still keep the others from replacing it.
     IsolatedLeader {
         leader: ReplicaId,
         has_check_quorum: bool,
@@ -62,6 +69,7 @@ pub enum Cause {
     /// Every node that can reach a majority has an outdated log.
     OutdatedLog {
         node: ReplicaId,
+        /// The voters whose logs are more up-to-date than that of `node`.
         ahead: ReplicaSet,
         repair: Repair,
     },
@@ -77,6 +85,7 @@ pub enum Cause {
     /// A node that is no longer a voter keeps starting elections.
     RemovedNode(ReplicaId),
     SlowWork(SlowNodes),
+    /// A round trip takes at least as long as the shortest timeout.
     Latency {
         round_trip: u64,
         timeout: u32,
@@ -99,15 +108,18 @@ pub enum Cause {
     Loss {
         percent: u32,
     },
+    /// The user has cancelled a timer's task on these nodes, so that timer does not fire.
     CancelledTimers(ReplicaSet),
     /// The leader has only entries of earlier terms, which it cannot commit by counting replicas (§5.4.2).
     OlderEntries,
-    /// Followers that have lost entries, under a revision of the rules that does not repair them.
+    /// These followers have lost entries that they had acknowledged. Under the revision of the rules that this run
+    /// uses, the leader does not send them again.
     Unrepaired {
         nodes: ReplicaSet,
         leader: ReplicaId,
     },
-    /// A node's outdated leader hint sends a client round a loop of nodes that excludes the leader.
+    /// The node `by` wrongly tells a client that `to` is the leader. That sends the client round a loop of nodes that
+    /// excludes the real one.
     MisdirectedClient {
         client: u8,
         by: ReplicaId,
@@ -125,5 +137,6 @@ pub struct Past<'a> {
     pub now_us: u64,
     /// The notable events, such as role changes and commits.
     pub marks: &'a [Mark],
+    /// The user's actions, each with the step and the time at which it was performed.
     pub actions: &'a [Placed<Action>],
 }

@@ -24,12 +24,14 @@ pub(crate) fn has_symptom(sim: &Sim, past: Past<'_>) -> bool {
     connectivity::prevents_commits(sim) || symptom::observe(sim, past).is_some()
 }
 
+/// What is wrong with a cluster, and why. `None` if it makes progress, or no cause is found.
 pub fn diagnose(sim: &Sim, past: Past<'_>) -> Option<Stall> {
     if connectivity::prevents_commits(sim) {
         return without_quorum(sim);
     }
     let symptom = symptom::observe(sim, past)?;
-    // The other causes assume the standard rules.
+    // `protocol::cause` reasons from the standard rules, so its result does not hold if a rule is replaced by a
+    // variant.
     let is_standard = sim.settings().protocol.variants().next().is_none();
     let cause = connectivity::cause(sim).or_else(|| protocol::cause(sim, past, symptom).filter(|_| is_standard))?;
     Some(Stall { symptom, cause })

@@ -20,7 +20,8 @@ fn misdirected_client(sim: &Sim, client: u8, first: ReplicaId, leader: ReplicaId
         sim.status(id)?.leader.filter(|&to| answers && to != id)
     };
     let next = |&id: &ReplicaId| Some(hint(id).unwrap_or(ReplicaId((id.0 + 1) % sim.replicas())));
-    // After one attempt per node, the route is in its loop.
+    // The route must repeat a node within one attempt per node. Its second half therefore consists of the loop in which
+    // the client ends up.
     let count = usize::from(sim.replicas());
     let route: Vec<_> = std::iter::successors(Some(first), next).take(2 * count).collect();
     let (by, to) = route[count..].iter().find_map(|&by| Some((by, hint(by)?)))?;
@@ -32,15 +33,16 @@ fn leader_cause(sim: &Sim) -> Option<Cause> {
     let (leader, term) = sim.leader()?;
     let replica = sim.replica(leader)?;
     let has_uncommitted = replica.log().end_offset() > committed_end(sim);
+    // A follower has lost entries if its log is shorter than the leader's matchIndex for it.
     let has_lost_entries = |id| {
         let mut peers = replica.peers().unwrap_or_default().into_iter();
         peers.any(|peer| peer.id == id && peer.matched > sim.log(id).map(Log::end_offset))
     };
     let stuck_client = (0..).zip(sim.clients()).find_map(|(client, state)| {
-        let disconnected = link_repair(sim, client_id(client), leader);
-        disconnected
+        let presumed_leader = state.believes();
+        link_repair(sim, client_id(client), leader)
             .map(|repair| Cause::DisconnectedClient { client, repair })
-            .or_else(|| misdirected_client(sim, client, state.believes(), leader))
+            .or_else(|| misdirected_client(sim, client, presumed_leader, leader))
     });
     if !is_connected(sim, leader) {
         Some(Cause::IsolatedLeader {
@@ -69,6 +71,8 @@ fn candidate_cause(sim: &Sim, now_us: u64) -> Option<Cause> {
             QuestionAnswer::LogBehind { ahead, .. } => {
                 cause = cause.or(Some(Cause::OutdatedLog { node, ahead, repair: suggested_repair(sim) }));
             }
+            // Voters that still trust a leader normally time out. One that does not know that it is a voter never
+            // starts an election.
             QuestionAnswer::OthersFollow { refusing, .. } | QuestionAnswer::LeaseActive { refusing } => {
                 let unaware = unaware_voters(sim).intersection(refusing);
                 return (!unaware.is_empty()).then_some(Cause::UnawareVoters(unaware));
@@ -95,6 +99,7 @@ fn disruption_cause(sim: &Sim, past: Past<'_>) -> Option<Cause> {
         return Some(Cause::RemovedNode(node));
     }
     let has_pre_vote = sim.settings().protocol.has_pre_vote();
+    // Looks for a recent leader whose messages cannot reach some candidate, while that candidate still reaches a voter.
     window.iter().rev().filter(|mark| is_election(mark)).find_map(|mark| {
         let leader = mark.replica;
         let can_disrupt = |node| links(sim).any(|(from, to)| from == node && link_repair(sim, from, to).is_none());
@@ -106,7 +111,8 @@ fn disruption_cause(sim: &Sim, past: Past<'_>) -> Option<Cause> {
 
 /// The first cause that applies. Those that can be proven come before those that only make progress unlikely.
 pub(super) fn cause(sim: &Sim, past: Past<'_>, symptom: Symptom) -> Option<Cause> {
-    // Such a leader does not block an election, so the question is why the others do not elect a successor.
+    // An isolated leader whose followers have left does not block an election, so the question is why they elect no
+    // successor.
     if let Some(leader) = abandoned_leader(sim).filter(|_| symptom == Symptom::NoCommits) {
         let obstacle = candidate_cause(sim, past.now_us).or_else(|| timing::cause(sim, past.now_us, Symptom::NoLeader));
         return obstacle.or(Some(Cause::NoSuccessor { leader, repair: suggested_repair(sim) }));

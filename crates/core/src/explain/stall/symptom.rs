@@ -6,8 +6,7 @@
 use super::diagnosis::{Past, Symptom};
 use crate::explain::durability::committed_end;
 use crate::raft::RoleKind;
-use crate::sim::Action;
-use crate::sim::{ClientState, Command, Mark, MarkKind, Sim};
+use crate::sim::{Action, ClientState, Command, Mark, MarkKind, Sim};
 
 /// How many of the longest timeouts may pass without a leader, or without a commit while a request is waiting.
 const GRACE_TIMEOUTS: u64 = 3;
@@ -27,6 +26,7 @@ pub(super) const fn is_election(mark: &Mark) -> bool {
 }
 
 impl<'a> Past<'a> {
+    /// The time of the user's last action other than a write or a read, such as a crash; 0 if there was none.
     fn last_interference_us(self) -> u64 {
         self.actions.iter().rfind(|placed| !is_client_request(&placed.command)).map_or(0, |placed| placed.at_us)
     }
@@ -39,7 +39,8 @@ impl<'a> Past<'a> {
     }
 }
 
-/// Whether the last elected leader was still the leader when the period of `recent` began.
+/// Whether the last elected leader was still the leader when `recent` began. That is a suffix of `marks` without an
+/// election.
 fn led_until_recently(marks: &[Mark], recent: &[Mark]) -> bool {
     let Some(election) = marks.iter().rposition(is_election) else { return false };
     let leader = marks[election].replica;
@@ -57,6 +58,8 @@ fn has_waiting_request(sim: &Sim, past: Past<'_>, since_us: u64) -> bool {
         later_actions.iter().find(|placed| is_client_request(&placed.command)).map_or(0, |placed| placed.at_us);
     let leader_log = sim.leader().and_then(|(id, _)| sim.log(id));
     let has_entry = leader_log.is_some_and(|log| log.end_offset() > committed_end(sim));
+    // `every_us` is the interval of a client's automatic writes, or 0 if it makes none. A client that writes at least
+    // once per timeout always counts as waiting.
     let is_waiting = |client: &ClientState| match client.every_us() {
         0 => client.requests().next_back().is_some_and(|request| !request.is_settled()),
         every_us => every_us <= sim.settings().protocol.longest_timeout_us(),
@@ -64,6 +67,7 @@ fn has_waiting_request(sim: &Sim, past: Past<'_>, since_us: u64) -> bool {
     committed_us.max(first_request_us) <= since_us && (has_entry || sim.clients().iter().any(is_waiting))
 }
 
+/// The symptom that the recent past shows. `None` if there is none, or if the cluster has not had time to recover yet.
 pub(super) fn observe(sim: &Sim, past: Past<'_>) -> Option<Symptom> {
     let window = past.window(sim);
     if window.iter().filter(|mark| is_election(mark)).count() >= ELECTIONS_MAX {

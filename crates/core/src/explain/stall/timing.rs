@@ -29,12 +29,14 @@ pub(super) fn links(sim: &Sim) -> impl Iterator<Item = (ReplicaId, ReplicaId)> {
     members.iter().flat_map(move |from| members.iter().filter(move |&to| to != from).map(move |to| (from, to)))
 }
 
+/// Whether a node has an armed timer that will not fire, because the user has cancelled its task.
 pub(super) fn has_cancelled_timer(sim: &Sim, id: ReplicaId) -> bool {
     sim.raft_client(id).is_some_and(|client| client.waking().count() < client.replica().timers().armed().count())
 }
 
 /// A duration as a percentage of a timeout.
 fn severity(duration_us: u64, timeout_ms: u32) -> u64 {
+    // Dividing by 1,000 gives milliseconds, and multiplying by 100 gives per cent.
     duration_us / 10 / u64::from(timeout_ms.max(1))
 }
 
@@ -53,7 +55,8 @@ fn majority_cost(sim: &Sim, cost: &dyn Fn(ReplicaId, ReplicaId) -> u64) -> u64 {
         .unwrap_or(0)
 }
 
-/// The cost of the links that matter. Without PreVote, one follower that misses heartbeats can depose each leader.
+/// The cost, such as the latency, of a round trip to a majority. If the leader keeps changing and PreVote is off, the
+/// worst single link counts too, because one follower that misses heartbeats can depose each leader.
 fn link_cost(sim: &Sim, symptom: Symptom, cost: &dyn Fn(ReplicaId, ReplicaId) -> u64) -> u64 {
     let both_ways = |from, to| if from == to { 0 } else { cost(from, to) + cost(to, from) };
     let can_disrupt = symptom == Symptom::UnstableLeader && !sim.settings().protocol.has_pre_vote();
@@ -70,16 +73,15 @@ fn rate_slow_work(sim: &Sim, now_us: u64, symptom: Symptom) -> RatedCause {
     let delays: Vec<Option<(u64, Slowness)>> = sim.ids().map(delay_and_reason).collect();
     let delay_and_reason = |id: ReplicaId| delays.get(id.index()).copied().flatten();
     let delay = |id| delay_and_reason(id).map_or(0, |(us, _)| us);
+    // The delay that even the fastest majority has. The reason for that delay is the one to report.
     let needed_us = Some(majority_cost(sim, &|id, peer| delay(id).max(delay(peer)))).filter(|&us| us > 0)?;
     let (_, slowness) = delays.iter().flatten().copied().find(|&(us, _)| us == needed_us)?;
     let slow =
         SlowNodes::find(sim, |id| delay_and_reason(id).map(|(_, slowness)| slowness).filter(|&it| it == slowness))?;
     // A request waits for its sender's sync, and the response for the receiver's.
     let waits_per_round_trip = if slowness == Slowness::Duration(WorkKind::Sync) { 2 } else { 1 };
-    Some((
-        severity(waits_per_round_trip * needed_us, sim.settings().protocol.timing().shortest_timeout_ms),
-        Cause::SlowWork(slow),
-    ))
+    let timeout_ms = sim.settings().protocol.timing().shortest_timeout_ms;
+    Some((severity(waits_per_round_trip * needed_us, timeout_ms), Cause::SlowWork(slow)))
 }
 
 /// The longest round trip, in milliseconds.
@@ -103,12 +105,14 @@ fn rate_idle_interval(sim: &Sim, symptom: Symptom) -> RatedCause {
     let Timing { idle_interval_ms: interval, idle_timeout_ms: timeout, .. } = sim.settings().protocol.timing();
     let rating = if symptom == Symptom::NoLeader { 0 } else { severity(u64::from(interval) * 1_000, timeout) };
     let (round_trip, shortest) = (round_trip_ms(sim), sim.settings().protocol.timing().shortest_timeout_ms);
+    // The interval is too long by itself, or together with a round trip. A round trip that is too long by itself is
+    // left to `rate_latency`.
     let applies =
         interval >= timeout || round_trip < shortest.into() && u64::from(interval) + round_trip >= timeout.into();
     applies.then_some((rating, Cause::IdleInterval { interval, timeout }))
 }
 
-/// Losing half of the messages in both directions is critical.
+/// Message loss of at least [`LOSS_MIN_PPM`]. The losses of both directions add up, so 50 % each way is critical.
 fn rate_loss(sim: &Sim, symptom: Symptom) -> RatedCause {
     let clients = || (0..).zip(sim.clients()).flat_map(|(client, _)| sim.ids().map(move |id| (client_id(client), id)));
     let loss = |(from, to)| sim.link(from, to).loss_ppm;
@@ -118,7 +122,8 @@ fn rate_loss(sim: &Sim, symptom: Symptom) -> RatedCause {
     Some((needed * CRITICAL / u64::from(PPM), Cause::Loss { percent: highest.div_ceil(PPM / 100) }))
 }
 
-/// A fast clock shortens a timeout, and a slow one lengthens the interval between heartbeats.
+/// Clocks that are more than 20 % off. A fast clock shortens a timeout, and a slow one lengthens the interval between
+/// heartbeats.
 fn rate_clock_drift(sim: &Sim, symptom: Symptom) -> RatedCause {
     let Timing { idle_interval_ms, idle_timeout_ms, .. } = sim.settings().protocol.timing();
     let drifting = running_nodes_where(sim, |id| sim.clock(id).rate_ppm.abs_diff(PPM) > PPM / 5)?;
@@ -135,6 +140,7 @@ fn rate_clock_drift(sim: &Sim, symptom: Symptom) -> RatedCause {
 fn rate_split_votes(sim: &Sim, symptom: Symptom) -> RatedCause {
     let spread = sim.settings().protocol.timing().timeout_spread_ms.filter(|_| symptom == Symptom::NoLeader)?;
     let latency_ms = links(sim).map(|(from, to)| sim.link(from, to).latency_max_us).max()? / 1_000;
+    // A spread below a tenth of the timeout is critical. A wider one is named only if there is no other cause.
     let is_tiny = spread < sim.settings().protocol.timing().shortest_timeout_ms / 10;
     (spread <= 2 * latency_ms).then_some((if is_tiny { CRITICAL } else { 0 }, Cause::NarrowTimeouts { spread }))
 }

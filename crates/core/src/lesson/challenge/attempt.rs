@@ -2,19 +2,22 @@
 //!
 //! An [`Attempt`] selects the version of the task that the student gets, tracks hints, and notices when the student has
 //! succeeded or failed. The cluster itself is a [`Session`], which the caller owns.
+//!
+//! A *case* is one version of the task, with other nodes in the key roles. Each retry begins a new *round*, which has
+//! the next case or seed.
 
 use super::{Challenge, Help, Outcome, is_manual};
 use crate::executor::NEVER;
 use crate::session::Session;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Attempt {
     /// The [case](Challenge::cases) that the student is working on, or the challenge itself if no cases are used.
     pub challenge: Challenge,
     seed: u64,
     /// The challenge with all its cases.
     full_challenge: Challenge,
-    /// Whether the attempt is for an assignment that predates the cases.
+    /// Whether the student always gets the original task. Assignments that were created without cases need this.
     ignores_cases: bool,
     /// Selects one of [`Challenge::rounds`].
     round: usize,
@@ -30,6 +33,7 @@ pub struct Attempt {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Failure {
     outcome: Outcome,
+    /// The position of the run at which the attempt failed.
     position: u64,
     /// See [`Attempt::obstacle_position`].
     obstacle_position: Option<u64>,
@@ -49,19 +53,8 @@ fn checksum(session: &Session) -> u32 {
 
 impl Attempt {
     pub fn new(challenge: Challenge, round: usize) -> Self {
-        let (full_challenge, help) = (challenge.clone(), Help::default());
-        let mut attempt = Self {
-            challenge,
-            seed: 0,
-            full_challenge,
-            ignores_cases: false,
-            round,
-            help,
-            setting: 0,
-            hint: 0,
-            failure: None,
-        };
-        attempt.select_round(round, false);
+        let mut attempt = Self { full_challenge: challenge.clone(), challenge, round, ..Self::default() };
+        attempt.select_round(round, attempt.ignores_cases);
         attempt
     }
 
@@ -73,6 +66,7 @@ impl Attempt {
         }
     }
 
+    /// Switches to the round with this seed, which is sought among the cases first, and then in the original task.
     fn select_seed(&mut self, seed: u64) {
         for ignores_cases in [false, true] {
             if let Some(round) = self.full_challenge.rounds(ignores_cases).iter().position(|&(_, other)| other == seed)
@@ -129,6 +123,7 @@ impl Attempt {
         let start = self.challenge.start(self.challenge.setting, self.seed())?.position();
         let (mut session, _) = self.challenge.solve(self.seed())?;
         session.seek(start);
+        // Rebuilds the recent events that the page displays.
         session.look_back();
         Some(session)
     }
@@ -171,6 +166,8 @@ impl Attempt {
     pub fn update_outcome(&mut self, session: &Session, is_paused: bool) -> Option<Outcome> {
         let (position, action_count) =
             (session.position(), session.actions().iter().filter(|placed| is_manual(placed)).count());
+        // The attempt reopens if the student undoes an action, or rewinds to before both the failure and its obstacle.
+        // If they ran out of actions, rewinding must also give one back.
         self.failure.take_if(|failure| {
             let is_earlier = position < failure.position
                 && failure.obstacle_position.is_none_or(|obstacle_position| position < obstacle_position);
@@ -208,8 +205,9 @@ impl Attempt {
     /// messages in flight. A newly chosen setting also plays to its outcome, unless the challenge limits the number of
     /// actions.
     pub fn turn_end(&self, session: &Session) -> u64 {
-        let Challenge { actions, turn_ms, .. } = self.challenge;
-        let is_new_setting = actions == 0 && session.to_undo().is_none();
+        let Challenge { actions: actions_max, turn_ms, .. } = self.challenge;
+        // 0 means no limit. If there is nothing to undo, the student has only chosen a setting.
+        let is_new_setting = actions_max == 0 && session.to_undo().is_none();
         let until_us = if is_new_setting { NEVER } else { session.playhead_us() + turn_ms * 1_000 };
         let mut lookahead = session.clone();
         let outcome = self.challenge.play(&mut lookahead, until_us);

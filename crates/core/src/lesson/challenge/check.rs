@@ -1,5 +1,5 @@
 //! The conditions that decide whether a student has solved or failed a [challenge](super), such as "node 2 is down".
-//! They extend the released [`Condition`].
+//! They add to the general-purpose [`Condition`]s, which [`Check::Is`] wraps.
 
 use crate::decision::Decision;
 use crate::lesson::story::{Flaw, Status, receipts};
@@ -30,7 +30,7 @@ pub enum Check {
     Progress,
     /// The current leader has led for this many seconds.
     Steady(u64),
-    /// The commit index advanced this many times in the last five seconds.
+    /// The commit index advanced at least this many times in the last five seconds.
     Commits(u64),
     /// A client's read returned this value.
     Returned(u64),
@@ -53,7 +53,8 @@ pub enum Check {
 /// The decision of the last event, if a node refused a request in it.
 fn last_refusal(session: &Session) -> Option<Decision> {
     let is_refusal = |kind| matches!(kind, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
-    // Finding the decision repeats the event, so the trace is examined first.
+    // Finding the decision is costly, because it replays the event. So this first checks that a refusal was sent at
+    // all.
     session.sim().last_step().iter().find(|event| is_refusal(event.what))?;
     let (_, decision) = Decision::since(session, session.position().checked_sub(1)?).pop()?;
     Some(decision).filter(|decision| decision.outcome.is_refusal())
@@ -65,6 +66,7 @@ impl Check {
     pub fn holds(&self, session: &Session, start_us: u64) -> bool {
         let (sim, now_us) = (session.sim(), session.sim().now_us());
         let id = |node: u8| ReplicaId(node.saturating_sub(1));
+        // Marks are the run's notable events, such as commits and role changes. After a rewind, some lie in the future.
         let marks = session.marks();
         let marks = &marks[..marks.partition_point(|mark| mark.step <= session.position())];
         // The student's first action can happen at the start time itself, and the setup ends before it.

@@ -34,6 +34,7 @@ impl Help {
         self.failed.len()
     }
 
+    /// Adds the help of a more recent record, without counting anything twice.
     pub fn merge(&mut self, later: &Self) {
         self.hints = self.hints.max(later.hints);
         later.shown.iter().for_each(|&seed| self.record_shown(seed));

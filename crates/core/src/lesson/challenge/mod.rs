@@ -117,7 +117,8 @@ impl Challenge {
     /// The cluster as the student receives it. `None` if the file is damaged.
     #[must_use]
     pub fn start(&self, setting: usize, seed: u64) -> Option<Session> {
-        let mut session = Session::from_run(Run { seed, ..self.split_off_solution(setting)?.0 }).ok()?;
+        let (run, _) = self.split_off_solution(setting)?;
+        let mut session = Session::from_run(Run { seed, ..run }).ok()?;
         while session.next_due_us() <= self.start_us() && session.step() {}
         session.set_playhead(self.start_us());
         Some(session)
@@ -127,7 +128,8 @@ impl Challenge {
     #[must_use]
     pub fn solve(&self, seed: u64) -> Option<(Session, Outcome)> {
         let mut session = self.start(self.setting, seed)?;
-        for Plan { at_us, command: action } in self.split_off_solution(self.setting)?.1 {
+        let (_, solution) = self.split_off_solution(self.setting)?;
+        for Plan { at_us, command: action } in solution {
             if let Some(outcome) = self.play(&mut session, at_us) {
                 return Some((session, outcome));
             }
@@ -161,6 +163,7 @@ impl Challenge {
                     return outcome;
                 }
             }
+            // The student may have acted in the middle of a step, after `placed.tasks` of its executor tasks had run.
             while session.position() == placed.step && session.sim().tasks_into() < placed.tasks && session.step_task()
             {
             }
@@ -193,6 +196,7 @@ impl Challenge {
     #[must_use]
     pub fn evaluate(&self, session: &Session) -> Option<Outcome> {
         let holds = |check: &Check| check.holds(session, self.start_us());
+        // There is no verdict while the setup is still playing.
         if session.playhead_us() < self.start_us() && session.next_due_us() <= self.start_us() {
             None
         } else if !manual_actions(session).all(|(at_us, action)| at_us >= self.start_us() && self.allows(action)) {
@@ -206,6 +210,7 @@ impl Challenge {
         } else if self.goal.iter().all(holds) && self.stays_solved(session) {
             Some(Outcome::Solved)
         } else {
+            // A failure may have to wait for the messages in flight; see `settles`.
             self.failures.iter().position(holds).filter(|_| !self.is_unsettled(session)).map(Outcome::Failed)
         }
     }
@@ -232,8 +237,8 @@ const fn is_uncounted(action: Action) -> bool {
     matches!(action, Action::Command(Command::AddClient { .. }))
 }
 
-/// Whether the student took this action. `NumberEntries` is excluded: it belongs to the setup, although it cannot be
-/// scheduled.
+/// Whether the student took this action. `NumberEntries`, which gives the initial log entries their values, is
+/// excluded: it belongs to the setup, although it cannot be scheduled.
 fn is_manual(placed: &Placed<Action>) -> bool {
     !placed.is_planned && placed.command != Command::NumberEntries.into()
 }

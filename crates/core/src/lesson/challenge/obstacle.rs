@@ -65,16 +65,22 @@ impl Challenge {
         let required = RequiredDecision::of(&self.goal[self.unmet_check(session)?], session)?;
         let decisions = Decision::since(session, session.actions().iter().find(|placed| is_manual(placed))?.step);
         let ranked = decisions.iter().enumerate().filter_map(|(index, (position, decision))| {
+            // The candidate or leader that the decision affects. A vote is rejected by the voter, whose peer is the
+            // candidate.
             let subject = if decision.outcome == Outcome::RejectVote { decision.peer? } else { decision.node };
             let is_about_commit = matches!(decision.outcome, Outcome::RefuseCommit | Outcome::AwaitReplicas);
+            // If the goal names no leader, every node counts.
             let is_about_goal_node = !matches!(required, RequiredDecision::Leader(wanted) if wanted != subject);
+            // An obstacle is either a lasting setback in what the goal needs (a commit or an election), or a rival's
+            // win.
             let is_obstacle = if is_about_goal_node {
                 is_about_commit == (required == RequiredDecision::Commit)
                     && is_unresolved(decision, &decisions[index + 1..], session)
             } else {
                 decision.outcome == Outcome::Win
             };
-            // A refusal says why a majority is missing, and the latest one is the most relevant.
+            // The tuple is the rank. A setback comes before a rival's win, a refusal before a mere lack of responses,
+            // and a later decision before an earlier one.
             is_obstacle.then_some((is_about_goal_node, decision.outcome.is_refusal(), *position))
         });
         ranked.max().map(|(.., position)| position)

@@ -25,11 +25,15 @@ pub enum Tool {
     Voters,
     Snapshot,
     Shutdown,
+    /// Resume a paused node.
     Resume,
     /// Change the speed of a node's clock.
     Clock,
+    /// Change how long a node takes to sync, to apply an entry or to write a snapshot.
     Durations,
+    /// Change how often a node's disk syncs.
     SyncInterval,
+    /// Take a backup of a node's disk.
     Backup,
 }
 

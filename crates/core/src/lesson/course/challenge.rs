@@ -31,6 +31,7 @@ impl Course {
         if let Some(step) = self.steps.last_mut()
             && let Prompt::Challenge(attempt) = &mut step.prompt
         {
+            // The lesson's variant selects the first variation and seed that the student gets.
             attempt.assign(self.variant, ignores_cases, help);
             step.fill_role_placeholders();
         }
@@ -41,6 +42,7 @@ impl Course {
     #[doc(hidden)]
     pub fn prepare_challenge(&mut self) {
         match (self.stage, self.attempt_mut()) {
+            // The task is on display, and the student has not responded yet.
             (Stage::Told, Some(attempt)) => attempt.skip_shown(),
             (Stage::Guessed(StudentResponse::ShowMe), Some(attempt)) => attempt.help.record_shown(attempt.seed()),
             _ => {}
@@ -48,7 +50,7 @@ impl Course {
         self.steps[self.index].fill_role_placeholders();
     }
 
-    /// Continues with the case and the setting of a stored attempt.
+    /// Continues with the variation of the task and the protocol configuration that a stored run uses.
     #[doc(hidden)]
     pub fn adopt_attempt(&mut self, session: &Session) {
         if let Some(attempt) = self.attempt_mut() {

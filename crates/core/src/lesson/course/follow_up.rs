@@ -10,8 +10,11 @@ use crate::lesson::challenge::Attempt;
 use crate::lesson::unit::{Exercise, FollowUp, Notes};
 
 impl Step {
+    /// Adds a question about the moment at which this step ends. `wrong` explains each wrong choice, and `order` is the
+    /// solution if the choices are to be put in order.
     pub(super) fn add_follow_up(&mut self, FollowUp { words: mut wording, wrong, order }: FollowUp) {
-        // The button announces the next chapter, so it comes last.
+        // The label of the chapter's button announces the next chapter, so it moves to the follow-up, which now
+        // precedes that.
         wording.button = std::mem::take(&mut self.wording.button);
         let position = self.answer_position.unwrap_or(self.position);
         let prompt = if order.is_empty() { Prompt::authored(&wrong) } else { Prompt::Order(order) };
@@ -57,7 +60,7 @@ impl Course {
         is_ahead
     }
 
-    /// Like [`questions`](Self::questions), for the follow-up questions.
+    /// The chapter's index, the text and the student's response for each follow-up.
     #[doc(hidden)]
     pub fn follow_ups(&self) -> impl Iterator<Item = (usize, &ChapterWording, Option<StudentResponse>)> {
         self.steps
@@ -76,6 +79,7 @@ impl Course {
     /// Whether a chapter's follow-up question was answered wrongly or skipped.
     #[doc(hidden)]
     pub fn is_follow_up_missed(&self, chapter: usize) -> bool {
+        // The author specifies the answer to a follow-up question, so no session is needed to find it.
         let question = self.steps[chapter].follow_up.as_ref().filter(|step| step.correct_answer(None).is_some());
         question.is_some_and(|step| step.response.is_some() && step.response != step.correct_answer(None))
     }

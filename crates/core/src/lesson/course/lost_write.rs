@@ -14,6 +14,7 @@ const APPEND_STEPS: u64 = 64;
 fn appended_entry(session: &Session, placed: &Placed<Action>) -> Option<(u64, Entry)> {
     let Action::Command(Command::Append { replica, key, value, count }) = placed.command else { return None };
     let mut found = None;
+    // Looks for the first state after the command in which the node's log ends with the `count` new entries.
     session.visit_states(placed.step + 1, session.position().min(placed.step + APPEND_STEPS), &mut |sim| {
         found = found.or_else(|| {
             let log = sim.log(replica)?;
@@ -30,6 +31,7 @@ pub fn has_lost_direct_write(session: &Session, since: u64) -> bool {
     let actions = session.actions().iter().filter(|placed| (since..session.position()).contains(&placed.step));
     actions.filter_map(|placed| appended_entry(session, placed)).any(|(offset, entry)| {
         sim.ids().filter_map(|id| sim.log(id).or_else(|| sim.disk_log(id))).all(|log| {
+            // An entry before the start of the log is in a snapshot, which holds what was committed at that offset.
             let stored = if offset < log.start().end_offset { sim.ever_committed(offset) } else { log.get(offset) };
             stored.is_none_or(|it| it.epoch != entry.epoch)
         })

@@ -38,7 +38,8 @@ impl Course {
         let Some((group, mut majorities)) = self.majorities().filter(|_| self.is_open()) else { return false };
         majorities.toggle(group, id);
         self.majorities = majorities;
-        // The voters can be changed until the student gives up.
+        // A majority of holders solves the step. The step for the voters stays open: its task, to avoid all holders, is
+        // impossible, so the student tries selections until they give up.
         if group == Group::Holders && majorities.is_complete(group) {
             self.guess(StudentResponse::Did);
         }
@@ -59,6 +60,7 @@ impl Course {
         self.demonstration = majorities.demonstration(group, seed);
     }
 
+    /// The run that shows the result of the selection, if the current step is about majorities.
     pub(super) fn demonstration(&self) -> Option<&Demonstration> {
         self.majorities().and(self.demonstration.as_ref())
     }

@@ -23,8 +23,7 @@ mod step;
 mod story;
 
 pub use ordering::Ordering;
-pub use step::Origin;
-pub use step::StudentResponse;
+pub use step::{Origin, StudentResponse};
 pub use story::StoryPlace;
 
 use super::beat::{BeatWording, Beats};
@@ -66,6 +65,7 @@ pub struct Course {
     variant: usize,
     /// The index of the current step.
     index: usize,
+    /// Whether the student is at the extra question or exercise that follows the step at `index`.
     is_at_follow_up: bool,
     stage: Stage,
     /// The answer to the question that was graded last, and whether the student's response was correct.
@@ -79,9 +79,11 @@ pub struct Course {
     /// run.
     majorities: Majorities,
     demonstration: Option<Demonstration>,
+    /// The progress in a question that asks to put statements in order.
     ordering: Ordering,
     /// Whether chapters that repeat earlier material are left out; see [`repeats`].
     skips_repeats: bool,
+    /// How many chapters were left out just before the current one.
     skipped_chapters: usize,
 }
 
@@ -122,6 +124,8 @@ impl Course {
         &self.current_step().notes
     }
 
+    /// The events that the current step narrates, one for each sentence. In the story, they depend on the student's
+    /// choice.
     #[doc(hidden)]
     pub fn beats(&self) -> &Beats {
         self.trial_beats().map_or(&self.current_step().beats, |(beats, _)| beats)
@@ -145,7 +149,7 @@ impl Course {
             && step.answer_position.unwrap_or(step.position) == step.position
     }
 
-    /// Why the answer on display is wrong.
+    /// Why the student's response is wrong, if it is.
     #[doc(hidden)]
     pub fn correction(&self) -> Option<&str> {
         if let Some(ordering) = self.ordering() {
@@ -153,6 +157,7 @@ impl Course {
         }
         let index = match self.stage {
             Stage::Shown(StudentResponse::Choice(index)) => index,
+            // A question that asks for a node has one correction for all wrong nodes.
             Stage::Shown(StudentResponse::Node(_)) => 0,
             _ => return None,
         };
@@ -382,6 +387,8 @@ impl Course {
     /// The chapter's run, as the fragment of a link.
     #[must_use]
     pub fn run(&self) -> &str {
+        // The student's choice can replace the step's run: with a trial of the chosen answer in the story, or with a
+        // demonstration of the selected majorities.
         let chosen = self.trial().map(|trial| &trial.run).or_else(|| Some(&self.demonstration()?.link));
         chosen.unwrap_or(&self.current_step().run)
     }
@@ -411,6 +418,8 @@ impl Course {
 
     /// Records the student's answer. The run can then play to the correct one.
     pub fn guess(&mut self, response: StudentResponse) {
+        // In an ordering question, a choice only places the next statement. A class can change its answer until it is
+        // revealed.
         let is_placed = matches!(response, StudentResponse::Choice(choice) if self.place_next(choice));
         if !is_placed && self.is_open() || self.waits_for_class() {
             self.stage = Stage::Guessed(response);
@@ -453,6 +462,8 @@ impl Course {
 
     /// Returns to the question, or to the previous chapter.
     pub fn go_back(&mut self) {
+        // An answered step reopens. An unanswered follow-up returns to its chapter, and an unanswered chapter to the
+        // previous one.
         if self.stage == Stage::Told && !std::mem::take(&mut self.is_at_follow_up) {
             self.go_to(self.index.saturating_sub(1));
         }

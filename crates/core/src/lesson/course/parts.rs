@@ -68,12 +68,8 @@ impl Course {
 /// All steps of a lesson, or of a figure of the paper, which is a walkthrough itself.
 fn unit_steps(unit: &Unit) -> Option<Vec<Step>> {
     if unit.lesson.chapters.is_empty() {
-        return Walkthrough::from_link(&unit.lesson.fragment(&unit.wording))
-            .ok()??
-            .steps
-            .iter()
-            .map(authored_step)
-            .collect();
+        let walkthrough = Walkthrough::from_link(&unit.lesson.fragment(&unit.wording)).ok()??;
+        return walkthrough.steps.iter().map(authored_step).collect();
     }
     Some(Course::of_unit(unit.clone(), LessonStart::default())?.steps)
 }
@@ -91,6 +87,7 @@ fn included_steps(reference: &walkthrough::Step, units: &[Unit]) -> Vec<Step> {
         return vec![Step { title: Some(name.clone()), ..placeholder(None) }];
     };
     let count = lesson_steps.len();
+    // The range is inclusive, and counts from 1.
     let [first, last] = reference.chapters.map_or([1, count], |range| range.map(usize::from));
     let mut steps: Vec<Step> = lesson_steps.into_iter().take(last).skip(first.saturating_sub(1)).collect();
     if let Some(step) = steps.last_mut() {
@@ -104,11 +101,11 @@ fn included_steps(reference: &walkthrough::Step, units: &[Unit]) -> Vec<Step> {
 
 /// Converts a moment with the author's note, question or goal. `None` if its link is invalid.
 fn authored_step(step: &walkthrough::Step) -> Option<Step> {
-    let sanitize =
-        |sanitize: &str| sanitize.trim().lines().map(|line| plain(line, NOTE_MAX)).collect::<Vec<_>>().join("\n");
+    let sanitize = |text: &str| text.trim().lines().map(|line| plain(line, NOTE_MAX)).collect::<Vec<_>>().join("\n");
     let choices = step.options().map(|(_, choice)| plain(choice, LINE_MAX)).collect();
     let mut wording = ChapterWording { choices, then: sanitize(&step.explanation), ..ChapterWording::default() };
     let run = step.run().ok()?;
+    // The note is narration (`says`), unless choices or an explanation make it a question (`asks`).
     let prompt = if let Some(goal) = step.goal_in(&run) {
         wording.says = sanitize(&step.note);
         Prompt::Task(vec![goal])

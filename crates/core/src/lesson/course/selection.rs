@@ -7,7 +7,7 @@ use crate::raft::ReplicaId;
 use crate::session::Condition;
 use crate::sim::Sim;
 
-/// The node that a choice is about.
+/// The node that a choice is about. Conditions number the nodes from 1, and 0 means any node.
 fn subject_node(condition: &Condition) -> Option<ReplicaId> {
     match *condition {
         Condition::Role { node, .. } | Condition::Committed { node, .. } => node.checked_sub(1).map(ReplicaId),
@@ -16,7 +16,8 @@ fn subject_node(condition: &Condition) -> Option<ReplicaId> {
 }
 
 impl Course {
-    /// The choices of the open question, if they are different nodes or the entries of different nodes.
+    /// The choices of the open question, if they can be told apart in the picture, because they are about different
+    /// nodes or their entries. The first two choices are taken as representative.
     #[doc(hidden)]
     pub fn selectable_choices(&self) -> Option<&[Condition]> {
         match self.open_prompt()? {

@@ -44,6 +44,7 @@ impl Course {
     pub fn of_unit(unit: Unit, start: LessonStart) -> Option<Self> {
         if let Some(story) = &unit.story {
             let source = Source::Lesson { name: unit.lesson.name, next: unit.lesson.next };
+            // The story has only one variant.
             return Self::of_steps(source, unit.wording.title, super::story::steps(story), start)
                 .filter(|_| start.variant == 0);
         }
@@ -72,10 +73,11 @@ impl Course {
             answer_position,
             highlighted_nodes: chapter.looks_at,
             wording,
-
             prompt: match chapter.asks {
                 None => Prompt::Read,
                 Some(Question::Node(condition)) => Prompt::Node(condition),
+                // Without conditions, the chapter's corrections tell which choice is right. They are only peeked at
+                // here, and taken below.
                 Some(Question::Choices(conditions)) if conditions.is_empty() => {
                     Prompt::authored(corrections.as_slice().first().map_or(&[], Vec::as_slice))
                 }
@@ -103,9 +105,11 @@ impl Course {
                 step.add_exercise(exercise, start.variant);
             }
         }
+        // In the lesson on majorities, the first chapters ask the student to select a group of nodes.
         for (step, group) in steps.iter_mut().zip(groups) {
             step.prompt = Prompt::Group(group);
         }
+        // Beats tie each sentence to an event of the run. A follow-up with a beat of its own is asked at that event.
         let beats = beats.into_iter().nth(start.variant).unwrap_or_default();
         for (step, (beats, wording)) in steps.iter_mut().zip(beats.into_iter().zip(beat_wordings)) {
             if let Some((follow_up, beat)) = step.follow_up.as_mut().zip(beats.follow_up.as_ref()) {
@@ -138,7 +142,8 @@ impl Course {
     #[doc(hidden)]
     pub fn translate_unit(&mut self, unit: &Unit) {
         let Some(translated) = Self::of_unit(unit.clone(), self.start()) else { return };
-        // A lesson that `new` has started lacks the challenge.
+        // The translation must have as many chapters. The challenge is not counted, because a lesson that `new` has
+        // started lacks it.
         if unit.story.is_some()
             || unit.wording.chapters.len() == self.steps.iter().filter(|step| !step.is_challenge()).count()
         {

@@ -75,6 +75,7 @@ pub(super) struct Step {
     pub part: usize,
     /// In a walkthrough, the title of the included lesson that this step comes from.
     pub title: Option<String>,
+    /// The text that belongs to the whole lesson, such as its outline and the hints for its challenge.
     pub notes: Notes,
     /// The story, if this is one of its chapters.
     pub story: Option<Arc<Story>>,
@@ -89,6 +90,7 @@ pub(super) struct Step {
     /// The numbers of the nodes to highlight.
     pub highlighted_nodes: Vec<u8>,
     pub wording: ChapterWording,
+    /// The event that each sentence of the narration describes.
     pub beats: Beats,
     pub beat_wording: BeatWording,
     /// In the story, each choice can play a run of its own. These are the narrations of those runs, and the chosen one
@@ -118,6 +120,7 @@ impl Step {
     pub fn correct_answer(&self, session: Option<&Session>) -> Option<StudentResponse> {
         match (&self.prompt, session) {
             (Prompt::Node(condition), Some(session)) => {
+                // `of` applies the condition to one node. Events count from step 0, the start of the run.
                 session.sim().ids().find(|&id| session.holds(condition.of(id), 0)).map(StudentResponse::Node)
             }
             (Prompt::Choices(conditions), Some(session)) => Some(StudentResponse::Choice(

@@ -36,6 +36,8 @@ fn challenge_prompt(challenge: &Challenge) -> Prompt {
     Prompt::Challenge(Box::new(Attempt::new(challenge.clone(), 0)))
 }
 
+/// Converts a chapter to a step. Its narration consists of [`Beat`]s: those of the opening, and those that show the
+/// answer.
 fn chapter_step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
     let (text, opening) = (story.text_of(chapter), &chapter.clip);
     let (prompt, answer_beats) = match &chapter.activity {
@@ -43,6 +45,8 @@ fn chapter_step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
         Activity::Attack { challenge, solution } => (challenge_prompt(challenge), solution.beats.clone()),
         Activity::Explore(challenge) => (challenge_prompt(challenge), Vec::new()),
         Activity::Compare(_) => {
+            // The answer is narrated while the run stands still. It is always the last choice: the two runs cannot be
+            // told apart.
             let paused_beat = Beat { position: opening.end, ..Beat::default() };
             (Prompt::Authored { correct: text.choices.len().checked_sub(1) }, vec![paused_beat])
         }
@@ -85,7 +89,7 @@ pub(super) fn steps(story: &Arc<Story>) -> Vec<Step> {
 }
 
 impl Course {
-    /// Whether the next chapter follows without a click.
+    /// Whether the next chapter follows without a click, as it does in the [tour](crate::lesson::story::TOUR).
     #[doc(hidden)]
     #[must_use]
     pub fn auto_advances(&self) -> bool {
@@ -121,10 +125,12 @@ impl Course {
         let (chapter, is_retest) = (&story.chapters[index], self.is_at_follow_up);
         let trial = match self.stage {
             _ if is_retest => None,
+            // The student has not chosen yet.
             Stage::Told => None,
             Stage::Guessed(StudentResponse::Choice(index)) | Stage::Shown(StudentResponse::Choice(index)) => {
                 Some(index).filter(|&it| it < chapter.trials().len())
             }
+            // The student has asked to be shown the answer.
             Stage::Guessed(_) | Stage::Shown(_) => chapter.correct_trial(),
         };
         let shown_trial = if is_retest { chapter.correct_trial() } else { trial };

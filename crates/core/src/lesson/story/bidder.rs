@@ -21,7 +21,10 @@ impl Bidder {
     #[must_use]
     pub fn neighbour(self, groups: &Groups) -> ReplicaId {
         let [first, second, third] = [0, 1, 2].map(ReplicaId);
+        // The sides are numbered from 0, and `last` is the highest number in use.
         let is_partitioned = groups.last() != 0;
+        // Without a partition, any node will do. Otherwise Bob stays with the second node, and Alice is with the first,
+        // unless that is on Bob's side.
         match self {
             Self::Alice if !is_partitioned || groups.are_apart(first, second) => first,
             Self::Alice => third,

@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 /// How long a cluster gets to recover by itself. It is enough for at least ten elections.
 const RECOVERY_US: u64 = 30_000_000;
+/// How many terms must pass without a leader for [`Flaw::NoWinner`].
 const FAILED_ELECTIONS: u32 = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -184,6 +184,7 @@ impl Story {
         let (minutes, next) = if self.is_tour() { (3, NAME) } else { (25, "who-leads") };
         let lesson = Lesson {
             name: self.name.to_owned(),
+            // `path` is the index of the section, and `still` is the run for the thumbnail.
             path: usize::MAX,
             minutes,
             still: self.chapters[0].clip.run.clone(),

@@ -102,6 +102,7 @@ fn status(sim: &Sim, value: u64) -> Status {
     }
     let offset = offset_of(sim, value).unwrap_or(0);
     let has_committed_there = |id| committed_values(sim, id).count() > offset;
+    // A stale leader may lack a saved value without harm, unless it has committed another one at that offset.
     let leader_without_value =
         leaders(sim).find(|&(id, term)| !stores_value(id) && (term == latest_term(sim) || has_committed_there(id)));
     let replaced_status = || sim.ids().find(|&id| !stores_value(id) && has_committed_there(id)).map(Status::ReplacedOn);

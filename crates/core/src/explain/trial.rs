@@ -2,13 +2,21 @@
 //!
 //! No time passes for the candidate, and only the candidate's vote requests and their responses are delivered.
 
-use crate::practice::NoJitter;
 use crate::raft::{
-    AnyMessage, AnyNote, AnyReplica, Ballot, Context, Effects, NoteCategory, Replica, ReplicaId,
+    AnyMessage, AnyNote, AnyReplica, Ballot, Context, Effects, NoteCategory, Purpose, Random, Replica, ReplicaId,
     ReplicaSet, RoleKind, Traffic, Verdict,
 };
 use crate::sim::{NetworkMessage, Sim};
 use std::collections::VecDeque;
+
+/// The length of a timeout does not matter in a trial.
+struct NoJitter;
+
+impl Random for NoJitter {
+    fn below(&mut self, _: Purpose, _: u32) -> u32 {
+        0
+    }
+}
 
 pub(super) struct TrialElection<'a> {
     sim: &'a Sim,

@@ -27,6 +27,5 @@ pub use delivery::{Delivery, Message, NodeState, Outcome};
 pub use election::{Candidacy, Election};
 pub use marks::{Mark, term_rule};
 pub use problem::{Problem, Question};
-pub(crate) use random::NoJitter;
 pub use random::RandomStream;
 pub use response::{Reply, Response};

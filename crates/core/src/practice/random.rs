@@ -30,7 +30,7 @@ impl RandomStream {
 }
 
 /// A source that always returns 0. It serves a temporary copy of a replica, whose random timeouts do not matter.
-pub(crate) struct NoJitter;
+pub(super) struct NoJitter;
 
 impl Random for NoJitter {
     fn below(&mut self, _: Purpose, _: u32) -> u32 {

@@ -77,17 +77,16 @@ pub fn history(nodes: NodeStatesValue) -> Result<HistoryValue, JsValue> {
     if !(1..=crate::raft::REPLICAS_MAX.into()).contains(&nodes.len()) {
         return Err(error(Code::Range.name(), "nodes", "expected 1 to 25 nodes"));
     }
+    // The search takes the table of the state editor, whose cells are text. `-` stands for no vote.
     let row = |node: NodeState| {
         let mut row = Row::default();
         row.choose_role(node.role);
         row.set(Column::Log, node.log.iter().map(u32::to_string).collect::<Vec<_>>().join(" "));
         for (column, value) in [(Column::Term, node.term), (Column::Vote, node.vote), (Column::Commit, node.commit)] {
-            let text = if (column, value) == (Column::Vote, Some(0)) {
-                Some("-".to_owned())
-            } else {
-                value.map(|it| it.to_string())
-            };
-            row.set(column, text.unwrap_or_default());
+            match (column, value) {
+                (Column::Vote, Some(0)) => row.set(column, "-".to_owned()),
+                _ => row.set(column, value.map(|number| number.to_string()).unwrap_or_default()),
+            }
         }
         row
     };

@@ -8,9 +8,9 @@ use super::shapes::{Asking, Client, Ends, Entry, Heard, Message, Node, NodeDisk,
 use super::{LIST_MAX, Simulation, StateValue, Whole, act_error, error, from_js, replica_id, to_js};
 use crate::raft::{Fault, Log, PeerView, Probe, Replica, ReplicaId};
 use crate::reports::{fields, wording};
-use crate::scenario::{Code, v1};
+use crate::scenario::{Code, v1, v1::Big};
 use crate::session::{ActError, Session};
-use crate::sim::{ClientRequest, Command, DeliveryKey, EventName, Flight, Outcome, Sim, client_id};
+use crate::sim::{self, ClientRequest, Command, DeliveryKey, EventName, Flight, Outcome, Sim, client_id};
 use crate::text::STABLE;
 use wasm_bindgen::prelude::*;
 
@@ -46,21 +46,21 @@ fn run_length_encode(log: &Log) -> Vec<(u32, u32)> {
 }
 
 /// Converts a leader's replication state for a node. The leader has no next index for itself.
-fn peer(view: &PeerView, leader: ReplicaId, first_index: u64) -> Peer {
+fn convert_peer(view: &PeerView, leader: ReplicaId, first_index: u64) -> Peer {
     Peer {
         node: view.id.0 + 1,
         is_voter: view.is_voter,
-        matched: view.matched.map(v1::Big),
-        next: view.next.filter(|_| view.id != leader).map(|next| v1::Big(next + first_index)),
-        heard_us: view.heard_us.map(v1::Big),
+        matched: view.matched.map(Big),
+        next: view.next.filter(|_| view.id != leader).map(|next| Big(next + first_index)),
+        heard_us: view.heard_us.map(Big),
     }
 }
 
-fn request(request: &ClientRequest, first_index: u64) -> Asking {
+fn convert_request(request: &ClientRequest, first_index: u64) -> Asking {
     let (outcome, offset) = match request.outcome {
         Outcome::Waits => ("waits", None),
         Outcome::Asked => ("asked", None),
-        Outcome::Acknowledged { offset } => ("committed", Some(v1::Big(offset + first_index))),
+        Outcome::Acknowledged { offset } => ("committed", Some(Big(offset + first_index))),
         Outcome::Refused => ("refused", None),
         Outcome::Unknown => ("unknown", None),
     };
@@ -101,7 +101,10 @@ impl Simulation {
         let (sim, terminology) = (self.session.sim(), wording::words(&self.session));
         let (status, replica) = (sim.status(id)?, sim.replica(id));
         let log = sim.log(id).or_else(|| sim.disk_log(id))?;
-        let values = replica.into_iter().flat_map(|it| it.listener().map());
+        // A node's listener is its state machine, a key-value map.
+        let values = replica.into_iter().flat_map(|replica| replica.listener().map());
+        let peers = replica.and_then(Replica::peers).unwrap_or_default();
+        let rows = fields::replica_in(STABLE, &self.session, sim, id);
         Some(Node {
             node: id.0 + 1,
             name: wording::plain(&self.session, &STABLE.who(id).capital()),
@@ -112,19 +115,11 @@ impl Simulation {
             leader: status.leader.map(|id| id.0 + 1),
             voted: status.voted.map(|id| id.0 + 1),
             log: run_length_encode(log),
-            log_start: v1::Big(terminology.number(log.start().end_offset)),
-            state_machine: values.map(|&(key, value)| (key.to_string(), v1::Big(value))).collect(),
-            committed: status.committed.map(v1::Big),
-            peers: replica
-                .and_then(Replica::peers)
-                .unwrap_or_default()
-                .iter()
-                .map(|it| peer(it, id, terminology.first))
-                .collect(),
-            fields: fields::replica_in(STABLE, &self.session, sim, id)
-                .into_iter()
-                .map(|row| (row.name, row.value))
-                .collect(),
+            log_start: Big(terminology.number(log.start().end_offset)),
+            state_machine: values.map(|&(key, value)| (key.to_string(), Big(value))).collect(),
+            committed: status.committed.map(Big),
+            peers: peers.iter().map(|view| convert_peer(view, id, terminology.first)).collect(),
+            fields: rows.into_iter().map(|row| (row.name, row.value)).collect(),
             disk: self.disk(id),
         })
     }
@@ -132,17 +127,17 @@ impl Simulation {
     fn disk(&self, id: ReplicaId) -> NodeDisk {
         let (sim, terminology) = (self.session.sim(), wording::words(&self.session));
         let node_work = sim.node_work(id, self.session.playhead_us());
-        let work =
-            |it: crate::sim::Work| Work { kind: it.kind, start_us: v1::Big(it.start_us), end_us: v1::Big(it.end_us) };
+        let convert_work =
+            |sim::Work { kind, start_us, end_us, .. }| Work { kind, start_us: Big(start_us), end_us: Big(end_us) };
         NodeDisk {
             settings: v1::disk_out(node_work.disk),
-            stalled_until_us: node_work.stalled_until_us.map(v1::Big),
-            busy: node_work.busy.map(work),
-            background_sync: node_work.background_sync.map(work),
+            stalled_until_us: node_work.stalled_until_us.map(Big),
+            busy: node_work.busy.map(convert_work),
+            background_sync: node_work.background_sync.map(convert_work),
             queued: node_work.ready.len() + node_work.inbox,
             withheld: node_work.withheld,
-            first_unsynced: node_work.first_unsynced.map(|offset| v1::Big(terminology.number(offset))),
-            backup_us: node_work.backup_us.map(v1::Big),
+            first_unsynced: node_work.first_unsynced.map(|offset| Big(terminology.number(offset))),
+            backup_us: node_work.backup_us.map(Big),
             losses: sim.disk_losses().iter().filter(|loss| loss.replica == id).map(|loss| loss.cause).collect(),
         }
     }
@@ -157,7 +152,7 @@ impl Simulation {
             to: v1::display_number(key.to),
             number: key.number,
             is_copy: key.is_copy,
-            at_us: flight.held.is_none().then_some(v1::Big(key.at_us)),
+            at_us: flight.held.is_none().then_some(Big(key.at_us)),
             text: STABLE.message(&flight.message.summary()),
             is_held: flight.held.is_some(),
             fields: rows.into_iter().map(|row| (row.name, row.value)).collect(),
@@ -171,14 +166,14 @@ impl Simulation {
     pub fn state(&self) -> Result<StateValue, JsValue> {
         let sim = self.session.sim();
         let first_index = wording::words(&self.session).first;
-        let client = |(number, client): (u8, &crate::sim::ClientState)| Client {
+        let client = |(number, client): (u8, &sim::ClientState)| Client {
             client: v1::display_number(client_id(number)),
-            requests: client.requests().map(|it| request(it, first_index)).collect(),
+            requests: client.requests().map(|request| convert_request(request, first_index)).collect(),
         };
         to_js(&State {
             protocol: wording::words(&self.session).protocol,
-            position: v1::Big(self.session.position()),
-            now_us: v1::Big(self.session.playhead_us()),
+            position: Big(self.session.position()),
+            now_us: Big(self.session.playhead_us()),
             leader: self.session.leader().map(|(id, _)| id.0 + 1),
             nodes: sim.ids().filter_map(|id| self.node(id)).collect(),
             messages: sim.flights().map(|flight| self.message(sim, flight)).collect(),
@@ -210,14 +205,9 @@ impl Simulation {
         let message =
             message.ok_or_else(|| error(Code::NoSuch.name(), "message", "the protocol has no such message"))?;
         let after_delivery = sim.hearing(from, to, message);
-        let is_new = |(key, _): &(DeliveryKey, &Flight)| key.from == to && !sim.flights().any(|(it, _)| it == *key);
-        to_js(
-            &after_delivery
-                .flights()
-                .filter(is_new)
-                .map(|flight| self.message(&after_delivery, flight))
-                .collect::<Vec<_>>(),
-        )
+        let is_new = |(key, _): &(DeliveryKey, &Flight)| key.from == to && !sim.flights().any(|(old, _)| old == *key);
+        let responses = after_delivery.flights().filter(is_new).map(|flight| self.message(&after_delivery, flight));
+        to_js(&responses.collect::<Vec<_>>())
     }
 
     /// Lists up to 10,000 entries of a node's log, starting at the Raft index or KRaft offset `from`.
@@ -233,7 +223,7 @@ impl Simulation {
         let entry = |offset: u64| {
             let entry = log?.get(offset)?;
             let text = wording::plain(&self.session, &STABLE.payload(entry.payload));
-            Some(Entry { offset: v1::Big(offset + first_index), epoch: entry.epoch, text })
+            Some(Entry { offset: Big(offset + first_index), epoch: entry.epoch, text })
         };
         let start = log.map_or(0, |log| log.start().end_offset).max(first);
         to_js(&(start..).map_while(entry).take(LIST_MAX).collect::<Vec<_>>())
@@ -255,7 +245,7 @@ impl Simulation {
     /// A `RaftwerkError` if the network never becomes idle.
     pub fn settle(&mut self) -> Result<u32, JsValue> {
         let task_loop_failures =
-            |sim: &Sim| sim.ids().filter_map(|id| sim.fault(id)).filter(|it| it.fault == Fault::TaskLoop).count();
+            |sim: &Sim| sim.ids().filter_map(|id| sim.fault(id)).filter(|halt| halt.fault == Fault::TaskLoop).count();
         let before = task_loop_failures(self.session.sim());
         self.session.transaction(|session| {
             let mut delivered = 0;
@@ -291,6 +281,7 @@ impl Simulation {
                 commands.push(Command::SetCut { from, to, is_cut });
             }
         }
+        // The package has no branches or undo, so the session need not keep any.
         self.session.forget_others();
         self.session.act_all(&commands).map_err(|problem| act_error(&self.session, &problem))
     }

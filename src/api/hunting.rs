@@ -3,8 +3,7 @@
 
 use super::shapes::{Need, Wanted};
 use super::{Simulation, error, from_js, input_error, to_js, zero_index_error};
-use crate::hunt;
-use crate::hunt::{FoundRun, RandomSearch, RunShrinker, SearchFinding};
+use crate::hunt::{FoundRun, RandomSearch, RunShrinker, SearchCriteria, SearchFinding};
 use crate::raft::{Family, ProtocolSettings};
 use crate::reports::{action_explanations, wording::language};
 use crate::scenario::{Code, run_from_wire, v1};
@@ -16,7 +15,7 @@ const NODES_MAX: u8 = 9;
 
 #[wasm_bindgen]
 extern "C" {
-    /// `SearchCriteria`
+    /// `Wanted`
     #[wasm_bindgen(typescript_type = "Wanted")]
     pub type WantedValue;
     /// `Condition`
@@ -53,25 +52,21 @@ impl Hunter {
         let family = cluster.as_ref().map(|cluster| cluster.protocol.family()).or(protocol.map(Into::into));
         // Log positions use the protocol's numbering, or KRaft's if no protocol is given.
         let first_index = family.map_or(0, |family| language().words(family).first);
-        let condition = condition.map(|it| it.counted_from(first_index).ok_or_else(zero_index_error)).transpose()?;
+        let condition = condition.map(|goal| goal.counted_from(first_index).ok_or_else(zero_index_error)).transpose()?;
         let families = family.map_or(Family::ALL.to_vec(), |family| vec![family]);
         if let Some(rule_change) = &rule_change
             && !families.into_iter().flat_map(ProtocolSettings::possible_changes).any(|rule| rule == rule_change)
         {
             return Err(error(Code::NoSuch.name(), "off", &format!("there is no rule “{rule_change}”")));
         }
+        // The given cluster must remain valid under the changed rule.
         if let (Some(mut changed), Some(rule_change)) = (cluster.clone(), &rule_change) {
             changed.protocol.apply_change(rule_change);
             changed.validate().map_err(|error| input_error(&error))?;
         }
         let seed = seed.map_or(0, |seed| seed.0);
-        Ok(Self(
-            RandomSearch::new(
-                hunt::SearchCriteria { family, off: rule_change, condition, ..hunt::SearchCriteria::default() },
-                seed,
-            )
-            .in_cluster(cluster),
-        ))
+        let criteria = SearchCriteria { family, off: rule_change, condition, ..SearchCriteria::default() };
+        Ok(Self(RandomSearch::new(criteria, seed).in_cluster(cluster)))
     }
 
     /// Continues the search for about `events` events, and returns the run if one is found.
@@ -109,6 +104,7 @@ impl Shrinker {
     pub fn new(run: &Simulation, condition: Option<ConditionValue>) -> Result<Self, JsValue> {
         let condition: Option<Condition> =
             condition.map(|condition| run.validated_condition(from_js("condition", &condition)?)).transpose()?;
+        // A condition counts the events since step 0. Without one, the violation in the current state is preserved.
         let found = match condition {
             Some(condition) => run
                 .session
@@ -116,14 +112,8 @@ impl Shrinker {
                 .then(|| FoundRun::new(SearchFinding::Holds(condition), run.session.run())),
             None => FoundRun::here(&run.session),
         };
-        let nothing_to_shrink = || {
-            error(
-                Code::CannotBeDone.name(),
-                "run",
-                "no safety property is violated and no condition holds at this moment",
-            )
-        };
-        Ok(Self(RunShrinker::of(found.ok_or_else(nothing_to_shrink)?)))
+        let reason = "no safety property is violated and no condition holds at this moment";
+        Ok(Self(RunShrinker::of(found.ok_or_else(|| error(Code::CannotBeDone.name(), "run", reason))?)))
     }
 
     /// Tries one simplification. Returns false if none is left to try.

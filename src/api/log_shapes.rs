@@ -270,6 +270,7 @@ impl Judgement {
         }));
         self.faults.extend(faults.into_iter().map(|finding| {
             let Finding { at, node, term, after_restart, text, evidence_text, .. } = finding;
+            let values = finding.values.into_iter();
             Verdict {
                 section,
                 file: at.file,
@@ -283,16 +284,12 @@ impl Judgement {
                 term,
                 after_restart,
                 handler: finding.handler.into(),
-                values: finding
-                    .values
-                    .into_iter()
-                    .map(|compared| ComparedValue { name: compared.name, value: compared.value })
-                    .collect(),
+                values: values.map(|compared| ComparedValue { name: compared.name, value: compared.value }).collect(),
             }
         }));
         let (test, hints) = (test.map(str::to_owned), hints.into_iter().map(LogHint::from).collect());
         let violations = u32::try_from(violations).unwrap_or(u32::MAX);
-        let unchecked = unchecked.into_iter().map(|it| SkippedCheck { code: it.code.into(), text: it.text }).collect();
+        let unchecked = unchecked.into_iter().map(|check| SkippedCheck { code: check.code.into(), text: check.text });
         self.sections.push(LogSection {
             title,
             nodes,
@@ -302,7 +299,7 @@ impl Judgement {
             violations,
             hints,
             ending: report.ending.into_iter().map(LogEnding::from).collect(),
-            unchecked,
+            unchecked: unchecked.collect(),
             notes,
         });
     }

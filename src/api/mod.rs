@@ -196,23 +196,16 @@ impl Simulation {
     /// None.
     pub fn pending(&self) -> Result<PendingValue, JsValue> {
         let (items, _) = pending(&self.session, LIST_MAX);
-        let events: Vec<Pending> = items
-            .into_iter()
-            .map(|item| Pending {
-                name: item.name.to_string(),
-                at_us: v1::Big(item.at_us),
-                text: item.text,
-                node: v1::display_number(item.name.place()),
-                from: if let EventName::Delivery { from, .. } = item.name {
-                    Some(v1::display_number(from))
-                } else {
-                    None
-                },
-                number: item.name.number(),
-                run_now: action_to_wire(Command::RunNow { event: item.name }.into()),
-            })
-            .collect();
-        to_js(&events)
+        let events = items.into_iter().map(|item| Pending {
+            name: item.name.to_string(),
+            at_us: v1::Big(item.at_us),
+            text: item.text,
+            node: v1::display_number(item.name.place()),
+            from: if let EventName::Delivery { from, .. } = item.name { Some(v1::display_number(from)) } else { None },
+            number: item.name.number(),
+            run_now: action_to_wire(Command::RunNow { event: item.name }.into()),
+        });
+        to_js(&events.collect::<Vec<_>>())
     }
 
     /// Runs the next event, or the pending event with the given name. Returns false if no event is left.
@@ -222,8 +215,7 @@ impl Simulation {
     pub fn step(&mut self, name: Option<String>) -> Result<bool, JsValue> {
         let Some(name) = name else { return Ok(self.session.step()) };
         let events = self.session.sim().pending();
-        let event: Option<EventName> =
-            events.into_iter().map(|event| event.name).find(|event| event.to_string() == name);
+        let event = events.into_iter().map(|event| event.name).find(|event| event.to_string() == name);
         let event =
             event.ok_or_else(|| error(Code::NoSuch.name(), "name", &format!("no event “{name}” is pending")))?;
         self.act(Command::RunNow { event })?;
@@ -260,6 +252,7 @@ impl Simulation {
                 self.session.set_playhead(until_us.max(self.session.playhead_us()));
                 break "time";
             }
+            // Run one event. For speed, `step_unseen` does not retain its trace.
             let found = match condition {
                 Some(condition) => self.session.search(condition, start_position, 1),
                 None if self.session.step_unseen() => Search::Going,
@@ -274,6 +267,7 @@ impl Simulation {
                 Search::Going => {}
             }
         };
+        // Rebuild the traces of the latest steps, which the loop did not retain.
         self.session.look_back();
         to_js(&Stopped { reason, events: v1::Big(self.session.position() - start_position) })
     }
@@ -286,10 +280,10 @@ impl Simulation {
     pub fn apply(&mut self, command: CommandValue) -> Result<DoneValue, JsValue> {
         let action = action_from_wire(&from_js("command", &command)?).map_err(|error| input_error(&error))?;
         self.act(action)?;
-        let trace = self.session.last_trace();
-        let explanation = explain_step(trace, self.session.is_open());
+        let (trace, is_unfinished) = (self.session.last_trace(), self.session.is_open());
+        let explanation = explain_step(trace, is_unfinished);
         to_js(&Done {
-            text: wording::plain(&self.session, &wording::describe(&self.session, trace, self.session.is_open())),
+            text: wording::plain(&self.session, &wording::describe(&self.session, trace, is_unfinished)),
             refused: explanation.refused.map(|(_, why)| rejection_code(&why)),
             notes: notes(&self.session, trace),
         })
@@ -301,6 +295,7 @@ impl Simulation {
     /// A `RaftwerkError` with the reason if the node is not elected.
     pub fn elect(&mut self, of: u32) -> Result<(), JsValue> {
         let id = replica_id("node", of, self.session.sim().replicas())?;
+        // The package has no branches or undo, so the session need not keep any.
         self.session.forget_others();
         self.session.transaction(|session| {
             if session.elect(id) {
@@ -390,6 +385,7 @@ impl Simulation {
         };
         let sentence = wording::answer(&self.session, question);
         let (code, mut args) = code_and_args(&wording::answer_code(&self.session, question));
+        // This argument is an offset from 0, and callers expect the protocol's own numbering.
         if let Some(start) = args.get_mut("epoch_start") {
             *start = (start.as_u64().unwrap_or(0) + first_index).into();
         }
@@ -403,6 +399,7 @@ impl Simulation {
     pub fn costs(&self, since: Option<Whole>) -> Result<CostsValue, JsValue> {
         let since = since.map_or(Ok(0), |since| from_js::<shapes::Whole>("since", &since).map(|since| since.0))?;
         let costs = costs(&self.session, since);
+        // A category of messages that the protocol lacks has an empty name, and is left out.
         let keys = STABLE.words_of(self.session.sim()).traffic;
         let sent =
             keys.into_iter().zip(costs.sent.map(|(_, count)| count)).filter(|(name, _)| !name.is_empty()).collect();
@@ -419,19 +416,12 @@ impl Simulation {
     /// None.
     pub fn violations(&self) -> Result<ViolatedValue, JsValue> {
         let terminology = wording::words(&self.session);
-        let violations: Vec<Violated> = self
-            .session
-            .sim()
-            .violations()
-            .iter()
-            .map(|violation| Violated {
-                property: STABLE.property(terminology, violation.property).0,
-                step: v1::Big(violation.step),
-                node: violation.replica.0 + 1,
-                text: wording::plain(&self.session, &wording::violation(&self.session, violation)),
-            })
-            .collect();
-        to_js(&violations)
+        let violations = self.session.sim().violations().iter().map(|violation| {
+            let (property, _meaning) = STABLE.property(terminology, violation.property);
+            let text = wording::plain(&self.session, &wording::violation(&self.session, violation));
+            Violated { property, step: v1::Big(violation.step), node: violation.replica.0 + 1, text }
+        });
+        to_js(&violations.collect::<Vec<_>>())
     }
 
     /// Returns the digests of the current state, of the protocol's behaviour, and of the whole run.
@@ -499,11 +489,8 @@ impl Simulation {
             None => from_js::<shapes::Whole>("from", from)?.0,
         };
         if last.saturating_sub(first) >= LIST_MAX as u64 {
-            return Err(error(
-                Code::TooMuch.name(),
-                "to",
-                &format!("at most {LIST_MAX} steps can be returned per call"),
-            ));
+            let message = format!("at most {LIST_MAX} steps can be returned per call");
+            return Err(error(Code::TooMuch.name(), "to", &message));
         }
         Ok((first, last))
     }

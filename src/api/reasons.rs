@@ -32,6 +32,7 @@ pub fn notes(session: &Session, trace: StepTrace<'_>) -> Vec<Noted> {
         }
         _ => None,
     };
+    // Extended notes, such as those on disk work, are stored apart from the events of the trace.
     let extended = |(id, note)| note_value(session, id, &note, &phrases.extended_note(id, note));
     trace.events.iter().filter_map(convert_event).chain(trace.notes().map(extended)).collect()
 }

@@ -8,8 +8,7 @@ use crate::scenario::Code;
 use crate::text::stable_section_title;
 use crate::trace::{FileProblem, Importer, ReadError};
 use js_sys::{Array, ArrayBuffer, Reflect, Uint8Array};
-use std::io;
-use std::io::Read;
+use std::io::{self, Read};
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]

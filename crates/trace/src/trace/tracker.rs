@@ -18,6 +18,7 @@ pub(super) enum Tracker {
 }
 
 impl Tracker {
+    /// `calls` links the lines that belong to the same RPC.
     pub(super) fn new(trace: &Trace, calls: &Calls) -> Self {
         let nodes = trace.names.len();
         if calls.is_recording() {
@@ -42,7 +43,7 @@ impl Tracker {
         }
     }
 
-    /// Applies the event with this index.
+    /// Applies `events[position]`. Violations are ignored, because a replay only needs the resulting state.
     pub(super) fn advance(&mut self, events: &[Event], calls: &Calls, position: usize) {
         let event = &events[position];
         match self {
@@ -54,13 +55,12 @@ impl Tracker {
         }
     }
 
-    /// Brings the logs up to date, which would take too long after every event.
+    /// Copies the inferred Raft logs to the nodes. `advance` leaves this out, as it is too slow for every event.
     pub(super) fn refresh_logs(&mut self) {
         if let Self::Recorded(observer, inferred_nodes) = self {
-            (0..)
-                .map(ReplicaId)
-                .zip(inferred_nodes)
-                .for_each(|(id, inferred_node)| observer.copy_log_to(id, inferred_node));
+            for (id, inferred_node) in (0..).map(ReplicaId).zip(inferred_nodes) {
+                observer.copy_log_to(id, inferred_node);
+            }
         }
     }
 }

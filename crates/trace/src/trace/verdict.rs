@@ -35,13 +35,16 @@ pub struct Verdict {
 /// A mistake in the program's print statements that could make a correct program show this violation.
 fn possible_print_mistake(events: &[Event], fault: &Fault) -> Option<PrintMistake> {
     let event = &events[fault.event];
-    let mut own_events = events[..=fault.event].iter().filter(|it| it.node == fault.node).skip(1);
+    // The node's first event is skipped, so any `Start` that remains is a restart. After a restart, the instance that
+    // the test killed may still be printing under the same name.
+    let mut own_events = events[..=fault.event].iter().filter(|event| event.node == fault.node).skip(1);
     match fault.wrong {
         // A killed instance receives no messages, so it cannot cause these.
         FaultKind::TookWithoutMatch { .. } | FaultKind::VotedForOlderLog { .. } | FaultKind::CommittedOther { .. } => {
             None
         }
-        _ if own_events.any(|it| it.what == EventKind::Start) => Some(PrintMistake::KilledInstance),
+        _ if own_events.any(|event| event.what == EventKind::Start) => Some(PrintMistake::KilledInstance),
+        // A candidate that prints its new role before its new term seems to vote for itself in the old term.
         FaultKind::VotedTwice { second, .. } if second == fault.node && event.now.role == Some(RoleKind::Candidate) => {
             Some(PrintMistake::MaybeRoleBeforeTerm)
         }
@@ -54,7 +57,8 @@ fn possible_print_mistake(events: &[Event], fault: &Fault) -> Option<PrintMistak
 fn add_progress_hints(hints: &mut Vec<Hint>, trace: &Trace, calls: &Calls, activities: &[Activity]) {
     let (nodes, events) = (trace.names.len(), &trace.events);
     let strict = rpc::strict_voters(nodes, events, calls);
-    // A voter that rejects even an equal log more likely keeps an old vote.
+    // A *strict voter* rejects a candidate whose log is up to date. If the two logs differ, its comparison is probably
+    // wrong, which explains the lost elections. If they are equal, it has more likely kept an old vote.
     let is_comparison = |hint: &Hint| matches!(hint.stall, Stall::StrictVoter { offered, own, .. } if offered != own);
     let is_explained = !hints.is_empty() || strict.iter().any(is_comparison);
     hints.extend(rpc::progress_hints(nodes, events, calls, is_explained));
@@ -73,7 +77,8 @@ impl Verdict {
         let (events, calls) = (trace.events.as_slice(), section.calls.matching(&trace.events));
         let (mut violations, mut total, mut proven) = (Vec::new(), 0, BTreeSet::new());
 
-        // The checks of printed state assume that a node prints each message at the moment at which it acts on it.
+        // First, check the printed state. These checks assume that a node prints each message at the moment at which it
+        // acts on it, so they skip the messages of a recording. `stage` is `Some` for the events that carry a message.
         let mut checker = StateChecker::new(nodes);
         let printed = events.iter().enumerate().filter(|(_, event)| !calls.is_recording() || stage(event).is_none());
         for (position, event) in printed {
@@ -92,16 +97,19 @@ impl Verdict {
             }
         }
         let is_json_lines = trace.format == Format::Lines;
+        // Only a user's own program can have faulty print statements, unlike a known system such as etcd.
         let suspects = violations.iter().filter(|_| !trace.format.is_known_system());
         let suspicions = suspects.filter_map(|violation| possible_print_mistake(events, &violation.fault)).collect();
 
         let mut coverage = Coverage::from_checker(trace, &checker);
         let (mut is_complete, mut message_hints) = (false, Vec::new());
-        // Lines that state voters may come from separate clusters, whose leaders must not be compared.
+        // Second, check the messages. This is skipped if there are none and the lines list their voters: such lines may
+        // come from separate clusters, whose leaders must not be compared.
         if is_json_lines && (!calls.is_empty() || events.iter().all(|event| event.now.voters.is_none())) {
             let summary = rpc::check(nodes, events, calls, &mut |violation| {
                 if !proven.contains(&(violation.code(), violation.fault.node, violation.term)) {
                     total += 1;
+                    // Keep up to `FAULTS_MAX` from each pass, so that the earliest overall remain after sorting.
                     violations.extend((violations.len() < 2 * FAULTS_MAX).then_some(violation));
                 }
             });
@@ -110,6 +118,7 @@ impl Verdict {
         }
         violations.sort_by_key(|violation| violation.fault.event);
         violations.truncate(FAULTS_MAX);
+        // Third, look for hints: patterns that prove nothing, but may explain a failure.
         let has_times = is_json_lines && section.clock.is_some();
         let mut hints = if has_times { rpc::hints(nodes, events, calls) } else { Vec::new() };
         let needs_ending = section.test.has_passed != Some(true) && calls.missing_from().is_none();
@@ -126,10 +135,10 @@ impl Verdict {
 /// The section to show first: the first with a violation, with a failed test or with a hint, or else the longest.
 pub fn main_section(sections: &[Section], verdicts: &[Verdict]) -> usize {
     let longest =
-        || sections.iter().enumerate().rev().max_by_key(|(_, section)| section.trace.events.len()).map(|it| it.0);
+        || sections.iter().enumerate().rev().max_by_key(|(_, section)| section.trace.events.len());
     (verdicts.iter().position(|verdict| verdict.total > 0))
         .or_else(|| sections.iter().position(|section| section.test.has_passed == Some(false)))
         .or_else(|| verdicts.iter().position(|verdict| !verdict.hints.is_empty()))
-        .or_else(longest)
+        .or_else(|| longest().map(|(index, _)| index))
         .unwrap_or(0)
 }

@@ -13,6 +13,7 @@ pub struct Violation {
     pub fault: Fault,
     /// The term of the request, or else of the node.
     pub term: Option<u32>,
+    /// The values that the violated rule compares, such as the last entries of a candidate and a voter.
     pub detail: Detail,
     /// The events that prove the violation, in order. The last one is the violating event.
     pub evidence: Vec<usize>,
@@ -24,11 +25,11 @@ pub struct Violation {
 pub enum Suspect {
     /// The node has accepted a shorter append, and may have truncated its log.
     Truncation,
-    /// The candidate has received grants of earlier terms.
+    /// The candidate has received votes for earlier terms, and may have counted them.
     EarlierGrants,
     /// This node sent a leader's request in a term that it adopted from a message, and never campaigned in.
     DeposedLeader(ReplicaId),
-    /// The leader had the commit index before any follower acknowledged anything.
+    /// The leader had this commit index before any follower acknowledged anything, so it may have set it as a follower.
     FollowerCommit,
     /// No message can have shortened the log, so the vote request may misstate it.
     RequestFields,
@@ -87,11 +88,13 @@ pub enum Stall {
     Refusals { term: u32, leader: ReplicaId, count: u32, previous_index: Option<u64> },
     /// The node rejects vote requests in this many terms, and its election timer never expires.
     NeverCampaigns { terms: u32 },
-    /// The leader sends a reachable follower nothing until it campaigns. `count` leaders did so.
+    /// The leader sends a reachable follower nothing, until that follower starts an election. `count` leaders did so.
+    /// `is_waiting` means that the leader's last request was still unanswered.
     SilentLeader { term: u32, follower: ReplicaId, count: u32, is_waiting: bool },
     /// A majority has acknowledged an entry of the leader's term, but its commit index stays lower.
     CommitStalls { term: u32, index: u64, commit: u64 },
-    /// A majority answers vote requests in this many terms, or even grants them, but no node sends an append.
+    /// A majority answers vote requests in this many terms, but no node sends an append. With `has_won`, a majority has
+    /// even granted its votes.
     NoLeader { terms: u32, has_won: bool },
     /// A handler never returns.
     BlockedHandler(Kind),
@@ -101,11 +104,13 @@ pub enum Stall {
     RejectedConflict { index: u64 },
     /// Until the end of the run, the node hears no leader, grants no vote and starts no election.
     NoElection { idle_us: u64 },
-    /// In `terms` terms, the node votes for nobody and rejects an up-to-date candidate. The rest is about the last one.
+    /// In `terms` terms, the node votes for nobody and rejects an up-to-date candidate. The other fields describe the
+    /// last rejection: `offered` is the candidate's last entry, and `own` is the voter's.
     StrictVoter { term: u32, terms: u32, candidate: ReplicaId, offered: Entry, own: Entry },
     /// A server without a leader keeps rejecting a candidate.
     RejectedCandidate { candidate: ReplicaId, count: u32 },
-    /// The node rejects a request that matches its log, and only the unset term could show that the request was stale.
+    /// The node rejects a request that matches its log. That is right only if the request was stale, which cannot be
+    /// checked because the term was left unset.
     RejectedWithoutTerm,
 }
 

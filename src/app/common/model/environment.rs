@@ -33,7 +33,7 @@ pub trait PageEnvironment {
     /// Removes the link from the address bar, because another run is now shown.
     fn clear_address(&mut self);
 
-    /// Sends the worker a task as JSON. An empty text cancels the current task.
+    /// Sends the web worker a long task, such as a search, as JSON. An empty text cancels the current task.
     fn hunt(&mut self, task: &str);
 
     /// Imports logs. By default this happens at once; a browser returns `None` and sends the result as a message.

@@ -1,6 +1,7 @@
 //! The names of downloaded files.
 
-/// A file name without extension, made of the letters and digits of a title in any script.
+/// A file name of at most 60 characters, without extension: `Split vote!` becomes `split-vote`. Letters and digits of
+/// any script are kept.
 #[must_use]
 pub fn file_name(title: &str) -> String {
     let words: Vec<_> = title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();

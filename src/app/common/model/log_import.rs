@@ -27,6 +27,7 @@ pub enum LogRequest<'a> {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Imported {
     pub(crate) import: Result<Import, ReadError>,
+    /// The original text of log lines, for the report to quote.
     pub(crate) excerpts: Excerpts,
     /// The result of the checks for each section of the import.
     pub(crate) verdicts: Vec<Verdict>,
@@ -34,6 +35,7 @@ pub struct Imported {
 }
 
 impl Imported {
+    /// Imports and checks log files, each given as its name and its content.
     pub fn read(files: impl IntoIterator<Item = (String, impl Read)>, patterns: &str) -> Self {
         let (mut excerpts, mut is_test_output) = (Excerpts::default(), false);
         let import = Importer::new(patterns).and_then(|mut importer| {
@@ -68,6 +70,7 @@ impl Imported {
 pub(crate) fn embedded_scenario(text: &str) -> Option<&str> {
     let json = text.get(text.find('{')?..=text.rfind('}')?)?;
     let fields: std::collections::BTreeMap<String, serde::de::IgnoredAny> = serde_json::from_str(json).ok()?;
+    // A scenario names its format or its protocol. An object with a `node` is a line of a log instead.
     ((fields.contains_key("format") || fields.contains_key("protocol")) && !fields.contains_key("node")).then_some(json)
 }
 
@@ -79,6 +82,8 @@ pub(crate) fn may_be_log(text: &str) -> bool {
     if !first.starts_with('{') {
         return first.contains([' ', '{']) || lines.any(|line| line.contains([' ', '{']));
     }
+    // Only a scenario has a `"format"`. A JSON log has a key that is typical of log records, or else a complete object
+    // on its first line with more lines after it.
     let keys = ["\"node\"", "'node'", "\"msg\"", "{\"log\":\"", "\"MESSAGE\"", "\"@message\"", "\"tag\""];
     let is_closed = first.matches('{').count() == first.matches('}').count();
     !first.contains("\"format\"") && (keys.iter().any(|key| first.contains(key)) || is_closed && lines.next().is_some())

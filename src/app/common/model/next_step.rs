@@ -30,11 +30,11 @@ impl NextStep {
         Some(Self::of_path(path::after(name)?.first().copied()))
     }
 
-    /// The step after a lesson. A class that votes on the answers follows the list of lessons: it has not read the
-    /// introductory story, so it needs the lessons that the path omits.
+    /// The step after the lesson that `course` is playing. A lecturer who presents to a class (`has_class`) follows the
+    /// full list: the class has not read the introductory story, so it needs the lessons that the path omits.
     pub fn after(course: &Course) -> Option<Self> {
         let next_in_list = || (!course.next().is_empty()).then(|| Self::Lesson(course.next().to_owned()));
-        Self::after_step(course.name()).filter(|_| !course.start().has_class).or_else(next_in_list)
+        if course.start().has_class { next_in_list() } else { Self::after_step(course.name()).or_else(next_in_list) }
     }
 
     /// The text of a link to it.

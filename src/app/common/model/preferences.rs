@@ -85,6 +85,7 @@ pub(crate) fn preview_release_preferences(environment: &dyn PageEnvironment) -> 
         Some(2) => SystemOverride::Yes,
         _ => SystemOverride::System,
     };
+    // The hidden panels are a bit set. A user who showed the logs panel or the time panel gets the protocol view.
     let is_close = field(2).is_some_and(|hidden| hidden & LOGS_AND_TIME_PANELS != LOGS_AND_TIME_PANELS);
     let hidden = (0..TRAFFIC_CATEGORIES).filter(|kind| field(5).is_some_and(|bits| bits >> kind & 1 == 1));
     let choices = Choices { is_dark: override_at(0), is_still: override_at(1), is_close, ..Choices::default() };
@@ -98,8 +99,8 @@ impl Choices {
         if let Some((choices, _)) = preview_release_preferences(environment) {
             return choices;
         }
-        let kept = environment.read(Slot::Choices).unwrap_or_default();
-        let mut values = kept
+        let stored = environment.read(Slot::Choices).unwrap_or_default();
+        let mut values = stored
             .split(' ')
             .map(|word| SystemOverride::ALL.into_iter().find(|system_override| system_override.stored_code() == word));
         let mut next = || values.next().flatten().unwrap_or_default();
@@ -127,9 +128,10 @@ impl Choices {
         self.store(environment);
     }
 
+    /// Stores three digits, for the dark theme, reduced motion and the protocol view. `0 1 2` means system, yes and no.
     fn store(self, environment: &mut dyn PageEnvironment) {
-        let is_close = if self.is_close { SystemOverride::Yes } else { SystemOverride::No };
-        environment
-            .write(Slot::Choices, &[self.is_dark, self.is_still, is_close].map(SystemOverride::stored_code).join(" "));
+        let protocol_view = if self.is_close { SystemOverride::Yes } else { SystemOverride::No };
+        let codes = [self.is_dark, self.is_still, protocol_view].map(SystemOverride::stored_code);
+        environment.write(Slot::Choices, &codes.join(" "));
     }
 }

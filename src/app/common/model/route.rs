@@ -37,6 +37,7 @@ pub enum Screen {
 }
 
 impl Screen {
+    /// Each screen with its name in the URL, in the order of the variants.
     pub const ALL: [(Self, &str); 9] = [
         (Self::Lessons, "lessons"),
         (Self::WhatIf, "what-if"),
@@ -67,6 +68,11 @@ impl Parameters {
         self.get(name).inspect(|_| self.0.retain(|(other, _)| other != name))
     }
 
+    /// Removes a parameter only if it has this value, and returns whether it did.
+    fn take_if_eq(&mut self, name: &str, value: &str) -> bool {
+        self.get(name).as_deref() == Some(value) && self.take(name).is_some()
+    }
+
     /// Sets or removes a parameter.
     pub fn set(&mut self, name: &str, value: Option<impl ToString>) {
         self.take(name);
@@ -92,7 +98,7 @@ pub enum Subject {
     Sandbox,
     /// The run in the fragment, with a goal to reach.
     Goal(String),
-    /// An election by hand: the one in the fragment, or else a new one.
+    /// An election that the user steps through by hand: the one in the fragment, or else a new one.
     Election,
     Lesson(LessonLink),
     /// A problem or a worksheet, with the parameters in [`PRACTICE_PARAMETERS`].
@@ -101,6 +107,7 @@ pub enum Subject {
     Assignment {
         code: String,
         title: String,
+        /// Whether to open the lecturer's page, which collects the students' results.
         collects: bool,
     },
 }
@@ -120,7 +127,7 @@ impl LessonLink {
     /// `None` if the chapter or the variant is not a positive number.
     pub fn start(&self) -> Option<LessonStart> {
         let index =
-            |text: &Option<String>| text.as_ref().map_or(Some(0), |it| it.parse::<usize>().ok()?.checked_sub(1));
+            |text: &Option<String>| text.as_ref().map_or(Some(0), |text| text.parse::<usize>().ok()?.checked_sub(1));
         Some(LessonStart {
             chapter: index(&self.chapter)?,
             variant: index(&self.variant)?,
@@ -156,19 +163,12 @@ impl Subject {
             collects: query.take("collect").is_some(),
         });
         let lesson = lesson.map(|name| {
-            let hides_answers =
-                query.get("answers").is_some_and(|text| text == "off") && query.take("answers").is_some();
-            Self::Lesson(LessonLink {
-                name,
-                chapter: query.take("chapter"),
-                variant: query.take("variant"),
-                hides_answers,
-            })
+            let (chapter, variant) = (query.take("chapter"), query.take("variant"));
+            Self::Lesson(LessonLink { name, chapter, variant, hides_answers: query.take_if_eq("answers", "off") })
         });
         let practice = assignment.or(problem).filter(|_| !is_link(fragment));
         // With a value, the parameter belongs to the host.
-        let is_election =
-            query.get("election").is_some_and(|value| value.is_empty()) && query.take("election").is_some();
+        let is_election = query.take_if_eq("election", "");
         let goal = goal.filter(|_| !fragment.is_empty()).map(Self::Goal);
         practice.or(lesson).or(goal).or(is_election.then_some(Self::Election)).unwrap_or_default()
     }
@@ -208,20 +208,21 @@ pub struct Route {
     pub screen: Option<Screen>,
     /// The settings of an experiment on the run in the fragment, as JSON. It implies [`Screen::WhatIf`].
     pub experiment: Option<String>,
-    /// The change that [`Screen::WhatIf`] shows. Beside another screen, such parameters belong to the host.
+    /// The rule change that [`Screen::WhatIf`] shows. On other screens, parameters with those names stay in `other`.
     pub change: Parameters,
+    /// How the run is displayed: [`VIEW_PARAMETERS`], [`WHY`], [`NODE`], [`BEAT`] and [`UNTIL`].
     pub view: Parameters,
     /// The visitor's `lang`, `projector` and `embed`, and all unknown parameters, which may belong to the host.
     pub other: Parameters,
 }
 
 /// What precedes the query in a URL. A document from `srcdoc`, a blob or a data URL can change only its fragment, so
-/// its query is kept there. The loader of the single file has the same rule.
+/// its query is kept there. The loader of the single-file edition has the same rule.
 pub fn query_mark(url: &str) -> &'static str {
     if ["about:", "blob:", "data:"].iter().any(|scheme| url.starts_with(scheme)) { "#?" } else { "?" }
 }
 
-/// Whether a fragment starts like that of a run or a document, which may still be damaged.
+/// Whether a fragment starts like an encoded run or document: with a version number and a dot, as in `1.`.
 fn is_link(fragment: &str) -> bool {
     let rest = fragment.trim_start_matches(|letter: char| letter.is_ascii_digit());
     rest.len() < fragment.len() && [".", "%2E", "%2e"].iter().any(|dot| rest.starts_with(dot))
@@ -255,10 +256,9 @@ impl Route {
     pub fn query(&self) -> Parameters {
         let mut query = self.other.clone();
         self.subject.add_to_query(&mut query);
-        query.set(
-            "screen",
-            self.screen.filter(|_| self.experiment.is_none()).map(|screen| Screen::ALL[screen as usize].1),
-        );
+        // An experiment implies its screen, which is then left out.
+        let screen = self.screen.filter(|_| self.experiment.is_none());
+        query.set("screen", screen.map(|screen| Screen::ALL[screen as usize]).map(|(_, name)| name));
         query.set("experiment", self.experiment.as_ref());
         query.0.extend(self.change.0.iter().chain(&self.view.0).cloned());
         query

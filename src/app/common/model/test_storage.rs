@@ -9,14 +9,19 @@ type Items = Rc<RefCell<BTreeMap<String, String>>>;
 
 #[derive(Clone, Default)]
 pub struct Storage {
+    /// Stand-ins for the browser's `localStorage` and `sessionStorage`.
     pub local: Items,
     pub session: Items,
+    /// The last task that was sent to the web worker.
     pub worker_task: Rc<RefCell<String>>,
+    /// The answers that were sent to the embedding page.
     pub host_answers: Vec<String>,
+    /// Makes writes to `local` fail, as when the quota is used up.
     pub is_full: bool,
 }
 
 impl PageEnvironment for Storage {
+    /// Slots have the same keys as in the browser, such as `run.1`.
     fn read(&self, slot: Slot) -> Option<String> {
         self.item(&format!("{slot:?}.1").to_lowercase())
     }

@@ -80,9 +80,11 @@ pub(crate) enum Report {
     Playing {
         trials: usize,
     },
+    /// The finished trials of an experiment.
     Results(Vec<Trial>),
     /// The experiment exceeded a limit.
     Rejected(String),
+    /// How often each outcome of the election occurred.
     Shares(Shares),
     /// The search for a history has made this many failed attempts.
     Planning {
@@ -109,6 +111,6 @@ pub struct Counterexample {
     /// The number of actions in the run.
     pub acts: usize,
     pub events: u64,
-    /// Why each action is needed. Only `News::Done` has it; the page does not use it.
+    /// Why each action is needed. It is filled in only for users of the library, and the page does not read it.
     pub needs: Vec<RequiredAction>,
 }

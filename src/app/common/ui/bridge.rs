@@ -8,8 +8,11 @@ use wasm_bindgen::{JsCast, JsValue};
 #[derive(Clone, Copy, Debug)]
 pub enum Bridge {
     // Sent by the scripts.
+    /// Opens a link, a scenario or a log.
     Open,
+    /// Follows a Raftwerk link, given as its query and fragment.
     Link,
+    /// An operation, such as reading a file, has failed.
     Failed,
     WorkerReport,
     LogsProgress,
@@ -17,7 +20,9 @@ pub enum Bridge {
     LogsReread,
     AssignmentResults,
     VideoSaved,
+    /// A new version of Raftwerk is ready to load.
     UpdateReady,
+    /// A request from the page that embeds this one.
     HostRequest,
     TestPanic,
     // Sent to the scripts.
@@ -33,7 +38,7 @@ pub enum Bridge {
     SaveImage,
     StartVideo,
     HostResponse,
-    // Sent between the page's roots.
+    // Sent by the Rust code to itself, so that separately mounted Yew components render again.
     LanguageChanged,
 }
 

@@ -58,6 +58,7 @@ impl PageEnvironment for Browser {
     }
 
     fn set_item(&mut self, key: &str, value: Option<&str>) -> bool {
+        // An embedded page stores nothing on purpose, so that is not reported as a failure.
         let Some(storage) = storage(Window::local_storage) else { return is_embedded() };
         let key = format!("{PREFIX}{key}");
         value.map_or_else(|| storage.remove_item(&key), |value| storage.set_item(&key, value)).is_ok()

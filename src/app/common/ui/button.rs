@@ -19,9 +19,9 @@ pub enum ButtonKind {
     Term,
     /// An answer to a question.
     Choice,
-    /// One value of a `.switch`.
+    /// One option of a segmented control (`controls::switch`).
     Segment,
-    /// One place in a row of `.tabs`.
+    /// One tab of a tab bar.
     Tab,
     /// An entry of a `Dropdown`. With `pressed`, it is one of several values.
     MenuItem,
@@ -62,7 +62,7 @@ pub enum ButtonSize {
     Small,
     #[default]
     Medium,
-    /// For the main content of a screen, such as the entrances of the first one.
+    /// For the main content of a screen, such as the choices on the welcome screen.
     Large,
 }
 
@@ -75,7 +75,7 @@ pub struct ButtonProps {
     /// Lets a feature place the button and style its content.
     #[prop_or_default]
     pub class: Classes,
-    /// A button that has nothing to do is `unavailable`, unless it shows whether it is `pressed`.
+    /// Without it, the button is shown as `unavailable`, unless it is a link, submits a form or has a `pressed` state.
     #[prop_or_default]
     pub onclick: Option<Callback<MouseEvent>>,
     #[prop_or_default]

@@ -19,6 +19,7 @@ pub struct ManualCopyProps {
     pub attempt: u32,
 }
 
+/// A read-only field with the text already selected, so that the user can copy it with the keyboard.
 #[component]
 pub fn ManualCopy(ManualCopyProps { text, hint, attempt }: &ManualCopyProps) -> Html {
     let field = use_node_ref();
@@ -46,6 +47,7 @@ pub struct CopyButtonProps {
     pub kind: ButtonKind,
 }
 
+/// Copies `text`, and then says so. A note warns if the text has a link that other computers cannot open.
 #[component]
 pub fn CopyButton(CopyButtonProps { label, text, copied, kind }: &CopyButtonProps) -> Html {
     let failures = use_state_eq(|| 0);

@@ -42,9 +42,9 @@ pub fn search_field(label: String, value: String, oninput: Callback<InputEvent>)
 pub fn reveal(list: &NodeRef, selector: &str) {
     let Some(list) = list.cast::<web_sys::Element>() else { return };
     let Ok(Some(item)) = list.query_selector(selector) else { return };
-    let (outer, inner) = (list.get_bounding_client_rect(), item.get_bounding_client_rect());
-    list.scroll_by_with_x_and_y(
-        0.0,
-        (inner.bottom() + 4.0 - outer.bottom()).max(0.0).min(inner.top() - 28.0 - outer.top()),
-    );
+    let (list_box, item_box) = (list.get_bounding_client_rect(), item.get_bounding_client_rect());
+    // Leave a margin of 4 px below the item and 28 px above it. If both do not fit, its top stays visible.
+    let overflow_below = (item_box.bottom() + 4.0 - list_box.bottom()).max(0.0);
+    let room_above = item_box.top() - 28.0 - list_box.top();
+    list.scroll_by_with_x_and_y(0.0, overflow_below.min(room_above));
 }

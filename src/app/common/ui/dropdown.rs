@@ -11,7 +11,7 @@ pub fn item(text: String, onclick: Callback<MouseEvent>) -> Html {
     html! { <Button kind={ButtonKind::MenuItem} {onclick}>{ text }</Button> }
 }
 
-/// One of several values.
+/// An entry that acts as a radio button. `is_on` marks the selected one.
 pub fn option(text: String, is_on: bool, onclick: Callback<MouseEvent>) -> Html {
     html! { <Button kind={ButtonKind::MenuItem} pressed={is_on} {onclick}>{ text }</Button> }
 }
@@ -50,6 +50,7 @@ pub fn Dropdown(DropdownProps { class, kind, caption, title, children }: &Dropdo
     use_effect_with(*is_open, {
         let (is_open, root, menu) = (is_open.setter(), root.clone(), menu.clone());
         move |&is_shown| {
+            // A menu that has just opened gives the focus to its first entry.
             move_focus(&menu, true);
             let close_outside = |name| {
                 let (is_open, root) = (is_open.clone(), root.clone());
@@ -68,7 +69,7 @@ pub fn Dropdown(DropdownProps { class, kind, caption, title, children }: &Dropdo
         let (is_open, button) = (is_open.setter(), button.clone());
         Callback::from(move |()| {
             is_open.set(false);
-            // An entry may have moved the focus into the panel that it opened.
+            // Return the focus to the button, unless the chosen entry has moved it into a panel that it opened.
             if let Some(button) = button.cast::<Element>().filter(|_| browser::has_element(".dropdown :focus")) {
                 browser::focus(&button);
             }

@@ -21,7 +21,7 @@ impl PanelForm {
         (value.unwrap_or(initial), self.on_input.reform(move |value: T| (name.clone(), value.to_string())))
     }
 
-    /// A field that is reset whenever its initial value changes.
+    /// A field that is reset whenever its initial value changes, because that value is part of its key.
     pub fn resetting_field(&self, name: &str, initial: String) -> (String, Callback<String>) {
         self.field(&format!("{name} {initial}"), initial)
     }

@@ -11,7 +11,8 @@ pub fn is_local(text: &str) -> bool {
     is_loopback(&host) && text.contains(&browser::address())
 }
 
-/// Whether a text contains a link that names no site, and so has to be pasted into another copy.
+/// Whether a text contains a link that was made by Raftwerk running from a local HTML file. Such a link names no site,
+/// so recipients have to paste it into their own copy of Raftwerk.
 pub fn is_from_file(text: &str) -> bool {
     text.contains(FILE_ADDRESS) && browser::shared_address() == FILE_ADDRESS
 }

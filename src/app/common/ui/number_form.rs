@@ -21,6 +21,7 @@ pub struct Field {
 #[derive(Clone, PartialEq, Properties)]
 pub struct NumbersProps {
     pub fields: Rc<[Field]>,
+    /// The captions of the buttons, each of which submits the form.
     pub buttons: Rc<[String]>,
     /// The maximum of every field, in its stored unit.
     #[prop_or_default]
@@ -57,12 +58,12 @@ pub fn Numbers(props: &NumbersProps) -> Html {
         html! { <Button onclick={press}>{ caption.clone() }</Button> }
     };
     let field = |(index, field): (usize, &Field)| {
-        let input = setters[index].reform(|event: InputEvent| input_value(&event));
+        let oninput = setters[index].reform(|event: InputEvent| input_value(&event));
         let (label, unit) = (field.label.clone(), field.unit);
         html! {
             <label class="number">
                 <span>{ label }</span>
-                <input type="text" inputmode="decimal" autocomplete="off" value={texts[index].clone()} oninput={input} />
+                <input type="text" inputmode="decimal" autocomplete="off" value={texts[index].clone()} {oninput} />
                 <span class="unit">{ unit }</span>
             </label>
         }

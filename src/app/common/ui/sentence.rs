@@ -27,8 +27,8 @@ fn breakable(text: &str) -> Html {
     html! { <>{ for text.split_inclusive('.').map(|piece| html! { <>{ piece.to_owned() }<wbr /></> }) }</> }
 }
 
-/// Renders a sentence. Lines never break between a name and its number, or before punctuation. Hovering over a node's
-/// name highlights it in the cluster view, and selecting a glossary term opens its definition.
+/// Renders a sentence, with the user's `names` for the nodes. Lines never break between a name and its number, or
+/// before punctuation.
 pub fn render_sentence(sentence: &Sentence, names: &[String], send: &Callback<SentenceMsg>) -> Html {
     let is_glossary_term = |part: &Part| matches!(part, Part::Thing(Referent::Art(_), _));
     let part = |(index, part): (usize, &Part)| {
@@ -41,6 +41,7 @@ pub fn render_sentence(sentence: &Sentence, names: &[String], send: &Callback<Se
             Part::Words(_) => breakable(&text),
             Part::Thing(Referent::Art(term), _) => {
                 let explain = send.reform(move |_: MouseEvent| SentenceMsg::Define(term));
+                // A line could break after the button, so any punctuation that follows goes into the same span.
                 let next = sentence.parts.get(index + 1).filter(|next| matches!(next, Part::Words(_)));
                 let next = next.map(|next| next.shown(names)).unwrap_or_default();
                 html! {

@@ -1,7 +1,8 @@
 //! Answers the user's questions "Can this node be elected?" and "Why is this entry not committed?" in full sentences.
 //!
 //! [`crate::explain`] supplies a reason code, a [`QuestionAnswer`], in which `Nothing` means that nothing stands in the
-//! way. This file adds the facts behind the code, and cites the source with [`Sentence::by`].
+//! way. This file adds the facts behind the code, and cites the source with [`Sentence::by`]. `D` is Ongaro's
+//! dissertation.
 
 use super::commit_chance::Chance;
 use crate::explain::durability::has_guarantees;
@@ -42,20 +43,23 @@ impl<'a> Answerer<'a> {
         Self { sim, now_us, phrases: Phrases::of(language, sim), winners: OnceCell::new() }
     }
 
+    /// Whether a node can be elected now: the main reason, with notes on joint configurations, disks and timers.
     pub(crate) fn candidacy(&self, id: ReplicaId) -> Candidacy {
         let (sim, terminology) = (self.sim, self.phrases.terminology);
-        let Prospect { because: answer, votes, votes_after_timeout: after, .. } = prospect(sim, self.now_us, id);
+        let Prospect { because: answer, votes, votes_after_timeout, .. } = prospect(sim, self.now_us, id);
         let is_shutting_down = || {
             sim.timers(id).is_some_and(|(timers, _)| timers.armed().any(|(timer, _)| timer.kind == TimerKind::Shutdown))
         };
         let term = sim.status(id).map_or(0, |status| status.epoch);
+        // An *unaware* voter has been added to the cluster, but its own log does not say so yet.
         let (is_stale_leader, unaware) = (sim.leader().is_some_and(|(_, latest)| latest > term), unaware_voters(sim));
         let has_cancelled_timer = answer == QuestionAnswer::Nothing && is_timer_cancelled(sim, id);
+        // The voters that have moved on to later terms, if this leader cannot commit without them.
         let deposing = deposing_voters(sim, id).filter(|_| answer == QuestionAnswer::Leads);
         let explanation = match answer {
             _ if has_cancelled_timer => tr!(for self.phrases, "answer-timer-cancelled"),
-            QuestionAnswer::Nothing if !after.is_empty() => {
-                let (after, votes) = (self.phrases.nodes(after), self.phrases.nodes(votes));
+            QuestionAnswer::Nothing if !votes_after_timeout.is_empty() => {
+                let (after, votes) = (self.phrases.nodes(votes_after_timeout), self.phrases.nodes(votes));
                 tr!(for self.phrases, "answer-can-win-after", after = after, nodes = votes).by("Raft §5.2")
             }
             QuestionAnswer::Leads if is_stale_leader => {
@@ -73,6 +77,7 @@ impl<'a> Answerer<'a> {
             )
             .by("Raft §5.1"),
             QuestionAnswer::IsObserver if unaware.contains(id) => tr!(for self.phrases, "answer-unaware"),
+            // These voters reject pre-votes for the sake of a leader that is no longer active.
             QuestionAnswer::OthersFollow { refusing, .. } | QuestionAnswer::LeaseActive { refusing }
                 if !refusing.iter().any(|voter| has_active_leader(sim, voter)) =>
             {
@@ -81,6 +86,7 @@ impl<'a> Answerer<'a> {
                 self.phrases.about_nodes(message_id, refusing).by("KIP-853 · KIP-996")
             }
             QuestionAnswer::Nothing => self.phrases.about_nodes("answer-can-win", votes).by("Raft §5.2"),
+            // The configuration lists the node, but with a disk that it has since lost.
             QuestionAnswer::IsObserver if sim.voters().contains(id) && !sim.is_voter(id) => {
                 self.phrases.reason(Reason::NewDisk)
             }
@@ -107,9 +113,11 @@ impl<'a> Answerer<'a> {
             _ => Sentence::default(),
         };
         let can_be_elected = answer == QuestionAnswer::Nothing && !has_cancelled_timer;
-        let suppression_note = suppressing_leader(sim, id).filter(|_| can_be_elected).map(
-            |leader| tr!(for self.phrases, "answer-timer-suppressed", leader = self.phrases.nodes(ReplicaSet::only(leader))),
-        );
+        // The node could win, but a leader that cannot commit keeps resetting its election timer.
+        let suppression_note = suppressing_leader(sim, id).filter(|_| can_be_elected).map(|leader| {
+            tr!(for self.phrases, "answer-timer-suppressed", leader = self.phrases.nodes(ReplicaSet::only(leader)))
+        });
+        // Name the disks that make the election too slow, or the stalled ones that will delay a win.
         let involved = || votes.union(ReplicaSet::only(id)).iter();
         let (disk_message, slow_disks) = if matches!(answer, QuestionAnswer::TooSlow { .. }) {
             let syncing = involved().filter(|&node| sim.disk_settings(node).wait_us(WorkKind::Sync) > 0);
@@ -139,14 +147,14 @@ impl<'a> Answerer<'a> {
                 None => groups.push((ReplicaSet::only(id), prospect_text)),
             }
         }
-        let summary = match (winners.is_empty(), self.sim.leader()) {
-            (false, _) => self.phrases.about_nodes("answer-can-win-if", winners),
-            (true, None) => tr!(for self.phrases, "answer-no-winner"),
-            (true, Some(_)) => Sentence::default(),
+        let summary = match self.sim.leader() {
+            _ if !winners.is_empty() => self.phrases.about_nodes("answer-can-win-if", winners),
+            None => tr!(for self.phrases, "answer-no-winner"),
+            Some(_) => Sentence::default(),
         };
         let line = |(nodes, explanation): (ReplicaSet, Sentence)| {
-            tr!(for self.phrases, "answer-about", count = nodes.len(), nodes = self.phrases.nodes(nodes), answer = explanation)
-                .capital()
+            let (count, nodes) = (nodes.len(), self.phrases.nodes(nodes));
+            tr!(for self.phrases, "answer-about", count = count, nodes = nodes, answer = explanation).capital()
         };
         self.phrases.join(std::iter::once(summary).chain(groups.into_iter().map(line)))
     }
@@ -165,6 +173,7 @@ impl<'a> Answerer<'a> {
                 let message_id = if has_guarantees(sim) { "answer-entry-superseded" } else { "answer-entry-conflicts" };
                 tr!(for self.phrases, message_id).by("Raft §5.4.3")
             }
+            // The sentence about `chance` below gives the reason.
             _ if matches!(chance, Some(Chance::Never(_))) => Sentence::default(),
             (QuestionAnswer::NotInTheLeadersLog { leader }, _) => {
                 phrases.about_nodes("answer-entry-differs", ReplicaSet::only(leader)).by("Raft §5.3")
@@ -190,7 +199,7 @@ impl<'a> Answerer<'a> {
             }
             _ => general_reason(),
         };
-        let chance = chance.map(|it| it.describe(phrases, 1)).unwrap_or_default();
+        let chance = chance.map(|chance| chance.describe(phrases, 1)).unwrap_or_default();
         let (name, term, nodes) = (phrases.entry(offset), phrases.term(entry.epoch), phrases.nodes(holders));
         phrases.join([
             tr!(for self.phrases, "answer-entry-on", entry = name, term = term, nodes = nodes).capital(),

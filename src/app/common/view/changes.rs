@@ -12,6 +12,7 @@ pub(crate) const STEPS_BACK: u64 = 600;
 /// The change that a step made; `None` if the step was routine.
 #[must_use]
 pub fn change_at(session: &Session, step: u64, trace: &[TraceEvent]) -> Option<Change> {
+    // Marks are the run's index of notable moments, sorted by step. They tell whether this step committed an entry.
     let marks = session.marks();
     let first_mark = marks.partition_point(|mark| mark.step < step);
     let mut marks_of_step = marks[first_mark..].iter().take_while(|mark| mark.step == step);
@@ -21,6 +22,7 @@ pub fn change_at(session: &Session, step: u64, trace: &[TraceEvent]) -> Option<C
 /// The last change up to now: the position after its step, the change, and the trace of the step.
 #[must_use]
 pub fn last_notable_change(session: &Session) -> Option<(u64, Change, &[TraceEvent])> {
+    // This includes a step of which only some tasks have run.
     let position = session.begun();
     let past = session.recent().rev().skip_while(|&(step, _)| step > position);
     let mut recent = past.take_while(|&(step, _)| step + STEPS_BACK > position);

@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 /// Replaces the numbers that JavaScript would round by decimal text.
 fn without_rounding(value: Value) -> Value {
     match value {
-        Value::Number(number) if number.as_u64().is_some_and(|it| it >= 1 << 53) => number.to_string().into(),
+        Value::Number(number) if number.as_u64().is_some_and(|value| value >= 1 << 53) => number.to_string().into(),
         Value::Array(items) => items.into_iter().map(without_rounding).collect(),
         Value::Object(fields) => fields.into_iter().map(|(name, field)| (name, without_rounding(field))).collect(),
         other => other,

@@ -15,13 +15,14 @@ const ATTEMPTS_MAX: usize = 2;
 
 #[derive(Clone, Copy)]
 pub enum Chance {
-    /// With `needs_repairs`, the run that shows it has restarted nodes or restored links.
+    /// The entry commits if `leader` leads. With `needs_repairs`, the continuation restarts nodes or restores links.
     Possible {
         leader: ReplicaId,
         needs_repairs: bool,
     },
-    /// These voters reject every holder.
+    /// These voters have more up-to-date logs than every holder, and no holder can win without them.
     Never(ReplicaSet),
+    /// No continuation that was tried commits the entry, but nothing rules it out either.
     Undetermined,
 }
 
@@ -45,6 +46,7 @@ impl Chance {
 /// all entries.
 pub struct Chances<'a> {
     session: &'a Session,
+    /// For each node, a continuation of the run in which it leads and commits its whole log, if one is found.
     continuations: Vec<OnceCell<Option<Session>>>,
 }
 
@@ -64,13 +66,15 @@ impl<'a> Chances<'a> {
         }
         let mut nodes: Vec<_> = holders(sim, offset, entry).iter().collect();
         let leader = sim.leader().map(|(id, _)| id);
+        // Try the most promising holders first: the leader, then voters, then the most up-to-date logs.
         nodes.sort_by_key(|&id| {
             Reverse((leader == Some(id), sim.is_voter(id), stored_log(sim, id).map(Log::last), is_running(sim, id)))
         });
         let commits = |&id: &ReplicaId| {
             let session = self.continuations[id.index()].get_or_init(|| self.session.commit_log_of(id)).as_ref();
-            session.and_then(|session| entry_on(session.sim(), id, offset)).is_some_and(|it| is_same(it, entry))
+            session.and_then(|session| entry_on(session.sim(), id, offset)).is_some_and(|kept| is_same(kept, entry))
         };
+        // The network is *whole* if it has no partition and no cut link.
         let needs_repairs = !sim.is_whole() || !sim.ids().all(|id| is_running(sim, id));
         let found = nodes.into_iter().take(ATTEMPTS_MAX).find(commits);
         Some(found.map_or(Chance::Undetermined, |leader| Chance::Possible { leader, needs_repairs }))

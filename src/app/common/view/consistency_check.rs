@@ -22,7 +22,8 @@ pub struct ConsistencyCheck {
 
 impl ConsistencyCheck {
     pub fn passes(&self) -> bool {
-        self.terms.1 == Some(self.terms.0)
+        let (asker_term, checker_term) = self.terms;
+        checker_term == Some(asker_term)
     }
 
     /// The check that a request asks for or a response reports. `None` if the logs have changed since the response was
@@ -41,7 +42,7 @@ impl ConsistencyCheck {
         is_current.then_some(Self { asker, checker, offset, terms, is_answered: reported_result.is_some() })
     }
 
-    /// Whether it is part of a repair: it fails, or it looks for the end of the entries of earlier terms.
+    /// Whether the check is part of repairing a follower's log, as opposed to routine replication.
     fn is_log_repair(&self, sim: &Sim) -> bool {
         let Some(asker) = sim.replica(self.asker) else { return false };
         let peer = asker.peers().and_then(|peers| peers.into_iter().find(|peer| peer.id == self.checker));
@@ -49,8 +50,10 @@ impl ConsistencyCheck {
         let (asker_term, checker_term) = self.terms;
         let is_earlier = asker_term < asker.status().epoch;
         if self.passes() {
+            // The leader is about to learn where the logs agree, among the entries of earlier terms.
             is_unconfirmed && is_earlier
         } else {
+            // A missing entry of the current term may still be on its way, so it counts only once it is rejected.
             self.is_answered || is_earlier || checker_term.is_some()
         }
     }
@@ -60,6 +63,8 @@ impl ConsistencyCheck {
 fn response_result(network_message: &NetworkMessage, from: ReplicaId) -> Option<(u64, bool)> {
     let NetworkMessage::Peer(message) = network_message else { return None };
     let mut found = None;
+    // Fields are visited under their display names. A rejection repeats `prevLogIndex`. A success reports the last
+    // matching index, which is `prevLogIndex` plus the number of entries sent.
     message.fields(from, &mut |name, value| match (name, value) {
         ("of prevLogIndex", Value::Number(index)) => found = Some((index, false)),
         ("matches up to", Value::Number(index)) => {
@@ -67,6 +72,7 @@ fn response_result(network_message: &NetworkMessage, from: ReplicaId) -> Option<
         }
         _ => {}
     });
+    // Indexes count from 1, and offsets from 0.
     found.and_then(|(index, passed)| Some((index.checked_sub(1)?, passed)))
 }
 
@@ -75,9 +81,8 @@ fn response_result(network_message: &NetworkMessage, from: ReplicaId) -> Option<
 pub fn current_check(sim: &Sim, selected: Option<FlightName>, subject: Option<ReplicaId>) -> Option<ConsistencyCheck> {
     let checks = sim.flights().filter_map(|(key, flight)| {
         let is_selected = selected == Some((key.from, key.to, key.number, key.is_copy));
-        let check = ConsistencyCheck::of(sim, key.from, key.to, &flight.message)
-            .filter(|_| is_selected || selected.is_none())?;
-        (is_selected || check.is_log_repair(sim)).then_some(check)
+        let check = ConsistencyCheck::of(sim, key.from, key.to, &flight.message)?;
+        (is_selected || selected.is_none() && check.is_log_repair(sim)).then_some(check)
     });
     checks.min_by_key(|check| (subject.is_some_and(|node| node != check.checker), check.passes(), !check.is_answered))
 }

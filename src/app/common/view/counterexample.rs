@@ -8,7 +8,7 @@ use crate::session::Session;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
-/// The links of variants and of disabled rules, by name.
+/// JSON objects that map the name of a variant or a disabled rule to its run, encoded as a link.
 const RAFT: &[&str] =
     &[include_str!("../../../../lessons/rules/variants.json"), include_str!("../../../../lessons/rules/raft.json")];
 const KRAFT: &[&str] = &[include_str!("../../../../lessons/rules/kraft.json")];
@@ -24,8 +24,9 @@ pub fn counterexample_link(family: Family, change: &str) -> &'static str {
 /// The stored run of a variant or a disabled rule, advanced to its violation.
 pub fn stored_counterexample(family: Family, change: &str) -> Option<FoundRun> {
     let mut session = Session::from_run(Run::from_link(counterexample_link(family, change)).ok()??).ok()?;
+    // Play until the first violation, or until the run has no actions left.
     while session.sim().violations().is_empty()
-        && session.actions().iter().any(|card| card.step >= session.position())
+        && session.actions().iter().any(|action| action.step >= session.position())
         && session.step()
     {}
     FoundRun::here(&session)

@@ -22,11 +22,12 @@ impl Progress {
     }
 }
 
+/// How much of an interval has elapsed. An empty interval is complete.
 pub fn percent(start_us: u64, end_us: u64, now_us: u64) -> u64 {
     (now_us.min(end_us).saturating_sub(start_us) * 100).checked_div(end_us - start_us).unwrap_or(100)
 }
 
-/// Formats a duration. One second or more is shown in seconds.
+/// Formats a duration: exactly below 1 ms, in whole milliseconds below 1 s, and otherwise in seconds.
 pub fn duration(us: u64) -> String {
     match u32::try_from(us) {
         Ok(us @ ..1_000) => language().span(us),
@@ -47,7 +48,9 @@ pub fn work_name(kind: WorkKind) -> String {
 pub fn work_badge(node_work: &NodeWork) -> Option<String> {
     let stalled = node_work.stalled_until_us.map(|_| label!("disks-stalled"));
     let Some(work) = node_work.busy.or(node_work.background_sync) else { return stalled };
+    // A stalled disk holds up syncs and snapshots, but applying entries does not use the disk.
     let name = stalled.filter(|_| work.kind != WorkKind::Apply).unwrap_or_else(|| work_name(work.kind));
+    // Tasks and messages queue up only behind blocking work, not behind a background sync.
     let queued = if node_work.busy.is_some() { node_work.ready.len() + node_work.inbox } else { 0 };
     Some(if queued == 0 { name } else { label!("disks-queued", work = name, count = queued) })
 }

@@ -13,7 +13,8 @@ pub fn find_flight(sim: &Sim, name: FlightName) -> Option<&Flight> {
 /// The command that duplicates a message. A message has at most one duplicate, and none while it is held.
 #[must_use]
 pub fn duplicate(sim: &Sim, name @ (from, to, number, _): FlightName) -> Option<Command> {
-    let is_possible = find_flight(sim, name)?.held.is_none() && find_flight(sim, (from, to, number, true)).is_none();
+    let copy = (from, to, number, true);
+    let is_possible = find_flight(sim, name)?.held.is_none() && find_flight(sim, copy).is_none();
     is_possible.then_some(Command::Duplicate { from, to, number, after_us: DUPLICATE_US })
 }
 
@@ -32,6 +33,7 @@ pub fn subject_of(trace: &[TraceEvent]) -> Option<EventName> {
         TraceEventKind::Command(Command::Drop { from, to, number, is_copy }) => {
             Some((from, to, number, is_copy).into())
         }
+        // The trace does not say whether a duplicate was delivered, so this names the original.
         TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number, false).into()),
         _ => None,
     })

@@ -2,7 +2,7 @@
 
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic};
 
-/// A set of traffic categories, each identified by its index.
+/// A bit set of traffic categories, such as votes or heartbeats. Each is identified by its index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct TrafficKinds(u8);
 

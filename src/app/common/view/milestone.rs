@@ -19,6 +19,7 @@ pub enum Milestone {
     Commit,
     /// A node has deleted entries that conflict with the leader's log.
     Loss,
+    /// A candidate has lost this election.
     Defeat(Campaign),
 }
 
@@ -35,11 +36,8 @@ fn campaigns(sim: &Sim) -> Vec<Campaign> {
         let (status, votes) = (sim.status(node)?, sim.votes(node)?);
         let can_win = votes.voters.is_majority(votes.voters.all().without(votes.refused));
         let is_pre_vote = status.role == RoleKind::Prospective;
-        (can_win && (is_pre_vote || status.role == RoleKind::Candidate)).then_some(Campaign {
-            node,
-            term: status.epoch,
-            is_pre_vote,
-        })
+        let is_campaigning = is_pre_vote || status.role == RoleKind::Candidate;
+        (can_win && is_campaigning).then_some(Campaign { node, term: status.epoch, is_pre_vote })
     };
     sim.ids().filter_map(campaign).collect()
 }
@@ -61,6 +59,7 @@ fn defeat(before: &[Campaign], sim: &Sim) -> Option<Campaign> {
 impl Milestone {
     /// The most significant milestone in the last event. `before` lists the elections that were in progress before it.
     fn reached(before: &[Campaign], session: &Session) -> Option<Self> {
+        // Marks are the run's index of notable moments, sorted by step. Among those of this step, the lowest rank wins.
         let (position, marks) = (session.position(), session.marks());
         let later_marks = marks[marks.partition_point(|mark| mark.step < position)..].iter();
         let ranked = later_marks.take_while(|mark| mark.step == position).filter_map(|mark| match mark.what {
@@ -71,9 +70,10 @@ impl Milestone {
             MarkKind::Committed { .. } => Some((2, Self::Commit)),
             MarkKind::Became { .. } | MarkKind::Stopped | MarkKind::Fault => None,
         });
-        let mut events = session.last_step().iter();
-        let has_loss = events
-            .any(|event| matches!(event.what, TraceEventKind::Note(note) if note.summary().theme == NoteCategory::TRUNCATION));
+        let has_loss = session.last_step().iter().any(|event| match event.what {
+            TraceEventKind::Note(note) => note.summary().theme == NoteCategory::TRUNCATION,
+            _ => false,
+        });
         ranked
             .min_by_key(|&(rank, _)| rank)
             .map(|(_, milestone)| milestone)
@@ -93,7 +93,7 @@ impl Milestone {
         Self::advance_to(session, |_| true)
     }
 
-    /// Like [`advance_to_next`](Self::advance_to_next), but passes over commits and losses.
+    /// Like [`advance_to_next`](Self::advance_to_next), but passes over commits and lost entries.
     pub fn advance_to_election_result(session: &mut Session) -> Option<Self> {
         Self::advance_to(session, |milestone| !matches!(milestone, Self::Commit | Self::Loss))
     }

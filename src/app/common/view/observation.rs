@@ -8,19 +8,22 @@ use crate::sim::{Command, SendOutcome, TraceEvent, TraceEventKind};
 /// How many steps are replayed at a time in the search for a node's previous event.
 const SEARCH_STEPS: u64 = 512;
 
+/// The event as the node sees it; `None` if the node cannot see it.
 fn observed_event(event: &TraceEvent, node: ReplicaId) -> Option<TraceEvent> {
     let kind = match event.what {
         TraceEventKind::Command(
             Command::Crash { replica, .. } | Command::Restart { replica, .. } | Command::Append { replica, .. },
         ) if replica == node => event.what,
         _ if event.replica != node => return None,
+        // A *wasted* delivery never reached the node, because it was down.
         TraceEventKind::Began | TraceEventKind::Command(_) | TraceEventKind::Delivered { is_wasted: true, .. } => {
             return None;
         }
-        // The numbers of a link would reveal its lost messages.
+        // Sequence numbers are erased, because a gap would reveal a lost message.
         TraceEventKind::Delivered { from, summary, .. } => {
             TraceEventKind::Delivered { from, number: 0, summary, is_wasted: false }
         }
+        // To its sender, every message appears to be on its way.
         TraceEventKind::Sent { to, summary, .. } => {
             TraceEventKind::Sent { to, number: 0, at_us: event.at_us, fate: SendOutcome::Flies, summary }
         }
@@ -42,7 +45,7 @@ pub fn is_event_of(trace: &[TraceEvent], node: ReplicaId) -> bool {
         .any(|event| !matches!(event.what, TraceEventKind::Task { .. } | TraceEventKind::Fired { .. }))
 }
 
-/// The position after the last event of the node that ended before the current position, or else 0.
+/// The position after the node's previous event, or 0 if it has none. The search goes backwards in chunks of steps.
 pub fn previous_event(session: &Session, node: ReplicaId) -> u64 {
     let (mut last, mut found) = (session.begun().saturating_sub(1), 0);
     while last > 0 && found == 0 {

@@ -8,12 +8,15 @@ use crate::raft::checks::{Check, record};
 use crate::session::Session;
 use crate::sim::{Action, Command, EventName, Placed, Sim, TraceEventKind};
 
-/// How to run an event from the state before it.
+/// How to run an event from the state before it. An event consists of tasks on a node's executor, and the user can stop
+/// between them. [`Sim::tasks_into`] counts the tasks of such an unfinished event that have run.
 #[derive(Clone, Copy, Debug)]
 enum Event {
+    /// Performs a user's action. [`Placed`] adds its moment in the run: the step, and the number of tasks into it.
     Action(Placed<Action>),
-    /// The first tasks of the next event.
+    /// Runs only this many tasks of the next event.
     Tasks(u32),
+    /// Runs the whole next event.
     Next,
 }
 
@@ -21,7 +24,7 @@ impl Event {
     /// Returns whether it could run, and its checks.
     fn run(self, sim: &mut Sim) -> (bool, Vec<Check>) {
         if let Self::Action(placed) = self {
-            // A command that interrupts an event starts a new trace, so the tasks before it are not its own.
+            // If the action interrupted an event, first run the tasks that preceded it, without recording checks.
             for _ in sim.tasks_into()..placed.tasks {
                 sim.step_task();
             }
@@ -61,9 +64,10 @@ impl Replay {
         has_run.then_some(replay)
     }
 
-    /// The event with this number, or the part of it that has run.
+    /// Replays the event with this number, counted from 1, or the part of it that has run.
     pub fn past(session: &Session, number: u64) -> Option<Self> {
         let (step, is_unfinished) = (number.checked_sub(1)?, number > session.position());
+        // The session keeps one earlier state. Any other has to be rebuilt by replaying the run.
         let cached = session.before().filter(|sim| (sim.steps(), sim.tasks_into()) == (step, 0));
         let before = cached.cloned().or_else(|| session.after_step(step))?;
         let event = if is_unfinished {
@@ -75,6 +79,7 @@ impl Replay {
         Some(replay)
     }
 
+    /// The decision that the checks amount to, such as granting a vote.
     pub fn decision(&self) -> Option<Decision> {
         Decision::of(&self.after, self.checks.clone())
     }
@@ -117,6 +122,7 @@ impl Transition {
         let Replay { before, after, checks, .. } = Replay::past(session, session.begun())?;
         debug_assert_eq!(after.digests(), session.digests(), "the replay reaches the current state");
         let task = after.last_step().iter().find(|event| matches!(event.what, TraceEventKind::Task { .. }));
+        // An action can make checks without running a task. The node is then the one at which the action took place.
         let command = action_at(session, before.steps()).filter(|_| !session.is_open() && !checks.is_empty());
         let node = task.map(|event| event.replica).or(command.map(|placed| placed.command.place()));
         Some(Self { before, node, checks })

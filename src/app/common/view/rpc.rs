@@ -33,14 +33,15 @@ impl Rpc {
 
 /// Names the messages of a run.
 pub(crate) struct MessageNamer {
+    /// `t` for a term, or `e` for an epoch.
     term_prefix: char,
     /// The replies to PreVote and InstallSnapshot, which share their format with replies to other RPCs.
     reply_names: BTreeMap<MessageId, &'static str>,
-    /// The number of the first entry of a log.
+    /// The number of the first entry of a log: 1 in Raft, and 0 in KRaft.
     first_number: u64,
     /// The key of each client's read or increment, by client and request number.
     keys: BTreeMap<(ReplicaId, u32), u16>,
-    /// Whether nodes have no names, which would be too long for a label.
+    /// Whether nodes go by their numbers. Only then does a redirect name the leader, since a custom name is too long.
     has_numbered_nodes: bool,
 }
 
@@ -71,7 +72,8 @@ pub(crate) fn checked_offset(network_message: &NetworkMessage, from: ReplicaId) 
 /// How many steps are searched for the request of a reply that was delayed because its sender was busy.
 const WAITED_STEPS_MAX: usize = 600;
 
-/// The RPC of the last request on a link before `step` that such a reply can answer.
+/// The name of the request that `reply` answers, if that was delivered on `link` before `step`. A vote is matched with
+/// the latest vote request, and any other reply with the latest other request.
 fn earlier_request(
     session: &Session,
     step: u64,
@@ -124,17 +126,10 @@ impl MessageNamer {
                 recent.filter(|request| matches!(request.want, ClientOperation::Read | ClientOperation::Add { .. }));
             keys.extend(reads.map(|request| ((client, request.number), request.key)));
         }
-        let term_prefix = wording::term_prefix(wording::words(session));
-        Self {
-            term_prefix,
-            reply_names,
-            first_number: wording::words(session).first,
-            keys,
-            has_numbered_nodes: session.names().is_empty(),
-        }
+        Self { reply_names, keys, ..Self::without_history(session) }
     }
 
-    /// Names a reply by its own content alone.
+    /// A namer that does not look up requests. It cannot tell the reply to a PreVote from that to a RequestVote.
     pub(crate) fn without_history(session: &Session) -> Self {
         let terminology = wording::words(session);
         Self {
@@ -172,10 +167,11 @@ impl MessageNamer {
 
     /// Names a message by its content, which adds its entries, Kafka's error code, and a client's command or result.
     pub(crate) fn name_message(&self, id: MessageId, network_message: &NetworkMessage) -> Rpc {
+        let (from, to, _) = id;
         let mut rpc = self.name_summary(id, &network_message.summary());
         match network_message {
             NetworkMessage::Peer(message) if network_message.summary().verdict == Verdict::Refused => {
-                message.fields(id.0, &mut |name, value| match (name, value) {
+                message.fields(from, &mut |name, value| match (name, value) {
                     ("errorCode", Value::Word(code)) if code != "NONE" => rpc.outcome = Some(format!("✗ {code}")),
                     ("divergingEpoch", Value::EpochEnd(end)) => {
                         rpc.outcome = Some(label!("rpc-diverging", epoch = end.epoch, end = end.end_offset));
@@ -185,14 +181,10 @@ impl MessageNamer {
                 });
             }
             NetworkMessage::Peer(_) => {
-                if let Some(records) = carried_entries(network_message, id.0) {
-                    let first_number = records.base() + self.first_number;
-                    let last = first_number + records.entries().len() as u64 - 1;
-                    let range = if first_number == last {
-                        format!("[{first_number}]")
-                    } else {
-                        format!("[{first_number}–{last}]")
-                    };
+                if let Some(records) = carried_entries(network_message, from) {
+                    let first = records.base() + self.first_number;
+                    let last = first + records.entries().len() as u64 - 1;
+                    let range = if first == last { format!("[{first}]") } else { format!("[{first}–{last}]") };
                     match &mut rpc.outcome {
                         Some(outcome) => *outcome = format!("✓ {range}"),
                         None => rpc.title = format!("{} {range}", rpc.title),
@@ -209,7 +201,7 @@ impl MessageNamer {
                     rpc.outcome = Some(label!("rpc-redirect", node = leader.0 + 1));
                 }
                 ReplyStatus::Declined { .. } => rpc.outcome = Some(label!("rpc-not-leader")),
-                ReplyStatus::Answered { value, .. } if let Some(&key) = self.keys.get(&(id.1, reply.number)) => {
+                ReplyStatus::Answered { value, .. } if let Some(&key) = self.keys.get(&(to, reply.number)) => {
                     let result = value.map_or_else(|| label!("rpc-no-value"), |value| language().write(key, value));
                     rpc.outcome = Some(format!("✓ {result}"));
                 }

@@ -1,10 +1,9 @@
 //! Formats the value of a message's argument or a node's variable compactly, for tables and lists: `[1, 3]` for a set
 //! of nodes, for example.
 
-use super::wording;
-use super::wording::language;
+use super::wording::{self, language};
 use crate::label;
-use crate::raft::Value;
+use crate::raft::{Entry, Value};
 use crate::session::Session;
 
 pub(crate) fn value(session: &Session, value: Value) -> String {
@@ -15,15 +14,10 @@ pub(crate) fn value(session: &Session, value: Value) -> String {
         Value::Nodes(ids) => list(ids.iter().map(|id| wording::short_node_name(session, id)).collect()),
         Value::Yes(is_true) => is_true.to_string(),
         Value::Records(records) => {
-            let terminology = wording::words(session);
-            let entries = records.iter().flat_map(|records| records.entries());
-            list(
-                entries
-                    .map(|entry| {
-                        format!("{} ({} {})", language().short_payload(entry.payload), terminology.epoch, entry.epoch)
-                    })
-                    .collect(),
-            )
+            let term_word = wording::words(session).epoch;
+            let describe =
+                |entry: &Entry| format!("{} ({term_word} {})", language().short_payload(entry.payload), entry.epoch);
+            list(records.iter().flat_map(|records| records.entries()).map(describe).collect())
         }
         other => wording::plain(session, &language().value(wording::words(session), other)),
     }

@@ -3,15 +3,13 @@
 
 use super::answers::{Answerer, Candidacy};
 use super::commit_chance::Chances;
-use crate::explain::Trigger;
-use crate::explain::{Explanation, Question, QuestionAnswer, ask, entry_at, entry_on, explain_step, reason};
+use crate::explain::{Explanation, Question, QuestionAnswer, Trigger, ask, entry_at, entry_on, explain_step, reason};
 use crate::raft::{Entry, Fault, QUORUM, ReplicaId, RoleKind, TimerKind, Variant};
 use crate::session::{ActError, BRANCHES_MAX, Session};
-use crate::sim::Violation;
-use crate::sim::{Action, EventName, MarkKind, StepTrace, TraceEventKind};
-use crate::sim::{Command, TraceEvent, Writes, client_id};
-use crate::text::Phrases;
-use crate::text::{Language, LanguageInfo, Sentence, Terminology, current_language, select_language};
+use crate::sim::{
+    Action, Command, EventName, MarkKind, StepTrace, TraceEvent, TraceEventKind, Violation, Writes, client_id,
+};
+use crate::text::{Language, LanguageInfo, Phrases, Sentence, Terminology, current_language, select_language};
 use crate::{label, tr};
 
 pub const PRODUCT: &str = "Raftwerk";
@@ -113,13 +111,14 @@ pub fn describe(session: &Session, trace: StepTrace<'_>, is_unfinished: bool) ->
         && explanation.calls.is_empty()
         && explanation.refused.is_none();
     let phrases = step_phrases(session, trace.events);
-    let effects =
-        (trace.action().is_none() && !is_described_by_notes || has_effects).then(|| phrases.step(&explanation));
+    let is_described_otherwise = trace.action().is_some() || is_described_by_notes;
+    let effects = (has_effects || !is_described_otherwise).then(|| phrases.step(&explanation));
     let notes = trace.notes().map(|(id, note)| phrases.extended_note(id, note));
     phrases.join(trace.action().map(|action| phrases.action(&action)).into_iter().chain(effects).chain(notes))
 }
 
-/// The phrases for the step with this trace. A busy node handles a forced timeout in a later step than the command.
+/// The phrases for the step with this trace, which depend on whether the user forced a timeout. A busy node handles
+/// such a timeout in a later step than the command, so the trace of that command is used instead.
 #[doc(hidden)]
 #[must_use]
 pub fn step_phrases(session: &Session, trace: &[TraceEvent]) -> Phrases<'static> {
@@ -131,13 +130,14 @@ pub fn step_phrases(session: &Session, trace: &[TraceEvent]) -> Phrases<'static>
 fn forced_timeout_trace<'a>(session: &'a Session, trace: &[TraceEvent]) -> Option<&'a [TraceEvent]> {
     let change =
         trace.iter().find(|event| matches!(event.what, TraceEventKind::Note(note) if note.role_change().is_some()))?;
-    let command = session.actions().iter().rfind(|card| {
-        card.at_us < change.at_us
-            && matches!(card.command.as_command(), Some(Command::RunNow { event: EventName::Timer { replica, timer, .. } })
-                if replica == change.replica && matches!(timer.kind, TimerKind::Election | TimerKind::Fetch))
+    let command = session.actions().iter().rfind(|action| match action.command.as_command() {
+        Some(Command::RunNow { event: EventName::Timer { replica, timer, .. } }) if replica == change.replica => {
+            action.at_us < change.at_us && matches!(timer.kind, TimerKind::Election | TimerKind::Fetch)
+        }
+        _ => false,
     })?;
     let mut later =
-        (command.step + 1..=session.position()).map_while(|step| session.trace_at(step)).flat_map(|it| it.events);
+        (command.step + 1..=session.position()).map_while(|step| session.trace_at(step)).flat_map(|step| step.events);
     let task =
         later.find(|event| event.replica == change.replica && matches!(event.what, TraceEventKind::Task { .. }))?;
     Some(session.trace_at(command.step + 1)?.events).filter(|_| task.at_us == change.at_us)
@@ -159,6 +159,7 @@ pub fn rule(session: &Session, trace: StepTrace<'_>) -> Option<&'static str> {
     language().rule(&explain_step(trace, false)).filter(|_| is_standard)
 }
 
+/// The builder of sentences in the selected language, with the terms of the run's protocol.
 #[doc(hidden)]
 pub fn phrases(session: &Session) -> Phrases<'static> {
     Phrases::of(language(), session.sim())
@@ -251,6 +252,7 @@ pub(crate) fn quorum_change_name(election: u8, commit: u8) -> String {
     label!("change-quorum", election = election, commit = commit)
 }
 
+/// A description of each way in which the settings deviate from the standard protocol.
 pub(crate) fn change_names(settings: &crate::raft::ProtocolSettings) -> impl Iterator<Item = String> {
     let named = settings.changes().into_iter().filter(|&name| name != QUORUM).map(rule_change_name);
     named.chain(settings.quorum().map(|quorum| quorum_change_name(quorum.election, quorum.commit)))
@@ -265,6 +267,7 @@ pub(crate) fn list(items: impl Iterator<Item = String>) -> String {
 pub fn changed_rules_notice(session: &Session) -> (String, String) {
     let (settings, protocol) = (&session.base().protocol, words(session).protocol);
     let changes = settings.changes();
+    // There is a special wording for the case in which every change disables a rule.
     if changes == settings.switched_off() {
         return language().altered(words(session), &changes);
     }

@@ -36,9 +36,11 @@ pub struct WriteFates {
     pub violation: Option<u64>,
 }
 
-/// Whether the same write may still commit in another entry. The logs agree before the offset `divergence`.
+/// Whether the same write may still commit in another entry: a log has a copy that can still commit, or a client may
+/// yet cause one. The logs agree before the offset `divergence`.
 pub fn may_commit_elsewhere(sim: &Sim, divergence: u64, payload: Payload) -> bool {
     let has_copy = |log: &Log| {
+        // An entry that was compacted into a snapshot cannot be read, so it may be a copy.
         let is_copy =
             |offset| log.get(offset).is_none_or(|entry| entry.payload == payload && !is_superseded(sim, offset, entry));
         log.end_offset() > divergence + ENTRIES_MAX || (divergence..log.end_offset()).any(is_copy)
@@ -46,6 +48,7 @@ pub fn may_commit_elsewhere(sim: &Sim, divergence: u64, payload: Payload) -> boo
     let is_in_flight = || sim.flights().any(|(key, _)| client_number(key.from).is_some());
     let mut requests = sim.clients().iter().flat_map(|client| client.requests());
     sim.ids().filter_map(|id| stored_log(sim, id)).any(has_copy)
+        // A client that has given up (`Unknown`) does not retry, but its request may still be in flight.
         || requests.any(|request| {
             payload == Payload::Set { key: request.key, value: request.value }
                 && (request.outcome != Outcome::Unknown || is_in_flight())
@@ -54,6 +57,7 @@ pub fn may_commit_elsewhere(sim: &Sim, divergence: u64, payload: Payload) -> boo
 
 /// The entries that are in some log and are not committed, with their offsets.
 fn uncommitted_entries(sim: &Sim) -> impl Iterator<Item = (u64, Entry)> {
+    // A segment is a range of uncommitted entries that the same nodes hold, so any one holder can supply them.
     segments(sim).into_iter().flat_map(move |segment| {
         let entry = move |offset| Some((offset, entry_on(sim, segment.holders.iter().next()?, offset)?));
         (segment.first..=segment.last).take(WRITES_MAX).filter_map(entry)
@@ -85,11 +89,13 @@ struct FollowedWrite {
     payload: Payload,
     /// The entries in which it has been seen, with their offsets.
     entries: Vec<(u64, Entry)>,
-    /// Its loss, from the moment at which it could no longer commit but was still in a log.
+    /// The first moment at which it could no longer commit. This is reported as its loss if some log still holds the
+    /// write when the search ends.
     certain_loss: Option<WriteFate>,
 }
 
 impl FollowedWrite {
+    /// The distinct writes that are in a log, requested by a client or waiting at a node, and not yet committed.
     fn undecided(session: &Session) -> Vec<Self> {
         let stored = uncommitted_entries(session.sim()).map(|(_, entry)| entry.payload);
         let mut writes: Vec<Self> = Vec::new();
@@ -121,6 +127,7 @@ impl FollowedWrite {
     /// Its loss, once it cannot commit and is in no log. The logs agree before the offset `divergence`.
     fn detect_loss(&mut self, sim: &Sim, divergence: u64) -> Option<WriteFate> {
         let &first = self.entries.first()?;
+        // An entry is *superseded* once a conflicting entry is committed.
         let are_superseded = self.entries.iter().all(|&(offset, entry)| is_superseded(sim, offset, entry));
         if !are_superseded || self.certain_loss.is_none() && may_commit_elsewhere(sim, divergence, self.payload) {
             return None;
@@ -128,6 +135,7 @@ impl FollowedWrite {
         let held = self.entries.iter().copied().find(|&(offset, entry)| !holders(sim, offset, entry).is_empty());
         let (offset, entry) = held.unwrap_or(first);
         let loss = WriteFate { position: sim.steps(), offset, entry, is_lost: true };
+        // With unsafe rules or disks that lose data, even a superseded entry might still commit.
         if has_guarantees(sim) {
             self.certain_loss.get_or_insert(loss);
         }
@@ -145,7 +153,7 @@ impl WriteFates {
             return found;
         }
         let action_times =
-            future.scheduled().iter().map(|plan| plan.at_us).chain(future.actions().last().map(|card| card.at_us));
+            future.scheduled().iter().map(|plan| plan.at_us).chain(future.actions().last().map(|last| last.at_us));
         let last_action_us = action_times.fold(future.playhead_us(), u64::max);
         let latest_us = last_action_us.saturating_add(TIMEOUTS_MAX * future.base().protocol.longest_timeout_us());
         let mut committed = committed_end(future.sim());
@@ -164,6 +172,7 @@ impl WriteFates {
                 fate.is_none()
             });
             committed = committed.max(committed_end(sim));
+            // Even after all writes are decided, go on while a later action or a safety violation could undo a commit.
             let is_final = writes.is_empty() && has_guarantees(sim) && sim.now_us() > last_action_us;
             if is_final || future.next_due_us() > latest_us || !future.step_unseen() {
                 break;

@@ -32,6 +32,7 @@ struct DurationsProps {
 
 #[component]
 fn DurationsForm(DurationsProps { current, send }: &DurationsProps) -> Html {
+    // The field is named after the disk's current mode, so that it is reset when that mode changes.
     let (is_blocking, on_mode) =
         use_form().field(&format!("{:?}", current.sync_mode), current.sync_mode == SyncMode::Blocking);
     let field = |id, initial| Field { label: label!(id), unit: "ms", initial, scale: 1_000 };
@@ -80,8 +81,9 @@ fn DamageForm(DamageProps { entries, send }: &DamageProps) -> Html {
 fn node_select(session: &Session, node: Option<ReplicaId>, on_effect: &Callback<Effect>) -> Html {
     let names = session.sim().ids().map(|id| capital(&wording::node(session, id)));
     let options: Rc<[String]> = [label!("disks-all-nodes")].into_iter().chain(names).collect();
+    // Option 0 is *All nodes*, and option 1 is the node with id 0.
     let on_change = on_effect
-        .reform(|index: usize| Effect::ShowDisk(index.checked_sub(1).and_then(|it| it.try_into().ok()).map(ReplicaId)));
+        .reform(|index: usize| Effect::ShowDisk(index.checked_sub(1).and_then(|id| id.try_into().ok()).map(ReplicaId)));
     html! {
         <p class="buttons">
             <Select {options} selected={node.map_or(0, |id| id.index() + 1)} {on_change} label={label!("disks-node")} />
@@ -96,9 +98,10 @@ pub fn panel(
     let (sim, now_us) = (session.sim(), session.playhead_us());
     let node = run.view_state.disk_node.filter(|id| id.0 < sim.replicas());
     let states: Vec<_> =
-        sim.ids().filter(|&id| node.is_none_or(|it| it == id)).map(|id| sim.node_work(id, now_us)).collect();
+        sim.ids().filter(|&id| node.is_none_or(|node| node == id)).map(|id| sim.node_work(id, now_us)).collect();
+    // With all nodes selected (`node` is `None`), the fields show the settings of the first one.
     let disk = states[0].disk;
-    let act = on_disk.reform(move |act| (node, act));
+    let send = on_disk.reform(move |operation| (node, operation));
     let terminology = wording::words(session);
     let entry = |offset| {
         Some((format!("{} {}", capital(terminology.entry), terminology.number(offset)), u32::try_from(offset).ok()?))
@@ -119,18 +122,18 @@ pub fn panel(
                     <h2>
                         { label!("disks-durations") }
                     </h2>
-                    <DurationsForm current={disk.durations} send={act.clone()} />
+                    <DurationsForm current={disk.durations} send={send.clone()} />
                     <Number
                         label={label!("disks-stall")}
                         unit="s"
                         initial={5 * SECOND_US}
                         scale={SECOND_US}
                         max={HOUR_US}
-                        on_set={act.reform(DiskOperation::Stall)}
+                        on_set={send.reform(DiskOperation::Stall)}
                     />
                     if states.iter().any(|work| work.stalled_until_us.is_some()) {
                         <p class="buttons">
-                            <Button onclick={act.reform(|_| DiskOperation::Stall(0))}>
+                            <Button onclick={send.reform(|_| DiskOperation::Stall(0))}>
                                 { label!("disks-end-stall") }
                             </Button>
                         </p>
@@ -145,16 +148,16 @@ pub fn panel(
                         initial={disk.sync_interval_us}
                         scale={SECOND_US}
                         max={HOUR_US}
-                        on_set={act.reform(DiskOperation::SetSyncInterval)}
+                        on_set={send.reform(DiskOperation::SetSyncInterval)}
                     />
                 </div>
             </div>
             <p class="buttons">
-                <Button onclick={act.reform(|_| DiskOperation::FailPower)}>{ label!("disks-power-failure") }</Button>
-                <Button onclick={act.reform(|_| DiskOperation::BackUp)}>{ label!("disks-back-up") }</Button>
+                <Button onclick={send.reform(|_| DiskOperation::FailPower)}>{ label!("disks-power-failure") }</Button>
+                <Button onclick={send.reform(|_| DiskOperation::BackUp)}>{ label!("disks-back-up") }</Button>
                 <Button
                     disabled={states.iter().any(|work| work.backup_us.is_none())}
-                    onclick={act.reform(|_| DiskOperation::Restore)}
+                    onclick={send.reform(|_| DiskOperation::Restore)}
                 >
                     { label!("disks-restore") }
                 </Button>
@@ -164,7 +167,7 @@ pub fn panel(
             }
             <DamageForm
                 {entries}
-                send={act.clone()}
+                send={send.clone()}
             />
             { schedule_section(run, session, on_effect) }
         </section>

@@ -10,12 +10,11 @@ use crate::label;
 use yew::prelude::*;
 
 pub(crate) fn undo_redo_buttons<D: Document>(draft: &Draft<D>, size: ButtonSize, send: &Callback<DocumentMsg>) -> Html {
-    let all = [(label!("page-undo"), Direction::Undo), (label!("panel-redo"), Direction::Redo)];
-    html! {
-        for (text, direction) in all {
-            <Button {size} onclick={draft.can(direction).then(|| click_handler(DocumentMsg::Travel(direction), send))}>{ text }</Button>
-        }
-    }
+    let button = |text: String, direction| {
+        let onclick = draft.can(direction).then(|| click_handler(DocumentMsg::Travel(direction), send));
+        html! { <Button {size} {onclick}>{ text }</Button> }
+    };
+    Html::from_iter([button(label!("page-undo"), Direction::Undo), button(label!("panel-redo"), Direction::Redo)])
 }
 
 /// The other drafts and the deleted ones, and the buttons that add and delete a draft. `extra` follows those buttons.
@@ -26,27 +25,24 @@ pub(crate) fn draft_list<D: Document>(
     send: &Callback<DocumentMsg>,
 ) -> Html {
     let others = draft.others(&Browser).into_iter();
-    let others = others.map(|(id, it)| (label!("draft-open", draft = name(&it)), DocumentMsg::Open(id)));
+    let others = others.map(|(id, content)| (label!("draft-open", draft = name(&content)), DocumentMsg::Open(id)));
     let deleted = Draft::<D>::deleted(&Browser).into_iter();
-    let deleted = deleted.map(|(index, it)| (label!("draft-restore", draft = name(&it)), DocumentMsg::Restore(index)));
+    let deleted =
+        deleted.map(|(index, content)| (label!("draft-restore", draft = name(&content)), DocumentMsg::Restore(index)));
     let has_content = !draft.content().is_blank();
+    let on_new = has_content.then(|| click_handler(DocumentMsg::New, send));
+    let on_delete = has_content.then(|| click_handler(DocumentMsg::Delete, send));
+    let item = |(text, msg): (String, DocumentMsg)| {
+        html! { <li><Button kind={ButtonKind::Text} onclick={click_handler(msg, send)}>{ text }</Button></li> }
+    };
     html! {
         <>
             <p class="buttons small">
-                <Button size={ButtonSize::Small} onclick={has_content.then(|| click_handler(DocumentMsg::New, send))}>
-                    { label!("draft-new") }
-                </Button>
-                <Button
-                    size={ButtonSize::Small}
-                    onclick={has_content.then(|| click_handler(DocumentMsg::Delete, send))}
-                >
-                    { label!("draft-delete") }
-                </Button>
+                <Button size={ButtonSize::Small} onclick={on_new}>{ label!("draft-new") }</Button>
+                <Button size={ButtonSize::Small} onclick={on_delete}>{ label!("draft-delete") }</Button>
                 { extra }
             </p>
-            <ul class="queue drafts">
-                { for others.chain(deleted).map(|(text, msg)| html! { <li><Button kind={ButtonKind::Text} onclick={click_handler(msg, send)}>{ text }</Button></li> }) }
-            </ul>
+            <ul class="queue drafts">{ for others.chain(deleted).map(item) }</ul>
         </>
     }
 }

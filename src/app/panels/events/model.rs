@@ -10,6 +10,7 @@ const DELIVERIES_MAX: usize = 300;
 /// It also stops after this many rounds of routine traffic, because KRaft replicas never stop fetching.
 const ROUTINE_ROUNDS: u32 = 3;
 
+/// Selects messages by their sender or receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {
     All,
@@ -17,6 +18,7 @@ pub enum Scope {
     To(ReplicaId),
 }
 
+/// An action on many messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bulk {
     /// Delivers the messages that are in flight now, in the order in which they are due. Held messages stay held.
@@ -35,12 +37,14 @@ impl Bulk {
         };
         let command = |event: EventName, is_waiting: bool| {
             let EventName::Delivery { from, to, number, is_copy } = event else { return None };
+            let is_in_scope = [Scope::All, Scope::From(from), Scope::To(to)].contains(&scope);
             match self {
-                _ if ![Scope::All, Scope::From(from), Scope::To(to)].contains(&scope) => None,
+                _ if !is_in_scope => None,
                 Self::Drop(_) => Some(Command::Drop { from, to, number, is_copy }),
                 _ => (!is_waiting).then_some(Command::RunNow { event }),
             }
         };
+        // A message is never due while it is held or its receiver is paused. It can then only be dropped.
         sim.pending().into_iter().filter_map(|next| command(next.name, next.at_us == crate::executor::NEVER)).collect()
     }
 
@@ -50,6 +54,7 @@ impl Bulk {
         if self != Self::DeliverUntilIdle {
             return self.commands_for_round(session.sim());
         }
+        // Play the rounds on a copy of the cluster, to learn which messages each round causes.
         let (mut sim, mut commands, mut routine_rounds) = (session.sim().clone(), Vec::new(), 0);
         while commands.len() < DELIVERIES_MAX && routine_rounds < ROUTINE_ROUNDS {
             let sent_before = *sim.sent();
@@ -58,6 +63,7 @@ impl Bulk {
                     commands.push(command);
                 }
             }
+            // `sent` counts messages by category. A round is routine if it caused nothing but heartbeats.
             let is_routine = (0..sent_before.len())
                 .all(|kind| kind == Traffic::HEARTBEATS as usize || sent_before[kind] == sim.sent()[kind]);
             routine_rounds = if is_routine { routine_rounds + 1 } else { 0 };

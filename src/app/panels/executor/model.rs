@@ -9,9 +9,11 @@ use crate::sim::Sim;
 
 #[derive(Clone, Debug, Default)]
 pub struct ModeComparison {
-    /// The mirror, and the generation of the run that it follows. Another generation needs a new mirror.
+    /// The mirror, and the generation of the run that it follows. The generation is a counter that changes when another
+    /// run is opened, which needs a new mirror.
     mirror: Option<(Box<Mirror>, u64)>,
-    /// The other mode, and whether it has diverged.
+    /// The mirror's executors, and whether its behaviour has diverged from the run's. `None` if the run is too long to
+    /// mirror, or the comparison is not on screen.
     other: Option<(ExecutorSnapshot, bool)>,
 }
 
@@ -19,8 +21,10 @@ impl ModeComparison {
     /// Brings the mirror up to the session's position. `session` is `None` while the comparison is not on screen.
     pub fn follow(&mut self, session: Option<&Session>, generation: u64) {
         self.mirror.take_if(|(_, followed)| session.is_none() || *followed != generation);
-        self.other = session
-            .and_then(|it| self.mirror.get_or_insert_with(|| (Box::new(Mirror::new(it)), generation)).0.other_mode(it));
+        self.other = session.and_then(|session| {
+            let (mirror, _) = self.mirror.get_or_insert_with(|| (Box::new(Mirror::new(session)), generation));
+            mirror.other_mode(session)
+        });
     }
 
     /// The executors in the run's mode and, if `is_comparing`, in the other. The warning says that the modes have
@@ -33,15 +37,15 @@ impl ModeComparison {
     ) -> (Vec<ExecutorSnapshot>, Option<String>) {
         let trace = if before.is_some() { session.last_step() } else { &[] };
         let own = ExecutorSnapshot::new(session, session.sim(), before, trace);
-        match (is_comparing, &self.other) {
-            (false, _) => (vec![own], None),
-            (true, Some((other, has_diverged))) => {
+        match &self.other {
+            _ if !is_comparing => (vec![own], None),
+            Some((other, has_diverged)) => {
                 let sim = session.sim();
                 let has_slow_apply = sim.ids().any(|id| sim.disk_settings(id).durations.apply_us > 0);
                 let warning_id = if has_slow_apply { "executor-diverged-by-work" } else { "executor-diverged" };
                 (vec![own, other.clone()], has_diverged.then(|| label!(warning_id)))
             }
-            (true, None) => (vec![own], Some(label!("executor-too-long", count = EVENTS_MAX))),
+            None => (vec![own], Some(label!("executor-too-long", count = EVENTS_MAX))),
         }
     }
 }

@@ -17,10 +17,13 @@ pub(super) struct CsvReader {
     record: Record,
 }
 
+/// The row that is being read. A quoted cell can make it span several lines.
 #[derive(Default)]
 struct Record {
     cells: Vec<String>,
+    /// The unfinished cell that follows `cells`.
     cell: String,
+    /// Whether a quote is open.
     is_quoted: bool,
     lines: usize,
 }
@@ -31,6 +34,7 @@ impl Record {
         let mut characters = line.chars().peekable();
         while let Some(character) = characters.next() {
             match character {
+                // Inside quotes, `""` stands for one quote. A quote opens only at the start of a cell.
                 '"' if self.is_quoted && characters.next_if_eq(&'"').is_some() => self.cell.push('"'),
                 '"' if self.is_quoted || self.cell.trim_start().is_empty() => self.is_quoted = !self.is_quoted,
                 _ if character == delimiter && !self.is_quoted => self.cells.push(std::mem::take(&mut self.cell)),
@@ -48,10 +52,11 @@ impl Record {
     }
 }
 
-/// The columns, if one holds a message and another its host or time.
+/// Reads a line as a header, and returns the delimiter and the column names. It counts as a header only if one column
+/// is for the message and another for its host or time, as in `@timestamp,host.name,message`.
 fn header(line: &str, delimiter: char) -> Option<(char, Vec<String>)> {
     let name = |cell: &String| match cell.trim().to_ascii_lowercase().replace(' ', "_") {
-        // In a JSON record, `node` would mark a trace line.
+        // `extract_line` would mistake a record with a `node` field for Raftwerk's own JSON-lines format.
         name if name == "node" => "node_name".to_owned(),
         name => name,
     };
@@ -75,7 +80,7 @@ impl CsvReader {
             return None;
         };
         let Some(cells) = self.record.add(line, *delimiter) else { return Some(Unwrapped::Incomplete) };
-        // An unquoted message may contain the delimiter. Readers can still search the row as it is.
+        // An unquoted message may contain the delimiter. The row is then passed on unchanged, as plain text.
         if cells.iter().skip(names.len()).any(|cell| !cell.is_empty()) {
             return None;
         }

@@ -11,11 +11,12 @@ const BYTES_MAX: usize = 16_000_000;
 pub(super) struct DocumentReader {
     lines: Vec<String>,
     bytes: usize,
-    /// Whether the file has had a line outside a document.
+    /// Whether the file has had a line outside a document. No further document is then looked for.
     is_plain: bool,
 }
 
-/// The records of an export, or the events of the JSON-lines format that a formatter has indented.
+/// Splits a complete document into lines. It is either the export of a search tool, or pretty-printed events of
+/// Raftwerk's own JSON-lines format, which are recognised by their `node` field.
 fn records(text: &str) -> Option<Unwrapped<'static>> {
     unwrap_export(text).or_else(|| {
         let events = match serde_json::from_str(text).ok()? {
@@ -29,7 +30,8 @@ fn records(text: &str) -> Option<Unwrapped<'static>> {
 }
 
 impl DocumentReader {
-    /// `None` unless the line is in a document. Only a document's own brackets are not indented.
+    /// Buffers a line of a document, and returns `None` for any other line. A document starts and ends with a bracket
+    /// that is alone on its line and not indented.
     pub(super) fn read(&mut self, line: &str) -> Option<Unwrapped<'static>> {
         if self.lines.is_empty() && (self.is_plain || !matches!(line.trim_end(), "[" | "{")) {
             self.is_plain |= !line.trim().is_empty();
@@ -49,7 +51,7 @@ impl DocumentReader {
         Some(if is_last || is_record || self.bytes > BYTES_MAX { self.flush_as_lines() } else { Unwrapped::Incomplete })
     }
 
-    /// The collected lines, each on its own.
+    /// Gives up on reading the buffer as one document, and returns its lines, each unwrapped on its own.
     pub(super) fn flush_as_lines(&mut self) -> Unwrapped<'static> {
         self.is_plain = true;
         let unwrap = |line: String| match unwrap_export(line.trim_start()) {

@@ -18,9 +18,11 @@ pub(in crate::trace) enum Unwrapped<'a> {
     Invalid(String),
 }
 
+/// The default unit of a numeric time.
+const SECOND_US: f64 = 1e6;
 /// Fields that hold nothing but a program's line.
 const LINE_FIELDS: [&str; 2] = ["MESSAGE", "log"];
-/// Fields that hold either a program's line, or only the statement of a structured line.
+/// Fields that hold either a program's whole line, or only its message text if the collector has parsed the line.
 pub(super) const MESSAGE_FIELDS: [&str; 5] = ["message", "line", "_raw", "content", "body"];
 /// Fields that name the process, best first. A pod is more specific than its host, but the containers of different
 /// pods have the same name.
@@ -44,7 +46,7 @@ pub(super) const HOST_FIELDS: [&str; 15] = [
 pub(super) const TIME_FIELDS: [&str; 7] =
     ["__realtime_timestamp", "tsns", "@timestamp", "timestamp", "time", "_time", "date"];
 
-/// The values of a record, by their dotted paths in lower case.
+/// The values of a record, by their dotted paths in lower case, such as `.kubernetes.pod.name`.
 #[derive(Default)]
 struct Fields<'a>(BTreeMap<String, &'a Value>);
 
@@ -75,26 +77,21 @@ impl<'a> Fields<'a> {
 
     /// `host | `, or nothing.
     fn prefix(&self) -> String {
-        // Swarm gives each restart of a replica a new task ID.
+        // Docker Swarm gives each restart a new task ID, so `etcd.1.<25 characters>` is shortened to `etcd.1`.
         static TASK: LazyRegex = LazyRegex::new(r"^(.+\.\d+)\.[a-z\d]{25}$");
         let Some(host) = self.texts(&HOST_FIELDS).next() else { return String::new() };
+        // A DNS name has at most 253 characters.
         let characters = TASK.first_group(host).unwrap_or(host).trim_start_matches('/').chars().take(253);
-        characters
-            .map(
-                |character| {
-                    if character.is_ascii_alphanumeric() || "./:-".contains(character) { character } else { '_' }
-                },
-            )
-            .collect::<String>()
-            + " | "
+        let is_safe = |character: char| character.is_ascii_alphanumeric() || "./:-".contains(character);
+        characters.map(|character| if is_safe(character) { character } else { '_' }).collect::<String>() + " | "
     }
 
     /// The collector's time. One without a zone is in that of the person who exported it, and is not used.
     fn time(&self) -> Option<jiff::Timestamp> {
         self.named(&TIME_FIELDS).find_map(|value| {
             let Stamp { local_us, offset_min, .. } = match value {
-                Value::String(text) => timestamp::parse(text, 1e6)?,
-                number => Stamp::from_number(number.as_f64()?, 1e6)?,
+                Value::String(text) => timestamp::parse(text, SECOND_US)?,
+                number => Stamp::from_number(number.as_f64()?, SECOND_US)?,
             };
             jiff::Timestamp::from_microsecond(local_us - i64::from(offset_min?) * timestamp::MINUTE_US).ok()
         })
@@ -111,12 +108,14 @@ impl<'a> Fields<'a> {
 
 /// Whether a message field holds a program's complete line, rather than only the text that a collector parsed from it.
 fn is_whole_line(message: &str) -> bool {
+    // HashiCorp's servers start their banner lines with `==>` instead of a time.
     message.starts_with('{') || message.contains("==>") || timestamp::find(message).is_some()
 }
 
-/// The line in a record. If a collector has parsed the line into fields, it is the record itself, whose text is `raw`.
+/// Returns the log line in a record, as `host | time message`. If a collector has parsed the line into fields, the
+/// whole record follows the host instead. `raw` is the original text of the record, where that is available.
 pub(super) fn extract_line(record: &Value, raw: Option<&str>) -> Option<String> {
-    // A trace line may have any other field.
+    // A `node` field marks Raftwerk's own JSON-lines format, which needs no unwrapping.
     if record.get("node").is_some() && record.get("@message").is_none() {
         return None;
     }
@@ -142,6 +141,7 @@ pub(super) fn unwrap_runtime_record(line: &str) -> Option<Unwrapped<'static>> {
 
 /// The lines in any supported record, search result or array.
 pub(super) fn unwrap_export(line: &str) -> Option<Unwrapped<'static>> {
+    // A cheap test before parsing: the line must have a collector's field, such as `"log": "` or `"_source": {`.
     static FIELD: LazyRegex = LazyRegex::new(
         r#""(?:MESSAGE"|(?:log|message|[Ll]ine|_raw|host|hostname|pod|pod_name)": ?"|(?:_source|fields|host|kubernetes|labels|stream)": ?\{)"#,
     );
@@ -154,18 +154,23 @@ pub(super) fn unwrap_export(line: &str) -> Option<Unwrapped<'static>> {
         Ok(value) => value,
         Err(error) => return has_several_records(text).then(|| Unwrapped::Invalid(describe(&error))),
     };
-    let hit = |hit: &Value, raw| extract_line(hit.get("_source").unwrap_or(hit), raw);
+    // Loki lists its streams in `data.result`. Elasticsearch lists `hits.hits`, each with its record in `_source`.
+    let line_of_hit = |hit: &Value, raw| extract_line(hit.get("_source").unwrap_or(hit), raw);
     if let Some(streams) = value["data"]["result"].as_array() {
         return Some(Unwrapped::Batch(streams.iter().filter_map(loki_stream_lines).flatten().collect()));
     }
     match value.as_array().or_else(|| value["hits"]["hits"].as_array()) {
-        Some(hits) => hits.iter().map(|it| hit(it, None)).collect::<Option<_>>().map(Unwrapped::Batch),
-        None => hit(&value, value.get("_source").is_none().then_some(line)).map(|line| Unwrapped::Line(line.into())),
+        Some(hits) => hits.iter().map(|hit| line_of_hit(hit, None)).collect::<Option<_>>().map(Unwrapped::Batch),
+        None => {
+            let raw = value.get("_source").is_none().then_some(line);
+            line_of_hit(&value, raw).map(|line| Unwrapped::Line(line.into()))
+        }
     }
 }
 
 /// Whether a text is an array or a search response. Read as one line, all but one of its records would be lost.
 fn has_several_records(text: &str) -> bool {
+    // Matches `[{"a": 1}, {"`, or an object that contains `"hits": [` or `"values": [`.
     static EXPORT: LazyRegex = LazyRegex::new(r#"^\[\s*\{\s*".*\}\s*,?\s*\{\s*"|^\{.*"(?:hits|values)": ?\["#);
     EXPORT.is_match(text)
 }
@@ -179,14 +184,14 @@ fn describe(error: &serde_json::Error) -> String {
 fn loki_stream_lines(stream: &Value) -> Option<Vec<String>> {
     let mut fields = Fields::default();
     fields.add("", &stream["stream"]);
-    // Only the name is kept, so that the labels are not searched again for every line.
+    // Only the host is kept, and cut to 300 bytes, because it is copied into a record for every line.
     let host = fields.texts(&HOST_FIELDS).next().map(|host| &host[..host.floor_char_boundary(300)]);
     let line =
         |entry: &Value| extract_line(&serde_json::json!({ "host": host, "time": entry[0], "log": entry[1] }), None);
     Some(stream["values"].as_array()?.iter().filter_map(line).collect())
 }
 
-/// `time {label="value", ...} line`
+/// Unwraps a line from Loki's `logcli`, which has the form `time {label="value", ...} line`.
 fn unwrap_logcli(line: &str) -> Option<String> {
     static ENTRY: LazyRegex = LazyRegex::new(r#"^(\d\S+) \{((?:\w+="[^"]*",? ?)+)\} +"#);
     static LABEL: LazyRegex = LazyRegex::new(r#"(\w+)="([^"]*)""#);

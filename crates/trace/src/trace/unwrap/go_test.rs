@@ -8,6 +8,7 @@ use serde::Deserialize;
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct Record {
+    /// Required, so that other JSON fails to parse as a record.
     #[serde(rename = "Action")]
     _action: serde::de::IgnoredAny,
     #[serde(default)]
@@ -28,6 +29,7 @@ impl GoTestReader {
         Some(if is_whole { Unwrapped::Line(self.take().into()) } else { Unwrapped::Incomplete })
     }
 
+    /// Empties the buffer, and returns its line.
     pub(super) fn take(&mut self) -> String {
         clean(std::mem::take(&mut self.0).trim_end()).into_owned()
     }

@@ -1,7 +1,8 @@
-//! Removes what log collectors add to a line.
+//! Removes what log collectors, such as Docker or Loki, wrap around a log line.
 //!
-//! Readers search within a line, so a text prefix stays in place and only identifies the process. JSON and CSV escape
-//! the line, so their records are rewritten with such a prefix, as `host | time message`.
+//! The parsers of the log formats search within a line, so a text prefix such as `etcd-1 | ` can stay in place, where
+//! it identifies the process. JSON and CSV escape the line, so their records are rewritten with such a prefix, as `host
+//! | time message`.
 
 mod csv;
 mod document;
@@ -13,6 +14,7 @@ pub(super) use envelope::Unwrapped;
 pub(super) use prefix::origin;
 
 /// Unwraps the lines of one file.
+#[derive(Default)]
 pub(super) struct Unwrapper {
     /// Whether the exports of log search tools are unwrapped. The user's own line patterns disable this, since they may
     /// describe the very fields of an export.
@@ -24,12 +26,7 @@ pub(super) struct Unwrapper {
 
 impl Unwrapper {
     pub(super) fn new(reads_exports: bool) -> Self {
-        Self {
-            reads_exports,
-            document: document::DocumentReader::default(),
-            csv: csv::CsvReader::default(),
-            go_test: go_test::GoTestReader::default(),
-        }
+        Self { reads_exports, ..Self::default() }
     }
 
     pub(super) fn unwrap<'a>(&mut self, line: &'a str) -> Unwrapped<'a> {
@@ -47,7 +44,7 @@ impl Unwrapper {
         unwrapped.unwrap_or(Unwrapped::Line(line.into()))
     }
 
-    /// The lines of a document or a test's output that the file ended in.
+    /// Returns the lines that are still buffered when the file ends.
     pub(super) fn finish(mut self) -> Unwrapped<'static> {
         let rest = self.go_test.take();
         if rest.is_empty() { self.document.flush_as_lines() } else { Unwrapped::Batch(vec![rest]) }

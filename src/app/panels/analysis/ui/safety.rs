@@ -9,6 +9,7 @@ use crate::session::Session;
 use crate::sim::Property;
 use yew::prelude::*;
 
+/// `on_shrink` starts a search for a shorter run with the same violation.
 pub fn properties(session: &Session, on_effect: &Callback<Effect>, on_shrink: &Callback<()>) -> Html {
     let (terminology, violations) = (wording::words(session), session.sim().violations());
     let seek = |text: String, step: u64| {

@@ -16,14 +16,14 @@ use yew::prelude::*;
 struct Column {
     pub name: String,
     pub costs: Costs,
-    /// The names of the leaders, in the order of `costs.led`.
-    pub leaders: Vec<String>,
+    /// The name of each leader, and its time as leader in microseconds.
+    pub leaders: Vec<(String, u64)>,
 }
 
 pub fn tables(run: RunContext<'_>, session: &Session, on_effect: &Callback<Effect>) -> Html {
     let column = |session: &Session, name: String| {
         let costs = costs(session, run.view_state.counts_from_us);
-        Column { name, leaders: costs.led.iter().map(|(id, _)| wording::node(session, *id)).collect(), costs }
+        Column { name, leaders: costs.led.iter().map(|&(id, us)| (wording::node(session, id), us)).collect(), costs }
     };
     let (name, other_name) = headings(run).unwrap_or_default();
     let mut columns = vec![column(session, name)];
@@ -48,7 +48,8 @@ pub fn tables(run: RunContext<'_>, session: &Session, on_effect: &Callback<Effec
             </tr>
         }
     };
-    // The protocols name their traffic categories differently, and a protocol may lack a category.
+    // `sent` has a name and a count for each category. Two protocols name a category differently, so the row shows both
+    // names. The name is empty if a protocol lacks the category.
     let messages_row = |category: usize| {
         let mut names: Vec<&str> =
             columns.iter().map(|column| column.costs.sent[category].0).filter(|text| !text.is_empty()).collect();
@@ -61,15 +62,15 @@ pub fn tables(run: RunContext<'_>, session: &Session, on_effect: &Callback<Effec
         }
     };
     let mut leaders: Vec<&String> = Vec::new();
-    for name in columns.iter().flat_map(|column| &column.leaders) {
+    for (name, _) in columns.iter().flat_map(|column| &column.leaders) {
         if !leaders.contains(&name) {
             leaders.push(name);
         }
     }
     let leader_row = |name: &String| {
         row(name.clone(), &|column| {
-            let index = column.leaders.iter().position(|text| text == name);
-            index.map_or_else(String::new, |index| language().time(column.costs.led[index].1))
+            let leader = column.leaders.iter().find(|(leader, _)| leader == name);
+            leader.map_or_else(String::new, |&(_, us)| language().time(us))
         })
     };
     let total_messages =

@@ -50,7 +50,7 @@ pub fn current_heading(run: RunContext<'_>) -> Html {
     }
 }
 
-/// The compared run's cluster view and node table.
+/// The compared run's cluster view and node table. The nodes in `pointed` are highlighted.
 pub fn compared_run_view(
     run: RunContext<'_>,
     viewport: &Viewport,
@@ -62,6 +62,7 @@ pub fn compared_run_view(
     let (Some(compared_run), Some(session)) = (run.compared_run, run.session) else { return html! {} };
     let heading = headings(run).map_or_else(String::new, |(_, compared)| compared);
     let close = on_effect.reform(|_: MouseEvent| Effect::Branches(BranchMsg::Compare(None)));
+    // *Go to first difference* is offered only for two branches of one run, which share a beginning.
     let difference = session.first_difference(compared_run.session()).filter(|_| {
         matches!(compared_run.which(), ComparisonTarget::Future(_))
             && !compared_run.is_from_lesson()

@@ -12,6 +12,8 @@ use crate::app::stage::run::ui::{PanelContext, close_panel_button};
 use crate::label;
 use crate::session::BranchView;
 use yew::prelude::*;
+
+/// A button whose accessible name also says which branch it acts on.
 fn button(text: String, branch: &str, msg: BranchMsg, on_effect: &Callback<Effect>) -> Html {
     let onclick = on_effect.reform(move |_| Effect::Branches(msg.clone()));
     html! { <Button label={format!("{text}: {branch}")} {onclick}>{ text.clone() }</Button> }
@@ -19,6 +21,7 @@ fn button(text: String, branch: &str, msg: BranchMsg, on_effect: &Callback<Effec
 
 fn item(branch: &BranchView, &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -> Html {
     let (id, name) = (branch.id, branch_name(session, branch.id));
+    // A sentence that says where the branch left its parent, and by which action.
     let origin = session.fork_of(id).map(|fork| {
         let action = wording::action_sentence(session, &fork.command);
         wording::phrases(session).branch_origin(&branch_name(session, fork.from), fork.at_us, action, branch.length)
@@ -42,7 +45,7 @@ fn item(branch: &BranchView, &PanelContext { run, session, on_effect, .. }: &Pan
                     if run.compared_run.is_some_and(|other| other.which() == this_branch) {
                         { button(label!("panel-close"), &name, BranchMsg::Compare(None), on_effect) }
                     } else {
-                        { button(label!("panel-compare"), &name, BranchMsg::Compare(Some(ComparisonTarget::Future(id))), on_effect) }
+                        { button(label!("panel-compare"), &name, BranchMsg::Compare(Some(this_branch)), on_effect) }
                     }
                     { button(label!("panel-remove"), &name, BranchMsg::Remove(id), on_effect) }
                 }

@@ -13,20 +13,22 @@ const DAMAGE_CHOICES_MAX: u64 = 50;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DiskOperation {
     SetDurations(Durations),
-    /// For this many microseconds; 0 ends a stall.
+    /// Stalls the disk for this many microseconds; 0 ends a stall.
     Stall(u32),
     SetSyncInterval(u32),
     /// Crashes and restarts the node.
     FailPower,
     BackUp,
+    /// Restarts the node from its backup.
     Restore,
     /// Restarts the node with a damaged entry at this offset.
     Damage(u32),
 }
 
-/// The actions for one node, or else for all. A running node is crashed before its disk is changed.
+/// The actions that apply an operation to `node`, or to all nodes for `None`. If the operation restarts nodes, the
+/// running ones are crashed first.
 pub fn actions(sim: &Sim, node: Option<ReplicaId>, operation: DiskOperation) -> Vec<Action> {
-    let nodes = || sim.ids().filter(move |&id| node.is_none_or(|it| it == id));
+    let nodes = || sim.ids().filter(move |&id| node.is_none_or(|selected| selected == id));
     let is_restart = matches!(operation, DiskOperation::FailPower | DiskOperation::Restore | DiskOperation::Damage(_));
     let running = nodes().filter(|&id| is_restart && sim.replica(id).is_some());
     let crashes = running.map(|replica| Command::Crash { replica, keep_unflushed: false }.into());

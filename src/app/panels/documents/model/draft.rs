@@ -37,9 +37,11 @@ pub(crate) trait Document: Serialize + DeserializeOwned {
 /// What a tab stores of a draft.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 struct TabState {
+    /// Identifies its entry in the shared storage; `None` until it is first stored.
     id: Option<u64>,
     /// The stored text as this tab last saw it.
     seen: Option<String>,
+    /// Whether the storage rejected the last write.
     is_unsaved: bool,
     /// Whether it came from the deleted drafts. Unlike a document from a link or a file, it then exists nowhere else.
     is_restored: bool,
@@ -63,7 +65,8 @@ impl TabState {
         self.id.filter(|&id| environment.item(&keys.draft_key(id)) == self.seen)
     }
 
-    /// Makes the entry hold `text`.
+    /// Stores `text` in the shared entry, or removes the entry for `None`. If another tab has changed the entry, a new
+    /// one is used.
     fn save(&mut self, text: Option<String>, keys: StorageKeys, environment: &mut dyn PageEnvironment) {
         self.is_unsaved = false;
         if text != self.seen {
@@ -90,6 +93,7 @@ pub(crate) enum Target<D> {
 pub(crate) struct Draft<D> {
     content: D,
     state: TabState,
+    /// Whether `state` could be written to this tab's storage.
     survives_reload: bool,
 }
 
@@ -130,6 +134,7 @@ impl<D: Document> Draft<D> {
             && Some(&text) != state.seen.as_ref()
             && let Some(newer) = D::read(&text)
         {
+            // This is no keystroke, so its time does not matter.
             state.history.record(newer.write(), None, 0.0);
             state.seen = Some(text);
         }
@@ -146,6 +151,7 @@ impl<D: Document> Draft<D> {
 
     /// Whether there are edits that the storage rejected.
     pub fn is_unsaved(&self) -> bool {
+        // An unedited document from a link or a file can be opened again, so nothing would be lost.
         let is_own_work = self.can(Direction::Undo) || self.can(Direction::Redo) || self.state.is_restored;
         self.state.is_unsaved && is_own_work && !self.content.is_blank()
     }
@@ -187,7 +193,8 @@ impl<D: Document> Draft<D> {
         self.save_restored(environment);
     }
 
-    /// A draft that becomes blank disappears from the list, so the tab keeps it.
+    /// If `next` makes the draft blank, its entry will be removed. This adds the current content to the tab's deleted
+    /// drafts, from which the user can restore it.
     fn note_deletion(&self, next: &D, environment: &mut dyn PageEnvironment) {
         if next.is_blank() && !self.content.is_blank() {
             Self::KEYS.set_deleted(self.state.history.present(), true, environment);
@@ -208,6 +215,7 @@ impl<D: Document> Draft<D> {
         if text.as_deref() == Some(self.state.history.present()) {
             return true;
         }
+        // Keep the undo history, in case the user returns to this draft.
         if let Some(id) = self.state.id {
             self.state.write(&Self::KEYS.history_key(id), environment);
         }
@@ -239,7 +247,7 @@ impl<D: Document> Draft<D> {
         self.survives_reload = self.survives_reload && self.state.write(&Self::KEYS.open_draft_key(), environment);
     }
 
-    /// Saves content that may have been among the deleted drafts.
+    /// Saves the draft and, if that succeeds, takes its content off the list of deleted drafts.
     fn save_restored(&mut self, environment: &mut dyn PageEnvironment) {
         self.save(environment);
         if !self.state.is_unsaved {
@@ -247,7 +255,8 @@ impl<D: Document> Draft<D> {
         }
     }
 
-    /// The other readable drafts by id, newest first. They include what another tab has made of this one.
+    /// The other readable drafts with their ids, newest first. If another tab has changed this draft, that version is
+    /// among them.
     pub fn others(&self, environment: &dyn PageEnvironment) -> Vec<(u64, D)> {
         let own = self.state.own_id(Self::KEYS, environment);
         let others = Self::KEYS.drafts(environment).into_iter().filter(|(id, _)| Some(*id) != own);
@@ -256,11 +265,7 @@ impl<D: Document> Draft<D> {
 
     /// The drafts that were deleted in this tab by index, latest first.
     pub fn deleted(environment: &dyn PageEnvironment) -> Vec<(usize, D)> {
-        Self::KEYS
-            .deleted(environment)
-            .iter()
-            .enumerate()
-            .filter_map(|(index, text)| Some((index, D::read(text)?)))
-            .collect()
+        let texts = Self::KEYS.deleted(environment);
+        texts.iter().enumerate().filter_map(|(index, text)| Some((index, D::read(text)?))).collect()
     }
 }

@@ -33,11 +33,12 @@ pub enum Direction {
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct History {
+    /// The document's current JSON.
     present: String,
     /// The last patch of each list applies to `present`.
     past: Vec<Patch>,
     future: Vec<Patch>,
-    /// The keystroke that ends the latest step, and its time, while more may join it.
+    /// The last keystroke and its time in milliseconds, as long as further keystrokes may join its undo step.
     #[serde(skip)]
     typing: Option<(Keystroke, f64)>,
 }
@@ -58,7 +59,8 @@ impl History {
         }
     }
 
-    /// Records an edit, unless it changes nothing.
+    /// Records an edit, unless it changes nothing. Continuous typing extends the latest undo step instead of adding
+    /// one.
     pub fn record(&mut self, text: String, keystroke: Option<Keystroke>, now_ms: f64) {
         if text == self.present {
             return;
@@ -72,6 +74,7 @@ impl History {
         self.future.clear();
         self.past.push(Patch::between(&text, &self.present));
         self.present = text;
+        // Forget the oldest steps beyond the limits.
         let mut bytes = 0;
         let fits = |Patch(.., replacement): &&Patch| {
             bytes += replacement.len();

@@ -7,7 +7,7 @@ use crate::setup::Column;
 use crate::setup::paste::Answer;
 use serde::{Deserialize, Serialize};
 
-/// A message for the editor that is open.
+/// A user action in the walkthrough editor or the state editor, whichever is open.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub enum DocumentMsg {
@@ -19,10 +19,10 @@ pub enum DocumentMsg {
     Restore(usize),
     New,
     Delete,
-    /// Pastes spreadsheet cells into the state table, from this row down and into these columns, which are given with
-    /// their headings.
+    /// Pastes spreadsheet cells into the state table. The fields are the first row to fill, the columns to fill with
+    /// their headings, and the pasted text.
     PasteCells(usize, Vec<(Column, String)>, String),
-    /// Corrects the reading of the pasted logs.
+    /// The state editor has to guess how to read pasted logs. This is the user's correction of one such guess.
     Answer(Answer),
     /// Reads the pasted logs again, without corrections.
     ResetAnswers,
@@ -34,6 +34,7 @@ pub enum DocumentMsg {
 #[serde(rename_all = "snake_case")]
 pub(crate) enum EditorKind {
     Walkthrough,
+    /// The state editor, with its table of the nodes' logs and terms.
     Table,
 }
 
@@ -46,24 +47,27 @@ pub(crate) struct OpenDocument {
     pub fragment: String,
     pub lesson: Option<String>,
     pub editor: Option<EditorKind>,
+    /// The walkthrough that is being played.
     pub playing: Option<Walkthrough>,
     /// The selected step of the walkthrough that is being edited.
     pub step: Option<usize>,
     /// The selected chapter of the lesson that this step includes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub chapter: Option<u16>,
-    /// Whether the run on screen exists only in that step.
+    /// Whether the run on screen is that of the selected step, so that a reload must restore it from the walkthrough.
     pub shows_step: bool,
 }
 
+/// The page's state that concerns both editors.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Documents {
-    /// The editor that is open, or that *Share* has replaced.
+    /// The editor that is open. It stays set while the *Share* panel is shown in its place.
     pub editor: Option<EditorKind>,
-    /// Whether the run was edited after the walkthrough beside it, so that Ctrl+Z applies to the run.
+    /// Whether the user's last edit was to the run rather than to the walkthrough beside it. Ctrl+Z then applies to the
+    /// run.
     pub undo_targets_run: bool,
-    /// The screen as it was last stored.
+    /// What was last written to the tab's storage.
     pub(crate) stored: OpenDocument,
-    /// The screen to return to once its lesson has loaded.
+    /// A document that is to be restored after a reload, but whose lesson has not loaded yet.
     pub(crate) awaiting_lesson: Option<OpenDocument>,
 }

@@ -17,7 +17,7 @@ pub fn set_tab_item(key: &str, value: &str, environment: &mut dyn PageEnvironmen
     is_stored
 }
 
-/// The keys for one kind of document, which start with this name.
+/// The keys for one kind of document, which start with this name. The `.1` in each is the version of its format.
 #[derive(Clone, Copy)]
 pub(super) struct StorageKeys(pub &'static str);
 
@@ -65,6 +65,7 @@ impl StorageKeys {
     pub fn set_deleted(self, text: &str, is_deleted: bool, environment: &mut dyn PageEnvironment) {
         let others = self.deleted(environment).into_iter().filter(|other| other != text);
         let mut all: Vec<_> = is_deleted.then(|| text.to_owned()).into_iter().chain(others).take(DELETED_MAX).collect();
+        // If the list does not fit, drop the oldest drafts until it does.
         while !set_tab_item(&self.deleted_key(), &all.join("\n"), environment) && all.pop().is_some() {}
     }
 }

@@ -36,7 +36,8 @@ impl Keystroke {
         let (_, removed, inserted) = difference(before, after);
         let kind = match (removed.chars().count(), inserted.chars().count()) {
             (0, 0) => return None,
-            // An input method adds a separator before a syllable, and later replaces the syllables with characters.
+            // An input method for Chinese can add two characters at once (`ni` becomes `ni'h`), and later replaces the
+            // Latin letters with Chinese characters. Both count as typing.
             (0, 1 | 2) => EditKind::Insert,
             (1.., 1..) if removed.is_ascii() && inserted.chars().all(|character| !character.is_ascii()) => {
                 EditKind::Insert
@@ -55,6 +56,7 @@ impl Keystroke {
         Self::of(field, before, after).filter(|_| changed.next().is_none())
     }
 
+    /// Whether this keystroke belongs to the same undo step as the previous one.
     pub(super) fn continues(self, previous: Self, pause_ms: f64) -> bool {
         let kinds = (previous.kind, self.kind);
         self.field == previous.field

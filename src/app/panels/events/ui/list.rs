@@ -21,6 +21,7 @@ use yew::prelude::*;
 const PAST_ROWS: usize = 60;
 const FUTURE_ROWS: usize = 20;
 
+/// The search field and the two drop-down lists. Each emits the whole new filter, which the view state calls `sieve`.
 fn filter_controls(session: &Session, filter: &EventFilter, on_effect: &Callback<Effect>) -> Html {
     let current = filter.clone();
     let on_change = on_effect.reform(|filter| Effect::View(ViewMsg::Sieve(filter)));
@@ -53,6 +54,7 @@ fn filter_controls(session: &Session, filter: &EventFilter, on_effect: &Callback
     }
 }
 
+/// A time in seconds, without the unit.
 fn time(at_us: u64) -> Html {
     html! { <time>{ language().time(at_us).trim_end_matches(" s").to_owned() }</time> }
 }
@@ -91,9 +93,10 @@ fn collapsed_history(session: &Session) -> Html {
 /// The list of past events. While a filter is set, a second list has the matching events that were already simulated
 /// beyond the current position.
 fn expanded_history(run: RunContext<'_>, session: &Session, on_effect: &Callback<Effect>) -> (Html, Option<Html>) {
-    let is_filtered = run.view_state.sieve != EventFilter::default();
+    let filter = &run.view_state.sieve;
+    let is_filtered = *filter != EventFilter::default();
     let future_rows = if is_filtered && !run.has_open_question() { FUTURE_ROWS } else { 0 };
-    let lines = events(session, &run.view_state.sieve, PAST_ROWS, future_rows);
+    let lines = events(session, filter, PAST_ROWS, future_rows);
     let (future, past) = lines.split_at(lines.partition_point(|line| line.is_ahead));
     let list = html! {
         <div class="past-events scrolls">
@@ -112,15 +115,16 @@ fn expanded_history(run: RunContext<'_>, session: &Session, on_effect: &Callback
     (list, is_filtered.then_some(future))
 }
 
-/// `next` lists the pending events.
+/// `next` is the rendered list of pending events. While a filter is set, the matching future events replace it.
 pub fn event_list(run: RunContext<'_>, session: &Session, next: Html, on_effect: &Callback<Effect>) -> Html {
     let is_expanded = run.view_state.tab == Tab::Events;
-    let (heading, (past, future)) = match (run.withheld(), is_expanded) {
-        (Withheld::Commits, _) => (hint("lessons-hidden-until-answer"), Default::default()),
-        (_, true) => {
-            (filter_controls(session, &run.view_state.sieve, on_effect), expanded_history(run, session, on_effect))
-        }
-        (_, false) => (collapsed_history(session), Default::default()),
+    let (heading, (past, future)) = if run.withheld() == Withheld::Commits {
+        // The past events would give away the answer to a lesson's question.
+        (hint("lessons-hidden-until-answer"), Default::default())
+    } else if is_expanded {
+        (filter_controls(session, &run.view_state.sieve, on_effect), expanded_history(run, session, on_effect))
+    } else {
+        (collapsed_history(session), Default::default())
     };
     let toggle =
         click_handler(Effect::View(ViewMsg::Tab(if is_expanded { Tab::Next } else { Tab::Events })), on_effect);

@@ -92,19 +92,20 @@ pub struct NextProps {
 
 fn row(index: usize, event: &NextEvent, props: &NextProps) -> Html {
     let (message, preview) = (message_of(event.name), props.previews.get(index).cloned().unwrap_or_default());
-    // The outcome of a response says more than the name of its RPC.
+    // The outcome of a response says more than the name of its RPC: `4→1 RequestVote t2` becomes `4→1 ✓ granted`.
     let summary = match (&event.outcome, event.title.split_once(' ')) {
         (Some(outcome), Some((link, _))) => format!("{link} {outcome}"),
         _ => event.title.clone(),
     };
-    // A shortcut for the mouse. Everyone else has the same action in the inspector.
-    let shortcut = event.actions.first().and_then(|&(id, command)| {
+    // A mouse shortcut for the event's main action, such as *Deliver*. Users of a keyboard or a screen reader have the
+    // same action in the inspector.
+    let shortcut = event.actions.first().and_then(|&(label_id, command)| {
         let effect = Effect::perform([command?]);
         let onclick = props.on_effect.reform(move |click: MouseEvent| {
             click.stop_propagation();
             effect.clone()
         });
-        Some(html! { <span class="button small run" aria-hidden="true" {onclick}>{ label!(id) }</span> })
+        Some(html! { <span class="button small run" aria-hidden="true" {onclick}>{ label!(label_id) }</span> })
     });
     html! {
         <li
@@ -144,7 +145,8 @@ pub fn NextEvents(props: &NextProps) -> Html {
                 _ => return,
             };
             key.prevent_default();
-            if let Some(event) = events.0.get(index) {
+            let (events, _omitted_count) = &*events;
+            if let Some(event) = events.get(index) {
                 on_effect.emit(Effect::Inspect(event.name));
             }
         }

@@ -23,18 +23,16 @@ pub struct EventLine {
 
 impl EventFilter {
     fn accepts(&self, explanation: &Explanation, step: StepTrace<'_>) -> bool {
-        let trace = step.events;
+        let kinds = || step.events.iter().map(|event| event.what);
         let has_note = |wanted: &[NoteCategory]| {
-            trace
-                .iter()
-                .any(|event| matches!(event.what, TraceEventKind::Note(note) if wanted.contains(&note.summary().theme)))
+            kinds().any(|kind| matches!(kind, TraceEventKind::Note(note) if wanted.contains(&note.summary().theme)))
         };
         let is_vote_response = |trigger: &Trigger| {
             matches!(trigger, Trigger::Delivery { summary, .. }
                 if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::REQUEST)
         };
-        // `kind` is an index into the filter's options, `Labels::event_kinds`: all events, role changes, votes,
-        // rejections, commits, logs, faults and commands, and clients.
+        // `self.kind` is the selected option of the filter: 0 all events, 1 role changes, 2 votes, 3 rejections, 4
+        // commits, 5 logs, 6 faults and commands, 7 clients.
         let matches_kind = match self.kind {
             1 => has_note(&[NoteCategory::Role]),
             2 => {
@@ -47,11 +45,9 @@ impl EventFilter {
             6 => {
                 matches!(explanation.trigger, Trigger::Command(_))
                     || step.action().is_some()
-                    || trace
-                        .iter()
-                        .any(|event| matches!(event.what, TraceEventKind::Failed(..) | TraceEventKind::Ended(_)))
+                    || kinds().any(|kind| matches!(kind, TraceEventKind::Failed(..) | TraceEventKind::Ended(_)))
             }
-            7 => trace.iter().any(|event| matches!(event.what, TraceEventKind::Call(_))),
+            7 => kinds().any(|kind| matches!(kind, TraceEventKind::Call(_))),
             _ => true,
         };
         matches_kind && self.replica.is_none_or(|id| step.involves(id))
@@ -61,6 +57,7 @@ impl EventFilter {
 /// The event list, with at most `limit` lines up to the current position and at most `ahead` lines after it.
 #[must_use]
 pub fn events(session: &Session, filter: &EventFilter, limit: usize, ahead: usize) -> Vec<EventLine> {
+    // The current step counts even if it is still *open*, which means that only some of its tasks have run.
     let position = session.begun();
     let search = filter.search.trim().to_lowercase();
     let line = |(step, trace): (u64, StepTrace<'_>)| {

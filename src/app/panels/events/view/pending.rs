@@ -1,5 +1,6 @@
 //! The pending events and tasks, in the order in which they are due.
 
+use crate::app::common::view::flights::{find_flight, message_of};
 use crate::app::common::view::wording::{self, language};
 use crate::executor::NEVER;
 use crate::raft::{AnyKind, ExecutorMode, MessageSummary, ReplicaId, TaskKind, Timer};
@@ -25,16 +26,13 @@ pub struct PendingItem {
     pub waits: Option<&'static str>,
 }
 
-/// Describes the pending event of a task whose work is in progress.
+/// Describes the pending event of a task that has started slow work, such as a disk sync.
 fn end_of_work(session: &Session, replica: ReplicaId, task: u64) -> Option<Sentence> {
     let sim = session.sim();
     let node = sim.node_work(replica, sim.now_us());
-    let work = node
-        .busy
-        .into_iter()
-        .chain(node.background_sync)
-        .filter(|work| work.task == task)
-        .min_by_key(|work| work.end_us)?;
+    let in_progress = node.busy.into_iter().chain(node.background_sync);
+    let work = in_progress.filter(|work| work.task == task).min_by_key(|work| work.end_us)?;
+    // During a long sync, a KRaft follower's next event may be a Fetch that reports only what is already synced.
     Some(if node.fetch_due_us.is_some_and(|at_us| at_us < work.end_us) {
         tr!("work-pending-fetch")
     } else {
@@ -51,6 +49,7 @@ pub fn event_text(session: &Session, sim: &Sim, name: &EventName, summary: Optio
             let description = task.map(|task| task.says).or_else(|| end_of_work(session, replica, number.into()));
             description.map_or_else(Sentence::default, |description| language().pending_task(replica, description))
         }
+        // In this mode a timer has no task of its own. It is described as a poll that finds it and no messages.
         EventName::Timer { replica, timer, .. }
             if sim.raft_client(replica).is_some_and(|client| client.settings().form == ExecutorMode::OnePoll) =>
         {
@@ -80,6 +79,8 @@ pub fn tasks(sim: &Sim, replica: ReplicaId) -> Vec<QueuedTask> {
         return Vec::new();
     };
     let describe_task = |kind: TaskKind, due_us: u64| match kind {
+        // A poll is described by what it will find: the armed timers that have expired by then, and the queued
+        // messages.
         TaskKind::Poll => {
             let mut expired: Vec<_> =
                 client.waking().filter(|(_, deadline)| client.clock().global_us(deadline.at_us) <= due_us).collect();
@@ -97,31 +98,19 @@ pub fn tasks(sim: &Sim, replica: ReplicaId) -> Vec<QueuedTask> {
 #[must_use]
 pub fn pending(session: &Session, limit: usize) -> (Vec<PendingItem>, usize) {
     let sim = session.sim();
-    let all = sim.pending();
-    let count = all.len();
-    let items = all
-        .into_iter()
-        .take(limit)
-        .map(|event| {
-            let flight = match event.name {
-                EventName::Delivery { from, to, number, is_copy } => sim
-                    .flights()
-                    .find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == (from, to, number, is_copy))
-                    .map(|(_, flight)| flight),
-                EventName::Timer { .. } | EventName::Task { .. } | EventName::Client { .. } => None,
-            };
-            let summary: Option<MessageSummary<_>> = flight.map(|flight| flight.message.summary());
-            let is_held = flight.is_some_and(|flight| flight.held.is_some());
-            let text = event_text(session, sim, &event.name, summary.as_ref());
-            PendingItem {
-                name: event.name,
-                key: event.name.to_string(),
-                at_us: event.at_us,
-                text,
-                is_delivery: summary.is_some(),
-                waits: (event.at_us == NEVER).then(|| language().waits(is_held)),
-            }
-        })
-        .collect();
-    (items, count)
+    let events = sim.pending();
+    let items = events.iter().take(limit).map(|event| {
+        let flight = message_of(event.name).and_then(|name| find_flight(sim, name));
+        let summary = flight.map(|flight| flight.message.summary());
+        let is_held = flight.is_some_and(|flight| flight.held.is_some());
+        PendingItem {
+            name: event.name,
+            key: event.name.to_string(),
+            at_us: event.at_us,
+            text: event_text(session, sim, &event.name, summary.as_ref()),
+            is_delivery: summary.is_some(),
+            waits: (event.at_us == NEVER).then(|| language().waits(is_held)),
+        }
+    });
+    (items.collect(), events.len())
 }

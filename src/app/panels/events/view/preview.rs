@@ -24,6 +24,7 @@ struct NodeChange<'a> {
 }
 
 impl NodeChange<'_> {
+    /// The node's own reports of what it did and decided in the event.
     fn notes(&self) -> impl DoubleEndedIterator<Item = AnyNote> {
         self.after
             .last_step()
@@ -31,6 +32,7 @@ impl NodeChange<'_> {
             .filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None })
     }
 
+    /// For each message that the node sent, whether it is a request, an acceptance or a rejection.
     fn sent_verdicts(&self) -> impl Iterator<Item = Verdict> {
         let events = self.after.last_step().iter();
         events.filter_map(|event| {
@@ -56,7 +58,8 @@ impl NodeChange<'_> {
         })
     }
 
-    /// The response to a request for a vote or a pre-vote. A vote that is cast here has not been received yet.
+    /// Describes how the node answers a request for a vote or a pre-vote. The candidate's tally in the text does not
+    /// include this vote, which is still in flight.
     fn vote_response(&self, node: Sentence, note: AnyNote) -> Option<Sentence> {
         let (ballot, term) = (note.ballot()?, self.new.epoch);
         let candidate = note.vote().map(|(id, _)| id);
@@ -71,6 +74,7 @@ impl NodeChange<'_> {
             },
             (Ballot::LogBehind, _) => tr!("preview-log-behind", node = node),
             (Ballot::HasLeader, _) => tr!("preview-has-leader", node = node),
+            // If the voter has already voted for another node in this term, say for whom.
             (Ballot::TermTaken, Some(voted))
                 if !note.is_pre_vote() && candidate_status.is_some() && Some(voted) != candidate =>
             {
@@ -85,12 +89,12 @@ impl NodeChange<'_> {
         })
     }
 
-    /// The receipt of such a response.
+    /// Describes how a candidate counts a response, if that does not change its role.
     fn vote_receipt(&self, node: Sentence) -> Option<Sentence> {
         let note = self.notes().rfind(|note| note.summary().theme == NoteCategory::Count && note.vote().is_some())?;
         let (votes, need) = self.tally(self.id).filter(|_| self.new.role == self.old.role)?;
         Some(match note.vote()? {
-            (_, false) => tr!("preview-count-rejection", node = node),
+            (_voter, is_granted) if !is_granted => tr!("preview-count-rejection", node = node),
             _ if note.is_pre_vote() => tr!("preview-count-pre-vote", node = node, votes = votes, need = need),
             _ => tr!("preview-count", node = node, votes = votes, need = need),
         })
@@ -100,13 +104,14 @@ impl NodeChange<'_> {
     fn decision(&self, node: Sentence) -> Option<Sentence> {
         let Self { phrases, old, new, .. } = *self;
         let has_grown = new.end_offset > old.end_offset;
-        Some(match self.notes().filter_map(|note| note.role_change()).next_back().map(|change| change.to) {
+        let new_role = self.notes().filter_map(|note| note.role_change()).next_back().map(|change| change.to);
+        Some(match new_role {
             Some(RoleKind::Leader) => tr!("preview-leader", node = node),
             Some(RoleKind::Candidate) => tr!("preview-candidate", node = node, term = phrases.term(new.epoch)),
             _ if self.notes().any(|note| note.summary().theme == NoteCategory::TRUNCATION) => {
                 tr!(for phrases, "preview-truncates", node = node, entries_word = phrases.terminology.entries)
             }
-            // A leader's commit is news to the cluster, and a follower's is not.
+            // A leader's commit is news to the cluster. A follower's is mentioned only if it appended nothing.
             _ if let Some(end @ 1..) = new.committed
                 && new.committed > old.committed
                 && (new.role == RoleKind::Leader || !has_grown) =>
@@ -120,7 +125,7 @@ impl NodeChange<'_> {
             _ if let Some(count) = self.vote_receipt(node.clone()) => count,
             _ if has_grown => tr!("preview-appends", node = node, entry = phrases.entry(new.end_offset - 1)),
             _ if self.sent_verdicts().any(|verdict| verdict == Verdict::Refused) => tr!("preview-rejects", node = node),
-            _ if let Some(leader) = new.leader.filter(|&it| it != self.id && old.leader != Some(it)) => {
+            _ if let Some(leader) = new.leader.filter(|&id| id != self.id && old.leader != Some(id)) => {
                 tr!("preview-follows", node = node, leader = language().who(leader))
             }
             _ if new.epoch > old.epoch => tr!("preview-term", node = node, term = phrases.term(new.epoch)),
@@ -139,6 +144,7 @@ impl NodeChange<'_> {
         match self.sent_verdicts().count() {
             _ if after.last_trace().notes().any(is_waiting_note) => tr!("preview-busy", node = node),
             _ if progress(before) != progress(after) => tr!("preview-progress", node = node),
+            // `campaign` is the pending election timeout, which changes when the timer is reset.
             _ if self.new.role == self.old.role && before.campaign(id) != after.campaign(id) => {
                 tr!("preview-resets", node = node)
             }
@@ -152,7 +158,7 @@ impl NodeChange<'_> {
 pub fn preview_sentence(phrases: Phrases<'_>, before: &Sim, after: &Sim, event: EventName) -> Option<Sentence> {
     let id = event.place();
     let (old, causes_violation) = (before.replica(id)?.status(), after.violations().len() > before.violations().len());
-    // Only the start of a line is clear with a bare number.
+    // A preview starts with the node's bare number. After the warning about a violation, it needs the full `node 3`.
     let node = || if causes_violation { language().who(id) } else { language().mark(id) };
     let text =
         match after.replica(id).map(|replica| NodeChange { phrases, before, after, id, old, new: replica.status() }) {

@@ -63,17 +63,18 @@ pub fn timer_actions(event: EventName) -> Vec<(&'static str, Option<Command>)> {
 
 /// The arguments of a message in flight: `term 1, candidateId 3, …`.
 #[must_use]
-pub fn arguments(session: &Session, name: FlightName) -> String {
+pub fn arguments(session: &Session, name @ (from, ..): FlightName) -> String {
     let Some(Flight { message: NetworkMessage::Peer(message), .. }) = find_flight(session.sim(), name) else {
         return String::new();
     };
     let mut fields = Vec::new();
-    message.fields(name.0, &mut |name, value| fields.push((name, value)));
+    message.fields(from, &mut |name, value| fields.push((name, value)));
+    // The paper lists the sender, such as `candidateId`, after the term. The simulated message does not store it.
     if let Some(sender) = message.summary().kind.sender_field() {
-        fields.insert(1, (sender, Value::Node(Some(name.0))));
+        fields.insert(1, (sender, Value::Node(Some(from))));
     }
-    let field = |(name, it): (&'static str, Value)| {
-        format!("{}\u{a0}{}", language().protocol_field(name).trim_end_matches("[]"), value(session, it))
+    let field = |(name, argument): (&'static str, Value)| {
+        format!("{}\u{a0}{}", language().protocol_field(name).trim_end_matches("[]"), value(session, argument))
     };
     fields.into_iter().map(field).collect::<Vec<_>>().join(", ")
 }
@@ -98,12 +99,8 @@ fn next_event(session: &Session, namer: &MessageNamer, item: PendingItem) -> Nex
     if let Some(name @ (from, to, number, is_copy)) = message_of(event) {
         let Some(flight) = find_flight(sim, name) else { return row };
         let rpc = namer.name_message((from, to, number), &flight.message);
-        row.title = format!(
-            "{}→{} {}",
-            wording::short_node_name(session, from),
-            wording::short_node_name(session, to),
-            rpc.title
-        );
+        let [sender, receiver] = [from, to].map(|id| wording::short_node_name(session, id));
+        row.title = format!("{sender}→{receiver} {}", rpc.title);
         row.description = describe(session, &rpc, from, to);
         row.outcome = rpc.outcome;
         row.arguments = arguments(session, name);

@@ -1,5 +1,6 @@
 //! Draws the [*Executor* panel](crate::app::panels::executor) as SVG: a horizontal lane for each node, a card for each
 //! task, an arrow for each message, and a vertical line for the clock. [`Layout`] supplies the positions, in rem.
+//! The small literal offsets here are in rem too. They pad text, or put it above or below the centre line of a lane.
 
 use super::task::{TaskButtons, card_classes};
 use crate::app::panels::executor::view::geometry::{
@@ -27,33 +28,37 @@ pub struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
+    /// The class also sets the alignment: for example, an `aside` ends at `x`.
     fn text(&self, class: &'static str, (x, y): Point, text: &str) -> Html {
         html! { <text {class} x={px(x * self.rem)} y={px(y * self.rem)}>{ text.to_owned() }</text> }
     }
 
-    fn rect(&self, class: &'static str, (x, y): Point, size: Point) -> Html {
-        let [x, y, width, height] = [x - size.0 / 2.0, y - size.1 / 2.0, size.0, size.1].map(|it| px(it * self.rem));
+    /// A rectangle centred on `(x, y)`.
+    fn rect(&self, class: &'static str, (x, y): Point, (width, height): Point) -> Html {
+        let [x, y, width, height] = [x - width / 2.0, y - height / 2.0, width, height].map(|rems| px(rems * self.rem));
         html! { <rect {class} {x} {y} {width} {height} /> }
     }
 
+    /// A lane's line, its name, its notes, and the number of cards that do not fit.
     fn lane(&self, index: usize) -> Html {
-        let (lane, Layout { left, size, .. }) = (&self.lanes[index], &self.layout);
+        let (lane, Layout { left, size: (width, _), .. }) = (&self.lanes[index], &self.layout);
         let (y, omitted) = (self.layout.lane_ys[index], self.layout.omitted[index]);
+        // With all nodes shown, the name is in the left margin. A single node has no margin, so it goes above the lane.
         let name = if *left > 0.0 {
             [self.text("lifeline", (0.0, y - 0.5), &lane.name), self.text("role", (0.0, y + 0.6), &lane.subtitle)]
         } else {
-            [self.text("lifeline", (0.0, y - 3.1), &lane.name), self.text("aside", (size.0, y - 3.1), &lane.subtitle)]
+            [self.text("lifeline", (0.0, y - 3.1), &lane.name), self.text("aside", (*width, y - 3.1), &lane.subtitle)]
         };
         html! {
             <>
-                { lifeline_segment(lane.phase, (left * self.rem, y * self.rem), size.0 * self.rem) }
+                { lifeline_segment(lane.phase, (left * self.rem, y * self.rem), width * self.rem) }
                 if self.marked.contains(lane.id) && !self.layout.cards.iter().any(|placed| placed.card.is_marked) {
                     { self.rect("marked-lane", (left / 2.0 - 0.125, y), (left - 0.25, CARD_HEIGHT)) }
                 }
                 { for name }
-                { self.text("aside", (size.0, y - CARD_HEIGHT / 2.0 - 0.6), &lane.notes.join(" · ")) }
+                { self.text("aside", (*width, y - CARD_HEIGHT / 2.0 - 0.6), &lane.notes.join(" · ")) }
                 if omitted > 0 {
-                    { self.text("aside", (size.0, y - 0.6), &format!("+{omitted}")) }
+                    { self.text("aside", (*width, y - 0.6), &format!("+{omitted}")) }
                 }
             </>
         }
@@ -76,6 +81,7 @@ impl Drawing<'_> {
         }
     }
 
+    /// The button at the right end of a waiting card, which cancels the task or makes it fail.
     fn button(&self, placed: &PlacedCard<'_>) -> Option<Html> {
         let buttons = self.buttons?;
         let (name, onclick) = buttons.label_and_callback(&self.lanes[placed.lane], placed.card)?;

@@ -30,7 +30,7 @@ fn item(lane: &Lane, card: &Card, buttons: Option<TaskButtons<'_>>) -> Html {
 
 /// `clock` is the caption of the clock. `flights` are the messages in flight, each with its arrival time.
 pub fn lane_list(lane: &Lane, clock: &str, flights: &[(u64, Message)], buttons: Option<TaskButtons<'_>>) -> Html {
-    let incoming = flights.iter().filter(|(_, Message { id: (_, to, _), .. })| *to == lane.id);
+    let incoming = flights.iter().filter(|(_, message)| message.receiver() == lane.id);
     let in_flight = |(_, message): &(u64, Message)| {
         html! { <li class="in-flight">{ label!("executor-in-flight", message = message.caption.clone()) }</li> }
     };

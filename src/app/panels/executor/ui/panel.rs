@@ -22,6 +22,7 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct ExecutorProps {
+    /// The lanes, cards and messages to show.
     pub picture: Rc<Picture>,
     /// In a lesson, the user cannot start a comparison, or cancel or fail tasks.
     pub is_lesson: bool,
@@ -29,8 +30,10 @@ pub struct ExecutorProps {
     pub can_run: bool,
     /// The nodes that the text of a lesson is about.
     pub referenced: ReplicaSet,
+    /// The panel's width and height, and the size of 1 rem, in pixels.
     pub size: Point,
     pub rem: f64,
+    /// Whether the panel is on a presentation slide, where it may be scaled down to fit.
     pub is_slide: bool,
     pub on_effect: Callback<Effect>,
 }
@@ -38,15 +41,16 @@ pub struct ExecutorProps {
 /// The buttons that run a task and advance the clock. They are enabled in turn, so the disabled one must be able to
 /// keep the focus.
 fn step_buttons(ExecutorProps { picture, can_run, on_effect, .. }: &ExecutorProps) -> Html {
-    let button = |name: String, needs_due_task: bool, effect: Effect| {
-        let is_enabled = *can_run && picture.next_us.is_some_and(|at_us| (at_us <= picture.now_us) == needs_due_task);
-        let onclick = is_enabled.then(|| click_handler(effect, on_effect));
+    let is_task_due = picture.next_us.is_some_and(|at_us| at_us <= picture.now_us);
+    let is_task_ahead = picture.next_us.is_some() && !is_task_due;
+    let button = |name: String, is_possible: bool, effect: Effect| {
+        let onclick = (*can_run && is_possible).then(|| click_handler(effect, on_effect));
         html! { <Button size={ButtonSize::Small} {onclick}>{ name }</Button> }
     };
     html! {
         <>
-            { button(label!("executor-step"), true, Effect::Playback(TimeMsg::Task)) }
-            { button(label!("executor-advance"), false, Effect::AdvanceClock) }
+            { button(label!("executor-step"), is_task_due, Effect::Playback(TimeMsg::Task)) }
+            { button(label!("executor-advance"), is_task_ahead, Effect::AdvanceClock) }
         </>
     }
 }
@@ -66,12 +70,14 @@ fn reveal_marked_card(diagram: &NodeRef) {
 
 #[component]
 pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
-    let ExecutorProps { picture, is_lesson, referenced, size, rem, is_slide, on_effect, .. } = props;
+    let ExecutorProps { picture, is_lesson, referenced, rem, is_slide, on_effect, .. } = props;
+    // The node that the user chose to show alone. With `None`, the panel follows `picture.followed`.
     let selection = use_state_eq(|| None::<usize>);
     use_effect_with(*referenced, {
         let selection = selection.setter();
         move |_| selection.set(None)
     });
+    // Whether the buttons on the cards make a task fail, instead of cancelling it.
     let fails = use_state_eq(|| false);
     let toggle_failing = {
         let fails = fails.clone();
@@ -86,23 +92,27 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
             }
         }
     });
-    let unit = if *is_slide { slide_unit(size.0, *rem) } else { *rem };
-    let (size, compares_designs) = ((size.0 / unit, size.1 / unit), picture.subject == Subject::Designs);
+    let (width_px, height_px) = props.size;
+    let unit = if *is_slide { slide_unit(width_px, *rem) } else { *rem };
+    let size @ (width, _) = (width_px / unit, height_px / unit);
+    let compares_designs = picture.subject == Subject::Designs;
     let shows_all_nodes = !compares_designs && fits(picture.nodes.len(), size);
     let selected = selection.filter(|&node| node < picture.nodes.len());
+    // A node that is shown alone has one lane for each design that is being compared.
     let lanes = if shows_all_nodes { &picture.nodes } else { &picture.details[selected.unwrap_or(picture.followed)] };
     let follow_option = label!("executor-follow", node = picture.nodes[picture.followed].name.clone());
     let options: Rc<[String]> =
         [follow_option].into_iter().chain(picture.nodes.iter().map(|lane| lane.name.clone())).collect();
     let on_change = Callback::from(move |option: usize| selection.set(option.checked_sub(1)));
 
+    // The illustration of Kafka's polling threads has a real clock, and no tasks to step through.
     let shows_threads = picture.subject == Subject::Threads;
     let clock = label!(
         if shows_threads { "executor-real-clock" } else { "executor-clock" },
         time = language().time(picture.now_us)
     );
     let buttons = (!is_lesson).then_some(TaskButtons { fails: *fails, on_effect });
-    let drawing = (size.0 >= WIDTH_MIN).then(|| {
+    let drawing = (width >= WIDTH_MIN).then(|| {
         let layout = if shows_all_nodes {
             Layout::of_cluster(lanes, &picture.flights, size, buttons.is_some())
         } else {
@@ -114,6 +124,8 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
         Drawing { lanes, layout, axis, marked, rem: unit, buttons }.view()
     });
     let flights = if compares_designs { &[] } else { picture.flights.as_slice() };
+    let other_pane = if compares_designs { Pane::Executor } else { Pane::Modes };
+    // Screen readers always get the lists. They are visible only if the panel is too narrow for the drawing.
     let is_drawn = drawing.is_some();
     html! {
         <>
@@ -128,7 +140,7 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
                     <Button
                         size={ButtonSize::Small}
                         pressed={compares_designs}
-                        onclick={click_handler(Effect::Protocol(ProtocolMsg::Show(if compares_designs { Pane::Executor } else { Pane::Modes })), on_effect)}
+                        onclick={click_handler(Effect::Protocol(ProtocolMsg::Show(other_pane)), on_effect)}
                     >
                         { label!("executor-compare") }
                     </Button>

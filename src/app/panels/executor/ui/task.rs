@@ -35,6 +35,7 @@ impl TaskButtons<'_> {
 
     /// The name and the action of a task's button; `None` if it has none.
     pub fn label_and_callback(self, lane: &Lane, card: &Card) -> Option<(String, Callback<MouseEvent>)> {
+        // Only a waiting task has a number, and not every lane allows cancelling.
         let (replica, number) = (lane.id, u32::try_from(card.number.filter(|_| lane.can_cancel)?).ok()?);
         let (name, action) = if self.fails {
             ("executor-fail", Action::FailTask { replica, number })

@@ -16,7 +16,7 @@ const CANCELLED_HEIGHT: f64 = 1.25;
 pub const BUTTON_WIDTH: f64 = 1.5;
 /// The room for the captions below the lanes.
 pub const AXIS_HEIGHT: f64 = 1.625;
-/// A narrower picture is a list.
+/// Below this width, the panel shows lists instead of a drawing.
 pub const WIDTH_MIN: f64 = 46.0;
 /// The least height of a lane among the other nodes, and of a lane with its own heading and arrows.
 const LANE_HEIGHT_MIN: f64 = 4.0;
@@ -30,8 +30,9 @@ const FLIGHTS_MAX: usize = 12;
 /// The share of a lane that lies before the clock: usually, and at least.
 const PAST_SHARE: f64 = 0.48;
 const PAST_SHARE_MIN: f64 = 0.2;
-/// The width that a lesson's queues need, and the smallest unit whose text is 16 px high.
+/// The width that the queues of a lesson need on a presentation slide.
 const SLIDE_WIDTH: f64 = 56.0;
+/// The smallest scale on a slide, in pixels per rem. It keeps the text 16 px high.
 const SLIDE_UNIT_MIN_PX: f64 = 16.0 / FONT_SIZE;
 
 #[derive(Clone, Copy, Debug)]
@@ -77,7 +78,7 @@ fn float(count: usize) -> f64 {
 }
 
 fn label_width(text: &str) -> f64 {
-    // A space is half as wide as a letter.
+    // The estimate is in em. Add 2% as a margin, and take off 0.25 em for each space, which is narrower than a letter.
     FONT_SIZE * (1.02 * text_width(text) - 0.25 * float(text.matches(' ').count()))
 }
 
@@ -93,8 +94,8 @@ pub fn slide_unit(width_px: f64, rem: f64) -> f64 {
 
 impl<'a> Layout<'a> {
     fn empty(lanes: &'a [Lane], size: Point, left: f64, has_buttons: bool) -> Self {
-        let height = (size.1 - AXIS_HEIGHT) / float(lanes.len());
-        let lane_ys = (0..lanes.len()).map(|index| (float(index) + 0.5) * height).collect();
+        let lane_height = (size.1 - AXIS_HEIGHT) / float(lanes.len());
+        let lane_ys = (0..lanes.len()).map(|index| (float(index) + 0.5) * lane_height).collect();
         let omitted = vec![0; lanes.len()];
         let layout = Self {
             lanes,
@@ -110,22 +111,27 @@ impl<'a> Layout<'a> {
         Self { clock_x: layout.clock_position(), ..layout }
     }
 
+    const fn width(&self) -> f64 {
+        self.size.0
+    }
+
     /// The x of the clock. It moves left if the longest queue needs the space, and right to keep a highlighted card in
     /// view.
     fn clock_position(&self) -> f64 {
         let queue = |lane: usize| self.lanes[lane].waiting().map(|card| self.card_width(lane, card) + GAP).sum::<f64>();
         let longest = (0..self.lanes.len()).map(queue).fold(0.0, f64::max);
-        let at_share = |share: f64| self.left + share * (self.size.0 - self.left);
+        let at_share = |share: f64| self.left + share * (self.width() - self.left);
         let since_marked = |lane: usize| {
             let cards = self.lanes[lane].past.iter().skip_while(|card| !card.is_marked);
             cards.map(|card| self.card_width(lane, card) + GAP).sum::<f64>()
         };
         let needed = self.left + (0..self.lanes.len()).map(since_marked).fold(0.0, f64::max) + GAP;
-        (self.size.0 - longest - GAP).min(at_share(PAST_SHARE)).max(at_share(PAST_SHARE_MIN)).max(needed)
+        (self.width() - longest - GAP).min(at_share(PAST_SHARE)).max(at_share(PAST_SHARE_MIN)).max(needed)
     }
 
     /// The lanes of all nodes, with the arrows between them.
     pub fn of_cluster(lanes: &'a [Lane], flights: &'a [(u64, Message)], size: Point, has_buttons: bool) -> Self {
+        // The left margin fits the longest name, within 5 to 10 rem.
         let names = lanes.iter().flat_map(|lane| [&lane.name, &lane.subtitle]).map(|text| label_width(text));
         let mut layout = Self::empty(lanes, size, names.fold(5.0, f64::max).min(10.0) + GAP, has_buttons);
         let flights = &flights[..flights.len().min(FLIGHTS_MAX)];
@@ -142,11 +148,13 @@ impl<'a> Layout<'a> {
         layout
     }
 
-    /// The lanes of one node, which do not interact. Each has a heading, and short arrows that name their other end.
+    /// The lanes of one node, one for each design that is compared. Each has a heading, and short arrows that name the
+    /// node at their other end.
     pub fn of_single_node(lanes: &'a [Lane], (width, height): Point, has_buttons: bool) -> Self {
         let height = height.max(float(lanes.len()) * DETAIL_HEIGHT_MIN + AXIS_HEIGHT);
         let mut layout = Self::empty(lanes, (width, height), 0.0, has_buttons);
         for lane in 0..lanes.len() {
+            // Make room for the heading above the lane.
             layout.lane_ys[lane] += 0.5;
             layout.place_past(lane..lane + 1);
             layout.place_future(lane..lane + 1, &[]);
@@ -159,14 +167,12 @@ impl<'a> Layout<'a> {
             if let Some(message) = card.sent.first() {
                 let more = if card.sent.len() > 1 { format!(" +{}", card.sent.len() - 1) } else { String::new() };
                 let text = format!("{}{more}", message.caption);
-                let half = label_width(&text) / 2.0;
-                let at = (if x > 2.0 * half + GAP { x - GAP - half } else { x + 1.0 + GAP + half }, bottom + 0.7);
-                layout.arrows.push(Arrow {
-                    message,
-                    from: (x, bottom),
-                    to: (x + 1.0, bottom + 1.2),
-                    label: Some((text, at)),
-                });
+                let half_width = label_width(&text) / 2.0;
+                // The arrow slants 1 rem to the right and 1.2 down. Its label is on the left, if there is room.
+                let label_x =
+                    if x > 2.0 * half_width + GAP { x - GAP - half_width } else { x + 1.0 + GAP + half_width };
+                let label = Some((text, (label_x, bottom + 0.7)));
+                layout.arrows.push(Arrow { message, from: (x, bottom), to: (x + 1.0, bottom + 1.2), label });
             }
         }
         layout
@@ -181,12 +187,13 @@ impl<'a> Layout<'a> {
         label_width(&card.name).max(label_width(&card.detail)) + 2.0 * GAP + button
     }
 
-    /// Goes back from the clock, until a card does not fit.
+    /// Places the tasks that have run, from the clock leftwards and latest first, until a card does not fit.
     fn place_past(&mut self, lane_indexes: std::ops::Range<usize>) {
         let lanes = self.lanes;
         let mut cards: Vec<_> =
             lane_indexes.flat_map(|lane| lanes[lane].past.iter().map(move |card| (lane, card))).collect();
         cards.sort_by_key(|(_, card)| card.order);
+        // `ends` has the right end of the free space in each lane. `next_x` is the centre of the task that ran next.
         let (mut ends, mut next_x) = (vec![self.clock_x - GAP; lanes.len()], f64::MAX);
         for (lane, card) in cards.into_iter().rev() {
             let width = self.card_width(lane, card);
@@ -207,14 +214,15 @@ impl<'a> Layout<'a> {
         let mut start = self.clock_x + GAP;
         for card in self.lanes[lane].future.iter().filter(|card| card.state == TaskState::Cancelled) {
             let width = label_width(&card.name) + label_width(&card.detail) + 3.0 * GAP;
-            if start + width <= self.size.0 {
+            if start + width <= self.width() {
                 self.cards.push(PlacedCard { card, lane, centre: (start + width / 2.0, y), width });
                 start += width + GAP;
             }
         }
     }
 
-    /// Goes forward from the clock, and returns the points at which the messages arrive.
+    /// Places the waiting tasks and the arriving messages from the clock rightwards, in order of time. Returns the
+    /// points at which the messages arrive.
     fn place_future(
         &mut self,
         lane_indexes: std::ops::Range<usize>,
@@ -224,21 +232,22 @@ impl<'a> Layout<'a> {
         lane_indexes.clone().for_each(|lane| self.place_cancelled(lane));
         // Each item is a time, a lane, and either a waiting card (`Ok`) or an arriving message (`Err`).
         let cards = lane_indexes.flat_map(|lane| lanes[lane].waiting().map(move |card| (card.order, lane, Ok(card))));
-        let flights = flights.iter().map(|(at_us, message)| (*at_us, message.id.1.index(), Err(message)));
+        let flights = flights.iter().map(|(at_us, message)| (*at_us, message.receiver().index(), Err(message)));
         let mut items: Vec<_> = cards.chain(flights).filter(|&(_, lane, _)| lane < lanes.len()).collect();
         items.sort_by_key(|&(at_us, ..)| at_us);
         let widths: Vec<f64> = items
             .iter()
             .map(|&(_, lane, item)| item.map_or(CARD_STAGGER, |card| self.card_width(lane, card)))
             .collect();
+        // `starts` has the left end of the free space in each lane. `previous_x` is the rightmost centre so far.
         let (mut starts, mut previous_x, mut arrivals) =
             (vec![self.clock_x + GAP; lanes.len()], self.clock_x, Vec::new());
         for (index, &(_, lane, item)) in items.iter().enumerate() {
             let rest = items.iter().zip(&widths).skip(index).filter(|((_, other, _), _)| *other == lane);
             let (width, needed) = (widths[index], rest.map(|(_, width)| width + GAP).sum::<f64>());
             // A crowded lane gives up its alignment with the others before it omits a card.
-            let start = (previous_x + CARD_STAGGER - width / 2.0).min(self.size.0 - needed).max(starts[lane]);
-            let is_crowded = start + needed > self.size.0 + GAP && start + width > self.size.0 - COUNT_WIDTH;
+            let start = (previous_x + CARD_STAGGER - width / 2.0).min(self.width() - needed).max(starts[lane]);
+            let is_crowded = start + needed > self.width() + GAP && start + width > self.width() - COUNT_WIDTH;
             let centre = (start + width / 2.0, self.lane_ys[lane]);
             match item {
                 Ok(_) if is_crowded || self.omitted[lane] > 0 => {
@@ -246,13 +255,14 @@ impl<'a> Layout<'a> {
                     continue;
                 }
                 Ok(card) => self.cards.push(PlacedCard { card, lane, centre, width }),
-                Err(message) => arrivals.push((message, (centre.0.min(self.size.0 - GAP), centre.1))),
+                Err(message) => arrivals.push((message, (centre.0.min(self.width() - GAP), centre.1))),
             }
             (starts[lane], previous_x) = (start + width + GAP, previous_x.max(centre.0));
         }
         arrivals
     }
 
+    /// The centre of the card whose task sent a message, if that card is in view.
     fn sender(&self, id: MessageId) -> Option<Point> {
         self.cards.iter().find(|card| card.card.sent.iter().any(|sent| sent.id == id)).map(|card| card.centre)
     }
@@ -270,23 +280,24 @@ impl<'a> Layout<'a> {
         Some((text.to_owned(), candidates.into_iter().find(is_free)?))
     }
 
-    /// Adds a short arrow, whose label names the sender.
+    /// Adds an arrow that reaches `(x, y)` from about 1 rem above and to the left. Its label names the sender, and goes
+    /// on its right or else on its left.
     fn add_short_arrow(&mut self, message: &'a Message, (x, y): Point) {
-        let half = label_width(&message.caption) / 2.0;
-        let candidates = [x + GAP + half, x - 1.0 - GAP - half].map(|x| (x.min(self.size.0 - half), y - 0.7));
+        let half_width = label_width(&message.caption) / 2.0;
+        let candidates =
+            [x + GAP + half_width, x - 1.0 - GAP - half_width].map(|x| (x.min(self.width() - half_width), y - 0.7));
         let label = self.place_label(&message.caption, candidates);
         self.arrows.push(Arrow { message, from: (x - 1.0, y - 1.1), to: (x, y), label });
     }
 
     /// Adds the arrow of a message that ends at a card or, while it is in flight, on a lane.
     fn add_arrow(&mut self, message: &'a Message, end: Point, card: Option<&Card>) {
-        let is_behind_card = self
-            .cards
-            .iter()
-            .any(|it| it.lane == message.id.1.index() && it.card.number.is_some() && it.centre.0 < end.0);
+        // The arrow stops at the edge of the row of cards if it ends at a card, or could cross a waiting one.
+        let mut lane_cards = self.cards.iter().filter(|placed| placed.lane == message.receiver().index());
+        let is_behind_card = lane_cards.any(|placed| placed.card.number.is_some() && placed.centre.0 < end.0);
         let distance = if card.is_some() || is_behind_card { CARD_HEIGHT / 2.0 } else { 0.0 };
         // If the task that sent it is out of view, it comes from the start of the sender's lane.
-        let lane_start = || Some((self.left + GAP, *self.lane_ys.get(message.id.0.index())?));
+        let lane_start = || Some((self.left + GAP, *self.lane_ys.get(message.sender().index())?));
         let Some(sender) = self.sender(message.id).or_else(lane_start) else {
             return self.add_short_arrow(message, (end.0, end.1 - distance));
         };
@@ -294,6 +305,7 @@ impl<'a> Layout<'a> {
         let (from, to) = ((sender.0, sender.1 + direction * CARD_HEIGHT / 2.0), (end.0, end.1 - direction * distance));
         // The label is placed in the gap beside the receiver's lane, unless the card has the message's name.
         let lane_height = (self.size.1 - AXIS_HEIGHT) / float(self.lane_ys.len());
+        // Try the point at which the arrow crosses the middle of that gap, then one line of text lower or higher.
         let candidates = [0.0, 1.125, -1.125]
             .into_iter()
             .filter(|offset: &f64| 2.0 * offset.abs() + CARD_HEIGHT + FONT_SIZE < lane_height)

@@ -27,7 +27,7 @@ pub enum TaskState {
     Cancelled,
 }
 
-/// A message, as one of its ends shows it.
+/// A message, as shown in its sender's or its receiver's lane.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
     pub id: MessageId,
@@ -36,6 +36,16 @@ pub struct Message {
     pub caption: String,
     pub term: u32,
     pub is_response: bool,
+}
+
+impl Message {
+    pub const fn sender(&self) -> ReplicaId {
+        self.id.0
+    }
+
+    pub const fn receiver(&self) -> ReplicaId {
+        self.id.1
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -72,6 +82,7 @@ pub struct Lane {
     pub past: Vec<Card>,
     /// The queue, and then the cancelled tasks.
     pub future: Vec<Card>,
+    /// Whether the user can cancel the waiting tasks, or make them fail.
     pub can_cancel: bool,
 }
 
@@ -145,8 +156,9 @@ impl<'a> LaneReader<'a> {
                     let name = task_name(self.session, kind, trace);
                     let detail = purpose(kind).unwrap_or_else(|| language().time(event.at_us));
                     let mut card = Card::new(name, detail, TaskState::Ran, order);
-                    card.received =
-                        delivered.take_if(|message| kind == TaskKind::Poll || kind == TaskKind::Message(message.id.0));
+                    // A delivered message belongs to the next poll, or to its own task, which then takes its name.
+                    card.received = delivered
+                        .take_if(|message| kind == TaskKind::Poll || kind == TaskKind::Message(message.sender()));
                     if let Some(message) = card.received.as_ref().filter(|_| kind != TaskKind::Poll) {
                         card.name.clone_from(&message.name);
                     }
@@ -176,7 +188,7 @@ impl<'a> LaneReader<'a> {
             (TaskState::Due, label!("executor-due"))
         } else if self.snapshot.mode == ExecutorMode::OnePoll {
             (TaskState::Scheduled, label!("executor-waits-until", time = time))
-        } else if node.queues.cancelled.iter().any(|it| it.name == task.name) {
+        } else if node.queues.cancelled.iter().any(|cancelled| cancelled.name == task.name) {
             (TaskState::Rescheduled, label!("executor-moved", time = time))
         } else {
             (TaskState::Scheduled, time)
@@ -184,17 +196,20 @@ impl<'a> LaneReader<'a> {
         Card { number: Some(task.number), ..Card::new(task.name.clone(), detail, state, task.due_us) }
     }
 
+    /// The waiting tasks, and then the cancelled ones. The task that will handle `delivered` is named after that
+    /// message.
     fn future_cards(&self, node: &NodeExecutor, delivered: Option<Message>) -> Vec<Card> {
         let queues = &node.queues;
         let mut cards: Vec<_> =
             queues.ready.iter().chain(&queues.scheduled).map(|task| self.waiting_card(node, task)).collect();
         if let Some(message) = delivered {
-            let name = task_name(self.session, TaskKind::Message(message.id.0), &[]);
+            let name = task_name(self.session, TaskKind::Message(message.sender()), &[]);
             if let Some(card) = cards.iter_mut().rfind(|card| card.name == name) {
                 (card.name, card.received) = (message.name.clone(), Some(message));
             }
         }
-        // The end of a poll's wait is a task only in virtual time, so moving it is not shown as a cancellation.
+        // With one poll task, the simulator reschedules that task to end its wait early. A real poll would just wake
+        // up, so this is not shown as a cancellation.
         if node.is_stopped || self.snapshot.mode == ExecutorMode::SeparateEvents {
             let detail = label!(if node.is_stopped { "executor-dropped" } else { "executor-cancelled" });
             let card = |task: &Task| Card::new(task.name.clone(), detail.clone(), TaskState::Cancelled, task.due_us);
@@ -222,25 +237,22 @@ impl<'a> LaneReader<'a> {
         notes.into_iter().flatten().collect()
     }
 
-    /// A node's lane, whose past consists of the events that left `traces`.
+    /// A node's lane. Its past shows the tasks in `traces`, which has one trace for each step.
     pub fn lane(&self, node: &NodeExecutor, traces: &[&[TraceEvent]]) -> Lane {
         let (mut past, delivered) = self.past_cards(node.id, traces);
+        // A busy node is still doing the work of its last task, such as a sync, so that card shows the progress.
         if let Some((name, progress)) = &node.busy {
             let last = past.pop().unwrap_or_else(|| Card::new(name.clone(), String::new(), TaskState::Running, 0));
-            past.push(Card {
-                detail: progress.text.clone(),
-                state: TaskState::Running,
-                order: AFTER_ALL_OTHERS,
-                ..last
-            });
+            let detail = progress.text.clone();
+            past.push(Card { detail, state: TaskState::Running, order: AFTER_ALL_OTHERS, ..last });
         }
         let status = self.session.sim().status(node.id).filter(|_| !node.is_stopped);
         let role = |role| wording::words(self.session).role(role).to_owned();
         Lane {
             id: node.id,
             name: node.name.clone(),
-            phase: status.map_or((None, 0), |it| (Some(it.role), it.epoch)),
-            subtitle: status.map_or_else(|| label!("executor-down"), |it| role(it.role)),
+            phase: status.map_or((None, 0), |status| (Some(status.role), status.epoch)),
+            subtitle: status.map_or_else(|| label!("executor-down"), |status| role(status.role)),
             notes: self.notes(node),
             past,
             future: self.future_cards(node, delivered),

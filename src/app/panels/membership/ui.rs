@@ -26,6 +26,7 @@ struct JointChangeProps {
 #[component]
 fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps) -> Html {
     let form = use_form();
+    // Returns whether a node's box is checked, and the callback that changes that.
     let field = |id: ReplicaId| form.field(&format!("voter {id}"), voters.contains(id));
     let new_voters: ReplicaSet = nodes.iter().map(|&(id, _)| id).filter(|&id| field(id).0).collect();
     let checkbox = |(id, name): &(ReplicaId, String)| {
@@ -70,11 +71,8 @@ fn controls(session: &Session, membership: &Membership, on_effect: &Callback<Eff
     });
     let row = |&(id, ref name): &(ReplicaId, String)| {
         let (is_voter, is_learner) = (membership.voters.contains(id), membership.learners.contains(id));
-        let status = match (is_voter, is_learner) {
-            (true, _) => label!("members-voter"),
-            (_, true) => label!("members-learner"),
-            _ => label!("editor-spare"),
-        };
+        let non_voter_label = if is_learner { "members-learner" } else { "editor-spare" };
+        let status = label!(if is_voter { "members-voter" } else { non_voter_label });
         let actions = [
             (!is_voter, MemberChange::Add, label!("members-make-voter")),
             (is_raft && !is_learner, MemberChange::Learn, label!("members-make-learner")),
@@ -93,6 +91,8 @@ fn controls(session: &Session, membership: &Membership, on_effect: &Callback<Eff
             </li>
         }
     };
+    // A new leader accepts no change until it has committed an entry of its own term. This writes one, and plays until
+    // it is committed. A `Condition` numbers the nodes from 1.
     let write_and_commit = |offset| {
         let (on_effect, leader) = (on_effect.clone(), membership.leader);
         move |_| {

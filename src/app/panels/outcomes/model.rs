@@ -14,6 +14,8 @@ use crate::tr;
 /// The worker has to replay the run, so a longer one gets no shares.
 const POSITION_MAX: u64 = 200_000;
 
+/// What a *Show me* button plays: one outcome of the election, or the proof of a forecast such as "this entry can be
+/// overwritten".
 #[derive(Clone, Copy, Debug)]
 pub enum ShowMe {
     Outcome(Outcome, Example),
@@ -73,11 +75,13 @@ impl Sampling {
 
     /// Asks the worker for the shares of a new moment. `session` is `None` while they are not wanted.
     pub fn request(&mut self, session: Option<&Session>, environment: &mut dyn PageEnvironment) {
-        match session.filter(|it| !self.is_blocked && it.position() <= POSITION_MAX).map(|it| (it, moment(it))) {
-            Some((session, current_moment)) if Some(current_moment) != self.moment => {
+        match session.filter(|session| !self.is_blocked && session.position() <= POSITION_MAX) {
+            Some(session) if Some(moment(session)) != self.moment => {
+                // `hunt` posts a task to the web worker.
                 environment.hunt(&Task::new(&session.run(), Job::Shares).to_json());
-                (self.moment, self.shares) = (Some(current_moment), None);
+                (self.moment, self.shares) = (Some(moment(session)), None);
             }
+            // An unanswered request is forgotten, so that it is made again when the shares are next wanted.
             None if self.is_waiting() => self.moment = None,
             _ => {}
         }

@@ -29,10 +29,10 @@ pub fn outcomes(cards: Option<&Cards>, send: &Callback<ShowMe>) -> Html {
     let Some(Cards { title, cards, note }) = cards else {
         return html! { <p class="hint">{ label!("forecast-hidden") }</p> };
     };
-    let card = |Card { title, reason, outcome, lost_election: attempt, share, percent }: &Card| {
+    let card = |Card { title, reason, outcome, lost_election, share, percent }: &Card| {
         let msg = outcome
             .map(|possibility| ShowMe::Outcome(possibility.outcome, possibility.example))
-            .or(attempt.map(ShowMe::Forecast));
+            .or(lost_election.map(ShowMe::Forecast));
         html! {
             <li class={outcome.is_some().then_some("possible")}>
                 <span>

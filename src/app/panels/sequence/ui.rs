@@ -3,6 +3,7 @@
 
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{click_handler, reveal};
+use crate::app::common::ui::number_field::input_value;
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::sequence::view::activity::Activity;
@@ -40,12 +41,13 @@ fn text(text: &Text) -> Html {
     html! { <text x={px(text.rect.centre.0)} y={px(text.rect.centre.1)}>{ text.text.clone() }</text> }
 }
 
-/// The node of the current event.
+/// The node of the current event: the receiver of a message, or the node of a timer or a command.
 fn active_node(sequence: &Sequence) -> Option<ReplicaId> {
     let delivered = sequence.messages.iter().find(|message| message.end == End::Delivered(sequence.here));
-    let timer_or_command_node =
-        || Some(sequence.events.iter().find(|event| event.step == sequence.here)?.note.as_ref()?.0);
-    delivered.map(|message| message.id.1).or_else(timer_or_command_node)
+    if let Some(&Message { id: (_, receiver, _), .. }) = delivered {
+        return Some(receiver);
+    }
+    sequence.events.iter().find(|event| event.step == sequence.here)?.note.as_ref().map(|&(node, _)| node)
 }
 
 /// The part of a lifeline from `start` to the x `end`, in the style of a role and the colour of a term.
@@ -58,7 +60,7 @@ pub fn lifeline_segment((role, term): Phase, start: Point, end: f64) -> Html {
     }
 }
 
-/// The line of a message, which ends in a head or, if it was lost, in a cross.
+/// The line of a message, which ends in a head or, if it was lost, in a cross. The fraction 1.0 means the whole route.
 pub fn arrow_shape(route: &Route, is_lost: bool, rem: f64) -> Html {
     html! {
         <>
@@ -116,17 +118,17 @@ fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
 
 /// A numbered circle of the *Why?* panel. It is only for the pointer: keyboards and screen readers use the panel's
 /// sentence with the same number.
-fn marker(number: usize, marker: &Marker, diagram: &Diagram<'_>, on_effect: &Callback<Effect>) -> Html {
+fn marker_circle(number: usize, marker: &Marker, diagram: &Diagram<'_>, on_effect: &Callback<Effect>) -> Html {
     let (x, y) = diagram.markers[number - 1];
+    // An event of the whole cluster gets a line across all lifelines, from below its caption to above the axis labels.
+    let (line_top, line_bottom) = (y + 2.5 * diagram.font_size, diagram.size.1 - 1.5 * diagram.font_size);
     html! {
         <g
             class={classes!("marker", marker.is_cause.then_some("cause"))}
             onclick={click_handler(Effect::Playback(TimeMsg::GoToStep(marker.step)), on_effect)}
         >
             if marker.node.is_none() {
-                <path
-                    d={format!("M{} {}V{}", px(x), px(y + 2.5 * diagram.font_size), px(diagram.size.1 - 1.5 * diagram.font_size))}
-                />
+                <path d={format!("M{} {}V{}", px(x), px(line_top), px(line_bottom))} />
             }
             <circle
                 cx={px(x)}
@@ -156,12 +158,17 @@ fn activity_shapes(activity: &Activity, diagram: &mut Diagram<'_>, position: u64
             }
         };
         shapes.extend([bar("work", start, end.min(now_x)), bar("work remaining", start.max(now_x), end)]);
+        // The label goes inside the bar, below it or above it. Only the bar of blocking work is thick enough to hold
+        // it. A short bar is labelled only while its work is in progress.
         let candidates = [0.0, 1.4 * font_size, -1.4 * font_size].map(|offset| (start.midpoint(end), y + offset));
         if span.covers(position) || end - start > 5.0 * font_size {
-            texts.extend(diagram.place_text(span.text.clone(), &candidates[usize::from(!span.is_blocking)..]));
+            let candidates = if span.is_blocking { &candidates[..] } else { &candidates[1..] };
+            texts.extend(diagram.place_text(span.text.clone(), candidates));
         }
     }
     for timer in &activity.timers {
+        // The dotted line runs just above the lifeline, from the timer's deadline to now. Its label goes above it, or
+        // else below the lifeline.
         let (x, y) = (diagram.x_at(timer.due_us), diagram.y(timer.node) - 1.1 * font_size);
         let end = now_x.max(x + font_size);
         shapes.push(html! {
@@ -193,6 +200,7 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
         let all = arrows().filter(move |(message, _)| (message.end == End::InFlight) == is_in_flight);
         all.filter_map(|(_, (_, label))| label.as_ref()).map(text)
     };
+    let circle = |(number, marker)| marker_circle(number, marker, &diagram, &props.on_effect);
     html! {
         <div class="diagram" ref={element} tabindex="0" role="group" aria-label={label!("sequence")}>
             <svg height={px(diagram.size.1.floor())} font-size={px(diagram.font_size)}>
@@ -207,9 +215,7 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
                 <g>{ for arrows().map(|(message, (route, _))| arrow(message, route, props)) }</g>
                 <g class="ticks" aria-hidden="true">{ for diagram.ticks.iter().map(text).chain(labels(true)) }</g>
                 <g aria-hidden="true">{ for diagram.notes.iter().chain(&work_texts).map(text).chain(labels(false)) }</g>
-                <g aria-hidden="true">
-                    { for (1..).zip(&props.markers).map(|(number, it)| marker(number, it, &diagram, &props.on_effect)) }
-                </g>
+                <g aria-hidden="true">{ for (1..).zip(&props.markers).map(circle) }</g>
             </svg>
         </div>
     }
@@ -230,11 +236,9 @@ pub fn diagram_controls(run: RunContext<'_>, sequence: &Sequence, length: u64, o
         }
     };
     let zoom = |is_more: bool| click_handler(Effect::Protocol(ProtocolMsg::Zoom(is_more)), on_effect);
-    let seek = on_effect.reform(|event: InputEvent| {
-        let step = event.target_unchecked_into::<web_sys::HtmlInputElement>().value().parse().unwrap_or(0);
-        Effect::Playback(TimeMsg::GoToStep(step))
-    });
-    let kind = |(kind, name): (usize, &str)| {
+    let seek = on_effect.reform(|event| Effect::Playback(TimeMsg::GoToStep(input_value(&event).parse().unwrap_or(0))));
+    // Shows or hides one kind of message. A kind that the protocol lacks has an empty name.
+    let filter_button = |(kind, name): (usize, &str)| {
         (!name.is_empty()).then(|| {
             html! {
                 <Button
@@ -283,7 +287,7 @@ pub fn diagram_controls(run: RunContext<'_>, sequence: &Sequence, length: u64, o
                 <details>
                     <summary>{ label!("sequence-filter") }</summary>
                     <p class="traffic-filter">
-                        { for wording::words(session).traffic.into_iter().enumerate().filter_map(kind) }
+                        { for wording::words(session).traffic.into_iter().enumerate().filter_map(filter_button) }
                     </p>
                 </details>
             }

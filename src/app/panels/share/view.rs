@@ -54,7 +54,10 @@ pub fn as_json_lines(lines: &[Line]) -> String {
     let mut out = String::new();
     for line in lines {
         let object = serde_json::json!({
-            "step": line.step.to_string(), "at_us": line.at_us.to_string(), "text": line.text, "reference": line.reference,
+            "step": line.step.to_string(),
+            "at_us": line.at_us.to_string(),
+            "text": line.text,
+            "reference": line.reference,
         });
         let _ = writeln!(out, "{object}");
     }
@@ -84,6 +87,10 @@ fn participant(id: ReplicaId) -> String {
     client_number(id).map_or_else(|| format!("n{}", id.0 + 1), |client| format!("c{}", client + 1))
 }
 
+fn write_note(body: &mut String, participants: &str, text: &str) {
+    let _ = writeln!(body, "  Note over {participants}: {}", mermaid_text(text));
+}
+
 /// The steps from one position to another as a sequence diagram. Messages appear when they arrive, and lost messages
 /// when they are sent. New roles and commands appear as notes.
 #[must_use]
@@ -96,48 +103,37 @@ pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
     } else {
         format!("{},{}", participant(first_node), participant(last_node))
     };
+    // In Mermaid, `->>` ends in an arrowhead and `-x` in a cross. Clients are collected, to be declared at the top.
     let mut write_arrow = |body: &mut String, from: ReplicaId, to: ReplicaId, arrow_syntax: &str, label: &str| {
         clients.extend([from, to].into_iter().filter(|&id| client_number(id).is_some()));
         let _ = writeln!(body, "  {}{arrow_syntax}{}: {}", participant(from), participant(to), mermaid_text(label));
     };
     let (_, rules_notice) = wording::changed_rules_notice(session);
     if !rules_notice.is_empty() {
-        let _ = writeln!(body, "  Note over {all_nodes}: {}", mermaid_text(&rules_notice));
+        write_note(&mut body, &all_nodes, &rules_notice);
     }
     session.visit_traces(first, last, &mut |_, trace| {
         if let Some(action) = trace.action() {
-            let text = mermaid_text(&wording::action(session, &action));
-            let _ = writeln!(body, "  Note over {}: {text}", participant(action.place()));
+            write_note(&mut body, &participant(action.place()), &wording::action(session, &action));
         }
         for event in trace.events {
             let node = event.replica;
             match event.what {
-                TraceEventKind::Delivered { from, summary, is_wasted, .. } => {
-                    write_arrow(
-                        &mut body,
-                        from,
-                        node,
-                        if is_wasted { "-x" } else { "->>" },
-                        &language().message(&summary),
-                    );
+                TraceEventKind::Delivered { from, summary, is_wasted: is_receiver_down, .. } => {
+                    let arrow_syntax = if is_receiver_down { "-x" } else { "->>" };
+                    write_arrow(&mut body, from, node, arrow_syntax, &language().message(&summary));
                 }
                 TraceEventKind::Sent { to, summary, fate: SendOutcome::Lost | SendOutcome::Cut, .. } => {
                     write_arrow(&mut body, node, to, "-x", &language().message(&summary));
                 }
                 TraceEventKind::Command(command) => {
                     let over = if is_cluster_wide(&command) { all_nodes.clone() } else { participant(command.place()) };
-                    let _ =
-                        writeln!(body, "  Note over {over}: {}", mermaid_text(&wording::command(session, &command)));
+                    write_note(&mut body, &over, &wording::command(session, &command));
                 }
                 TraceEventKind::Note(note) => {
                     if let Some(change) = note.role_change() {
                         let role = language().became(wording::words(session), change.to, change.epoch);
-                        let _ = writeln!(
-                            body,
-                            "  Note over {}: {}",
-                            participant(node),
-                            mermaid_text(&wording::plain(session, &role))
-                        );
+                        write_note(&mut body, &participant(node), &wording::plain(session, &role));
                     }
                 }
                 _ => {}

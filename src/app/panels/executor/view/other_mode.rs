@@ -12,10 +12,13 @@ use crate::sim::{Action, Command, Digests, EventName, NextEvent, Placed, Sim, St
 /// The longest run that is mirrored, in events. Stepping back replays the mirror from the start.
 pub const EVENTS_MAX: u64 = 100_000;
 
+/// A second simulation of the same run, in the other executor mode.
 #[derive(Clone, Debug)]
 pub struct Mirror {
+    /// Stays one event behind the original run, because the user may have run only some tasks of the current event.
     sim: Sim,
-    /// The position and the digests of the original run to which `sim` corresponds.
+    /// The position in the original run that `sim` has reached, and the hashes of the run there. The hashes change if
+    /// the user rewinds and acts differently.
     synced_to: (u64, Option<Digests>),
 }
 
@@ -30,6 +33,8 @@ pub struct Comparison {
 /// `task_limit` above 0 stops after that many of the event's tasks.
 fn mirror_event(sim: &mut Sim, cause: &TraceEvent, task_limit: u32, trace: &mut Vec<TraceEvent>) {
     let is_delivery = |next: &NextEvent| matches!(next.name, EventName::Delivery { .. });
+    // The mirror must run every event that is not later than `cause`. Simultaneous events are ordered by node, and at
+    // one node, timers and tasks precede deliveries. A command precedes them all.
     let is_due = |next: &NextEvent| match cause.what {
         _ if next.at_us != cause.at_us => next.at_us < cause.at_us,
         TraceEventKind::Command(_) => false,
@@ -41,6 +46,7 @@ fn mirror_event(sim: &mut Sim, cause: &TraceEvent, task_limit: u32, trace: &mut 
             && is_delivery(&next) == matches!(cause.what, TraceEventKind::Delivered { .. });
         if is_counterpart && task_limit > 0 {
             let step = sim.steps();
+            // `tasks_into` counts the tasks that have run in the unfinished event.
             while sim.steps() == step && sim.tasks_into() < task_limit && sim.step_task() {}
         } else {
             sim.step();
@@ -66,7 +72,8 @@ fn mirrored_action(sim: &Sim, action: Action) -> Option<Action> {
     Some(Action::FailTask { replica, number: number.try_into().ok()? })
 }
 
-/// Runs the counterpart of a step.
+/// Repeats a step of the original run in the mirror. The step is an action such as a disk stall, an ordinary event, or
+/// the end of some disk work, which only the `extended` trace records. For `task_limit`, see [`mirror_event`].
 fn mirror_step(sim: &mut Sim, step: StepTrace<'_>, task_limit: u32, trace: &mut Vec<TraceEvent>) {
     if let Some((action, at_us)) = step.action().zip(step.at_us()) {
         while sim.next_due_us() < at_us && sim.step() {}
@@ -103,12 +110,13 @@ impl Mirror {
 
     /// The other mode at the session's current event; `None` beyond [`EVENTS_MAX`].
     pub fn compare(&mut self, session: &Session) -> Option<Comparison> {
-        self.other_mode(session)
-            .map(|(snapshot, has_diverged)| Comparison { executors: Executors::of(snapshot), has_diverged })
+        let (snapshot, has_diverged) = self.other_mode(session)?;
+        Some(Comparison { executors: Executors::of(snapshot), has_diverged })
     }
 
     /// Advances the mirror to the session's current event. Returns its executors in full, and whether it has diverged.
     pub(crate) fn other_mode(&mut self, session: &Session) -> Option<(ExecutorSnapshot, bool)> {
+        // `begun` is the number of the current event, even if that is unfinished.
         if session.begun() > EVENTS_MAX {
             return None;
         }
@@ -125,10 +133,12 @@ impl Mirror {
         });
         self.synced_to = (start, digests(start));
 
+        // The current event runs on a copy, and only as far as it has in the original.
         let (mut other, own) = (self.sim.clone(), session.sim());
         if session.begun() > 0 {
             mirror_step(&mut other, session.last_trace(), own.tasks_into(), &mut trace);
         }
+        // In the middle of an event (`is_open`), a difference does not count as divergence.
         let is_same = own.sent() == other.sent() && own.ids().all(|id| own.status(id) == other.status(id));
         Some((ExecutorSnapshot::new(session, &other, Some(&self.sim), &trace), !is_same && !session.is_open()))
     }

@@ -35,13 +35,14 @@ pub struct Picture {
     /// The time of the next event; `None` if nothing is left to do.
     pub next_us: Option<u64>,
     pub nodes: Vec<Lane>,
-    /// For each node, the lanes to draw if it is shown alone: one for each design, with only its last event as the
-    /// past.
+    /// For each node, the lanes to draw if it is shown alone: three when designs are compared, and otherwise one. Of
+    /// the tasks that have run, they include only those of one event.
     pub details: Vec<Vec<Lane>>,
     /// The messages in flight, each with its arrival time, earliest first.
     pub flights: Vec<(u64, Message)>,
     /// The index of the node to follow where not all lanes fit.
     pub followed: usize,
+    /// Set if the two compared modes have diverged, or cannot be compared.
     pub warning: Option<String>,
 }
 
@@ -61,6 +62,7 @@ pub struct Focus {
 fn followed_node(snapshot: &ExecutorSnapshot, focus: Focus) -> usize {
     let has_failed =
         |id| snapshot.trace.iter().any(|event| event.replica == id && matches!(event.what, TraceEventKind::Failed(..)));
+    // The lowest rank wins, and `false` sorts first.
     let rank = |node: &NodeExecutor| {
         let is_in_focus = focus.nodes.contains(node.id);
         (!is_in_focus, !has_failed(node.id), node.busy.is_none(), node.is_stopped, node.queues.ran.is_empty())
@@ -86,7 +88,7 @@ fn mark_card(session: &Session, lane: &mut Lane, task: TaskMark) {
     }
 }
 
-/// The lanes of one node under the designs, in the order in which each would replace the previous one.
+/// The lanes that compare the designs for the node at `index`: the polling thread, one poll task, and separate tasks.
 fn design_lanes(session: &Session, snapshots: &[ExecutorSnapshot], index: usize) -> Vec<Lane> {
     let mut lanes = Vec::new();
     for snapshot in [ExecutorMode::OnePoll, ExecutorMode::SeparateEvents]
@@ -103,14 +105,14 @@ fn design_lanes(session: &Session, snapshots: &[ExecutorSnapshot], index: usize)
             });
         }
         let subtitle = label!("executor-count", count = node.queues.count);
-        // Task numbers belong to the run's own mode.
+        // A task is cancelled by its number, and the run knows only the numbers of its own mode.
         lanes.push(Lane { name: design_name(snapshot.mode), subtitle, can_cancel: lane.can_cancel && is_own, ..lane });
     }
     lanes
 }
 
 impl Picture {
-    /// `snapshots` starts with the run's own mode.
+    /// `snapshots` has the executors in the run's own mode and then, if designs are compared, in the other mode.
     pub fn new(session: &Session, snapshots: &[ExecutorSnapshot], subject: Subject, focus: Focus) -> Self {
         let (own_snapshot, position) = (&snapshots[0], session.begun());
         let recent = session.recent().rev().skip_while(|&(step, _)| step > position);

@@ -13,7 +13,7 @@ fn phases(poll: &Card) -> Vec<Card> {
     let Some(message) = poll.received.clone() else {
         return vec![Card { sent: poll.sent.clone(), ..phase(label!("executor-phase-state")) }];
     };
-    let (responses, requests) = poll.sent.iter().cloned().partition(|it| it.is_response);
+    let (responses, requests) = poll.sent.iter().cloned().partition(|sent| sent.is_response);
     vec![
         Card { received: Some(message), sent: responses, ..phase(label!("executor-phase-message")) },
         phase(label!("executor-phase-listeners")),
@@ -26,11 +26,13 @@ pub fn polling_thread_lane(poll_lane: &Lane) -> Lane {
     let mut past: Vec<Card> = Vec::new();
     for card in poll_lane.past.iter().flat_map(phases) {
         match past.last_mut() {
-            // A poll that follows a message at once is the state check that ends the message's phases.
+            // Handling a message ends with a state check. If another poll follows at the same time (a card's `detail`),
+            // its state check is merged into that card.
             Some(last) if last.name == card.name && last.detail == card.detail => last.sent.extend(card.sent),
             _ => past.push(card),
         }
     }
+    // A thread has no queue of tasks. Its future is a single wait, which ends when the last queued poll is due.
     let wait =
         |card: &Card| Card::new(label!("executor-phase-wait"), card.detail.clone(), TaskState::Scheduled, card.order);
     let future = poll_lane.waiting().next_back().map(wait).into_iter().collect();

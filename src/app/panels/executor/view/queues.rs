@@ -24,8 +24,9 @@ pub struct Queues {
     pub scheduled: Vec<Task>,
     /// The tasks that were waiting before the current event, and were removed without running.
     pub cancelled: Vec<Task>,
-    /// The number of tasks run since the node started, and of the polls among them that found nothing to do.
+    /// The number of tasks run since the node started.
     pub count: u64,
+    /// How many of those were polls that found nothing to do.
     pub idle: u64,
 }
 
@@ -37,10 +38,11 @@ pub(crate) struct NodeExecutor {
     pub queues: Queues,
     pub is_stopped: bool,
     pub can_cancel: bool,
-    /// The number of messages in the `RaftMessageQueue`, which exists only with one poll event.
+    /// The number of received messages that wait in Kafka's `RaftMessageQueue`. Only [`ExecutorMode::OnePoll`] has it.
     pub queued_messages: usize,
-    /// The task whose work blocks the executor.
+    /// The name of the task that blocks the executor, for example with a disk sync, and the progress of that work.
     pub busy: Option<(String, Progress)>,
+    /// A disk sync during which the executor keeps running tasks.
     pub background_sync: Option<Progress>,
     /// The number of outgoing messages that wait for that work.
     pub withheld_messages: usize,
@@ -105,15 +107,18 @@ impl QueueReader<'_> {
         if self.sim.node_work(id, self.now_us).busy.is_some() { self.now_us } else { self.sim.now_us() }
     }
 
+    /// The deadline, the number and the kind of each task that was queued before the event.
+    fn queued_before(&self, id: ReplicaId) -> impl Iterator<Item = (u64, u64, TaskKind)> {
+        self.before.and_then(|sim| sim.raft_client(id)).into_iter().flat_map(|client| client.queue())
+    }
+
     fn running_queues(&self, id: ReplicaId) -> Option<Queues> {
         let (client, ran) = (self.sim.raft_client(id)?, self.tasks_run(id));
-        let (ready, scheduled): (Vec<Task>, Vec<Task>) =
-            client.queue().into_iter().map(|it| self.task(it)).partition(|task| task.due_us <= self.ready_until_us(id));
-        let queued_before =
-            self.before.and_then(|sim| sim.raft_client(id)).map(|client| client.queue()).unwrap_or_default();
+        let queued = client.queue().into_iter().map(|task| self.task(task));
+        let (ready, scheduled): (Vec<_>, Vec<_>) = queued.partition(|task| task.due_us <= self.ready_until_us(id));
         let is_gone = |number: u64| ran.iter().chain(&ready).chain(&scheduled).all(|task| task.number != number);
         let cancelled =
-            queued_before.into_iter().filter(|&(_, number, _)| is_gone(number)).map(|it| self.task(it)).collect();
+            self.queued_before(id).filter(|&(_, number, _)| is_gone(number)).map(|task| self.task(task)).collect();
         let (_, count) = client.executor().counters();
         Some(Queues { ran, ready, scheduled, cancelled, count, idle: client.empty_polls() })
     }
@@ -121,15 +126,14 @@ impl QueueReader<'_> {
     fn stopped_queues(&self, id: ReplicaId) -> Option<Queues> {
         let (history, mut ran) = (self.sim.stopped_executor(id)?, self.tasks_run(id));
         if ran.is_empty() {
+            // The node stopped in an earlier event. Its last task is shown, with 0 in place of a deadline.
             ran.extend(history.last.map(|task| self.task((0, task.number, task.kind))));
         }
-        // A shutdown that completes cancels its timers before the executor stops.
-        let queued_before =
-            self.before.and_then(|sim| sim.raft_client(id)).map(|client| client.queue()).unwrap_or_default();
+        // A shutdown cancels its timers before the executor stops, so they have neither run nor been dropped.
         let is_unlisted = |&(_, number, kind): &(u64, u64, TaskKind)| {
             ran.iter().all(|task| task.number != number) && history.dropped.iter().all(|&(.., dropped)| dropped != kind)
         };
-        let unlisted = queued_before.into_iter().filter(is_unlisted);
+        let unlisted = self.queued_before(id).filter(is_unlisted);
         let cancelled = unlisted.chain(history.dropped.iter().copied()).map(|task| self.task(task)).collect();
         Some(Queues { ran, cancelled, count: history.count, idle: history.idle, ..Queues::default() })
     }
@@ -145,7 +149,7 @@ impl QueueReader<'_> {
             is_stopped: client.is_none(),
             can_cancel: client.is_some() && !self.sim.is_paused(id),
             queued_messages: client.map_or(0, |client| client.inbox_len()),
-            busy: work.busy.map(|it| (self.task((it.start_us, it.task, it.task_kind)).name, progress(it))),
+            busy: work.busy.map(|busy| (self.task((busy.start_us, busy.task, busy.task_kind)).name, progress(busy))),
             background_sync: work.background_sync.map(progress),
             withheld_messages: work.withheld,
         }

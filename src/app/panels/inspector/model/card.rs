@@ -4,8 +4,7 @@
 use super::details::{ButtonAction, Details, details};
 use crate::app::common::view::flights::{find_flight, message_of};
 use crate::app::common::view::replay::Transition;
-use crate::app::common::view::table_parts::Withheld;
-use crate::app::common::view::table_parts::{TERM_KEYS, VOTE_KEYS};
+use crate::app::common::view::table_parts::{TERM_KEYS, VOTE_KEYS, Withheld};
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::rows::timer_actions;
 use crate::app::panels::inspector::view::comparison::Topic;
@@ -80,9 +79,9 @@ fn next_message_offer(sim: &Sim, event: &EventView) -> Option<Offer> {
     let is_response = |name @ (_, to, ..): FlightName| {
         event.reaction.as_ref().is_some_and(|reaction| reaction.sent.contains(&name))
             && Some(to) == sender
-            && summary(name).is_some_and(|it| it.verdict != Verdict::REQUEST)
+            && summary(name).is_some_and(|message| message.verdict != Verdict::REQUEST)
     };
-    let is_routine = |name| summary(name).is_some_and(|it| it.traffic() == Traffic::HEARTBEATS);
+    let is_routine = |name| summary(name).is_some_and(|message| message.traffic() == Traffic::HEARTBEATS);
     let is_obsolete = |name @ (from, to, ..): FlightName| {
         let [sender, receiver] = [from, to].map(|id| sim.ids().find(|&node| node == id).and_then(|id| sim.status(id)));
         summary(name).is_some_and(|message| {
@@ -93,6 +92,7 @@ fn next_message_offer(sim: &Sim, event: &EventView) -> Option<Offer> {
                     && [sender, receiver].into_iter().flatten().any(|status| status.epoch > message.epoch)
         })
     };
+    // `false` sorts first: the response is preferred, then a message that still matters, then one that is no heartbeat.
     let next = in_flight.into_iter().min_by_key(|&name| (!is_response(name), is_obsolete(name), is_routine(name)))?;
     let text = if is_response(next) { label!("inspector-show-response") } else { label!("inspector-next-message") };
     Some(Offer::new(text, Effect::Inspect(next.into())))
@@ -111,6 +111,7 @@ fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspe
     match (event.when, message_of(name)) {
         (EventStatus::Past(number) | EventStatus::Dropped(number), _) => {
             card.primary = next_message_offer(sim, &event);
+            // *Rewind* goes to just before the event, where the user can decide differently.
             card.actions.push(Offer::new(label!("inspector-change"), Effect::InspectAt(number - 1, name)));
         }
         (EventStatus::Pending, Some(message @ (_, receiver, ..))) => {
@@ -124,13 +125,15 @@ fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspe
         }
         (EventStatus::Pending, None) => {
             let offer = |(id, command): (&str, Option<Command>)| {
-                command.filter(|&it| run.allows(&[it])).map(|it| Offer::new(label!(id), Effect::perform([it])))
+                let commands = [command?];
+                run.allows(&commands).then(|| Offer::new(label!(id), Effect::perform(commands)))
             };
             let mut offers = timer_actions(name).into_iter().filter_map(offer);
             (card.primary, card.actions) = (offers.next(), offers.collect());
         }
     }
-    if run.view_state.is_close || matches!(run.view_state.overlay(), Overlay::Details(_)) {
+    let is_protocol_view = run.view_state.is_close;
+    if is_protocol_view || matches!(run.view_state.overlay(), Overlay::Details(_)) {
         card.rules = event.reaction.iter().flat_map(|reaction| reaction.rules.clone()).collect();
     }
     Inspection { event: Some(event), ..card }
@@ -140,6 +143,7 @@ pub fn node_view_offer(node: ReplicaId) -> Offer {
     Offer::new(label!("viewpoint-enter"), Effect::SetViewpoint(Some(Viewpoint::of(node))))
 }
 
+/// For a selected node: a button that says when its election timer fires, and selects that timer.
 fn election_timer_offer(run: RunContext<'_>, sim: &Sim, subject: Selected) -> Option<Offer> {
     let Selected::Node(id) = subject else { return None };
     let name = sim.campaign(id).filter(|_| !run.has_open_question())?;
@@ -168,7 +172,9 @@ impl Inspection {
             let ButtonAction::Do(commands) = &button.does else { return true };
             run.allows(commands) && !self.primary.iter().chain(&self.actions).any(|offer| covers(offer, commands))
         });
+        // These are the actions that take a number, such as a delay. 0 stands in for the value yet to be typed.
         details.numbers.retain(|purpose| run.allows(&[purpose.command(0)]));
+        // A challenge does not let the user edit a link's latency or loss.
         details.conditions.take_if(|_| run.challenge_attempt().is_some());
         self.more = (!is_always_unfolded).then_some(toggle);
         self.details = (is_unfolded || is_always_unfolded).then_some(details);
@@ -178,12 +184,9 @@ impl Inspection {
     fn of_selection(run: RunContext<'_>, session: &Session) -> Option<Self> {
         let event = run.view_state.event().and_then(|name| event_view(session, name, run.has_open_question()));
         let card = event.map(|event| event_card(run, session, event));
-        let Some((subject, details)) =
-            run.view_state.subject().and_then(|selected| Some((selected, details(session, selected)?)))
-        else {
-            return card;
-        };
-        // The card of an entry says whether it is committed, and whether it can survive.
+        let Some(subject) = run.view_state.subject() else { return card };
+        let Some(details) = details(session, subject) else { return card };
+        // The card of an entry says whether it is committed and can survive, which could answer a lesson's question.
         if matches!(subject, Selected::Entry(_) | Selected::EntryOn(..)) && run.withheld() != Withheld::Nothing {
             return Some(Self { title: details.title, text: tr!("lessons-hidden-until-answer"), ..Self::default() });
         }
@@ -201,7 +204,8 @@ impl Inspection {
         Some(card.with_details(run, subject, details))
     }
 
-    /// `last` is the last event, if its rules are to be shown while nothing is selected.
+    /// The card of the selection. If nothing is selected, it lists the rules that `last_event` applied, if that is
+    /// given.
     pub fn of(run: RunContext<'_>, last: Option<&Transition>) -> Option<Self> {
         let session = run.session.filter(|_| !run.view_state.is_setting_up())?;
         if let Some(card) = Self::of_selection(run, session) {
@@ -212,7 +216,8 @@ impl Inspection {
         Some(Self { title, rules: applied_rules(session, &last.checks), ..Self::default() })
     }
 
-    /// The receiver and the keys of its variable in the node table, if that variable decides a pending delivery.
+    /// The cell to highlight in the node table, if the receiver's term or vote decides how it handles the selected
+    /// message. Returns the receiver, and the names that this variable has in the protocols.
     pub fn deciding_variable(&self) -> Option<(ReplicaId, &'static [&'static str])> {
         let event = self.event.as_ref().filter(|event| event.when == EventStatus::Pending)?;
         let keys: &[&str] = match event.rows.iter().find(|row| row.is_deciding)?.topic {

@@ -5,7 +5,7 @@
 
 use crate::app::common::view::rpc::request_name;
 use crate::app::common::view::wording::{self, language};
-use crate::app::panels::events::view::pending::tasks;
+use crate::app::panels::events::view::pending::{QueuedTask, tasks};
 use crate::app::panels::events::view::rows::message_actions;
 use crate::app::panels::inspector::view::causes::Thread;
 use crate::app::panels::inspector::view::fields::{self, Row};
@@ -45,6 +45,7 @@ pub struct List {
 pub enum ButtonAction {
     /// Applies commands as one action.
     Do(Vec<Command>),
+    /// Controls playback, for example by going to an earlier event.
     Time(TimeMsg),
     /// Opens the details of another subject.
     Look(Selected),
@@ -70,7 +71,7 @@ pub enum Purpose {
     Clock(ReplicaId),
     /// The interval between a client's periodic writes, in microseconds.
     Steadily(u8),
-    /// The spacing between the voters' election timeouts, in microseconds.
+    /// The spacing between the voters' election timeouts, in microseconds. `STAGGER_TIMEOUTS` is another name for it.
     Apart,
     /// The delay to add to a timer, in microseconds.
     PushBack(EventName),
@@ -90,7 +91,8 @@ impl Purpose {
         }
     }
 
-    /// The initial value in the stored unit, and the number of stored units in one displayed unit.
+    /// The field's initial value in the stored unit, and the number of stored units in one displayed unit. For example,
+    /// `(100_000, 1_000)` is 100,000 µs, displayed as 100 ms.
     #[must_use]
     pub const fn first(self) -> (u32, u32) {
         match self {
@@ -199,6 +201,7 @@ fn node_actions(session: &Session, id: ReplicaId) -> Vec<Button> {
         buttons.push(button(label!("details-resign"), Command::Resign { replica }));
     }
     buttons.extend(log_actions(session, id));
+    // The node runs the next task if it has the next event, or is in the middle of the current one.
     if sim.next_event().is_some_and(|event| event.replica == id) || sim.open_on() == Some(id) {
         buttons.push(Button { text: label!("details-run-one-task"), does: ButtonAction::Time(TimeMsg::Task) });
     }
@@ -253,39 +256,43 @@ fn task_list(session: &Session, id: ReplicaId) -> Option<List> {
     let (_, tasks_run) = client.executor().counters();
     let last = sim.last_ran(id).map(|last| wording::plain(session, &language().last_task(last)));
     let notes = [Some(language().task_counters(tasks_run, client.empty_polls())), last].into_iter().flatten();
-    let task = |task: crate::app::panels::events::view::pending::QueuedTask| {
+    let task = |task: QueuedTask| {
         let number = u32::try_from(task.number).ok()?;
         let event = EventName::Task { replica: id, number };
         let text = language().task_at(&wording::plain(session, &task.says), task.due_us);
-        Some(Button { text, does: ButtonAction::Do(vec![Command::RunNow { event }]) })
+        Some(button(text, Command::RunNow { event }))
     };
     let buttons = tasks(sim, id).into_iter().filter_map(task).collect();
     let all: Vec<String> = notes.collect();
     Some(List { heading: constant(language().code(), "details-executor"), note: all.join(" "), buttons })
 }
 
+/// How many of the events that led to a message are listed.
+const CAUSES_MAX: usize = 6;
+/// How many other messages are offered to swap places with a message.
+const SWAPS_MAX: usize = 4;
+
 fn message_details(session: &Session, name: FlightName) -> Option<Details> {
-    let (from, to, number, is_copy) = name;
-    let event = EventName::Delivery { from, to, number, is_copy };
-    let view = fields::message(session, &event)?;
+    let (from, to, number, _) = name;
+    let view = fields::message(session, &name.into())?;
     let causal_chain = Thread::of(session, (from, to, number));
     let cause = |&step: &u64| {
         let text = wording::plain(session, &wording::describe(session, session.trace_at(step)?, false));
-        let does = ButtonAction::Time(TimeMsg::GoToStep(step));
-        Some(Button { text, does })
+        Some(Button { text, does: ButtonAction::Time(TimeMsg::GoToStep(step)) })
     };
-    let causes = causal_chain.cause_steps.iter().take(6).filter_map(cause).collect();
+    let causes = causal_chain.cause_steps.iter().take(CAUSES_MAX).filter_map(cause).collect();
     let in_flight_description = describe(session, Selected::Message(name));
     let (mut buttons, mut numbers) = (Vec::new(), Vec::new());
     if in_flight_description.is_some() {
         numbers = vec![Purpose::Delay(name), Purpose::Again(from, to, number)];
         buttons.extend(session.sim().flights().filter_map(|(key, flight)| {
             let other = (key.from, key.to, key.number, key.is_copy);
+            // A message that is held, or waits for a paused receiver (`door_us`), has no arrival time to swap.
             let can_swap = other != name && flight.held.is_none() && flight.door_us.is_none();
             let label = EventName::from(other).to_string();
             can_swap.then(|| button(language().swap(&label), Command::Swap { one: name, other }))
         }));
-        buttons.truncate(4);
+        buttons.truncate(SWAPS_MAX);
         let actions = message_actions(session.sim(), name).into_iter();
         buttons.splice(0..0, actions.filter_map(|(id, command)| Some(button(label!(id), command?))));
     }
@@ -344,6 +351,7 @@ fn client_details(session: &Session, client: u8) -> Option<Details> {
     let description = describe(session, Selected::Client(client))?;
     let state = sim.clients().get(usize::from(client));
     let request = |request: &crate::sim::ClientRequest| {
+        // What became of each log entry that was appended for the request. The client may believe otherwise.
         let actual_outcomes = request
             .taken
             .iter()
@@ -363,10 +371,8 @@ fn client_details(session: &Session, client: u8) -> Option<Details> {
         state.into_iter().flat_map(|state| state.requests().rev().take(REQUESTS_MAX).map(request)).collect();
     let heads = vec![label!("rpc-client"), label!("details-clients-view"), label!("details-actual-outcome")];
     let table = Table { caption: label!("details-requests-newest-first"), heads, rows: requests };
-    let write = state.map(|_| {
-        let write = Command::ClientRequest { client, key: 0, value: next_value(sim) };
-        button(label!("action-write"), write)
-    });
+    let write_command = state.map(|_| Command::ClientRequest { client, key: 0, value: next_value(sim) });
+    let write = write_command.map(|command| button(label!("action-write"), command));
     let periodic_writer = state.filter(|state| state.every_us() > 0);
     let stop = periodic_writer.map(|_| button(label!("action-stop-writing"), Command::SetRate { client, every_us: 0 }));
     let links = state.into_iter().flat_map(|_| sim.ids()).map(|to| Button {

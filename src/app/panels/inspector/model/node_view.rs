@@ -12,7 +12,9 @@ use crate::app::stage::viewpoint::model::NodeView;
 pub fn node_view_card(run: RunContext<'_>, view: &NodeView) -> Option<Inspection> {
     let session = run.session?;
     if let Some(Selected::Node(id)) = run.view_state.subject() {
+        // The node's accessible name in the picture already describes it as the viewing node knows it.
         let text = view.picture.scene.nodes.get(id.index())?.name.clone().into();
+        // Any other node gets a button that switches to its point of view.
         let view = (id != view.observations.node).then(|| node_view_offer(id));
         return Some(Inspection {
             title: wording::node(session, id),

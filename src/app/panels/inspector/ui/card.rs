@@ -57,7 +57,8 @@ fn pager(pager: Pager, on_effect: &Callback<Effect>) -> Html {
     }
 }
 
-/// Letters select the actions, and the up and down arrows go through the messages in flight.
+/// Letters select the actions, and A toggles *More*. While that is folded, the up and down arrows go through the
+/// messages in flight.
 fn on_key_down(card: &Inspection, on_effect: &Callback<Effect>) -> Callback<KeyboardEvent> {
     let letters = card
         .primary
@@ -83,22 +84,22 @@ fn on_key_down(card: &Inspection, on_effect: &Callback<Effect>) -> Callback<Keyb
 
 pub fn inspector(card: &Inspection, &PanelContext { run, session, on_effect, on_sentence }: &PanelContext<'_>) -> Html {
     let disabled_rules = session.base().protocol.switched_off();
-    let rule = |rule: &AppliedRule| {
-        html! {
-            <li>
-                { rule_statement(rule.rule, Some(rule), rule.rule.switch.is_some_and(|switch| disabled_rules.contains(&switch))) }
-            </li>
-        }
+    let rule_item = |applied: &AppliedRule| {
+        let is_disabled = applied.rule.switch.is_some_and(|setting| disabled_rules.contains(&setting));
+        html! { <li>{ rule_statement(applied.rule, Some(applied), is_disabled) }</li> }
     };
+    let rule_items = card.rules.iter().map(rule_item);
+    let action_button = |offer| show_offer(offer, ButtonKind::Secondary, ButtonSize::Medium, on_effect);
     let can_drag = card.primary.is_some()
         && card.event.as_ref().is_some_and(|view| view.when == EventStatus::Pending && message_of(view.name).is_some());
     // While the user steps from message to message, the buttons stay in place.
     let has_fixed_layout =
         card.is_selected && card.event.is_some() && card.rules.is_empty() && card.details.is_none() && run.is_sandbox();
+    let class = classes!("inspector", card.is_selected.then_some("selected"), has_fixed_layout.then_some("steady"));
     html! {
         <>
             <section
-                class={classes!("inspector", card.is_selected.then_some("selected"), has_fixed_layout.then_some("steady"))}
+                {class}
                 tabindex="0"
                 aria-labelledby="inspector-title"
                 onkeydown={on_key_down(card, on_effect)}
@@ -140,9 +141,7 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, on_effect, on_
                         if let Some(primary) = &card.primary {
                             { show_offer(primary, ButtonKind::Primary, ButtonSize::Medium, on_effect) }
                         }
-                        <>
-                            { for card.actions.iter().map(|offer| show_offer(offer, ButtonKind::Secondary, ButtonSize::Medium, on_effect)) }
-                        </>
+                        <>{ for card.actions.iter().map(action_button) }</>
                         if let Some(more) = &card.more {
                             <Button
                                 kind={ButtonKind::Quiet}
@@ -157,7 +156,7 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, on_effect, on_
                 }
                 { card.details.as_ref().map(|it| details(it, on_effect)).unwrap_or_default() }
                 if !card.rules.is_empty() {
-                    <ol class="rule-list" aria-label={label!("rules-applied")}>{ for card.rules.iter().map(rule) }</ol>
+                    <ol class="rule-list" aria-label={label!("rules-applied")}>{ for rule_items }</ol>
                 }
             </section>
             if has_fixed_layout {

@@ -24,19 +24,19 @@ fn caption(purpose: Purpose) -> (String, &'static str) {
 
 /// A numeric field that applies its value as a command.
 pub fn command_field(purpose: Purpose, on_effect: &Callback<Effect>) -> Html {
+    // `scale` converts the displayed unit to the command's, such as 1,000 for milliseconds to microseconds.
     let ((label, unit), (initial, scale)) = (caption(purpose), purpose.first());
     let on_set = on_effect.reform(move |number: u32| Effect::perform([purpose.command(number)]));
     html! { <Number {label} {unit} {initial} {scale} {on_set} /> }
 }
 
 fn show_action(button: &details::Button, kind: ButtonKind, on_effect: &Callback<Effect>) -> Html {
-    let msg = match button.does.clone() {
+    let effect = match button.does.clone() {
         ButtonAction::Do(commands) => Effect::perform(commands),
         ButtonAction::Time(msg) => Effect::Playback(msg),
         ButtonAction::Look(subject) => Effect::Toggle(Overlay::Details(subject)),
     };
-    let press = on_effect.reform(move |_| msg.clone());
-    html! { <Button {kind} onclick={press}>{ button.text.clone() }</Button> }
+    html! { <Button {kind} onclick={on_effect.reform(move |_| effect.clone())}>{ button.text.clone() }</Button> }
 }
 
 fn table(table: &Table) -> Html {
@@ -76,6 +76,7 @@ pub fn details(details: &Details, on_effect: &Callback<Effect>) -> Html {
             </p>
         }
     };
+    let list_item = |button| html! { <li>{ show_action(button, ButtonKind::Text, on_effect) }</li> };
     html! {
         <div class="details">
             { buttons(&details.acts) }
@@ -85,9 +86,7 @@ pub fn details(details: &Details, on_effect: &Callback<Effect>) -> Html {
             }
             if let Some(list) = &details.list {
                 <h3>{ list.heading }</h3>
-                <ol class="queue">
-                    { for list.buttons.iter().map(|button| html! { <li>{ show_action(button, ButtonKind::Text, on_effect) }</li> }) }
-                </ol>
+                <ol class="queue">{ for list.buttons.iter().map(list_item) }</ol>
                 if !list.note.is_empty() {
                     <p class="note">{ list.note.clone() }</p>
                 }

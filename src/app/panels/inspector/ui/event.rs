@@ -55,6 +55,7 @@ pub fn comparison_table(event: &EventView) -> Html {
     }
 }
 
+/// The wording of the rule, the values that it compared, and its source. The term "up to date" gets its definition.
 fn deciding_rule_text(applied: &AppliedRule) -> Html {
     let definition = match applied.rule.id {
         "raft-up-to-date" => Some(label!("inspector-raft-up-to-date")),
@@ -79,6 +80,7 @@ fn deciding_rule_text(applied: &AppliedRule) -> Html {
     }
 }
 
+/// Says whether the event has happened, what the node does in it and by which rule, and what changes at the node.
 pub fn reaction_text(event: &EventView, node_names: &[String]) -> Html {
     let when = match (event.when, message_of(event.name)) {
         (EventStatus::Pending, _) if event.reaction.is_none() => return Html::default(),

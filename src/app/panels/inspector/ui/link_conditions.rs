@@ -13,6 +13,7 @@ pub fn link_conditions_form(
     current: &LinkConditions,
     on_set: &Callback<Vec<Command>>,
 ) -> Html {
+    // `scale` converts what the user types to the stored unit: microseconds, or parts per million.
     let latency = |label, initial| Field { label, unit: "ms", initial, scale: 1_000 };
     let probability = |label, initial| Field { label, unit: "%", initial, scale: 10_000 };
     let fields: Rc<[Field]> = Rc::new([
@@ -34,6 +35,7 @@ pub fn link_conditions_form(
             duplicate_ppm: numbers[3],
             reorder_ppm: numbers[4],
         };
+        // In the order of `buttons`: one direction, both directions, all links.
         let links = match (link, button_index) {
             (Some(link), 0) => vec![Some(link)],
             (Some((from, to)), 1) => vec![Some((from, to)), Some((to, from))],

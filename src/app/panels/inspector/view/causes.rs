@@ -56,19 +56,17 @@ impl Thread {
     pub fn of(session: &Session, pinned: MessageId) -> Self {
         let position = session.begun();
         let mut chain = Self { pinned: Some(pinned), ..Self::default() };
+        // Backwards: find the step that sent the message, and continue with the message delivered in that step.
         let mut wanted = pinned;
         for (step, trace) in session.recent().rev().filter(|&(step, _)| step <= position) {
             if sent(trace).any(|id| id == wanted) {
                 chain.cause_steps.push(step);
-                match trigger(trace) {
-                    Some(id) => {
-                        chain.causes.push(id);
-                        wanted = id;
-                    }
-                    None => break,
-                }
+                let Some(cause) = trigger(trace) else { break };
+                chain.causes.push(cause);
+                wanted = cause;
             }
         }
+        // Forwards: whatever is sent on delivery of the message, or of one of its consequences, is a consequence.
         for (step, trace) in session.recent().take_while(|&(step, _)| step <= position) {
             let Some(id) = trigger(trace) else { continue };
             if id == pinned {

@@ -13,7 +13,8 @@ use std::ops::Range;
 /// The names and the values of a node's variables.
 fn variables(session: &Session, id: ReplicaId, replica: &AnyReplica) -> Vec<(String, String)> {
     let (terminology, status) = (wording::words(session), replica.status());
-    let commit = if terminology.pulls { label!("inspector-high-watermark") } else { label!("inspector-commit") };
+    let (is_kraft, [match_index_name, ..]) = (terminology.pulls, terminology.peers);
+    let commit = if is_kraft { label!("inspector-high-watermark") } else { label!("inspector-commit") };
     let mut pairs = vec![
         (terminology.epoch.to_owned(), status.epoch.to_string()),
         (label!("state-role"), language().condition(terminology, Some(status.role), None).to_owned()),
@@ -24,15 +25,17 @@ fn variables(session: &Session, id: ReplicaId, replica: &AnyReplica) -> Vec<(Str
     ];
     for peer in replica.peers().into_iter().flatten().filter(|peer| peer.id != id) {
         let name = |variable| format!("{variable}[{}]", wording::short_node_name(session, peer.id));
-        pairs.push((name(terminology.peers[0]), language().offset(peer.matched)));
+        pairs.push((name(match_index_name), language().offset(peer.matched)));
         pairs.extend(peer.next.map(|next| (name("nextIndex"), terminology.number(next).to_string())));
     }
     pairs
 }
 
+/// Names the entries that were compacted into a snapshot, deleted, and appended.
 fn log_changes(session: &Session, old: &Log, new: &Log) -> impl Iterator<Item = String> {
     let (terminology, start) = (wording::words(session), new.start().end_offset);
     let term = |log: &Log, offset| log.get(offset).map(|entry| entry.epoch);
+    // By Log Matching, the logs agree up to the last offset at which they have the same term.
     let last_kept = (start..old.end_offset()).rfind(|&offset| term(old, offset) == term(new, offset));
     let kept_end = last_kept.map_or(start, |offset| offset + 1);
     let describe = move |(message_id, offsets): (&str, Range<u64>)| {
@@ -52,7 +55,8 @@ fn log_changes(session: &Session, old: &Log, new: &Log) -> impl Iterator<Item = 
     ranges.into_iter().filter_map(describe)
 }
 
-/// The timer that starts an election, if its deadline has moved. KRaft can carry the remaining milliseconds over.
+/// Reports a reset of the timer that starts an election. A shift of under a millisecond is no reset: KRaft can carry
+/// the remaining time over to a new timer, in whole milliseconds.
 fn timer_change(session: &Session, old: &AnyReplica, new: &AnyReplica) -> Option<String> {
     let timer = new.campaigns_on()?;
     let deadline_us = new.timers().get(timer).at_us;
@@ -71,10 +75,6 @@ pub(super) fn changes(session: &Session, Replay { before, after, .. }: &Replay, 
         let (_, old_value) = old_values.iter().find(|(other, old_value)| *other == name && *old_value != value)?;
         Some(format!("{name} {old_value}\u{a0}→\u{a0}{value}"))
     });
-    Some(
-        changed
-            .chain(log_changes(session, before.log(id)?, after.log(id)?))
-            .chain(timer_change(session, old, new))
-            .collect(),
-    )
+    let log_changes = log_changes(session, before.log(id)?, after.log(id)?);
+    Some(changed.chain(log_changes).chain(timer_change(session, old, new)).collect())
 }

@@ -11,7 +11,8 @@ use crate::session::Session;
 use crate::text::Sentence;
 use crate::tr;
 
-/// The voters that a leader counts for an entry. `None` if the event has also changed its role or its voters.
+/// A sentence such as "The leader counts 2 of 3 voters (…) as storing entry 4, from term 2." `None` if the event has
+/// also changed its role or its voters.
 fn counted_voters_sentence(
     session: &Session,
     Replay { before, after, .. }: &Replay,
@@ -37,12 +38,14 @@ fn counted_voters_sentence(
 /// `None` unless the leader commits, or refuses to although a majority has the entry.
 pub(super) fn commit_evidence(session: &Session, replay: &Replay, leader: ReplicaId) -> Option<Sentence> {
     let decision = replay.decision()?;
+    // The offset after the entry in question. Offsets count from 0, so this is also the entry's Raft index.
     let end = match decision.outcome {
         Outcome::Commit => replay.after.status(leader)?.committed?,
         Outcome::RefuseCommit => decision.checks.last(&[RuleName::MajorityMatch])?.number(&["N"])?,
         _ => return None,
     };
-    let message_id = if wording::words(session).pulls { "inspector-commit-offset" } else { "inspector-commit-index" };
+    let is_kraft = wording::words(session).pulls;
+    let message_id = if is_kraft { "inspector-commit-offset" } else { "inspector-commit-index" };
     let counted = end.checked_sub(1).and_then(|offset| counted_voters_sentence(session, replay, leader, offset));
     Some(wording::phrases(session).join([tr!(message_id, end = end), counted.unwrap_or_default()]))
 }

@@ -10,7 +10,7 @@ use crate::raft::{AnyKind, MessageSummary, Payload, Records, Replica, ReplicaId,
 use crate::session::Session;
 use crate::sim::{FlightName, NetworkMessage, Sim};
 
-/// What a row compares.
+/// What a row compares. The rows are sorted in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
     Term,
@@ -20,7 +20,7 @@ pub enum Topic {
     LastEntry,
     /// The fetch offset, and the end of the receiver's log.
     FetchOffset,
-    /// One position in both logs.
+    /// The entry that the sender expects the receiver to have, as given by `prevLogIndex`, and the one that it has.
     Consistency,
     Entries,
     /// The position at which the logs diverge.
@@ -36,7 +36,8 @@ pub enum Topic {
 }
 
 impl Topic {
-    /// Whether the row has the values behind a deciding rule. A follower's progress decides about a commit.
+    /// Whether to highlight this row when `rule` decides the event. The commit rules read no argument of the message,
+    /// so they highlight the follower's progress, which made the leader try to commit.
     pub fn explains(self, rule: RuleName) -> bool {
         self.rules().contains(&rule)
             || match rule {
@@ -145,6 +146,7 @@ impl Arrival<'_> {
         Some(format!("{}\u{a0}{}", terminology.place, terminology.number(end_offset.checked_sub(1)?)))
     }
 
+    /// Names the entry before `end_offset` by its term and its index or offset.
     fn entry_text(&self, term: u64, end_offset: u64) -> String {
         // A KRaft log has its leader's epoch before the first record of that epoch is written.
         let position = self.position_text(end_offset).or_else(|| (term > 0).then(|| label!("inspector-empty-log")));
@@ -155,10 +157,8 @@ impl Arrival<'_> {
     /// Names the entry that the message refers to, taking its term from an argument such as `prevLogTerm`.
     fn message_entry_text(&self, end_offset: u64) -> String {
         let is_term = |name: &str| name.ends_with("Term") || name.starts_with("last") && name.ends_with("Epoch");
-        self.entry_text(
-            self.fields.iter().find(|(name, _)| is_term(name)).and_then(|(_, value)| number(value)).unwrap_or(0),
-            end_offset,
-        )
+        let term = self.fields.iter().find(|(name, _)| is_term(name)).and_then(|(_, value)| number(value));
+        self.entry_text(term.unwrap_or(0), end_offset)
     }
 
     fn receiver_entry_text(&self, end_offset: u64) -> Option<String> {
@@ -184,6 +184,7 @@ impl Arrival<'_> {
         row(Topic::Vote, label!("inspector-vote"), label!("inspector-vote-for", node = name(self.from)), own)
     }
 
+    /// How many votes the receiver has and needs, or its role if it is no longer collecting votes.
     fn tally(&self) -> Option<String> {
         let (role, tally) = (self.receiver_status()?.role, self.sim.votes(self.to)?);
         let granted = tally.granted.intersection(tally.voters.all());
@@ -221,12 +222,8 @@ impl Arrival<'_> {
         (records.base()..).zip(records.entries()).find_map(|(offset, sent)| {
             let own = log.get(offset).filter(|own| own.epoch != sent.epoch)?;
             let [sent, own] = [sent.epoch, own.epoch].map(|term| format!("{word}\u{a0}{term}"));
-            Some(row(
-                Topic::Conflict,
-                label!("inspector-at", position = self.position_text(offset + 1)?),
-                sent,
-                Some(own),
-            ))
+            let name = label!("inspector-at", position = self.position_text(offset + 1)?);
+            Some(row(Topic::Conflict, name, sent, Some(own)))
         })
     }
 
@@ -246,28 +243,22 @@ impl Arrival<'_> {
     /// The row for the argument `name`; `None` if it gets no row of its own.
     fn first_row(&self, name: &'static str, sent: &Value) -> Option<Comparison> {
         let (terminology, status) = (wording::words(self.session), self.receiver_status());
+        // `end_offset` is used only for arguments that are log positions. A Raft index equals the offset after its
+        // entry.
         let (text, end_offset) = (value(self.session, sent.clone()), number(sent).unwrap_or(0));
         let peer = || self.sim.replica(self.to)?.peers()?.into_iter().find(|peer| peer.id == self.from);
         let consistency = |id| {
-            row(
-                Topic::Consistency,
-                label!(id, entry_word = terminology.entry),
-                self.message_entry_text(end_offset),
-                self.receiver_entry_text(end_offset),
-            )
+            let name = label!(id, entry_word = terminology.entry);
+            row(Topic::Consistency, name, self.message_entry_text(end_offset), self.receiver_entry_text(end_offset))
         };
         Some(match (name, sent) {
             ("term" | "replicaEpoch" | "leaderEpoch" | "currentLeaderEpoch", _) => {
-                row(Topic::Term, terminology.epoch, text, status.map(|it| it.epoch.to_string()))
+                row(Topic::Term, terminology.epoch, text, status.map(|status| status.epoch.to_string()))
             }
             ("lastLogIndex" | "lastOffset", _) => {
                 let own = self.sim.log(self.to).map(|log| self.entry_text(log.last_epoch().into(), log.end_offset()));
-                row(
-                    Topic::LastEntry,
-                    label!("inspector-last-entry", entry_word = terminology.entry),
-                    self.message_entry_text(end_offset),
-                    own,
-                )
+                let name = label!("inspector-last-entry", entry_word = terminology.entry);
+                row(Topic::LastEntry, name, self.message_entry_text(end_offset), own)
             }
             ("prevLogIndex" | "fetchOffset", _) => consistency("inspector-previous-entry"),
             ("lastIncludedIndex", _) if self.summary.verdict == Verdict::REQUEST => {
@@ -284,31 +275,34 @@ impl Arrival<'_> {
             }
             (_, Value::Records(records)) => self.entries_row(records.as_ref()),
             ("leaderCommit" | "highWatermark", _) => {
-                let name =
-                    if terminology.pulls { label!("inspector-high-watermark") } else { label!("inspector-commit") };
+                let is_kraft = terminology.pulls;
+                let name = if is_kraft { label!("inspector-high-watermark") } else { label!("inspector-commit") };
                 row(
                     Topic::Commit,
                     name,
                     language().offset(number(sent)),
-                    status.map(|it| language().offset(it.committed)),
+                    status.map(|status| language().offset(status.committed)),
                 )
             }
             ("voteGranted", &Value::Yes(is_granted)) => {
                 let sent = if is_granted { label!("inspector-granted") } else { label!("arrow-rejected") };
                 row(Topic::Tally, label!("inspector-vote"), sent, self.tally())
             }
+            // The simulator adds these two fields to the paper's AppendEntries response: how far the logs match after a
+            // success, and which `prevLogIndex` was rejected after a failure.
             ("matches up to", _) => {
-                row(Topic::Progress, "matchIndex", text, peer().map(|it| language().offset(it.matched)))
+                row(Topic::Progress, "matchIndex", text, peer().map(|peer| language().offset(peer.matched)))
             }
             ("of prevLogIndex", _) => {
-                let own = peer().and_then(|it| it.next).map(|next| format!("nextIndex {}", terminology.number(next)));
+                let own =
+                    peer().and_then(|peer| peer.next).map(|next| format!("nextIndex {}", terminology.number(next)));
                 row(Topic::Progress, label!("inspector-no-match"), self.position_text(end_offset)?, own)
             }
             ("leaderId", _) => row(
                 Topic::Leader,
                 label!("inspector-leader"),
                 text,
-                status.map(|it| value(self.session, Value::Node(it.leader))),
+                status.map(|status| value(self.session, Value::Node(status.leader))),
             ),
             ("errorCode", Value::Word("NONE")) => return None,
             _ if OMITTED_ARGUMENTS.contains(&name) => return None,

@@ -34,7 +34,7 @@ pub struct Reaction {
     pub effect: Sentence,
     /// The deciding rule. It has its values only if no row shows them.
     pub deciding_rule: Option<AppliedRule>,
-    /// What the standard rules would do instead.
+    /// If the user has changed a rule: what the node would do under the standard rules.
     pub standard_behaviour: Option<String>,
     /// For a leader's decision on a commit: the replicas that it has counted.
     pub commit_evidence: Option<Sentence>,
@@ -58,6 +58,7 @@ pub struct EventView {
 }
 
 impl EventView {
+    /// The title and the rows, without a reaction. `sim` is the cluster before the event. A timeout has no rows.
     fn new(session: &Session, sim: &Sim, name: EventName, when: EventStatus) -> Self {
         let text = |sentence: Sentence| wording::plain(session, &sentence);
         let mut view =
@@ -68,13 +69,15 @@ impl EventView {
             return Self { title: event_text(session, sim, &name, None), ..view };
         };
         let rpc = MessageNamer::since(session, flight.sent_us).name_message((from, to, number), &flight.message);
+        // Only a response has an outcome.
         let (title, heading) = match rpc.outcome {
             Some(_) if client_number(to).is_some() => ("inspector-client-response-title", "inspector-response"),
             Some(_) => ("inspector-response-title", "inspector-response"),
             None => ("inspector-request-title", "inspector-request"),
         };
-        let endpoint_name =
-            |id| if client_number(from.max(to)).is_some() { language().who(id) } else { language().mark(id) };
+        // Two nodes get short names ("3"). With a client, whose id is the higher one, both get full names ("node 3").
+        let involves_client = client_number(from.max(to)).is_some();
+        let endpoint_name = |id| if involves_client { language().who(id) } else { language().mark(id) };
         view.title = text(tr!(title, rpc = rpc.name, from = endpoint_name(from), to = endpoint_name(to)));
         view.headings = [label!(heading), text(language().who(to))];
         view.rows = comparisons(session, sim, message);
@@ -91,38 +94,35 @@ impl EventView {
             && checks.iter().any(|check| check.rule.name == RuleName::StartElection);
         for row in self.rows.iter_mut().filter(|_| !is_outdated) {
             let concerns_row = |check: &Check| row.topic.rules().contains(&check.rule.name);
+            // The minimum is `false` if any of the checks failed.
             row.passed =
                 checks.iter().filter(|check| concerns_row(check)).filter_map(|check| verdict(protocol, check)).min();
             row.is_deciding = rule.is_some_and(|rule| row.topic.explains(rule));
         }
         let mut deciding_rule = deciding.and_then(|check| applied_rules(session, &[check]).pop());
-        let (evidence, changes) =
-            (commit_evidence(session, replay, node), changes(session, replay, node).unwrap_or_default());
+        // The rule's values are omitted if a highlighted row shows them. So are those of an action (a rule that
+        // neither passes nor fails), unless its wording refers to an index.
         let refers_to_index = matches!(rule, Some(RuleName::Acknowledge | RuleName::Respond | RuleName::SendReadIndex));
-        if let Some(rule) = deciding_rule
-            .as_mut()
-            .filter(|it| it.passed.is_none() && !refers_to_index || self.rows.iter().any(|row| row.is_deciding))
+        let has_deciding_row = self.rows.iter().any(|row| row.is_deciding);
+        if let Some(applied) = &mut deciding_rule
+            && (has_deciding_row || applied.passed.is_none() && !refers_to_index)
         {
-            rule.values.clear();
+            applied.values.clear();
         }
         let sent = replay.after.last_step().iter().filter_map(|event| match event.what {
             TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number, false)),
             _ => None,
         });
-        let (effect, rules) = (effect_sentence(session, replay, self.name), applied_rules(session, checks));
-        let standard_behaviour = replay.departure(session, node);
-        Self {
-            reaction: Some(Reaction {
-                effect,
-                deciding_rule,
-                standard_behaviour,
-                commit_evidence: evidence,
-                changes,
-                rules,
-                sent: sent.collect(),
-            }),
-            ..self
-        }
+        self.reaction = Some(Reaction {
+            effect: effect_sentence(session, replay, self.name),
+            deciding_rule,
+            standard_behaviour: replay.departure(session, node),
+            commit_evidence: commit_evidence(session, replay, node),
+            changes: changes(session, replay, node).unwrap_or_default(),
+            rules: applied_rules(session, checks),
+            sent: sent.collect(),
+        });
+        self
     }
 }
 
@@ -137,6 +137,7 @@ fn effect_sentence(session: &Session, Replay { before, after, .. }: &Replay, nam
             trace.events.iter().take_while(|event| matches!(event.what, TraceEventKind::Command(_))).count();
         return wording::describe(session, StepTrace::new(&trace.events[leading_commands..], trace.extended), false);
     };
+    // A preview starts with "3", but a sentence with "Node 3".
     let bare_name = language().mark(id).parts;
     if effect.parts.starts_with(&bare_name) {
         effect.parts.splice(..bare_name.len(), language().who(id).parts);

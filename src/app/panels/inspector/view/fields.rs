@@ -1,6 +1,7 @@
 //! The rows of names and values that the inspector lists for a node, a network link or a message. They use the
 //! protocol's own names, such as `currentTerm` in Raft and `leaderEpoch` in KRaft.
 
+use crate::app::common::view::flights::{find_flight, message_of};
 use crate::app::common::view::wording::{self, language};
 use crate::executor::MICROS_PER_MILLI;
 use crate::raft::{Payload, Replica, ReplicaId, Value, Verdict};
@@ -82,6 +83,7 @@ pub fn replica_in(language: &dyn Language, session: &Session, sim: &Sim, id: Rep
     if sim.is_paused(id) {
         rows.push(row(language.field(Field::Paused), language.is_paused()));
     }
+    // The clock is listed only if it runs fast or slow.
     let rate_ppm = sim.clock(id).rate_ppm;
     if rate_ppm != 1_000_000 {
         rows.push(row(language.field(Field::Clock), language.clock(rate_ppm)));
@@ -145,29 +147,24 @@ pub struct MessageView {
 /// Describes a message that is in flight, or was sent in a step whose trace is retained. `None` for earlier messages.
 #[must_use]
 pub fn message(session: &Session, name: &EventName) -> Option<MessageView> {
-    in_flight(session, session.sim(), name).or_else(|| {
-        let EventName::Delivery { from, to, number, .. } = *name else {
-            return None;
-        };
-        let is_its_send = |event: &TraceEvent| {
-            event.replica == from
-                && matches!(event.what, TraceEventKind::Sent { to: receiver, number: n, .. } if (receiver, n) == (to, number))
-        };
-        let (step, trace) = session.recent().find(|(_, trace)| trace.iter().any(is_its_send))?;
-        let sim_after_send = session.after_step(step)?;
-        in_flight(session, &sim_after_send, name).or_else(|| {
-            // The network lost the message at once, so it was never in flight.
-            trace.iter().find(|event| is_its_send(event)).and_then(|event| match event.what {
-                TraceEventKind::Sent { summary, .. } => Some(MessageView {
-                    line: wording::plain(session, &language().pending(name, Some(&summary))),
-                    is_refusal: summary.verdict == Verdict::Refused,
-                    rows: vec![
-                        simulator_row(Field::Fate, language().lost()),
-                        simulator_row(Field::Name, name.to_string()),
-                    ],
-                }),
-                _ => None,
-            })
+    if let Some(view) = in_flight(session, session.sim(), name) {
+        return Some(view);
+    }
+    let (sender, receiver, message_number, _) = message_of(*name)?;
+    let wanted = (sender, receiver, message_number);
+    let summary_if_sent = |event: &TraceEvent| match event.what {
+        TraceEventKind::Sent { to, number, summary, .. } if (event.replica, to, number) == wanted => Some(summary),
+        _ => None,
+    };
+    let (step, summary) =
+        session.recent().find_map(|(step, trace)| Some((step, trace.iter().find_map(summary_if_sent)?)))?;
+    let sim_after_send = session.after_step(step)?;
+    in_flight(session, &sim_after_send, name).or_else(|| {
+        // The network lost the message at once, so it was never in flight.
+        Some(MessageView {
+            line: wording::plain(session, &language().pending(name, Some(&summary))),
+            is_refusal: summary.verdict == Verdict::Refused,
+            rows: vec![simulator_row(Field::Fate, language().lost()), simulator_row(Field::Name, name.to_string())],
         })
     })
 }
@@ -182,12 +179,8 @@ pub fn in_flight(session: &Session, sim: &Sim, name: &EventName) -> Option<Messa
 #[doc(hidden)]
 #[must_use]
 pub fn in_flight_in(language: &dyn Language, session: &Session, sim: &Sim, name: &EventName) -> Option<MessageView> {
-    let EventName::Delivery { from, to, number, is_copy } = *name else {
-        return None;
-    };
-    let mut flights = sim.flights();
-    let wanted = (from, to, number, is_copy);
-    let (_, flight) = flights.find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == wanted)?;
+    let flight_name @ (from, ..) = message_of(*name)?;
+    let flight = find_flight(sim, flight_name)?;
     let summary = flight.message.summary();
     let terminology = language.words_of(sim);
     let mut rows = match &flight.message {
@@ -201,6 +194,7 @@ pub fn in_flight_in(language: &dyn Language, session: &Session, sim: &Sim, name:
             );
             rows
         }
+        // A client's request, and below, the response to one.
         NetworkMessage::Ask(request) => vec![
             row(language.field(Field::Request), request.number.to_string()),
             row(language.field(Field::Attempt), (u16::from(request.attempt) + 1).to_string()),

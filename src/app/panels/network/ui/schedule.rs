@@ -18,11 +18,11 @@ pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Call
     };
     let pending = session.scheduled().iter().map(|plan| (describe(plan, None), Some(*plan)));
     let skipped = session.skipped().map(|(plan, error)| (describe(&plan, Some(&error)), None));
-    let plan = |(description, plan): (Sentence, Option<Plan<Action>>)| {
+    let list_item = |(description, pending_plan): (Sentence, Option<Plan<Action>>)| {
         html! {
             <li>
                 { wording::plain(session, &description) }
-                if let Some(plan) = plan {
+                if let Some(plan) = pending_plan {
                     { " " }
                     <Button onclick={on_effect.reform(move |_| Effect::Unschedule(plan))}>
                         { label!("page-cancel") }
@@ -31,6 +31,7 @@ pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Call
             </li>
         }
     };
+    // The field displays seconds, initially 10, and reports microseconds.
     let schedule = on_effect.reform(|us: u32| Effect::Schedule(Some(us.into())));
     html! {
         <>
@@ -49,7 +50,7 @@ pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Call
                     <Button onclick={on_effect.reform(|_| Effect::Schedule(None))}>{ label!("page-cancel") }</Button>
                 }
             </p>
-            <ol class="queue">{ for pending.chain(skipped).map(plan) }</ol>
+            <ol class="queue">{ for pending.chain(skipped).map(list_item) }</ol>
         </>
     }
 }

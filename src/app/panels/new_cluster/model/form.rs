@@ -16,10 +16,11 @@ pub enum NewClusterMsg {
 
 #[derive(Clone, Debug, Default)]
 pub struct NewCluster {
+    /// The run that *Start* begins, with the selected protocol, size and network.
     pub chosen: Option<Box<Run>>,
-    /// *All settings* as typed, once they are open.
+    /// The text in the *All settings* form, which overrides `chosen`. `None` until the user opens that form.
     pub settings: Option<Box<Draft>>,
-    /// The chosen cluster, if it is valid.
+    /// A simulation of `chosen` for the cluster view to draw; `None` if it is invalid.
     pub preview: Option<Box<Session>>,
 }
 

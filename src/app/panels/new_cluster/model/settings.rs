@@ -25,7 +25,8 @@ pub struct Field {
 #[derive(Clone, Copy)]
 #[allow(deprecated, reason = "the released accessors take a `Record`; `expect` does not cover derived code")]
 pub enum Kind {
-    /// A number. The first value is the number of stored units in one displayed unit.
+    /// A number. The first value is the number of stored units in one displayed unit: 1,000 for microseconds shown as
+    /// milliseconds, or 10,000 for parts per million shown as percent.
     Number(u32, fn(&Record) -> Option<u32>, fn(&mut Record, u32)),
     Seed,
     /// A checkbox.
@@ -39,7 +40,7 @@ pub enum Kind {
 type Accessors<T> = (fn(&Record) -> Option<T>, fn(&mut Record, T));
 
 /// The getter and the setter of a protocol-specific setting.
-macro_rules! part {
+macro_rules! accessors {
     ($family:ident, $settings:ident => $place:expr) => {
         (
             |record| match &record.protocol {
@@ -138,9 +139,9 @@ const KRAFT_FIELDS: [Field; 8] = [
             },
         ),
     },
-    number("protocol.kraft.election_timeout_ms", part!(KRaft, kraft => kraft.election_timeout_ms)),
-    number("protocol.kraft.fetch_timeout_ms", part!(KRaft, kraft => kraft.fetch_timeout_ms)),
-    number("protocol.kraft.linger_ms", part!(KRaft, kraft => kraft.linger_ms)),
+    number("protocol.kraft.election_timeout_ms", accessors!(KRaft, kraft => kraft.election_timeout_ms)),
+    number("protocol.kraft.fetch_timeout_ms", accessors!(KRaft, kraft => kraft.fetch_timeout_ms)),
+    number("protocol.kraft.linger_ms", accessors!(KRaft, kraft => kraft.linger_ms)),
     Field {
         path: "protocol.kraft.bootstrap",
         kind: Kind::Tick(
@@ -169,15 +170,15 @@ const KRAFT_FIELDS: [Field; 8] = [
             },
         ),
     },
-    checkbox("protocol.kraft.auto_join", part!(KRaft, kraft => kraft.auto_join)),
-    number("protocol.kraft.snapshot_every", part!(KRaft, kraft => kraft.snapshot_every)),
+    checkbox("protocol.kraft.auto_join", accessors!(KRaft, kraft => kraft.auto_join)),
+    number("protocol.kraft.snapshot_every", accessors!(KRaft, kraft => kraft.snapshot_every)),
 ];
 
 #[expect(deprecated, reason = "the released accessors take a `Record`")]
 const RAFT_FIELDS: [Field; 13] = [
-    number("protocol.classic.election_min_ms", part!(Classic, raft => raft.election_min_ms)),
-    number("protocol.classic.election_max_ms", part!(Classic, raft => raft.election_max_ms)),
-    number("protocol.classic.heartbeat_ms", part!(Classic, raft => raft.heartbeat_ms)),
+    number("protocol.classic.election_min_ms", accessors!(Classic, raft => raft.election_min_ms)),
+    number("protocol.classic.election_max_ms", accessors!(Classic, raft => raft.election_max_ms)),
+    number("protocol.classic.heartbeat_ms", accessors!(Classic, raft => raft.heartbeat_ms)),
     Field {
         path: "protocol.classic.batch",
         kind: Kind::Number(
@@ -237,7 +238,7 @@ const RAFT_FIELDS: [Field; 13] = [
             },
         ),
     },
-    number("protocol.classic.snapshot_every", part!(Classic, raft => raft.snapshot_every)),
+    number("protocol.classic.snapshot_every", accessors!(Classic, raft => raft.snapshot_every)),
     Field {
         path: "protocol.classic.reads",
         kind: Kind::Choice(
@@ -252,9 +253,9 @@ const RAFT_FIELDS: [Field; 13] = [
             },
         ),
     },
-    checkbox("protocol.classic.rules.no_op", part!(Classic, raft => raft.rules.no_op)),
-    checkbox("protocol.classic.rules.pre_vote", part!(Classic, raft => raft.rules.pre_vote)),
-    checkbox("protocol.classic.rules.check_quorum", part!(Classic, raft => raft.rules.check_quorum)),
+    checkbox("protocol.classic.rules.no_op", accessors!(Classic, raft => raft.rules.no_op)),
+    checkbox("protocol.classic.rules.pre_vote", accessors!(Classic, raft => raft.rules.pre_vote)),
+    checkbox("protocol.classic.rules.check_quorum", accessors!(Classic, raft => raft.rules.check_quorum)),
     Field {
         path: "protocol.classic.pipelining",
         kind: Kind::Tick(
@@ -384,7 +385,7 @@ impl Draft {
             record.protocol.switch(rule, !self.off.contains(&rule));
         }
         if record.replicas != base.replicas {
-            // They may refer to nodes that the resized cluster lacks.
+            // The scheduled actions, initial states and names may refer to nodes that the resized cluster lacks.
             (record.plans, record.starts, record.names) = (Vec::new(), Vec::new(), Vec::new());
         }
         Run::from(record.clone()).validate()?;
@@ -437,6 +438,7 @@ impl Network {
 #[must_use]
 #[expect(deprecated, reason = "a released signature")]
 pub fn cluster(family: Family, nodes: u8, network: Network, seed: u64) -> Record {
+    // The cluster that a first-time visitor sees supplies the defaults of its protocol.
     let first_visit_cluster = Record::newcomer();
     let defaults =
         if first_visit_cluster.protocol.family() == family { first_visit_cluster } else { Record::of(family) };
@@ -449,7 +451,7 @@ pub fn cluster(family: Family, nodes: u8, network: Network, seed: u64) -> Record
 }
 
 /// The same cluster as a new run of another protocol. KRaft gets a dynamic quorum and bootstrap servers, without which
-/// no node could be added.
+/// no node could be added, unless the nodes have custom initial states (`starts`).
 pub(crate) fn with_protocol(start: &Run, family: Family) -> Run {
     let mut run = start.under(family).into_new_run();
     if let ProtocolSettings::KRaft(kraft) = &mut run.protocol
@@ -462,6 +464,7 @@ pub(crate) fn with_protocol(start: &Run, family: Family) -> Run {
 
 /// The run from its start with PreVote or CheckQuorum enabled, and its actions scheduled for their original times.
 pub(crate) fn with_safeguard(run: &Run, safeguard: Safeguard) -> Run {
+    // Converting a run, even to its own protocol, rewinds it and schedules its actions.
     let mut run = run.under(run.protocol.family()).into_new_run();
     match (&mut run.protocol, safeguard) {
         (ProtocolSettings::Classic(raft), Safeguard::CheckQuorum) => raft.rules.check_quorum = true,

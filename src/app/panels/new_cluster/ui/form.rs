@@ -11,7 +11,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::close_panel_button;
 use crate::label;
-use crate::raft::Family;
+use crate::raft::{Family, REPLICAS_MAX};
 use crate::scenario::Run;
 use yew::prelude::*;
 
@@ -40,7 +40,8 @@ fn option_group<T: Copy + PartialEq + 'static>(
     }
 }
 
-/// The heading of both forms that start a cluster, with the switch between them.
+/// The heading that this panel shares with the state editor, with buttons that switch between the two. `is_custom` is
+/// true in the state editor, where the nodes start from a custom state instead of empty.
 pub fn heading(is_custom: bool, on_effect: &Callback<Effect>) -> Html {
     let forms = [
         (label!("new-cluster-empty"), !is_custom, Overlay::NewCluster),
@@ -81,7 +82,7 @@ fn basic_settings(run: &Run, send: &Callback<Run>) -> Html {
     let on_typed_node_count = {
         let on_nodes = on_nodes.clone();
         Callback::from(move |event: InputEvent| {
-            if let Some(nodes) = input_value(&event).parse::<u8>().ok().filter(|nodes| (1..=25).contains(nodes)) {
+            if let Ok(nodes @ 1..=REPLICAS_MAX) = input_value(&event).parse::<u8>() {
                 on_nodes.emit(nodes);
             }
         })

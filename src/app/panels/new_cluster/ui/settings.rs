@@ -3,13 +3,14 @@
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
-use crate::app::panels::new_cluster::model::settings::{Draft, Kind, fields};
+use crate::app::panels::new_cluster::model::settings::{Draft, Field, Kind, fields};
 use yew::prelude::*;
 
 /// One input for each setting, with its validation error. `with_nodes` includes the numbers of nodes and non-voters.
 pub fn settings_fields(draft: &Draft, with_nodes: bool, on_change: &Callback<Draft>) -> Html {
-    let field = |(index, field): (usize, &'static crate::app::panels::new_cluster::model::settings::Field)| {
+    let field_row = |(index, field): (usize, &'static Field)| {
         let (label, unit) = language().setting(field.path);
+        // The draft keeps every value as text: "true" or "false" for a checkbox, and the index of a selected option.
         let text = &draft.texts[index];
         let on_text = {
             let draft = draft.clone();
@@ -40,12 +41,12 @@ pub fn settings_fields(draft: &Draft, with_nodes: bool, on_change: &Callback<Dra
             }
             Kind::Choice(..) => {
                 let options: std::rc::Rc<[String]> =
-                    language().setting_choices(field.path).iter().map(|&it| it.to_owned()).collect();
+                    language().setting_choices(field.path).iter().map(|&option| option.to_owned()).collect();
                 html! {
                     <Select
                         {options}
                         selected={text.parse::<usize>().unwrap_or(0)}
-                        on_change={on_text.reform(|it: usize| it.to_string())}
+                        on_change={on_text.reform(|index: usize| index.to_string())}
                     />
                 }
             }
@@ -74,7 +75,7 @@ pub fn settings_fields(draft: &Draft, with_nodes: bool, on_change: &Callback<Dra
         |path: &str| with_nodes || !["replicas", "observers", "newcomers"].iter().any(|name| path.ends_with(name));
     html! {
         <>
-            { for fields(draft.family).enumerate().filter(|(_, it)| is_shown(it.path)).map(field) }
+            { for fields(draft.family).enumerate().filter(|(_, field)| is_shown(field.path)).map(field_row) }
             if let Some(error) = general_error {
                 <p class="wrong" role="alert">{ error.to_string() }</p>
             }

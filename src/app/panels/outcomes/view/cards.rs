@@ -48,26 +48,26 @@ fn outcome_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>, 
             title,
             reason: reasons.of_outcome(possibility, share),
             outcome: Some(possibility),
-            share: shares.map(|all| (share.map_or(0, |it| it.count), all.runs)),
+            share: shares.map(|all| (share.map_or(0, |share| share.count), all.runs)),
             ..Card::default()
         }
     };
-    let no_election = shares.filter(|it| it.no_election > 0).map(|it| Card {
+    let no_election = shares.filter(|shares| shares.no_election > 0).map(|shares| Card {
         title: label!("outcome-no-election"),
         reason: label!("outcome-no-candidate", duration = wording::phrases(session).duration(wait_us(session))),
-        share: Some((it.no_election, it.runs)),
+        share: Some((shares.no_election, shares.runs)),
         ..Card::default()
     });
     let mut cards: Vec<Card> = outcomes.possible.iter().map(card).chain(no_election).collect();
     let counts: Vec<u32> = cards.iter().filter_map(|card| Some(card.share?.0)).collect();
     cards.iter_mut().zip(percentages(&counts)).for_each(|(card, percent)| card.percent = percent);
     // The unlikely outcomes come last: those of no random run, and the win of a node that has yet to time out.
-    let is_late =
+    let is_in_earlier_term =
         |id| session.sim().status(id).is_some_and(|status| outcomes.term.is_some_and(|term| status.epoch < term));
     cards.sort_by_key(|card| {
-        let is_late =
-            matches!(card.outcome.map(|possibility| possibility.outcome), Some(Outcome::Winner(id)) if is_late(id));
-        (matches!(card.share, Some((0, _))), is_late)
+        let is_late_win =
+            matches!(card.outcome, Some(Possibility { outcome: Outcome::Winner(id), .. }) if is_in_earlier_term(id));
+        (matches!(card.share, Some((0, _))), is_late_win)
     });
     cards
 }
@@ -76,11 +76,14 @@ fn outcome_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>, 
 fn excluded_node_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>) -> Vec<Card> {
     let phrases = wording::phrases(session);
     let card = |&(id, obstacle): &(ReplicaId, Obstacle)| {
+        // `outcomes.term` is the term of the election in progress, if there is one.
         let same_obstacle =
             outcomes.excluded.iter().filter(|&&(node, its)| node == id || outcomes.term.is_some() && its == obstacle);
         let nodes: ReplicaSet = same_obstacle.map(|&(node, _)| node).collect();
+        // Only the first node of a group produces its card.
         nodes.iter().next().filter(|&first| first == id)?;
         let title = match obstacle {
+            // `Now` is an obstacle that may pass, and occurs only between elections.
             Obstacle::Now(QuestionAnswer::Leads) => tr!("outcome-leads", node = language().who(id)),
             Obstacle::Now(_) => phrases.about_nodes("outcome-cannot-win-now", nodes),
             Obstacle::NotFound => phrases.about_nodes("outcome-undetermined", nodes),
@@ -97,8 +100,9 @@ pub fn cards(session: &Session, outcomes: &Outcomes, shares: Option<&Shares>) ->
     let outcomes = &outcomes.with_samples(shares.unwrap_or(&Shares::default()));
     let (phrases, reasons) = (wording::phrases(session), Reasons::new(session, outcomes));
     let completeness = if outcomes.is_exhaustive { tr!("outcome-exhaustive") } else { tr!("outcome-not-exhaustive") };
-    let source = shares.map(|it| tr!("outcome-shares", runs = it.runs)).unwrap_or_default();
-    let title = outcomes.term.map_or_else(|| tr!("outcome-next"), |it| tr!("outcome-term", term = phrases.term(it)));
+    let source = shares.map(|shares| tr!("outcome-shares", runs = shares.runs)).unwrap_or_default();
+    let title =
+        outcomes.term.map_or_else(|| tr!("outcome-next"), |term| tr!("outcome-term", term = phrases.term(term)));
     Cards {
         title: capitalised_text(session, title),
         cards: [outcome_cards(session, outcomes, &reasons, shares), excluded_node_cards(session, outcomes, &reasons)]

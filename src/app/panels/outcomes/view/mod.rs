@@ -65,8 +65,9 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
         let can_run = (session.sim().campaign(id).is_some() || answer == QuestionAnswer::Nothing)
             && !is_timer_cancelled(session.sim(), id)
             && !matches!(answer, QuestionAnswer::IsPaused | QuestionAnswer::VotesAreGone { .. });
-        // After a violation, nodes can be in states that the prediction does not cover. A win must then be played, and
-        // votes from before a node lost its term can still be in flight.
+        // The prediction assumes that no safety property has been violated. Otherwise a win counts only if it can be
+        // played, and a lack of reachable voters only if no message, which could be an old vote, is on its way to the
+        // node.
         let is_unproven = || match answer {
             QuestionAnswer::Nothing => can_win && session.demonstrate(Demonstration::Election(id)).is_none(),
             QuestionAnswer::TooFewInReach { .. } => session.sim().flights().any(|(key, _)| key.to == id),
@@ -76,7 +77,7 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
             let subject = format!("? {}", wording::node(session, id));
             return Forecast { subject, reason: label!("outlook-unproven-win"), demonstration: None };
         }
-        // Nor does it cover the messages that wait for a node's work.
+        // The prediction also ignores messages that wait for a busy disk or state machine.
         let has_work = session.sim().ids().any(|id| session.sim().has_unfinished_work(id));
         if has_work && answer == QuestionAnswer::Nothing && is_unproven() {
             let subject = format!("? {}", wording::node(session, id));
@@ -96,12 +97,16 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
 #[must_use]
 pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
     let (sim, uncommitted_segments) = (session.sim(), segments(session.sim()));
+    // A crashed node can come back and win, so safety is judged with every node running. It cannot be judged at all if,
+    // for example, a rule is disabled or the voters are changing.
     let with_all_restarted = is_provable(sim).then(|| restarted(sim));
     let is_safe = |segment: &&Segment| {
         !is_superseded(sim, segment.last, segment.entry)
             && with_all_restarted.as_ref().is_some_and(|sim| is_protected(sim, segment))
     };
     let last_safe_segment = uncommitted_segments.iter().rev().find(is_safe);
+    // The nodes to try as leader: the current one first, and then the most up-to-date logs. Each cell caches the run in
+    // which that node takes over and replicates its whole log.
     let mut rivals: Vec<_> = sim.ids().map(|id| (id, OnceCell::new())).collect();
     let is_leader = |id| sim.leader().is_some_and(|(leader, _)| leader == id);
     rivals.sort_by_key(|&(id, _)| std::cmp::Reverse((is_leader(id), stored_log(sim, id).map(Log::last))));
@@ -109,6 +114,7 @@ pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
         if is_superseded(sim, offset, entry) {
             return Outlook::Superseded;
         }
+        // An entry that precedes a safe one in the same log is safe too.
         if last_safe_segment
             .is_some_and(|segment| offset <= segment.last && !segment.holders.intersection(holders).is_empty())
         {
@@ -140,12 +146,10 @@ pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
 pub fn entries(session: &Session) -> Vec<Forecast> {
     let (sim, terminology) = (session.sim(), wording::words(session));
     let phrases = wording::phrases(session);
-    let range_name = |offsets: &RangeInclusive<u64>| match (
-        terminology.number(*offsets.start()),
-        terminology.number(*offsets.end()),
-    ) {
-        (first, last) if first == last => capital(&format!("{} {first}", terminology.entry)),
-        (first, last) => capital(&format!("{} {first}–{last}", terminology.entries)),
+    let number = |&offset: &u64| terminology.number(offset);
+    let range_name = |offsets: &RangeInclusive<u64>| match [offsets.start(), offsets.end()].map(number) {
+        [first, last] if first == last => capital(&format!("{} {first}", terminology.entry)),
+        [first, last] => capital(&format!("{} {first}–{last}", terminology.entries)),
     };
     let row = |subject, reason: Sentence, demonstration| Forecast {
         subject,
@@ -175,6 +179,7 @@ pub fn entries(session: &Session) -> Vec<Forecast> {
             }
             _ => (label!("outlook-undetermined"), tr!("outlook-undetermined-reason"), None),
         };
+        // `chance` says whether the entries can still be committed. If they never can, that replaces the verdict.
         let (verdict, reason) = match chance {
             Some(never @ Chance::Never(_)) => (label!("outlook-superseded"), never.describe(phrases, count)),
             Some(chance) if outlook.outlook != Outlook::Safe => {

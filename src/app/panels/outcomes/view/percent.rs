@@ -2,13 +2,15 @@
 
 use std::cmp::Reverse;
 
-/// Rounds by largest remainder. Only a count of none or of all reads 0% or 100%.
+/// Each count as a percentage of their sum. All are rounded down, and the missing points go to the largest remainders.
+/// "0%" and "100%" appear only if they are exact.
 pub(super) fn percentages(counts: &[u32]) -> Vec<String> {
     let total = counts.iter().sum::<u32>().max(1);
     let mut whole: Vec<u32> = counts.iter().map(|count| count * 100 / total).collect();
     let mut order: Vec<usize> = (0..counts.len()).filter(|&index| counts[index] > 0).collect();
     order.sort_by_key(|&index| Reverse(counts[index] * 100 % total));
-    for (index, _) in order.into_iter().zip(whole.iter().sum::<u32>()..100) {
+    let missing_points = 100_u32.saturating_sub(whole.iter().sum());
+    for index in order.into_iter().take(missing_points as usize) {
         whole[index] += 1;
     }
     let text = |(percent, &count)| match percent {

@@ -60,6 +60,7 @@ impl<'a> Reasons<'a> {
         Self { session, phrases: wording::phrases(session), prospects }
     }
 
+    /// Says who is elected after a term without a winner, as in "Next leader: node 2 (60%), node 3 (40%)."
     fn next_leader_sentence(&self, share: &Share) -> Sentence {
         let (leaders, duration) = (next_leaders(share), self.phrases.duration(wait_us(self.session)));
         if leaders.is_empty() {
@@ -77,22 +78,26 @@ impl<'a> Reasons<'a> {
         tr!("outcome-next-leader", list = list.unwrap_or_default())
     }
 
+    /// Says how an outcome comes about. `nodes` are those that vote for the winner, or else the failed candidates.
     pub fn of_outcome(&self, Possibility { outcome, nodes, example }: Possibility, share: Option<&Share>) -> String {
         let phrases = self.phrases;
         let text = match (outcome, example) {
             (Outcome::NoWinner(reason), _) => phrases.join([
-                no_winner_sentence(phrases, reason, share.is_none_or(|it| it.has_same_nodes).then_some(nodes)),
-                share.map(|it| self.next_leader_sentence(it)).unwrap_or_default(),
+                no_winner_sentence(phrases, reason, share.is_none_or(|share| share.has_same_nodes).then_some(nodes)),
+                share.map(|share| self.next_leader_sentence(share)).unwrap_or_default(),
             ]),
+            // The node wins simply by timing out first, which is the case that `prospects` explains.
             (_, Example::Campaign(id)) => return self.prospects[id.index()].reason.clone(),
             (_, Example::Sample(_)) => tr!("outcome-sampled"),
+            // An election is in progress.
             _ if self.prospects.is_empty() => phrases.about_nodes("outcome-votes", nodes),
             (Outcome::Winner(id), _) => phrases.about_nodes(self.precondition_id(id), nodes),
         };
         wording::plain(self.session, &text)
     }
 
-    /// The message for a node that would lose an election now, but can win one.
+    /// For a node that would lose an election now: the Fluent id of the sentence that says what must happen before it
+    /// can win.
     fn precondition_id(&self, id: ReplicaId) -> &'static str {
         match prospect(self.session.sim(), self.session.playhead_us(), id).because {
             QuestionAnswer::OthersFollow { .. } | QuestionAnswer::LeaseActive { .. } => "outcome-votes-after-timeouts",

@@ -29,7 +29,7 @@ pub fn outcomes(session: &Session, runs: u32) -> Value {
             "nodes": nodes,
             "reason": reason,
             "text": reasons.of_outcome(possibility, share),
-            "count": share.map_or(0, |it| it.count),
+            "count": share.map_or(0, |share| share.count),
             "next_leaders": next.collect::<Value>(),
             "fragment": example.play(session).map(|session| session.run().to_link()),
         })
@@ -41,7 +41,8 @@ pub fn outcomes(session: &Session, runs: u32) -> Value {
         } else {
             codes::code_and_args(&obstacle)
         };
-        json!({ "node": id, "code": code, "args": args, "text": reasons.of_excluded_node(id, obstacle).0, "count": 0 })
+        let (text, _) = reasons.of_excluded_node(id, obstacle);
+        json!({ "node": id, "code": code, "args": args, "text": text, "count": 0 })
     });
     json!({
         "term": found.term,

@@ -31,8 +31,9 @@ use crate::session::Session;
 use crate::sim::Sim;
 use std::rc::Rc;
 
-/// How many next events are listed while paused, and while playing.
-const NEXT_ROWS: [usize; 2] = [100, 14];
+/// How many next events are listed.
+const NEXT_ROWS_PAUSED: usize = 100;
+const NEXT_ROWS_PLAYING: usize = 14;
 
 /// The space of the node table, and the width of the sequence diagram in rem.
 #[derive(Clone, Copy, Debug, Default)]
@@ -48,7 +49,8 @@ pub struct Contents {
     pub table: Option<Rc<NodeTable>>,
     /// The next events, and how many more there are.
     pub next: Option<Rc<(Vec<NextEvent>, usize)>>,
-    /// What the first of those events would do. Empty while the run plays, or if that would reveal an answer.
+    /// What each of the first few of those events would do. Empty while the run plays, or if that would reveal an
+    /// answer.
     pub previews: Rc<[String]>,
     pub rules: Option<Rc<Rules>>,
     pub states: Option<Rc<StateDiagram>>,
@@ -85,10 +87,11 @@ fn executor_picture(
     (modes, warning): &(Vec<ExecutorSnapshot>, Option<String>),
     compares_modes: bool,
 ) -> Picture {
-    let references = run.references().unwrap_or_default();
+    // `references` has what the current text of a lesson refers to: nodes, a task, or Kafka's polling threads.
+    let (references, is_protocol_view) = (run.references().unwrap_or_default(), run.view_state.is_close);
     let subject = if compares_modes {
         Subject::Designs
-    } else if references.has_threads && !run.view_state.is_close {
+    } else if references.has_threads && !is_protocol_view {
         Subject::Threads
     } else {
         Subject::Executors
@@ -110,7 +113,7 @@ impl Contents {
         widths: Widths,
     ) -> Self {
         let Some(session) = run.session else { return Self::default() };
-        let is_playing = run.is_moving;
+        let (is_playing, is_protocol_view) = (run.is_moving, run.view_state.is_close);
         let has_rules = is_visible(Pane::Rules) || is_visible(Pane::AllRules);
         let has_executors = is_visible(Pane::Executor) || is_visible(Pane::Modes);
         // Replaying the last event is the costly part, and the table's highlights are not worth it during playback.
@@ -119,24 +122,24 @@ impl Contents {
         // The rules of the last event would say whether it has committed an entry.
         let last_event = last_event.filter(|_| run.withheld() != Withheld::Commits);
         let before = last_event.as_ref().map(|last_event| &last_event.before);
-        // The known future would reveal the answer to an open question, or the event of a later beat.
+        // The diagram normally includes later events that were already played. Those would reveal the answer to an open
+        // question, or what a lesson has yet to narrate.
         let is_asking = run.has_open_question();
         let diagram = || {
             let past = (is_asking || run.lesson_player.unfinished_passage().is_some()).then(|| session.detached());
-            sequence(
-                past.as_ref().unwrap_or(session),
-                run.protocol_view.event_count(widths.diagram),
-                run.view_state.hidden,
-            )
+            let event_count = run.protocol_view.event_count(widths.diagram);
+            sequence(past.as_ref().unwrap_or(session), event_count, run.view_state.hidden)
         };
         let sequence = is_visible(Pane::Sequence).then(|| Rc::new(diagram()));
-        let next = is_visible(Pane::Next).then(|| Rc::new(next_events(session, NEXT_ROWS[usize::from(is_playing)])));
+        let next_rows = if is_playing { NEXT_ROWS_PLAYING } else { NEXT_ROWS_PAUSED };
+        let next = is_visible(Pane::Next).then(|| Rc::new(next_events(session, next_rows)));
         let shows_forecast = |pane| run.protocol_view.pane == pane && is_visible(pane) && !is_asking;
-        // The text of a chapter needs the column for itself, unless it asks for the rules.
+        // The inspector can list the last event's rules. It shares a column with a chapter's text, so beside such a
+        // text it does so only if the *Rules* tab is selected.
         let has_chapter_text =
             run.lesson_player.course().is_some() || run.scenario_chapter().is_some() || run.question().is_some();
         let lists_rules =
-            run.view_state.is_close && !is_playing && (!has_chapter_text || run.protocol_view.pane == Pane::Rules);
+            is_protocol_view && !is_playing && (!has_chapter_text || run.protocol_view.pane == Pane::Rules);
         let executors = has_executors.then(|| Rc::new(modes.executors(session, before, is_visible(Pane::Modes))));
         Self {
             inspection: Inspection::of(run, last_event.as_ref().filter(|_| lists_rules)).map(Rc::new),
@@ -152,11 +155,11 @@ impl Contents {
             }),
             rules: has_rules.then(|| Rc::new(rules(session, last_event.as_ref(), run.withheld()))),
             states: is_visible(Pane::States).then(|| Rc::new(state_diagram(session))),
-            activity: Rc::new(sequence.as_ref().map(|it| Activity::of(session, it)).unwrap_or_default()),
+            activity: Rc::new(sequence.as_ref().map(|sequence| Activity::of(session, sequence)).unwrap_or_default()),
             sequence,
             executor_picture: executors
                 .as_deref()
-                .map(|it| Rc::new(executor_picture(run, session, it, is_visible(Pane::Modes)))),
+                .map(|executors| Rc::new(executor_picture(run, session, executors, is_visible(Pane::Modes)))),
             executors,
             outcomes: shows_forecast(Pane::Election)
                 .then(|| cards(session, &outcomes(session), sampling.shares(session))),
@@ -165,7 +168,8 @@ impl Contents {
     }
 }
 
-/// Whether the table has each node's term and vote. A lesson names the variables that it needs.
+/// Whether the table has each node's term and vote. A lesson shows only the variables that its text names, except in a
+/// challenge that lets the user start elections.
 pub fn shows_votes(run: RunContext<'_>) -> bool {
     run.lesson_player.course().is_none() || run.challenge_attempt().is_some() && run.allows_any(&[Tool::Timeout])
 }
@@ -179,21 +183,22 @@ pub fn run_table(
     space: LogSpace,
     has_votes: bool,
 ) -> NodeTable {
-    let references = run.references().unwrap_or_default();
+    let (references, is_protocol_view) = (run.references().unwrap_or_default(), run.view_state.is_close);
     let (message, entry) = match run.protocol_view.selected() {
         Some(Selected::Message(name)) => (Some(name), None),
         Some(Selected::Entry(offset) | Selected::EntryOn(_, offset)) => (None, Some(offset)),
         _ => (None, None),
     };
     let offsets: Vec<u64> = entry.into_iter().chain(run.referenced_offsets()).collect();
+    // The entries that a node's speech bubble or a lesson's narration mentions get a frame.
     let framed_entries = (run.callout.is_some() || run.lesson_player.passage().is_some()).then(|| run.framed_entries());
     let request = TableOptions {
         width_rem: space.width_rem,
         is_large: space.is_large,
         before,
-        has_all_variables: run.view_state.is_close,
+        has_all_variables: is_protocol_view,
         prefers_logs: run.walkthrough().is_some(),
-        omits_empty_logs: run.is_sandbox() && !run.view_state.is_close,
+        omits_empty_logs: run.is_sandbox() && !is_protocol_view,
         has_votes,
         variables: &references.variables,
         offsets: &offsets,

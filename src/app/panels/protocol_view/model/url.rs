@@ -34,10 +34,12 @@ fn format_selection(session: &Session, selected: Selected) -> String {
 fn parse_selection(session: &Session, text: &str) -> Option<Selected> {
     let sim = session.sim();
     let node = |text: &str| sim.ids().find(|id| id.to_string() == text);
+    // The first client is accepted even before the run has one.
     let clients = || (0..).take(sim.clients().len().max(1));
     let node_or_client = |text: &str| -> Option<ReplicaId> {
         node(text).or_else(|| clients().map(client_id).find(|id| id.to_string() == text))
     };
+    // A URL numbers entries as the protocol does: from 1 in Raft, and from 0 in KRaft.
     let offset = |text: &str| u64::from(text.parse::<u32>().ok()?).checked_sub(wording::words(session).first);
     let selected = match *text.split('-').collect::<Vec<_>>() {
         ["node", id] => Selected::Node(node(id)?),
@@ -51,6 +53,7 @@ fn parse_selection(session: &Session, text: &str) -> Option<Selected> {
         ["partition"] => Selected::PARTITION,
         _ => return None,
     };
+    // Something that does not exist in this run has no details.
     details(session, selected).map(|_| selected)
 }
 
@@ -67,6 +70,7 @@ pub(crate) fn ignored_parameters(parameter: impl Fn(&str) -> Option<String>) -> 
         "beat" => BeatParameter::parse(value).is_some(),
         "seed" => parameter("practice").is_some(),
         "answers" => value == "off" && parameter("lesson").is_some(),
+        // `chapter` and `variant`.
         _ => parameter("lesson").is_some(),
     };
     let names =
@@ -83,7 +87,8 @@ pub fn view_parameters(run: RunContext<'_>) -> Vec<(&'static str, &'static str)>
         (run.view_state.tab == Tab::Events).then_some(("list", "history")),
         (run.protocol_view.spacing == Spacing::ByTime).then_some(("spacing", "time")),
     ];
-    all.into_iter().flatten().filter(|_| run.view_state.is_close).collect()
+    let is_protocol_view = run.view_state.is_close;
+    if is_protocol_view { all.into_iter().flatten().collect() } else { Vec::new() }
 }
 
 /// The current view as a walkthrough stores it: `simple`, `protocol`, or the name of a tab.

@@ -6,7 +6,9 @@ use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::Overlay;
 
 /// The smallest screen that shows the table and another panel together.
-const WORKSPACE_REM: (f64, f64) = (56.0, 30.0);
+const WIDTH_MIN_REM: f64 = 56.0;
+const HEIGHT_MIN_REM: f64 = 30.0;
+const PORTRAIT_WIDTH_MIN_REM: f64 = 64.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrangement {
@@ -39,15 +41,15 @@ pub fn arrange_run(run: RunContext<'_>, screen: (f64, f64)) -> Arrangement {
         // A lesson chooses its own panel, or none.
         return Arrangement::Simple(run.references().map_or(Some(Pane::State), |references| references.pane));
     }
-    // An exported picture has the table, whichever tab was open.
     let pane = run.protocol_view.pane;
     if fits_workspace(screen) && run.compared_run.is_none() && pane != Pane::State {
         Arrangement::Workspace(pane)
     } else {
+        // *Share* can export the screen as an image, which should have the table whichever tab was open.
         Arrangement::Tabs(if run.view_state.overlay() == Overlay::Share { Pane::State } else { pane })
     }
 }
 
 pub fn fits_workspace((width, height): (f64, f64)) -> bool {
-    width >= WORKSPACE_REM.0 && height >= WORKSPACE_REM.1 && (width > height || width >= 64.0)
+    width >= WIDTH_MIN_REM && height >= HEIGHT_MIN_REM && (width > height || width >= PORTRAIT_WIDTH_MIN_REM)
 }

@@ -4,6 +4,7 @@
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::click_handler;
+use crate::app::common::ui::number_field::input_value;
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::events::model::Bulk;
@@ -74,8 +75,9 @@ pub struct Panels<'a> {
     pub contents: &'a Contents,
     /// The message whose arrow is under the pointer.
     pub pointed: Option<FlightName>,
-    /// The size of the sequence diagram.
+    /// The width and the height of the sequence diagram or the executor picture, in pixels.
     pub diagram: Point,
+    /// The size of 1 rem in pixels.
     pub rem: f64,
     pub is_slide: bool,
     /// Whether the table has a place of its own on this screen, and so needs no tab.
@@ -122,7 +124,7 @@ impl Panels<'_> {
 
     /// The layout for large screens: a panel with tabs, which can be maximised, and a second one for the node table.
     fn workspace(self, pane: Pane) -> Html {
-        // An action that waits for its target needs the cluster view.
+        // While a toolbar action such as *Crash* waits for the user to pick a node, the cluster must stay visible.
         let is_maximised = self.run.protocol_view.fills_stage() && self.run.toolbar.tool().is_none();
         let (name, icon_path) = if is_maximised {
             (label!("frame-restore"), "M14 7H9V2M2 9H7V14")
@@ -166,7 +168,9 @@ impl Panels<'_> {
             <p class="tabs panel-tabs" role="group" aria-label={label!("panels")}>
                 for (name, panes) in tabs {
                     <Button kind={ButtonKind::Tab} pressed={panes.contains(&current)}
-                        onclick={click_handler(Effect::Protocol(ProtocolMsg::Show(panes[0])), self.on_effect)}>{ label!(name) }</Button>
+                        onclick={click_handler(Effect::Protocol(ProtocolMsg::Show(panes[0])), self.on_effect)}>
+                        { label!(name) }
+                    </Button>
                 }
             </p>
         }
@@ -183,13 +187,10 @@ impl Panels<'_> {
             offsets: self.run.referenced_offsets(),
             cells: inspected.into_iter().chain(compared).collect(),
         };
-        let selectable: ReplicaSet = self
-            .run
-            .session
-            .filter(|_| self.controls.has_selectable_entries)
-            .into_iter()
-            .flat_map(|session| session.sim().ids())
-            .collect();
+        let selectable: ReplicaSet = match self.run.session {
+            Some(session) if self.controls.has_selectable_entries => session.sim().ids().collect(),
+            _ => ReplicaSet::default(),
+        };
         html! {
             <Table
                 table={table.clone()}
@@ -206,9 +207,7 @@ impl Panels<'_> {
         let Some(table) = &self.contents.table else { return Html::default() };
         let Some(offset) = self.run.protocol_view.first_entry else { return legend(table) };
         let scroll_log_to = |first| Effect::Protocol(ProtocolMsg::FirstEntry(first));
-        let oninput = self.on_effect.reform(move |event: InputEvent| {
-            scroll_log_to(event.target_unchecked_into::<web_sys::HtmlInputElement>().value().parse().ok())
-        });
+        let oninput = self.on_effect.reform(move |event| scroll_log_to(input_value(&event).parse().ok()));
         html! {
             <p class="legend browsing">
                 <input
@@ -227,8 +226,9 @@ impl Panels<'_> {
     }
 
     fn edit_button(self) -> Html {
+        let is_protocol_view = self.run.view_state.is_close;
         html! {
-            if self.run.view_state.is_close && self.run.is_sandbox() && !browser::is_embedded() {
+            if is_protocol_view && self.run.is_sandbox() && !browser::is_embedded() {
                 <Button
                     kind={ButtonKind::Text}
                     size={ButtonSize::Small}
@@ -277,14 +277,18 @@ impl Panels<'_> {
         let pane_switch = |options: &[(&str, Pane)]| {
             html! {
                 <p class="switch small">
-                    for &(name, it) in options {
-                        <Button kind={ButtonKind::Segment} size={ButtonSize::Small} pressed={it == pane}
-                            onclick={click_handler(Effect::Protocol(ProtocolMsg::Show(it)), on_effect)}>{ label!(name) }</Button>
+                    for &(name, option) in options {
+                        <Button kind={ButtonKind::Segment} size={ButtonSize::Small} pressed={option == pane}
+                            onclick={click_handler(Effect::Protocol(ProtocolMsg::Show(option)), on_effect)}>
+                            { label!(name) }
+                        </Button>
                     }
                 </p>
             }
         };
+        // In the simple view, only a lesson shows a pane other than the node table.
         let is_lesson = matches!(self.arrangement, Arrangement::Simple(_));
+        let is_challenge = || run.references().is_some_and(|references| references.is_challenge);
         match (pane, contents) {
             (Pane::Next, _) => self.events(),
             (Pane::Rules | Pane::AllRules, Contents { rules: Some(rules), .. }) => html! {
@@ -316,7 +320,7 @@ impl Panels<'_> {
                 <ExecutorPanel
                     picture={picture.clone()}
                     {is_lesson}
-                    can_run={!run.has_open_question() && run.references().is_none_or(|references| !references.is_challenge)}
+                    can_run={!run.has_open_question() && !is_challenge()}
                     referenced={run.references().unwrap_or_default().nodes}
                     size={self.diagram}
                     rem={self.rem}

@@ -46,6 +46,7 @@ pub fn rule_statement(rule: &ProtocolRule, applied: Option<&AppliedRule>, is_dis
             if let Some((_, sign, name)) = applied.map(outcome) {
                 <span class="verdict" role="img" aria-label={name}>{ sign }</span>
             }
+            // Only a deliberately changed rule has no source to cite.
             if rule.source.is_empty() {
                 <b class="alarm">{ label!("rules-changed") }{ ": " }</b>
             }
@@ -68,11 +69,14 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
     let RuleListProps { rules, on_effect, found, .. } = props;
     let is_search_result = found.is_some_and(|(_, found)| found == rule);
     let class = classes!(applied.map(outcome).map(|(class, ..)| class), is_search_result.then_some("search-target"));
+    // A rule of the other protocol cannot apply to this run, so it gets no buttons.
     if found.is_some_and(|(family, _)| family != rules.family) {
         return html! {
             <li {class} tabindex={is_search_result.then_some("-1")}>{ rule_statement(rule, None, false) }</li>
         };
     }
+    // A rule's `switch` names the setting that disables it. Each such setting has a stored run that goes wrong without
+    // the rule.
     let is_disabled = rule.switch.is_some_and(|switch| rules.disabled.contains(&switch));
     let open_counterexample = rule.switch.map(|switch| {
         let family = rules.family;
@@ -84,7 +88,7 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
         html! { <Button onclick={props.on_variant.reform(move |_| variant)}>{ name }</Button> }
     };
     let variants = Variant::ALL.iter().filter(|variant| variant.standard_rule() == rule).map(variant);
-    // The actions of the deciding rule are in view; those of the others are one click away.
+    // The last rule applied counts as the deciding one, and starts unfolded.
     let is_deciding = applied.zip(rules.applied.last()).is_some_and(|(this, last)| std::ptr::eq(this, last));
     html! {
         <li {class} tabindex={is_search_result.then_some("-1")} aria-current={applied.is_some().then_some("true")}>
@@ -110,7 +114,8 @@ fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &Rule
 #[component]
 pub fn RuleList(props: &RuleListProps) -> Html {
     let (rules, list) = (&props.rules, use_node_ref());
-    // During playback the list changes too often to follow, and scrolling it would force a layout each time.
+    // Scrolls to the deciding rule after each event, which the caption identifies. During playback the list changes too
+    // often to follow, and scrolling it would force a layout each time.
     use_effect_with((!props.is_playing && props.found.is_none()).then(|| rules.caption.clone()), {
         let list = list.clone();
         move |shown| {
@@ -121,6 +126,7 @@ pub fn RuleList(props: &RuleListProps) -> Html {
     });
     let topic = |(topic, topic_rules): &(&str, &[&'static ProtocolRule])| {
         let applied = |rule: &ProtocolRule| rules.applied.iter().rfind(|applied| applied.rule == rule);
+        // If the run changes a rule, the changed version follows the standard one.
         let listed = topic_rules.iter().flat_map(|&rule| {
             [rule].into_iter().chain(props.protocol.as_ref().and_then(|settings| settings.changed_rule(rule)))
         });

@@ -13,8 +13,9 @@ const HALF_LABEL: Point = (36.0, 7.0);
 /// The distance of an arrow from the line between two states, so that opposite arrows stay apart.
 const ARROW_OFFSET: f64 = 7.0;
 const ARROWHEAD_LENGTH: f64 = 10.0;
+const ARROWHEAD_HALF_WIDTH: f64 = 5.0;
 
-/// The distance from the centre of a box to just beyond its edge, in a direction.
+/// The distance from the centre of a box to 4 SVG units beyond its edge, along the unit vector `(x, y)`.
 fn distance_to_edge((width, height): Point, (x, y): Point) -> f64 {
     (width / x.abs()).min(height / y.abs()) + 4.0
 }
@@ -22,6 +23,7 @@ fn distance_to_edge((width, height): Point, (x, y): Point) -> f64 {
 /// The SVG paths of an arrow's line and head, between the centres of two states. An arrow to the same state is a loop.
 fn arrow(from: Point, source_half_size: Point, to: Point) -> [String; 2] {
     if from == to {
+        // An arc 32 units wide just above the box, whose right end has a head that points down.
         let (x, y) = (to.0, to.1 - HALF_BOX.1 - 2.0);
         return [
             format!("M{}c0 -24 32 -24 32 -8", point((x - 16.0, y))),
@@ -29,31 +31,23 @@ fn arrow(from: Point, source_half_size: Point, to: Point) -> [String; 2] {
         ];
     }
     let length = distance(from, to);
-    let (x, y) = ((to.0 - from.0) / length, (to.1 - from.1) / length);
+    let direction @ (x, y) = ((to.0 - from.0) / length, (to.1 - from.1) / length);
     let at = |along: f64, sideways: f64| point((from.0 + x * along - y * sideways, from.1 + y * along + x * sideways));
-    let tip = length - distance_to_edge(HALF_BOX, (x, y));
-    let head = format!(
-        "M{}L{}L{}z",
-        at(tip, ARROW_OFFSET),
-        at(tip - ARROWHEAD_LENGTH, ARROW_OFFSET - 5.0),
-        at(tip - ARROWHEAD_LENGTH, ARROW_OFFSET + 5.0)
-    );
-    [
-        format!(
-            "M{}L{}",
-            at(distance_to_edge(source_half_size, (x, y)), ARROW_OFFSET),
-            at(tip - ARROWHEAD_LENGTH, ARROW_OFFSET)
-        ),
-        head,
-    ]
+    let start = distance_to_edge(source_half_size, direction);
+    let tip = length - distance_to_edge(HALF_BOX, direction);
+    let head_base = tip - ARROWHEAD_LENGTH;
+    let [left, right] = [-ARROWHEAD_HALF_WIDTH, ARROWHEAD_HALF_WIDTH].map(|side| at(head_base, ARROW_OFFSET + side));
+    let line = format!("M{}L{}", at(start, ARROW_OFFSET), at(head_base, ARROW_OFFSET));
+    [line, format!("M{}L{left}L{right}z", at(tip, ARROW_OFFSET))]
 }
 
-fn state_box(State { name, centre: at, nodes, .. }: &State) -> Html {
+fn state_box(State { name, centre, nodes, .. }: &State) -> Html {
     let (width, height) = HALF_BOX;
     let class = classes!("state", (!nodes.is_empty()).then_some("occupied"));
+    // More than four names fit into the box only without spaces.
     let separator = if nodes.len() > 4 { "" } else { " " };
     html! {
-        <g {class} transform={translation(*at)} role="img" aria-label={format!("{name}: {}", nodes.join(", "))}>
+        <g {class} transform={translation(*centre)} role="img" aria-label={format!("{name}: {}", nodes.join(", "))}>
             <rect
                 x={(-width).to_string()}
                 y={(-height).to_string()}

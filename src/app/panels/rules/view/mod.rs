@@ -51,6 +51,7 @@ fn comparison_sign(left: &Value, right: &Value) -> &'static str {
 #[must_use]
 pub fn applied_rules(session: &Session, checks: &[Check]) -> Vec<AppliedRule> {
     let operand = |(name, it): &(&str, Value)| {
+        // Protocol identifiers such as `currentTerm` are not translated, but these two ordinary words are.
         let name = match *name {
             "own" => label!("operand-own"),
             "new" => label!("operand-new"),
@@ -58,14 +59,15 @@ pub fn applied_rules(session: &Session, checks: &[Check]) -> Vec<AppliedRule> {
         };
         format!("{name} {}", value(session, it.clone()))
     };
-    let group = |group: &Vec<(&str, Value)>| {
+    // A check records its values in groups. A pair is shown as a comparison, and any other group as a list.
+    let format_group = |group: &Vec<(&str, Value)>| {
         let separator =
             if let [(_, left), (_, right)] = group.as_slice() { comparison_sign(left, right) } else { ", " };
         group.iter().map(operand).collect::<Vec<_>>().join(separator)
     };
     let mut rows: Vec<AppliedRule> = Vec::new();
     for &Check { rule, passed, ref values } in checks {
-        let values = values.iter().map(group).collect::<Vec<_>>().join(", ");
+        let values = values.iter().map(format_group).collect::<Vec<_>>().join(", ");
         match rows.iter_mut().find(|row| (row.rule, row.passed) == (rule, passed)) {
             Some(row) if row.values.contains(&values) => {}
             Some(row) => row.values.push(values),
@@ -81,6 +83,6 @@ pub struct Rules {
     /// The node and the event, or why the list is empty.
     pub caption: String,
     pub applied: Vec<AppliedRule>,
-    /// The settings of the rules that are disabled.
+    /// The names of the disabled rules, as in [`ProtocolRule::switch`].
     pub disabled: Vec<&'static str>,
 }

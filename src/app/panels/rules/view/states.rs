@@ -8,6 +8,7 @@ use crate::raft::{Replica, ReplicaId};
 use crate::session::Session;
 use crate::sim::TraceEventKind;
 
+/// The width and the height of the SVG view box. All positions in this file are in its units.
 pub const SIZE: Point = (420.0, 180.0);
 /// Where the transitions that are possible in every state begin.
 pub const ANY_STATE: Point = (58.0, 90.0);
@@ -53,8 +54,8 @@ const KRAFT_EDGES: [Edge; 11] = [
 ];
 
 fn edges(session: &Session) -> Vec<Edge> {
-    let has_pre_vote = session.base().protocol.has_pre_vote();
-    if wording::words(session).pulls {
+    let (has_pre_vote, is_kraft) = (session.base().protocol.has_pre_vote(), wording::words(session).pulls);
+    if is_kraft {
         let is_failed_pre_vote = |edge: &Edge| edge.from == Some(Prospective) && edge.to != Candidate;
         return KRAFT_EDGES.into_iter().filter(|edge| has_pre_vote || !is_failed_pre_vote(edge)).collect();
     }
@@ -92,7 +93,7 @@ pub struct StateDiagram {
     pub edges: Vec<Edge>,
     /// The edges of the last event.
     pub taken: Vec<Edge>,
-    /// Says which node took them, and when a node does so.
+    /// Describes the last transition: the node, its old and new state, and the condition.
     pub caption: String,
 }
 
@@ -106,6 +107,7 @@ fn transitions(session: &Session) -> impl Iterator<Item = (ReplicaId, RoleKind, 
     })
 }
 
+/// The edge between two states, or else the one that leads to `to` from every state.
 fn find_edge(edges: &[Edge], from: RoleKind, to: RoleKind) -> Option<Edge> {
     [Some(from), None]
         .into_iter()
@@ -114,10 +116,11 @@ fn find_edge(edges: &[Edge], from: RoleKind, to: RoleKind) -> Option<Edge> {
 
 pub fn state_diagram(session: &Session) -> StateDiagram {
     let (sim, terminology, edges) = (session.sim(), wording::words(session), edges(session));
+    let is_kraft = terminology.pulls;
     let state = |role| {
         let nodes = sim.ids().filter(|&id| sim.replica(id).is_some_and(|node| node.status().role == role));
         let nodes = nodes.map(|id| wording::short_node_name(session, id)).collect();
-        State { role, name: terminology.role(role), centre: box_centre(role, terminology.pulls), nodes }
+        State { role, name: terminology.role(role), centre: box_centre(role, is_kraft), nodes }
     };
     let roles = [Unattached, Follower, Prospective, Candidate, Leader, Resigned];
     let states = roles.into_iter().filter(|&role| edges.iter().any(|edge| edge.to == role)).map(state).collect();
@@ -175,6 +178,7 @@ mod tests {
             for seed in 1..=12 {
                 let mut session = Session::from_run(Run::new(protocol.clone(), 3, seed).into_new_run()).unwrap();
                 for step in 0..1_500 {
+                    // A Lehmer generator. Every 25th step tries a random command in place of the next event.
                     random = random * 75 % 65_537;
                     if (step % 25 != 0 || session.act(fault(random)).is_err()) && !session.step() {
                         continue;

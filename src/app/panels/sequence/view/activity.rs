@@ -54,6 +54,8 @@ fn spans(session: &Session, first: u64, last: u64) -> Vec<WorkSpan> {
                 match spans.iter_mut().find(|span| (span.node, span.kind, span.end) == (node, kind, None)) {
                     Some(span) => (span.end, span.text) = (Some(step), text),
                     None => {
+                        // The work began before the diagram, so only the state before this step says whether it
+                        // blocked.
                         let before = session.after_step(step - 1).map(|sim| sim.node_work(node, sim.now_us()));
                         let is_blocking = before.and_then(|work| work.busy).is_some_and(|work| work.kind == kind);
                         spans.push(WorkSpan { node, kind, is_blocking, start: None, end: Some(step), text });
@@ -61,12 +63,12 @@ fn spans(session: &Session, first: u64, last: u64) -> Vec<WorkSpan> {
                 }
             }
         }
+        // A node that stops abandons its work. Stops are among the session's marks, which are sorted by step.
         let marks = &session.marks()[session.marks().partition_point(|mark| mark.step < step)..];
         for stop in marks.iter().take_while(|mark| mark.step == step).filter(|mark| mark.what == MarkKind::Stopped) {
-            spans
-                .iter_mut()
-                .filter(|span| span.node == stop.replica)
-                .for_each(|span| span.end = span.end.or(Some(step)));
+            for span in spans.iter_mut().filter(|span| span.node == stop.replica) {
+                span.end.get_or_insert(step);
+            }
         }
     }
     spans
@@ -85,11 +87,8 @@ impl Activity {
             for (work, is_blocking) in [(node_work.busy, true), (node_work.background_sync, false)] {
                 let Some(work) = work else { continue };
                 let (kind, text) = (work.kind, Progress::of(work, now_us).text);
-                match activity
-                    .spans
-                    .iter_mut()
-                    .find(|span| (span.node, span.kind) == (node, kind) && span.covers(sequence.here))
-                {
+                let mut current_spans = activity.spans.iter_mut().filter(|span| span.covers(sequence.here));
+                match current_spans.find(|span| (span.node, span.kind) == (node, kind)) {
                     Some(span) => span.text = text,
                     None => activity.spans.push(WorkSpan { node, kind, is_blocking, start: None, end: None, text }),
                 }

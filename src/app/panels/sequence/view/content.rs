@@ -2,8 +2,7 @@
 //! were scheduled to arrive, so it shows the order in which things happened.
 
 use crate::app::common::view::message_filter::{TrafficKinds, is_routine_traffic, kind};
-use crate::app::common::view::rpc::MessageId;
-use crate::app::common::view::rpc::{MessageNamer, Rpc, describe};
+use crate::app::common::view::rpc::{MessageId, MessageNamer, Rpc, describe};
 use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, TaskKind};
@@ -104,6 +103,7 @@ pub(crate) fn lifelines(session: &Session, first: u64, last: u64) -> Vec<Lifelin
             MarkKind::Committed { .. } | MarkKind::Fault | MarkKind::Broken => continue,
         };
         let phases = &mut lifelines[mark.replica.index()].phases;
+        // Of the phases that began before the diagram, only the last is visible.
         if mark.step < first {
             phases.clear();
         }
@@ -124,6 +124,7 @@ fn visible_events(session: &Session, count: usize, hidden: TrafficKinds) -> Vec<
     };
     let future: Vec<_> = session.recent().skip_while(|&(step, _)| step <= here).filter(is_shown).take(count).collect();
     let past = session.recent().rev().skip_while(|&(step, _)| step > here).filter(is_shown);
+    // After a rewind, later events are known too. They get a third of the diagram, or more if the past is short.
     let mut events: Vec<_> = past.take(count - future.len().min(count / 3)).collect();
     events.reverse();
     events.extend(future);
@@ -145,8 +146,8 @@ pub fn sequence(session: &Session, count: usize, hidden: TrafficKinds) -> Sequen
                     ends.push(((event.replica, to, number), summary, End::Lost(step)));
                 }
             }
-            TraceEventKind::Delivered { from, number, summary, is_wasted } => {
-                let end = if is_wasted { End::Lost(step) } else { End::Delivered(step) };
+            TraceEventKind::Delivered { from, number, summary, is_wasted: is_receiver_down } => {
+                let end = if is_receiver_down { End::Lost(step) } else { End::Delivered(step) };
                 ends.push(((from, event.replica, number), summary, end));
             }
             TraceEventKind::Command(Command::Drop { from, to, number, .. }) => {
@@ -159,6 +160,7 @@ pub fn sequence(session: &Session, count: usize, hidden: TrafficKinds) -> Sequen
             _ => {}
         }
     }
+    // A message that is in flight now already has an arrow if the diagram shows its later delivery or loss.
     let ends_later = |id: MessageId| {
         ends.iter()
             .any(|&(other, _, end)| other == id && matches!(end, End::Delivered(step) | End::Lost(step) if step > here))
@@ -174,9 +176,9 @@ pub fn sequence(session: &Session, count: usize, hidden: TrafficKinds) -> Sequen
     ends.extend(in_flight.into_iter().take(IN_FLIGHT_MAX).map(|(_, id, summary)| (id, summary, End::InFlight)));
 
     let namer = MessageNamer::since(session, 0);
-    let message = |(id, summary, end): (MessageId, MessageSummary<AnyKind>, End)| {
+    let message = |(id @ (from, to, _), summary, end): (MessageId, MessageSummary<AnyKind>, End)| {
         let rpc = namer.name_summary(id, &summary);
-        let description = describe(session, &rpc, id.0, id.1);
+        let description = describe(session, &rpc, from, to);
         Message {
             id,
             rpc,
@@ -190,12 +192,9 @@ pub fn sequence(session: &Session, count: usize, hidden: TrafficKinds) -> Sequen
     let event = |&(step, trace): &(u64, &[TraceEvent])| {
         Some(Event { step, at_us: session.trace_at(step)?.at_us()?, note: timer_or_command(session, trace) })
     };
+    let [first_step, last_step] = [window.first(), window.last()].map(|event| event.map_or(0, |&(step, _)| step));
     Sequence {
-        lifelines: lifelines(
-            session,
-            window.first().map_or(0, |&(step, _)| step),
-            window.last().map_or(0, |&(step, _)| step),
-        ),
+        lifelines: lifelines(session, first_step, last_step),
         events: window.iter().filter_map(event).collect(),
         messages: ends.into_iter().filter(|(_, summary, _)| !hidden.has(kind(summary))).map(message).collect(),
         omitted,

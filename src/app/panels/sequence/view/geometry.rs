@@ -49,6 +49,7 @@ pub struct Diagram<'a> {
     /// The centre of each marker.
     pub(crate) markers: Vec<Point>,
     row_height: f64,
+    /// The areas of the labels and markers that have been placed so far.
     occupied: Vec<Rect>,
 }
 
@@ -90,19 +91,21 @@ impl<'a> Diagram<'a> {
         rem: f64,
     ) -> Self {
         let font_size = if markers.is_empty() || width < 40.0 * rem { 0.75 * rem } else { 0.9 * rem };
-        let (margins, gap_max) =
+        let ([left_margin, right_margin], gap_max) =
             if markers.is_empty() { ([2.6 * rem, 4.0 * rem], 6.5 * rem) } else { ([width / 12.0; 2], 14.0 * rem) };
         let rows = float(sequence.lifelines.len() as u64).max(1.0);
+        // 1.5 rem of the height is reserved for the axis labels and the top margin.
         let row_height = ((height - 1.5 * rem) / rows).clamp(1.1 * rem, 8.0 * rem);
+        // The nodes' names stand left of the lifelines. They get 1 to 8 font sizes, and a gap of 0.8.
         let name_width = sequence.lifelines.iter().map(|lifeline| text_width(&lifeline.name)).fold(1.0, f64::max);
         let left = (name_width.min(8.0) + 0.8) * font_size;
-        let first_x = left + margins[0];
+        let first_x = left + left_margin;
         let mut diagram = Self {
             sequence,
             size: (width, rows * row_height + 1.5 * rem),
             font_size,
             left,
-            columns: columns(sequence, spacing, first_x, (width - first_x - margins[1]).max(rem), gap_max),
+            columns: columns(sequence, spacing, first_x, (width - first_x - right_margin).max(rem), gap_max),
             arrows: Vec::new(),
             notes: Vec::new(),
             ticks: Vec::new(),
@@ -141,10 +144,14 @@ impl<'a> Diagram<'a> {
         0.6 * self.font_size + (float(row as u64) + 0.5) * self.row_height
     }
 
+    fn in_flight_to(&self, receiver: ReplicaId) -> impl Iterator<Item = &Message> {
+        let in_flight = self.sequence.messages.iter().filter(|message| message.end == End::InFlight);
+        in_flight.filter(move |Message { id: (_, to, _), .. }| *to == receiver)
+    }
+
     /// The distance between the messages in flight to a node. They end right of all events, in the order they are due.
     fn in_flight_gap(&self, to: ReplicaId) -> f64 {
-        let count =
-            self.sequence.messages.iter().filter(|message| message.end == End::InFlight && message.id.1 == to).count();
+        let count = self.in_flight_to(to).count();
         ((self.size.0 - 4.0 - self.x(LAST_STEP)) / float(count as u64)).min(10.0 * self.font_size)
     }
 
@@ -170,11 +177,12 @@ impl<'a> Diagram<'a> {
         for (marker, (x, y)) in
             markers.iter().zip(self.markers.clone()).rev().filter(|(marker, _)| !marker.caption.is_empty())
         {
-            // Most arrows run through the middle.
-            let offset = (radius + 0.8 * self.font_size)
-                * if y < middle - 2.0 * radius && y > 3.0 * radius { -1.0 } else { 1.0 };
-            let candidates = [(x, y + offset), (x, y - offset)];
-            let note = self.place_text(marker.caption.clone(), &candidates[..if y > 3.0 * radius { 2 } else { 1 }]);
+            // Most arrows run through the middle, so a caption prefers the side of its marker that faces away from it.
+            let offset = radius + 0.8 * self.font_size;
+            let (above, below, has_room_above) = ((x, y - offset), (x, y + offset), y > 3.0 * radius);
+            let both_sides = if y < middle - 2.0 * radius { [above, below] } else { [below, above] };
+            let candidates: &[Point] = if has_room_above { &both_sides } else { &[below] };
+            let note = self.place_text(marker.caption.clone(), candidates);
             self.notes.extend(note);
         }
     }
@@ -187,43 +195,44 @@ impl<'a> Diagram<'a> {
         let end = match message.end {
             End::Delivered(step) => self.before_marker(start, (self.x(step), self.y(to))),
             End::Lost(step) => {
+                // The arrow stops short of the receiver's lifeline, and slants even if the message was lost at once.
                 let shortfall = 0.3 * self.row_height * (self.y(to) - start.1).signum();
                 (self.x(step).max(start.0 + 2.0 * self.font_size), self.y(to) - shortfall)
             }
             End::InFlight => {
-                let queue = || self.sequence.messages.iter().filter(|it| it.end == End::InFlight && it.id.1 == to);
-                let rank = queue().take_while(|&it| !std::ptr::eq(it, message)).count() + 1;
+                let rank = self.in_flight_to(to).take_while(|&other| !std::ptr::eq(other, message)).count() + 1;
                 (self.x(LAST_STEP) + float(rank as u64) * self.in_flight_gap(to), self.y(to))
             }
         };
         Route::straight(start, end)
     }
 
-    /// Bends an arrow around the events of other nodes in an explanation, which would otherwise seem to forward it.
+    /// The route of a message's arrow. In a diagram with markers, it bends around the events of third nodes, which
+    /// would otherwise seem to forward the message.
     fn route_around_events(&self, message: &Message, markers: &[Marker]) -> Route {
         let straight = self.straight_route(message);
         if markers.is_empty() {
             return straight;
         }
-        let is_other = |id| id != message.id.0 && id != message.id.1;
+        let (sender, receiver, _) = message.id;
+        let is_other = |id| id != sender && id != receiver;
         let marked = markers.iter().zip(&self.markers).filter(|(marker, _)| marker.node.is_none_or(is_other));
+        // Each obstacle is a centre and a radius. The ends of other arrows are points.
         let mut obstacles: Vec<(Point, f64)> =
             marked.map(|(_, &centre)| (centre, MARKER_RADIUS * self.font_size)).collect();
         for other in &self.sequence.messages {
             let Route { from, to, .. } = self.straight_route(other);
-            obstacles.extend(
-                [(other.id.0, from), (other.id.1, to)]
-                    .into_iter()
-                    .filter(|&(id, _)| is_other(id))
-                    .map(|(_, at)| (at, 0.0)),
-            );
+            let (other_sender, other_receiver, _) = other.id;
+            obstacles.extend(is_other(other_sender).then_some((from, 0.0)));
+            obstacles.extend(is_other(other_receiver).then_some((to, 0.0)));
         }
         let min_clearance = 0.6 * self.font_size;
         let clearance = |route: &Route| {
             obstacles.iter().map(|&(at, radius)| route.distance(at) - radius).fold(min_clearance, f64::min)
         };
+        // Tries ever wider bends to either side, until one clears all obstacles. Its middle must stay in the diagram.
         let mut best = straight;
-        for distance in (1..=24).flat_map(|it| [it, -it]).map(|it| f64::from(it) * min_clearance) {
+        for distance in (1..=24).flat_map(|steps| [steps, -steps]).map(|steps| f64::from(steps) * min_clearance) {
             let route = straight.bowed(distance);
             if clearance(&best) >= min_clearance {
                 break;
@@ -258,6 +267,7 @@ impl<'a> Diagram<'a> {
             }
         }
         let mut order: Vec<(usize, &Message)> = sequence.messages.iter().enumerate().collect();
+        // The current delivery gets its label first. Heartbeats come late, and messages in flight last.
         order.sort_by_key(|(_, message)| {
             (message.end != End::Delivered(sequence.here), message.end == End::InFlight, message.is_heartbeat)
         });
@@ -270,8 +280,9 @@ impl<'a> Diagram<'a> {
                 }
                 labelled_losses.push((step, &message.rpc.name));
             }
-            let route = self.arrows[index].0;
-            // Beyond the arrowhead, a label covers no part of its own arrow.
+            let ((route, _), (_, receiver, _)) = (&self.arrows[index], message.id);
+            // The best place is beyond the arrowhead, where a label covers no part of its own arrow. The others are
+            // just before the head, and at 60% and 35% of the arrow.
             let beyond = offset * (route.to.1 - route.from.1).signum();
             let mut candidates = [
                 (route.to.0, route.to.1 + beyond),
@@ -279,12 +290,12 @@ impl<'a> Diagram<'a> {
                 route.at(0.6),
                 route.at(0.35),
             ];
-            // Markers and their captions occupy the arrowheads.
+            // Markers and their captions occupy the arrowheads, so with markers the places along the arrow come first.
             candidates.rotate_left(if self.markers.is_empty() { 0 } else { 2 });
             let text = message.rpc.outcome.as_ref().unwrap_or(&message.rpc.title);
             let candidate_count = if message.end == End::InFlight { 1 } else { candidates.len() };
             // A label of a message in flight must not seem to belong to its neighbour.
-            if message.end != End::InFlight || self.in_flight_gap(message.id.1) > 8.0 * self.font_size {
+            if message.end != End::InFlight || self.in_flight_gap(receiver) > 8.0 * self.font_size {
                 self.arrows[index].1 = self.place_text(text.clone(), &candidates[..candidate_count]);
             }
         }

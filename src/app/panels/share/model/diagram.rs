@@ -9,8 +9,9 @@ pub fn mermaid_length(text: &str) -> usize {
     text.encode_utf16().count()
 }
 
-/// The last end in `first..=last` whose diagram Mermaid renders; `None` if even the first is too long. The search
-/// starts with short diagrams, so its cost does not depend on `last`.
+/// The latest end in `first..=last` for which `diagram_until(end)`, the diagram of the run up to there, is short
+/// enough. `None` if even the first is too long. The search doubles its step and then bisects, so its cost does not
+/// depend on `last`.
 pub fn last_fitting_end(first: u64, last: u64, mut diagram: impl FnMut(u64) -> String) -> Option<u64> {
     let mut fits = |end| end <= last && mermaid_length(&diagram(end)) <= MERMAID_MAX;
     let (mut end, mut step) = (fits(first).then_some(first)?, 1);

@@ -36,6 +36,7 @@ pub fn ending_options(
         milestones.take(MILESTONES_MAX).chain(decided_writes).chain(extra_positions).collect();
     let describe = |position| {
         future.seek(position);
+        // The headline of the answer at this position, or else that of the ordinary narration during playback.
         let answer = Answer::at(&future, outcomes.fate_at(position));
         let headline = answer.map_or_else(|| narration(&future, false).headline, |answer| answer.headline);
         let headline = wording::plain(&future, &headline);

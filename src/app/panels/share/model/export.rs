@@ -3,12 +3,15 @@
 use super::diagram::{MERMAID_MAX, last_fitting_end, mermaid_length};
 use crate::app::common::model::fields::{format_number, read};
 use crate::app::panels::share::view::mermaid;
+use crate::executor::MICROS_PER_MILLI;
 use crate::label;
 use crate::session::Session;
 use crate::text::Failure;
 
 /// The most events in one export, and the most that are simulated to reach its start.
 const EVENTS_MAX: u64 = 100_000;
+/// Times are typed in seconds, and parsed to whole milliseconds.
+const MILLIS_PER_SECOND: u32 = 1_000;
 
 /// The first and last event between two times typed in seconds, and a copy of the session that is simulated that far.
 ///
@@ -17,10 +20,12 @@ const EVENTS_MAX: u64 = 100_000;
 pub fn range(session: &Session, from: &str, to: &str) -> Result<(Session, u64, u64), Failure> {
     let [from_label, to_label] = &[label!("share-start-time"), label!("share-end-time")];
     let time_us = |label: &str, text| {
-        read(label, text, 1_000).map(|ms| u64::from(ms) * 1_000).map_err(|_| Failure::ExportTime(label.to_owned()))
+        let time_ms = read(label, text, MILLIS_PER_SECOND).map_err(|_| Failure::ExportTime(label.to_owned()));
+        time_ms.map(|ms| u64::from(ms) * MICROS_PER_MILLI)
     };
     let (from_us, to_us) = (time_us(from_label, from)?, time_us(to_label, to)?);
     let mut copy = session.clone();
+    // Goes to just before the start time, so that events at exactly that time are included.
     match from_us.checked_sub(1) {
         Some(before_us) => {
             copy.seek_time(before_us);
@@ -32,8 +37,9 @@ pub fn range(session: &Session, from: &str, to: &str) -> Result<(Session, u64, u
     }
     let first = copy.position() + 1;
     if !advance(&mut copy, to_us) {
-        let fitting_ms = u32::try_from(copy.next_due_us().saturating_sub(1) / 1_000).unwrap_or(u32::MAX);
-        return Err(Failure::ExportTooLong(format_number(fitting_ms, 1_000)));
+        // The error suggests the latest end time that stays within the limit.
+        let fitting_ms = u32::try_from(copy.next_due_us().saturating_sub(1) / MICROS_PER_MILLI).unwrap_or(u32::MAX);
+        return Err(Failure::ExportTooLong(format_number(fitting_ms, MILLIS_PER_SECOND)));
     }
     let last = copy.position();
     if last < first { Err(Failure::ExportEmpty) } else { Ok((copy, first, last)) }
@@ -47,10 +53,11 @@ pub(crate) fn check_diagram(diagram: &str, session: &Session, from: &str, to: &s
     if mermaid_length(diagram) <= MERMAID_MAX {
         return Ok(());
     }
-    let seconds = |ms| format_number(u32::try_from(ms).unwrap_or(u32::MAX), 1_000);
+    let seconds = |ms| format_number(u32::try_from(ms).unwrap_or(u32::MAX), MILLIS_PER_SECOND);
     let diagram_until =
         |ms| range(session, from, &seconds(ms)).map(|(session, first, last)| mermaid(&session, first, last)).ok();
-    let [from_ms, to_ms] = [from, to].map(|text| read("", text, 1_000).map_or(0, u64::from));
+    // The field name is empty, because it would only appear in an error.
+    let [from_ms, to_ms] = [from, to].map(|text| read("", text, MILLIS_PER_SECOND).map_or(0, u64::from));
     let end = last_fitting_end(from_ms, to_ms, |ms| diagram_until(ms).unwrap_or_default());
     Err(Failure::DiagramTooLong(end.filter(|&ms| diagram_until(ms).is_some()).map(seconds)))
 }

@@ -26,6 +26,7 @@ fn question_chapter(position: u64, question_draft: &QuestionDraft) -> Option<Cha
             choices.insert(index, answer.to_owned());
         }
     }
+    // A single choice is no choice, so the question is asked without any.
     if choices.len() == 1 {
         choices.clear();
     }
@@ -73,8 +74,9 @@ pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] 
     let [run, _] = links(session, address, &QuestionDraft::default());
     let mut result = format!("{} {run}", language().result(course.title(), variant, &given));
     if let Some([hints, solutions]) = course.help().map(|help| help.counts()).filter(|&it| it != [0, 0]) {
-        result = format!("{result}\n{}", crate::label!("challenge-help", hints = hints, solutions = solutions));
+        result = format!("{result}\n{}", label!("challenge-help", hints = hints, solutions = solutions));
     }
+    // Each missed question gets a line with a link to its chapter.
     let missed = course.questions().filter(|&(chapter, ..)| course.is_missed(chapter));
     for (chapter, wording, _) in
         missed.chain(course.follow_ups().filter(|&(index, ..)| course.is_follow_up_missed(index)))
@@ -82,7 +84,7 @@ pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] 
         let link = changed_url(address, |route| {
             route.subject = Subject::chapter(course.name(), LessonStart { chapter, ..LessonStart::default() });
         });
-        result = format!("{result}\n{} {link}", crate::label!("lessons-to-review", question = wording.asks.clone()));
+        result = format!("{result}\n{} {link}", label!("lessons-to-review", question = wording.asks.clone()));
     }
     let [link, class_link] = [false, true].map(|hides_answers| chapter_link(course, address, hides_answers));
     [link, class_link, result]
@@ -90,7 +92,8 @@ pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] 
 
 /// The page's URL after a change to its route.
 fn changed_url(address: &str, change: impl FnOnce(&mut Route)) -> String {
-    // A route keeps a goal only beside a fragment, which `change` may be about to add.
+    // `Route::parse` ignores a goal (a task to solve in a shared run) unless the URL has a fragment. `change` may be
+    // about to add the fragment, so the subject is parsed with a dummy one.
     let subject = Route::parse(&[address, "#run"].concat()).subject;
     let mut route = Route { subject, ..Route::parse(address) };
     change(&mut route);
@@ -117,6 +120,7 @@ pub fn embed_code(title: &str, fragment: &str, address: &str, (width, height): (
 
 /// The HTML that embeds a shared route in another page. An embed is too small for the protocol view.
 pub(crate) fn embed_route(title: &str, route: &Route, address: &str, size: (u32, u32)) -> String {
+    // Only the parameters that say where playback starts and stops are kept.
     let view = [BEAT, UNTIL, "step"].into_iter().filter_map(|name| Some((name, route.view.get(name)?))).collect();
     iframe(title, &Route { view, ..route.clone() }.to_url(address), size)
 }
@@ -128,6 +132,7 @@ fn chapter_link(course: &Course, address: &str, hides_answers: bool) -> String {
 }
 
 fn iframe(title: &str, link: &str, (width, height): (u32, u32)) -> String {
+    // The title is reduced to one line of at most 80 characters.
     let (title, url) = (plain(title, 80), changed_url(link, |route| route.other.set("embed", Some(""))));
     let (title, url) = (escape_attribute(if title.is_empty() { PRODUCT } else { &title }), escape_attribute(&url));
     format!(

@@ -63,7 +63,7 @@ pub struct Shareable<'a> {
     pub session: &'a Session,
     /// The parameters that restore the view and the selection.
     pub view: Parameters,
-    /// The link with which the goal on screen arrived.
+    /// For [`Target::Goal`]: the link through which the user received the task.
     pub goal: Option<Route>,
     /// Whether the user has acted in the task on screen.
     pub has_attempt: bool,
@@ -78,7 +78,7 @@ pub struct Sharing {
     pub targets: Vec<Target>,
     /// The index of the selected target.
     pub selected: usize,
-    /// It has no fragment if the target is a walkthrough that does not fit into a link.
+    /// The link. It has no fragment if the target is a walkthrough that does not fit into a link.
     pub route: Route,
     /// The positions at which playback of the answer can stop. Empty unless the link opens at a question.
     pub endings: Vec<EndingOption>,
@@ -108,16 +108,19 @@ impl Sharing {
 fn lesson_route(course: &Course, chapter: Option<usize>) -> Route {
     let variant = (course.variant() > 0).then(|| (course.variant() + 1).to_string());
     let chapter = chapter.map(|index| (index + 1).to_string());
+    // A lesson that was opened for a class shows its answers only on request, and so does its link.
     let hides_answers = course.start().has_class;
     Subject::Lesson(LessonLink { name: course.name().to_owned(), chapter, variant, hides_answers }).into()
 }
 
 impl Shareable<'_> {
+    /// The targets to offer, the default first. A *course* is the lesson or the walkthrough that is being played.
     fn targets(&self) -> Vec<Target> {
         use Target::{Attempt, Chapter, Goal, Lesson, Moment, Start, Step, Walkthrough};
         let lesson_player = self.run.lesson_player;
         let is_played = self.walkthrough.is_some() && self.walkthrough == self.run.walkthrough();
         let is_later_step = lesson_player.course().is_some_and(|course| course.chapter_index() > 0);
+        // A step is narrated in *beats*, and the beat parameter is set once the step has left its start.
         let is_past_start = is_played && (is_later_step || lesson_player.beat_parameter().is_some());
         let attempt = self.has_attempt.then_some(Attempt);
         let (step, walkthrough) = (is_past_start.then_some(Step), self.walkthrough.map(|_| Walkthrough));
@@ -139,6 +142,7 @@ impl Shareable<'_> {
     fn course_view_parameters(&self) -> Parameters {
         let Some(course) = self.run.lesson_player.course() else { return Parameters::default() };
         let mut view = self.view.clone();
+        // The link omits the *Why?* panel, and a node's point of view if the chapter selects that itself.
         view.take(WHY);
         if self.run.chapter_selects_node() {
             view.take(NODE);
@@ -155,11 +159,13 @@ impl Shareable<'_> {
         let is_start = sharing.target() == Target::Start;
         let moment = if is_start { session.run().rewound() } else { session.run() };
         let is_answering = !is_start && (self.run.ending_ahead().is_some() || self.run.is_at_ending());
+        // `asks` is the question that the user has typed. A run stores it as its only chapter.
         let run = with_question(moment, &view_state.asks, is_answering);
         sharing.route = Route { fragment: run.to_link(), view: self.view.clone(), ..Route::default() };
         let [question] = run.chapters.as_slice() else { return };
         let outcomes = Outcomes::of(session, question.position);
         let default_ending = outcomes.default_ending;
+        // A question that the user passes on unchanged keeps the ending that its sender chose.
         let received_ending = view_state
             .question_ending
             .filter(|_| run.chapters == session.base().chapters)

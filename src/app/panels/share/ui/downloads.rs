@@ -13,6 +13,9 @@ use crate::scenario::plain;
 use crate::session::Session;
 use crate::text::Failure;
 
+/// Longer titles are truncated in file names and images.
+const TITLE_CHARS_MAX: usize = 80;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     Scenario,
@@ -33,11 +36,8 @@ pub fn unsaved_runs(runs: &Runs) {
 }
 
 pub fn walkthrough(walkthrough: &crate::lesson::walkthrough::Walkthrough) {
-    download(
-        &format!("{}.json", file_name(&plain(&walkthrough.title, 80))),
-        "application/json",
-        &walkthrough.to_file(),
-    );
+    let name = file_name(&plain(&walkthrough.title, TITLE_CHARS_MAX));
+    download(&format!("{name}.json"), "application/json", &walkthrough.to_file());
 }
 
 /// Offers the answers of the current lesson for download.
@@ -49,19 +49,18 @@ pub fn answers(run: RunContext<'_>) {
 }
 
 /// Starts the download of a file or an image. For a video, it returns the first and the last event that the page must
-/// play.
+/// play. `from` and `to` are the times in seconds, as the user typed them.
 ///
 /// # Errors
 /// [`Failure`] if the range cannot be exported, or if Mermaid will not render the exported diagram.
 pub fn start_export(session: &Session, format: Format, from: &str, to: &str) -> Result<Option<(u64, u64)>, Failure> {
-    let title = plain(&session.base().title, 80);
+    let title = plain(&session.base().title, TITLE_CHARS_MAX);
     let name = file_name(&title);
-    let save = |extension: &str, kind: &str, text: String| {
-        download(&format!("{name}.{extension}"), kind, &text);
-    };
+    let save = |extension: &str, mime_type, text: String| download(&format!("{name}.{extension}"), mime_type, &text);
     match format {
         Format::Svg | Format::Png => {
             let kind = if matches!(format, Format::Svg) { "svg" } else { "png" };
+            // The caption describes the last event, as it would after a single step.
             let caption = narration(session, true).headline.plain(session.names());
             Bridge::SaveImage.send(
                 &serde_json::json!({ "name": name, "format": kind, "title": title, "caption": caption }).to_string(),
@@ -76,16 +75,17 @@ pub fn start_export(session: &Session, format: Format, from: &str, to: &str) -> 
         Format::Mermaid => {
             let (session, first, last) = range(session, from, to)?;
             let diagram = share::view::mermaid(&session, first, last);
+            // The file is saved even if it is too long for Mermaid. The error is then only a warning.
             save("mmd", "text/plain", diagram.clone());
             check_diagram(&diagram, &session, from, to)?;
         }
         Format::JsonLines => {
-            let (session, from, to) = range(session, from, to)?;
-            save("jsonl", "application/jsonl", share::view::as_json_lines(&share::view::lines(&session, from, to)));
+            let (session, first, last) = range(session, from, to)?;
+            save("jsonl", "application/jsonl", share::view::as_json_lines(&share::view::lines(&session, first, last)));
         }
         Format::Text => {
-            let (session, from, to) = range(session, from, to)?;
-            save("txt", "text/plain", share::view::as_text(&share::view::lines(&session, from, to)));
+            let (session, first, last) = range(session, from, to)?;
+            save("txt", "text/plain", share::view::as_text(&share::view::lines(&session, first, last)));
         }
     }
     Ok(None)

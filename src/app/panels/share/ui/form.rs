@@ -5,8 +5,7 @@
 use super::downloads::{self, Format};
 use super::link::link_controls;
 use crate::app::common::model::fields::format_number;
-use crate::app::common::model::route::Route;
-use crate::app::common::model::route::Subject;
+use crate::app::common::model::route::{Route, Subject};
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::clipboard::CopyButton;
@@ -54,7 +53,7 @@ pub struct ShareProps {
     pub title: String,
     /// The note or the question in the link.
     pub note: String,
-    /// In a lesson, its link for a class and the student's result.
+    /// In a lesson, two texts to copy: its link with the answers hidden, and the student's result.
     pub class: Option<[String; 2]>,
     /// The current virtual time, in microseconds.
     pub now_us: u64,
@@ -92,11 +91,12 @@ fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
 fn ending_picker(sharing: &Sharing, on_select: &Callback<u64>) -> Html {
     let options: Rc<[String]> = sharing.endings.iter().map(|ending| ending.text.clone()).collect();
     let (endings, selected) = (sharing.endings.clone(), sharing.ending);
+    let on_change = on_select.reform(move |index: usize| endings[index].position);
     html! {
         if !options.is_empty() {
             <label class="field ending">
                 <span>{ label!("share-ending") }</span>
-                <Select {options} {selected} on_change={on_select.reform(move |index: usize| endings[index].position)} />
+                <Select {options} {selected} {on_change} />
             </label>
         }
     }
@@ -104,32 +104,20 @@ fn ending_picker(sharing: &Sharing, on_select: &Callback<u64>) -> Html {
 
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
-    let ShareProps {
-        sharing,
-        walkthrough,
-        on_author,
-        embed_code,
-        title,
-        note,
-        class,
-        now_us,
-        on_title,
-        on_note,
-        on_export,
-        on_open_file,
-        on_effect,
-    } = props;
+    let ShareProps { sharing, walkthrough, on_author, on_effect, .. } = props;
     let form = use_form();
     // The text that was copied last, so that a changed link is not marked as copied.
     let copied = use_state_eq(String::new);
-    let (target, picker) = (sharing.target(), target_picker(sharing, &form.field(TARGET_FIELD, 0).1));
+    let ((_, on_target), (_, on_ending)) = (form.field(TARGET_FIELD, 0), form.field(ENDING_FIELD, 0));
+    let (target, picker) = (sharing.target(), target_picker(sharing, &on_target));
     if let Some(walkthrough) = walkthrough.as_ref().filter(|_| target.is_walkthrough()) {
+        let presentation_field = form.field("presents", walkthrough.is_presentation);
         return html! {
             <section aria-label={label!("page-share")}>
                 { close_panel_button(on_effect) }
                 <h1 class="headline" tabindex="-1">{ label!("author-share") }</h1>
                 { picker }
-                { share_walkthrough(walkthrough, &sharing.route, form.field("presents", walkthrough.is_presentation), on_author, &copied) }
+                { share_walkthrough(walkthrough, &sharing.route, presentation_field, on_author, &copied) }
             </section>
         };
     }
@@ -152,12 +140,12 @@ pub fn Share(props: &ShareProps) -> Html {
                         maxlength="200"
                         autocomplete="off"
                         placeholder={label!("share-what-happens-next")}
-                        value={note.clone()}
-                        oninput={on_note.reform(|event| input_value(&event))}
+                        value={props.note.clone()}
+                        oninput={props.on_note.reform(|event| input_value(&event))}
                     />
                 </p>
             }
-            { ending_picker(sharing, &form.field(ENDING_FIELD, 0).1) }
+            { ending_picker(sharing, &on_ending) }
             { link_controls(&address::shared(&sharing.route), &link_label, &copied) }
             if let Some(walkthrough) = walkthrough {
                 <p class="do">
@@ -166,18 +154,10 @@ pub fn Share(props: &ShareProps) -> Html {
                     </Button>
                 </p>
             }
-            if let Some(class) = class {
-                { classroom_section(class, &copied) }
+            if let Some(texts) = &props.class {
+                { classroom_section(texts, &copied) }
             }
-            <ExportSections
-                now_us={*now_us}
-                title={title.clone()}
-                on_title={on_title.clone()}
-                on_export={on_export.clone()}
-                on_open_file={on_open_file.clone()}
-                embed_code={embed_code.clone()}
-                copied={copied.clone()}
-            />
+            <ExportSections share={props.clone()} copied={copied.clone()} />
             { manual::links(&[manual::SANDBOX, manual::SHARING]) }
         </section>
     }
@@ -191,8 +171,11 @@ fn share_walkthrough(
     copied: &UseStateHandle<String>,
 ) -> Html {
     let file = shared.content.clone();
+    // The route lacks a fragment if the walkthrough does not fit into a link. Encoding it again gives the reason, for
+    // which `bad_link` returns a heading and the advice that is shown.
     let error = route.fragment.is_empty().then(|| file.link().err()).flatten();
     let has_panels = file.steps.iter().any(|step| step.is_lesson() || !["", "simple"].contains(&step.view.as_str()));
+    // The width and the height of the `iframe` in pixels. Panels beside the cluster need a larger one.
     let size = if has_panels { (1100, 680) } else { (640, 560) };
     let embed_code = links::embed_route(&file.title, route, &browser::shared_address(), size);
     html! {
@@ -235,13 +218,14 @@ struct ShareTableProps {
 #[component]
 fn ShareTable(ShareTableProps { name, link, on_effect }: &ShareTableProps) -> Html {
     let copied = use_state_eq(String::new);
+    let url = |fragment| address::shared(&Route { fragment, ..Route::default() });
     html! {
         <section aria-label={label!("page-share")}>
             { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ label!("editor-share") }</h1>
             <p class="note drafts">{ name.clone() }</p>
             { match link {
-                Ok(fragment) => link_controls(&address::shared(&Route { fragment: fragment.clone(), ..Route::default() }), &label!("editor-link"), &copied),
+                Ok(fragment) => link_controls(&url(fragment.clone()), &label!("editor-link"), &copied),
                 Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
             } }
             <p class="buttons">
@@ -303,28 +287,23 @@ fn classroom_section([link_without_answers, result]: &[String; 2], copied: &UseS
 
 #[derive(Clone, PartialEq, Properties)]
 struct ExportSectionsProps {
-    now_us: u64,
-    title: String,
-    on_title: Callback<String>,
-    on_export: Callback<(Format, String, String)>,
-    on_open_file: Callback<()>,
-    embed_code: String,
+    share: ShareProps,
     copied: UseStateHandle<String>,
 }
 
 /// The three collapsible sections with the export options.
 #[component]
-fn ExportSections(props: &ExportSectionsProps) -> Html {
-    let ExportSectionsProps { now_us, title, on_title, on_export, on_open_file, embed_code, copied } = props;
+fn ExportSections(ExportSectionsProps { share, copied }: &ExportSectionsProps) -> Html {
+    let ShareProps { now_us, title, on_title, on_export, on_open_file, embed_code, .. } = share;
     // The default range is the last five seconds of virtual time.
     let now_ms = u32::try_from(now_us.div_ceil(1_000)).unwrap_or(u32::MAX);
     let form = use_form();
     let from = form.field("from", format_number(now_ms.saturating_sub(5_000), 1_000));
     let to = form.field("to", format_number(now_ms, 1_000));
     let button = |caption: String, format: Format| {
-        let (from, to) = (from.0.clone(), to.0.clone());
-        let press = on_export.reform(move |_: MouseEvent| (format, from.clone(), to.clone()));
-        html! { <Button onclick={press}>{ caption }</Button> }
+        let [from, to] = [&from, &to].map(|(text, _)| text.clone());
+        let onclick = on_export.reform(move |_: MouseEvent| (format, from.clone(), to.clone()));
+        html! { <Button {onclick}>{ caption }</Button> }
     };
     let time_field = |caption: String, (text, on_text): &(String, Callback<String>)| {
         html! {
@@ -345,14 +324,23 @@ fn ExportSections(props: &ExportSectionsProps) -> Html {
         <div class="takes">
             { collapsible_section(label!("share-image-or-video"), label!("share-for-slides"), html! {
                 <>
-                    <p class="buttons">{ button(label!("share-image-svg"), Format::Svg) }{ button(label!("share-image-png"), Format::Png) }</p>
+                    <p class="buttons">
+                        { button(label!("share-image-svg"), Format::Svg) }
+                        { button(label!("share-image-png"), Format::Png) }
+                    </p>
                     { time_field(label!("share-start-time"), &from) }
                     { time_field(label!("share-end-time"), &to) }
                     <p class="buttons">{ button(label!("share-video"), Format::Video) }</p>
                 </>
             }) }
             { collapsible_section(label!("share-embed"), label!("share-for-web-pages"), html! {
-                <p class="buttons"><CopyButton label={label!("share-copy-embed-code")} text={embed_code.clone()} copied={copied.clone()} /></p>
+                <p class="buttons">
+                    <CopyButton
+                        label={label!("share-copy-embed-code")}
+                        text={embed_code.clone()}
+                        copied={copied.clone()}
+                    />
+                </p>
             }) }
             { collapsible_section(label!("share-download"), label!("share-file"), html! {
                 <>
@@ -363,8 +351,14 @@ fn ExportSections(props: &ExportSectionsProps) -> Html {
                     <p class="buttons">{ button(label!("share-scenario"), Format::Scenario) }</p>
                     { time_field(label!("share-start-time"), &from) }
                     { time_field(label!("share-end-time"), &to) }
-                    <p class="buttons">{ button(label!("share-events-as-text"), Format::Text) }{ button(label!("share-events-as-json-lines"), Format::JsonLines) }{ button(label!("share-events-as-a-sequence-diagram"), Format::Mermaid) }</p>
-                    <p class="buttons"><Button onclick={on_open_file.reform(|_| ())}>{ label!("share-open-a-file") }</Button></p>
+                    <p class="buttons">
+                        { button(label!("share-events-as-text"), Format::Text) }
+                        { button(label!("share-events-as-json-lines"), Format::JsonLines) }
+                        { button(label!("share-events-as-a-sequence-diagram"), Format::Mermaid) }
+                    </p>
+                    <p class="buttons">
+                        <Button onclick={on_open_file.reform(|_| ())}>{ label!("share-open-a-file") }</Button>
+                    </p>
                 </>
             }) }
         </div>
@@ -397,6 +391,7 @@ pub fn panel(
         Some(course) => links::embed_route(course.title(), &sharing.route, &address, links::LESSON_EMBED_SIZE),
         None => links::embed_route(&session.base().title, &sharing.route, &address, links::RUN_EMBED_SIZE),
     };
+    let set_note = |text| Effect::View(ViewMsg::Ask(QuestionDraft { text, ..QuestionDraft::default() }));
     html! {
         <Share
             {sharing}
@@ -408,7 +403,7 @@ pub fn panel(
             now_us={session.playhead_us()}
             {on_author}
             on_title={on_effect.reform(Effect::Rename)}
-            on_note={on_effect.reform(|text| Effect::View(ViewMsg::Ask(QuestionDraft { text, ..QuestionDraft::default() })))}
+            on_note={on_effect.reform(set_note)}
             {on_export}
             on_open_file={Callback::from(|()| Bridge::ChooseFile.send(""))}
             on_effect={on_effect.clone()}

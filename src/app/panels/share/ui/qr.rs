@@ -21,6 +21,7 @@ fn image(code: &QrCode) -> Html {
     let mut path = String::new();
     for y in 0..code.size() {
         for x in (0..code.size()).filter(|&x| code.get_module(x, y)) {
+            // One unit square for each dark module.
             let _ = write!(path, "M{},{}h1v1h-1z", x + QUIET_ZONE, y + QUIET_ZONE);
         }
     }
@@ -42,9 +43,11 @@ fn image(code: &QrCode) -> Html {
 #[component]
 pub fn Qr(QrProps { link }: &QrProps) -> Html {
     let (is_open, dialog) = (use_state_eq(|| false), use_node_ref());
+    // The dialog element exists only while it is open, and has to be made modal once it is rendered.
     use_effect_with((dialog.clone(), *is_open), |(dialog, _)| {
         dialog.cast::<web_sys::HtmlDialogElement>().map(|it| it.show_modal());
     });
+    // A phone cannot open a `file:` link to this computer.
     if is_from_file(link) {
         return Html::default();
     }

@@ -22,7 +22,8 @@ extern "C" {
 /// title while it is being edited.
 fn title(link: &str) -> String {
     let walkthrough = Walkthrough::from_link(&Route::parse(link).fragment).ok().flatten();
-    walkthrough.map(|it| it.title).filter(|text| !text.is_empty()).unwrap_or_else(|| gloo_utils::document().title())
+    let title = walkthrough.map(|walkthrough| walkthrough.title).filter(|text| !text.is_empty());
+    title.unwrap_or_else(|| gloo_utils::document().title())
 }
 
 #[derive(Clone, Copy, PartialEq)]
@@ -47,16 +48,16 @@ pub fn SingleFile(SingleFileProps { link }: &SingleFileProps) -> Html {
         }
         state.set(Download::Running);
         let name = format!("{}.html", file_name(&gloo_utils::document().title()));
-        let saved =
-            JsFuture::from(save_single_file(&name, &target, &title(&target), sharing_limitation(&target).is_none()));
+        // A link is public if others can open it, unlike one to localhost or to a file.
+        let is_public = sharing_limitation(&target).is_none();
+        let saved = JsFuture::from(save_single_file(&name, &target, &title(&target), is_public));
         let state = state.clone();
         spawn_local(async move { state.set(if saved.await.is_ok() { Download::Idle } else { Download::Failed }) });
     };
+    let caption = label!(if *download == Download::Running { "single-file-running" } else { "single-file-download" });
     html! {
         <>
-            <Button title={label!("single-file-about")} {onclick}>
-                { if *download == Download::Running { label!("single-file-running") } else { label!("single-file-download") } }
-            </Button>
+            <Button title={label!("single-file-about")} {onclick}>{ caption }</Button>
             if let Some(note) = sharing_limitation(link) {
                 <small class="local-link">{ note }{ " " }{ label!("single-file-suggestion") }</small>
             }

@@ -7,6 +7,7 @@ use crate::setup::{Column, Row, Table};
 
 /// The cells of each line, without a line of headings.
 fn split_cells<'a>(text: &'a str, heading: &str) -> Vec<Vec<&'a str>> {
+    // Skips a byte order mark, and accepts LF, CRLF and CR as line ends.
     let lines = text.trim_start_matches('\u{feff}').trim_end().split('\n').flat_map(|line| line.trim_end().split('\r'));
     let cells = |line: &'a str| line.split('\t').map(|cell| cell.trim().trim_matches('"')).collect();
     let mut lines: Vec<Vec<&str>> = lines.map(cells).collect();
@@ -16,7 +17,8 @@ fn split_cells<'a>(text: &'a str, heading: &str) -> Vec<Vec<&'a str>> {
     lines
 }
 
-/// Whether a text holds values for the cells from this column on. Otherwise it is a single value or a whole table.
+/// Whether a text pasted into `column` is a block of spreadsheet cells, such as the terms 2, 3 and 3 on three lines.
+/// Otherwise it is a single value, or a description of whole nodes such as `S1: 1 1 2`, which the log parser handles.
 #[must_use]
 pub fn is_cells(text: &str, column: Column, heading: &str) -> bool {
     let is_number = |word: &&str| word.starts_with(char::is_numeric);
@@ -27,7 +29,7 @@ pub fn is_cells(text: &str, column: Column, heading: &str) -> bool {
     let fits = |cells: &Vec<&str>| match (column, &cells[..]) {
         (Column::Log, [cell]) => is_log(cell),
         (Column::Log | Column::Name, [_, _, ..]) => false,
-        // A name in front of several cells starts a log.
+        // A line such as `S1 1 1 2` is a node with its log. Only a vote can begin with a name.
         (_, [first, _, ..]) if column != Column::Vote && first.starts_with(char::is_alphabetic) => false,
         _ => cells.iter().all(|cell| is_value(cell)),
     };

@@ -23,13 +23,15 @@ const SETTINGS_FIELD_ROW: usize = usize::MAX - 1;
 pub(crate) struct TableDocument {
     /// The text in *Paste logs*.
     pub pasted: String,
-    /// The reading that the user chose in version 1.2. It is kept only so that those drafts open unchanged.
+    /// Which of several interpretations of the text the user chose in version 1.2. It is kept only so that those drafts
+    /// open unchanged.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     reading: Option<usize>,
-    /// The user's corrections to the reading of the text.
+    /// The user's corrections to how the parser has interpreted the text.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub answers: Vec<Answer>,
-    /// Whether the rows come from a text that needs confirmation. Deleting the text does not make them right.
+    /// Whether the parser had to guess to produce the rows, so that the user must confirm them. This stays set if the
+    /// text is deleted, because the rows remain.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_inferred: bool,
     /// Whether the user has confirmed the table since the text or the answers changed.
@@ -80,7 +82,8 @@ impl TableDocument {
     pub fn restore(environment: &dyn PageEnvironment) -> Option<Draft<Self>> {
         Draft::restore(environment).or_else(|| {
             let stored = environment.tab_item(LEGACY_TABLE_KEY)?;
-            Some(Draft::new(Self::new(Table::from_link(stored.split_once(' ')?.1).ok()??)))
+            let (_digest, link) = stored.split_once(' ')?;
+            Some(Draft::new(Self::new(Table::from_link(link).ok()??)))
         })
     }
 
@@ -113,6 +116,7 @@ impl TableDocument {
         self.origins.truncate(table.rows.len());
         let before = std::mem::replace(&mut self.table, table);
         let count = self.table.rows.len();
+        // Every input as ((row, column), old text, new text). A row's link delays count as further columns.
         let fields = before.rows.iter().zip(&self.table.rows).enumerate().flat_map(|(index, (old, new))| {
             let cells = COLUMNS.into_iter().map(|column| (old.get(column), new.get(column)));
             let delays =
@@ -129,6 +133,7 @@ impl TableDocument {
     /// Sets the text in *Paste logs*. `reading` is the result of parsing it, and the table changes only if that has
     /// rows.
     pub fn set_pasted(&mut self, text: String, answers: Vec<Answer>, reading: &Reading) -> Option<Keystroke> {
+        // Rows that the user has confirmed are no longer a guess, even if the new text fails to parse.
         self.is_inferred &= !self.is_confirmed;
         if let Ok(parsed_rows) = &reading.rows {
             let rows = self.origins.merge(&self.table.rows, parsed_rows.clone());

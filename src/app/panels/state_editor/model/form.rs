@@ -8,6 +8,7 @@ use crate::setup::{Outcome, Problem, Table, evaluate};
 
 #[derive(Clone, Debug)]
 pub enum EditorMsg {
+    /// Replaces the table with an edited copy.
     Set(Table),
     /// Sets the text in *Paste logs*.
     Paste(String),
@@ -33,9 +34,10 @@ pub struct Editor {
 
 impl Editor {
     pub(super) fn of(document: &TableDocument, paste_status: &PasteStatus) -> Self {
+        // Until the user confirms how pasted logs were parsed, no run can start.
         let mut outcome = evaluate(&document.table);
         if paste_status.awaits_confirmation() {
-            // A violation may come from misread input, so only malformed cells are reported.
+            // A state that breaks Raft's rules may only have been misparsed, so only malformed cells are reported.
             use Problem::{NotADelay, NotANumber, NotATime, UnknownNode};
             outcome.run = None;
             outcome.findings.retain(|finding| {

@@ -36,7 +36,9 @@ pub(super) struct Origins {
 /// `old_rows` holds pairs of an origin and a typed row: those from the text up to `pasted_count`, those added by hand
 /// up to `table_count`, and then the detached ones.
 fn match_rows(old_rows: &[(Row, Row)], pasted_count: usize, table_count: usize, parsed: &[Row]) -> Vec<Option<usize>> {
-    let is_same = |old: usize, new: usize| old_rows[old].0.starts_like(&parsed[new]);
+    let origins: Vec<&Row> = old_rows.iter().map(|(origin, _)| origin).collect();
+    // `starts_like` holds if both rows give a node the same initial state.
+    let is_same = |old: usize, new: usize| origins[old].starts_like(&parsed[new]);
     let shorter = pasted_count.min(parsed.len());
     let common_prefix = (0..shorter).take_while(|&at| is_same(at, at)).count();
     let common_suffix =
@@ -48,10 +50,11 @@ fn match_rows(old_rows: &[(Row, Row)], pasted_count: usize, table_count: usize, 
             if new < common_prefix {
                 old == new
             } else {
+                // Both rows are equally far from the end.
                 new + common_suffix >= parsed.len() && old + parsed.len() == new + pasted_count
             }
         },
-        &|old, new| Some(old_rows[old].0.get(Column::Name)) == name(new),
+        &|old, new| Some(origins[old].get(Column::Name)) == name(new),
         &|old, new| !(pasted_count..table_count).contains(&old) && is_same(old, new),
         &|old, _| old < table_count,
     ];
@@ -67,6 +70,7 @@ fn match_rows(old_rows: &[(Row, Row)], pasted_count: usize, table_count: usize, 
     old_indexes
 }
 
+/// The typed row, with the cells that have changed in the text since `origin` was parsed.
 fn merge_row((origin, typed): &(Row, Row), parsed: &Row) -> Row {
     let mut row = typed.clone();
     for column in COLUMNS.into_iter().filter(|&column| parsed.get(column) != origin.get(column)) {
@@ -103,6 +107,7 @@ impl Origins {
         let row =
             |(new, old): (&Row, &Option<usize>)| old.map_or_else(|| new.clone(), |old| merge_row(&old_rows[old], new));
         let mut merged: Vec<Row> = parsed.iter().zip(&old_indexes).map(row).collect();
+        // Of the old rows without a match, those added by hand stay in the table, and edited ones become detached.
         for (old, (origin, mut typed)) in old_rows.into_iter().enumerate() {
             if old_indexes.contains(&Some(old)) {
                 continue;

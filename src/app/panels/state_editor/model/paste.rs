@@ -12,6 +12,7 @@ use crate::setup::paste::{Answer, BYTES_MAX, PasteError};
 
 /// Whether a pasted text is a Raftwerk link or scenario file, even a damaged one, rather than logs.
 pub fn is_link_or_file(text: &str) -> bool {
+    // A link's payload is one long word in mixed case, which logs do not contain. A scenario file has the key `format`.
     let looks_like_base64 =
         |word: &str| word.len() >= 24 && word.contains(char::is_uppercase) && word.contains(char::is_lowercase);
     text.split(|character: char| !character.is_ascii_alphanumeric() && !"-_".contains(character)).any(looks_like_base64)
@@ -34,7 +35,8 @@ impl StateEditor {
     pub(super) fn correct_paste(&mut self, answer: Answer, environment: &mut dyn PageEnvironment) {
         let Some(document) = self.draft.as_ref().map(|draft| draft.content()) else { return };
         let mut answers = document.answers.clone();
-        // Another answer about the same token replaces the last one, which may have covered more tokens.
+        // An `Answer::Mark` gives a meaning to the token at a position, and optionally to others like it. A second one
+        // for the same token replaces the first, which may have covered more tokens.
         answers.pop_if(|last| matches!((*last, answer), (Answer::Mark(old, ..), Answer::Mark(new, ..)) if old == new));
         answers.retain(|response| *response != answer);
         answers.push(answer);
@@ -48,10 +50,10 @@ impl StateEditor {
         environment: &mut dyn PageEnvironment,
     ) {
         let reading = self.reading_cache.get_or_parse(&text, &answers);
-        // A draft of version 1.2 does not record that its rows were inferred.
-        let paste_status = &self.paste_status;
-        let was_inferred =
-            paste_status.awaits_confirmation() && paste_status.reading.as_ref().is_some_and(|it| it.rows.is_ok());
+        // Rows that the parser guessed must stay unconfirmed, even if the new text fails to parse. A draft stored by
+        // version 1.2 lacks that flag, so it is derived from the current status.
+        let had_rows = self.paste_status.reading.as_ref().is_some_and(|previous| previous.rows.is_ok());
+        let was_inferred = had_rows && self.paste_status.awaits_confirmation();
         let change = |document: &mut TableDocument| {
             document.is_inferred |= was_inferred;
             document.set_pasted(text, answers, &reading)
@@ -59,6 +61,7 @@ impl StateEditor {
         self.change_document(change, environment);
     }
 
+    /// Records whether the user accepts the parsed rows. This is no keystroke, so it is an undo step of its own.
     pub(super) fn confirm_paste(&mut self, is_confirmed: bool, environment: &mut dyn PageEnvironment) {
         let change = |document: &mut TableDocument| {
             document.is_confirmed = is_confirmed;
@@ -72,6 +75,7 @@ impl StateEditor {
 /// typing and appending. Any other change counts as a new paste, and drops them.
 fn kept_answers(document: &TableDocument, text: &str) -> Vec<Answer> {
     let (start, removed, inserted) = difference(&document.pasted, text);
+    // A keystroke changes at most two characters: it removes one and inserts one.
     let is_typed = removed.chars().count() + inserted.chars().count() <= 2;
     if text.trim().is_empty() || !is_typed && start < document.pasted.len() {
         return Vec::new();

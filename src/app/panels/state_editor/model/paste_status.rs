@@ -40,12 +40,13 @@ impl PasteStatus {
     pub fn of(document: &TableDocument, cache: &mut ReadingCache) -> Self {
         let reading =
             (!document.pasted.trim().is_empty()).then(|| cache.get_or_parse(&document.pasted, &document.answers));
-        let is_outdated =
-            reading.as_ref().is_some_and(|it| it.rows.as_ref().is_ok_and(|rows| !document.was_filled_from(rows)));
+        let parsed_rows = reading.as_ref().and_then(|reading| reading.rows.as_ref().ok());
+        let is_outdated = parsed_rows.is_some_and(|rows| !document.was_filled_from(rows));
+        let is_guess = reading.as_ref().is_some_and(|reading| !reading.is_plain);
         Self {
             last_answer: document.answers.last().copied(),
             is_outdated,
-            needs_confirmation: document.is_inferred || is_outdated || reading.as_ref().is_some_and(|it| !it.is_plain),
+            needs_confirmation: document.is_inferred || is_outdated || is_guess,
             is_confirmed: document.is_confirmed,
             reading,
         }

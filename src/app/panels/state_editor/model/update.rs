@@ -22,7 +22,9 @@ use crate::setup::Table;
 
 #[derive(Clone, Debug)]
 pub enum StateEditorMsg {
+    /// Input in the form, such as typing in a cell or selecting *Start*.
     Edit(EditorMsg),
+    /// Undo and redo, switching between drafts, pasting cells, and correcting or confirming pasted logs.
     Document(DocumentMsg),
     /// Starts or stops the search for a history: a run that leads from empty nodes to the table's state.
     FindHistory,
@@ -78,6 +80,7 @@ impl StateEditor {
             StateEditorMsg::Document(msg) => self.edit_document(msg, editor, session, environment),
             StateEditorMsg::FindHistory if was_searching || self.paste_status.awaits_confirmation() => Ok(()),
             StateEditorMsg::FindHistory => {
+                // `hunt` posts a task to the web worker, which answers with `StateEditorMsg::History`.
                 environment.hunt(&Task::new(&editor.table.settings(), Job::History(editor.table.clone())).to_json());
                 self.history_search = HistorySearch::Running(0);
                 Ok(())
@@ -85,6 +88,7 @@ impl StateEditor {
             StateEditorMsg::History(link) => {
                 match link.and_then(|link| Run::from_link(&link).ok().flatten().ok_or_else(|| label!("search-failed")))
                 {
+                    // The history opens in the simple view, which has no pane.
                     Ok(run) => return vec![Effect::Begin(Box::new(run)), Effect::ShowPane(None)],
                     Err(reason) => self.history_search = HistorySearch::Failed(reason),
                 }
@@ -114,6 +118,7 @@ impl StateEditor {
             EditorMsg::Clear => {
                 self.replace_document(TableDocument::new(Table::empty(&editor.table.settings())), environment)
             }
+            // `update` handles it.
             EditorMsg::Start => {}
         }
         Ok(())
@@ -164,6 +169,7 @@ impl StateEditor {
         let Some(draft) = &mut self.draft else { return };
         let mut document = draft.content().clone();
         let keystroke = change(&mut document);
+        // An unedited table is refilled from the run whenever the editor opens. The first real change ends that.
         document.follows_run &= document == *draft.content();
         draft.edit(document, keystroke, environment);
     }
@@ -185,7 +191,8 @@ impl StateEditor {
     }
 }
 
-/// Starts the run of a valid table in the protocol view. Without a leader, *Outcomes* replaces the default pane.
+/// Starts the run of a valid table in the protocol view. If it has no leader, *Outcomes* (`Pane::Election`) replaces
+/// the default pane, which lists the next events.
 fn start_run(editor: &Editor, pane: Pane) -> Vec<Effect> {
     let Some(run) = editor.outcome.run.clone().filter(|_| editor.settings.error.is_none()) else { return Vec::new() };
     let shows_outcomes =

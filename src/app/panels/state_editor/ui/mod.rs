@@ -41,8 +41,9 @@ struct TableFormProps {
     pub on_effect: Callback<Effect>,
     /// The status of the draft, its undo and redo buttons, and the list of drafts.
     pub status: Html,
-    pub history: Html,
+    pub undo_redo: Html,
     pub drafts: Html,
+    /// The search for a history: a run that leads from empty nodes to the state in the table.
     pub search: HistorySearch,
 }
 
@@ -70,7 +71,8 @@ impl Grid<'_> {
         language().who(ReplicaId(u8::try_from(row).unwrap_or(0))).capital().plain(&self.names)
     }
 
-    /// The columns after the role, with their headings.
+    /// The columns after the name, the log and the role, with their headings. `Family::PAPER` is Raft; KRaft has no
+    /// nextIndex or matchIndex. *Side* is the node's side of a network partition.
     fn columns(&self) -> Vec<(Column, String)> {
         let names: &[&str] = if self.family == Family::PAPER {
             &["currentTerm", "votedFor", "commitIndex", "nextIndex", "matchIndex"]
@@ -84,12 +86,8 @@ impl Grid<'_> {
 
     /// The id of the element that describes a cell's finding.
     fn finding_id(&self, cell: Cell) -> Option<String> {
-        self.editor
-            .outcome
-            .findings
-            .iter()
-            .position(|finding| finding.cell == cell)
-            .map(|index| format!("finding-{index}"))
+        let index = self.editor.outcome.findings.iter().position(|finding| finding.cell == cell)?;
+        Some(format!("finding-{index}"))
     }
 
     fn findings(&self, includes_cell: impl Fn(Cell) -> bool) -> Vec<Html> {
@@ -106,7 +104,8 @@ impl Grid<'_> {
         let (send, mut columns) = (self.send.clone(), vec![(column, heading.to_owned())]);
         columns.extend(self.columns().into_iter().skip_while(|(other, _)| *other != column).skip(1));
         Callback::from(move |event: Event| {
-            if let Some(text) = pasted_text(&event).filter(|text| is_cells(text, column, &columns[0].1)) {
+            let (_, heading) = &columns[0];
+            if let Some(text) = pasted_text(&event).filter(|text| is_cells(text, column, heading)) {
                 event.prevent_default();
                 event.stop_propagation();
                 send.emit(StateEditorMsg::Document(DocumentMsg::PasteCells(index, columns.clone(), text)));
@@ -118,6 +117,7 @@ impl Grid<'_> {
         let (row, finding) = (&self.editor.table.rows[index], self.finding_id(Cell::Text(index, column)));
         let default = self.editor.outcome.defaults.get(index).map(|row| row.get(column));
         let is_unused = match column {
+            // Only a leader has these variables, and so a default for them.
             Column::Next | Column::Match => default == Some(""),
             Column::Timeout => !matches!(row.role, Role::Follower | Role::Candidate),
             _ => false,
@@ -159,6 +159,7 @@ impl Grid<'_> {
         let (current, finding) = (self.editor.table.rows[index].chosen_role(), self.finding_id(Cell::Role(index)));
         let options: Rc<[String]> = roles.iter().map(|(_, text)| text.clone()).collect();
         let selected = roles.iter().position(|(role, _)| *role == current).unwrap_or(0);
+        let on_change = self.edit_callback(move |table, choice: usize| table.rows[index].choose_role(roles[choice].0));
         html! {
             <td data-label={label!("state-role")}>
                 <Select
@@ -166,7 +167,7 @@ impl Grid<'_> {
                     {options}
                     {selected}
                     error_id={finding}
-                    on_change={self.edit_callback(move |table, choice: usize| table.rows[index].choose_role(roles[choice].0))}
+                    {on_change}
                 />
             </td>
         }
@@ -195,7 +196,7 @@ impl Grid<'_> {
         let headings = [name.clone(), log.clone(), label!("state-role")]
             .into_iter()
             .chain(columns.iter().map(|(_, heading)| heading.clone()));
-        // A single-line field would join the lines of several logs.
+        // A paste of several lines goes to *Paste logs*, because a single-line input would join them.
         let on_edit = self.on_edit.clone();
         let onpaste = move |event: Event| {
             if let Some(text) = pasted_text(&event).filter(|text| text.trim().contains('\n')) {
@@ -219,6 +220,7 @@ impl Grid<'_> {
         let cell = |from: usize, to: usize| {
             let value = typed_delay(from, to);
             let finding = self.finding_id(Cell::Delay(from, to)).filter(|_| !value.is_empty());
+            let set_delay = move |table: &mut Table, event| _ = table.rows[from].delays.insert(to, input_value(&event));
             html! {
                 <td>
                     if from != to {
@@ -230,7 +232,7 @@ impl Grid<'_> {
                             aria-label={format!("{} → {}", self.node_name(from), self.node_name(to))}
                             aria-invalid={finding.is_some().to_string()}
                             aria-describedby={finding}
-                            oninput={self.edit_callback(move |table, event| drop(table.rows[from].delays.insert(to, input_value(&event))))}
+                            oninput={self.edit_callback(set_delay)}
                         />
                     }
                 </td>
@@ -266,9 +268,8 @@ impl Grid<'_> {
 }
 
 #[component]
-fn TableForm(
-    TableFormProps { editor, paste_status, on_edit, send, on_effect, status, history, drafts, search }: &TableFormProps,
-) -> Html {
+fn TableForm(props: &TableFormProps) -> Html {
+    let TableFormProps { editor, paste_status, on_edit, send, on_effect, status, undo_redo, drafts, search } = props;
     let copied = use_state_eq(String::new);
     let names: Vec<String> = editor.table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
     let grid = Grid { editor, on_edit, send, family: editor.settings.family, names: plain_names(&names) };
@@ -284,6 +285,7 @@ fn TableForm(
     } else {
         label!("panel-start-from-here")
     };
+    let search_label = label!(if matches!(search, HistorySearch::Running(_)) { "search-stop" } else { "history-find" });
     let status_text = if is_pending {
         label!("paste-pending")
     } else if let HistorySearch::Running(attempts) = *search {
@@ -337,7 +339,7 @@ fn TableForm(
                 <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::Clear)}>
                     { label!("editor-clear") }
                 </Button>
-                { history.clone() }
+                { undo_redo.clone() }
             </p>
             { grid.delay_matrix() }
             <details class="editor-settings">
@@ -368,7 +370,7 @@ fn TableForm(
                 </Button>
                 if grid.family == Family::PAPER {
                     <Button disabled={is_pending} onclick={send.reform(|_| StateEditorMsg::FindHistory)}>
-                        { if matches!(search, HistorySearch::Running(_)) { label!("search-stop") } else { label!("history-find") } }
+                        { search_label }
                     </Button>
                 }
                 if let Some(fragment) = editor.table.link().ok().filter(|_| !is_pending) {
@@ -395,15 +397,14 @@ pub fn panel(
 ) -> Html {
     let Some(draft) = &state.draft else { return Html::default() };
     let on_document = &send.reform(StateEditorMsg::Document);
+    let unsaved_id = if state.paste_status.awaits_confirmation() { "editor-unsaved-paste" } else { "editor-unsaved" };
     let status = html! {
         <>
             if state.is_table_resumed && !draft.content().follows_run {
                 <p class="note">{ label!("editor-resumed") }</p>
             }
             if draft.is_unsaved() {
-                <p class="wrong" role="alert">
-                    { label!(if state.paste_status.awaits_confirmation() { "editor-unsaved-paste" } else { "editor-unsaved" }) }
-                </p>
+                <p class="wrong" role="alert">{ label!(unsaved_id) }</p>
             }
         </>
     };
@@ -416,7 +417,7 @@ pub fn panel(
             {status}
             paste_status={state.paste_status.clone()}
             search={state.history_search.clone()}
-            history={undo_redo_buttons(draft, ButtonSize::Small, on_document)}
+            undo_redo={undo_redo_buttons(draft, ButtonSize::Small, on_document)}
             drafts={draft_list(draft, |document| summary(&document.table), Html::default(), on_document)}
         />
     }

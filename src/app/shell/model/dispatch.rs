@@ -26,7 +26,8 @@ impl Page {
         narration_words: usize,
         environment: &mut dyn PageEnvironment,
     ) -> Redraw {
-        if self.traced.is_some() && !msg.applies_to_log() {
+        let shows_imported_log = self.traced.is_some();
+        if shows_imported_log && !msg.applies_to_log() {
             return Redraw::Nothing;
         }
         let session = self.runs.session();
@@ -36,13 +37,15 @@ impl Page {
             PageMsg::Navigate(msg) => self.navigate(msg, environment),
             PageMsg::Field(name, text) => self.panels.fields.set(name, text),
             PageMsg::Disk(node, action) => {
-                self.apply_all(session.map(|it| Effect::Perform(disk_actions(it.sim(), node, action))), environment);
+                let actions = session.map(|session| disk_actions(session.sim(), node, action));
+                self.apply_all(actions.map(Effect::Perform), environment);
             }
             PageMsg::Bulk(bulk) => match session.map(|session| bulk.commands(session)) {
                 Some(commands) if !commands.is_empty() => self.apply(Effect::perform(commands), environment),
                 _ => return Redraw::Nothing,
             },
-            PageMsg::ShowMe(request) => self.apply_all(session.map(|it| request.play(it)), environment),
+            PageMsg::ShowMe(request) => self.apply_all(session.map(|session| request.play(session)), environment),
+            // *Why?* tests its causes by replaying the run in slices. The page is redrawn only after the last slice.
             PageMsg::Why(WhyMsg::Continue) => {
                 session.and_then(|session| self.panels.why.update(WhyMsg::Continue, session));
                 return if self.is_testing_causes() { Redraw::Nothing } else { Redraw::All };
@@ -116,10 +119,9 @@ impl Page {
                 embed::serve(self, &request, environment).iter().for_each(|answer| environment.answer_host(answer));
             }
             PageMsg::Hidden(is_hidden) => {
-                if std::mem::replace(&mut self.navigation.is_tab_hidden, is_hidden)
-                    && !is_hidden
-                    && self.time.is_going()
-                {
+                let was_hidden = std::mem::replace(&mut self.navigation.is_tab_hidden, is_hidden);
+                // Playback stood still while the tab was hidden, which the returning user is told.
+                if was_hidden && !is_hidden && self.time.is_going() {
                     self.notice = Some(Notice::WasHidden);
                 }
                 self.save_run(environment);
@@ -139,14 +141,12 @@ impl Page {
     fn tick(&mut self, elapsed_ms: f64, narration_words: usize, environment: &mut dyn PageEnvironment) -> Redraw {
         let redraw = match (self.is_moving(), &mut self.traced) {
             (_, Some(log)) => {
-                if log.tick(elapsed_ms * self.time.pace().log_speed()) {
-                    Redraw::All
-                } else {
-                    Redraw::Nothing
-                }
+                let has_changed = log.tick(elapsed_ms * self.time.pace().log_speed());
+                if has_changed { Redraw::All } else { Redraw::Nothing }
             }
             (false, None) => Redraw::Nothing,
             (true, None) => {
+                // The scene is moved out for the call, because `control` borrows the whole page.
                 let scene = self.scene.take();
                 let redraw = self.control().tick(elapsed_ms, scene.as_ref(), narration_words, environment);
                 self.scene = scene;
@@ -184,8 +184,9 @@ impl Page {
         let panel = self.look.run_panel();
         if std::mem::replace(&mut self.panels.panel, panel) != panel {
             self.panels.fields = Fields::default();
+            // Opening *Share* dismisses the notice that an action has created a new branch.
             self.notice.take_if(|notice| panel == Overlay::Share && matches!(notice, Notice::OtherFuture(_)));
-            // This notice would cover *Start*.
+            // "Your previous run is saved" would cover the form's *Start* button.
             self.notice.take_if(|notice| panel == Overlay::NewCluster && *notice == Notice::Replaced);
             if !matches!(panel, Overlay::NewCluster | Overlay::STATE_EDITOR | Overlay::Share) {
                 self.panels.new_cluster = NewCluster::default();

@@ -103,16 +103,12 @@ impl Page {
         is_in_editor: bool,
         environment: &mut dyn PageEnvironment,
     ) {
-        if self
-            .active_editor()
-            .is_some_and(|kind| kind == EditorKind::Table || is_in_editor || !self.documents.undo_targets_run)
-        {
+        let targets_editor = |kind| kind == EditorKind::Table || is_in_editor || !self.documents.undo_targets_run;
+        if self.active_editor().is_some_and(targets_editor) {
             return self.update_document(DocumentMsg::Travel(direction), environment);
         }
-        self.apply(
-            Effect::Branches(if direction == Direction::Undo { BranchMsg::Undo } else { BranchMsg::Redo }),
-            environment,
-        );
+        let msg = if direction == Direction::Undo { BranchMsg::Undo } else { BranchMsg::Redo };
+        self.apply(Effect::Branches(msg), environment);
     }
 
     /// Calls `edit` on the walkthrough editor, and applies the effects that it returns.
@@ -137,7 +133,8 @@ impl Page {
             self.editor = self.state_editor.refresh_editor();
             self.clear_link_if_edited(EditorKind::Table, environment);
         } else if let Some(started) = self.runs.session().filter(|_| self.runs.warning().is_none()) {
-            // The table stays among the drafts, and the editor follows the new run.
+            // The editor has closed, and a run has started from its table. That table stays among the drafts, and the
+            // editor will next open with the state of the new run.
             let rejection = self.state_editor.open_document(TableDocument::at_moment(started), environment);
             self.apply_all(rejection, environment);
         }
@@ -191,19 +188,13 @@ impl Page {
     #[doc(hidden)]
     #[must_use]
     pub fn shared_table(&self) -> Option<&Table> {
-        Some(
-            &self
-                .state_editor
-                .draft
-                .as_ref()
-                .filter(|_| self.documents.editor == Some(EditorKind::Table))?
-                .content()
-                .table,
-        )
+        let draft = self.state_editor.draft.as_ref()?;
+        (self.documents.editor == Some(EditorKind::Table)).then(|| &draft.content().table)
     }
 
     /// Stores which document is on screen, if that has changed.
     pub(crate) fn save_open_document(&mut self, environment: &mut dyn PageEnvironment) {
+        // While *Share* is open, remember the editor from which it was opened.
         if self.look.run_panel() != Overlay::Share {
             self.documents.editor = self.active_editor();
         }
@@ -219,11 +210,9 @@ impl Page {
         };
         if open_document.editor.is_some() || open_document.playing.is_some() {
             open_document.fragment = environment.fragment();
-            open_document.lesson = self
-                .school
-                .latest()
-                .filter(|_| environment.has_parameter("lesson"))
-                .map(|course| course.name().to_owned());
+            let linked_lesson = self.school.latest().filter(|_| environment.has_parameter("lesson"));
+            open_document.lesson = linked_lesson.map(|course| course.name().to_owned());
+            // A run that is neither saved nor named in the URL can be restored only from the editor's selected step.
             open_document.shows_step = open_document.editor == Some(EditorKind::Walkthrough)
                 && self.runs.is_guest()
                 && open_document.fragment.is_empty()
@@ -237,14 +226,12 @@ impl Page {
 
     /// Reads which document this tab showed before a reload. [`Self::return_to_document`] shows it later.
     pub(crate) fn load_open_document(&mut self, environment: &dyn PageEnvironment) {
-        let Some(open_document) =
-            environment.tab_item(OPEN_DOCUMENT_KEY).and_then(|text| serde_json::from_str::<OpenDocument>(&text).ok())
-        else {
-            return;
-        };
+        let Some(json) = environment.tab_item(OPEN_DOCUMENT_KEY) else { return };
+        let Ok(open_document) = serde_json::from_str::<OpenDocument>(&json) else { return };
         self.author.is_active = open_document.step.is_some();
         self.author.select(open_document.step.unwrap_or(0));
         self.author.chapter = open_document.chapter;
+        // If the tab now has another link, that link is shown instead of the document.
         self.documents.awaiting_lesson =
             Some(open_document.clone()).filter(|open_document| open_document.fragment == environment.fragment());
         self.documents.stored = open_document;
@@ -258,15 +245,11 @@ impl Page {
         environment: &mut dyn PageEnvironment,
     ) -> &'a str {
         self.author.stored.save_history(environment);
-        if let Some(sheet) = &mut self.state_editor.draft {
-            sheet.save_history(environment);
+        if let Some(draft) = &mut self.state_editor.draft {
+            draft.save_history(environment);
         }
-        let was_open = self
-            .documents
-            .awaiting_lesson
-            .as_ref()
-            .is_some_and(|open_document| open_document.editor == Some(EditorKind::Table));
-        if was_open && self.has_edited(EditorKind::Table, fragment) {
+        let previous_editor = self.documents.awaiting_lesson.as_ref().and_then(|document| document.editor);
+        if previous_editor == Some(EditorKind::Table) && self.has_edited(EditorKind::Table, fragment) {
             environment.clear_address();
             return "";
         }
@@ -279,11 +262,8 @@ impl Page {
         if lesson.is_none() && environment.has_parameter("lesson") {
             return;
         }
-        let Some(open_document) =
-            self.documents.awaiting_lesson.take().filter(|open_document| open_document.lesson == lesson)
-        else {
-            return;
-        };
+        let awaiting = self.documents.awaiting_lesson.take();
+        let Some(open_document) = awaiting.filter(|document| document.lesson == lesson) else { return };
         if let Some(walkthrough) = open_document.playing.filter(|playing| Some(playing) != self.walkthrough()) {
             self.control().play_walkthrough(walkthrough);
         }

@@ -17,7 +17,7 @@ use crate::app::stage::run::model::view_state::{Overlay, ViewMsg};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::text::{Failure, Notice};
 
-/// In the protocol view, every step is a single event.
+/// Makes *Step* and *Back* move by a single event in the protocol view, which shows a run in full detail.
 const fn with_step_size(msg: TimeMsg, is_protocol_view: bool) -> TimeMsg {
     match msg {
         TimeMsg::Step { .. } if is_protocol_view => TimeMsg::Step { is_event: true },
@@ -43,9 +43,12 @@ impl Page {
         {
             return self.apply_move(election_move, environment);
         }
+        // After an action on the run, Ctrl+Z undoes that action, even if the walkthrough editor is open.
         self.documents.undo_targets_run |= matches!(effect, Effect::Perform(_) | Effect::Toolbar(_));
+        let is_protocol_view = self.look.is_close;
         match effect {
-            Effect::Playback(msg) => match (with_step_size(msg, self.look.is_close), &mut self.traced) {
+            // While an imported log is open, the playback buttons move through it instead of the run.
+            Effect::Playback(msg) => match (with_step_size(msg, is_protocol_view), &mut self.traced) {
                 (msg, None) => self.control().update_playback(msg, environment),
                 (TimeMsg::Pace(pace), Some(_)) => self.time.set_pace(pace),
                 (msg, Some(log)) => log.move_time(msg),
@@ -95,7 +98,8 @@ impl Page {
             Effect::Lesson(msg) => {
                 self.look.explained = None;
                 self.control().update_lesson(msg);
-                // An attempt at a goal has no lesson to return to, so it continues as the user's own run.
+                // A goal is a task that came with a shared run. It has no lesson that could keep the attempt, so the
+                // attempt is saved as the user's own run.
                 if self.runs.task_attempt().is_some()
                     && self.school.latest().is_some_and(|course| course.goal().is_some())
                 {
@@ -103,9 +107,11 @@ impl Page {
                 }
             }
             Effect::Challenge(msg) => self.control().update_challenge(msg),
+            // If a lesson asks the student to select something, the guard takes the selection as the answer.
             Effect::View(ViewMsg::Choose(Some(selected))) if self.control().answer_by_selecting(selected) => {}
             Effect::View(msg) => {
-                // Saving the preferences also stops a message filter that the preview release stored from loading.
+                // The choice between the simple and the protocol view (`Closer`) is stored. The message filter (`Kind`)
+                // is not, but saving replaces preferences in the old format, whose filter would otherwise return.
                 let changes_preference = matches!(msg, ViewMsg::Closer | ViewMsg::Kind(_)) && self.traced.is_none();
                 self.look.update(msg);
                 if changes_preference {

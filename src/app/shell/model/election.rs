@@ -24,6 +24,7 @@ impl Page {
         self.set_sandbox_aside();
         self.clear_stage(environment);
         self.runs.visit_election(session);
+        // This screen always has the simple view, never the protocol view.
         (self.look.is_close, self.notice) = (false, None);
         self.save_run(environment);
     }
@@ -56,8 +57,9 @@ impl Page {
     /// embedding page has started playback, or a search has opened a panel.
     pub(super) fn move_election_to_sandbox_if_needed(&mut self, environment: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.election().filter(|_| self.session().is_some()) else { return };
-        let has_bare_layout = matches!(self.look.run_panel(), Overlay::None | Overlay::Share) && !self.look.is_close;
-        if !has_bare_layout || self.time.is_going() || !is_by_hand(&session.run()) {
+        let has_panel = !matches!(self.look.run_panel(), Overlay::None | Overlay::Share);
+        let (is_protocol_view, is_playing) = (self.look.is_close, self.time.is_going());
+        if has_panel || is_protocol_view || is_playing || !is_by_hand(&session.run()) {
             environment.set_fragment(&session.run().to_link());
             *self.navigation.sandbox = SetAside::default();
             self.runs.return_to_sandbox(Some(session.clone()), environment);

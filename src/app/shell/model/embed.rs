@@ -6,6 +6,8 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::view::wording;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::saved_runs::model::current::Source;
+use crate::app::stage::saved_runs::model::input::decode_link;
 use crate::scenario::link::LinkError;
 use crate::scenario::{Code, InputError, Run, action_from_wire, read_json};
 use crate::session::{ActError, Opening};
@@ -87,21 +89,19 @@ fn handle_host_request(
     argument: &Value,
     environment: &mut dyn PageEnvironment,
 ) -> Result<(), Rejection> {
-    let has_opened_document = match (name, argument) {
-        ("open", Value::String(text)) => {
-            page.open_document(text, crate::app::stage::saved_runs::model::current::Source::Given, environment)
-        }
-        _ => Ok(false),
-    };
-    if has_opened_document.map_err(|error| Rejection::Failed(error.code(), error.to_string()))? {
+    let to_rejection = |error: LinkError| Rejection::Failed(error.code(), error.to_string());
+    // A link may hold a walkthrough or a state table instead of a run.
+    if let ("open", Value::String(text)) = (name, argument)
+        && page.open_document(text, Source::Given, environment).map_err(to_rejection)?
+    {
         return Ok(());
     }
     match (name, argument) {
-        ("open", Value::String(text)) => match crate::app::stage::saved_runs::model::input::decode_link(text) {
+        ("open", Value::String(text)) => match decode_link(text) {
             Ok(Some(run)) => open_for_host(page, run, environment),
             Ok(None) => Err(Rejection::Failed("empty", "the input contains no run".into())),
             Err(LinkError::Invalid(error)) => Err(error.into()),
-            Err(error) => Err(Rejection::Failed(error.code(), error.to_string())),
+            Err(error) => Err(to_rejection(error)),
         },
         ("scenario", scenario) => {
             let run = Run::read("scenario", &scenario.to_string())?;
@@ -110,9 +110,10 @@ fn handle_host_request(
         ("state", Value::Null) => Ok(()),
         ("play" | "pause", Value::Null) => {
             if is_playing(page) != (name == "play") {
-                page.handle(Effect::Playback(TimeMsg::PlayPause).into(), 0, environment);
+                let narration_words = 0;
+                page.handle(Effect::Playback(TimeMsg::PlayPause).into(), narration_words, environment);
             }
-            // A host decides for itself when to stop.
+            // *Play* would stop at the answer to a shared question. For a host, it goes on until "pause".
             if name == "play" && page.context().ending_ahead().is_some() {
                 page.time.play();
             }
@@ -168,6 +169,7 @@ fn open_for_host(page: &mut Page, run: Run, environment: &mut dyn PageEnvironmen
     while !opening.go_on(STEPS_MAX)? {}
     let session = opening.finish()?;
     page.time.stop();
+    // Close any panel, and pause any lesson.
     page.look.close();
     page.school.go_away();
     page.runs.begin(session, environment);

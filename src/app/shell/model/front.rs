@@ -63,6 +63,7 @@ impl Page {
     /// The link that the *Share* panel offers.
     pub(crate) fn sharing(&self) -> Option<Sharing> {
         let (context, session) = (self.context(), self.session()?);
+        // A goal is a task that came with a shared run. Its link names the goal and that run.
         let goal = self.school.course().filter(|course| course.is_goal()).map(|course| {
             let fragment = Some(self.navigation.fragment.trim_start_matches('#')).filter(|link| !link.is_empty());
             Route {
@@ -70,6 +71,7 @@ impl Page {
                 ..Subject::Goal(self.lesson_tracker.goal_name.clone()).into()
             }
         });
+        // Where a lesson asks the student to select a majority, a complete selection also counts as an attempt.
         let has_chosen_nodes =
             self.school.course().and_then(Course::majorities).is_some_and(|(group, chosen)| chosen.is_complete(group));
         let shareable = Shareable {
@@ -91,6 +93,7 @@ impl Page {
         self.panels.why.requested_question = parameter(WHY);
         self.control().go_to_walkthrough_step(parameter("step").and_then(|step| step.parse().ok()).unwrap_or(1));
         self.look.requested_viewer = parameter(NODE);
+        // The sentence of a lesson to show, and where playback stops to answer a shared question.
         (self.look.requested_beat, self.look.requested_ending) = (parameter(BEAT), parameter(UNTIL));
         self.project();
     }

@@ -22,12 +22,15 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, environment: &
     let resumed = Some(&stored).filter(|progress| should_resume(progress, &unit, start, environment));
     start.chapter = resumed.map_or(start.chapter, |progress| progress.chapter);
     page.control().begin_unit(unit, start);
+    // A notice at this point would say that the lesson could not be opened.
     if let (Some(course), None) = (page.school.course_mut(), &page.notice) {
         stored.restore_answers(course);
+        // Skip the chapters that repeat the introductory story, if the student has finished it.
         if finished_lessons(environment).iter().any(|name| name == story::NAME) {
             course.skip_repeats();
         }
-        // Some chapters ask the student to choose a majority of the nodes. A fresh start forgets those choices.
+        // Some chapters ask the student to choose a majority of the nodes. Those choices are kept when the student
+        // resumes, or opens a later chapter outside class mode.
         let keeps_groups = resumed.is_some() || start.chapter > 0 && !start.has_class;
         let majorities = groups::load(course, environment).filter(|_| keeps_groups);
         course.restore_majorities(majorities.unwrap_or_default());
@@ -37,7 +40,8 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, environment: &
         let Resumption { attempt, answer } = page.lesson_tracker.resume(course, resumed, environment);
         let is_run_outdated = page.lesson_tracker.assign_challenge(course, environment);
         match (attempt, answer) {
-            // The question was closed, so show its answer.
+            // The student has answered or given up, so show the answer. `Did` means a solved task, which the next arm
+            // restores from its run, unless the task was only to choose nodes.
             (_, Some(response)) if response != StudentResponse::Did || chosen_nodes.is_some() => {
                 if let Some(attempt) = course.attempt_mut() {
                     attempt.return_to_shown();
@@ -55,7 +59,8 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, environment: &
             (None, _) if has_entered_follow_up || is_run_outdated => page.control().seek_to_chapter(),
             // The chapter's introduction plays again, unless the student has begun to choose nodes.
             (None, _) if chosen_nodes.is_some() => {
-                page.control().show_chapter(chosen_nodes == Some(ReplicaSet::default()))
+                let is_animated = chosen_nodes == Some(ReplicaSet::default());
+                page.control().show_chapter(is_animated);
             }
             (None, _) => {}
         }
@@ -92,11 +97,11 @@ fn load_attempt(page: &mut Page, environment: &dyn PageEnvironment) {
 /// If the open challenge now counts for another student of an [assignment](crate::app::places::assignments), switches
 /// to that student's attempt.
 pub fn sync_assigned_student(page: &mut Page, environment: &dyn PageEnvironment) {
-    let course = page
-        .school
-        .course_mut()
-        .filter(|course| course.is_lesson() && page.lesson_tracker.update_owner(course, environment));
-    let Some(course) = course else { return };
+    let Some(course) = page.school.course_mut().filter(|course| course.is_lesson()) else { return };
+    let has_new_owner = page.lesson_tracker.update_owner(course, environment);
+    if !has_new_owner {
+        return;
+    }
     page.lesson_tracker.assign_challenge(course, environment);
     if course.graded_attempt().is_some() {
         page.control().reset_challenge();
@@ -106,17 +111,17 @@ pub fn sync_assigned_student(page: &mut Page, environment: &dyn PageEnvironment)
 
 /// Stores the lesson's progress and attempt, and hands in a solved challenge. A notice reports any failure.
 pub fn save(page: &mut Page, environment: &mut dyn PageEnvironment) {
-    let Page { lesson_tracker: lessons, school: lesson_player, runs, notice, .. } = page;
+    let Page { lesson_tracker, school: lesson_player, runs, notice, .. } = page;
     if let Some((course, session)) = lesson_player.lesson().zip(runs.session()) {
         update_record(course, environment);
-        lessons.save_help(course, environment);
-        if let Err(failure) = hand_in(course, session, lessons.owner(), environment) {
+        lesson_tracker.save_help(course, environment);
+        if let Err(failure) = hand_in(course, session, lesson_tracker.owner(), environment) {
             *notice = Some(Notice::Failed(failure));
         }
     }
-    let is_attempt_saved = lessons.save_attempt(lesson_player, runs, environment);
+    let is_attempt_saved = lesson_tracker.save_attempt(lesson_player, runs, environment);
     let are_groups_saved = lesson_player.lesson().is_none_or(|course| groups::save(course, environment));
-    if !(lessons.save_progress(lesson_player, runs, environment) && is_attempt_saved && are_groups_saved) {
+    if !(lesson_tracker.save_progress(lesson_player, runs, environment) && is_attempt_saved && are_groups_saved) {
         notice.get_or_insert(Notice::Failed(Failure::AnswersNotSaved));
     }
 }

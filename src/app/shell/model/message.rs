@@ -24,7 +24,7 @@ use crate::raft::{Family, ReplicaId};
 
 #[derive(Clone, Debug)]
 pub enum PageMsg {
-    /// Real time has elapsed, in milliseconds.
+    /// An animation frame, with the real time since the previous one in milliseconds.
     Tick(f64),
     Effect(Effect),
     Navigate(NavigationMsg),
@@ -34,7 +34,7 @@ pub enum PageMsg {
     Disk(Option<ReplicaId>, DiskOperation),
     /// Acts on several pending events at once.
     Bulk(Bulk),
-    /// Plays an example of a possible outcome.
+    /// Plays a continuation in which the current election has the chosen outcome, such as a split vote.
     ShowMe(ShowMe),
     Why(WhyMsg),
     NewCluster(NewClusterMsg),
@@ -43,17 +43,19 @@ pub enum PageMsg {
     /// Restarts a stalled run with the protocol option that the narration recommends, such as PreVote.
     ReplayWithSafeguard,
     StateEditor(StateEditorMsg),
+    /// Edits a walkthrough, which is a lesson that a teacher composes.
     Walkthrough(AuthorMsg),
     /// Edits a lesson's chapter that a walkthrough includes.
     IncludedChapter(ChapterMsg),
-    /// A message for the editor that is open.
+    /// An editing command, such as *Undo* or *New*, for the walkthrough editor or the state editor, whichever is open.
     Document(DocumentMsg),
     /// The undo or redo key. The flag says that the focus is in an editor.
     UndoOrRedo(Direction, bool),
     /// Starts or resumes a lesson.
     BeginLesson(Box<Unit>, LessonStart),
-    /// Starts the goal that came with the link to the run.
+    /// Sets the task that a shared link names for its run. See [`goal`](crate::lesson::goal).
     StartGoal(String),
+    /// Opens the glossary term, the rule or the panel that the user selected among the search results.
     ShowSearchTarget(Target),
     WhatIf(WhatIfMsg),
     FindViolation(HuntMsg),
@@ -74,7 +76,7 @@ pub enum PageMsg {
     WorkerReport(String, f64),
     /// A request from the page that embeds this one, as JSON.
     HostRequest(String),
-    /// The browser tab became hidden or visible.
+    /// The browser tab became hidden (true) or visible.
     Hidden(bool),
     /// The page is about to be unloaded.
     Unload,
@@ -92,6 +94,7 @@ impl PageMsg {
     pub const fn applies_to_log(&self) -> bool {
         use Effect::{Begin, Maximise, Notify, Playback, Protocol, Runs, View};
         match self {
+            // `Closer` switches between the simple and the protocol view, both of which a log has too.
             Self::Effect(effect) => {
                 matches!(
                     effect,

@@ -56,13 +56,15 @@ impl Page {
         self.navigation.is_in_practice = msg == NavigationMsg::Go(Place::Practice);
         self.set_log_aside();
         self.look.cover();
-        let is_unfinished = self.school.open_course().is_some_and(|course| !course.is_over());
+        let has_open_lesson = self.school.open_course().is_some_and(|course| !course.is_over());
         match msg {
             NavigationMsg::Show(Some(screen)) => self.show_screen(screen, environment),
             NavigationMsg::Show(None) if self.look.run_panel() == Overlay::STATE_EDITOR => self.look.close(),
             NavigationMsg::Show(None) => self.look.uncover(),
+            // *Lessons* returns to the lesson that the user left unfinished. Otherwise, or on a second click, it shows
+            // the list.
             NavigationMsg::Go(Place::Lessons)
-                if from == Place::Lessons || !is_unfinished || self.navigation.shows_lesson_list =>
+                if from == Place::Lessons || !has_open_lesson || self.navigation.shows_lesson_list =>
             {
                 self.show_screen(Screen::Lessons, environment);
             }
@@ -102,6 +104,7 @@ impl Page {
         let Some((mut log, is_protocol_view)) = self.navigation.log.take() else {
             return self.look.show(Overlay::Screen(Screen::CheckLogs));
         };
+        // This call also pauses the replay. A log that could not be read has only a report.
         log.show_report();
         log.shows_report = screen == Screen::LogReport || log.read.is_err();
         self.show_log(log, environment);
@@ -143,11 +146,8 @@ impl Page {
             }
             Target::WhatIf(tab) => jobs::update_what_if(self, WhatIfMsg::Show(tab), environment),
             Target::Variant(name) => {
-                jobs::update_what_if(
-                    self,
-                    WhatIfMsg::Choose(RuleChange { name, ..RuleChange::default() }),
-                    environment,
-                );
+                let rule_change = RuleChange { name, ..RuleChange::default() };
+                jobs::update_what_if(self, WhatIfMsg::Choose(rule_change), environment);
             }
         }
     }
@@ -162,7 +162,8 @@ impl Page {
     /// Hides the imported log until the user returns to *Check logs*.
     pub(crate) fn set_log_aside(&mut self) {
         if let Some(log) = self.traced.take() {
-            self.navigation.log = Some((log, std::mem::replace(&mut self.look.is_close, self.choices.is_close)));
+            let was_protocol_view = std::mem::replace(&mut self.look.is_close, self.choices.is_close);
+            self.navigation.log = Some((log, was_protocol_view));
         }
     }
 
@@ -183,14 +184,14 @@ impl Page {
 
     fn restore_set_aside(
         &mut self,
-        SetAside { fragment, panels, compared_run, scheduled_us: later_us, viewpoint, ending, .. }: SetAside,
+        SetAside { fragment, panels, compared_run, scheduled_us, viewpoint, ending, .. }: SetAside,
         environment: &mut dyn PageEnvironment,
     ) {
         environment.set_fragment(&fragment);
         self.look.show(panels.panel);
         self.look.requested_ending = ending;
         self.look.viewpoint = viewpoint.or(self.look.viewpoint);
-        (self.panels, self.beside, self.later_us) = (panels, compared_run.or(self.beside.take()), later_us);
+        (self.panels, self.beside, self.later_us) = (panels, compared_run.or(self.beside.take()), scheduled_us);
     }
 
     /// Sets the sandbox aside and forgets a paused lesson's state, before a lesson or a walkthrough takes the stage.
@@ -205,6 +206,7 @@ impl Page {
         if self.school.course().is_some() || self.runs.election().is_some() {
             return;
         }
+        // The user's own run is saved anyway. A guest, such as the unedited run of a link, must be kept here.
         let guest_session = self.runs.session().filter(|_| self.runs.is_guest() && self.school.latest().is_none());
         let mut sandbox = self.take_stage_state(guest_session.cloned());
         match &sandbox.session {
@@ -234,6 +236,7 @@ impl Page {
         self.restore_set_aside(sandbox, environment);
     }
 
+    /// Puts the paused lesson back on the stage. Does nothing if a lesson is already there, or none is paused.
     pub(super) fn resume_lesson(&mut self, environment: &mut dyn PageEnvironment) {
         if self.school.course().is_some() || !self.school.has_left() {
             return;
@@ -243,6 +246,7 @@ impl Page {
         self.prepare_for_lesson();
         self.time = PlaybackState::default();
         self.control().update_lesson(LessonMsg::Resume);
+        // A lesson resumes in the simple view. A walkthrough may stay in the protocol view.
         self.look.is_close &= self.school.course().is_some_and(|course| !course.is_lesson());
         if let Some(attempt) = lesson.session.take() {
             self.control().continue_attempt(attempt);

@@ -9,6 +9,7 @@ use crate::app::panels::state_editor::model::form::EditorMsg;
 use crate::app::panels::state_editor::model::paste::is_link_or_file;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::places::check_logs::model::state::{ImportedLogs, TraceMsg};
+use crate::app::places::check_logs::model::update::fatal_error_message;
 use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::saved_runs::model::current::{self, RunsMsg, Source};
 use crate::app::stage::saved_runs::model::store::migrate_tab;
@@ -24,8 +25,8 @@ use crate::text::{Failure, Notice};
 const LOG_OPEN_KEY: &str = "log";
 
 impl Page {
-    /// Handles a request to open something. Text is tried as a paste into the open state editor, as a document, as a
-    /// log, and finally as a run.
+    /// Handles a request to open something. Text comes from the URL (`Address`), or is pasted or dropped (`Given`). It
+    /// is tried as a paste into the open state editor, as a document, as a log, and finally as a run.
     pub(crate) fn open(&mut self, mut msg: RunsMsg, environment: &mut dyn PageEnvironment) {
         if let RunsMsg::Given(text) = &mut msg
             && self.editor.is_some()
@@ -55,7 +56,8 @@ impl Page {
         let attempt = self.runs.task_attempt().cloned();
         let (generation, is_navigation) = (self.runs.generation(), matches!(msg, RunsMsg::Address(_)));
         self.notice = self.runs.update(msg, environment);
-        // Rejected input leaves the lesson, the log and the open panel as they are.
+        // The generation changes when another run opens. Rejected input leaves the lesson, the log and the open panel
+        // as they are.
         if is_navigation || self.runs.generation() != generation {
             self.leave_previous_run(attempt, environment);
         }
@@ -100,12 +102,8 @@ impl Page {
 
     /// Shows imported logs. After a fatal error, it shows only a notice.
     fn open_logs(&mut self, imported: Imported, text: Option<String>, environment: &mut dyn PageEnvironment) {
-        self.notice = imported
-            .import
-            .as_ref()
-            .err()
-            .and_then(crate::app::places::check_logs::model::update::fatal_error_message)
-            .map(|reason| Notice::Failed(Failure::Import(reason)));
+        let fatal_error = imported.import.as_ref().err().and_then(fatal_error_message);
+        self.notice = fatal_error.map(|reason| Notice::Failed(Failure::Import(reason)));
         if self.notice.is_none() {
             environment.import_logs(LogRequest::Retain);
             self.show_log(Box::new(ImportedLogs::from_import(imported, text)), environment);
@@ -124,6 +122,7 @@ impl Page {
             (TraceMsg::Failed, _) => self.notice = Some(Notice::Failed(Failure::Import(label!("trace-error-worker")))),
             (TraceMsg::Imported(imported), _) => self.open_logs(*imported, None, environment),
             (_, None) => {}
+            // Continue in the simulator from the state that the logged cluster has reached.
             (TraceMsg::TakeOver, Some(log)) => match log.take_over() {
                 Ok(Some(session)) => {
                     self.clear_stage(environment);
@@ -139,6 +138,7 @@ impl Page {
                 (self.traced, self.look.is_close) = (None, self.choices.is_close);
             }
             (msg, Some(log)) => {
+                // Jumping to an event of the log, rather than to its start, opens the protocol view.
                 self.look.is_close |= matches!(msg, TraceMsg::Go(1..));
                 log.update(msg, environment);
             }

@@ -117,6 +117,7 @@ impl Page {
             viewpoint: NodeViews::default(),
             what_if: WhatIf::restore(environment),
         };
+        // Start in the preferred view, simple or protocol. Only preferences in the old format hide kinds of messages.
         page.look.is_close = page.choices.is_close;
         (_, page.look.hidden) = preferences::preview_release_preferences(environment).unwrap_or_default();
         page.load_open_document(environment);
@@ -125,17 +126,15 @@ impl Page {
 
     /// Read access to the run and to the state that features share.
     pub(crate) fn context(&self) -> RunContext<'_> {
-        let Self { time: playback, look: view_state, protocol_view, school: lesson_player, toolbar, .. } = self;
-        let (session, compared_run, later_us) = (self.session(), self.beside.as_ref(), self.later_us);
         RunContext {
-            session,
-            playback,
-            view_state,
-            protocol_view,
-            lesson_player,
-            toolbar,
-            compared_run,
-            schedule_at_us: later_us,
+            session: self.session(),
+            playback: &self.time,
+            view_state: &self.look,
+            protocol_view: &self.protocol_view,
+            lesson_player: &self.school,
+            toolbar: &self.toolbar,
+            compared_run: self.beside.as_ref(),
+            schedule_at_us: self.later_us,
             callout: self.callout.as_ref(),
             is_moving: self.is_moving(),
             is_resumed_attempt: self.runs.is_resumed_attempt(),
@@ -144,30 +143,17 @@ impl Page {
 
     /// Write access to the run and to the state that features share.
     pub(super) fn control(&mut self) -> RunControl<'_> {
-        let Self {
-            runs,
-            time: playback,
-            look: view_state,
-            protocol_view,
-            school: lesson_player,
-            lesson_tracker,
-            toolbar,
-            beside: compared_run,
-            later_us,
-            notice,
-            ..
-        } = self;
         RunControl {
-            runs,
-            playback,
-            view_state,
-            protocol_view,
-            lesson_player,
-            units: &lesson_tracker.units,
-            toolbar,
-            compared_run,
-            schedule_at_us: later_us,
-            notice,
+            runs: &mut self.runs,
+            playback: &mut self.time,
+            view_state: &mut self.look,
+            protocol_view: &mut self.protocol_view,
+            lesson_player: &mut self.school,
+            units: &self.lesson_tracker.units,
+            toolbar: &mut self.toolbar,
+            compared_run: &mut self.beside,
+            schedule_at_us: &mut self.later_us,
+            notice: &mut self.notice,
         }
     }
 
@@ -181,6 +167,7 @@ impl Page {
     pub(crate) fn notice_text(&self) -> Option<(String, Option<&'static str>)> {
         let notice = self.notice.as_ref()?;
         let (general_text, button) = language().notice(notice);
+        // If playback failed to skip to a condition, such as the next commit, prefer its specific explanation.
         let skip_failure =
             self.time.skip_failure.clone().filter(|_| matches!(notice, Notice::NotYet(_) | Notice::Never));
         Some((skip_failure.unwrap_or(general_text), button))

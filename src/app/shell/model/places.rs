@@ -25,7 +25,7 @@ pub enum Place {
 pub enum NavigationMsg {
     /// Returns to whatever a place showed last.
     Go(Place),
-    /// Shows a screen, or the run below it.
+    /// Shows a screen, such as *Help*. `None` uncovers the run instead.
     Show(Option<Screen>),
     ResumeLesson,
 }
@@ -46,11 +46,13 @@ pub struct SetAside {
     /// The sandbox's run if it is an unsaved [guest](crate::app::stage::saved_runs::model::current::Runs::is_guest), or
     /// the student's attempt at a lesson's task. The user's own run is not here, because `Runs` keeps it.
     pub session: Option<Session>,
+    /// The part of the URL after `#`, which holds the link to the run.
     pub fragment: String,
     pub panels: PanelState,
     pub compared_run: Option<ComparedRun>,
     /// The virtual time for which the next action is scheduled.
     pub scheduled_us: Option<u64>,
+    /// Set if the user was seeing the run as one node sees it.
     pub viewpoint: Option<Viewpoint>,
     /// The URL parameter `until`, which says where playback stops to answer a shared run's question.
     pub ending: Option<String>,
@@ -65,9 +67,10 @@ pub struct Navigation {
     pub log: Option<(Box<ImportedLogs>, bool)>,
     /// The URL's fragment as it was after the previous message.
     pub fragment: String,
-    /// Whether *Lessons* last showed its list.
+    /// Whether the user left *Lessons* at the list of lessons, rather than inside a lesson.
     pub shows_lesson_list: bool,
-    /// Whether the tab's storage notes an open log.
+    /// Whether the tab's storage says that an imported log is open. After a reload, that causes a notice that the log
+    /// is gone.
     pub is_log_flag_stored: bool,
     pub is_in_practice: bool,
     /// Whether the browser tab is hidden.

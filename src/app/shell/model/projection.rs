@@ -37,6 +37,7 @@ impl Page {
         self.scene = main;
         let (callout, has_callouts) = (self.source().callout(), self.source().pauses_at_decisions());
         (self.callout, self.time.callout_pauses.is_enabled) = (callout, has_callouts);
+        // The source decides whether playback merges similar events, and whether the table is sized to its content.
         let Controls { groups_repeats, has_fitted_table, .. } = self.source().controls();
         self.time.groups_repeats = groups_repeats;
         let (generation, _) = self.runs.generation();
@@ -61,6 +62,7 @@ impl Page {
     fn sync_features(&mut self) {
         self.control().go_to_requested_beat();
         self.control().update_question_ending();
+        // A walkthrough that is waiting for its lessons to download does not show the requested run yet.
         let Some(session) = self.runs.session_mut().filter(|_| self.school.awaited_step().is_none()) else { return };
         if let Some(text) = self.protocol_view.requested_selection.take() {
             restore_selection(&mut self.look, session, &text);
@@ -76,11 +78,10 @@ impl Page {
         self.control().apply_story_restrictions();
         self.control().update_viewpoint();
         self.protocol_view.sync_selection(&self.look);
-        let pane = if self.look.is_close {
-            Some(self.protocol_view.pane)
-        } else {
-            self.context().references().and_then(|references| references.pane)
-        };
+        let is_protocol_view = self.look.is_close;
+        let lesson_pane = || self.context().references().and_then(|references| references.pane);
+        let pane = if is_protocol_view { Some(self.protocol_view.pane) } else { lesson_pane() };
+        // The comparison of executor modes is computed only while its pane is shown.
         let (generation, _) = self.runs.generation();
         self.mode_comparison.follow(self.runs.session().filter(|_| pane == Some(Pane::Modes)), generation);
         self.control().check_attempt();

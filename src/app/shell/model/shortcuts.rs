@@ -19,7 +19,7 @@ use crate::lesson::{Course, LessonStart, Stage, StudentResponse};
 pub enum Shortcut {
     /// Page Down (true) or Page Up.
     Page(bool),
-    /// A digit, counted from 0.
+    /// A digit key as an index: the key 1 is `Digit(0)`.
     Digit(usize),
     Escape,
 }
@@ -72,7 +72,8 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
     })
 }
 
-/// The message of a shortcut that neither the toolbar nor the report of a log takes.
+/// What Page Up, Page Down, a digit or Escape does, apart from the special cases in [`key_message`]. The page keys,
+/// which a presenter's clicker sends, move by a chapter if there are chapters, and otherwise by a step.
 #[must_use]
 pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
     Some(match key {
@@ -101,6 +102,8 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
         Shortcut::Page(true) => Effect::Playback(TimeMsg::Step { is_event: false }).into(),
         Shortcut::Page(false) => Effect::Playback(TimeMsg::Back { is_event: false }).into(),
         Shortcut::Digit(index) => Effect::Lesson(numbered_answer(page, index)?).into(),
+        // Escape leaves the first of these that applies: a running import, a log's replay, its report, the selection,
+        // presentation mode (if no panel is open), and the open panel.
         Shortcut::Escape if page.import_percent.is_some() => PageMsg::CheckLogs(TraceMsg::Cancel),
         Shortcut::Escape if page.traced.as_ref().is_some_and(|logs| !logs.shows_report) => {
             PageMsg::CheckLogs(TraceMsg::Report)
@@ -110,13 +113,14 @@ pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
         Shortcut::Escape if page.look.overlay() == Overlay::None && page.choices.is_projector => {
             PageMsg::Choices(ChoicesMsg::Projector(false))
         }
-
         Shortcut::Escape => Effect::Toggle(page.look.overlay()).into(),
     })
 }
 
 /// Whether the key is Page Up at the very start of a lesson.
 pub fn leads_to_previous_lesson(page: &Page, key: Key) -> bool {
+    // `Told` is the stage of a chapter before its question is answered. A passage is a text that appears one sentence
+    // at a time.
     let is_at_start =
         |course: &Course| (course.chapter_index(), course.stage()) == (0, Stage::Told) && !course.is_at_follow_up();
     matches!(key, Key::Shortcut(Shortcut::Page(false)))

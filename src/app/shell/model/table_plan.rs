@@ -12,7 +12,7 @@ use crate::session::Session;
 
 /// The width that the sandbox takes for its first entries.
 const FIRST_ENTRIES_WIDTH: TableWidth = TableWidth::Rem(27);
-/// At how many evenly spaced positions a chapter's run is measured. Logs can also get shorter.
+/// The run is measured at the ends of this many equal parts. Its end alone would not do, because logs can shrink.
 const SAMPLES: u64 = 8;
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -23,11 +23,11 @@ pub struct TablePlan {
 }
 
 /// The largest width that the table needs at the sampled positions of a run.
-fn widest(session: &Session, request: TableOptions<'_>) -> TableWidth {
+fn widest(session: &Session, options: TableOptions<'_>) -> TableWidth {
     let (mut replay, end) = (session.clone(), session.length());
     let width_at = |sample| {
         replay.seek(end * sample / SAMPLES);
-        TableWidth::of(&replay, request)
+        TableWidth::of(&replay, options)
     };
     (0..=SAMPLES).map(width_at).max().unwrap_or_default()
 }
@@ -35,15 +35,16 @@ fn widest(session: &Session, request: TableOptions<'_>) -> TableWidth {
 impl TablePlan {
     /// The plan for the current moment. `generation` identifies the open run.
     pub fn updated(self, generation: u64, session: &Session, context: RunContext<'_>) -> Self {
+        // A chapter adds a column for each variable that its text refers to.
         let references = context.references().unwrap_or_default();
-        let request = TableOptions {
+        let options = TableOptions {
             has_votes: shows_votes(context),
             omits_empty_logs: context.is_sandbox(),
             variables: &references.variables,
             ..TableOptions::default()
         };
         let Some(course) = context.lesson_player.course() else {
-            let width = TableWidth::of(session, request);
+            let width = TableWidth::of(session, options);
             return Self {
                 width: if expects_entries(session) { width.max(FIRST_ENTRIES_WIDTH) } else { width },
                 measured_for: None,
@@ -55,7 +56,7 @@ impl TablePlan {
         }
         let index = course.chapter_index();
         let measured_for = Some((generation, index));
-        let planned = if measured_for == self.measured_for { self.width } else { widest(session, request) };
-        Self { width: planned.max(TableWidth::of(session, request)), measured_for }
+        let planned = if measured_for == self.measured_for { self.width } else { widest(session, options) };
+        Self { width: planned.max(TableWidth::of(session, options)), measured_for }
     }
 }

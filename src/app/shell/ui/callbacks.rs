@@ -25,10 +25,14 @@ pub struct Callbacks {
     pub app: Callback<AppMsg>,
     pub page: Callback<PageMsg>,
     pub effect: Callback<Effect>,
+    /// The commands of the playback controls.
     pub time: Callback<TimeMsg>,
+    /// Clicks, drags and hovering in the cluster view.
     pub press: Callback<ClusterInput>,
+    /// A glossary term in a text was selected, or the pointer is over the name of a node.
     pub sentence: Callback<SentenceMsg>,
     pub narration: Callback<NarrationRequest>,
+    /// The name and the new text of a field in the open panel.
     pub field: Callback<(String, String)>,
     pub panels: PanelCallbacks,
 }

@@ -17,12 +17,13 @@ pub struct OpenInFullProps {
 #[component]
 pub fn OpenInFull(OpenInFullProps { href }: &OpenInFullProps) -> Html {
     let is_blocked = use_state_eq(|| false);
-    let (url, state) = (href.clone(), is_blocked.clone());
+    let (url, was_blocked) = (href.clone(), is_blocked.clone());
     let open = move |event: MouseEvent| {
         event.prevent_default();
         match gloo_utils::window().open_with_url_and_target(&url, "_blank") {
             Ok(Some(tab)) => drop(tab.set_opener(&JsValue::NULL)),
-            _ => state.set(!*state),
+            // A second click hides the link for copying again.
+            _ => was_blocked.set(!*was_blocked),
         }
     };
     html! {

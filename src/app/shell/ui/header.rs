@@ -11,7 +11,7 @@ use crate::app::shell::ui::settings::settings;
 use crate::label;
 use yew::prelude::*;
 
-/// The places in the order of the header, each with the Fluent id of its name. *Help* stands apart.
+/// The places in the order of the header, each with the Fluent id of its name. A `Place` indexes this table.
 const PLACES: [(Place, &str); 6] = [
     (Place::Lessons, "lessons-title"),
     (Place::Sandbox, "lessons-sandbox"),
@@ -54,7 +54,7 @@ pub struct Header {
     pub share_target: ShareTarget,
 }
 
-/// The selector of the element to focus when one pop-up replaces another.
+/// The selector of the element to focus: the heading of a pop-up that opens, or the button of one that closes.
 pub const fn focus_target(before: Option<Popup>, after: Option<Popup>) -> Option<&'static str> {
     match (before, after) {
         (_, Some(Popup::Settings | Popup::Link)) => Some(".header .drawer h2"),
@@ -80,13 +80,13 @@ impl Header {
         let onclick = |msg: HeaderMsg| send.reform(move |_: MouseEvent| msg);
         let is_open = |popup| self.popup == Some(popup);
         let toggle = |popup| onclick(HeaderMsg::Open((!is_open(popup)).then_some(popup)));
-        let tab = |&(current_place, name): &(Place, &str)| {
+        let tab = |&(place, name): &(Place, &str)| {
             html! {
                 <Button
                     kind={ButtonKind::Tab}
-                    class={classes!((current_place == Place::Help).then_some("help"))}
-                    current={(current_place == self.current_place).then_some("page")}
-                    onclick={onclick(HeaderMsg::Go(current_place))}
+                    class={classes!((place == Place::Help).then_some("help"))}
+                    current={(place == self.current_place).then_some("page")}
+                    onclick={onclick(HeaderMsg::Go(place))}
                 >
                     { label!(name) }
                 </Button>
@@ -99,7 +99,7 @@ impl Header {
         let onkeydown = self.popup.map(|_| {
             let send = send.clone();
             Callback::from(move |event: KeyboardEvent| {
-                // The QR code is a dialog, which closes itself.
+                // While a dialog is open above the pop-up, such as the link's QR code, Escape closes only that.
                 if event.key() == "Escape" && !browser::has_element("dialog[open]") {
                     event.prevent_default();
                     send.emit(HeaderMsg::Open(None));
@@ -139,10 +139,18 @@ impl Header {
                     <div class="backdrop" onclick={onclick(HeaderMsg::Open(None))} />
                 }
                 if is_open(Popup::Settings) {
-                    { popup_panel(label!("settings-title"), settings(self.choices, &send.reform(HeaderMsg::Prefer), &send.reform(HeaderMsg::Language)), send) }
+                    { popup_panel(
+                        label!("settings-title"),
+                        settings(self.choices, &send.reform(HeaderMsg::Prefer), &send.reform(HeaderMsg::Language)),
+                        send,
+                    ) }
                 }
                 if let (ShareTarget::Link(link), true) = (&self.share_target, is_sharing) {
-                    { popup_panel(label!("share-this-page"), html! { <PageLink link={link.clone()} has_logs={self.current_place == Place::Logs} /> }, send) }
+                    { popup_panel(
+                        label!("share-this-page"),
+                        html! { <PageLink link={link.clone()} has_logs={self.current_place == Place::Logs} /> },
+                        send,
+                    ) }
                 }
             </header>
         }

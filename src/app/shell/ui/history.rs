@@ -38,14 +38,10 @@ pub fn perform(change: HistoryChange) {
 
 /// Stops the browser from following a link within the page, and returns its URL. Modified clicks are left alone.
 pub fn intercept_link(event: &web_sys::MouseEvent) -> Option<String> {
-    let link = event
-        .target()?
-        .dyn_into::<web_sys::Element>()
-        .ok()?
-        .closest("#page a[href]:not([target], [download])")
-        .ok()??;
+    let target = event.target()?.dyn_into::<web_sys::Element>().ok()?;
+    let link = target.closest("#page a[href]:not([target], [download])").ok()??;
     let (href, address) = (link.get_attribute("href")?, browser::address());
-    // The address of a blob or of `srcdoc` cannot be the base of a query.
+    // A link such as `?lesson=x` cannot be resolved against a `blob:` or `about:srcdoc` address, so it is appended.
     let href = if href.starts_with('?') { format!("{address}{href}") } else { href };
     let url = web_sys::Url::new_with_base(&href, &address).ok()?.href();
     let is_modified = event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key();

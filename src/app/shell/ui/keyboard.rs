@@ -38,7 +38,8 @@ fn undo_direction(event: &KeyboardEvent) -> Option<Direction> {
 
 /// The message for a key press; `None` leaves it to the browser.
 pub fn message(event: &KeyboardEvent) -> Option<RootMsg> {
-    // Safari ends a composition before its last key event, which then has only this code to show for it.
+    // Keys that compose text in an input method (IME) are ignored. Safari clears `is_composing` before the last of
+    // them, which can then be recognised only by this code.
     const IME_KEY_CODE: u32 = 229;
     if event.default_prevented() || event.is_composing() || event.key_code() == IME_KEY_CODE || event.alt_key() {
         return None;
@@ -72,15 +73,17 @@ fn key(event: &KeyboardEvent) -> Option<Key> {
         "?" => Some(Key::Help),
         "Enter" => Some(Key::Enter),
         "Escape" => Some(Key::Shortcut(Shortcut::Escape)),
+        // The state editor hides the run, so the remaining keys do not apply.
         _ if browser::has_element(".setting-up") => None,
         " " => playback_key(TimeMsg::PlayPause),
         "ArrowRight" => playback_key(TimeMsg::Step { is_event: is_shifted }),
-        // The third button of a clicker sends one of these.
+        // The third button of a presenter's remote control sends one of these.
         "b" | "B" | "." => Some(Key::ToggleProse),
         "PageDown" => Some(Key::Shortcut(Shortcut::Page(true))),
         "PageUp" => Some(Key::Shortcut(Shortcut::Page(false))),
         "ArrowLeft" => playback_key(TimeMsg::Back { is_event: is_shifted }),
 
+        // The keys 1 to 9 become the indices 0 to 8.
         _ => key.parse::<usize>().ok().and_then(|number| number.checked_sub(1)).map(Shortcut::Digit).map(Key::Shortcut),
     }
 }

@@ -14,13 +14,13 @@ pub enum RootMsg {
     Key(Key),
     /// A key activates an SVG button, which browsers do not do themselves.
     Activate(web_sys::Element),
-    /// A click in the cluster view.
+    /// A click, a drag or hovering in the cluster view.
     Press(ClusterInput),
     Sentence(SentenceMsg),
     Header(HeaderMsg),
     /// The button in the current notice was selected.
     FollowNotice,
-    /// Downloads a file. The strings are the start and end times as typed.
+    /// Exports a part of the run as a file. The strings are its start and end times, as the user typed them.
     Export(Format, String, String),
     /// An animation frame, with its timestamp in milliseconds.
     Frame(f64),
@@ -30,7 +30,7 @@ pub enum RootMsg {
     Resized,
     /// The browser has moved to another history entry.
     HistoryMoved,
-    /// The user has paused for long enough to update the address.
+    /// The user has been idle for long enough that the URL in the address bar can be updated.
     AddressDue,
     /// Panics, to test the crash screen.
     Panic,

@@ -8,7 +8,7 @@ pub struct RetainedProps {
     pub content: Option<Html>,
 }
 
-/// Comparing two trees would cost as much as reconciling them.
+/// Any new content counts as a change, because comparing two trees would cost as much as reconciling them.
 impl PartialEq for RetainedProps {
     fn eq(&self, other: &Self) -> bool {
         self.content.is_none() && other.content.is_none()
@@ -30,7 +30,8 @@ impl Component for Retained {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        // Yew locates an empty component by its next sibling, which the parent's render may already have removed.
+        // The empty text makes sure that there is a DOM node. Yew locates an empty component by its next sibling, which
+        // the parent's render may already have removed.
         html! { <>{ ctx.props().content.clone().unwrap_or_default() }{ "" }</> }
     }
 }

@@ -1,4 +1,4 @@
-//! The switches of *Settings*.
+//! The *Settings* pop-up, with its switches for the theme, animation, presentation mode and the language.
 
 use crate::app::common::model::preferences::{Choices, Preference, SystemOverride};
 use crate::app::common::ui::browser;
@@ -20,7 +20,12 @@ pub fn apply(choices: Choices) {
     } else {
         ""
     };
-    browser::set_root_attributes(["", "dark", "light"][choices.is_dark as usize], view);
+    let theme = match choices.is_dark {
+        SystemOverride::System => "",
+        SystemOverride::Yes => "dark",
+        SystemOverride::No => "light",
+    };
+    browser::set_root_attributes(theme, view);
 }
 
 /// Selects the language of the text and the document.
@@ -76,6 +81,7 @@ fn Languages(LanguagesProps { current, on_select }: &LanguagesProps) -> Html {
 }
 
 pub fn settings(choices: Choices, on_prefer: &Callback<Preference>, on_language: &Callback<&'static str>) -> Html {
+    use SystemOverride::{No, System, Yes};
     let field = |name: &str, options: &[(&str, bool, Preference)]| {
         let options = options.iter().map(|&(text, is_on, preference)| (label!(text), is_on, preference));
         html! {
@@ -85,19 +91,18 @@ pub fn settings(choices: Choices, on_prefer: &Callback<Preference>, on_language:
             </div>
         }
     };
-    let theme = [
-        ("page-system", SystemOverride::System),
-        ("page-light", SystemOverride::No),
-        ("page-dark", SystemOverride::Yes),
-    ];
-    let motion =
-        [("page-system", SystemOverride::System), ("page-on", SystemOverride::No), ("page-off", SystemOverride::Yes)];
-    let presentation = [("page-off", false), ("page-on", true)];
+    // Each option is the id of its label, whether it is selected, and the preference that it sets.
+    let theme = [("page-system", System), ("page-light", No), ("page-dark", Yes)]
+        .map(|(id, is_dark)| (id, is_dark == choices.is_dark, Preference::DarkTheme(is_dark)));
+    let motion = [("page-system", System), ("page-on", No), ("page-off", Yes)]
+        .map(|(id, is_reduced)| (id, is_reduced == choices.is_still, Preference::ReducedMotion(is_reduced)));
+    let presentation = [("page-off", false), ("page-on", true)]
+        .map(|(id, is_on)| (id, is_on == choices.is_projector, Preference::Presentation(is_on)));
     html! {
         <>
-            { field("page-theme", &theme.map(|(text, system_override)| (text, system_override == choices.is_dark, Preference::DarkTheme(system_override)))) }
-            { field("page-motion", &motion.map(|(text, system_override)| (text, system_override == choices.is_still, Preference::ReducedMotion(system_override)))) }
-            { field("navigation-presentation", &presentation.map(|(text, it)| (text, it == choices.is_projector, Preference::Presentation(it)))) }
+            { field("page-theme", &theme) }
+            { field("page-motion", &motion) }
+            { field("navigation-presentation", &presentation) }
             <Languages current={selected_language().code} on_select={on_language.clone()} />
         </>
     }

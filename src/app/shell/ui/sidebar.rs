@@ -55,7 +55,8 @@ pub fn has_drawer(page: &Page) -> bool {
 /// The current chapter, or else the narration.
 fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbacks) -> Option<Html> {
     let context @ PanelContext { run, session, .. } = callbacks.panel_context(page)?;
-    let definition = page.look.explained.map(|term| language().art(wording::words(session), term).1);
+    let glossary_entry = page.look.explained.map(|term| language().art(wording::words(session), term));
+    let definition = glossary_entry.map(|(_name, definition)| definition);
     let source = page.source();
     if source.controls().is_by_hand {
         return Some(election::ui::panel(&context));
@@ -65,7 +66,8 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
         let card = if page.choices.is_projector { card.for_presentation(page.look.hides_prose) } else { card };
         return Some(show_card(&card, definition, assignment.map(|(_, url)| url), &context));
     }
-    // Elsewhere, the header leads back to the lesson.
+    // Normally the header's tab leads back to a paused lesson. Embeds and presentations need a button for that, unless
+    // a notice about the lesson is showing.
     let offers_return_to_lesson = (browser::is_embedded() || page.choices.is_projector)
         && page.school.has_left()
         && !matches!(page.notice, Some(Notice::LessonOver | Notice::LeftLesson));
@@ -100,7 +102,7 @@ fn open_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
             &callbacks.page.reform(PageMsg::StateEditor),
         ),
         Overlay::Network => network::ui::form::panel(context),
-        Overlay::Disks => disks::ui::panel(context, &callbacks.page.reform(|(node, act)| PageMsg::Disk(node, act))),
+        Overlay::Disks => disks::ui::panel(context, &callbacks.page.reform(|(node, edit)| PageMsg::Disk(node, edit))),
         Overlay::Membership => membership::ui::panel(context),
         Overlay::Walkthrough => walkthrough::ui::editor::panel(
             &page.author,
@@ -150,18 +152,20 @@ pub fn sidebar(
     steps: Html,
     callbacks: &Callbacks,
 ) -> Html {
-    let (key, notice, on_runs) =
-        (format!("{:?}", page.look.overlay()), callbacks.notice(page), callbacks.effect.reform(Effect::Runs));
-    let (drawer, form, notice) = match open_panel(page, callbacks) {
+    let (notice, on_runs) = (callbacks.notice(page), callbacks.effect.reform(Effect::Runs));
+    // With a key for each panel, Yew does not reuse the elements of one for the next.
+    let key = format!("{:?}", page.look.overlay());
+    // Most panels open in a drawer, which then also shows the notice. The others take the place of the narration.
+    let (drawer, inline_panel, notice) = match open_panel(page, callbacks) {
         Some(panel) if has_drawer(page) => (
             html! { <section class="words drawer" key={key.clone()}>{ panel }{ notice }</section> },
             None,
             Html::default(),
         ),
-        form => (Html::default(), form, notice),
+        panel => (Html::default(), panel, notice),
     };
-    let key = if form.is_some() { key } else { String::new() };
-    let steps = (form.is_none() && page.runs.progress().is_none()).then_some(steps);
+    let key = if inline_panel.is_some() { key } else { String::new() };
+    let steps = (inline_panel.is_none() && page.runs.progress().is_none()).then_some(steps);
     let content = match (page.runs.progress(), page.runs.run()) {
         (Some(progress), _) => replay_progress(progress, &on_runs),
         (None, Run::Opening) => html! {},
@@ -169,10 +173,15 @@ pub fn sidebar(
         (None, Run::Shown(_)) if page.look.overlay() == Overlay::NewCluster => {
             html! { <p class="says">{ label!("page-new-cluster-preview") }</p> }
         }
-        (None, Run::Shown(_)) => form.or_else(|| card_or_narration(page, narration, callbacks)).unwrap_or_default(),
+        (None, Run::Shown(_)) => {
+            inline_panel.or_else(|| card_or_narration(page, narration, callbacks)).unwrap_or_default()
+        }
     };
     let is_authoring =
         page.author.is_active && page.walkthrough().is_none_or(|walkthrough| *walkthrough == page.author.draft);
+    let can_add_step = page.walkthrough().is_none();
+    let on_author = callbacks.page.reform(PageMsg::Walkthrough);
+    let sandbox_session = page.session().filter(|_| !page.look.is_setting_up() && page.school.course().is_none());
     let quotation = page.callout.as_ref().map(Callout::quotation);
     // The inspector gives the same reason in its own text.
     let inline_callout =
@@ -183,11 +192,11 @@ pub fn sidebar(
             <>
                 <section class="words narration" {key}>
                     { inline_callout.map(callout::ui::callout_block) }
-                    if let Some(session) = page.session().filter(|_| !page.look.is_setting_up() && page.school.course().is_none()) {
+                    if let Some(session) = sandbox_session {
                         { disabled_rules_warning(session) }
                     }
                     if is_authoring && page.look.overlay() == Overlay::None {
-                        { author_bar(&page.author, &page.lesson_tracker.units, page.walkthrough().is_none(), &callbacks.page.reform(PageMsg::Walkthrough)) }
+                        { author_bar(&page.author, &page.lesson_tracker.units, can_add_step, &on_author) }
                     }
                     { content }
                     <p class="quotation spoken" aria-live="polite">{ quotation }</p>

@@ -9,7 +9,7 @@ use gloo_utils::document;
 /// The least height of a table row in which a log entry has room for two lines.
 const LARGE_ROW_REM: f64 = 2.6;
 
-/// In pixels.
+/// The sizes of the page and its regions in pixels. Each `Point` is a width and a height.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sizes {
     pub rem: f64,
@@ -18,9 +18,11 @@ pub struct Sizes {
     pub table_width: f64,
     /// The height of a row of the table.
     pub row_height: f64,
+    /// The space-time diagram.
     pub diagram: Point,
 }
 
+/// The width and the height of the first matching element, or zeros if there is none.
 fn size(selector: &str) -> Point {
     let bounds = document().query_selector(selector).ok().flatten().map(|element| element.get_bounding_client_rect());
     bounds.map_or((0.0, 0.0), |rect| (rect.width(), rect.height()))

@@ -1,4 +1,5 @@
-//! Offers a new version of the page. It is a root of its own, so every screen has it and no notice replaces it.
+//! Offers to reload when a new version of the page is available. This is a separate Yew application, so it appears on
+//! every screen, and other notices do not replace it.
 
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::button::Button;
@@ -13,6 +14,7 @@ use yew::prelude::*;
 pub fn UpdateOffer() -> Html {
     let (is_offered, redraw) = (use_state_eq(|| false), use_force_update());
     let (offer, dismiss) = (is_offered.setter(), is_offered.setter());
+    // The memo keeps the listeners registered for as long as the component exists.
     use_memo((), move |()| {
         [
             EventListener::new(&document(), Bridge::UpdateReady.name(), move |_| offer.set(true)),
@@ -22,11 +24,11 @@ pub fn UpdateOffer() -> Html {
     if !*is_offered {
         return Html::default();
     }
-    let (text, reload) = language().notice(&Notice::Newer);
+    let (text, reload_label) = language().notice(&Notice::Newer);
     html! {
         <p>
             { text }
-            <Button onclick={|_| Bridge::LoadUpdate.send("")}>{ reload }</Button>
+            <Button onclick={|_| Bridge::LoadUpdate.send("")}>{ reload_label }</Button>
             <Button onclick={move |_| dismiss.set(false)}>{ label!("notice-later") }</Button>
         </p>
     }

@@ -1,4 +1,4 @@
-//! The entry point of the worker, which `www/hunter.js` calls.
+//! The entry point of the web worker that runs long searches and experiments. `www/hunter.js` calls it.
 
 use crate::app::common::model::worker::Task;
 use crate::app::common::view::wording::switch_language;
@@ -11,11 +11,11 @@ use wasm_bindgen::prelude::*;
 /// # Errors
 /// If the task is invalid.
 pub fn hunt(task: &str, report: &Function) -> Result<(), JsValue> {
-    let invalid = |error: &dyn std::fmt::Display| JsValue::from_str(&error.to_string());
-    let task: Task = serde_json::from_str(task).map_err(|error| invalid(&error))?;
+    let to_js_error = |error: &dyn std::fmt::Display| JsValue::from_str(&error.to_string());
+    let task: Task = serde_json::from_str(task).map_err(|error| to_js_error(&error))?;
     switch_language(&task.language);
-    run_task(&task, &mut |it| {
-        let _ = report.call1(&JsValue::NULL, &serde_json::to_string(&it).unwrap_or_default().into());
+    run_task(&task, &mut |message| {
+        let _ = report.call1(&JsValue::NULL, &serde_json::to_string(&message).unwrap_or_default().into());
     })
-    .map_err(|error| invalid(&error))
+    .map_err(|error| to_js_error(&error))
 }

@@ -23,20 +23,17 @@ fn counted_positions<'a>(
     scene: &'a Scene,
     layout: &'a SceneLayout,
 ) -> impl Iterator<Item = &'a NodePosition> {
-    // A ballot already shows the votes that were counted.
+    // A candidate's ballot, the row of vote marks beside it, already shows whom it counted.
     let has_ballot = |(node, ballot): (&Rc<Node>, &Option<_>)| node.id == callout.node && ballot.is_some();
-    let is_shown = scene.nodes.iter().zip(&layout.ballots).any(has_ballot);
-    let counted = if is_shown { ReplicaSet::default() } else { callout.reason.counted };
-    scene
-        .nodes
-        .iter()
-        .zip(&layout.spots)
-        .filter(move |(node, _)| counted.contains(node.id))
-        .map(|(_, position)| position)
+    let speaker_has_ballot = scene.nodes.iter().zip(&layout.ballots).any(has_ballot);
+    let counted = if speaker_has_ballot { ReplicaSet::default() } else { callout.reason.counted };
+    let placed_nodes = scene.nodes.iter().zip(&layout.spots);
+    placed_nodes.filter(move |(node, _)| counted.contains(node.id)).map(|(_, position)| position)
 }
 
 /// The triangle that points from the bubble to its node.
 fn tail(&Bubble { tail: [root, tip], font_size, .. }: &Bubble) -> Html {
+    // The base is perpendicular to the tail, and reaches 0.55 em to each side of its root.
     let scale = 0.55 * font_size / distance(root, tip);
     let corner = |side: f64| point((root.0 + side * (tip.1 - root.1), root.1 - side * (tip.0 - root.0)));
     html! { <path class="callout-tail" d={format!("M{}L{}L{}Z", corner(scale), point(tip), corner(-scale))} /> }
@@ -58,10 +55,12 @@ fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout:
     html! { <g>{ for counted_positions(callout, scene, layout).map(halo) }{ ring }{ bubble.map(tail) }</g> }
 }
 
+/// The bubble's rounded box, with the lines of text centred in it.
 fn body(Bubble { rect, font_size, heading, reason, .. }: &Bubble) -> Html {
     let (half_width, half_height) = rect.half;
     let middle = float(heading.len() + reason.len() - 1) / 2.0;
     let line = |(index, text): (usize, &String)| {
+        // SVG places text by its baseline, which is about 0.35 em below the middle of a line.
         let y = ((float(index) - middle) * LINE_HEIGHT + 0.35) * font_size;
         html! {
             <text class={(index < heading.len()).then_some("result")} y={px(y)} font-size={px(*font_size)}>
@@ -86,6 +85,8 @@ fn body(Bubble { rect, font_size, heading, reason, .. }: &Bubble) -> Html {
 /// The bubble and the check marks of the counted nodes. A screen reader gets the callout from the text column.
 fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout: &SceneLayout) -> Html {
     let mark = |&NodePosition { at: (x, y), radius, .. }: &NodePosition| {
+        // The mark sits at the node's upper right. It is drawn for a node radius of 40 px, and shrinks with the node to
+        // no less than 65%.
         let transform =
             format!("{} scale({:.2})", translation((x + radius, y - 0.4 * radius)), (radius / 40.0).max(0.65));
         html! {

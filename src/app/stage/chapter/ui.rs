@@ -13,13 +13,14 @@ use crate::app::stage::run::ui::PanelContext;
 use crate::label;
 use yew::prelude::*;
 
-fn choice_button(choice: &Choice, is_open: bool, on_effect: &Callback<Effect>) -> Html {
+/// One answer of a multiple-choice question. The class "yours" marks the student's answer, and "so" the correct one.
+fn choice_button(choice: &Choice, can_answer: bool, on_effect: &Callback<Effect>) -> Html {
     let class = classes!(choice.is_selected.then_some("yours"), choice.is_correct.then_some("so"));
     html! {
         <Button
             kind={ButtonKind::Choice}
             {class}
-            disabled={!is_open}
+            disabled={!can_answer}
             pressed={choice.is_selected}
             onclick={click_handler(choice.effect.clone(), on_effect)}
         >
@@ -44,7 +45,7 @@ fn show_action(content::Button { style, text, effect }: &content::Button, on_eff
     html! { <Button {kind} {size} {class} onclick={click_handler(effect.clone(), on_effect)}>{ text.clone() }</Button> }
 }
 
-/// A progress bar whose segments open the parts.
+/// A progress bar with one button for each part of the lesson, which jumps to that part.
 fn progress_bar(parts: &[(String, Effect)], current: usize, on_effect: &Callback<Effect>) -> Html {
     let part = |(index, (name, effect)): (usize, &(String, Effect))| {
         html! {
@@ -87,7 +88,7 @@ pub fn show_card(
     assignment: Option<String>,
     context: &PanelContext<'_>,
 ) -> Html {
-    let (title, is_open) = (&card.title, card.question.is_some());
+    let (title, can_answer) = (&card.title, card.question.is_some());
     let name = card.progress.map_or_else(|| title.clone(), |(index, count)| format!("{title} {} / {count}", index + 1));
     // *Previous* has its own slot, so that it keeps the focus while the other buttons change.
     let (previous, others): (Vec<_>, Vec<_>) =
@@ -97,13 +98,13 @@ pub fn show_card(
     let keyed_button = |(index, button): (usize, &&content::Button)| {
         html! { <key={index}>{ show_action(button, context.on_effect) }</> }
     };
-    let feedback = card.verdict.map(|verdict| match verdict {
+    let feedback_class = card.verdict.map(|verdict| match verdict {
         Verdict::Correct => "card feedback correct",
         Verdict::Incorrect => "card feedback incorrect",
         Verdict::Neutral => "card feedback",
     });
-    let is_hidden = card.is_prose_hidden == Some(true);
-    let class = classes!("lesson", card.is_walkthrough.then_some("walkthrough"), is_hidden.then_some("prose-hidden"));
+    let hides_prose = card.is_prose_hidden == Some(true);
+    let class = classes!("lesson", card.is_walkthrough.then_some("walkthrough"), hides_prose.then_some("prose-hidden"));
     let has_heading = card.answered_question.is_some() || card.question.is_some() || !card.headline.is_empty();
     html! {
         <section {class} aria-label={name}>
@@ -146,7 +147,7 @@ pub fn show_card(
                         <p class="says">{ note.clone() }</p>
                     }
                     <div
-                        class={feedback}
+                        class={feedback_class}
                     >
                         if let Some(question) = card.answered_question.clone() {
                             if card.headline.is_empty() {
@@ -200,7 +201,7 @@ pub fn show_card(
             }
             if !card.choices.is_empty() {
                 <p class={classes!("choices", card.has_long_choices.then_some("long"))}>
-                    { for card.choices.iter().map(|choice| choice_button(choice, is_open, context.on_effect)) }
+                    { for card.choices.iter().map(|choice| choice_button(choice, can_answer, context.on_effect)) }
                 </p>
             }
             <p
@@ -245,7 +246,7 @@ pub fn show_card(
                         title="B"
                         onclick={click_handler(Effect::ToggleProse, context.on_effect)}
                     >
-                        { if is_hidden { label!("walkthrough-show-text") } else { label!("walkthrough-hide-text") } }
+                        { if hides_prose { label!("walkthrough-show-text") } else { label!("walkthrough-hide-text") } }
                     </Button>
                 }
             </p>

@@ -1,7 +1,7 @@
 //! A [`PageEnvironment`] that redirects reads and writes of the URL to a [`Route`] in memory, and passes everything
 //! else on to the browser.
 //!
-//! The simulator edits the URL through that trait, which is released and cannot change. With this wrapper,
+//! The simulator edits the URL through that trait, which is public API and cannot change. With this wrapper,
 //! [`App`](super::App) decides when those edits reach the address bar.
 
 use crate::app::common::model::environment::{PageEnvironment, Slot};
@@ -48,6 +48,7 @@ impl PageEnvironment for RoutedEnvironment {
         self.browser.write(slot, text)
     }
 
+    /// Sends a task to the web worker.
     fn hunt(&mut self, task: &str) {
         self.browser.hunt(task);
     }

@@ -8,6 +8,7 @@ use crate::label;
 use crate::scenario::plain;
 use crate::session::Session;
 
+/// Titles that users wrote are cut to this length by [`plain`].
 const CHARACTERS_MAX: usize = 80;
 
 fn practice_title(page: &PracticePage) -> String {
@@ -39,14 +40,16 @@ fn screen_title(screen: Screen) -> Option<String> {
 /// The run's title, or else its question, or else its protocol and size.
 fn run_title(session: &Session) -> String {
     let run = session.base();
+    // A link with a question for its recipient stores it as the only chapter.
     let question = if let [question] = run.chapters.as_slice() { question.text.as_str() } else { "" };
-    let given = [&run.title, question].map(|text| plain(text, CHARACTERS_MAX));
-    given.into_iter().find(|text| !text.is_empty()).unwrap_or_else(|| {
+    let candidates = [&run.title, question].map(|text| plain(text, CHARACTERS_MAX));
+    candidates.into_iter().find(|text| !text.is_empty()).unwrap_or_else(|| {
         label!("title-cluster", protocol = wording::words(session).protocol, count = session.sim().ids().count())
     })
 }
 
 impl App {
+    /// The name of what is on screen, followed by that of the product: "Lessons · Raftwerk".
     pub fn title(&self) -> String {
         let page = &self.page;
         let subject = match (&self.place_states.practice_page, page.screen()) {
@@ -55,8 +58,8 @@ impl App {
             _ if self.awaits_lesson() => Some(label!("lessons-title")),
             _ if page.runs.election().is_some() => Some(label!("welcome-election")),
             (None, None) => {
-                let course = page.school.course().map(|course| plain(course.title(), CHARACTERS_MAX));
-                course.filter(|title| !title.is_empty()).or_else(|| page.session().map(run_title))
+                let lesson_title = page.school.course().map(|course| plain(course.title(), CHARACTERS_MAX));
+                lesson_title.filter(|title| !title.is_empty()).or_else(|| page.session().map(run_title))
             }
         };
         subject.map_or_else(|| PRODUCT.to_owned(), |subject| format!("{subject} · {PRODUCT}"))

@@ -13,10 +13,10 @@ const STORAGE_KEY: &str = "address.1";
 /// The limit of each list in [`Unwritten`].
 const LIST_MAX: usize = 8;
 
-/// The latest form of an entry.
+/// The URL and the `history.state` that a history entry should have.
 #[derive(Serialize, Deserialize)]
 struct Update {
-    /// The [`fingerprint`] of the form that the browser has.
+    /// The [`fingerprint`] of the entry as the browser has it, by which it is recognised later.
     written: u32,
     url: String,
     state: Option<String>,
@@ -36,6 +36,7 @@ struct Unwritten {
     left: Vec<Update>,
     /// The fingerprints of the tab's last addresses without their states, newest first.
     addresses: Vec<u32>,
+    /// The latest result of [`next_serial`].
     last_serial: u32,
 }
 
@@ -74,7 +75,7 @@ pub fn record(written: &Entry, latest: &Entry, environment: &mut dyn PageEnviron
     unwritten.save(environment);
 }
 
-/// Notes that the browser has left the current entry.
+/// Notes that the browser has left the current entry. Its update is kept only if the browser never received it.
 pub fn leave_current_entry(environment: &mut dyn PageEnvironment) {
     let mut unwritten = Unwritten::load(environment);
     if let Some(update) = unwritten.current.take().filter(|update| update.written != fingerprint(&update.entry())) {
@@ -83,8 +84,8 @@ pub fn leave_current_entry(environment: &mut dyn PageEnvironment) {
     }
 }
 
-/// The latest form of an entry to which the browser has returned. One without a state is a link that has just been
-/// opened.
+/// The latest form of an entry to which the browser has returned. An entry without `history.state` is returned
+/// unchanged, because it is a freshly opened link, even if the tab has had that URL before.
 pub fn catch_up(entry: &Entry, environment: &dyn PageEnvironment) -> Entry {
     let (Unwritten { current, left, .. }, written) = (Unwritten::load(environment), fingerprint(entry));
     let update = current.iter().chain(&left).find(|update| update.written == written);

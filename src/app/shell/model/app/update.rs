@@ -31,6 +31,7 @@ impl App {
         self.is_address_urgent |= has_history_moved || matches!(msg, AppMsg::Blurred);
         let redraw = self.dispatch_and_record(msg, narration_words);
         self.is_address_outdated |= redraw != Redraw::Nothing || has_history_moved;
+        // A key that had to wait for the lessons to download is handled now, or dropped if the download has failed.
         match self.pending_key.take_if(|_| self.place_states.download != LessonDownload::Requested) {
             Some(key) if self.place_states.download == LessonDownload::Complete => {
                 self.update(AppMsg::Key(key), narration_words);
@@ -46,8 +47,10 @@ impl App {
         if let (&AppMsg::Page(PageMsg::Tick(elapsed_ms)), None) = (&msg, &self.pending_route) {
             return self.page.handle(PageMsg::Tick(elapsed_ms), narration_words, &mut self.environment);
         }
-        let (from, route_before, selection_before) =
-            (self.route(), self.environment.route.clone(), self.page.protocol_view.selected());
+        // `from` describes the whole page. The environment's route is the part that the simulator edits itself.
+        let (from, route_before) = (self.route(), self.environment.route.clone());
+        let selection_before = self.page.protocol_view.selected();
+        // The page is "arriving" while the lesson or the run of a link is still loading.
         let (was_arriving, overlay_before) = (self.pending_route.is_some(), self.page.look.overlay());
         let Some(mut cause) = self.dispatch(msg, &from, narration_words) else { return Redraw::Nothing };
         if self.place_states.download == LessonDownload::Complete {
@@ -59,7 +62,7 @@ impl App {
         }
         let to = self.route();
         self.history.record_route_change(&from, &to, cause);
-        // The URL with which the page loaded may lack the chapter, or have a selection.
+        // A new chapter or selection rewrites the current entry. Loading also sets both, but keeps the URL as given.
         if cause != RouteCause::Load
             && (route_before != self.environment.route || selection_before != self.page.protocol_view.selected())
         {
@@ -146,6 +149,7 @@ impl App {
                 else {
                     return None;
                 };
+                // A claim only stores which student is working on the assignment, so it needs no redraw.
                 let is_visible = !matches!(msg, AssignmentMsg::Solve(SolveMsg::Claim));
                 if let Some(next) = assignments.update(msg, page, units, &mut self.environment) {
                     self.open_practice(next.into());
@@ -174,6 +178,7 @@ impl App {
         (self.page.handle(msg, narration_words, &mut self.environment) == Redraw::All).then_some(cause)
     }
 
+    /// Discards the downloaded lessons, which are in the old language, and rebuilds the text on screen.
     fn change_language(&mut self, code: &str) {
         self.environment.route.other.set("lang", Some(code));
         self.page.lesson_tracker.units = Units::default();

@@ -8,13 +8,15 @@ use super::run::RunSource;
 use super::story::StorySource;
 use crate::app::shell::model::page::Page;
 
-/// An imported log takes precedence, and then an election by hand. Otherwise the source is the run or one node's view
-/// of it, which a [`StorySource`] wraps during the story.
+/// An imported log takes precedence, and then an [election by hand](crate::app::stage::election). Otherwise the source
+/// is the run or one node's view of it. During the introductory [story](crate::lesson::story), a [`StorySource`] wraps
+/// that source to simplify it.
 pub fn current_source(page: &Page) -> Box<dyn Source + '_> {
     let context = page.context();
     if let Some(log) = &page.traced {
         return Box::new(LogSource { log, context });
     }
+    // While the user fills in *New cluster*, the stage shows the cluster that the form describes.
     let preview = page.panels.new_cluster.preview.as_deref().filter(|_| context.view_state.is_setting_up());
     let run_source =
         RunSource { context, preview, mode_comparison: &page.mode_comparison, sampling: &page.outcome_sampling };

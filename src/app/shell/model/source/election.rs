@@ -31,6 +31,7 @@ impl Source for ElectionSource<'_> {
     }
 
     fn badges(&self, side: Side) -> Vec<Badges> {
+        // The winner keeps showing the votes that elected it.
         let keeps_tally = true;
         side.session(self.run_source.context)
             .map(|session| story_badges(session, vocabulary(session), keeps_tally))
@@ -45,6 +46,7 @@ impl Source for ElectionSource<'_> {
         self.run_source.delivered_since(position)
     }
 
+    /// The simple view, with no pane beside the cluster.
     fn arrangement(&self, _screen_rem: (f64, f64)) -> Arrangement {
         Arrangement::Simple(None)
     }

@@ -43,7 +43,7 @@ pub trait Source {
     /// Builds the content of a cluster view. The page keeps it until the next change.
     fn scene(&self, side: Side) -> Option<Scene>;
 
-    /// The marks on the nodes, by node id.
+    /// The extra marks on each node, such as a candidate's tally of votes, by node id.
     fn badges(&self, _side: Side) -> Vec<Badges> {
         Vec::new()
     }
@@ -58,7 +58,7 @@ pub trait Source {
         Vec::new()
     }
 
-    /// The actions that are offered beside the selected subject.
+    /// The pop-up menu of actions beside what the user has selected, such as a node.
     fn menu(&self) -> Option<Menu> {
         None
     }

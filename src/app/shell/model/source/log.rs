@@ -15,11 +15,12 @@ use crate::app::stage::timeline::view::content::Timeline;
 
 pub struct LogSource<'a> {
     pub log: &'a ImportedLogs,
-    /// The user's choice of view. It has no session.
+    /// Says which view and panes the user has chosen. Its `session` is `None` while a log is open.
     pub context: RunContext<'a>,
 }
 
 impl Source for LogSource<'_> {
+    /// `None` if the logs could not be read. They are never compared with a second run.
     fn scene(&self, side: Side) -> Option<Scene> {
         self.log.read.as_deref().ok().filter(|_| side == Side::Main).map(replay::scene)
     }

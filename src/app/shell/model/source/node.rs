@@ -74,7 +74,8 @@ impl Source for NodeSource<'_> {
     fn compared_table(&self, width_rem: f64) -> Option<NodeTable> {
         let Some(view) = self.compared else { return self.run_source.compared_table(width_rem) };
         let session = self.run_source.context.compared_run?.session();
-        Some(known_table(session, view.observations.node, LogSpace { width_rem, is_large: false }, false))
+        let (space, has_votes) = (LogSpace { width_rem, is_large: false }, false);
+        Some(known_table(session, view.observations.node, space, has_votes))
     }
 
     fn narration(&self) -> Option<Narration> {
@@ -98,10 +99,12 @@ impl Source for NodeSource<'_> {
 
     fn controls(&self) -> Controls {
         Controls {
+            // The toolbar is replaced by a switch that reveals the whole cluster.
             reveal_switch: self.run_source.context.view_state.viewpoint,
+            // The button that jumps to where two runs first differ needs the whole of the compared run.
             has_first_difference: self.compared.is_none(),
             has_timeline_bar: true,
-            // Switching between the two views must move nothing.
+            // The table keeps its width when the user switches between this node's view and the whole cluster.
             has_fitted_table: self.run_source.controls().has_fitted_table,
             ..Controls::default()
         }

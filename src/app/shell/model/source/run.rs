@@ -64,37 +64,30 @@ impl Source for RunSource<'_> {
     }
 
     fn badges(&self, side: Side) -> Vec<Badges> {
-        match (side, side.session(self.context)) {
-            (Side::Main, Some(session)) if !self.context.view_state.is_setting_up() => {
-                badges(session, self.context.refers_to_votes())
-            }
-            (Side::Compared, Some(session)) => badges(session, false),
-            _ => Vec::new(),
-        }
+        let is_main = side == Side::Main;
+        let shows_preview = is_main && self.context.view_state.is_setting_up();
+        let Some(session) = side.session(self.context).filter(|_| !shows_preview) else { return Vec::new() };
+        // While a lesson's text is about the votes, the leader keeps showing those that elected it.
+        badges(session, is_main && self.context.refers_to_votes())
     }
 
+    /// Clients are named only in chapters that show the responses they receive. The current sentence may refer to one.
     fn clients(&self) -> Vec<NamedClient> {
-        let session = self
-            .context
-            .session
-            .filter(|_| self.context.references().is_some_and(|references| references.has_receipts));
-        let referenced = self.context.reached_beat().and_then(|beat| beat.client);
-        session.map(|session| named_clients(session.sim(), referenced)).unwrap_or_default()
+        let shows_responses = self.context.references().is_some_and(|references| references.has_receipts);
+        let Some(session) = self.context.session.filter(|_| shows_responses) else { return Vec::new() };
+        named_clients(session.sim(), self.context.reached_beat().and_then(|beat| beat.client))
     }
 
     fn bands(&self) -> Vec<Band> {
-        self.context
-            .lesson_player
-            .course()
-            .zip(self.context.session)
-            .map(|(course, session)| bands(course, session))
-            .unwrap_or_default()
+        let lesson = self.context.lesson_player.course().zip(self.context.session);
+        lesson.map(|(course, session)| bands(course, session)).unwrap_or_default()
     }
 
     fn callout(&self) -> Option<Callout> {
         Callout::last(self.context.session.filter(|session| self.context.shows_callout(session))?)
     }
 
+    /// Only while the user drives the run, rather than a chapter, and no second run is beside it.
     fn pauses_at_decisions(&self) -> bool {
         self.context.is_free_run() && self.context.compared_run.is_none()
     }
@@ -154,10 +147,8 @@ impl Source for RunSource<'_> {
     fn steps(&self) -> Option<Vec<ListedStep>> {
         let context = self.context;
         let session = context.session.filter(|_| context.is_sandbox() && !context.view_state.is_close)?;
-        Some(listed_steps(
-            session,
-            StepFilter { has_last_event: !context.is_moving, has_future: !context.has_open_question() },
-        ))
+        let filter = StepFilter { has_last_event: !context.is_moving, has_future: !context.has_open_question() };
+        Some(listed_steps(session, filter))
     }
 
     fn tools(&self) -> ToolbarContent {
@@ -168,6 +159,7 @@ impl Source for RunSource<'_> {
     }
 
     fn controls(&self) -> Controls {
+        let is_simple_view = !self.context.view_state.is_close;
         Controls {
             has_view_switches: self.context.session.is_some() && !self.context.view_state.is_setting_up(),
             reveal_switch: self.context.view_state.viewpoint,
@@ -176,10 +168,8 @@ impl Source for RunSource<'_> {
             has_first_difference: true,
             has_timeline_bar: true,
             // A lesson does not merge similar events, because its text may be about any one of them.
-            groups_repeats: self.context.is_sandbox()
-                && self.context.is_free_run()
-                && !self.context.view_state.is_close,
-            has_fitted_table: !self.context.view_state.is_close,
+            groups_repeats: self.context.is_sandbox() && self.context.is_free_run() && is_simple_view,
+            has_fitted_table: is_simple_view,
             hides_footer: false,
             is_by_hand: false,
         }

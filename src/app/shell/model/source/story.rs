@@ -97,6 +97,7 @@ impl Source for StorySource<'_> {
         Some(scene)
     }
 
+    /// One node's view and the preview of a new cluster keep their own badges. Otherwise the story's replace them.
     fn badges(&self, side: Side) -> Vec<Badges> {
         let session = side
             .session(self.context)
@@ -133,6 +134,7 @@ impl Source for StorySource<'_> {
     }
 
     fn callout(&self) -> Option<Callout> {
+        // The speech bubble is hidden while the user has something selected.
         let is_shown = self.context.view_state.chosen.is_none() && self.context.shows_callout(self.session);
         is_shown.then(|| story_callout(self.session, self.vocabulary())).flatten()
     }

@@ -44,21 +44,25 @@ pub fn schedule(page: &mut Page, environment: &mut dyn PageEnvironment) {
         page.what_if.interrupt();
     }
     let is_what_if_busy = page.what_if.activity != WorkerActivity::Idle;
+    // The search for a violation ends if *What if?* has taken the worker, or if nobody is watching. In the second case,
+    // the worker must be told too; `stop` returns whether a search was running.
     if is_what_if_busy {
         page.hunting.stop();
     } else if (page.navigation.is_tab_hidden || screen != Some(Screen::WhatIf)) && page.hunting.stop() {
         environment.hunt("");
     }
     let context = page.context();
+    let is_protocol_view = context.view_state.is_close;
     let shows_outcomes = screen.is_none()
-        && context.view_state.is_close
+        && is_protocol_view
         && context.protocol_view.pane == Pane::Election
         && !context.has_open_question();
     let wants_sampling = shows_outcomes && !context.is_moving && !is_what_if_busy;
     page.outcome_sampling.request(page.runs.session().filter(|_| wants_sampling), environment);
 }
 
-/// Passes a report to the feature that started the job. Returns false if it is progress that is not on screen.
+/// Passes a report to the feature that started the job. A report that cannot be parsed means that the worker has
+/// crashed. Returns whether the page must be redrawn.
 pub fn receive(page: &mut Page, json: &str, now_ms: f64, environment: &mut dyn PageEnvironment) -> bool {
     let is_searching_history = matches!(page.state_editor.history_search, HistorySearch::Running(_));
     match Report::parse(json) {

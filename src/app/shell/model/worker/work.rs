@@ -23,11 +23,11 @@ pub(crate) fn run_task(task: &Task, report: &mut dyn FnMut(Report)) -> Result<()
     let run = Run::from_link(&task.run)?.ok_or(LinkError::Damaged)?;
     let family = run.protocol.family();
     match task.job.clone() {
-        Job::Search { condition, off, is_here, seed } => {
+        // `off` names a rule of the protocol that is disabled during the search.
+        Job::Search { condition, off, is_here: uses_current_cluster, seed } => {
             let criteria = SearchCriteria { family: Some(family), off, condition, ..SearchCriteria::default() };
-            if let Some(found) =
-                search(&mut RandomSearch::new(criteria, seed).in_cluster(is_here.then_some(run)), u64::MAX, report)
-            {
+            let mut random_search = RandomSearch::new(criteria, seed).in_cluster(uses_current_cluster.then_some(run));
+            if let Some(found) = search(&mut random_search, u64::MAX, report) {
                 shrink(found, report);
             }
         }
@@ -35,13 +35,16 @@ pub(crate) fn run_task(task: &Task, report: &mut dyn FnMut(Report)) -> Result<()
             Some(found) => shrink(found, report),
             None => report(Report::NothingToShrink),
         },
+        // Tests whether a changed rule is still safe.
         Job::Predict { name, nodes, quorum: [election, commit] } => {
             let rule_change =
                 RuleChange { name: known_change_name(&name, family)?, nodes, quorum: Quorum::new(election, commit) };
             find_counterexample(rule_change, family, report)?;
         }
         Job::Experiment(design) => run_experiment(&run, design, report)?,
+        // Estimates how often the current election ends in each outcome.
         Job::Shares => report(Report::Shares(outcome::shares(&Session::from_run(run)?, outcome::RUNS))),
+        // Searches for a run that leads to the node states in the table.
         Job::History(table) => {
             let answer = history::find(&table, &mut |attempts| report(Report::Planning { attempts }));
             report(Report::History(captioned_run(&table, answer).map(|run| run.to_link())));
@@ -99,10 +102,12 @@ fn shrink(found: FoundRun, report: &mut dyn FnMut(Report)) {
     report(Report::Shrunk(to_counterexample(shrinker.smallest())));
 }
 
+/// A found run as the page shows it: its link, a sentence about how it ends, and its numbers of actions and events.
 fn to_counterexample(found: &FoundRun) -> Counterexample {
     let run = &found.run;
     let summary = Session::from_run(run.clone()).map(|session| {
-        let headline = wording::plain(&session, &narration(&session, false).headline);
+        let is_single_event = false;
+        let headline = wording::plain(&session, &narration(&session, is_single_event).headline);
         let Some(violation) = session.sim().violations().first() else { return headline };
         let (property, _) = wording::language().property(wording::words(&session), violation.property);
         crate::label!("search-violated", property = property, headline = headline)
@@ -117,6 +122,7 @@ fn to_counterexample(found: &FoundRun) -> Counterexample {
     }
 }
 
+/// Runs the trials in slices, and reports the progress after each, until `advance` says that all are complete.
 fn run_experiment(base: &Run, design: Design, report: &mut dyn FnMut(Report)) -> Result<(), InputError> {
     let mut results = experiment::Report::new(Study::of(base, design)?);
     let final_report = loop {

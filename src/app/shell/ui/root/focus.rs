@@ -26,12 +26,13 @@ impl Root {
     /// Gives the model a message of the user's, and moves the focus accordingly.
     pub(super) fn send(&mut self, msg: impl Into<AppMsg>) -> Redraw {
         let (msg, page) = (msg.into(), self.app.page());
-        let (overlay, screen, practice) =
-            (page.look.overlay(), page.screen(), self.app.place_states().practice_page.clone());
-        let (target, is_closing, is_link) =
-            (self.focus_after(&msg), msg.is_closing(), matches!(msg, AppMsg::FollowLink(_)));
+        let (overlay_before, screen_before) = (page.look.overlay(), page.screen());
+        let practice_before = self.app.place_states().practice_page.clone();
+        let target = self.focus_after(&msg);
+        let (is_closing, is_link) = (msg.is_closing(), matches!(msg, AppMsg::FollowLink(_)));
         let selection @ (subject, _) = (page.look.subject(), page.look.event());
-        // After a click, the focus stays nowhere, so that Space plays.
+        // When the inspector closes, only a keyboard user gets the focus back on its node. For a mouse user nothing is
+        // focused, so that Space starts playback.
         let is_keyboard = subject.is_some()
             && browser::has_element(".inspector:focus-visible, :is(.inspector, .action-menu) :focus-visible");
         let was_in_tabs = matches!(msg, AppMsg::Page(PageMsg::Effect(Effect::Protocol(_))))
@@ -41,11 +42,9 @@ impl Root {
         let redraw = self.dispatch(msg);
 
         let page = self.app.page();
-        if page.screen() != screen
-            || self.app.place_states().practice_page != practice
-            || is_link
-            || target == Some("h1")
-        {
+        // The rules go from general to specific, and each overrides those before it. A new screen starts at its top.
+        let is_new_screen = page.screen() != screen_before || self.app.place_states().practice_page != practice_before;
+        if is_new_screen || is_link || target == Some("h1") {
             (self.popup, self.pending_focus) = (None, Some(".screen h1, .by-hand h1, .log-replay .headline[tabindex]"));
             window().scroll_to_with_x_and_y(0.0, 0.0);
         }
@@ -56,19 +55,23 @@ impl Root {
             if is_new_selection && !browser::has_element(".next-events :focus, .pager :focus") {
                 self.pending_focus = Some(".inspector, .action-menu > *");
             }
-        } else if ![overlay, Overlay::None].contains(&page.look.overlay()) {
+        } else if ![overlay_before, Overlay::None].contains(&page.look.overlay()) {
+            // Another panel has opened, so focus its heading.
             self.pending_focus = Some(".words [tabindex='-1'], .screen h1");
         }
         if was_in_tabs {
             self.pending_focus = Some(".panel-tabs [aria-pressed=true]");
         }
-        // A search result is marked only if it is part of a larger page.
+        // Only a glossary term or a rule is marked as `SEARCH_TARGET`. Other search results open a whole panel.
         let has_search_mark =
             page.look.found_term.is_some() || page.protocol_view.found_rule.is_some() && page.screen().is_none();
-        self.pending_focus = target.filter(|&text| text != SEARCH_TARGET || has_search_mark).or(self.pending_focus);
-        self.closed_panel =
-            Some(overlay).filter(|&before| is_closing && before != page.look.overlay()).or(self.closed_panel);
-        self.deselected = subject.filter(|_| is_keyboard && !page.look.has_selection()).or(self.deselected);
+        self.pending_focus = target.filter(|&target| target != SEARCH_TARGET || has_search_mark).or(self.pending_focus);
+        if is_closing && overlay_before != page.look.overlay() {
+            self.closed_panel = Some(overlay_before);
+        }
+        if is_keyboard && !page.look.has_selection() {
+            self.deselected = subject;
+        }
         redraw
     }
 
@@ -76,7 +79,8 @@ impl Root {
     fn focus_after(&self, msg: &AppMsg) -> Option<&'static str> {
         match msg {
             AppMsg::Lessons(ListMsg::Show(_)) => Some(SEARCH_TARGET),
-            // On a narrow screen, the chosen change is shown below all the cards.
+            // On a narrow screen, the chosen rule change is shown below all the cards, so go there. The focus stays if
+            // the user has only adjusted a parameter of the same change.
             AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::Choose(rule_change)))
                 if rule_change.name != self.app.page().what_if.rule_change.name
                     || *rule_change == self.app.page().what_if.rule_change =>
@@ -86,7 +90,7 @@ impl Root {
             AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::FindOut)) => Some("#change"),
             AppMsg::Page(PageMsg::Walkthrough(AuthorMsg::Add)) => Some(".step-form textarea"),
             AppMsg::Page(PageMsg::Walkthrough(AuthorMsg::Include(_))) => Some(".step-form select"),
-            // The form moves with its step.
+            // Moving a step up or down moves its form too, so focus the same button in its new place.
             AppMsg::Page(PageMsg::Walkthrough(AuthorMsg::Swap(from, to))) => Some(if to < from {
                 ".step-form .buttons > :first-child"
             } else {

@@ -16,12 +16,11 @@ use crate::app::stage::cluster::ui::term_colours::set_visible_terms;
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::playback::model::player::Pace;
 use crate::app::stage::run::model::effect::Redraw;
-use crate::app::stage::timeline;
+use crate::app::stage::timeline::ui::bar::x_at_time;
 use crate::raft::ReplicaSet;
 use gloo_render::request_animation_frame;
 use gloo_utils::document;
 use std::rc::Rc;
-
 use yew::prelude::*;
 
 /// While a large cluster plays, or in fast forward, the text and the panels are refreshed at most once in this many
@@ -38,13 +37,13 @@ impl Root {
         Redraw::All
     }
 
-    /// Brings the text, the timeline and the panels up to date, unless a large cluster is playing and they are recent.
-    /// Returns true if it did.
+    /// Brings the text, the timeline and the panels up to date, and returns true if it did. While a cluster of ten or
+    /// more nodes plays, or in fast forward, recent ones are left as they are.
     fn refresh_panels(&mut self) -> bool {
         let node_count = self.app.page().session().map_or(0, |session| session.sim().replicas());
-        let is_busy = node_count > 9 || self.app.page().time.pace() == Pace::Fast;
+        let is_throttled = node_count > 9 || self.app.page().time.pace() == Pace::Fast;
         let is_recent =
-            || is_busy && browser::now_ms() - self.panels_refreshed_ms < PANEL_MS_PER_NODE * f64::from(node_count);
+            || is_throttled && browser::now_ms() - self.panels_refreshed_ms < PANEL_MS_PER_NODE * f64::from(node_count);
         if !self.has_stale_panels || self.is_playing_through() && is_recent() {
             return false;
         }
@@ -95,21 +94,18 @@ impl Root {
         self.is_cluster_only = !self.refresh_panels();
         let Some(scene) = &self.app.page().scene else { return };
         let source = self.app.page().source();
+        // A manual step jumps in time, so the messages that it has delivered are animated to their receivers.
         let is_animated = !self.is_in_frame && !self.prefers_reduced_motion();
         let delivered = if is_animated { source.delivered_since(self.position) } else { Vec::new() };
         self.position = self.app.page().session().map_or(0, |session| session.begun());
         let at_us = self.app.page().playhead_us().unwrap_or(0);
         let is_fast = self.app.page().time.pace() == Pace::Fast && self.app.page().is_moving();
-        self.main_viewport.motion.set_carried_entries(if is_fast {
-            CarriedEntriesByMessage::new()
-        } else {
-            source.carried_entries()
-        });
+        let carried_entries = if is_fast { CarriedEntriesByMessage::new() } else { source.carried_entries() };
+        self.main_viewport.motion.set_carried_entries(carried_entries);
         self.main_viewport.badges = source.badges(Side::Main).into();
         self.compared_viewport.badges = source.badges(Side::Compared).into();
-        self.main_viewport
-            .motion
-            .set_work_periods(self.main_viewport.badges.iter().map(|badges| badges.work_us).collect());
+        let work_periods = self.main_viewport.badges.iter().map(|badges| badges.work_us).collect();
+        self.main_viewport.motion.set_work_periods(work_periods);
         self.main_viewport.clients = source.clients().into();
         self.main_viewport.lay_out(scene, at_us, &delivered);
         let callout = self.app.page().callout.as_ref().zip(self.main_viewport.layout.as_ref());
@@ -180,31 +176,19 @@ impl Root {
         {
             self.main_viewport.motion.set_playing(needs_frame);
             self.compared_viewport.motion.set_playing(needs_frame);
-            let shown_us =
-                self.main_viewport.motion.smoothed_time_us(at_us, now_ms, !has_reduced_motion && !needs_frame);
+            let is_smooth = !has_reduced_motion && !needs_frame;
+            let shown_us = self.main_viewport.motion.smoothed_time_us(at_us, now_ms, is_smooth);
             needs_frame |= self.main_viewport.motion.draw(scene, layout, shown_us, now_ms, has_reduced_motion)
                 || shown_us != at_us;
             let clock_text = self.timeline.clock.clone().unwrap_or_else(|| language().time(at_us));
-            self.main_viewport.motion.draw_time(
-                &clock_text,
-                timeline::ui::bar::x_at_time(
-                    &self.timeline.leaders,
-                    self.sizes.timeline_width,
-                    self.sizes.rem,
-                    shown_us,
-                ),
-            );
+            let playhead_x = x_at_time(&self.timeline.leaders, self.sizes.timeline_width, self.sizes.rem, shown_us);
+            self.main_viewport.motion.draw_time(&clock_text, playhead_x);
         }
         if let (Some(compared_run), Some(scene), Some(layout)) =
             (&self.app.page().beside, self.app.page().compared_scene(), &self.compared_viewport.layout)
         {
-            needs_frame |= self.compared_viewport.motion.draw(
-                scene,
-                layout,
-                compared_run.session().playhead_us(),
-                now_ms,
-                has_reduced_motion,
-            );
+            let at_us = compared_run.session().playhead_us();
+            needs_frame |= self.compared_viewport.motion.draw(scene, layout, at_us, now_ms, has_reduced_motion);
         }
         if !needs_frame {
             self.last_frame_ms = None;

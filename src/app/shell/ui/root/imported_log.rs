@@ -11,13 +11,14 @@ use yew::prelude::*;
 
 impl Root {
     pub(super) fn imported_log_view(&self, imported_logs: &ImportedLogs) -> Html {
-        let on_trace = self.callbacks.page.reform(PageMsg::CheckLogs);
+        let on_log_msg = self.callbacks.page.reform(PageMsg::CheckLogs);
         let notice = self.callbacks.notice(self.app.page());
+        // Show the report if the user has asked for it, or if the logs could not be read.
         let (Ok(replay), false) = (&imported_logs.read, imported_logs.shows_report) else {
             return html! {
                 <main key={language().code()} class="screen log-report">
                     { self.header() }
-                    <div class="screen-body" key="report">{ report::report(imported_logs, notice, &on_trace) }</div>
+                    <div class="screen-body" key="report">{ report::report(imported_logs, notice, &on_log_msg) }</div>
                 </main>
             };
         };
@@ -44,7 +45,7 @@ impl Root {
                 data-rows={self.row_count().to_string()}
             >
                 { self.header() }
-                { sidebar::replay_sidebar(imported_logs, replay, &self.narration, notice, &on_trace) }
+                { sidebar::replay_sidebar(imported_logs, replay, &self.narration, notice, &on_log_msg) }
                 { self.toolbar() }
                 { stage }
                 { self.footer() }

@@ -33,8 +33,8 @@ impl Root {
 
     /// Handles the pointer in the cluster view. Hovering highlights a message. A click selects its target, except that
     /// a node is given to the toolbar if an action there is waiting for one.
-    pub(super) fn handle_cluster_input(&mut self, press: ClusterInput) -> Redraw {
-        let effect = match press {
+    pub(super) fn handle_cluster_input(&mut self, input: ClusterInput) -> Redraw {
+        let effect = match input {
             ClusterInput::Hover(message) if message == self.pointed_message => return Redraw::Nothing,
             ClusterInput::Hover(message) => {
                 self.pointed_message = message;
@@ -68,13 +68,9 @@ impl Root {
                 }
             }
             Key::Shortcut(Shortcut::Digit(index)) => {
-                self.main_viewport
-                    .motion
-                    .node_refs(index)
-                    .node
-                    .cast::<web_sys::Element>()
-                    .iter()
-                    .for_each(browser::focus);
+                if let Some(node) = self.main_viewport.motion.node_refs(index).node.cast::<web_sys::Element>() {
+                    browser::focus(&node);
+                }
             }
             _ => {}
         }
@@ -96,6 +92,7 @@ impl Root {
             }
             HeaderMsg::Prefer(preference) => {
                 self.send(PageMsg::Prefer(preference));
+                // In presentation mode, *Settings* closes after a change.
                 self.popup.take_if(|_| self.app.page().choices.is_projector);
             }
             HeaderMsg::Language(code) => {
@@ -120,6 +117,7 @@ impl Root {
                 downloads::answers(self.app.page().context());
                 return Redraw::Nothing;
             }
+            // Skipping ahead has not reached its condition in time, so skip further.
             Some(Notice::NotYet(_)) => Effect::Playback(TimeMsg::WaitOn),
             Some(Notice::NoLesson | Notice::LessonOver) => Effect::Toggle(Overlay::Screen(Screen::Lessons)),
             Some(Notice::LeftLesson) => return self.send(PageMsg::Navigate(NavigationMsg::ResumeLesson)),

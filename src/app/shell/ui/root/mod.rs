@@ -22,6 +22,7 @@ use crate::app::panels::share::ui::downloads;
 use crate::app::panels::why::model::WhyMsg;
 use crate::app::places::assignments::model::collect::CollectMsg;
 use crate::app::places::assignments::model::state::AssignmentMsg;
+use crate::app::places::check_logs::ui::report;
 use crate::app::places::lessons::ui::list;
 use crate::app::shell::model::app::address::HistoryWork;
 use crate::app::shell::model::app::{App, AppMsg, LessonDownload, LoadConditions, PracticePage};
@@ -59,12 +60,12 @@ thread_local! {
 
 /// Creates the model.
 pub fn create_app(linked_lesson: Option<Unit>) {
-    let surroundings = LoadConditions {
+    let conditions = LoadConditions {
         is_framed: history::is_framed(),
         is_reload: history::is_reload(),
         prefers_reduced_motion: browser::matches_media("(prefers-reduced-motion: reduce)"),
     };
-    STARTUP_APP.set(Some(App::new(history::current_entry(), surroundings, linked_lesson, Box::new(Browser))));
+    STARTUP_APP.set(Some(App::new(history::current_entry(), conditions, linked_lesson, Box::new(Browser))));
 }
 
 /// The model, and the state that only rendering needs: cached content, measured sizes, the focus and timers.
@@ -80,7 +81,7 @@ pub struct Root {
     /// When the steps were listed, and whether the run has advanced since.
     steps_refreshed_ms: f64,
     has_stale_steps: bool,
-    /// The place of the callout in the main cluster view.
+    /// Where a node's speech bubble is drawn in the main cluster view.
     bubble: Option<Bubble>,
     arrangement: Arrangement,
     contents: Contents,
@@ -89,7 +90,7 @@ pub struct Root {
     has_stale_panels: bool,
     /// Whether the next render leaves out the text and the panels, because a large cluster is playing.
     is_cluster_only: bool,
-    /// The position that is on screen.
+    /// The number of the run's steps that had begun at the last refresh.
     position: u64,
     sizes: Sizes,
     /// When a frame last read the sizes.
@@ -106,7 +107,7 @@ pub struct Root {
     is_in_frame: bool,
     /// The selector of the element to focus after the next render.
     pending_focus: Option<&'static str>,
-    /// The subject of the inspector that has just closed.
+    /// What was selected in the inspector that has just closed. The focus returns to it.
     deselected: Option<Selected>,
     /// The panel that the user has just closed.
     closed_panel: Option<Overlay>,
@@ -194,6 +195,7 @@ impl Component for Root {
             RootMsg::FollowNotice => self.handle_notice_button(),
             RootMsg::Export(format, from, to) => {
                 match self.app.page().session().map(|session| downloads::start_export(session, format, &from, &to)) {
+                    // A video has to be recorded while these events play. Other formats are already saved.
                     Some(Ok(Some((from, to)))) => self.send(PageMsg::StartRecording(from, to)),
                     Some(Err(error)) => self.send(Effect::Notify(Notice::Failed(error))),
                     Some(Ok(None)) | None => self.send(PageMsg::Exported),
@@ -215,13 +217,8 @@ impl Component for Root {
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
-        let progress = |percent| {
-            crate::app::places::check_logs::ui::report::progress(
-                percent,
-                &self.callbacks.page.reform(PageMsg::CheckLogs),
-            )
-        };
-        html! { <>{ self.app.page().import_percent.map(progress).unwrap_or_default() }{ self.content() }</> }
+        let show_progress = |percent| report::progress(percent, &self.callbacks.page.reform(PageMsg::CheckLogs));
+        html! { <>{ self.app.page().import_percent.map(show_progress).unwrap_or_default() }{ self.content() }</> }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {
@@ -250,6 +247,7 @@ impl Root {
     fn dispatch(&mut self, msg: impl Into<AppMsg>) -> Redraw {
         let msg = msg.into();
         self.is_loading_lessons &= !matches!(msg, AppMsg::LessonsLoaded(_));
+        // Playback leaves time to read the narration, so the model needs its length.
         let narration_words =
             word_count(&self.narration.headline.plain(&[])) + word_count(&self.narration.full.plain(&[]));
         if !self.is_in_frame {
@@ -286,12 +284,13 @@ impl Root {
             let send = self.callbacks.page.clone();
             Timeout::new(0, move || send.emit(PageMsg::Why(WhyMsg::Continue)))
         });
-        let can_grade = matches!(&place_states.practice_page, Some(PracticePage::Assignment(page)) if place_states.assignments.can_grade(page, &place_states.units));
+        let can_grade = matches!(
+            &place_states.practice_page,
+            Some(PracticePage::Assignment(page)) if place_states.assignments.can_grade(page, &place_states.units)
+        );
         self.grading_timer = can_grade.then(|| {
-            let (send, slice_ms) = (
-                self.callbacks.app.clone(),
-                if document().hidden() { HIDDEN_GRADING_SLICE_MS } else { GRADING_SLICE_MS },
-            );
+            let send = self.callbacks.app.clone();
+            let slice_ms = if document().hidden() { HIDDEN_GRADING_SLICE_MS } else { GRADING_SLICE_MS };
             Timeout::new(0, move || send.emit(AppMsg::Assignment(AssignmentMsg::Collect(CollectMsg::Grade(slice_ms)))))
         });
     }

@@ -33,10 +33,13 @@ use yew::prelude::*;
 
 /// The width of the node table on paper.
 const PRINT_WIDTH_REM: f64 = 42.0;
-/// A table with at most this many rows has room for larger ones.
+const TITLE_CHARACTERS_MAX: usize = 80;
+/// A node table with at most this many rows has room to make them taller.
 const FEW_ROWS: usize = 3;
 
 impl Root {
+    /// An [election by hand](crate::app::stage::election) has no toolbar. While the user sees the run as one node, a
+    /// switch between that view and the whole cluster replaces it.
     pub(super) fn toolbar(&self) -> Html {
         let (run, source) = (self.app.page().context(), self.app.page().source());
         let controls = source.controls();
@@ -47,13 +50,8 @@ impl Root {
         {
             return bar;
         }
-        toolbar(
-            run,
-            source.tools(),
-            controls,
-            &self.callbacks.effect,
-            &self.callbacks.page.reform(PageMsg::SwitchProtocol),
-        )
+        let on_protocol = self.callbacks.page.reform(PageMsg::SwitchProtocol);
+        toolbar(run, source.tools(), controls, &self.callbacks.effect, &on_protocol)
     }
 
     pub(super) fn cluster_view(&self) -> Html {
@@ -98,7 +96,9 @@ impl Root {
                     <div class="spoken receipts" aria-live="polite">{ for client_descriptions }</div>
                 }
                 { comparison::current_heading(run) }
-                { comparison::compared_run_view(run, &self.compared_viewport, compared_table, source.controls(), self.pointed_nodes, on_effect) }
+                { comparison::compared_run_view(
+                    run, &self.compared_viewport, compared_table, source.controls(), self.pointed_nodes, on_effect,
+                ) }
             </>
         }
     }
@@ -115,7 +115,7 @@ impl Root {
             return Html::default();
         }
         let session = self.app.page().session();
-        let now_us = session.map(|it| it.sim().now_us()).or(self.app.page().playhead_us()).unwrap_or(0);
+        let now_us = session.map(|session| session.sim().now_us()).or(self.app.page().playhead_us()).unwrap_or(0);
         let timeline = html! {
             <TimelineBar
                 timeline={self.timeline.leaders.clone()}
@@ -164,7 +164,7 @@ impl Root {
         let arrangement = match self.arrangement {
             Arrangement::Simple(None) => "",
             Arrangement::Simple(Some(Pane::State)) => "docked",
-            // A challenge needs the cluster view for its actions.
+            // In a lesson, the executor's pane replaces the cluster view, unless a challenge needs that for actions.
             Arrangement::Simple(Some(Pane::Executor | Pane::Modes))
                 if run.references().is_some_and(|references| !references.is_challenge) =>
             {
@@ -202,7 +202,7 @@ impl Root {
         html! {
             <section class="sheet">
                 <p>
-                    <b>{ plain(&session.base().title, 80) }</b>
+                    <b>{ plain(&session.base().title, TITLE_CHARACTERS_MAX) }</b>
                     { " " }
                     { language().time(session.playhead_us()) }
                 </p>

@@ -53,29 +53,31 @@ impl Root {
         if let Some(screen) = self.covering_screen() {
             return screen;
         }
+        let (page, callbacks) = (self.app.page(), &self.callbacks);
+        let is_protocol_view = page.look.is_close;
         let inspection = self.contents.inspection.as_deref();
-        let is_lesson_without_task = self.app.page().school.course().is_some() && !self.app.page().school.has_task();
-        let outline = outline(self.app.page().context()).filter(|_| !self.app.page().look.is_close);
+        let is_lesson_without_task = page.school.course().is_some() && !page.school.has_task();
+        let outline = outline(page.context()).filter(|_| !is_protocol_view);
         let class = classes!(
             "page",
             outline.as_ref().map(|_| "with-outline"),
-            inspection.is_some_and(|it| it.is_selected).then_some("inspecting"),
+            inspection.is_some_and(|inspection| inspection.is_selected).then_some("inspecting"),
             self.layout_classes(),
-            story_classes(self.app.page().context()),
-            self.app.page().source().controls().is_by_hand.then_some("by-hand"),
-            has_drawer(self.app.page()).then_some("with-drawer"),
-            (self.app.page().look.overlay() == Overlay::Walkthrough && self.app.page().beside.is_none())
-                .then_some("authoring"),
-            (self.app.page().look.overlay() == Overlay::STATE_EDITOR).then_some("setting-up"),
-            self.app.page().school.has_task().then_some("with-task"),
+            story_classes(page.context()),
+            page.source().controls().is_by_hand.then_some("by-hand"),
+            has_drawer(page).then_some("with-drawer"),
+            (page.look.overlay() == Overlay::Walkthrough && page.beside.is_none()).then_some("authoring"),
+            (page.look.overlay() == Overlay::STATE_EDITOR).then_some("setting-up"),
+            page.school.has_task().then_some("with-task"),
             is_lesson_without_task.then_some("with-lesson"),
-            self.app.page().look.question_ending.map(|_| "with-question"),
-            self.app.page().school.passage().map(|_| "with-beats"),
-            self.app.page().beside.as_ref().filter(|compared_run| compared_run.is_from_lesson()).map(|_| "pair"),
-            (self.app.page().beside.is_some() && self.app.page().explanation().is_none()).then_some("two"),
-            self.app.page().explanation().map(|_| "explaining"),
+            page.look.question_ending.map(|_| "with-question"),
+            page.school.passage().map(|_| "with-beats"),
+            // Two runs side by side are "two", and also a "pair" if a lesson has set up the comparison.
+            page.beside.as_ref().filter(|compared_run| compared_run.is_from_lesson()).map(|_| "pair"),
+            (page.beside.is_some() && page.explanation().is_none()).then_some("two"),
+            page.explanation().map(|_| "explaining"),
         );
-        let table_width = match self.app.page().table_plan.width {
+        let table_width = match page.table_plan.width {
             TableWidth::Rem(width) => width.to_string(),
             TableWidth::Full => "full".to_owned(),
         };
@@ -88,19 +90,23 @@ impl Root {
                 data-table-width={table_width}
             >
                 { self.retained_region(|| self.header()) }
-                { self.retained_region(|| sidebar(self.app.page(), &self.narration, inspection, self.bubble.is_some(), self.step_list(), &self.callbacks)) }
+                { self.retained_region(|| {
+                    sidebar(page, &self.narration, inspection, self.bubble.is_some(), self.step_list(), callbacks)
+                }) }
                 { self.retained_region(|| self.toolbar()) }
                 { self.cluster_view() }
-                if let Some((open, context)) = self.app.page().explanation().zip(self.callbacks.panel_context(self.app.page())) {
-                    { why::ui::diagram_view(open, &context, self.sizes.diagram, self.sizes.rem, &self.callbacks.page.reform(PageMsg::Why)) }
+                if let Some((explanation, context)) = page.explanation().zip(callbacks.panel_context(page)) {
+                    { why::ui::diagram_view(
+                        explanation, &context, self.sizes.diagram, self.sizes.rem, &callbacks.page.reform(PageMsg::Why),
+                    ) }
                 }
-                if self.app.page().session().is_some() && !self.app.page().look.is_setting_up() {
+                if page.session().is_some() && !page.look.is_setting_up() {
                     { self.retained_region(|| self.footer()) }
                     { self.retained_region(|| self.panels()) }
-                    { story_regions(self.app.page().context()) }
+                    { story_regions(page.context()) }
                     { outline.as_deref().map(show_outline) }
                 }
-                if let Some(session) = self.app.page().session().filter(|_| self.is_printing) {
+                if let Some(session) = page.session().filter(|_| self.is_printing) {
                     { self.print_sheet(session) }
                 }
             </main>
@@ -145,31 +151,20 @@ impl Root {
                     .app
                     .reform(|link: Option<String>| link.map_or(AppMsg::Go(Place::Sandbox), AppMsg::FollowLink));
                 let on_election = callbacks.app.reform(|()| AppMsg::FollowLink(address::of(Subject::Election)));
-                (
-                    "welcome",
-                    html! { <Welcome has_reduced_motion={self.prefers_reduced_motion()} {on_sandbox} {on_election} /> },
-                )
+                let has_reduced_motion = self.prefers_reduced_motion();
+                ("welcome", html! { <Welcome {has_reduced_motion} {on_sandbox} {on_election} /> })
             }
             Screen::Help => ("sectioned", help_page(page.look.found_term)),
             Screen::CheckLogs => ("log-start", check_logs::ui::start::screen(&callbacks.effect)),
             Screen::WhatIf => {
-                let (send, on_search) =
-                    (callbacks.page.reform(PageMsg::WhatIf), callbacks.page.reform(PageMsg::FindViolation));
-                (
-                    "what-if",
-                    what_if::ui::screen::screen(
-                        &page.what_if,
-                        &page.hunting,
-                        &callbacks.panel_context(page)?,
-                        &send,
-                        on_search,
-                    ),
-                )
+                let (context, send) = (callbacks.panel_context(page)?, callbacks.page.reform(PageMsg::WhatIf));
+                let on_search = callbacks.page.reform(PageMsg::FindViolation);
+                ("what-if", what_if::ui::screen::screen(&page.what_if, &page.hunting, &context, &send, on_search))
             }
             Screen::PathEnd => ("sectioned lessons", path_end(&place_states.units, &StudentRecord::load(&Browser))),
             Screen::Lessons => {
                 let unfinished = page.school.open_course().filter(|course| !course.is_over());
-                let open = unfinished.map(|course| (course.title().to_owned(), course.section()));
+                let open_lesson = unfinished.map(|course| (course.title().to_owned(), course.section()));
                 let list = html! {
                     <Lessons
                         units={place_states.units.clone()}
@@ -177,7 +172,7 @@ impl Root {
                         is_protocol_view={page.look.is_close}
                         student_record={StudentRecord::load(&Browser)}
                         earlier_runs={Rc::from(page.runs.saved(&Browser))}
-                        open_lesson={open}
+                        {open_lesson}
                         send={callbacks.app.reform(AppMsg::Lessons)}
                     />
                 };
@@ -200,16 +195,17 @@ impl Root {
         if browser::is_embedded() {
             return self.embed_header();
         }
-        let shared = match self.app.shared_route() {
+        let share_target = match self.app.shared_route() {
             Some(route) => ShareTarget::Link(address::shared(&route)),
             None => ShareTarget::Run { is_open: self.app.page().look.overlay() == Overlay::Share },
         };
         let place = if self.app.awaits_lesson() { Place::Lessons } else { self.app.page().current_place() };
-        Header { current_place: place, popup: self.popup, choices: self.app.page().choices, share_target: shared }
+        Header { current_place: place, popup: self.popup, choices: self.app.page().choices, share_target }
             .view(&self.callbacks.root.reform(RootMsg::Header))
     }
 
-    /// An embed has no places. Its header leads back from a screen, and to the full page.
+    /// The header of a simulator that is embedded in another page. Instead of tabs, it has a button back to the run and
+    /// a link to the full page.
     fn embed_header(&self) -> Html {
         let close = self.callbacks.page.reform(|_| PageMsg::Navigate(NavigationMsg::Show(None)));
         html! {

@@ -29,11 +29,14 @@ fn counted_replicas(speaker: Speaker<'_>, voters: Voters, offset: u64) -> Option
     let (Decision { node, checks, .. }, sim) = (speaker.decision, speaker.session.sim());
     let [earlier, current] = [speaker.before, sim].map(|sim| sim.replica(*node).and_then(Replica::peers));
     let (earlier, current) = (earlier.unwrap_or_default(), current?);
+    // A run can disable the rule that only voters count, and the rule that a removed leader does not count itself.
+    let counts_non_voters = speaker.has_rule_change("only_voters");
+    let counts_removed_leader = speaker.has_rule_change("removed_does_not_count");
+    let is_kraft = speaker.terminology().pulls;
+    // The offset up to which the leader knows that a node's log matches its own.
     let matched_end = |id| match current.iter().find(|peer| peer.id == id) {
         // In KRaft, a node with another disk than the listed one is an observer.
-        Some(peer) => peer
-            .matched
-            .filter(|_| peer.is_voter || !speaker.terminology().pulls || speaker.has_rule_change("only_voters")),
+        Some(peer) => peer.matched.filter(|_| peer.is_voter || !is_kraft || counts_non_voters),
         // The commit has removed this node from the configuration.
         None => match checks.last(&[RuleName::MatchIndex]).filter(|check| check.node(&["follower"]) == Some(id)) {
             Some(check) => check.number(&["matchIndex"]),
@@ -41,11 +44,7 @@ fn counted_replicas(speaker: Speaker<'_>, voters: Voters, offset: u64) -> Option
         },
     };
     let is_unsynced = sim.first_unsynced(*node, sim.now_us()).is_some_and(|first| first <= offset);
-    let counts = |id| {
-        voters.contains(id)
-            || speaker.has_rule_change("only_voters")
-            || id == *node && speaker.has_rule_change("removed_does_not_count")
-    };
+    let counts = |id| voters.contains(id) || counts_non_voters || id == *node && counts_removed_leader;
     let counted: ReplicaSet = sim.ids().filter(|&id| counts(id) && matched_end(id) > Some(offset)).collect();
     // A leader that waits for its own sync does not count itself yet.
     let awaits_sync = is_unsynced
@@ -67,7 +66,8 @@ pub(super) fn leader_commit(speaker: Speaker<'_>) -> Option<Statement> {
     let count_among =
         |voters| Some((counted_replicas(speaker, voters, offset)?, sim.settings().protocol.committers(voters)));
     let (mut counted, mut voters) = count_among(speaker.voters()?)?;
-    // A leader can append a configuration and then count under it, in one event.
+    // A leader can append a configuration and then count under it, in one event. So if the count among the old voters
+    // contradicts the outcome (a majority, yet it waits, or the reverse), count among the new ones.
     if decision.checks.last(&[RuleName::AppendConfiguration, RuleName::LatestVoters]).is_some()
         && voters.is_majority(counted) == (decision.outcome == Outcome::AwaitReplicas)
     {
@@ -76,7 +76,7 @@ pub(super) fn leader_commit(speaker: Speaker<'_>) -> Option<Statement> {
     let (have, all, need) = (counted.len(), voters.all().len(), voters.majority());
     let (own_term, index) = (speaker.current_term()?, speaker.index(offset));
     let is_from_older_term = decision.outcome != Outcome::AwaitReplicas && decision.check.has_failed();
-    // Another leader has committed the entry, and the picture shows that.
+    // Another leader has already committed the entry. The user can see that, but this leader cannot know it.
     let is_unaware = decision.outcome != Outcome::Commit && is_committed(sim, decision.node, offset);
     let term = || Some(speaker.term(entry_on(sim, decision.node, offset)?.epoch.into()));
     let text = if is_unaware && is_from_older_term {
@@ -84,14 +84,8 @@ pub(super) fn leader_commit(speaker: Speaker<'_>) -> Option<Statement> {
     } else if is_unaware {
         label!("callout-unaware-count", have = have)
     } else if is_from_older_term {
-        let term = term()?;
-        label!(
-            "callout-earlier-term",
-            have = have,
-            all = voters.all().union(counted).len(),
-            term = term,
-            own = own_term
-        )
+        let all = voters.all().union(counted).len();
+        label!("callout-earlier-term", have = have, all = all, term = term()?, own = own_term)
     } else if !counted.without(voters.all()).is_empty() {
         label!("callout-counts-non-voters", have = have, need = need)
     } else if let Some(text) = joint_count(counted, voters) {

@@ -42,11 +42,12 @@ impl Callout {
         let second = decision.follow_up(session.sim()).and_then(|second| Self::of(session, &replay, &second));
         let mut callout = match second {
             Some(second) => {
-                let speaker_name = Speaker { session, before: &replay.before, decision: &decision };
-                Self { role_change: elections::role_change(speaker_name), ..second }
+                let speaker = Speaker { session, before: &replay.before, decision: &decision };
+                Self { role_change: elections::role_change(speaker), ..second }
             }
             None => Self::of(session, &replay, &decision)?,
         };
+        // Unless the text already begins with "Changed rule:", add what the standard rules would have done instead.
         let marker = label!("callout-changed-rule");
         if !callout.result.starts_with(&marker) && !callout.reason.text.starts_with(&marker) {
             callout.standard_outcome = replay.departure(session, callout.node);
@@ -68,7 +69,7 @@ impl Callout {
         }
     }
 
-    /// Only the most significant decision of the last event, and its callout.
+    /// Like [`Self::last`], but only for the event's most significant decision, which it returns too.
     pub(crate) fn with_decision(session: &Session) -> Option<(Self, Decision)> {
         let replay = Replay::past(session, session.begun())?;
         let decision = replay.decision()?;
@@ -76,18 +77,18 @@ impl Callout {
     }
 
     fn of(session: &Session, replay: &Replay, decision: &Decision) -> Option<Self> {
-        let speaker_name = Speaker { session, before: &replay.before, decision };
+        let speaker = Speaker { session, before: &replay.before, decision };
         let (result, reason) = match decision.outcome {
-            Outcome::GrantVote | Outcome::RejectVote => elections::vote(speaker_name),
-            Outcome::AwaitVotes | Outcome::WinPreVote | Outcome::Win => elections::tally(speaker_name),
-            Outcome::Concede | Outcome::StepDown => elections::step_down(speaker_name),
-            Outcome::Append => logs::append(speaker_name),
-            Outcome::RejectRequest => logs::rejection(speaker_name),
-            Outcome::Backtrack => logs::backtrack(speaker_name),
-            Outcome::Truncate => logs::truncation(speaker_name),
-            Outcome::InstallSnapshot => logs::snapshot_installation(speaker_name),
-            Outcome::AwaitReplicas | Outcome::RefuseCommit | Outcome::Commit => commits::leader_commit(speaker_name),
-            Outcome::LearnCommit => commits::follower_commit(speaker_name),
+            Outcome::GrantVote | Outcome::RejectVote => elections::vote(speaker),
+            Outcome::AwaitVotes | Outcome::WinPreVote | Outcome::Win => elections::tally(speaker),
+            Outcome::Concede | Outcome::StepDown => elections::step_down(speaker),
+            Outcome::Append => logs::append(speaker),
+            Outcome::RejectRequest => logs::rejection(speaker),
+            Outcome::Backtrack => logs::backtrack(speaker),
+            Outcome::Truncate => logs::truncation(speaker),
+            Outcome::InstallSnapshot => logs::snapshot_installation(speaker),
+            Outcome::AwaitReplicas | Outcome::RefuseCommit | Outcome::Commit => commits::leader_commit(speaker),
+            Outcome::LearnCommit => commits::follower_commit(speaker),
         }?;
         let Decision { node, peer, outcome, .. } = *decision;
         let speaker_name = wording::node(session, node);

@@ -50,6 +50,7 @@ fn last_entries(speaker: Speaker<'_>) -> Option<Reason> {
 fn earlier_vote(speaker: Speaker<'_>) -> Option<Reason> {
     let Decision { node, peer, check, .. } = speaker.decision;
     let (voted, term) = (check.node(&["votedFor", "votedId"])?, speaker.current_term()?);
+    // KRaft can reject the very node that it voted for, if that node has returned with another disk.
     let text = if Some(voted) == *peer && check.has_failed() {
         label!("callout-voted-for-other-disk", term = term)
     } else if voted == *node {
@@ -94,8 +95,10 @@ pub(super) fn vote(speaker: Speaker<'_>) -> Option<Statement> {
         _ => return Some((label!("callout-reject", node = node), speaker.term_mismatch()?)),
     };
     let has_checked = |rules: &[RuleName]| decision.checks.last(rules).is_some();
-    let is_pre_vote = has_checked(&[RuleName::PreVoteContact])
-        || speaker.terminology().pulls && !has_checked(&[RuleName::OneVote, RuleName::NoLeader]);
+    let is_kraft = speaker.terminology().pulls;
+    // The checks reveal the kind of request: KRaft makes one of the last two for a real vote, but not for a pre-vote.
+    let is_pre_vote =
+        has_checked(&[RuleName::PreVoteContact]) || is_kraft && !has_checked(&[RuleName::OneVote, RuleName::NoLeader]);
     let vote = if is_pre_vote { label!("callout-pre-vote") } else { label!("callout-vote") };
     let result = match decision.outcome {
         _ if decision.ignores_rule() => label!("callout-grant-anyway", vote = vote),
@@ -129,7 +132,8 @@ pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
             label!("callout-rejections", count = rejected.len(), all = voters.all().len(), votes = votes, need = need)
         }
         Some(need) => {
-            label!(for speaker.phrases(), "callout-tally", have = counted.len(), all = voters.all().len(), votes = votes, need = need)
+            let (have, all) = (counted.len(), voters.all().len());
+            label!(for speaker.phrases(), "callout-tally", have = have, all = all, votes = votes, need = need)
         }
         None => joint_count(counted, voters)?,
     };
@@ -144,6 +148,7 @@ fn lost_quorum(speaker: Speaker<'_>) -> Option<Reason> {
     };
     let voters = speaker.session.base().protocol.committers(speaker.voters()?);
     let counted = heard.intersection(voters.all());
+    // The voter set without a majority. During joint consensus, it is either the old or the new one.
     let lacking = voters.lacking(counted)?;
     let (have, all) = (counted.intersection(lacking.all()).len(), lacking.all().len());
     let text = label!(for speaker.phrases(), "callout-lost-contact", have = have, all = all, need = lacking.majority());

@@ -16,7 +16,8 @@ pub(super) fn line_width(text: &str) -> f64 {
     text.chars().map(width).sum()
 }
 
-/// Whether a line may start with this text. A number stays with the word before it, and punctuation never comes first.
+/// Whether a line may break before this text: at a space, unless a number follows as in "term 3", or before a
+/// double-width letter, because Chinese has no spaces.
 fn can_start_line(text: &str) -> bool {
     let mut letters = text.chars();
     match letters.next() {

@@ -78,6 +78,7 @@ pub(super) fn rejection(speaker: Speaker<'_>) -> Option<Statement> {
 
 /// A Raft leader lowers a follower's nextIndex, and retries or sends a snapshot.
 pub(super) fn backtrack(speaker: Speaker<'_>) -> Option<Statement> {
+    // This check does not compare two nodes. It records the new nextIndex against the old one.
     let Compared { theirs: new, own: old } = speaker.decision.check.compared(&["new"])?;
     let recipient = speaker.decision.checks.last(&[RuleName::SendSnapshot]).and_then(|check| check.node(&["follower"]));
     if recipient == Some(speaker.decision.peer?) {
@@ -92,8 +93,10 @@ pub(super) fn backtrack(speaker: Speaker<'_>) -> Option<Statement> {
 /// A follower deletes the end of its log.
 pub(super) fn truncation(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { node, check, .. } = speaker.decision;
+    // Raft numbers its first entry 1, and KRaft 0. Offsets here always start at 0.
     let offset = check.number(&["index", "offset"])? - speaker.terminology().first;
     let (index, own) = (speaker.index(offset), speaker.term(entry_on(speaker.before, *node, offset)?.epoch.into()));
+    // The check has a term if an entry of the leader conflicts with the follower's.
     if let Some(theirs) = check.number(&["term"]) {
         let text = label!("callout-conflict", theirs = speaker.term(theirs), own = own);
         return Some((label!("callout-replace", index = index), speaker.entry_comparison(text, offset, theirs)));

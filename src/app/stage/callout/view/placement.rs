@@ -74,30 +74,35 @@ impl Surroundings<'_> {
     /// Reserves the areas of the clients and of all text, apart from the labels of arrows.
     fn reserve_text(&mut self, scene: &Scene, badges: &[Badges]) {
         let (layout, rem) = (self.layout, self.layout.ground().rem);
+        // A `Rect` is a centre and half its width and height. A line of text is 0.9 rem high.
         let text_line = |centre, half_width_rem: f64| Rect { centre, half: (half_width_rem * rem, 0.45 * rem) };
         for (node_index, node) in scene.nodes.iter().enumerate() {
             self.reserved
                 .extend(badges.get(node.id.index()).cloned().unwrap_or_default().text_areas(layout, node_index));
         }
         self.reserved.extend(layout.ballot_areas().chain(layout.client_areas()));
+        // The client gets a margin of 0.3 rem at its sides, and 0.6 rem above and below.
         let half = (layout.client_radius() + 0.3 * rem, layout.client_radius() + 0.6 * rem);
         let client = layout.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half });
         let partition = layout.partition_lines.caption.map(|centre| text_line(centre, CAPTION_HALF_REM.0));
+        // The warning that a rule is disabled is in the top left corner.
         let warning = (!scene.altered.is_empty()).then(|| text_line((0.0, rem), text_width(&scene.altered) + 1.0));
         self.reserved.extend([client, partition, warning].into_iter().flatten());
+        // A slow link is labelled with its latency, for which 2.6 rem are kept free.
         let slow_links = scene.links.iter().filter(|link| link.takes.is_some());
         self.reserved.extend(
             slow_links.filter_map(|link| layout.latency_label_position(scene, link)).map(|at| text_line(at, 1.3)),
         );
     }
 
+    /// Covers the drawn part of each arrow with a chain of small rectangles, and notes the rest of its route.
     fn reserve_arrows(&mut self, arrows: &Arrows) {
         let rem = self.layout.ground().rem;
         for arrow in &arrows.arrows {
             let (drawn, step) = (arrow.progress(arrows.at_us), ARROW_STEP_REM * rem / arrow.route.length().max(rem));
             // The entries that travel with an arrow are wider than its line.
-            let margin = if arrow.flight.entries.is_empty() { (1.0, 1.0) } else { (3.5, 1.6) };
-            let half = (margin.0 * ARROW_MARGIN_REM * rem, margin.1 * ARROW_MARGIN_REM * rem);
+            let (x_scale, y_scale) = if arrow.flight.entries.is_empty() { (1.0, 1.0) } else { (3.5, 1.6) };
+            let half = (x_scale * ARROW_MARGIN_REM * rem, y_scale * ARROW_MARGIN_REM * rem);
             let around = |fraction| Rect { centre: arrow.route.at(fraction), half };
             let fractions = std::iter::successors(Some(0.0), |fraction| Some(fraction + step))
                 .take_while(|&fraction| fraction < 1.0);
@@ -109,19 +114,21 @@ impl Surroundings<'_> {
         }
     }
 
-    /// The ends of the pointer from a bubble to its node.
+    /// The ends of the pointer from a bubble to its node. It starts 0.7 rem inside the bubble, as near to the node as
+    /// possible, and ends on the node's edge.
     fn tail(&self, Rect { centre, half }: Rect) -> [Point; 2] {
         let (node, inset) = (self.speaker.at, 0.7 * self.layout.ground().rem);
-        let nearest = |at: f64, centre: f64, half: f64| at.max(centre - half + inset).min(centre + half - inset);
-        let root = (nearest(node.0, centre.0, half.0), nearest(node.1, centre.1, half.1));
+        let clamp_inside = |at: f64, centre: f64, half: f64| at.max(centre - half + inset).min(centre + half - inset);
+        let root = (clamp_inside(node.0, centre.0, half.0), clamp_inside(node.1, centre.1, half.1));
         [root, interpolate(node, root, self.speaker.radius / distance(node, root))]
     }
 
     /// The sum of the penalties for a bubble in `rect`. `None` if the place is taken, or costs at least `limit`.
     fn cost(&self, rect: Rect, limit: f64) -> Option<f64> {
         let (positions, rem, gap) = (&self.layout.spots, self.layout.ground().rem, rect.distance(self.speaker.at));
-        let tail_rem = (gap - self.speaker.measures.ring) / rem - SHORTEST_TAIL_REM;
-        let tail_cost = Some(tail_rem.max(-tail_rem * cost::SHORT_TAIL)).filter(|&cost| cost < limit)?;
+        let excess_rem = (gap - self.speaker.measures.ring) / rem - SHORTEST_TAIL_REM;
+        // A long tail costs its excess length. A short one has a negative excess, and costs `SHORT_TAIL` times as much.
+        let tail_cost = Some(excess_rem.max(-excess_rem * cost::SHORT_TAIL)).filter(|&cost| cost < limit)?;
         let covers_node =
             positions.iter().any(|position| rect.distance(position.at) < OUTLINE * position.measures.ring);
         if covers_node || self.reserved.iter().any(|other| other.overlaps(&rect)) {
@@ -132,6 +139,7 @@ impl Surroundings<'_> {
         let crossed =
             others().filter(|position| distance_to_segment(position.at, root, tip) < position.measures.outer).count();
         let nearer = others().filter(|position| rect.distance(position.at) < gap).count();
+        // The tail counts as crossing an area if one of three points along it comes within 2 px.
         let is_passed = |other: &&Rect| {
             [0.25, 0.5, 0.75].iter().any(|&fraction| other.distance(interpolate(root, tip, fraction)) < 2.0)
         };
@@ -143,7 +151,7 @@ impl Surroundings<'_> {
         (cost < limit).then_some(cost)
     }
 
-    /// The best place for a bubble of a size, if it costs less than `limit`.
+    /// The best place for a bubble, with its cost, if that is less than `limit`. `half` is half its width and height.
     fn best_place(&self, half: Point, mut limit: f64) -> Option<(Rect, f64)> {
         let area = self.layout.ground();
         let centres = |half: f64, size: f64| {

@@ -56,7 +56,7 @@ impl Speaker<'_> {
         self.session.base().protocol.changes().contains(&name)
     }
 
-    /// The text inside a node, which is short even if the node has a long name.
+    /// The label that is drawn inside a node's circle. It is short even if the node has a long name.
     pub fn name(self, id: ReplicaId) -> String {
         node_label(self.session, id)
     }
@@ -104,6 +104,7 @@ impl Speaker<'_> {
         } else {
             label!("callout-higher-term", theirs = self.term(theirs), own = self.term(own))
         };
+        // The sender's term is highlighted too, unless it has changed since the message was sent.
         let still_has_term =
             |&id: &ReplicaId| self.session.sim().status(id).is_some_and(|status| u64::from(status.epoch) == theirs);
         let nodes = [self.decision.node].into_iter().chain(self.decision.peer.filter(still_has_term));

@@ -1,6 +1,7 @@
 //! Adapts a chapter's [card](crate::app::stage::chapter::model::content::Card) while its text appears one sentence at a
 //! time. Each sentence belongs to a [beat](crate::lesson::beat::Beat), and is shown below the earlier ones once the run
-//! has reached the event that it describes.
+//! has reached the event that it describes. A chapter has two such [`Passage`]s: its opening, and the answer to its
+//! question.
 
 use super::content::{BeatText, Button, ButtonStyle, Card};
 use crate::app::common::view::wording::{self, language};
@@ -20,10 +21,12 @@ fn beat_text(passage: Passage<'_>, course: &Course, session: &Session) -> Option
     let (is_marked, passage) = (reached.index == passage.index, reached);
     let mut earlier = passage.sentences();
     let current = earlier.pop()?;
+    // The phrases to highlight are in one list, in which those of the answer follow those of the opening.
     let beat_index = passage.index + if passage.is_answer { course.beats().opening.len() } else { 0 };
     let marked = course.beat_wording().marked.get(beat_index).filter(|&phrase| is_marked && current.contains(phrase));
     let marked = marked.cloned().unwrap_or_default();
     let (before, after) = current.split_once(&marked)?;
+    // `with_arts` links each glossary term that the earlier text has not used yet.
     let earlier_text = [course.said_before(), earlier.clone()].concat();
     let [before, after] =
         [before, after].map(|text| language().with_arts(wording::words(session), &earlier_text, text));
@@ -40,26 +43,18 @@ pub fn with_beats(mut card: Card, passage: Passage<'_>, course: &Course, session
         let skip_label =
             if course.is_open() { label!("lessons-skip-to-question") } else { label!("lessons-skip-to-result") };
         let buttons = vec![
-            Button {
-                style: ButtonStyle::Primary,
-                text: label!("page-continue"),
-                effect: Effect::Lesson(LessonMsg::Next),
-            },
-            Button { style: ButtonStyle::Secondary, text: skip_label, effect: Effect::SkipBeats },
+            Button::new(ButtonStyle::Primary, label!("page-continue"), Effect::Lesson(LessonMsg::Next)),
+            Button::new(ButtonStyle::Secondary, skip_label, Effect::SkipBeats),
         ];
-        let Card {
-            title, number: beat_index, progress, is_walkthrough, successor, lesson, skipped_note: skipped, ..
-        } = card;
-        let answered_question = passage.is_answer.then(|| course.words().asks.clone());
         card = Card {
-            title,
-            number: beat_index,
-            progress,
-            is_walkthrough,
-            successor,
-            lesson,
-            skipped_note: skipped,
-            answered_question,
+            title: card.title,
+            number: card.number,
+            progress: card.progress,
+            is_walkthrough: card.is_walkthrough,
+            successor: card.successor,
+            lesson: card.lesson,
+            skipped_note: card.skipped_note,
+            answered_question: passage.is_answer.then(|| course.words().asks.clone()),
             buttons,
             button_set: "beats",
             ..Card::default()

@@ -2,7 +2,9 @@
 //!
 //! The chapter comes from a lesson or a [walkthrough](crate::lesson::walkthrough::Walkthrough), from the captions of a
 //! scenario file, or from a question that the sender of a link has attached to it. A lesson's chapter may ask a
-//! question, or set a task that the student solves by acting on the run.
+//! question, or set a task that the student solves by acting on the run. In the chapter's wording (`Course::words`),
+//! `says` is the opening text, `asks` the question, and `then` the explanation that follows the answer. Its [`Stage`]
+//! goes from `Told` (unanswered) through `Guessed` to `Shown` (the answer is revealed).
 
 use super::beats::with_beats;
 use super::challenge;
@@ -43,9 +45,8 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
     if let Some(course) = run.lesson_player.course() {
         let is_playing = run.playback.is_going() && !course.has_task();
         let is_resumed = course.has_task() && run.is_resumed_attempt;
-        let has_tried = is_resumed
-            || course.has_task()
-                && (run.to_undo().is_some() || run.challenge_attempt().is_some_and(|attempt| attempt.setting > 0));
+        let has_changed_setting = run.challenge_attempt().is_some_and(|attempt| attempt.setting > 0);
+        let has_tried = is_resumed || course.has_task() && (run.to_undo().is_some() || has_changed_setting);
         let mut card = LessonChapter { session, course, narration, is_playing, has_tried, is_resumed }.card();
         let rule = run.references().and_then(|references| references.rule);
         card.counterexample = rule.map(|rule| counterexample_link(Family::PAPER, rule));
@@ -149,7 +150,7 @@ impl LessonChapter<'_> {
             is_walkthrough: course.walkthrough().is_some(),
             note: match self.session.base().chapters.as_slice() {
                 [note] if course.is_goal() => Some(plain(&note.text, TEXT_MAX)),
-                _ if course.goal().is_some() => Some(course.words().says.clone()).filter(|it| !it.is_empty()),
+                _ if course.goal().is_some() => Some(course.words().says.clone()).filter(|text| !text.is_empty()),
                 _ => missing_lesson_text(course.origin()),
             },
             headline: if self.is_playing {
@@ -164,7 +165,7 @@ impl LessonChapter<'_> {
             rule,
             question: is_open.then(|| question_text.clone()),
             answered_question: Some(question_text)
-                .filter(|it| !it.is_empty() && !is_open && course.stage() != Stage::Told),
+                .filter(|text| !text.is_empty() && !is_open && course.stage() != Stage::Told),
             short_answer: self.missed_choice().map(|answer| language().right_is(None, answer)),
             instruction: match course.selectable_choices() {
                 Some([Condition::Committed { .. }, ..]) => Some(label!("lessons-select-entry")),
@@ -176,8 +177,8 @@ impl LessonChapter<'_> {
             buttons: self.buttons(next_lesson.is_some()),
             next_lesson,
             mistake: course.correction().filter(|_| !self.is_playing).map(|text| {
-                let node = course.flag().map(|id| language().who(id)).unwrap_or_default();
-                text.replace("{node}", &wording::plain(self.session, &node))
+                let guessed_node = course.flag().map(|id| language().who(id)).unwrap_or_default();
+                text.replace("{node}", &wording::plain(self.session, &guessed_node))
             }),
             skipped_note: Some(course.skipped_chapters())
                 .filter(|&count| count > 0)
@@ -208,13 +209,10 @@ impl LessonChapter<'_> {
 
     /// The correct choice, once it has been revealed to a reader who did not select it.
     fn missed_choice(&self) -> Option<&str> {
-        match (self.course.stage(), self.course.outcome()) {
-            (
-                Stage::Shown(StudentResponse::ShowMe | StudentResponse::Choice(_)),
-                (Some(StudentResponse::Choice(index)), false),
-            ) => self.course.words().choices.get(index).map(String::as_str),
-            _ => None,
-        }
+        let (Some(StudentResponse::Choice(index)), was_correct) = self.course.outcome() else { return None };
+        let is_revealed =
+            matches!(self.course.stage(), Stage::Shown(StudentResponse::ShowMe | StudentResponse::Choice(_)));
+        if is_revealed && !was_correct { self.course.words().choices.get(index).map(String::as_str) } else { None }
     }
 
     /// Whether the explanation opens with the answer, as that of every lesson does.
@@ -266,6 +264,7 @@ impl LessonChapter<'_> {
         }
         card.limits = self.course.graded_attempt().map(|attempt| challenge::limits(attempt, self.session));
         let unmet_goal = unmet_goal.filter(|_| self.has_tried);
+        // Hints are numbered from 1, and 0 means that none is shown.
         if let Some(hint) = attempt.hint.checked_sub(1).and_then(|index| wording.hints.get(index)) {
             let text = unmet_goal.map_or_else(|| hint.clone(), |unmet_goal| language().both(&unmet_goal, hint));
             (card.verdict, card.text) = (Some(Verdict::Neutral), text.into());
@@ -296,9 +295,10 @@ impl LessonChapter<'_> {
         Some(match (response, correct) {
             _ if course.attempt().is_some() && !verdict.is_empty() => (Verdict::Neutral, verdict.clone()),
             (StudentResponse::Did, _) => (Verdict::Correct, label!("lessons-you-did-it")),
+            // Several nodes would have been right, so the text names one as an example.
             (_, Some(answer)) if course.has_other_answers() && !is_correct => {
                 let [given, answer] =
-                    [response, answer].map(|it| wording::plain(self.session, &language().guess(it, &[])));
+                    [response, answer].map(|node| wording::plain(self.session, &language().guess(node, &[])));
                 match response {
                     StudentResponse::Node(_) => (graded, label!("quiz-nodes-wrong", guess = given, answer = answer)),
                     StudentResponse::ShowMe => (Verdict::Neutral, label!("quiz-nodes-answer", answer = answer)),
@@ -309,11 +309,13 @@ impl LessonChapter<'_> {
             }
             _ if course.is_about_nodes() => {
                 let node = |response| if let StudentResponse::Node(id) = response { Some(id) } else { None };
+                // `None` if the student skipped the question, and `Some(None)` if their answer was not a node.
                 let given = (response != StudentResponse::ShowMe).then(|| node(response));
                 let sentence = language().guessed(given, correct.and_then(node), is_correct);
                 (if given.is_some() { graded } else { Verdict::Neutral }, wording::plain(self.session, &sentence))
             }
             (StudentResponse::Choice(_), Some(_)) if is_correct => (graded, label!("lessons-correct")),
+            // A wrong or skipped choice. The headline gives the answer only if the explanation does not begin with it.
             (_, Some(_)) => {
                 let answer = self.missed_choice()?;
                 let given = if let StudentResponse::Choice(index) = response {
@@ -328,6 +330,8 @@ impl LessonChapter<'_> {
                 };
                 (if given.is_some() { graded } else { Verdict::Neutral }, headline)
             }
+            // There is no single correct answer. Only a lesson's task on the run gets a headline, which presents what
+            // is shown as one solution.
             _ if course.chapter().is_none() || course.majorities().is_some() || course.ordering().is_some() => {
                 (Verdict::Neutral, String::new())
             }
@@ -361,6 +365,7 @@ impl LessonChapter<'_> {
         let (text, rule) = full_text
             .split_once(&label!("lessons-rule"))
             .map_or((&*full_text, None), |(text, rule)| (text, Some(rule)));
+        // `with_arts` links each glossary term that the earlier text has not used yet.
         let mut earlier_text = course.said_before();
         let linked = language().with_arts(wording::words(session), &earlier_text, text.trim_end());
         earlier_text.push(text);
@@ -397,11 +402,8 @@ impl LessonChapter<'_> {
         } else if course.waits_for_class() {
             next(ButtonStyle::Primary, label!("lessons-show-the-answer"))
         } else if course.can_reveal() {
-            Some(button(
-                ButtonStyle::Secondary,
-                label!("lessons-just-show-me"),
-                LessonMsg::Guess(StudentResponse::ShowMe),
-            ))
+            let reveal = LessonMsg::Guess(StudentResponse::ShowMe);
+            Some(button(ButtonStyle::Secondary, label!("lessons-just-show-me"), reveal))
         } else if course.is_open() && index + 1 < count {
             next(ButtonStyle::Secondary, label!("navigation-next-chapter"))
         } else if has_next_lesson || course.is_open() {
@@ -415,27 +417,15 @@ impl LessonChapter<'_> {
         } else {
             next(ButtonStyle::Primary, label!("navigation-next-chapter"))
         };
-        let undo = Button {
-            style: ButtonStyle::Secondary,
-            text: label!("page-undo"),
-            effect: Effect::Branches(BranchMsg::Undo),
-        };
-        // A failed challenge has this button anyway.
+        let undo = Button::new(ButtonStyle::Secondary, label!("page-undo"), Effect::Branches(BranchMsg::Undo));
+        // Actions from before a reload cannot be undone, so offer to start again. A failed challenge already does.
         let can_retry = self.is_resumed && course.attempt().is_none_or(|attempt| attempt.failure().is_none());
-        let retry = Button {
-            style: ButtonStyle::Secondary,
-            text: label!("challenge-retry"),
-            effect: Effect::Challenge(ChallengeMsg::Retry),
-        };
+        let retry =
+            Button::new(ButtonStyle::Secondary, label!("challenge-retry"), Effect::Challenge(ChallengeMsg::Retry));
         let back = button(ButtonStyle::Back, label!("navigation-previous"), LessonMsg::Back);
-        [
-            forward,
-            (self.has_tried && self.session.to_undo().is_some()).then_some(undo),
-            can_retry.then_some(retry),
-            (index > 0 || course.is_at_follow_up()).then_some(back),
-        ]
-        .into_iter()
-        .flatten()
-        .collect()
+        let can_undo = self.has_tried && self.session.to_undo().is_some();
+        let can_go_back = index > 0 || course.is_at_follow_up();
+        let buttons = [forward, can_undo.then_some(undo), can_retry.then_some(retry), can_go_back.then_some(back)];
+        buttons.into_iter().flatten().collect()
     }
 }

@@ -33,11 +33,10 @@ pub fn failure(outcome: Outcome, wording: &ChallengeWording, session: &Session) 
     }
 }
 
-/// The unmet part of the goal, if the challenge has a text for it.
+/// Says which part of the goal is not met yet, if the challenge has a text for it. If the run only seems to meet it, a
+/// second sentence explains why it does not.
 pub fn unmet_goal(attempt: &Attempt, wording: &ChallengeWording, session: &Session) -> Option<String> {
     let unmet_text = wording.lacks.get(attempt.unmet_check(session)?)?;
-    Some(
-        near_miss(&attempt.challenge, session)
-            .map_or_else(|| unmet_text.clone(), |reason| language().both(unmet_text, &reason)),
-    )
+    let Some(reason) = near_miss(&attempt.challenge, session) else { return Some(unmet_text.clone()) };
+    Some(language().both(unmet_text, &reason))
 }

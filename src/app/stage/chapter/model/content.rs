@@ -16,7 +16,7 @@ pub struct Card {
     /// The name of each part of the progress bar, and how to open it. Empty if the bar cannot be selected.
     pub parts: Vec<(String, Effect)>,
     pub is_walkthrough: bool,
-    /// Text that always stays visible, such as the note on a goal, which may restrict the task.
+    /// Text that always stays visible, such as the instructions that the sender of a link has added to its task.
     pub note: Option<String>,
     /// The opening text of a challenge, once a hint or a result has taken its place.
     pub premise: Option<String>,
@@ -36,7 +36,7 @@ pub struct Card {
     pub needs_text: bool,
     /// Whether the prose is hidden; `None` outside presentation mode.
     pub is_prose_hidden: Option<bool>,
-    /// The rule with which the text ends, without its label.
+    /// The rule of the protocol that the chapter concludes with: the text after "Rule:", which gets its own box.
     pub rule: Option<Sentence>,
     /// The question, while it can be answered.
     pub question: Option<String>,
@@ -50,7 +50,7 @@ pub struct Card {
     pub settings: Vec<(String, bool, Effect)>,
     /// The time and the actions that remain in an open challenge.
     pub limits: Option<String>,
-    /// The name and the URL of the report that the lesson retells.
+    /// The name and the URL of the real bug report or incident that the lesson retells.
     pub source: Option<(String, String)>,
     /// The lesson that has replaced this one in the list.
     pub successor: Option<Successor>,
@@ -136,4 +136,10 @@ pub struct Button {
     pub style: ButtonStyle,
     pub text: String,
     pub effect: Effect,
+}
+
+impl Button {
+    pub const fn new(style: ButtonStyle, text: String, effect: Effect) -> Self {
+        Self { style, text, effect }
+    }
 }

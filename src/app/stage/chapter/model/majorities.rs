@@ -17,7 +17,7 @@ fn node_names(nodes: ReplicaSet, session: &Session) -> String {
     wording::plain(session, &wording::phrases(session).nodes(nodes))
 }
 
-/// In a task that forbids every majority, names the running nodes on one side that still form one.
+/// In a task that forbids every majority, names the running nodes on one side of a partition that still form one.
 pub fn remaining_majority(course: &Course, session: &Session) -> Option<Sentence> {
     let sim = session.sim();
     let running = || sim.ids().filter(|&id| sim.replica(id).is_some());
@@ -49,6 +49,7 @@ pub fn add_majority_feedback(card: &mut Card, course: &Course, session: &Session
         label!("lessons-groups-share", nodes = node_names(overlap, session), candidate = candidate)
     }
     .into();
+    // The student has now seen the overlap, so the button that reveals the answer concedes that it is unavoidable.
     if let Some(reveal_button) = card.buttons.first_mut() {
         (reveal_button.style, reveal_button.text) = (ButtonStyle::Primary, label!("lessons-impossible"));
     }

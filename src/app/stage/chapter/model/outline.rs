@@ -38,6 +38,7 @@ pub fn outline(run: RunContext<'_>) -> Option<Vec<Line<'_>>> {
             |index: usize| Line { text: &course.words().choices[index], state: LineState::Established, is_case: false };
         return Some(ordering.placed.into_iter().map(line).collect());
     }
+    // The outline numbers chapters from 1.
     let current_chapter = course.chapter().map(|(_lesson, index)| index + 1)?;
     let finished_chapters = if is_chapter_finished(run, course) { current_chapter } else { current_chapter - 1 };
     let lines =

@@ -81,27 +81,29 @@ pub enum ClusterAction {
     Duplicate(FlightName),
 }
 
-/// Builds the command that moves each node, and the first `clients` clients, to a side of a partition. `new_group` maps
+/// Builds the command that moves each node, and `client_count` clients, to a side of a partition. `new_group` maps
 /// an id and its current group to its new group. The groups are then renumbered without gaps, largest first, so a
 /// client that joins later is on the largest side.
-fn regroup(session: &Session, clients: usize, new_group: impl Fn(ReplicaId, u8) -> u8) -> Command {
+fn regroup(session: &Session, client_count: usize, new_group: impl Fn(ReplicaId, u8) -> u8) -> Command {
     let (sim, old) = (session.sim(), session.sim().groups());
-    let clients = (0..clients).filter_map(|client| u8::try_from(client).ok()).map(client_id);
+    let clients = (0..client_count).filter_map(|client| u8::try_from(client).ok()).map(client_id);
     let assignments: Vec<(ReplicaId, u8)> =
         sim.ids().chain(clients).map(|id| (id, new_group(id, old.of(id)))).collect();
-    let mut numbers: Vec<u8> = Vec::new();
+    let mut sides: Vec<u8> = Vec::new();
     for &(_, group) in &assignments {
-        if !numbers.contains(&group) {
-            numbers.push(group);
+        if !sides.contains(&group) {
+            sides.push(group);
         }
     }
-    let size = |group: u8| assignments.iter().filter(|(id, it)| *it == group && client_number(*id).is_none()).count();
-    numbers.sort_by_key(|&group| std::cmp::Reverse(size(group)));
+    // Only nodes count towards the size of a side, not clients.
+    let size = |group| assignments.iter().filter(|&&(id, side)| side == group && client_number(id).is_none()).count();
+    sides.sort_by_key(|&group| std::cmp::Reverse(size(group)));
     let mut groups = Groups::default();
     for (id, group) in assignments {
-        let number = numbers.iter().position(|&known| known == group).unwrap_or(0);
+        let number = sides.iter().position(|&known| known == group).unwrap_or(0);
         groups.put(id, u8::try_from(number).unwrap_or(0));
     }
+    // If everyone is in group 0, no partition is left.
     if groups.last() == 0 { Command::Heal } else { Command::Partition { groups } }
 }
 
@@ -125,13 +127,9 @@ pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, clie
             sim.campaign(replica).map(|event| Command::RunNow { event }).into_iter().collect()
         }
         ClusterAction::SetVoter { node: voter, votes } => {
-            let change = if votes { MemberChange::Add } else { MemberChange::Remove };
-            let leader = sim.leader().map(|(replica, _)| Command::ChangeMembers {
-                replica,
-                how: change,
-                who: ReplicaSet::only(voter),
-            });
-            leader.into_iter().collect()
+            let how = if votes { MemberChange::Add } else { MemberChange::Remove };
+            let Some((replica, _term)) = sim.leader() else { return Vec::new() };
+            vec![Command::ChangeMembers { replica, how, who: ReplicaSet::only(voter) }]
         }
         ClusterAction::Replace { node, by } => {
             let who = sim.voters().all().without(ReplicaSet::only(node)).union(ReplicaSet::only(by));
@@ -146,8 +144,8 @@ pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, clie
             let new_side = sim.groups().last() + 1;
             let moves = |id: ReplicaId| if client_number(id).is_some() { with_client } else { nodes.contains(id) };
             // If there is no client yet, one is added now so that it can be put on this side.
-            let clients = sim.clients().len().max(usize::from(with_client));
-            let partition = regroup(session, clients, |id, group| if moves(id) { new_side } else { group });
+            let client_count = if with_client { sim.clients().len().max(1) } else { sim.clients().len() };
+            let partition = regroup(session, client_count, |id, group| if moves(id) { new_side } else { group });
             add_first_client().filter(|_| with_client).into_iter().chain([partition]).collect()
         }
         ClusterAction::Join { node, with } => {
@@ -179,7 +177,8 @@ pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, clie
     }
 }
 
-/// The equivalent of a command that can run at a later time; `None` if its event may be gone by then.
+/// Adapts an action so that it can be scheduled for later. Firing an election timer becomes setting it to zero. Other
+/// commands that name a pending event, such as dropping a message, give `None`: the event may be gone by then.
 pub(crate) fn schedulable(session: &Session, action: Action) -> Option<Action> {
     let Some(command) = action.as_command() else { return Some(action) };
     match command {

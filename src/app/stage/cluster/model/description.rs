@@ -33,7 +33,8 @@ fn describe_sending(session: &Session, (from, to, number, _): FlightName) -> Opt
         _ => false,
     };
     let (_, trace) = session.traces().rev().find(|(_, trace)| trace.events.iter().any(sends))?;
-    Some(wording::describe(session, trace, false))
+    let is_unfinished = false;
+    Some(wording::describe(session, trace, is_unfinished))
 }
 
 /// Describes the selection. `None` if the subject no longer exists.
@@ -59,6 +60,7 @@ pub fn describe(session: &Session, subject: Selected) -> Option<Description> {
         }
         Selected::PARTITION => {
             let sides = Some(partition_sides(sim)).filter(|sides| sides.len() > 1)?;
+            // `water` is the sentence that lists the sides of a partition.
             (label!("page-heal-partition"), language().water(&sides))
         }
     };

@@ -2,8 +2,8 @@
 //!
 //! The frame loop sets attributes directly through node references, so Yew renders only when the model changes.
 //!
-//! It also moves the travelling entries. Frames are requested only while something moves. With more than twelve nodes,
-//! arrows share one path per term (`bundles.rs`).
+//! It also moves the log entries that messages carry. Frames are requested only while something moves. With more than
+//! twelve nodes, arrows share one path per term (`bundles.rs`).
 
 use super::bundles::Bundles;
 use super::entry_animation::EntryAnimations;
@@ -148,16 +148,13 @@ impl Motion {
     /// The messages within `reach` of a point, nearest first, each with its [rank](Arrow::hit_rank).
     pub fn messages_at(&self, at: Point, reach: f64) -> Vec<(f64, FlightName)> {
         let state = self.state.borrow();
-        let mut near: Vec<_> = state
-            .arrows
-            .arrows
-            .iter()
-            .filter_map(|arrow| {
-                Some((arrow.hit_rank(at, state.flights.get(&arrow.key())?.progress, reach)?, arrow.flight.name?))
-            })
-            .collect();
-        near.sort_by(|(one, _), (other, _)| one.total_cmp(other));
-        near
+        let hit_test = |arrow: &Rc<Arrow>| {
+            let progress = state.flights.get(&arrow.key())?.progress;
+            Some((arrow.hit_rank(at, progress, reach)?, arrow.flight.name?))
+        };
+        let mut hits: Vec<_> = state.arrows.arrows.iter().filter_map(hit_test).collect();
+        hits.sort_by(|(one, _), (other, _)| one.total_cmp(other));
+        hits
     }
 
     /// With reduced motion, timers and arrows advance in coarse steps during playback, and are exact otherwise.
@@ -204,7 +201,7 @@ impl Motion {
             return;
         }
         let previous = same_layout.map(|_| state.arrows.clone()).unwrap_or_default();
-        // The arrows of a new layout appear without animation.
+        // The arrows of a new layout appear without animation, as if they had begun to grow long ago.
         let since_ms = same_layout.is_none().then_some(f64::MIN);
         if state.prepared.as_ref().is_some_and(|(_, known)| known.spots.len() + 1 == layout.spots.len()) {
             state.rearranged_ms = Some(browser::now_ms());
@@ -214,32 +211,19 @@ impl Motion {
         state.nodes.resize_with(scene.nodes.len(), NodeRefs::default);
         state.timers.resize(scene.nodes.len(), TimerAnimation::default());
         let mut old_animations = std::mem::take(&mut state.flights);
-        let keys = state.arrows.arrows.iter().map(|arrow| arrow.key());
-        state.flights = keys
-            .map(|key| {
-                (
-                    key,
-                    old_animations
-                        .remove(&key)
-                        .unwrap_or_else(|| ArrowAnimation { since_ms, ..ArrowAnimation::default() }),
-                )
-            })
-            .collect();
-        let arrived = previous
-            .arrows
-            .iter()
-            .filter(|arrow| delivered.contains(&(arrow.flight.from, arrow.flight.to, arrow.flight.number)));
-        state.arriving = arrived
-            .filter_map(|arrow| {
-                Some((
-                    arrow.clone(),
-                    ArrowAnimation {
-                        progress: old_animations.get(&arrow.key())?.progress,
-                        ..ArrowAnimation::default()
-                    },
-                ))
-            })
-            .collect();
+        for key in state.arrows.arrows.iter().map(|arrow| arrow.key()) {
+            let new_animation = || ArrowAnimation { since_ms, ..ArrowAnimation::default() };
+            state.flights.insert(key, old_animations.remove(&key).unwrap_or_else(new_animation));
+        }
+        // A delivered message has left the scene, but its arrow travels on from where it was last drawn.
+        state.arriving.clear();
+        for arrow in &previous.arrows {
+            if delivered.contains(&(arrow.flight.from, arrow.flight.to, arrow.flight.number))
+                && let Some(&ArrowAnimation { progress, .. }) = old_animations.get(&arrow.key())
+            {
+                state.arriving.push((arrow.clone(), ArrowAnimation { progress, ..ArrowAnimation::default() }));
+            }
+        }
         let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
         state.bundles.prepare(if is_crowded { &state.arrows.arrows } else { &[] });
         let is_forward = since_ms.is_none() && at_us >= previous.at_us;
@@ -260,7 +244,7 @@ impl Motion {
         set_attribute(&self.past_clip, "width", &x.max(0.0).to_string());
     }
 
-    /// The time to draw: a jump forward is spread over a moment if `is_smooth`.
+    /// The virtual time to draw. If `is_smooth`, a jump forward to `at_us` is spread over `STEP_MS` of real time.
     #[expect(
         clippy::cast_precision_loss,
         clippy::cast_possible_truncation,
@@ -268,8 +252,8 @@ impl Motion {
         reason = "a part of a short gap"
     )]
     pub fn smoothed_time_us(&self, at_us: u64, now_ms: f64, is_smooth: bool) -> u64 {
-        let glide = &mut self.state.borrow_mut().time_transition;
-        let (from_us, _, since_ms) = *glide.insert(match *glide {
+        let transition = &mut self.state.borrow_mut().time_transition;
+        let (from_us, _, since_ms) = *transition.insert(match *transition {
             Some(known @ (_, to_us, _)) if is_smooth && to_us == at_us => known,
             Some((_, before_us, _)) if is_smooth && before_us < at_us => (before_us, at_us, now_ms),
             _ => (at_us, at_us, now_ms),
@@ -304,6 +288,7 @@ impl Motion {
             }
             let growth = if is_still { 1.0 } else { ease_out((now_ms - timer_animation.since_ms) / TIMER_GROW_MS) };
             is_animating |= growth < 1.0;
+            // With reduced motion, the arc shrinks in quarters. A sliver always remains, so that it can be drawn.
             let remaining =
                 if is_coarse { (timer_ring.left(at_us) * 4.0).ceil() / 4.0 } else { timer_ring.left(at_us) * growth }
                     .max(0.004);
@@ -319,6 +304,7 @@ impl Motion {
                 toggle_attribute(element, "data-soon", timer_ring.left(at_us) < EXPIRING_FRACTION);
             }
         }
+        // An arrowhead is a third of a node's radius, but between 9 px and 1.1 rem.
         let head_size = (layout.radius * 0.33).clamp(9.0, 1.1 * layout.ground().rem.max(9.0));
         is_animating |= state.draw_arrows(head_size, at_us, now_ms, is_still);
         let AnimationState { flights, entry_animations, .. } = &mut *state;
@@ -342,14 +328,13 @@ impl AnimationState {
         for arrow in &self.arrows.arrows {
             let Some(animation) = self.flights.get_mut(&arrow.key()) else { continue };
             let since_ms = *animation.since_ms.get_or_insert(now_ms + delay_ms);
-            let grown = if is_still || arrow.flight.lost.flatten().is_some() {
-                1.0
-            } else {
-                ease_out((now_ms - since_ms) / GROW_MS)
-            };
+            let is_dropped = arrow.flight.lost.flatten().is_some();
+            let grown = if is_still || is_dropped { 1.0 } else { ease_out((now_ms - since_ms) / GROW_MS) };
             is_animating |= grown < 1.0;
-            animation.progress = arrow.progress(if is_still && self.is_playing { self.arrows.at_us } else { at_us })
-                * (0.25 + 0.75 * grown);
+            // With reduced motion, playback moves an arrow only when the scene changes.
+            let shown_us = if is_still && self.is_playing { self.arrows.at_us } else { at_us };
+            // A new arrow starts at a quarter of its length.
+            animation.progress = arrow.progress(shown_us) * (0.25 + 0.75 * grown);
             if animation.refs.trail.get().is_some() {
                 draw(arrow, &animation.refs, animation.progress);
             } else {

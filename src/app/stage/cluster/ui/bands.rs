@@ -11,7 +11,7 @@ use yew::prelude::*;
 const WIDTH: f64 = 3.3;
 const NARROWING: f64 = 0.5;
 
-/// Draws at most two bands, with their names in the upper corners.
+/// Draws at most two bands, such as two majorities. Each is a thick line through its nodes, named in an upper corner.
 pub fn bands(groups: &[Band], scene: &Scene, layout: &SceneLayout) -> Html {
     let area = layout.ground();
     let draw = |(band, index): (&Band, u8)| {
@@ -19,6 +19,7 @@ pub fn bands(groups: &[Band], scene: &Scene, layout: &SceneLayout) -> Html {
         let points: Vec<_> =
             order_along_band(members.map(|(_, position)| position.at).collect()).into_iter().map(point).collect();
         let width = (WIDTH - NARROWING * f64::from(index)) * layout.radius;
+        // The first name is in the right corner and the second in the left, each 0.75 rem from the edge.
         let x = if index == 0 { area.width - 0.75 * area.rem } else { 0.75 * area.rem };
         html! {
             <g class={classes!("node-band", format!("band-{index}"))} role="img" aria-label={band.description.clone()}>

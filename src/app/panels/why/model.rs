@@ -36,6 +36,7 @@ pub struct Explanation {
     pub inquiry: Rc<Inquiry>,
     /// Everything that can be asked about that moment.
     pub topics: Vec<Topic>,
+    /// The chain of causes for the open question, and the replays that test them.
     pub investigation: Investigation,
     pub shows_all_events: bool,
     /// The branch and its number of actions. The explanation ends when either changes.
@@ -67,7 +68,7 @@ impl WhyState {
         })
     }
 
-    /// Whether it waits for [`WhyMsg::Continue`].
+    /// Whether replays remain to be run, for which the page has to send [`WhyMsg::Continue`].
     pub fn is_testing_causes(&self) -> bool {
         self.explanation.as_ref().is_some_and(|explanation| !explanation.investigation.is_finished())
     }
@@ -92,6 +93,7 @@ impl WhyState {
         let Some((topic, step)) = self.requested_question.take().as_deref().and_then(parse_question) else {
             return false;
         };
+        // A URL can name any position, so limit how far beyond the recorded run it can make the page simulate.
         let last_known_step = session.actions().last().map_or(0, |placed| placed.step).max(session.position());
         if step != session.position() && step <= last_known_step + crate::cause::EVENTS_MAX {
             session.seek(step);
@@ -99,7 +101,8 @@ impl WhyState {
         self.explain(Some(topic), session).is_some()
     }
 
-    /// Drops an explanation that no longer applies. *Share* keeps it, so that the link can carry it.
+    /// Drops the explanation if the run has changed or the user has left the panel. It survives a visit to the *Share*
+    /// panel, so that the shared link can include the question.
     pub fn close_if_outdated(&mut self, session: &Session, panel: Overlay) {
         self.explanation.take_if(|explanation| {
             !matches!(panel, Overlay::Why | Overlay::Share) || explanation.run_version != run_version(session)

@@ -25,7 +25,8 @@ use crate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The numbered sentences and the general reason. With a position and a callback, each sentence leads to its event.
+/// The numbered sentences, and the protocol rule that explains them. `navigation` is the run's current position and a
+/// callback. If it is given, each sentence is a button that goes to its event.
 fn sentences(inquiry: &Inquiry, chain: &Chain, navigation: Option<(u64, &Callback<Effect>)>) -> Html {
     let session = inquiry.session();
     let item = |chain_link: &Link| {
@@ -94,6 +95,7 @@ pub fn panel(
             </Button>
         }
     };
+    // A remedy is a set of causes without which the outcome does not occur. Each gets a button.
     let replays = chain
         .blame
         .iter()
@@ -134,7 +136,8 @@ pub fn panel(
     }
 }
 
-/// The diagram, which takes the place of the cluster. `size` is its measured size.
+/// The diagram, which takes the place of the cluster. `size` is its width and height in pixels, and `rem` the pixels
+/// per rem.
 pub fn diagram_view(
     explanation: &Explanation,
     &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>,

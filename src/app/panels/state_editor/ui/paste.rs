@@ -64,7 +64,7 @@ impl PasteFieldProps {
         role.into_iter().chain(variables).collect::<Vec<_>>().join(", ")
     }
 
-    /// The table in a form that fits beside the text.
+    /// A read-only preview of the editor's table, narrow enough to fit beside the pasted text.
     fn result_table(&self) -> Html {
         let rows = &self.editor.table.rows;
         let names = plain_names(&rows.iter().map(|row| row.get(Column::Name).to_owned()).collect::<Vec<_>>());
@@ -84,12 +84,14 @@ impl PasteFieldProps {
         html! { <table class="paste-result" aria-label={label!("paste-result")}>{ for rows }</table> }
     }
 
+    /// A drop-down list for something that the parser had to guess, such as whether nodes are rows or columns.
     fn ambiguity_select(&self, question: &Question) -> Html {
         let options = question.options.clone();
-        let texts = options.iter().map(|&change| choice_text(change).1).collect();
-        let selected = options.iter().position(|change| *change == question.chosen);
+        let (label, _) = choice_text(question.chosen);
+        let texts = options.iter().copied().map(choice_text).map(|(_, option_text)| option_text).collect();
+        let selected = options.iter().position(|choice| *choice == question.chosen);
         let on_change = self.on_msg.reform(move |index: usize| DocumentMsg::Answer(Answer::Choose(options[index])));
-        labelled_select(choice_text(question.chosen).0, texts, selected, on_change)
+        labelled_select(label, texts, selected, on_change)
     }
 
     /// The latest correction, if it is about the token at `place`: a line, and an index within that line.
@@ -109,15 +111,17 @@ impl PasteFieldProps {
         let (parts, place) = (&reading.parts, reading.parts[index].place);
         let affected = targets(parts, index, scope);
         let corrected_meaning = self.last_correction_at(place).map(|(_, meaning)| meaning);
-        // A heading shows the meaning of its values.
-        let shown = affected.first().filter(|_| !affected.contains(&index)).unwrap_or(&index);
+        // Correcting a heading changes the values below it instead, so the list shows the meaning of the first value.
+        let shown = if affected.contains(&index) { &index } else { affected.first().unwrap_or(&index) };
         let current_meaning = corrected_meaning.unwrap_or(parts[*shown].meaning);
         let mut meanings = meaning_labels(&self.columns);
         meanings.retain(|&(meaning, ..)| {
             meaning == current_meaning || affected.iter().any(|&index| parts[index].can_mean(meaning))
         });
+        // Besides the current scope, offer those that include the selected token, unless an earlier option covers
+        // exactly the same tokens.
         let mut scopes: Vec<(Scope, Vec<usize>)> = Vec::new();
-        for (other, found) in Scope::ALL.map(|it| (it, targets(parts, index, it))) {
+        for (other, found) in Scope::ALL.map(|other| (other, targets(parts, index, other))) {
             if other == scope || found.contains(&index) && scopes.iter().all(|(_, tokens)| *tokens != found) {
                 scopes.push((other, found));
             }
@@ -145,16 +149,18 @@ impl PasteFieldProps {
         html! { <>{ meaning_list }{ scope_list }</> }
     }
 
+    /// The parsed tokens, the controls that correct them, and the resulting rows.
     fn review(&self, reading: &Reading, selection: &Selection) -> Html {
         let selected = selection.filter(|&(index, _)| index < reading.parts.len()).map(|(index, chosen_scope)| {
-            // The scope that applies can be narrower than the one that was chosen.
+            // The scope in effect can be narrower than the chosen one. For example, a node has only one name, so that
+            // meaning cannot apply to every number on its line.
             let answer = self.last_correction_at(reading.parts[index].place);
             answer.map_or((index, chosen_scope, chosen_scope), |(chosen_scope, meaning)| {
                 (index, chosen_scope, fitting_scope(&reading.parts, index, chosen_scope, meaning))
             })
         });
-        let (affected, setter) =
-            (selected.map(|(index, _, scope)| targets(&reading.parts, index, scope)), selection.setter());
+        let affected = selected.map(|(index, _, scope)| targets(&reading.parts, index, scope));
+        let setter = selection.setter();
         let token_view = TokenView {
             reading,
             meanings: &meaning_labels(&self.columns),
@@ -162,6 +168,7 @@ impl PasteFieldProps {
             targets: &affected.unwrap_or_default(),
             on_select: Callback::from(move |index| setter.set(Some((index, Scope::Similar)))),
         };
+        let needs_confirmation = !reading.is_plain;
         let can_reset = self.paste_status.last_answer.is_some() || self.paste_status.is_outdated;
         html! {
             <>
@@ -170,8 +177,8 @@ impl PasteFieldProps {
                     { token_view.html() }
                 </div>
                 <div id="paste-controls" class="paste-controls">
-                    { selected.map(|it| self.correction_selects(reading, it, selection)).unwrap_or_default() }
-                    if !reading.is_plain || selected.is_some() || can_reset {
+                    { selected.map(|token| self.correction_selects(reading, token, selection)).unwrap_or_default() }
+                    if needs_confirmation || selected.is_some() || can_reset {
                         <>{ for reading.questions.iter().map(|question| self.ambiguity_select(question)) }</>
                         <Button onclick={can_reset.then(|| self.on_msg.reform(|_| DocumentMsg::ResetAnswers))}>
                             { label!("paste-reset") }
@@ -193,7 +200,7 @@ pub(super) fn PasteField(props: &PasteFieldProps) -> Html {
     let selection: Selection = use_state_eq(|| None);
     let setter = selection.setter();
     use_effect_with(text.clone(), move |_| setter.set(None));
-    // On a small screen, the lists for the selected part would open out of view.
+    // On a small screen, the lists for the selected token would open out of view.
     use_effect_with(selection.map(|(index, _)| index), |selected| {
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Nearest);
@@ -214,6 +221,7 @@ pub(super) fn PasteField(props: &PasteFieldProps) -> Html {
         Ok(_) if paste_status.is_outdated => html! { <p>{ label!("paste-outdated") }</p> },
         Ok(rows) => html! { <p>{ reading_summary(reading, rows.len()) }</p> },
     });
+    // The field grows with its text, from two rows to six.
     let rows = text.lines().take(6).count().max(2).to_string();
     html! {
         <div class="paste-review">

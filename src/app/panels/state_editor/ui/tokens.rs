@@ -10,13 +10,14 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// A wider table is shown as lines.
+/// A pasted table with more columns is shown as plain lines, without aligning its cells.
 const COLUMNS_MAX: usize = 80;
 
 pub(super) struct TokenView<'a> {
     pub reading: &'a Reading,
     /// Each meaning with its caption and its longer description.
     pub meanings: &'a [(Meaning, String, String)],
+    /// The index of the selected token in [`Reading::parts`].
     pub selected: Option<usize>,
     /// The indexes of the tokens that a correction of the selected one would change, in ascending order.
     pub targets: &'a [usize],
@@ -37,14 +38,15 @@ fn neighbour(lines: &[Vec<Token>], focused: usize, key: &str) -> Option<usize> {
         "End" => lines[row].last(),
         _ => return None,
     };
-    Some(token.map_or(focused, |it| it.index))
+    Some(token.map_or(focused, |token| token.index))
 }
 
 impl TokenView<'_> {
     /// Adjacent tokens with the same meaning, above one caption.
     fn captioned_group(&self, tokens: &[Token]) -> Html {
         let meaning = self.reading.parts[tokens[0].index].meaning;
-        let (_, caption, description) = self.meanings.iter().find(|it| it.0 == meaning).unwrap_or(&self.meanings[0]);
+        let (_, caption, description) =
+            self.meanings.iter().find(|(other, ..)| *other == meaning).unwrap_or(&self.meanings[0]);
         let kind = match meaning {
             Meaning::Unused | Meaning::Command => "paste-run paste-unused",
             Meaning::Label => "paste-run paste-label",
@@ -82,16 +84,18 @@ impl TokenView<'_> {
     fn cell(&self, tokens: &[Token], width: usize) -> Html {
         let parts = &self.reading.parts;
         let groups = tokens.chunk_by(|one, next| parts[one.index].meaning == parts[next.index].meaning);
-        html! { <td colspan={width.to_string()}>{ for groups.map(|it| self.captioned_group(it)) }</td> }
+        html! { <td colspan={width.to_string()}>{ for groups.map(|group| self.captioned_group(group)) }</td> }
     }
 
     pub fn html(&self) -> Html {
         let ((lines, omitted_lines), parts) = (token_lines(self.reading), &self.reading.parts);
-        let width =
-            parts.iter().filter_map(|part| part.column).max().filter(|&it| it < COLUMNS_MAX).map_or(1, |it| it + 1);
+        let last_column = parts.iter().filter_map(|part| part.column).max();
+        let width = last_column.filter(|&column| column < COLUMNS_MAX).map_or(1, |column| column + 1);
         let row = |line: &Vec<Token>| {
+            // A line of a pasted table gets one cell for each column. Any other line is one cell that spans them all.
             let cell_count = if parts[line[0].index].column.is_some() { width } else { 1 };
             let mut rest = &line[..];
+            // Each cell takes its tokens from the front of `rest`.
             let cell = |column: usize| {
                 let is_in_cell = |token: &&Token| cell_count == 1 || parts[token.index].column <= Some(column);
                 let tokens;

@@ -26,8 +26,8 @@ fn lost_message_groups(episode: &Episode) -> Vec<(ReplicaSet, ReplicaSet)> {
     groups
 }
 
-/// One sentence for each change in an episode; empty if it changes nothing. The episode's `stage` describes its term,
-/// and is `None` after the last term.
+/// One sentence for each change in an episode; empty if it changes nothing. Only the final episode, which follows the
+/// last term, has no `term_summary`.
 pub(super) fn caption(episode: &Episode) -> Sentence {
     let phrases = Phrases::standard(language(), language().words(Family::PAPER));
     let names_if_any = |nodes: ReplicaSet| (!nodes.is_empty()).then(|| phrases.nodes(nodes));
@@ -43,12 +43,9 @@ pub(super) fn caption(episode: &Episode) -> Sentence {
             (Some(node), count) => tr!("history-elected-late", node = node, term = term, nodes = nodes, count = count),
         });
     }
-    sentences.extend(
-        episode
-            .appended
-            .zip(leader())
-            .map(|(entries, node)| tr!("history-appended", node = node, entries = entry_range(entries))),
-    );
+    if let Some((entries, node)) = episode.appended.zip(leader()) {
+        sentences.push(tr!("history-appended", node = node, entries = entry_range(entries)));
+    }
     for (&entries, &nodes) in &episode.received {
         let message_id = if entries.replaces { "history-replaced" } else { "history-received" };
         sentences.push(tr!(message_id, nodes = phrases.nodes(nodes), entries = entry_range(entries)));

@@ -52,6 +52,7 @@ pub fn captioned_run(table: &Table, search_result: Answer) -> Result<Run, String
             let mut chapters = vec![chapter(0, label!("history-start"))];
             for episode in found_history.episodes() {
                 let text = caption(&episode).plain(&names);
+                // Episodes that end at the same position share a chapter.
                 match chapters.last_mut().filter(|last| last.position == episode.position) {
                     _ if text.is_empty() => {}
                     Some(last) => last.text = label!("answer-join", first = last.text.as_str(), second = text),
@@ -106,7 +107,7 @@ pub fn report(table: &Table, on_progress: &mut dyn FnMut(u32)) -> Value {
     let search_result = history::find(table, on_progress);
     let episodes =
         if let Answer::Found(found_history) = &search_result { found_history.episodes() } else { Vec::new() };
-    // A `Stage` is one term of the history. `None` selects what happens after the last term.
+    // The captions of all episodes in one term. `None` selects what happens after the last term.
     let captions_of_term = |stage: Option<TermSummary>| {
         let captions = episodes.iter().filter(|episode| episode.term_summary == stage).map(caption);
         Phrases::standard(language(), language().words(Family::PAPER)).join(captions).plain(&node_names(table))

@@ -13,7 +13,7 @@ use crate::setup::{Column, Problem, Row, Table};
 use crate::text::Sentence;
 use crate::{label, tr};
 
-/// Names a table by its logs and its size.
+/// Names a table by its logs, such as `S1: 1 1 2 / S2: 1 1`, and its number of nodes. Long cells are cut off.
 #[must_use]
 pub fn summary(table: &Table) -> String {
     let row = |row: &Row| {
@@ -29,6 +29,7 @@ pub fn summary(table: &Table) -> String {
 #[must_use]
 pub fn finding(problem: &Problem, family: Family) -> Sentence {
     let terminology = language().words(family);
+    // A problem counts entries from 1. The first is "index 1" in Raft, but "offset 0" in KRaft.
     let index_name = |index: usize| format!("{} {}", terminology.place, terminology.number(index as u64 - 1));
     let term_name = |term: u32| format!("{} {term}", terminology.epoch);
     let node = |id| language().who(id);

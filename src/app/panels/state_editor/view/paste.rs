@@ -85,6 +85,7 @@ pub fn meaning_labels(columns: &[(Column, String)]) -> Vec<(Meaning, String, Str
 /// Says how many nodes were read, which values were ignored, and what the parser had to assume.
 pub fn reading_summary(reading: &Reading, node_count: usize) -> String {
     let mut sentences = vec![label!("paste-read", count = node_count)];
+    // Only an ignored value or role is worth a warning, unlike the other words around the logs.
     let mut unused =
         reading.parts.iter().filter(|part| part.meaning == Meaning::Unused && (part.is_value || part.is_role));
     if let Some(first) = unused.next() {
@@ -100,7 +101,7 @@ pub fn reading_summary(reading: &Reading, node_count: usize) -> String {
     sentences.join(" ")
 }
 
-/// The entries of a log for a preview. The middle of a long log is left out.
+/// The entries of a log for a preview, each cut to 12 characters. The middle of a long log is left out.
 pub fn log_preview(log: &str) -> Vec<String> {
     let mut entries: Vec<&str> = log.split_whitespace().collect();
     if entries.len() > 2 * ENTRIES_AT_EACH_END + 1 {

@@ -5,10 +5,13 @@
 
 use crate::setup::paste::Reading;
 
-/// The middle of a longer line is replaced by an ellipsis.
+/// A long line shows this many tokens at its start and at its end, with an ellipsis between them.
 const TOKENS_AT_EACH_END: usize = 40;
 /// No further line is shown after this many tokens.
 const TOKENS_MAX: usize = 2_000;
+
+/// The characters between the cells of a pasted table, which the display leaves out.
+const CELL_SEPARATORS: [char; 7] = [' ', '\t', '|', '&', ';', ',', '→'];
 
 /// A token, with the punctuation around it.
 pub struct Token {
@@ -19,6 +22,7 @@ pub struct Token {
     pub after: String,
 }
 
+/// Cuts off a token, or the punctuation beside it, that is too long to display.
 fn shortened(text: &str) -> String {
     text.chars().take(40).collect()
 }
@@ -31,9 +35,10 @@ pub fn token_lines(Reading { text, parts, .. }: &Reading) -> (Vec<Vec<Token>>, u
     while shown_count < TOKENS_MAX
         && let Some(line) = remaining_lines.next()
     {
-        // Splits the text before a token into a suffix of the previous token, and a prefix of this one.
+        // Splits the text before a token into a suffix of the previous token, and a prefix of this one. In `(1), (2)`,
+        // the 1 gets the suffix `), ` and the 2 gets the prefix `(`.
         let gap = |index: usize| {
-            let from = (line_start + index).checked_sub(1).map_or(0, |it| parts[it].bytes.end);
+            let from = (line_start + index).checked_sub(1).map_or(0, |previous| parts[previous].bytes.end);
             let gap = &text[from..parts.get(line_start + index).map_or(text.len(), |part| part.bytes.start)];
             match index {
                 0 => ("", gap.rsplit('\n').next().unwrap_or_default()),
@@ -45,10 +50,11 @@ pub fn token_lines(Reading { text, parts, .. }: &Reading) -> (Vec<Vec<Token>>, u
         let token = |index: usize| {
             let ends_cell = line[index].column.is_some()
                 && line.get(index + 1).is_none_or(|part| part.column != line[index].column);
-            let after = gap(index + 1).0.trim_end_matches(|character| ends_cell && " \t|&;,→".contains(character));
+            let ((_, prefix), (suffix, _)) = (gap(index), gap(index + 1));
+            let after = if ends_cell { suffix.trim_end_matches(CELL_SEPARATORS) } else { suffix };
             Token {
                 index: line_start + index,
-                before: shortened(gap(index).1.trim_start_matches([' ', '\t', '|', '&', ';', ',', '→'])),
+                before: shortened(prefix.trim_start_matches(CELL_SEPARATORS)),
                 text: shortened(&text[line[index].bytes.clone()]),
                 after: if is_shown(&(index + 1)) { shortened(after).replace('、', ",") } else { " … ".to_owned() },
             }

@@ -16,7 +16,7 @@ pub enum ChoiceEdit {
     Mark(Option<usize>),
 }
 
-/// How many fields the editor shows. There is an empty one for the next choice.
+/// How many fields the editor shows: at least two, and an empty one for the next choice unless the limit is reached.
 #[must_use]
 pub fn field_count(step: &Step) -> usize {
     (step.choices.len() + 1).clamp(2, CHOICES_MAX).max(step.choices.len())
@@ -27,13 +27,14 @@ impl ChoiceEdit {
     #[must_use]
     pub fn apply(self, step: &Step) -> Option<Step> {
         let text = |index: usize| step.choices.get(index).cloned().unwrap_or_default();
-        // The text of each choice, and whether it is the correct one.
+        // The text of each choice, and whether it is the correct one, whose index the step stores in `right`.
         let mut choices: Vec<_> =
             (0..field_count(step)).map(|index| (text(index), step.right == Some(index))).collect();
         match self {
             Self::Write(index, text) => choices.get_mut(index)?.0 = text,
             Self::Paste(index, text) => {
                 let lines = text.split(['\n', '\r']).map(str::trim).filter(|line| !line.is_empty());
+                // One line beyond the limit is enough to reject the paste.
                 let mut lines = lines.map(str::to_owned).take(CHOICES_MAX + 1);
                 if choices.get(index)?.0.trim().is_empty() {
                     choices[index].0 = lines.next().unwrap_or_default();
@@ -54,6 +55,7 @@ impl ChoiceEdit {
             }
             Self::Remove(_) | Self::Swap(..) => {}
         }
+        // Empty fields at the end are not stored as choices.
         while choices.pop_if(|(text, is_correct)| text.is_empty() && !*is_correct).is_some() {}
         let right = choices.iter().position(|(_, is_correct)| *is_correct);
         Some(Step { choices: choices.into_iter().map(|(text, _)| text).collect(), right, ..step.clone() })

@@ -20,14 +20,15 @@ pub enum AuthorMsg {
     /// Switches to a stored draft, or to a new one.
     Switch(Option<u64>),
     Title(String),
-    /// Inserts a step at the current moment after the selection.
+    /// Inserts a step after the selected one. It shows the run as it is on screen now.
     Add,
     /// Inserts the lesson with this id after the selection.
     Include(String),
     /// Expands a step and shows its moment.
     Select(usize),
+    /// Replaces the step at this index.
     Edit(usize, Step),
-    /// Moves a step to the current moment.
+    /// Makes the step at this index show the run as it is on screen now.
     Recapture(usize),
     Swap(usize, usize),
     Delete(usize),
@@ -62,17 +63,19 @@ impl Document for Walkthrough {
     }
 }
 
-/// The keystroke that turned one version of a step into the other, if one did.
+/// The keystroke that turned the step at `index` from `before` into `after`, so that undo can group typing. `None`
+/// unless exactly one text has changed, and the correct choice (`right`) has not.
 pub(super) fn keystroke(index: usize, before: &Step, after: &Step) -> Option<Keystroke> {
     let count = before.choices.len().max(after.choices.len());
     let choices = (0..count).map(|at| [before, after].map(|step| step.choices.get(at).map_or("", String::as_str)));
     let texts = [[&*before.note, &after.note], [&before.explanation, &after.explanation]].into_iter().chain(choices);
+    // A text field is identified by its step's index and its own index within the step.
     Keystroke::among(texts.enumerate().map(|(at, [old, new])| ((index, at), old, new)))
         .filter(|_| before.right == after.right)
 }
 
 impl Author {
-    /// Selects the last step, because [`Self::select`] limits the index.
+    /// An index that stands for the last step, because [`Self::select`] clamps it.
     pub(super) const LAST_STEP: usize = usize::MAX;
 
     /// The draft that this tab had open before a reload, in this version or in version 1.1.

@@ -4,7 +4,7 @@
 use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::{Step, Walkthrough};
 
-/// Those that have chapters: the lessons and the paper's figures, but not the other scenarios.
+/// The units that a walkthrough can include, because they have chapters: the lessons and the paper's figures.
 pub fn includable(lessons: &[Unit]) -> impl Iterator<Item = &Unit> {
     lessons.iter().filter(|unit| unit.step_count() > 0)
 }

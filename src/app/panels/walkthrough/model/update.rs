@@ -19,7 +19,8 @@ use crate::lesson::unit::Unit;
 use crate::lesson::walkthrough::{EVENTS_MAX, STEPS_MAX, Step, Walkthrough};
 use crate::lesson::{Course, goal};
 
-/// Identifies the title when keystrokes are grouped for undo. The other fields use their step's index as the row.
+/// Identifies the title field when keystrokes are grouped for undo. Every other field's id starts with the index of its
+/// step, which is never this high.
 const TITLE_FIELD: Field = (usize::MAX, 0);
 
 impl Author {
@@ -75,6 +76,7 @@ impl Author {
                 if let Some(Step { link, view, .. }) = capture_step(run, &mut effects) {
                     let step = &mut draft.steps[index];
                     (step.link, step.view) = (link, view);
+                    // A goal remains only if there is still something to reach from the new moment.
                     if !run.session.into_iter().flat_map(goal::unmet).any(|(name, _)| name == step.goal) {
                         step.goal.clear();
                     }
@@ -113,7 +115,8 @@ impl Author {
         self.chapter.filter(|number| included.contains(number))
     }
 
-    /// Inserts a step after the selection, and selects it. After a chapter, that splits the reference to its lesson.
+    /// Inserts a step after the selection, and selects it. If chapter 2 of an included range 1–4 is selected, the range
+    /// is split into 1–2 and 3–4 around the new step.
     fn insert_step(&mut self, step: Step, draft: &mut Walkthrough, lessons: &[Unit]) -> Result<(), Effect> {
         let (mut steps, index) = (draft.steps.clone(), draft.steps.len().min(self.selected + 1));
         if let Some((chapter, lesson)) = self.selected_chapter(lessons).zip(draft.steps.get(self.selected))
@@ -205,6 +208,7 @@ impl Author {
         effects
     }
 
+    /// The effect that shows the selected step, or only its selected chapter, in the cluster view.
     pub(crate) fn effect_showing_selection(&self) -> Option<Effect> {
         let mut step = self.draft.steps.get(self.selected)?.clone();
         if let Some(number) = self.chapter.filter(|_| step.is_lesson()) {
@@ -215,6 +219,7 @@ impl Author {
 
     /// Ends any walkthrough that is playing, and shows the editor with its current step selected.
     fn open_editor(&mut self, run: RunContext<'_>) -> Vec<Effect> {
+        // The course is the walkthrough's player. Its `part` is the index of the draft's step that it is playing.
         if let Some(course) = run.walkthrough().and(run.lesson_player.course()) {
             (self.selected, self.chapter) = (course.part(), playing_chapter(course));
         }
@@ -230,9 +235,10 @@ fn check_step_limit(steps: Vec<Step>) -> Result<Vec<Step>, Effect> {
     Ok(steps)
 }
 
-/// The number of the included chapter that a walkthrough is showing.
+/// The number, within its lesson, of the chapter that a walkthrough is playing. `None` outside an included lesson.
 fn playing_chapter(course: &Course) -> Option<u16> {
     let lesson_step = course.walkthrough()?.steps.get(course.part()).filter(|step| step.is_lesson())?;
+    // The player expands an included lesson into one step for each chapter. These are their indexes.
     let (steps, _) = course.agenda().nth(course.part())?;
     let first = lesson_step.chapters.map_or(1, |[first, _]| first);
     let current_step = course.chapter_index();

@@ -23,6 +23,7 @@ pub fn choices(step_index: usize, step: &Step, send: &Callback<AuthorMsg>, on_ef
         Some(step) => send.emit(AuthorMsg::Edit(step_index, step)),
         None => on_effect.emit(Effect::rejection(label!("author-choice-count", limit = CHOICES_MAX))),
     });
+    // The radio button that marks a choice as correct. Without an index, it makes the question a poll.
     let radio = |correct_index: Option<usize>, label: Option<String>| {
         html! {
             <input
@@ -35,7 +36,9 @@ pub fn choices(step_index: usize, step: &Step, send: &Callback<AuthorMsg>, on_ef
         }
     };
     let row = |at: usize| {
+        // A row beyond the stored choices is an empty field for a new one.
         let (number, exists) = (at + 1, at < step.choices.len());
+        // Without an edit, the button is disabled. A click moves the focus to the row `next_focus`.
         let button = |sign: &str, label: String, edit: Option<ChoiceEdit>, next_focus: usize| {
             let onclick = edit.map(|edit| {
                 on_edit.reform(move |_: MouseEvent| {
@@ -45,6 +48,7 @@ pub fn choices(step_index: usize, step: &Step, send: &Callback<AuthorMsg>, on_ef
             });
             html! { <Button kind={ButtonKind::Quiet} title={label.clone()} {label} {onclick}>{ sign }</Button> }
         };
+        // Several pasted lines become several choices. A single line is left to the browser.
         let onpaste = on_edit.filter_reform(move |event: Event| {
             let text = pasted_text(&event).filter(|text| text.trim().contains(['\n', '\r']))?;
             event.prevent_default();
@@ -56,6 +60,8 @@ pub fn choices(step_index: usize, step: &Step, send: &Callback<AuthorMsg>, on_ef
             }
         };
         let above = at.checked_sub(1).filter(|_| exists);
+        let (move_up, remove) = (above.map(|to| ChoiceEdit::Swap(at, to)), exists.then_some(ChoiceEdit::Remove(at)));
+        let focus_after_removal = at.min(step.choices.len().saturating_sub(1));
         html! {
             <div key={at} class="choice-row">
                 { radio(Some(at), Some(label!("author-choice-correct", number = number))) }
@@ -71,8 +77,8 @@ pub fn choices(step_index: usize, step: &Step, send: &Callback<AuthorMsg>, on_ef
                     onpaste={move |event| { onpaste.emit(event); }}
                     oninput={on_edit.reform(move |event| ChoiceEdit::Write(at, input_value(&event)))}
                 />
-                { button("↑", label!("author-choice-up", number = number), above.map(|to| ChoiceEdit::Swap(at, to)), above.unwrap_or(0)) }
-                { button("×", label!("author-choice-remove", number = number), exists.then_some(ChoiceEdit::Remove(at)), at.min(step.choices.len().saturating_sub(1))) }
+                { button("↑", label!("author-choice-up", number = number), move_up, above.unwrap_or(0)) }
+                { button("×", label!("author-choice-remove", number = number), remove, focus_after_removal) }
             </div>
         }
     };

@@ -4,7 +4,7 @@
 use super::step_form::error_message;
 use super::step_list::StepList;
 use crate::app::common::ui::button::{Button, ButtonSize};
-use crate::app::common::ui::controls;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::documents::ui::{draft_list, undo_redo_buttons};
@@ -21,7 +21,7 @@ use crate::lesson::walkthrough::{NOTE_MAX, STEPS_MAX, Walkthrough};
 use crate::scenario::plain;
 use yew::prelude::*;
 
-/// Names a draft in the list.
+/// Names a draft in the list of drafts: by its title or else its first note, and its number of steps.
 fn draft_name(draft: &Walkthrough, lessons: &[Unit]) -> String {
     let mut texts = [&draft.title].into_iter().chain(draft.steps.iter().map(|step| &step.note));
     let title =
@@ -42,6 +42,8 @@ pub fn panel(
     let is_valid = !draft.steps.is_empty()
         && draft.title_error().is_none()
         && draft.steps.iter().all(|step| step.error().is_none());
+    let onclick = send.reform(|_| AuthorMsg::Close);
+    let close_button = html! { <Button size={ButtonSize::Small} {onclick}>{ label!("author-close") }</Button> };
     html! {
         <section class="walkthrough-editor" aria-label={label!("walkthrough")}>
             { close_panel_button(on_effect) }
@@ -61,11 +63,11 @@ pub fn panel(
             >
                 <Button onclick={send.reform(|_| AuthorMsg::Add)}>{ label!("author-add") }</Button>
                 <Button
-                    onclick={suggested_lesson(draft, lessons).map(|text| controls::click_handler(AuthorMsg::Include(text), send))}
+                    onclick={suggested_lesson(draft, lessons).map(|name| click_handler(AuthorMsg::Include(name), send))}
                 >
                     { label!("author-include") }
                 </Button>
-                <Button onclick={is_valid.then(|| controls::click_handler(AuthorMsg::Preview, send))}>
+                <Button onclick={is_valid.then(|| click_handler(AuthorMsg::Preview, send))}>
                     { label!("author-preview") }
                 </Button>
                 <Button disabled={!is_valid} onclick={on_effect.reform(|_| Effect::Toggle(Overlay::Share))}>
@@ -90,7 +92,7 @@ pub fn panel(
             { error_message(draft.title_error()) }
             <p class="note">{ label!("author-limits", steps = STEPS_MAX, characters = NOTE_MAX) }</p>
             <h2>{ label!("draft-list") }</h2>
-            { draft_list(&author.stored, |draft| draft_name(draft, lessons), html! { <Button size={ButtonSize::Small} onclick={send.reform(|_| AuthorMsg::Close)}>{ label!("author-close") }</Button> }, on_document) }
+            { draft_list(&author.stored, |draft| draft_name(draft, lessons), close_button, on_document) }
         </section>
     }
 }

@@ -30,6 +30,7 @@ fn chapter_fields(step: &Step, unit: &Unit, on_edit: &Callback<Step>) -> Html {
         chapters: Some(range.map(|number| u16::try_from(number).unwrap_or(u16::MAX))),
         ..step.clone()
     });
+    // Options count from 0, and chapters from 1. Moving one end of the range past the other moves both.
     let on_first = on_range.reform(move |index: usize| [index + 1, last.max(index + 1)]);
     let on_last = on_range.reform(move |index: usize| [first.min(index + 1), index + 1]);
     html! {
@@ -50,6 +51,7 @@ fn chapter_fields(step: &Step, unit: &Unit, on_edit: &Callback<Step>) -> Html {
 pub fn fields(step: &Step, lessons: &[Unit], on_edit: &Callback<Step>) -> Html {
     let unit = included_lesson(step, lessons);
     let unknown = unit.is_none().then(|| (step.lesson.clone(), plain(&step.lesson, 60)));
+    // A lesson that a newer one has replaced is unlisted. It is offered only if the step already includes it.
     let known = includable(lessons)
         .filter(|unit| unit.is_listed() || unit.lesson.name == step.lesson)
         .map(|unit| (unit.lesson.name.clone(), unit.wording.title.clone()));

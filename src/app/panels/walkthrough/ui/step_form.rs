@@ -5,7 +5,7 @@ use super::choices::choices;
 use super::goal::GoalField;
 use super::lesson;
 use crate::app::common::ui::button::{Button, ButtonSize};
-use crate::app::common::ui::controls;
+use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -36,7 +36,7 @@ pub(super) fn step_form(
     on_effect: &Callback<Effect>,
 ) -> Html {
     let on_edit = send.reform(move |step| AuthorMsg::Edit(index, step));
-    let field = |label: String, value: String, set: fn(&mut Step, String)| {
+    let field = |label: String, value: &str, set: fn(&mut Step, String)| {
         let step = step.clone();
         let oninput = send.reform(move |event| {
             let mut step = step.clone();
@@ -46,7 +46,7 @@ pub(super) fn step_form(
         html! {
             <label class="field">
                 { label }
-                <textarea rows="2" dir="auto" {value} {oninput} />
+                <textarea rows="2" dir="auto" value={value.to_owned()} {oninput} />
             </label>
         }
     };
@@ -56,26 +56,26 @@ pub(super) fn step_form(
             if step.is_lesson() {
                 { lesson::fields(step, lessons, &on_edit) }
             } else {
-                { field(label!("author-note", number = number), step.note.clone(), |step, text| step.note = text) }
+                { field(label!("author-note", number = number), &step.note, |step, text| step.note = text) }
                 <GoalField step={step.clone()} {on_edit} />
                 <details>
                     <summary>{ label!("author-answers") }</summary>
                     if step.goal.is_empty() || !step.choices.is_empty() {
                         { choices(index, step, send, on_effect) }
                     }
-                    { field(label!("author-explanation"), step.explanation.clone(), |step, text| step.explanation = text) }
+                    { field(label!("author-explanation"), &step.explanation, |step, text| step.explanation = text) }
                 </details>
             }
             <p class="buttons small">
                 <Button
                     size={ButtonSize::Small}
-                    onclick={index.checked_sub(1).map(|to| controls::click_handler(AuthorMsg::Swap(index, to), send))}
+                    onclick={index.checked_sub(1).map(|to| click_handler(AuthorMsg::Swap(index, to), send))}
                 >
                     { label!("author-up") }
                 </Button>
                 <Button
                     size={ButtonSize::Small}
-                    onclick={(index + 1 < step_count).then(|| controls::click_handler(AuthorMsg::Swap(index, index + 1), send))}
+                    onclick={(index + 1 < step_count).then(|| click_handler(AuthorMsg::Swap(index, index + 1), send))}
                 >
                     { label!("author-down") }
                 </Button>

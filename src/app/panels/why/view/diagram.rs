@@ -51,6 +51,7 @@ fn caption(session: &Session, chain_link: &Link) -> Sentence {
 /// The diagram, and a marker for each event of the chain.
 #[must_use]
 pub fn diagram(session: &Session, chain: &Chain, cursor_position: u64) -> (Sequence, Vec<Marker>) {
+    // The delivered messages come first in this list, and then the lost ones.
     let mut hops: Vec<Hop> = Vec::new();
     for &hop in chain.links.iter().flat_map(|chain_link| &chain_link.hops) {
         if !hops.contains(&hop) {
@@ -60,7 +61,7 @@ pub fn diagram(session: &Session, chain: &Chain, cursor_position: u64) -> (Seque
     // Of the messages that were lost between two nodes, only the last is drawn.
     let delivered_count = hops.len();
     for &hop in chain.links.iter().flat_map(|chain_link| chain_link.lost.iter().rev()) {
-        if hops[delivered_count..].iter().all(|it| (it.from, it.to) != (hop.from, hop.to)) {
+        if hops[delivered_count..].iter().all(|drawn| (drawn.from, drawn.to) != (hop.from, hop.to)) {
             hops.push(hop);
         }
     }
@@ -71,11 +72,15 @@ pub fn diagram(session: &Session, chain: &Chain, cursor_position: u64) -> (Seque
 
     let mut lifelines = lifelines(session, steps[0], steps[steps.len() - 1]);
     let is_involved = |id| {
-        let mentions_node = |chain_link: &Link| matches!(chain_link.event, Event::Unheard { nodes, to, .. } if nodes.union(to).iter().any(|node| node == id));
+        let mentions_node = |chain_link: &Link| match chain_link.event {
+            Event::Unheard { nodes, to, .. } => nodes.union(to).iter().any(|node| node == id),
+            _ => false,
+        };
         chain.links.iter().any(|chain_link| chain_link.node == Some(id) || mentions_node(chain_link))
             || hops.iter().any(|hop| hop.from == id || hop.to == id)
     };
-    // A stall depends on how many nodes remain available, so its diagram keeps all lifelines.
+    // With more than three nodes, hide the uninvolved ones, provided that at least two remain. A stall depends on how
+    // many nodes are available, so its diagram keeps all lifelines.
     if lifelines.len() > 3
         && chain.topic != Topic::Stall
         && lifelines.iter().filter(|lifeline| is_involved(lifeline.id)).count() > 1
@@ -86,7 +91,7 @@ pub fn diagram(session: &Session, chain: &Chain, cursor_position: u64) -> (Seque
         lifeline.name = wording::node(session, lifeline.id);
         // A role that began between two events of the diagram is drawn from the later one.
         for (step, _) in lifeline.phases.iter_mut().filter(|(step, _)| *step >= steps[0]) {
-            *step = steps[steps.partition_point(|it| it < step)];
+            *step = steps[steps.partition_point(|drawn_step| drawn_step < step)];
         }
     }
 
@@ -95,11 +100,8 @@ pub fn diagram(session: &Session, chain: &Chain, cursor_position: u64) -> (Seque
         let id = (hop.from, hop.to, hop.number);
         let rpc = namer.name_summary(id, &hop.summary);
         let description = describe(session, &rpc, hop.from, hop.to);
-        let (sent, end) = (
-            Some(hop.sent),
-            if index < delivered_count { End::Delivered(hop.delivered) } else { End::Lost(hop.delivered) },
-        );
-        Message { id, rpc, description, term: hop.summary.epoch, is_heartbeat: false, sent, end }
+        let end = if index < delivered_count { End::Delivered(hop.delivered) } else { End::Lost(hop.delivered) };
+        Message { id, rpc, description, term: hop.summary.epoch, is_heartbeat: false, sent: Some(hop.sent), end }
     };
     let sequence = Sequence {
         lifelines,

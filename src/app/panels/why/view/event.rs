@@ -18,8 +18,8 @@ fn lowercase_first_word(text: &str) -> String {
     if is_name { text.to_owned() } else { word.to_lowercase() + &text[word.len()..] }
 }
 
-/// The text of a note as a clause. A note states a decision and its reason in at most two sentences, which a semicolon
-/// then joins. Further sentences are detail, and are omitted.
+/// Turns the text of a note into one clause: "It refuses. The term is old. More detail." becomes "it refuses; the term
+/// is old." A note states its decision and the reason in the first two sentences, so the rest is omitted.
 pub(super) fn clause(mut text: Sentence) -> Sentence {
     let (full_stop, semicolon) = (label!("cause-full-stop"), label!("cause-semicolon"));
     let (count, mut starts_sentence, mut is_joined) = (text.parts.len(), true, false);
@@ -28,6 +28,7 @@ pub(super) fn clause(mut text: Sentence) -> Sentence {
         let mut rewritten = if starts_sentence { lowercase_first_word(words) } else { words.to_string() };
         starts_sentence = false;
         let is_last = index + 1 == count;
+        // The first full stop becomes a semicolon, and the second ends the clause. One at the very end stays.
         while let Some((before, after)) =
             rewritten.split_once(&full_stop).filter(|(_, after)| !(is_last && after.is_empty()))
         {
@@ -46,7 +47,7 @@ pub(super) fn clause(mut text: Sentence) -> Sentence {
 
 /// Says why a node rejected a request in this event.
 pub(super) fn rejection(session: &Session, event: &TraceEvent) -> Sentence {
-    let explanation = explain_step(StepTrace::new(std::slice::from_ref(event), &[]), false);
+    let explanation = explain_step(StepTrace::new(std::slice::from_ref(event), &[]), /* is_open */ false);
     let trigger = Trigger::Task { replica: event.replica, kind: None };
     clause(wording::phrases(session).step(&Explanation { trigger, ..explanation }))
 }
@@ -61,27 +62,32 @@ pub(super) fn describe(session: &Session, step: u64) -> Sentence {
         }
         _ => Some(*event),
     };
+    // The step is described as a whole, with all of its tasks.
+    let is_unfinished = false;
     let mut sentence = Sentence::default();
     session.visit_traces(step, step, &mut |_, original_trace| {
         let events: Vec<TraceEvent> = original_trace.events.iter().filter_map(as_scheduled_event).collect();
         let trace = StepTrace::new(&events, original_trace.extended);
-        let Explanation { trigger, why, then, fault, refused, .. } = explain_step(trace, false);
+        let Explanation { trigger, why, then, fault, refused, .. } = explain_step(trace, is_unfinished);
+        // A node that restarts as a candidate or a resigned leader has a note that says so, which explains more than
+        // the restart itself.
         let resumed_role_note = events.iter().find_map(|event| {
             let TraceEventKind::Note(note) = event.what else { return None };
             let role = note.role_change().filter(|change| change.from.is_none())?;
             matches!(role.to, RoleKind::Resigned | RoleKind::Candidate).then_some(note)
         });
+        // `why` is the note that gives the reason. `then` gives the consequence, and is preferred if there is one.
         sentence = match (trigger, then.or(why)) {
             (Trigger::Command(Command::Restart { replica, .. }), _) if let Some(note) = resumed_role_note => {
                 wording::phrases(session).note(replica, &note)
             }
-            (Trigger::Began, _) => wording::describe(session, original_trace, false),
+            (Trigger::Began, _) => wording::describe(session, original_trace, is_unfinished),
             _ if fault.is_some() || refused.is_some() || trace.action().is_some() => {
-                wording::describe(session, trace, false)
+                wording::describe(session, trace, is_unfinished)
             }
             (Trigger::Command(command), _) => wording::action_sentence(session, &command.into()),
             (_, Some((node, note))) => wording::step_phrases(session, original_trace.events).note(node, &note),
-            (_, None) => wording::describe(session, trace, false),
+            (_, None) => wording::describe(session, trace, is_unfinished),
         };
     });
     clause(sentence)

@@ -52,6 +52,7 @@ fn factor_name(session: &Session, kind: FactorKind, nodes: ReplicaSet, count: us
 /// Lists `factors` by name. One that shares its name with another of `all_causes` gets its event number.
 pub(super) fn factor_names(session: &Session, factors: &[Factor], all_causes: &[Factor]) -> Sentence {
     let nodes = factors.iter().map(Factor::nodes).fold(ReplicaSet::default(), ReplicaSet::union);
+    // Crashes of different nodes are named together, in one phrase that lists the nodes.
     if factors.len() > 1
         && factors.len() == nodes.len() as usize
         && factors.iter().all(|factor| factor.kind == FactorKind::Crash)
@@ -82,11 +83,13 @@ fn affected_links(session: &Session, factor: &Factor) -> Sentence {
     let link = |&(from, to): &(ReplicaId, ReplicaId)| {
         let is_two_way = directed_links.contains(&(to, from));
         let message_id = if is_two_way { "factor-two-way" } else { "factor-one-way" };
+        // A two-way link is in the list twice, but is named once.
         (!is_two_way || from <= to).then(|| {
             tr!(message_id, from = wording::short_node_name(session, from), to = wording::short_node_name(session, to))
         })
     };
     let link_names: Vec<Sentence> = directed_links.iter().filter_map(link).collect();
+    // An action that names no link applies to the whole network.
     if factor.parts.iter().any(|part| part.network_link().is_none()) {
         tr!("factor-all-links")
     } else {
@@ -94,6 +97,7 @@ fn affected_links(session: &Session, factor: &Factor) -> Sentence {
     }
 }
 
+/// Lists the nodes on each side of a partition.
 fn partition_sides(session: &Session, groups: Groups) -> Sentence {
     let ids = || session.sim().ids();
     let side = |id| ids().filter(|&other| !groups.are_apart(id, other)).collect::<ReplicaSet>();
@@ -107,6 +111,8 @@ fn partition_sides(session: &Session, groups: Groups) -> Sentence {
 pub(super) fn sentence(session: &Session, factor: &Factor) -> Sentence {
     let (phrases, action) = (wording::phrases(session), factor.parts[0].action);
     let (nodes, time) = (phrases.nodes(factor.nodes()), |us: u32| phrases.duration(us.into()));
+    // A lasting condition, such as a slow link, is completed below with when it began. A single event, such as a crash,
+    // returns its sentence at once.
     let condition = match (action, factor.kind) {
         (Action::Command(Command::SetLink { conditions, .. }), FactorKind::MessageLoss) => {
             tr!(
@@ -174,6 +180,7 @@ pub(super) fn premise_sentence(session: &Session, premise: Premise) -> Sentence 
             let quoted = wording::change_names(protocol).map(|name| label!("cause-rule", name = name));
             return tr!("cause-changed-rules", rules = wording::list(quoted));
         }
+        // In KRaft, followers pull, so the interval is how long a fetch waits, not the time between heartbeats.
         Premise::IdleInterval if wording::words(session).pulls => {
             tr!("stall-fetch-wait", interval = interval, timeout = timeout)
         }

@@ -23,31 +23,30 @@ fn deviation_sentence(session: &Session, difference: &Difference) -> Sentence {
     let terminology = wording::words(session);
     match difference {
         Difference::Decision(id, note) => {
-            tr!(
-                "cause-standard-decision",
-                decision = clause(Phrases::standard(language(), terminology).note(*id, note))
-            )
+            let decision = clause(Phrases::standard(language(), terminology).note(*id, note));
+            tr!("cause-standard-decision", decision = decision)
         }
         Difference::Rejection(event) => tr!("cause-standard-decision", decision = rejection(session, event)),
         Difference::Joint(id) => tr!("cause-standard-joint", node = language().who(*id)),
         Difference::NoAnswer(id) => tr!("cause-standard-no-answer", node = language().who(*id)),
         Difference::State(id, variables) => {
+            let [_, term_name, _, vote_name, ..] = terminology.fields;
+            let ((commit_name, _), [match_index_name, ..]) = (terminology.committed, terminology.peers);
+            // The same variable twice: under the standard rules, and in this run.
             let [(name, standard), (_, actual)] = variables.map(|variable| {
-                let (name, it) = match variable {
-                    Variable::Term(term) => (terminology.fields[1].to_owned(), Value::Number(term.into())),
-                    Variable::Vote(vote) => (terminology.fields[3].to_owned(), Value::Node(vote)),
-                    Variable::Commit(end) => {
-                        (terminology.committed.0.to_owned(), end.map_or(Value::Node(None), Value::Number))
+                let (name, content) = match variable {
+                    Variable::Term(term) => (term_name.to_owned(), Value::Number(term.into())),
+                    Variable::Vote(vote) => (vote_name.to_owned(), Value::Node(vote)),
+                    // An unknown commit index is displayed like a missing vote.
+                    Variable::Commit(end) => (commit_name.to_owned(), end.map_or(Value::Node(None), Value::Number)),
+                    Variable::Matched(peer, end) => {
+                        (format!("{match_index_name}[{}]", wording::short_node_name(session, peer)), Value::Number(end))
                     }
-                    Variable::Matched(peer, end) => (
-                        format!("{}[{}]", terminology.peers[0], wording::short_node_name(session, peer)),
-                        Value::Number(end),
-                    ),
                     Variable::LogLength(length) => (label!("cause-log-length"), Value::Number(length)),
                     Variable::Sessions(count) => (label!("cause-sessions"), Value::Number(count)),
                     Variable::Voters(voters) => (label!("cause-voter-set"), Value::Nodes(voters)),
                 };
-                (name, value(session, it))
+                (name, value(session, content))
             });
             tr!("cause-standard-state", node = language().who(*id), name = name, standard = standard, actual = actual)
         }
@@ -108,6 +107,8 @@ pub fn remark(session: &Session, chain: &Chain, chain_link: &Link) -> Option<Sen
         }
         Claim::Sufficient => tr!("cause-suffices", causes = causes),
     };
+    // A cause may have overwritten an earlier fault, as one partition replaces another. A replay without the cause does
+    // not bring that fault back, and the verdict has to say so.
     let remedies = blame.remedies().into_iter();
     let replacing_faults: Vec<Factor> =
         remedies.flat_map(|set| set.iter().filter(|factor| factor.replaced_step(set).is_some())).cloned().collect();
@@ -116,15 +117,12 @@ pub fn remark(session: &Session, chain: &Chain, chain_link: &Link) -> Option<Sen
     } else {
         tr!("cause-not-restored", verdict = verdict, causes = factor_names(session, &replacing_faults, &blame.causes))
     };
+    // The replays branch off the run at `blame.start`. If a cause is older, the verdict holds only from there on.
     let precedes_replays = blame.start > 0 && blame.causes[0].step() <= blame.start;
-    Some(
-        if precedes_replays {
-            tr!("cause-verdict-from", verdict = verdict, event = blame.start)
-        } else {
-            tr!("cause-verdict", verdict = verdict)
-        }
-        .capital(),
-    )
+    if precedes_replays {
+        return Some(tr!("cause-verdict-from", verdict = verdict, event = blame.start).capital());
+    }
+    Some(tr!("cause-verdict", verdict = verdict).capital())
 }
 
 /// The names of some of a verdict's causes.
@@ -163,13 +161,15 @@ pub fn general_reason(session: &Session, chain: &Chain) -> Option<String> {
     let is_deviation = |chain_link: &Link| matches!(chain_link.remark, Some(Remark::Deviation(_)));
     let has_premise = |kind| chain.links.iter().any(|chain_link| chain_link.event == Event::Premise { kind });
     let violation = session.sim().violations().first();
-    let has_lost_data = violation.is_some_and(|it| session.sim().disk_losses().iter().any(|loss| loss.step <= it.step));
+    let has_lost_data =
+        violation.is_some_and(|first| session.sim().disk_losses().iter().any(|loss| loss.step <= first.step));
     let is_low_watermark =
-        violation.is_some_and(|it| it.property == Property::LeaderHighWatermark) && chain.entry.is_none();
-    let is_stale_read = violation.is_some_and(|it| it.property == Property::LinearizableReads);
+        violation.is_some_and(|first| first.property == Property::LeaderHighWatermark) && chain.entry.is_none();
+    let is_stale_read = violation.is_some_and(|first| first.property == Property::LinearizableReads);
     let terminology = wording::words(session);
     let disk_assumption =
         || label!("cause-disk-assumption", term_word = terminology.epoch, entries_word = terminology.entries);
+    // The second element lists the rules that the user has changed.
     match (chain.topic, &protocol.changes()[..], protocol.quorum()) {
         (Topic::Violation, ..) if has_premise(Premise::LocalReads) => Some(label!("cause-local-read-reason")),
         (Topic::Violation, ..) if has_lost_data && chain.blame.is_some() => Some(disk_assumption()),
@@ -178,10 +178,12 @@ pub fn general_reason(session: &Session, chain: &Chain) -> Option<String> {
             let text = label!("what-if-quorums-disjoint", nodes = nodes, election = election, commit = commit);
             (!sizes.intersects(nodes)).then_some(text)
         }
+        // A KRaft leader may report a high watermark before a majority has a record of its own epoch.
         (Topic::Violation, ["own_epoch"], _) if is_low_watermark => Some(label!("cause-watermark-reason")),
         (Topic::Violation, &[change], _) if chain.links.iter().any(is_deviation) => Some(rule_change_argument(change)),
         (Topic::Violation, ..) if has_lost_data => Some(disk_assumption()),
         (Topic::Violation, [], _) if is_stale_read && protocol.has_leases() => Some(label!("cause-lease-assumption")),
+        // The remaining reasons quote the standard rules, so none is given if any rule was changed.
         (Topic::Violation | Topic::Stall | Topic::Read, ..) | (_, [_, ..], _) => None,
         (Topic::Uncommitted, ..) if terminology.pulls => Some(label!("kraft-why-high-watermark")),
         (Topic::Uncommitted, ..) => Some(label!("raft-why-committed")),
@@ -190,8 +192,9 @@ pub fn general_reason(session: &Session, chain: &Chain) -> Option<String> {
             let is_overwritten = chain.links.iter().any(|chain_link| {
                 matches!(chain_link.event, Event::Lost { how: Loss::Truncated(_), .. } | Event::Committed { .. })
             });
-            let is_safe =
-                violation.is_none() && sim.ever_committed(entry.offset).is_none_or(|it| it.epoch != entry.term);
+            // Losing an entry is safe if it was never committed.
+            let is_safe = violation.is_none()
+                && sim.ever_committed(entry.offset).is_none_or(|committed| committed.epoch != entry.term);
             (is_overwritten && is_safe).then(|| {
                 label!("cause-uncommitted-reason", entry_word = terminology.entry, entries_word = terminology.entries)
             })

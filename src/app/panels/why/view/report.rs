@@ -23,7 +23,8 @@ fn blame_json(session: &Session, investigation: &Investigation, blame: &Blame) -
     let cause_json = |factor: &Factor| {
         let mut steps: Vec<String> = factor.parts.iter().map(|part| part.step.to_string()).collect();
         steps.dedup();
-        json!({ "code": factor.kind, "steps": steps, "text": cause_names(session, blame, std::slice::from_ref(factor)) })
+        let text = cause_names(session, blame, std::slice::from_ref(factor));
+        json!({ "code": factor.kind, "steps": steps, "text": text })
     };
     let replay_links =
         blame.remedies().into_iter().filter_map(|it| Some(investigation.replay_without(it)?.run().to_link()));

@@ -47,8 +47,8 @@ fn full_entry_name(session: &Session, entry: EntryId) -> Sentence {
 pub(super) fn unambiguous_entry_name(session: &Session, entry: EntryId) -> Sentence {
     let (log, is_write) = (session.sim().committed_log(), matches!(entry.payload, Payload::Set { .. }));
     let has_same_name = |offset| {
-        let other = log.get(offset).filter(|it| (offset, it.epoch) != (entry.offset, entry.term));
-        other.is_some_and(|it| if is_write { it.payload == entry.payload } else { offset == entry.offset })
+        let other = log.get(offset).filter(|other| (offset, other.epoch) != (entry.offset, entry.term));
+        other.is_some_and(|other| if is_write { other.payload == entry.payload } else { offset == entry.offset })
     };
     if (0..log.end_offset()).any(has_same_name) { full_entry_name(session, entry) } else { entry_name(session, entry) }
 }
@@ -57,11 +57,13 @@ pub(super) fn unambiguous_entry_name(session: &Session, entry: EntryId) -> Sente
 #[must_use]
 pub fn question(inquiry: &Inquiry, topic: Topic) -> Sentence {
     let (session, (node, entry)) = (inquiry.session(), inquiry.subject(topic));
+    // A topic without a node does not use this name.
     let who = language().who(node.unwrap_or(ReplicaId(0)));
     let entry_name = entry.map(|entry| unambiguous_entry_name(session, entry)).unwrap_or_default();
     match (topic, session.sim().violations().first()) {
         (Topic::Violation, Some(violation)) => {
-            tr!("why-violation", property = language().property(wording::words(session), violation.property).0)
+            let (name, _) = language().property(wording::words(session), violation.property);
+            tr!("why-violation", property = name)
         }
         (Topic::Stall, _) => tr!("why-stall"),
         (Topic::Loss, _) if node.is_none() => tr!("why-superseded", entry = entry_name),
@@ -82,12 +84,8 @@ pub(super) fn competing_candidates(chain: &Chain) -> Option<(u32, ReplicaSet)> {
     let term_of =
         |chain_link: &Link| if let Event::StartedElection { term, .. } = chain_link.event { Some(term) } else { None };
     let term = term_of(chain.links.last()?).filter(|_| chain.topic == Topic::Election)?;
-    let nodes: ReplicaSet = chain
-        .links
-        .iter()
-        .filter(|chain_link| term_of(chain_link) == Some(term))
-        .filter_map(|chain_link| chain_link.node)
-        .collect();
+    let candidacies = chain.links.iter().filter(|chain_link| term_of(chain_link) == Some(term));
+    let nodes: ReplicaSet = candidacies.filter_map(|chain_link| chain_link.node).collect();
     (nodes.len() > 1).then_some((term, nodes))
 }
 
@@ -107,7 +105,7 @@ pub fn title(inquiry: &Inquiry, chain: &Chain) -> Sentence {
     }
 }
 
-/// The user's action that was the event with this number, if that event was an action.
+/// The user's action that is event number `step`, if there is one. An action is stored with the position before it.
 pub(super) fn action_at(session: &Session, step: u64) -> Option<Action> {
     session.actions().iter().find(|placed| placed.step + 1 == step).map(|placed| placed.command)
 }
@@ -134,7 +132,10 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             obstacles::sentence(session, obstacle, [nodes, to], &chain_link.lost)
         }
         Event::Resigned { note, .. } => clause(phrases.note(chain_link.node.unwrap_or(ReplicaId(0)), &note)),
+        // The leader cannot commit yet. `holders` store the entry, but it knows that only of `counted`, and the quorum
+        // is `need` of the `voters`.
         Event::Waiting { entry, term, holders, counted, voters, need } => {
+            // An entry of an earlier term is not committed by counting replicas (§5.4.2), unless that rule is off.
             let is_older = entry.term < term && !commits_older_by_count(session.sim());
             let message_id = match () {
                 () if is_older && session.base().protocol.changes().contains(&"commit_if_on_all") => {
@@ -143,6 +144,7 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
                 () if is_older && holders.intersection(voters).len() >= need => "cause-waiting-older",
                 () if is_older => "cause-waiting-older-minority",
                 () if chain_link.node.is_some_and(|id| awaits_sync(session.sim(), id, entry.offset)) => {
+                    // This Raft leader syncs an entry before it sends it, so no follower has it yet.
                     if !is_kraft && holders.len() == 1 && need > 1 {
                         "cause-waiting-unsent"
                     } else {
@@ -178,9 +180,11 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             tr!("cause-no-fetch", node = node, leader = who(leader), term = phrases.term(term))
         }
         Event::StartedElection { term, leader: Some(leader), silent_us, .. } => {
+            // Rounded down to whole milliseconds.
             let duration = phrases.duration(silent_us / 1_000 * 1_000);
             tr!("cause-silence", node = node, leader = who(leader), duration = duration, term = phrases.term(term))
         }
+        // `own` is the end of the voter's log, and `theirs` that of the candidate's.
         Event::Voted { candidate, term, own, theirs, is_second } => {
             let message_id = match () {
                 () if is_second => "cause-voted-again",
@@ -192,29 +196,20 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             };
             tr!(message_id, node = node, candidate = who(candidate), term = phrases.term(term))
         }
+        // The user made the node a leader, without an election.
         Event::Elected { term, voters, .. } if voters.is_empty() => {
             tr!("cause-set-up", node = node, term = phrases.term(term))
         }
         Event::Elected { term, lacks: None, stale_vote: Some(vote), .. } => {
-            tr!(
-                "cause-elected-stale",
-                node = node,
-                term = phrases.term(term),
-                voter = who(vote.from),
-                earlier = phrases.term(vote.term)
-            )
+            let (voter, earlier) = (who(vote.from), phrases.term(vote.term));
+            tr!("cause-elected-stale", node = node, term = phrases.term(term), voter = voter, earlier = earlier)
         }
         Event::Elected { term, voters, lacks: None, .. } => {
             tr!("cause-elected", node = node, term = phrases.term(term), voters = phrases.nodes(voters))
         }
         Event::Elected { term, voters, lacks: Some(entry), .. } => {
-            tr!(
-                "cause-elected-without",
-                node = node,
-                term = phrases.term(term),
-                voters = phrases.nodes(voters),
-                entry = name_of(entry)
-            )
+            let (term, voters) = (phrases.term(term), phrases.nodes(voters));
+            tr!("cause-elected-without", node = node, term = term, voters = voters, entry = name_of(entry))
         }
         Event::SteppedDown { later_term, from, .. } => {
             tr!("cause-stepped-down", node = node, term = phrases.term(later_term), from = who(from))
@@ -231,34 +226,27 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             tr!("cause-sent", node = node, to = who(to), previous = previous, count = entries, commit = commit)
         }
         Event::Stored { entry, from } => tr!("cause-stored", node = node, entry = name_of(entry), from = who(from)),
-        Event::Committed { entry, against: Some(other), .. }
-            if full_entry_name(session, entry) == full_entry_name(session, other) =>
-        {
-            tr!("cause-committed-namesake", node = node, entry = full_entry_name(session, entry))
-        }
+        // The entry conflicts with `other`. Their names can be equal although their contents differ.
         Event::Committed { entry, against: Some(other), .. } => {
-            tr!(
-                "cause-committed-against",
-                node = node,
-                entry = full_entry_name(session, entry),
-                other = full_entry_name(session, other)
-            )
+            let (entry, other) = (full_entry_name(session, entry), full_entry_name(session, other));
+            if entry == other {
+                tr!("cause-committed-namesake", node = node, entry = entry)
+            } else {
+                tr!("cause-committed-against", node = node, entry = entry, other = other)
+            }
         }
+        // A response made the leader count a follower that does not store the entry.
         Event::Committed { entry, term, miscounted: Some(response), .. } => {
             let (entry, follower) = (name_of(entry), who(response.from));
             if response.term < term {
-                tr!(
-                    "cause-committed-stale",
-                    node = node,
-                    entry = entry,
-                    follower = follower,
-                    earlier = phrases.term(response.term)
-                )
+                let earlier = phrases.term(response.term);
+                tr!("cause-committed-stale", node = node, entry = entry, follower = follower, earlier = earlier)
             } else {
                 tr!("cause-committed-miscounted", node = node, entry = entry, follower = follower)
             }
         }
         Event::Committed { entry, term, holders, is_on_majority, .. } => {
+            // For a commit on a majority, name only the nodes that had synced the entry by then.
             let sim = session.after_step(chain_link.step).filter(|_| is_on_majority);
             let synced =
                 holders.iter().filter(|&id| sim.as_ref().is_none_or(|sim| !awaits_sync(sim, id, entry.offset)));
@@ -289,13 +277,8 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
         Event::LearnedCommit { entry, against: None, .. } => tr!("cause-learned", node = node, entry = name_of(entry)),
         Event::LearnedCommit { entry, has_rejected, against: Some(other) } => {
             let message_id = if has_rejected { "cause-learned-rejected" } else { "cause-learned-against" };
-            tr!(
-                message_id,
-                node = node,
-                entry = name_of(entry),
-                position = phrases.entry(entry.offset),
-                other = name_of(other)
-            )
+            let position = phrases.entry(entry.offset);
+            tr!(message_id, node = node, entry = name_of(entry), position = position, other = name_of(other))
         }
         Event::Lost { entry, how: loss } => match loss {
             Loss::Truncated(from) => tr!("cause-truncated", node = node, entry = name_of(entry), from = who(from)),
@@ -318,13 +301,10 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             chain_link.factor.as_ref().map(|factor| factors::repair_sentence(session, factor)).unwrap_or_default()
         }
         Event::Premise { kind } => factors::premise_sentence(session, kind),
-        Event::Violated => match session
-            .sim()
-            .violations()
-            .first()
-            .map(|violation| (violation.property, phrases.term(violation.epoch)))
-        {
-            Some((Property::MonotonicEpoch, term)) => tr!("cause-term-decreased", node = node, term = term),
+        Event::Violated => match session.sim().violations().first() {
+            Some(violation) if violation.property == Property::MonotonicEpoch => {
+                tr!("cause-term-decreased", node = node, term = phrases.term(violation.epoch))
+            }
             _ => first_violation(session.sim(), phrases).map(clause).unwrap_or_default(),
         },
         Event::Stalled => {

@@ -15,6 +15,7 @@ use crate::scenario::plain;
 pub const PROBLEMS_MAX: usize = 50;
 pub const CHALLENGES_MAX: usize = 10;
 pub const KINDS: [Kind; 6] = [Kind::Vote, Kind::Append, Kind::Election, Kind::Commit, Kind::Bug, Kind::Node];
+/// A serial number has six digits.
 const SERIAL_COUNT: u64 = 1_000_000;
 /// The number of the random stream that draws the seeds. It differs from those of the problem generator (one for each
 /// kind) and of `Progress` (255).
@@ -43,7 +44,7 @@ pub enum ChallengeFormat {
 }
 
 impl ChallengeFormat {
-    /// The end of an assignment's digits.
+    /// The digit that marks this format at the end of [`Assignment::digits`].
     const fn suffix(self) -> &'static str {
         match self {
             Self::Fixed => "",
@@ -62,7 +63,8 @@ impl ChallengeFormat {
     }
 }
 
-/// Identifies a lesson's challenge by five digits, whatever its position in the course.
+/// Identifies a lesson's challenge by five digits, whatever its position in the course. The key is never 0, which marks
+/// an unused slot.
 pub fn challenge_key(lesson: &str) -> u32 {
     u32::from_str_radix(&checksum(lesson), 16).unwrap_or(0) % 99_999 + 1
 }
@@ -78,7 +80,7 @@ impl Assignment {
         for (count, text) in counts.iter_mut().zip(typed_counts).filter(|(_, text)| !text.trim().is_empty()) {
             let number = text.trim().chars().map(to_half_width).collect::<String>().parse().ok();
             *count = number
-                .filter(|&it| it <= PROBLEMS_MAX)
+                .filter(|&number| number <= PROBLEMS_MAX)
                 .ok_or_else(|| label!("assignment-bad-count", value = plain(text, 20), max = PROBLEMS_MAX))?;
         }
         let format = if challenge_keys.is_empty() { ChallengeFormat::Fixed } else { ChallengeFormat::WithFailures };
@@ -93,10 +95,8 @@ impl Assignment {
     }
 
     fn validated(self) -> Option<Self> {
-        (self.problem_count() <= PROBLEMS_MAX
-            && self.task_count() > 0
-            && !(self.is_varied() && self.challenge_keys().is_empty()))
-        .then_some(self)
+        let lacks_challenges = self.is_varied() && self.challenge_keys().is_empty();
+        (self.problem_count() <= PROBLEMS_MAX && self.task_count() > 0 && !lacks_challenges).then_some(self)
     }
 
     pub fn challenge_keys(&self) -> &[u32] {
@@ -137,15 +137,17 @@ impl Assignment {
         format!("{:06}", self.serial)
     }
 
-    /// Two digits for each of the first five counts, six for the serial number, five for each challenge, and two for
-    /// the runs of *Play a node* if there are any. Version 4 ends with a further 1, and version 5 with a 2. They
-    /// identify the assignment in results and storage.
+    /// The text that identifies the assignment in results and storage. It consists of:
+    ///
+    /// - 10 digits: two for the count of each of the first five [`KINDS`]
+    /// - 6 digits: the serial number
+    /// - 5 digits for the key of each challenge
+    /// - 2 digits for the count of [`Kind::Node`] (*Play a node*), unless it is 0
+    /// - the format: `1` in version 4, `2` in version 5, and nothing before
     pub fn digits(&self) -> String {
         let [other_counts @ .., node_problems] = self.counts.map(|count| format!("{count:02}"));
-        let digits = self
-            .challenge_keys()
-            .iter()
-            .fold(other_counts.concat() + &self.serial(), |digits, key| format!("{digits}{key:05}"));
+        let keys: String = self.challenge_keys().iter().map(|key| format!("{key:05}")).collect();
+        let digits = other_counts.concat() + &self.serial() + &keys;
         digits + if node_problems == "00" { "" } else { &node_problems } + self.format.suffix()
     }
 

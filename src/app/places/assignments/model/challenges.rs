@@ -103,7 +103,10 @@ pub fn save_solution(
     environment.set_tab_item(OWNER_KEY, &owner);
     environment.set_tab_item(URL_KEY, &url);
     let key = solution_key(&owner, challenge_key(lesson));
-    let Some(run) = environment.item(&key).is_none().then(solution).flatten() else { return Ok(()) };
+    if environment.item(&key).is_some() {
+        return Ok(());
+    }
+    let Some(run) = solution() else { return Ok(()) };
     let link = run.to_link();
     if link.len() > LINK_MAX {
         return Err(Failure::SolutionTooLong);
@@ -111,12 +114,13 @@ pub fn save_solution(
     if environment.set_item(&key, Some(&link)) {
         return Ok(());
     }
-    // The tab's storage has a quota of its own.
+    // The browser's storage may be full. The tab's has a separate quota, and keeps the link for another try.
     environment.set_tab_item(&key, &link);
     Err(Failure::SolutionNotSaved)
 }
 
-/// The link to each solution, or an empty text, and whether all of them are saved beyond this tab.
+/// The link to each challenge's solution, which is empty if there is none, and whether all links will outlive this tab.
+/// For a link that only the tab's storage has, this tries again to save it in the browser's.
 pub fn solutions(
     assignment: &Assignment,
     student_id: &StudentId,
@@ -143,6 +147,7 @@ pub fn challenge_unit(key: u32, units: &[Unit]) -> Option<&Unit> {
 pub fn is_solved(assignment: &Assignment, index: usize, link: &str, units: &[Unit]) -> bool {
     let challenge = challenge_unit(assignment.challenge_keys()[index], units).and_then(|unit| unit.challenge.as_ref());
     let Some((challenge, run)) = challenge.zip(Run::from_link(link).ok().flatten()) else { return false };
-    let case = challenge.rounds(!assignment.is_varied()).into_iter().find(|&(_, seed)| seed == run.seed);
+    let situations = challenge.rounds(/* ignores_cases */ !assignment.is_varied());
+    let case = situations.into_iter().find(|&(_, seed)| seed == run.seed);
     case.and_then(|(case, _)| case.replay(&run)) == Some(Outcome::Solved)
 }

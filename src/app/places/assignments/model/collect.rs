@@ -14,11 +14,11 @@ use crate::lesson::unit::Unit;
 pub enum CollectMsg {
     /// The text in the field has changed.
     Text(String),
-    /// That text was given to the scripts, which decode mail.
+    /// The field's text was handed to the page's JavaScript, which answers with `Received`.
     Submitted,
-    /// The names and contents that the scripts have read, as JSON; empty while they are still reading.
+    /// A JSON list of the name and the [`Content`] of each file or paste. An empty string means that reading has begun.
     Received(String),
-    /// Removes an entry, or all of them.
+    /// Removes the collected result at this index, or all results if it is `None`.
     Remove(Option<usize>),
     Undo,
     /// Shows the answers of an entry.
@@ -30,7 +30,8 @@ pub enum CollectMsg {
 pub struct CollectPage {
     pub collection: Collection,
     pub text: String,
-    /// The field's text while the scripts are reading it.
+    /// The text that was submitted, until its content arrives. If the user edits the field meanwhile, it is not
+    /// cleared.
     submitted_text: Option<String>,
     pub is_reading: bool,
     /// The result whose answers are on screen.
@@ -81,7 +82,8 @@ impl CollectPage {
     fn add(&mut self, sources: &[(String, Content)], environment: &mut dyn PageEnvironment) {
         self.is_reading = false;
         let is_added = self.last_addition.insert(self.collection.add(sources, environment)).is_ok();
-        // Undecoded mail stays in the field for another try.
+        // The field is the source without a file name. It is cleared once its results are added, but mail that could
+        // not be decoded stays for another try.
         let is_field_read = matches!(sources, [(name, Content::Text(_) | Content::Mail(_))] if name.is_empty());
         if self.submitted_text.take().is_some_and(|text| is_added && is_field_read && text == self.text) {
             self.text.clear();

@@ -15,6 +15,7 @@ use crate::label;
 use crate::lesson::unit::Unit;
 use crate::practice::Mark;
 use crate::scenario::plain;
+use std::collections::BTreeMap;
 
 const NAME_MAX: usize = 120;
 /// Placeholders that an entry has instead of a result's [symbols](crate::app::places::assignments::model::submission):
@@ -50,7 +51,7 @@ impl Content {
             Self::Mail(results) => {
                 results.iter().map(|(origin, line, text)| (format!("{name}\n{origin}"), *line, text.clone())).collect()
             }
-            // A result that looks damaged may only be encoded.
+            // In undecoded mail, an intact result can look damaged, so only the readable ones are listed.
             Self::Undecoded(text) => scanned(text)
                 .filter(|(_, _, symbols)| Submission::decode(symbols).is_ok())
                 .chain([placeholder(UNDECODED)])
@@ -191,6 +192,7 @@ impl Collection {
         self.classify();
         let (key, list) = (self.storage_key(), self.entries.iter().map(|entry| &entry.received).collect::<Vec<_>>());
         let text = serde_json::to_string(&list).ok().filter(|_| !list.is_empty());
+        // Write only if no other tab has written meanwhile, and read the text back to confirm it.
         self.is_saved = environment.item(&key) == self.stored
             && environment.set_item(&key, text.as_deref())
             && environment.item(&key) == text;
@@ -229,7 +231,8 @@ impl Collection {
 
     /// Removes the entry at an index, or all entries.
     pub fn remove(&mut self, index: Option<usize>, environment: &mut dyn PageEnvironment) {
-        // Another tab may have changed the indexes since they were displayed.
+        // If another tab has changed the list, the index may now mean another entry, so nothing is removed. A list that
+        // could not be saved is exempt: unreadable storage counts as changed every time.
         if !self.refresh(environment) || !self.is_saved {
             let end = index.map_or(usize::MAX, |index| index + 1).min(self.entries.len());
             let start = index.unwrap_or(0).min(end);
@@ -256,23 +259,21 @@ impl Collection {
     /// Sets the status of this assignment's results. Of a student's results, the one with the most answers counts, then
     /// the one that admits the most help, then the first.
     fn classify(&mut self) {
-        let submissions =
-            self.entries.iter().enumerate().filter_map(|(index, entry)| Some((index, entry.submission.as_ref()?)));
-        let submissions: Vec<_> =
-            submissions.filter(|(_, submission)| submission.assignment == self.assignment).collect();
-        let (mut statuses, mut students) = (Vec::new(), Vec::<Vec<(usize, &Submission)>>::new());
-        for (index, submission) in submissions {
-            match students.iter_mut().find(|versions| versions[0].1.student_id.key() == submission.student_id.key()) {
-                None => students.push(vec![(index, submission)]),
-                Some(versions)
-                    if versions.iter().any(|(_, other)| other.includes(submission) && submission.includes(other)) =>
-                {
-                    statuses.push((index, Status::Identical));
-                }
-                Some(versions) => versions.push((index, submission)),
+        let mut statuses = Vec::new();
+        // The different results of each student, with the indexes of their entries.
+        let mut students = BTreeMap::<&str, Vec<(usize, &Submission)>>::new();
+        for (index, entry) in self.entries.iter().enumerate() {
+            let submission = entry.submission.as_ref().filter(|submission| submission.assignment == self.assignment);
+            let Some(submission) = submission else { continue };
+            let versions = students.entry(submission.student_id.key()).or_default();
+            if versions.iter().any(|(_, other)| other.includes(submission) && submission.includes(other)) {
+                statuses.push((index, Status::Identical));
+            } else {
+                versions.push((index, submission));
             }
         }
-        for versions in &students {
+        for versions in students.values() {
+            // `max_by_key` returns the last of equal elements, so the list is reversed to prefer the first.
             let Some(&(counted, best)) =
                 versions.iter().rev().max_by_key(|(_, submission)| (submission.answered(), submission.total_help()))
             else {
@@ -302,6 +303,7 @@ impl Collection {
         let total = self.assignment.task_count();
         let next = self.entries.iter_mut().find(|entry| entry.is_scored() && entry.graded_count() < total);
         let Some(Entry { submission: Some(submission), marks, solved, .. }) = next else { return false };
+        // The problems are graded first, and then the challenges. The length of each list is the next index to grade.
         if marks.len() == self.assignment.problem_count() {
             solved.push(is_solved(&self.assignment, solved.len(), &submission.solution_links[solved.len()], units));
             return true;

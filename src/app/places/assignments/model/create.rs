@@ -21,6 +21,7 @@ pub struct CreateForm {
     /// The number of problems of each of the [`KINDS`], as typed.
     pub counts: [String; 6],
     pub challenge_keys: Vec<u32>,
+    /// Whether an invalid form shows its error, which it does only after the first attempt to submit it.
     pub shows_error: bool,
 }
 

@@ -31,7 +31,7 @@ pub fn add(challenge_key: u32, owner: Option<&str>, help: &Help, environment: &m
         && let Ok(text) = serde_json::to_string(&merged)
         && !environment.set_item(&key, Some(&text))
     {
-        // The tab's storage has a quota of its own.
+        // The browser's storage may be full, but the tab's has a separate quota.
         environment.set_tab_item(&key, &text);
     }
 }

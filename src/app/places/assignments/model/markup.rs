@@ -13,7 +13,8 @@ const OPAQUE: [(&[u8], &[u8]); 3] = [(b"<!--", b"-->"), (b"<style", b"</style>")
 
 /// Reads the markup of one text.
 pub struct MarkupReader {
-    /// How many more bytes may be read in vain. Without a limit, unclosed markup would take quadratic time.
+    /// How many more bytes may be searched for an end of markup that is then not found. It starts at four times the
+    /// text's length. Without a limit, unclosed markup would take quadratic time.
     budget: usize,
 }
 
@@ -26,12 +27,15 @@ impl MarkupReader {
     pub fn length(&mut self, text: &[u8]) -> usize {
         match text {
             [b'<', b'/' | b'!' | b'?' | b'a'..=b'z' | b'A'..=b'Z', ..] => self.html_length(text).unwrap_or(0),
+            // A character reference, such as `&nbsp;` or `&#10;`.
             [b'&', rest @ ..] => {
                 let name = rest.iter().take(REFERENCE_MAX).take_while(|&&it| it.is_ascii_alphanumeric() || it == b'#');
                 let length = name.count();
                 if rest.get(length) == Some(&b';') && !has_marker(&rest[..length]) { length + 2 } else { 0 }
             }
+            // A quoted-printable byte, such as `=20`.
             [b'=', high, low, ..] if high.is_ascii_hexdigit() && low.is_ascii_hexdigit() => 3,
+            // JSON escapes, such as `\n` and `\u00a0`.
             [b'\\', b'n' | b'r' | b't', ..] => 2,
             [b'\\', b'u', rest @ ..] if rest.get(..4).is_some_and(|code| code.iter().all(u8::is_ascii_hexdigit)) => 6,
             _ => 0,
@@ -46,16 +50,18 @@ impl MarkupReader {
         let opaque = OPAQUE.iter().find(|(start, _)| starts_with(text, start));
         let end = match opaque {
             Some((_, end)) => find(ahead, end).map(|at| at + end.len()).ok_or(ahead.len()),
-            None => tag_end(ahead, true),
+            None => tag_end(ahead, /* reads_quotes */ true),
         };
+        // If that fails, charge the bytes to the budget, and try a simple tag that ends at the first `>`.
         let length = end.ok().filter(is_markup).or_else(|| {
             self.budget -= end.unwrap_or_else(|read| read);
-            tag_end(text, false).ok().filter(is_markup)
+            tag_end(text, /* reads_quotes */ false).ok().filter(is_markup)
         })?;
-        // Formatters wrap a tag anywhere. But in quoted mail, "<" may precede a result whose next line starts with ">".
+        // A tag may span lines. But "<RWRE\n>" is the start of a result that was wrapped in a quoted mail.
         let tag = &text[..length];
-        (opaque.is_some() || !tag.contains(&b'\n') || tag.contains(&b'=') || !ends_inside_start_marker(tag))
-            .then_some(length)
+        let is_wrapped_result =
+            opaque.is_none() && tag.contains(&b'\n') && !tag.contains(&b'=') && ends_inside_start_marker(tag);
+        (!is_wrapped_result).then_some(length)
     }
 }
 
@@ -102,6 +108,7 @@ fn tag_end(text: &[u8], reads_quotes: bool) -> Result<usize, usize> {
                     _ => continue,
                 };
                 let length = find(&value[quote.len()..], quote).ok_or(text.len())?;
+                // Continue after the closing quotation mark.
                 at = text.len() - value.len() + length + 2 * quote.len();
             }
             _ => {}

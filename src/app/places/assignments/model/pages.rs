@@ -20,7 +20,7 @@ pub enum AssignmentPage {
 }
 
 impl AssignmentPage {
-    /// `None` if the subject is not an assignment. The error is a message for the user.
+    /// The page that a URL's [`Subject`] names; `None` if it is not an assignment. The error is a message for the user.
     pub fn of(subject: &Subject) -> Option<Result<Self, String>> {
         let Subject::Assignment { code, title, collects } = subject else { return None };
         if code.is_empty() {
@@ -70,7 +70,7 @@ pub fn untitled(assignment: &Assignment) -> String {
     label!("assignment-untitled", serial = assignment.serial())
 }
 
-/// Adds an assignment to the lecturer's list.
+/// Adds an assignment to the lecturer's list. A link without a title does not erase the stored one.
 pub fn remember(assignment: &Assignment, title: &str, environment: &mut dyn PageEnvironment) {
     let key = format!("{KEY_PREFIX}{}", assignment.digits());
     if !title.is_empty() || environment.item(&key).is_none() {

@@ -24,6 +24,7 @@ pub struct Report {
     pub notice_entries: Vec<usize>,
 }
 
+/// Whether a problem was answered correctly. It has a mark for each rule that it tests, or none if it is unanswered.
 fn is_correct(marks: &[Mark]) -> bool {
     !marks.is_empty() && marks.iter().all(|mark| mark.is_correct)
 }
@@ -57,6 +58,8 @@ impl Entry {
     /// Where the result was found, such as a file and a line.
     fn source(&self) -> String {
         let (name, line, _) = &self.received;
+        // For mail, the name has a second line with the sender and the subject. Pasted text has no name, and line 0
+        // means the whole file.
         let (name, origin) = name.split_once('\n').unwrap_or((name, ""));
         let source = match (name, *line) {
             ("", line) => label!("assignment-source-pasted", line = line.max(1)),
@@ -113,18 +116,17 @@ fn by_student(collection: &Collection, students: &[&Entry], rules: &[&'static Pr
     let row = |entry: &&Entry| {
         let correct =
             |kind| kinds.iter().zip(&entry.marks).filter(|&(&it, marks)| it == kind && is_correct(marks)).count();
-        let missed = rules.iter().filter(|rule| entry.mark_count(rule, false) > 0).map(|rule| rule_name(rule));
+        let missed =
+            rules.iter().filter(|rule| entry.mark_count(rule, /* is_correct */ false) > 0).map(|rule| rule_name(rule));
         let missed = missed.reduce(|list, next| label!("name-list", list = list, next = next)).unwrap_or_default();
         let mut row = vec![entry.id_cell(), Cell::Number(entry.correct_count()), Cell::Number(entry.answered())];
         row.extend(used_kinds.iter().map(|&(kind, _)| Cell::Number(correct(kind))));
+        // A *Play a node* problem consists of many decisions. If there are such problems, one column has the mean
+        // percentage of correct decisions.
         let percent =
             |marks: &Vec<Mark>| 100 * marks.iter().filter(|mark| mark.is_correct).count() / marks.len().max(1);
-        let percent_sum: usize = kinds
-            .iter()
-            .zip(&entry.marks)
-            .filter(|&(&kind, _)| kind == Kind::Node)
-            .map(|(_, marks)| percent(marks))
-            .sum();
+        let node_marks = kinds.iter().zip(&entry.marks).filter(|&(&kind, _)| kind == Kind::Node);
+        let percent_sum: usize = node_marks.map(|(_, marks)| percent(marks)).sum();
         row.extend(percent_sum.checked_div(node_problems).map(Cell::Number));
         row.extend(challenges.map(|_| Cell::Number(entry.challenges_solved())));
         row.extend(entry.submission.iter().flat_map(Submission::total_help).map(Cell::Number));
@@ -144,6 +146,7 @@ fn by_rule(students: &[&Entry], rules: &[&'static ProtocolRule]) -> Table {
     ];
     let row = |&rule: &&'static ProtocolRule| {
         let counts = |is_correct| students.iter().map(move |entry| entry.mark_count(rule, is_correct));
+        // The correct answers, the wrong answers, and the students with at least one wrong answer.
         let numbers = [counts(true).sum(), counts(false).sum(), counts(false).filter(|&count| count > 0).count()];
         let mut row = vec![Cell::Text(rule_name(rule))];
         row.extend(numbers.map(Cell::Number));
@@ -174,7 +177,7 @@ impl Report {
             let notice = entry.notice(collection.assignment.task_count());
             if !notice.is_empty() {
                 // Harmless duplicates come last, and a student's other entries are adjacent.
-                let is_harmless = |it: &Entry| matches!(it.status, Status::Identical | Status::Superseded);
+                let is_harmless = |entry: &Entry| matches!(entry.status, Status::Identical | Status::Superseded);
                 let at = notice_entries.partition_point(|&other| {
                     let other = &collection.entries[other];
                     (is_harmless(other), other.student_key()) <= (is_harmless(entry), entry.student_key())

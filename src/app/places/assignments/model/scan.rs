@@ -31,11 +31,12 @@ fn without_soft_breaks(text: &str) -> (String, Vec<usize>) {
     (joined, offsets)
 }
 
-/// The letters and digits of a text, and the offset in them of each line.
+/// The letters and digits of a text in upper case, and for each line of the text, the offset of its first symbol.
 fn symbols(text: &str) -> (String, Vec<usize>) {
     let (text, soft_breaks) = without_soft_breaks(text);
     let (mut symbols, mut line_offsets, mut rest) = (String::new(), vec![0], text.as_str());
     let mut soft_breaks = soft_breaks.into_iter().peekable();
+    // The markers are counted only to stop early in a text with too many results.
     let (mut starts, mut ends, mut reader) = (0, 0, MarkupReader::new(&text));
     while let Some(letter) = rest.chars().next().filter(|_| starts.max(ends) <= ENTRIES_MAX) {
         while soft_breaks.next_if(|&offset| offset <= text.len() - rest.len()).is_some() {
@@ -43,6 +44,7 @@ fn symbols(text: &str) -> (String, Vec<usize>) {
         }
         let markup_length = reader.length(rest.as_bytes());
         if to_half_width(letter).is_ascii_alphanumeric() {
+            // A start marker counts only if the digit of a version follows it.
             starts += usize::from(to_half_width(letter).is_ascii_digit() && symbols.ends_with(START));
             symbols.push(to_half_width(letter).to_ascii_uppercase());
             ends += usize::from(symbols.ends_with(END));
@@ -67,6 +69,7 @@ fn find_between_markers(text: &str) -> Vec<FoundResult> {
             let end = ends.next_if(|&end| end <= SYMBOLS_MAX).unwrap_or(section.len().min(FRAGMENT_MAX));
             results.push((line(offset - START.len()), section[..end].to_owned()));
         }
+        // Every further end marker belongs to a result that has lost its start.
         results.extend(ends.map(|end| (line(offset + end - 1), END.to_owned())));
         offset += section.len() + START.len();
     }
@@ -75,7 +78,7 @@ fn find_between_markers(text: &str) -> Vec<FoundResult> {
 
 /// All results in a text, including damaged ones.
 pub fn scan(text: &str) -> Vec<FoundResult> {
-    // Only the uncompressed files of a ZIP archive would be found.
+    // Skip a ZIP archive. A scan would find the results in its uncompressed files, and silently miss the others.
     if text.starts_with("PK\u{3}\u{4}") {
         return Vec::new();
     }

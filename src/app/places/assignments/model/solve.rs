@@ -21,7 +21,8 @@ pub enum SolveMsg {
     /// Shows a problem, or the result.
     Show(Option<usize>),
     Answer(AnswerMsg),
-    /// Renews the student's [`claim`], because they may be about to open a challenge in another tab.
+    /// Records again that challenges solved in this browser count for this student (see [`claim`]), because they may be
+    /// about to open one in another tab.
     Claim,
 }
 
@@ -86,11 +87,8 @@ impl SolvePage {
         match (msg, self.work.as_mut().zip(self.problem_index)) {
             (SolveMsg::Id { typed, normalised }, _) => (self.typed_id, self.normalised_id) = (typed, normalised),
             (SolveMsg::Start, _) => {
-                self.show_work(
-                    StudentId::new(&self.normalised_id)
-                        .ok()
-                        .map(|typed_id| StudentWork::open(assignment, typed_id, environment)),
-                );
+                let student_id = StudentId::new(&self.normalised_id).ok();
+                self.show_work(student_id.map(|student_id| StudentWork::open(assignment, student_id, environment)));
                 self.shows_error = self.work.is_none();
                 self.claim(environment);
             }
@@ -111,10 +109,8 @@ impl SolvePage {
             (SolveMsg::Answer(_), None) => {}
         }
         if self.work.is_some() {
-            environment.set_tab_item(
-                &index_key(&assignment),
-                &self.problem_index.unwrap_or(assignment.task_count()).to_string(),
-            );
+            let index = self.problem_index.unwrap_or(assignment.task_count());
+            environment.set_tab_item(&index_key(&assignment), &index.to_string());
         }
     }
 }

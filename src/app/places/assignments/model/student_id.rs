@@ -15,6 +15,8 @@ pub struct StudentId {
     key: String,
 }
 
+/// Whether a character can be pasted unnoticed: control characters, the soft hyphen, zero-width and text direction
+/// marks, variation selectors and the byte order mark.
 fn is_invisible(letter: char) -> bool {
     letter.is_control() && !letter.is_whitespace()
         || matches!(letter, '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}')
@@ -24,6 +26,7 @@ fn is_invisible(letter: char) -> bool {
 /// Replaces a full-width form, as Chinese input methods produce, by its ASCII character.
 pub fn to_half_width(letter: char) -> char {
     match letter {
+        // The full-width block repeats ASCII at this distance.
         '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
         _ => letter,
     }

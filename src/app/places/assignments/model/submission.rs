@@ -13,11 +13,12 @@ use super::checksum::{checksum, verified};
 use super::help::HelpCounts;
 use super::student_id::StudentId;
 use crate::practice::Kind;
+use std::iter::zip;
 
 pub const START: &str = "RWRESULT";
 pub const END: &str = "RWCLOSE";
 
-/// The values of each field of a problem.
+/// The answer to one problem: the numbers that the student entered in each of its input fields.
 pub type Values = Vec<Vec<u64>>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,7 +39,8 @@ pub enum Unreadable {
     NewerVersion,
 }
 
-/// For each field of a kind, whether it is a list of single digits instead of one number.
+/// For each input field of a kind of problem, whether it holds a list of single digits, such as the terms of a log. The
+/// symbols `112` then mean `[1, 1, 2]`, and otherwise the number 112.
 const fn list_fields(kind: Kind) -> &'static [bool] {
     match kind {
         Kind::Vote | Kind::Bug => &[false, false],
@@ -60,6 +62,7 @@ pub fn decode_answer(kind: Kind, text: &str) -> Option<Values> {
         if is_list && !digits.is_empty() { list() } else { Some(vec![digits.parse().ok()?]) }
     };
     let count = text.split('A').count();
+    // A *Play a node* problem has a varying number of decisions, so it may use fewer fields.
     let is_complete = count == list_fields(kind).len() || kind == Kind::Node && count < list_fields(kind).len();
     text.split('A').zip(list_fields(kind)).map(field).collect::<Option<_>>().filter(|_| is_complete)
 }
@@ -70,6 +73,7 @@ pub fn hex(text: &str) -> String {
 
 /// The id at the start of a result's symbols, which can often be read even if the rest is damaged.
 pub fn student_id_in(symbols: &str) -> Option<StudentId> {
+    // The id lies between the version's digit and the first `X`.
     StudentId::new(&from_hex(symbols.get(1..)?.split_once('X')?.0)?).ok()
 }
 
@@ -98,16 +102,11 @@ impl Submission {
 
     pub fn encode(&self) -> String {
         let answers = self.answers.iter().map(|answer| answer.as_deref().map(encode_answer).unwrap_or_default());
-        let challenges =
-            self.solution_links.iter().fold(String::new(), |challenges, link| format!("{challenges}X{}", hex(link)));
-        let challenges = self.help.iter().fold(challenges, |text, counts| format!("{text}X{}", encode_counts(counts)));
-        let version = self.assignment.version();
-        let body = format!(
-            "{}X{}X{}{challenges}",
-            hex(self.student_id.text()),
-            self.assignment.digits(),
-            answers.collect::<Vec<_>>().join("B")
-        );
+        let answers = answers.collect::<Vec<_>>().join("B");
+        let mut parts = vec![hex(self.student_id.text()), self.assignment.digits(), answers];
+        parts.extend(self.solution_links.iter().map(|link| hex(link)));
+        parts.extend(self.help.iter().map(|counts| encode_counts(counts)));
+        let (version, body) = (self.assignment.version(), parts.join("X"));
         format!("{START}{version}-{body}-{}-{END}", checksum(&format!("{version}{body}")))
     }
 
@@ -127,8 +126,9 @@ impl Submission {
             parts.by_ref().take(assignment.challenge_keys().len()).map(from_hex).collect::<Option<Vec<_>>>()?;
         let help =
             parts.map(|text| decode_counts(text, assignment.format.recorded_counts())).collect::<Option<Vec<_>>>()?;
-        let counts = (answers.split('B').count(), solution_links.len());
-        if counts != (assignment.problem_count().max(1), assignment.challenge_keys().len())
+        // Without problems, the empty list of answers still splits into one piece.
+        if answers.split('B').count() != assignment.problem_count().max(1)
+            || solution_links.len() != assignment.challenge_keys().len()
             || !body.starts_with(assignment.version())
             || help.len() != if assignment.is_varied() { solution_links.len() } else { 0 }
         {
@@ -140,18 +140,15 @@ impl Submission {
         Some(Self { assignment, student_id: student_id_in(body)?, answers, solution_links, help })
     }
 
+    /// The number of answered problems and solved challenges.
     pub fn answered(&self) -> usize {
         self.answers.iter().flatten().count() + self.solution_links.iter().filter(|link| !link.is_empty()).count()
     }
 
     /// Whether this has every answer and all the help of another result.
     pub fn includes(&self, other: &Self) -> bool {
-        self.answers.iter().zip(&other.answers).all(|(own, other)| other.is_none() || own == other)
-            && self
-                .solution_links
-                .iter()
-                .zip(&other.solution_links)
-                .all(|(own, other)| other.is_empty() || own == other)
-            && self.help.iter().flatten().zip(other.help.iter().flatten()).all(|(own, other)| own >= other)
+        zip(&self.answers, &other.answers).all(|(own, other)| other.is_none() || own == other)
+            && zip(&self.solution_links, &other.solution_links).all(|(own, other)| other.is_empty() || own == other)
+            && zip(self.help.iter().flatten(), other.help.iter().flatten()).all(|(own, other)| own >= other)
     }
 }

@@ -28,6 +28,7 @@ impl Cell {
         }
     }
 
+    /// The cell as a CSV field. An id is written as the formula `="007"`, or with `has_plain_ids` simply as `007`.
     fn csv(&self, has_plain_ids: bool) -> String {
         match self {
             Self::Number(number) => number.to_string(),

@@ -25,6 +25,7 @@ pub struct StudentWork {
     pub is_saved: bool,
 }
 
+/// The key in the tab's storage for the id of the student who is working on an assignment.
 fn student_key(assignment: &Assignment) -> String {
     format!("assignment-student.{}", assignment.digits())
 }
@@ -61,7 +62,9 @@ impl StudentWork {
         for (number, attempt) in (1..).zip(&mut self.attempts) {
             let key = format!("{prefix}.{number}");
             match environment.item(&key).map_or(Some(Vec::new()), |text| decode_answer(attempt.problem.kind, &text)) {
+                // The stored text is unreadable, so an answer given in this tab cannot be saved.
                 None => self.is_saved &= attempt.given().is_empty(),
+                // This tab's answer is new, or continues the stored one with further decisions.
                 Some(stored) if attempt.given().len() > stored.len() && attempt.given().starts_with(&stored) => {
                     self.is_saved &= environment.set_item(&key, Some(&encode_answer(attempt.given())));
                 }
@@ -80,12 +83,9 @@ impl StudentWork {
 
     /// The first problem from an index onward that has no answer. The challenges are the last problems.
     pub fn next_unanswered(&self, from: usize) -> Option<usize> {
-        let open = self
-            .attempts
-            .iter()
-            .map(|attempt| attempt.complete_answer().is_none())
-            .chain(self.solution_links.iter().map(String::is_empty));
-        open.skip(from).position(|is_open| is_open).map(|index| from + index)
+        let problems = self.attempts.iter().map(|attempt| attempt.complete_answer().is_none());
+        let challenges = self.solution_links.iter().map(String::is_empty);
+        problems.chain(challenges).skip(from).position(|is_unanswered| is_unanswered).map(|index| from + index)
     }
 
     pub fn answered(&self) -> usize {

@@ -89,6 +89,7 @@ pub fn for_lecturer(
             }
             Some(_) => label!("assignment-step-wrong", number = number),
         };
+        // A problem consists of one or more decisions. Each is shown with its part of the student's answer.
         let mut parts = problem.split_answer(given.as_deref().unwrap_or_default()).map(|(_, given)| given);
         let decision = |it| {
             html! {
@@ -106,7 +107,7 @@ pub fn for_lecturer(
             </details>
         }
     };
-    let href = |_: &Unit, run: &str| (!run.is_empty()).then(|| address::of_run(run, true));
+    let href = |_: &Unit, run: &str| (!run.is_empty()).then(|| address::of_run(run, /* is_protocol_view */ true));
     html! {
         <section class="assignment-answers">
             <h2 tabindex="-1">{ label!("assignment-student", id = student_id.display_text()) }</h2>

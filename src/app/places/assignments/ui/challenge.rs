@@ -14,6 +14,7 @@ use crate::lesson::LessonStart;
 use crate::lesson::unit::Unit;
 use yew::prelude::*;
 
+/// The challenge's task. If its starting situation varies, this is the general wording that fits every case.
 pub fn task_text(assignment: &Assignment, unit: &Unit) -> String {
     if assignment.is_varied() { unit.notes.template.general_task() } else { unit.notes.challenge.asks.clone() }
 }
@@ -36,7 +37,8 @@ pub fn help_text(counts: &[usize]) -> String {
     }
 }
 
-/// Renders the assignment's challenge at `index`, which counts only the challenges.
+/// Renders the assignment's challenge at `index`, which counts only the challenges. Any click or focus sends
+/// [`SolveMsg::Claim`], so that a solution counts for this student even if the lesson opens in a new tab.
 pub fn challenge_problem(
     work: &StudentWork,
     index: usize,

@@ -29,12 +29,8 @@ fn report(state: &CollectPage, send: &Callback<CollectMsg>) -> Html {
         };
     }
     let remove = send.reform(|index| CollectMsg::Remove(Some(index)));
-    tables(
-        &Report::new(&state.collection),
-        &state.collection.assignment.serial(),
-        &remove,
-        &send.reform(CollectMsg::Open),
-    )
+    let open = send.reform(CollectMsg::Open);
+    tables(&Report::new(&state.collection), &state.collection.assignment.serial(), &remove, &open)
 }
 
 pub fn collect(state: &CollectPage, title: &str, units: &[Unit], send: &Callback<CollectMsg>) -> Html {
@@ -43,6 +39,7 @@ pub fn collect(state: &CollectPage, title: &str, units: &[Unit], send: &Callback
     let (text, submit) = (state.text.clone(), send.clone());
     let add = Callback::from(move |_| {
         submit.emit(CollectMsg::Submitted);
+        // The page's JavaScript has any mail decoded, and answers with `CollectMsg::Received`.
         Bridge::CollectResults.send(&text);
     });
     html! {

@@ -60,6 +60,7 @@ pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> 
             </li>
         }
     };
+    let error = Assignment::new(&form.counts, &form.challenge_keys, /* entropy */ 0).err();
     html! {
         <main class="assignment">
             <h1 tabindex="-1">{ label!("assignment-create") }</h1>
@@ -85,7 +86,7 @@ pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> 
                     </summary>
                     { for units.iter().filter(|unit| unit.challenge.is_some() && unit.is_listed()).map(challenge) }
                 </details>
-                if let Some(error) = Assignment::new(&form.counts, &form.challenge_keys, 0).err().filter(|_| form.shows_error) {
+                if let Some(error) = error.filter(|_| form.shows_error) {
                     <p class="wrong" role="alert">{ error }</p>
                 }
                 <p

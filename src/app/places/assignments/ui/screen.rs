@@ -34,13 +34,10 @@ pub fn assignment_page(
     }
     let content = match page {
         AssignmentPage::Create => create(&state.create_form, units, &send.reform(AssignmentMsg::Create)),
-        AssignmentPage::Solve(assignment, title) => solve(
-            &state.solve_pages[&assignment.digits()],
-            assignment,
-            title,
-            units,
-            &send.reform(AssignmentMsg::Solve),
-        ),
+        AssignmentPage::Solve(assignment, title) => {
+            let solve_page = &state.solve_pages[&assignment.digits()];
+            solve(solve_page, assignment, title, units, &send.reform(AssignmentMsg::Solve))
+        }
         AssignmentPage::Collect(assignment, title) => {
             collect(&state.collect_pages[&assignment.digits()], title, units, &send.reform(AssignmentMsg::Collect))
         }
@@ -58,10 +55,12 @@ pub fn assignment_page(
 /// The selector of the element that gets the focus after a message.
 pub const fn focus_after(msg: &AssignmentMsg) -> Option<&'static str> {
     Some(match msg {
+        // The id field if the id was rejected, or else the heading of the page that has opened.
         AssignmentMsg::Solve(SolveMsg::Start) => "main input[aria-invalid=true], .assignment-steps ~ * h1",
         AssignmentMsg::Solve(SolveMsg::Show(_) | SolveMsg::Answer(AnswerMsg::Next | AnswerMsg::Continue)) => "h1",
         AssignmentMsg::Solve(SolveMsg::ChangeStudent) => "main input",
         AssignmentMsg::Solve(SolveMsg::Answer(AnswerMsg::Submit | AnswerMsg::Back)) => FEEDBACK_SELECTOR,
+        // The *Undo* button, or the heading if nothing is left to undo.
         AssignmentMsg::Collect(CollectMsg::Remove(_) | CollectMsg::Undo) => ".undo, main:not(:has(.undo)) h1",
         AssignmentMsg::Collect(CollectMsg::Open(_)) => ".assignment-answers h2",
         _ => return None,

@@ -19,6 +19,8 @@ use crate::label;
 use crate::lesson::unit::Unit;
 use yew::prelude::*;
 
+/// The score and the text to hand in. The page links to the challenges, so any click or focus sends
+/// [`SolveMsg::Claim`], which makes their solutions count for this student.
 fn result_page(work: &StudentWork, units: &[Unit], send: &Callback<SolveMsg>) -> Html {
     let (total, text) = (work.assignment.task_count(), work.result_text());
     let solved =
@@ -107,6 +109,7 @@ fn id_form(state: &SolvePage, assignment: &Assignment, title: &str, send: &Callb
     }
 }
 
+/// The bar with the student's id, a button for each problem with its grade, and a last button for the result.
 fn navigation(state: &SolvePage, work: &StudentWork, title: String, send: &Callback<SolveMsg>) -> Html {
     let button = |index: Option<usize>, text: String, name: Option<String>| {
         html! {
@@ -167,6 +170,7 @@ pub fn solve(
         } else {
             label!("assignment-show-result")
         };
+        // The challenges are numbered after the problems.
         if let Some(index) = index.checked_sub(work.attempts.len()) {
             return challenge_problem(work, index, caption, next_label, units, send);
         }

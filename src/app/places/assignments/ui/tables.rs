@@ -27,6 +27,7 @@ fn cell((column, cell): (usize, &Cell)) -> Html {
 /// Renders one table, unless it is empty. `action` renders a last cell with buttons, given a row's index.
 fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize) -> Html>) -> Html {
     let Some(first) = table.rows.first() else { return Html::default() };
+    // Plain ids suit a script. Otherwise they are escaped, so that a spreadsheet keeps their leading zeros.
     let button = |text: String, has_plain_ids| {
         let (file, csv) = (file.to_owned(), table.to_csv(has_plain_ids));
         html! {
@@ -45,9 +46,9 @@ fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize)
         <div class="assignment-table">
             <div class="do">
                 <h2>{ format!("{title} ({})", table.rows.len()) }</h2>
-                { button(label!("experiment-csv"), false) }
+                { button(label!("experiment-csv"), /* has_plain_ids */ false) }
                 if matches!(first[0], Cell::Id(_)) {
-                    { button(label!("assignment-plain-csv"), true) }
+                    { button(label!("assignment-plain-csv"), /* has_plain_ids */ true) }
                 }
             </div>
             <div role="region" aria-label={title.to_owned()} tabindex="0">

@@ -14,7 +14,8 @@ impl ImportedLogs {
     /// The layout of the panels. The simple view has at most the table. The protocol view adds the diagram, in a
     /// workspace if the screen is large enough and the table is not the selected pane, and in a tab otherwise.
     pub(crate) fn arrangement(&self, context: RunContext<'_>, screen_size: (f64, f64)) -> Arrangement {
-        if !context.view_state.is_close {
+        let is_protocol_view = context.view_state.is_close;
+        if !is_protocol_view {
             Arrangement::Simple(self.has_logs().then_some(Pane::State))
         } else if fits_workspace(screen_size) && context.protocol_view.pane != Pane::State {
             Arrangement::Workspace(Pane::Sequence)
@@ -31,9 +32,9 @@ impl ImportedLogs {
         widths: Widths,
     ) -> Contents {
         let Ok(replay) = &self.read else { return Contents::default() };
-        let table = || {
-            log_table(replay, &self.state, context.view_state.is_close, context.protocol_view.first_entry, widths.table)
-        };
+        let is_protocol_view = context.view_state.is_close;
+        let first_entry = context.protocol_view.first_entry;
+        let table = || log_table(replay, &self.state, is_protocol_view, first_entry, widths.table);
         // A log has about two lines for each event of a simulation.
         let events = 2 * context.protocol_view.event_count(widths.diagram);
         Contents {

@@ -22,11 +22,14 @@ const TERM_MAX: u32 = 999_000_000;
 fn complete_log(inferred_node: &InferredNode, skipped: u64, others: &[Vec<u32>]) -> Vec<u32> {
     let mut log: Vec<u32> = Vec::new();
     for index in skipped + 1..=inferred_node.last.unwrap_or(0) {
+        // An entry with an unknown term gets the term that the most up-to-date log has there. Terms never decrease, so
+        // it must also lie between those of the previous entry and of the next known one.
         let next_known = inferred_node.log.range(index..).next().map(|(_, &term)| term);
         let term_in_newest_log = others.first().and_then(|other| other.get(log.len()).copied());
         let term = inferred_node.log.get(&index).copied().or(next_known.into_iter().chain(term_in_newest_log).min());
         log.push(term.unwrap_or(1).clamp(log.last().copied().unwrap_or(1), TERM_MAX));
     }
+    // Log Matching: logs that have the same term at an index agree before it. Copy the longest such prefix.
     let last_match = |other: &Vec<u32>| log.iter().zip(other).rposition(|(own, theirs)| own == theirs);
     if let Some((end, other)) = others.iter().filter_map(|other| Some((last_match(other)?, other))).max() {
         log[..end].copy_from_slice(&other[..end]);
@@ -39,6 +42,7 @@ fn logs(replay: &Replay, ids: &[ReplicaId]) -> BTreeMap<ReplicaId, Vec<u32>> {
     let inferred_node = |id: &ReplicaId| &replay.minds()[id.index()];
     let skipped = ids.iter().filter_map(|id| inferred_node(id).last).max().unwrap_or(0).saturating_sub(ENTRIES_MAX);
     let mut ids = ids.to_vec();
+    // The most up-to-date log comes first: by its last known term, and then by its last index.
     ids.sort_by_key(|id| std::cmp::Reverse((inferred_node(id).log.values().next_back(), inferred_node(id).last)));
     let mut logs: Vec<Vec<u32>> = Vec::new();
     for id in &ids {
@@ -60,8 +64,8 @@ pub(crate) fn simulate(replay: &Replay) -> Result<Session, InputError> {
         let vote = inferred_node.voted.filter(|&(in_term, _)| in_term == term && term > 0);
         let vote = vote.and_then(|(_, candidate)| ids.iter().position(|&id| id == candidate));
         let mut row = Row::default();
-        // Without a known term, a leader gets the lowest one in which it can have been elected.
         let term = term.min(TERM_MAX).max(log.last().copied().unwrap_or(0));
+        // A leader's unknown term is left blank. It then gets the lowest one in which it can have been elected.
         row.set(Column::Term, if term == 0 && own_election.is_some() { String::new() } else { term.to_string() });
         row.set(Column::Log, log.iter().map(u32::to_string).collect::<Vec<_>>().join(" "));
         row.set(Column::Vote, vote.map(|index| (index + 1).to_string()).unwrap_or_default());
@@ -74,7 +78,8 @@ pub(crate) fn simulate(replay: &Replay) -> Result<Session, InputError> {
     };
     let mut table = Table::empty(&Run::newcomer());
     table.rows = logs(replay, &ids).into_iter().map(row).collect();
-    // The simulator counts from 1, and a name cannot be a number.
+    // The simulator numbers its nodes from 1, and does not accept a number as a name. So a first node called `1` needs
+    // no name, and one called `7` becomes `#7`.
     let name = |(id, number): (&ReplicaId, u8)| match replay.trace.names[id.index()].as_str() {
         name if name == number.to_string() => String::new(),
         name if name.bytes().all(|byte| byte.is_ascii_digit()) => format!("#{name}"),

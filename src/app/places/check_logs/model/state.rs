@@ -33,6 +33,7 @@ pub const SEARCH_RESULTS_MAX: usize = 30;
 pub const FINDINGS_MAX: usize = 50;
 /// Rows per page of the election table.
 pub const ROWS: usize = 50;
+/// The most sections that the menu offers.
 const SECTIONS_MAX: usize = 2_000;
 
 /// An example log, in which a node votes for a candidate whose log is less up-to-date than its own.
@@ -72,13 +73,16 @@ pub enum TraceMsg {
 /// The imported logs.
 #[derive(Clone, Debug)]
 pub struct ImportedLogs {
-    /// The input, unless the browser holds it.
+    /// The imported text, kept to read it again with other patterns. `None` for files, which the browser keeps.
     text: Option<String>,
     /// All sections. The events of the selected one are moved out, into the replay in `read`.
     import: Import,
+    /// The text of the lines that were kept for quoting and searching.
     excerpts: Excerpts,
+    /// The result of the checks for each section.
     verdicts: Vec<Verdict>,
     is_test_output: bool,
+    /// The index of the selected section.
     section: usize,
     /// The patterns that parse free-form log lines.
     pub patterns: String,
@@ -100,6 +104,7 @@ pub struct ImportedLogs {
     pub first_row: usize,
     /// Whether the report is shown instead of the replay.
     pub shows_report: bool,
+    /// Whether the replay is playing.
     is_going: bool,
     /// How long playback has shown the current event.
     event_shown_ms: f64,
@@ -142,7 +147,7 @@ impl ImportedLogs {
     pub(crate) fn load(&mut self, Imported { import, excerpts, verdicts, is_test_output }: Imported) {
         self.is_test_output = is_test_output;
         self.show_report();
-        // An invalid pattern ends an import before any line is read.
+        // An invalid pattern ends an import before any line is read. Keep the old lines then, as a sample to work from.
         if excerpts.iter().next().is_some() {
             self.excerpts = excerpts;
         }
@@ -156,16 +161,14 @@ impl ImportedLogs {
         if section >= self.import.sections.len() {
             return;
         }
+        // Give the previous section its events back.
         if let Ok(replay) = std::mem::replace(&mut self.read, Err(ReadError::Nothing)) {
             self.import.sections[self.section].trace = replay.trace;
         }
         let (selected, violations) = (&mut self.import.sections[section], &self.verdicts[section].violations);
         let trace = Trace { events: std::mem::take(&mut selected.trace.events), ..selected.trace.clone() };
-        let mut replay = Replay::checked(
-            trace,
-            selected.calls.clone(),
-            violations.iter().map(|violation| violation.fault).collect(),
-        );
+        let faults = violations.iter().map(|violation| violation.fault).collect();
+        let mut replay = Replay::checked(trace, selected.calls.clone(), faults);
         (self.section, self.first_row, self.reigns) = (section, 0, Rc::new(leadership_timeline(&replay)));
         self.axis = Rc::new(axis(&replay, self.clock(), &self.reigns));
         let finding = |violation| Finding::from_violation(&self.import, &replay.trace, replay.calls(), violation);
@@ -211,6 +214,7 @@ impl ImportedLogs {
         let all = 0..self.verdicts.len();
         let is_complete = all.len() <= SECTIONS_MAX;
         let has_failed = |section: usize| self.import.sections[section].test.has_passed == Some(false);
+        // If the list has to be cut, the selected section and those with a violation or a failed test come first.
         let (first, rest): (Vec<_>, Vec<_>) =
             all.partition(|&it| is_complete || it == self.section || self.verdicts[it].total > 0 || has_failed(it));
         let label = |section: usize| match (report::title(&self.import, section), self.verdicts[section].total) {
@@ -245,11 +249,9 @@ impl ImportedLogs {
     /// The violations in the last event of the replay.
     pub(crate) fn current_violations(&self) -> Vec<String> {
         let Ok(replay) = &self.read else { return Vec::new() };
-        let current = self.verdicts[self.section]
-            .violations
-            .iter()
-            .filter(|violation| violation.fault.event + 1 == replay.position());
-        current
+        let violations = self.verdicts[self.section].violations.iter();
+        violations
+            .filter(|violation| violation.fault.event + 1 == replay.position())
             .map(|violation| Finding::from_violation(&self.import, &replay.trace, replay.calls(), violation).text)
             .collect()
     }
@@ -317,7 +319,7 @@ impl ImportedLogs {
         self.import.rejections().map(|unread| format!("{}: {}", self.place(unread.line), unread.why)).collect()
     }
 
-    /// The first lines that were not understood.
+    /// The first six lines that were not understood, for which the user can write patterns.
     #[must_use]
     pub fn sample(&self) -> String {
         let lines: Vec<_> = match self.read {
@@ -346,7 +348,8 @@ impl ImportedLogs {
         self.excerpts.first_omitted
     }
 
-    /// The first lines that contain the search text in any case, each with its event in the selected section.
+    /// The first lines that contain the search text, ignoring case. Each is given as the index of its event in the
+    /// selected section, if it has one, and its line number.
     #[must_use]
     pub fn matches(&self) -> Vec<(Option<usize>, u32)> {
         let (Ok(replay), false) = (&self.read, self.wanted.is_empty()) else { return Vec::new() };
@@ -386,10 +389,11 @@ impl ImportedLogs {
                 (self.is_going, self.event_shown_ms) = (!self.is_going && position < end, 0.0);
                 return;
             }
+            // A step moves by a single event, or else to the nearest notable one, which the replay calls a moment.
             TimeMsg::Step { is_event: true } => position + 1,
-            TimeMsg::Step { is_event: false } => replay.moment(true),
+            TimeMsg::Step { is_event: false } => replay.moment(/* is_next */ true),
             TimeMsg::Back { is_event: true } => position.saturating_sub(1),
-            TimeMsg::Back { is_event: false } => replay.moment(false),
+            TimeMsg::Back { is_event: false } => replay.moment(/* is_next */ false),
             TimeMsg::GoTo(at_us) => replay.at(at_us),
             TimeMsg::GoToStep(step) => usize::try_from(step).unwrap_or(end),
             TimeMsg::PlayTo(_)

@@ -21,6 +21,7 @@ pub fn fatal_error_message(error: &ReadError) -> Option<String> {
         FileProblem::Archive(kind) => label!("trace-error-archive", file = file, kind = kind.as_str()),
         FileProblem::Unreadable(reason) => label!("trace-error-unreadable", file = file, reason = reason.as_str()),
         FileProblem::TooLarge(limit) => {
+            // Sizes are stated in megabytes.
             let (id, unit) = match limit {
                 Limit::Bytes => ("trace-limit-bytes", 1_000_000),
                 Limit::LineLength => ("trace-limit-line-length", 1_000_000),

@@ -7,7 +7,8 @@ use yew::prelude::*;
 
 pub type TraceCallback = Callback<TraceMsg>;
 
-/// A line of the log, with a button that goes to `event`.
+/// Quotes a line of the log after its file and number. If the line is an event, these are a button that opens the
+/// replay just after it.
 pub fn quoted_line(imported_logs: &ImportedLogs, line: u32, event: Option<usize>, send: &TraceCallback) -> Html {
     html! {
         <li>

@@ -4,14 +4,14 @@ use super::controls::{TraceCallback, quoted_line};
 use super::verdict::verdict;
 use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::click_handler;
-use crate::app::common::ui::controls::search_field;
+use crate::app::common::ui::controls::{click_handler, search_field};
+use crate::app::common::ui::number_field::input_value;
 use crate::app::places::check_logs::model::state::{ImportedLogs, ROWS, SEARCH_RESULTS_MAX, TraceMsg};
-use crate::app::places::check_logs::view::ending::LastEvent;
+use crate::app::places::check_logs::view::ending::{LastEvent, NodeEnding};
 use crate::app::places::check_logs::view::report::{ElectionRow, columns};
 use crate::label;
 use crate::trace::{ReadError, Replay};
-use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
+use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// Shown above the page while the worker reads.
@@ -62,6 +62,7 @@ fn elections(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCallback
         return html! { <p class="says">{ label!("trace-no-elections") }</p> };
     }
     let row = |row: ElectionRow| {
+        // A screen reader hears the first three cells (the term, the leader and the time) and the cited line.
         let name = label!("trace-show-election", row = format!("{}, {}", row.cells[..3].join(", "), row.at));
         // The button's click bubbles to the row.
         html! {
@@ -117,11 +118,14 @@ fn ending(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
             </dd>
         }
     };
+    let node = |ending: &NodeEnding| {
+        html! { <div><dt>{ ending.heading.clone() }</dt>{ for ending.events.iter().map(event) }</div> }
+    };
     html! {
         if !nodes.is_empty() {
             <h2>{ label!("trace-ending") }</h2>
             <dl class="log-ending">
-                { for nodes.iter().map(|ending| html! { <div><dt>{ ending.heading.clone() }</dt>{ for ending.events.iter().map(event) }</div> }) }
+                { for nodes.iter().map(node) }
             </dl>
         }
     }
@@ -137,8 +141,7 @@ fn list(heading: String, items: Vec<String>) -> Html {
 }
 
 fn search(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
-    let find =
-        send.reform(|event: InputEvent| TraceMsg::Find(event.target_unchecked_into::<HtmlInputElement>().value()));
+    let find = send.reform(|event| TraceMsg::Find(input_value(&event)));
     let matches = imported_logs.matches();
     let status = match matches.len() {
         0 if !imported_logs.wanted.is_empty() => label!("trace-no-match"),

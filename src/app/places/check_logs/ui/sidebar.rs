@@ -20,6 +20,7 @@ pub fn replay_sidebar(
     let faults =
         imported_logs.current_violations().into_iter().map(|text| html! { <p class="says violation">{ text }</p> });
     let [headline, brief] = [&narration.headline, &narration.brief].map(|sentence| plain(&replay.trace, sentence));
+    // The description of the current event is left out if it only repeats the headline.
     let brief = if brief == headline { String::new() } else { brief };
     html! {
         <section class="words narration" aria-label={label!("trace-title")}>

@@ -11,6 +11,7 @@ use crate::label;
 use yew::prelude::*;
 
 pub fn screen(on_effect: &Callback<Effect>) -> Html {
+    // The example is opened like a text that the user has pasted.
     let example = on_effect.reform(|_| Effect::Runs(RunsMsg::Given(EXAMPLE.into())));
     let kinds = [label!("trace-kind-systems"), label!("trace-kind-own"), label!("trace-kind-files")];
     html! {

@@ -8,7 +8,7 @@ use crate::app::common::ui::controls::click_handler;
 use crate::app::common::view::wording;
 use crate::app::places::check_logs::model::state::{FINDINGS_MAX, ImportedLogs, TraceMsg};
 use crate::app::places::check_logs::view::citation::Citation;
-use crate::app::places::check_logs::view::findings::Finding;
+use crate::app::places::check_logs::view::findings::{Compared, Finding};
 use crate::app::places::check_logs::view::hints::HintRow;
 use crate::app::places::check_logs::view::proof::ProofStep;
 use crate::app::places::check_logs::view::verdict::Proof;
@@ -29,17 +29,21 @@ fn lines(imported_logs: &ImportedLogs, replay: &Replay, evidence: &[Citation], s
 
 /// One row of the proof diagram: `count` vertical lifelines, and an arrow between two of them, or a dot on one.
 fn lane(count: usize, [from, to]: [usize; 2], is_response: bool) -> Html {
+    // The centre of a column, (column + ½) / count, as a percentage of the width.
     let x = |column: usize| format!("{}%", (200 * column + 100) / (2 * count));
+    let lifeline = |column| html! { <line class="lifeline" x1={x(column)} x2={x(column)} y1="0" y2="100%" /> };
+    // A triangle of 10 by 10 pixels that points right or left.
+    let arrowhead = if from < to { "M1 0l-10-5v10z" } else { "M-1 0l10-5v10z" };
     html! {
         <svg aria-hidden="true">
-            { for (0..count).map(|column| html! { <line class="lifeline" x1={x(column)} x2={x(column)} y1="0" y2="100%" /> }) }
+            { for (0..count).map(lifeline) }
             <g class="shaft">
                 <line class={is_response.then_some("response")} x1={x(from)} x2={x(to)} y1="100%" y2="100%" />
                 <svg x={x(to)} y="100%">
                     if from == to {
                         <circle r="5" />
                     } else {
-                        <path d={if from < to { "M1 0l-10-5v10z" } else { "M-1 0l10-5v10z" }} />
+                        <path d={arrowhead} />
                     }
                 </svg>
             </g>
@@ -52,6 +56,7 @@ fn proof_diagram(proof: &Proof, finding: &Finding, send: &TraceCallback) -> Html
     let count = proof.lifelines.len();
     let step = |(step, citation): (&ProofStep, &Citation)| {
         let [from, to] = step.ends.map(|id| proof.lifelines.iter().position(|&(node, _)| node == id).unwrap_or(0));
+        // The text goes on the side of the diagram in which the middle of the arrow lies.
         let side = match (from + to + 1).cmp(&count) {
             Ordering::Less => "left",
             Ordering::Equal => "middle",
@@ -91,15 +96,20 @@ fn first_violation(
     proof: &Proof,
     send: &TraceCallback,
 ) -> Html {
+    // Highlight the log entry that the violation is about. Its index counts from 1, and the table's offsets from 0.
     let offsets = proof.index.and_then(|index| index.checked_sub(1)).into_iter().collect();
     let highlights = Highlights { cells: Vec::new(), nodes: ReplicaSet::default(), offsets, variables: Vec::new() };
+    let value_row = |compared: &Compared| {
+        html! { <><dt>{ compared.name.clone() }</dt><dd><b>{ compared.value.clone() }</b></dd></> }
+    };
+    let heading_id = if proof.is_before { "trace-state-before" } else { "trace-state-at" };
     html! {
         <div class="first-violation">
             <div>
                 <p class="says">{ finding.text.clone() }</p>
                 { for imported_logs.suspicions().into_iter().map(|text| html! { <p class="suspicion">{ text }</p> }) }
                 <dl>
-                    { for finding.values.iter().map(|compared| html! { <><dt>{ compared.name.clone() }</dt><dd><b>{ compared.value.clone() }</b></dd></> }) }
+                    { for finding.values.iter().map(value_row) }
                     <dt>{ label!("trace-name-rule") }</dt>
                     <dd>{ finding.rule }</dd>
                     <dt>{ label!("trace-name-handler") }</dt>
@@ -109,7 +119,7 @@ fn first_violation(
                     if let Some((change, link)) = &proof.counterexample {
                         <Button
                             kind={ButtonKind::Primary}
-                            href={address::of_run(link, false)}
+                            href={address::of_run(link, /* is_protocol_view */ false)}
                             target="_blank"
                             title={wording::rule_change_name(change)}
                         >
@@ -126,7 +136,7 @@ fn first_violation(
             <div>
                 { proof_diagram(proof, finding, send) }
                 <h2>
-                    { label!(if proof.is_before { "trace-state-before" } else { "trace-state-at" }, line = finding.at.to_string()) }
+                    { label!(heading_id, line = finding.at.to_string()) }
                 </h2>
                 <div class="proof-table">
                     <Table table={proof.table.clone()} {highlights} />

@@ -22,6 +22,7 @@ impl Citation {
         Self::of_line(import, trace.events[event].line, event)
     }
 
+    /// Cites a line by its number across all imported files.
     pub(super) fn of_line(import: &Import, line: u32, event: usize) -> Self {
         let location = import.locate(line);
         Self { file: location.file.to_owned(), line: location.line, event }

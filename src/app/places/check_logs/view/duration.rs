@@ -27,6 +27,7 @@ pub(super) fn bound_us(trace: &Trace, clock: Clock, interval: Interval, side: Si
 
 /// Formats a length as `250 ms`, `1.5 s`, `3 min 20 s` or `2 h 5 min`.
 pub(super) fn format_length(us: u64, clock: Clock, side: Side) -> String {
+    // Round to the last unit that is shown. The format changes at one second, two minutes and two hours.
     let unit_us = match us / SECOND_US {
         0 => MS_US,
         1..120 => 100 * MS_US,
@@ -43,16 +44,19 @@ pub(super) fn format_length(us: u64, clock: Clock, side: Side) -> String {
     }
 }
 
-/// The bounds of the time without a leader before an election, or else that time on a single node.
+/// The time without a leader before an election, as a range or a single bound. If the log proves no bound for the
+/// cluster, it is the time for which one node had no leader. `None` if that is unknown too.
 #[must_use]
 pub fn duration(trace: &Trace, clock: Option<Clock>, election: &Election) -> Option<String> {
     let clock = clock?;
     let bound = |interval: Option<Interval>, side| {
         let us = bound_us(trace, clock, interval?, side);
+        // A lower bound of less than a millisecond says nothing.
         (side == Side::Upper || us >= MS_US).then(|| format_length(us, clock, side))
     };
     let (shortest, longest) = (bound(election.shortest, Side::Lower), bound(election.longest, Side::Upper));
-    // Only a lost quorum is likely to have lasted, so that an upper bound alone would say too little.
+    // Without a lower bound, the time since the old leader stepped down says more than an upper bound alone. The
+    // exception is a leader that a higher term deposed, because its successor probably took over at once.
     if shortest.is_none()
         && (longest.is_none() || !matches!(election.cause, Cause::HigherTerm(_)))
         && let Some((duration, leader)) = bound(election.since_step_down, Side::Lower).zip(election.previous)

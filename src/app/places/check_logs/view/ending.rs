@@ -14,7 +14,7 @@ use serde::Serialize;
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[non_exhaustive]
 pub struct LastEvent {
-    /// A stable name.
+    /// Identifies the kind of event for scripts, such as `led` or `timed_out`. It is the same in every language.
     pub code: &'static str,
     pub text: String,
     /// `None` if the statement is that the log has no such event.
@@ -53,11 +53,8 @@ impl EndingWriter<'_> {
         let us = self.section.calls.until_end_us(&self.trace.events, event);
         let description = match term {
             Some(term) => {
-                label!(
-                    "trace-last-in-term",
-                    what = description,
-                    term = format!("{} {term}", trace_terminology(self.trace).epoch)
-                )
+                let term = format!("{} {term}", trace_terminology(self.trace).epoch);
+                label!("trace-last-in-term", what = description, term = term)
             }
             None => description,
         };
@@ -128,27 +125,22 @@ impl EndingWriter<'_> {
         let simple = |code, id: &str, event: Option<usize>| Some(self.event(code, event?, label!(id), None));
         let contact = activity.contact.map(|contact| self.contact(id, contact));
         let campaign = activity.campaign.as_ref().map(|campaign| self.campaign(campaign));
+        // A node aborts an election if it knows no peers, or if it knows some but is not a voter itself.
         let has_peers =
             |event: usize| self.trace.events[event].what == EventKind::Note(Note::ElectionAborted { has_peers: true });
         let abort =
             if activity.aborted.is_some_and(has_peers) { "trace-last-not-voter" } else { "trace-last-no-peers" };
+        // A start matters only if the node has had no leader since.
+        let recent_start = activity.started.filter(|&start| activity.contact.is_none_or(|last| start > last.event));
+        // The first line that shows it without a leader, unless that line is already listed as an aborted election.
+        let first_leaderless =
+            activity.leaderless.map(|lines| lines.events[0]).filter(|&first| Some(first) != activity.aborted);
         let events = [
             (!activity.has_lines).then(|| absent("no_lines", "trace-last-no-lines")),
             contact.or_else(|| activity.has_lines.then(|| absent("no_leader", "trace-last-no-leader"))),
             campaign.or_else(|| activity.has_lines.then(|| absent("no_campaign", "trace-last-no-campaign"))),
-            simple(
-                "started",
-                "trace-last-started",
-                activity.started.filter(|&start| Some(start) > activity.contact.map(|it| it.event)),
-            ),
-            simple(
-                "leaderless",
-                "trace-last-leaderless",
-                activity
-                    .leaderless
-                    .map(|repetitions| repetitions.events[0])
-                    .filter(|&first| Some(first) != activity.aborted),
-            ),
+            simple("started", "trace-last-started", recent_start),
+            simple("leaderless", "trace-last-leaderless", first_leaderless),
             simple("election_aborted", abort, activity.aborted),
             simple("stopped", "trace-last-stopped", activity.stopped),
         ];
@@ -168,15 +160,12 @@ pub(crate) fn ending(
     verdict: &Verdict,
     last_row: Option<&Election>,
 ) -> Vec<NodeEnding> {
+    // Only an abort after the last election counts. `None` compares below every event.
     let has_aborted = verdict.activities.iter().any(|activity| activity.aborted > last_row.map(|row| row.event));
     let is_wanted = section.test.has_passed == Some(false)
         || has_aborted
         || last_row.is_some_and(|election| election.leader.is_none());
     let writer = EndingWriter { import, section, trace };
-    (0..)
-        .map(ReplicaId)
-        .zip(&verdict.activities)
-        .filter(|_| is_wanted)
-        .map(|(id, activity)| writer.node(id, activity))
-        .collect()
+    let nodes = (0..).map(ReplicaId).zip(&verdict.activities);
+    if is_wanted { nodes.map(|(id, activity)| writer.node(id, activity)).collect() } else { Vec::new() }
 }

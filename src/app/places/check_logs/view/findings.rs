@@ -49,6 +49,7 @@ fn describe_entry(Entry { term, index }: Entry) -> String {
     if index == 0 { label!("trace-value-no-entry") } else { label!("trace-value-entry", term = term, index = index) }
 }
 
+/// Says what a follower's log has instead of the entry that a request expects.
 fn describe_content(content: ActualContent) -> String {
     match content {
         ActualContent::Ends(index) => label!("trace-value-ends", index = index),
@@ -59,9 +60,11 @@ fn describe_content(content: ActualContent) -> String {
 
 /// Says what the node did wrong. If the details allow nothing more specific, it is the general sentence for the fault.
 fn sentence(trace: &Trace, Violation { fault, detail, term, suspect, .. }: &Violation) -> Sentence {
+    // Like `tr!`, with the offending node as the argument `node`.
     macro_rules! fault {
         ($id:expr $(, $name:ident = $value:expr)*) => { tr!($id, node = node(fault.node) $(, $name = $value)*) };
     }
+    // `wrong` is the kind of fault, and `suspect` the bug that probably caused it.
     match (fault.wrong, detail) {
         (FaultKind::SecondLeader { term, .. } | FaultKind::LedWithoutMajority { term, .. }, _)
             if *suspect == Some(Suspect::DeposedLeader(fault.node)) =>
@@ -78,12 +81,8 @@ fn sentence(trace: &Trace, Violation { fault, detail, term, suspect, .. }: &Viol
             fault!("trace-fault-campaigned-then-voted", term = term, second = node(second))
         }
         (FaultKind::VotedForOlderLog { to }, &Detail::LastEntries { candidate, voter }) => {
-            fault!(
-                "trace-fault-older-entry",
-                peer = node(to),
-                candidate = describe_entry(candidate),
-                voter = describe_entry(voter)
-            )
+            let (candidate, voter) = (describe_entry(candidate), describe_entry(voter));
+            fault!("trace-fault-older-entry", peer = node(to), candidate = candidate, voter = voter)
         }
         (FaultKind::SecondLeader { term, first }, Detail::Request(_)) => {
             fault!("trace-fault-second-sender", term = term, peer = node(first))
@@ -108,6 +107,7 @@ fn sentence(trace: &Trace, Violation { fault, detail, term, suspect, .. }: &Viol
         (FaultKind::ForgotTerm { from, to }, Detail::Request(_)) => {
             fault!("trace-fault-repeated-term", from = from, to = to)
         }
+        // The line replaces a committed entry, but does not show that the replacement is committed too.
         (FaultKind::CommittedOther { index }, &Detail::Replaced { committed, sent })
             if trace.events[fault.event].now.commit < Some(index) =>
         {
@@ -123,12 +123,10 @@ fn compared_values(trace: &Trace, Violation { fault, detail, term, .. }: &Violat
     let of_term = |term: u32| label!("trace-value-term", term = term);
     let of_index = |index: u64| label!("trace-value-index", index = index);
     let pairs: Vec<(String, String)> = match (fault.wrong, detail) {
-        (_, &Detail::LastEntries { candidate, voter }) => {
-            vec![
-                (label!("trace-name-candidate-entry"), describe_entry(candidate)),
-                (label!("trace-name-voter-entry"), describe_entry(voter)),
-            ]
-        }
+        (_, &Detail::LastEntries { candidate, voter }) => vec![
+            (label!("trace-name-candidate-entry"), describe_entry(candidate)),
+            (label!("trace-name-voter-entry"), describe_entry(voter)),
+        ],
         (FaultKind::TookWithoutMatch { index }, &Detail::Mismatch { previous_term, instead: own, .. }) => vec![
             (
                 label!("trace-name-previous"),
@@ -136,24 +134,18 @@ fn compared_values(trace: &Trace, Violation { fault, detail, term, .. }: &Violat
             ),
             (label!("trace-name-own-entry", index = index), describe_content(own)),
         ],
-        (FaultKind::CutLog { from, .. } | FaultKind::ForgotLog { from, .. }, &Detail::Rejected(lost)) => {
-            vec![
-                (label!("trace-name-previous"), describe_entry(lost)),
-                (label!("trace-name-stored-up-to"), of_index(from)),
-            ]
-        }
-        (_, &Detail::Advertised { sent, known }) => {
-            vec![
-                (label!("trace-name-requested-entry"), describe_entry(sent)),
-                (label!("trace-name-stored-up-to"), describe_entry(known)),
-            ]
-        }
-        (FaultKind::CommittedOther { .. }, &Detail::Replaced { committed, sent }) => {
-            vec![
-                (label!("trace-name-committed"), of_term(committed)),
-                (label!("trace-name-replacement"), of_term(sent)),
-            ]
-        }
+        (FaultKind::CutLog { from, .. } | FaultKind::ForgotLog { from, .. }, &Detail::Rejected(lost)) => vec![
+            (label!("trace-name-previous"), describe_entry(lost)),
+            (label!("trace-name-stored-up-to"), of_index(from)),
+        ],
+        (_, &Detail::Advertised { sent, known }) => vec![
+            (label!("trace-name-requested-entry"), describe_entry(sent)),
+            (label!("trace-name-stored-up-to"), describe_entry(known)),
+        ],
+        (FaultKind::CommittedOther { .. }, &Detail::Replaced { committed, sent }) => vec![
+            (label!("trace-name-committed"), of_term(committed)),
+            (label!("trace-name-replacement"), of_term(sent)),
+        ],
         (
             FaultKind::CommittedOldTerm { index } | FaultKind::CommittedWithoutMajority { index, .. },
             Detail::Acknowledged { indexes, entry_term },
@@ -175,12 +167,10 @@ fn compared_values(trace: &Trace, Violation { fault, detail, term, .. }: &Violat
         (FaultKind::VotedTwice { first, second, .. }, _) => {
             vec![(label!("trace-name-first-vote"), name(first)), (label!("trace-name-second-vote"), name(second))]
         }
-        (FaultKind::ObeyedOldLeader { old, term }, _) => {
-            vec![
-                (label!("trace-name-request-term"), old.to_string()),
-                (label!("trace-name-own-term"), term.to_string()),
-            ]
-        }
+        (FaultKind::ObeyedOldLeader { old, term }, _) => vec![
+            (label!("trace-name-request-term"), old.to_string()),
+            (label!("trace-name-own-term"), term.to_string()),
+        ],
         (FaultKind::LedWithoutMajority { have, need, .. }, _) => {
             vec![(label!("trace-name-votes"), have.to_string()), (label!("trace-name-majority"), need.to_string())]
         }
@@ -230,22 +220,19 @@ const fn handler_message_id(violation: &Violation, after_restart: bool) -> &'sta
 }
 
 impl Finding {
-    /// A finding without the compared values, which only [`report`](super::report::chain_json) knows.
+    /// A finding without the compared values, which only [`report`](super::report::report) knows.
     #[must_use]
     pub fn new(import: &Import, trace: &Trace, fault: &Fault) -> Self {
         let (term, evidence) = (trace.events[fault.event].now.term, evidence(&trace.events, fault));
-        Self::from_violation(
-            import,
-            trace,
-            &Calls::default(),
-            &Violation { fault: *fault, term, detail: Detail::None, evidence, suspect: None },
-        )
+        let violation = Violation { fault: *fault, term, detail: Detail::None, evidence, suspect: None };
+        Self::from_violation(import, trace, &Calls::default(), &violation)
     }
 
     pub(crate) fn from_violation(import: &Import, trace: &Trace, calls: &Calls, violation: &Violation) -> Self {
         let Violation { fault, evidence, .. } = violation;
         let is_restart =
             |&event: &usize| trace.events[event].node == fault.node && trace.events[event].what == EventKind::Start;
+        // A start on the first line of the proof is not between its lines.
         let after_restart = evidence.iter().skip(1).any(is_restart);
         Self {
             at: Citation::new(import, trace, fault.event),

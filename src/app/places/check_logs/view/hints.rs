@@ -19,7 +19,7 @@ pub struct HintRow {
     /// The first line of the evidence.
     #[serde(flatten)]
     pub at: Citation,
-    /// A stable name.
+    /// Identifies the kind of hint for scripts, such as `silent_leader`. It is the same in every language.
     pub code: &'static str,
     pub node: String,
     pub text: String,
@@ -44,6 +44,7 @@ fn is_pre_vote(event: &Event) -> bool {
 
 /// The stable code, the sentence and the advice for a hint whose pattern lasted `elapsed_ms`.
 fn wording(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, Sentence, String) {
+    // Like `tr!`, with the hint's node as the argument `node`.
     macro_rules! hint {
         ($id:expr $(, $name:ident = $value:expr)*) => { tr!($id, node = node(hint.node) $(, $name = $value)*) };
     }
@@ -89,6 +90,9 @@ fn wording(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, Senten
             label!("trace-hint-no-election-advice"),
         ),
         Stall::StrictVoter { term, terms, candidate, offered, own } => {
+            // The voter rejected a candidate whose last entry (`offered`) was at least as up-to-date as its `own`. If
+            // the candidate's log is shorter, the voter probably compares lengths before terms. Otherwise it may have
+            // kept its vote from an earlier term.
             let advice = label!(if offered.index < own.index {
                 "trace-hint-strict-voter-advice"
             } else {
@@ -141,13 +145,15 @@ impl HintRow {
             | Stall::RejectedConflict { .. } => Default::default(),
         };
         let evidence: Vec<_> = hint.events.map(|event| Citation::new(import, trace, event)).into();
-        let evidence_text = hint.events.map(|event| ProofStep::new(trace, calls, event, false).line()).into();
+        let evidence_text =
+            hint.events.map(|event| ProofStep::new(trace, calls, event, /* shows_vote */ false).line()).into();
         let (node, text) = (trace.names[hint.node.index()].clone(), plain(trace, &text));
         let (citation, lines) =
             (evidence[0].clone(), hint.events.map(|event| (trace.events[event].line, Some(event))).into());
         Self { at: citation, code, node, text, advice, term, count, prev_index, terms, evidence, evidence_text, lines }
     }
 
+    /// The hint for a problem that a server itself has logged, such as an unreachable peer.
     fn from_problem_report(import: &Import, trace: &Trace, report: &ProblemReport) -> Self {
         let ProblemReport { problem, system, node, subject, detail, count, .. } = report;
         let has_pre_vote = |&line: &u32| trace.events.iter().any(|event| event.line == line && is_pre_vote(event));
@@ -167,7 +173,7 @@ impl HintRow {
         let [system, name, subject, detail] = [system, node, subject, detail].map(String::as_str);
         let mut lines: Vec<_> = report.lines.map(|line| (line, None)).into();
         lines.dedup();
-        let evidence: Vec<_> = lines.iter().map(|&(line, _)| Citation::of_line(import, line, 0)).collect();
+        let evidence: Vec<_> = lines.iter().map(|&(line, _)| Citation::of_line(import, line, /* event */ 0)).collect();
         Self {
             at: evidence[0].clone(),
             code,

@@ -2,6 +2,7 @@
 
 /// Enough for any IPv4 address with a port.
 const HEADING_MAX: usize = 21;
+/// The number of characters that fit inside a node.
 const LABEL_MAX: usize = 4;
 
 /// The number of leading characters that a name shares with all others.
@@ -14,6 +15,7 @@ fn common_prefix_length(names: &[String], name: &str) -> usize {
 pub(crate) fn heading(names: &[String], name: &str) -> String {
     let shorten = |name: &str| {
         let length = name.chars().count();
+        // Centre the kept characters on the first one that differs, as far as the name's ends allow.
         let start =
             common_prefix_length(names, name).saturating_sub(HEADING_MAX / 2).min(length.saturating_sub(HEADING_MAX));
         let ellipsis = |is_cut| if is_cut { "…" } else { "" };
@@ -21,6 +23,7 @@ pub(crate) fn heading(names: &[String], name: &str) -> String {
         format!("{}{kept}{}", ellipsis(start > 0), ellipsis(start + HEADING_MAX < length))
     };
     let shortened = shorten(name);
+    // Keep the full name if two nodes would get the same heading.
     if shortened != name && names.iter().any(|other| other != name && shorten(other) == shortened) {
         name.to_owned()
     } else {

@@ -35,19 +35,20 @@ pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
         Format::Kafka => ["leaderEpoch", "votedId", "leaderId", "logEndOffset", "highWatermark"],
         _ => ["currentTerm", "votedFor", "leaderId", "lastLogIndex", "commitIndex"],
     };
+    let role_of = |id| role_and_term(replay, id).0;
+    let term_of = |id| role_and_term(replay, id).1;
+    // A vote or a leader is stored with its term, and is shown only while the node is still in that term.
     let current = |id, value: Option<(u32, ReplicaId)>| {
-        value.filter(|&(term, _)| Some(term) == role_and_term(replay, id).1).map(|(_, node)| name(replay, node))
+        value.filter(|&(term, _)| Some(term) == term_of(id)).map(|(_, node)| name(replay, node))
     };
-    add(&label!("state-role"), &|id, inferred_node| match role_and_term(replay, id).0 {
+    add(&label!("state-role"), &|id, inferred_node| match role_of(id) {
         None if replay.is_silent(id) => Some(silent_label().to_owned()),
         None if inferred_node.is_down => Some(stopped_label().to_owned()),
         role => Some(language().condition(words(replay), Some(role?), None).to_owned()),
     });
-    add(term, &|id, _| Some(role_and_term(replay, id).1?.to_string()));
+    add(term, &|id, _| Some(term_of(id)?.to_string()));
     add(vote, &|id, inferred_node| current(id, inferred_node.voted));
-    add(leader, &|id, inferred_node| {
-        current(id, inferred_node.leader.filter(|_| role_and_term(replay, id).0.is_some()))
-    });
+    add(leader, &|id, inferred_node| current(id, inferred_node.leader.filter(|_| role_of(id).is_some())));
     add(last, &|id, inferred_node| {
         let last = inferred_node.last.filter(|_| replay.knows_log(id))?;
         Some(if inferred_node.may_have_more { format!("≥{last}") } else { last.to_string() })
@@ -74,8 +75,11 @@ fn note(replay: &Replay, event: &trace::Event) -> Option<String> {
 #[must_use]
 pub fn sequence(replay: &Replay, count: usize) -> Sequence {
     let events = &replay.trace.events;
+    // A sixth of the diagram shows what comes after the current event.
     let end = (replay.position() + count / 6).max(count).min(events.len());
+    // The diagram numbers its steps from 1, so that step 0 is the time before the first event.
     let (start, step) = (end.saturating_sub(count), |event: usize| event as u64 + 1);
+    // The changes of role up to the diagram's end.
     let transitions = &replay.turns[..replay.turns.partition_point(|transition| transition.event < end)];
     let lifeline = |(id, _): (ReplicaId, &InferredNode)| {
         // Each phase is its first step, with a role and a term. They are collected backwards from the diagram's end.
@@ -95,6 +99,8 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
                 break;
             }
         }
+        // Before its first transition, a node's role is unknown. Of the phases that began before the diagram, only the
+        // latest is kept.
         phases.push((0, (None, 0)));
         phases.truncate(phases.iter().position(|&(at, _)| at < step(start)).map_or(0, |first| first + 1));
         phases.reverse();
@@ -149,12 +155,14 @@ pub fn axis(replay: &Replay, clock: Option<Clock>, timeline: &LeaderTimeline) ->
         })
     };
     let outages = replay.elections.iter().filter_map(|election| {
-        // After a restart of the whole cluster, the first sign is near the end of the outage.
+        // An outage is normally measured from the first line that shows it. If the whole cluster was down, that line is
+        // near its end, so use the upper bound (`longest`) if it begins where the logs fall silent.
         let longest = election.longest.filter(|_| matches!(election.cause, trace::Cause::ClusterRestart(_)));
         let longest = longest.filter(|interval| replay.trace.events[interval.from].what.is_pause());
         let length_us = longest
             .map(|interval| interval.length_us(&replay.trace.events))
             .or(election.leaderless_us(&replay.trace.events));
+        // An outage gets a label if the log proves a bound for it, and it covers more than 1/40 of the timeline.
         let length_us =
             length_us.filter(|&us| us > timeline.until_us / 40 && election.shortest.or(election.longest).is_some())?;
         let (end_us, text) = (replay.trace.events[election.event].at_us, duration(&replay.trace, clock, election)?);

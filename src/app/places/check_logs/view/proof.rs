@@ -8,7 +8,7 @@ use crate::raft::ReplicaId;
 use crate::text::log_event::{self, rpc_name};
 use crate::trace::{Calls, Event, EventKind, FaultKind, Format, Kind, Message, ReportedState, Trace, Violation};
 
-/// The most terms of entries that are listed, from the end.
+/// Of a longer list of entries, only the terms of this many at its end are shown.
 const TERMS_MAX: usize = 8;
 
 /// One line of the evidence. `event` is its index in the trace.
@@ -25,6 +25,7 @@ pub struct ProofStep {
     pub fields: String,
 }
 
+/// The terms of some entries as `[1,1,2]`, starting with `…` if earlier ones are left out.
 fn format_terms(terms: &[u32]) -> String {
     let (omitted, shown) = terms.split_at(terms.len().saturating_sub(TERMS_MAX));
     let shown = shown.iter().map(u32::to_string);
@@ -35,16 +36,19 @@ fn field(name: &str, value: Option<impl ToString>) -> Option<String> {
     Some(format!("{name}={}", value?.to_string()))
 }
 
+/// A message's fields as `name=value`, with `None` for those that the log lacks. For a response, `request` is the
+/// request that it answers.
 fn message_fields(term_name: &str, message: &Message, request: Option<&Message>) -> Vec<Option<String>> {
     // The term in a response may be unset, or the one from before the handler adopted the request's.
-    let term = field(term_name, message.term.filter(|&term| term > 0).max(request.and_then(|it| it.term)));
+    let term = field(term_name, message.term.filter(|&term| term > 0).max(request.and_then(|request| request.term)));
     let [index, log_term] = match message.kind {
         Kind::Vote | Kind::PreVote => ["lastLogIndex", "lastLogTerm"],
         Kind::Append | Kind::Heartbeat => ["prevLogIndex", "prevLogTerm"],
         Kind::Snapshot => ["lastIncludedIndex", "lastIncludedTerm"],
     };
     if message.is_answer && message.kind == Kind::Append {
-        let sent = request.and_then(|it| Some(it.index? + u64::from(it.entries?)));
+        // If a successful response names no index, it acknowledges everything up to the request's last entry.
+        let sent = request.and_then(|request| Some(request.index? + u64::from(request.entries?)));
         let matched = message.index.or(sent).filter(|_| message.ok == Some(true));
         return vec![term, matched.map(|index| label!("trace-field-matched", index = index))];
     }
@@ -92,12 +96,8 @@ impl ProofStep {
         let (ends, is_response, title, mut fields) = match event_kind {
             EventKind::Send(message) | EventKind::Receive(message) if message.from != message.to => {
                 let request = calls.request(&trace.events, event).map(|(_, request)| request);
-                (
-                    [message.from, message.to],
-                    message.is_answer,
-                    title(message),
-                    message_fields(term_name, message, request),
-                )
+                let fields = message_fields(term_name, message, request);
+                ([message.from, message.to], message.is_answer, title(message), fields)
             }
             _ => ([*node; 2], false, sentence.clone(), state_fields(term_name, state)),
         };

@@ -57,6 +57,7 @@ pub fn plain(trace: &Trace, sentence: &Sentence) -> String {
     if text.starts_with(&label!("details-node")) { capital(&text) } else { text }
 }
 
+/// The nodes that have joined the cluster by now, each with the state that the log implies for it.
 pub(crate) fn joined_nodes(replay: &Replay) -> impl Iterator<Item = (ReplicaId, &InferredNode)> {
     (0..).map(ReplicaId).zip(replay.minds()).filter(|&(id, _)| replay.has_joined(id))
 }
@@ -85,18 +86,13 @@ pub(crate) fn role_and_term(replay: &Replay, id: ReplicaId) -> (Option<RoleKind>
 /// The voters according to the node with the highest term that has logged them; the leader takes precedence within a
 /// term. If no node has logged them, all nodes are voters.
 pub(crate) fn voters(replay: &Replay) -> ReplicaSet {
-    let nodes_with_voters =
-        replay.minds().iter().filter(|inferred_node| inferred_node.voters.is_some_and(|voters| !voters.is_empty()));
-    let logged_voters = nodes_with_voters
-        .max_by_key(|inferred_node| {
-            (
-                inferred_node.term,
-                inferred_node.role == Some(RoleKind::Leader),
-                inferred_node.voters.map(ReplicaSet::len),
-            )
-        })
-        .and_then(|inferred_node| inferred_node.voters);
-    // hashicorp/raft logs its configuration only at startup.
+    let logged_voters = replay
+        .minds()
+        .iter()
+        .filter(|node| node.voters.is_some_and(|voters| !voters.is_empty()))
+        .max_by_key(|node| (node.term, node.role == Some(RoleKind::Leader), node.voters.map(ReplicaSet::len)))
+        .and_then(|node| node.voters);
+    // hashicorp/raft logs its configuration only at startup, so it may be outdated and is ignored.
     logged_voters
         .filter(|_| replay.trace.format != Format::Hashicorp)
         .unwrap_or_else(|| joined_nodes(replay).map(|(id, _)| id).collect())
@@ -137,7 +133,9 @@ pub fn scene(replay: &Replay) -> Scene {
             is_broken: has_violation(id),
             term,
             term_word: terminology.epoch,
+            // A log does not show the election timer, so the node has no timer ring.
             fuse: None,
+            // The votes that it has, including its own even if that was not logged, and the majority that it needs.
             votes: has_votes.then(|| {
                 (inferred_node.granted.len() + u32::from(!inferred_node.granted.contains(id)), voters.len() / 2 + 1)
             }),
@@ -203,6 +201,7 @@ fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
     let sent_us = time_us(in_flight.sent);
     let arrives_us = time_us(in_flight.ends()).max(sent_us + 1);
     let term = message.term.unwrap_or(0);
+    // If the log gives only the number of entries, draw up to three, in the message's term.
     let entries = if message.terms.is_empty() {
         vec![term; message.entries.unwrap_or(0).min(3) as usize]
     } else {
@@ -221,6 +220,7 @@ fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
         term,
         flight_us: (sent_us, arrives_us),
         is_no: message.ok == Some(false),
+        // A message that never arrives is lost, but the log does not say how far it got.
         lost: in_flight.arrives.is_none().then_some(None),
         held: None,
         is_quiet: message.kind == Kind::Heartbeat,
@@ -239,6 +239,7 @@ pub fn narration(replay: &Replay) -> Narration {
     leaders.sort_by_key(|&(_, term)| std::cmp::Reverse(term));
     let sentence = |headline| Phrases::standard(language(), words(replay)).headline(&headline);
     let headline = match replay.leadership().and_then(|election| Some((election.leader?, election.term))) {
+        // Two nodes lead the highest term, which violates Election Safety.
         _ if matches!(leaders[..], [(_, one), (_, other), ..] if one == other) => sentence(Headline::Leaders(leaders)),
         Some((leader, Some(epoch))) => sentence(Headline::Leads { leader, epoch, is_alone: false }),
         Some((leader, None)) => tr!("trace-event-is-leader", node = log_event::node(leader)),
@@ -263,9 +264,11 @@ pub fn leadership_timeline(replay: &Replay) -> LeaderTimeline {
     let resolution_us = ends_us / MARKS_MAX + 1;
     for (index, election) in replay.elections.iter().enumerate() {
         let (Some(node), term) = (election.leader, election.term.unwrap_or(0)) else { continue };
+        // A leadership ends where the log loses track of it, or else with the cause of the next election.
         let next = replay.elections.get(index + 1).map(|next| next.cause_event.unwrap_or(next.event));
         let end_us = election.unknown_from.or(next).map_or(ends_us, time_us);
         match timeline.reigns.last_mut() {
+            // If this leadership and the previous one together are too short to draw apart, extend the previous one.
             Some(last) if end_us.saturating_sub(last.span_us.0) < 2 * resolution_us => last.span_us.1 = end_us,
             _ => {
                 let labels = match election.term {
@@ -274,13 +277,8 @@ pub fn leadership_timeline(replay: &Replay) -> LeaderTimeline {
                     }
                     None => std::array::from_fn(|_| node_name(&replay.trace, node)),
                 };
-                timeline.reigns.push(LeaderPeriod {
-                    node,
-                    says: labels,
-                    term,
-                    span_us: (time_us(election.event), end_us),
-                    row: 0,
-                });
+                let span_us = (time_us(election.event), end_us);
+                timeline.reigns.push(LeaderPeriod { node, says: labels, term, span_us, row: 0 });
             }
         }
     }

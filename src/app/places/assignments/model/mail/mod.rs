@@ -58,7 +58,8 @@ fn results_in_part(part: &MessagePart<'_>, depth: usize) -> Vec<Item> {
         PartType::Multipart(_) => return Vec::new(),
         PartType::Message(message) => return results_in_message(message, depth + 1),
         PartType::Html(html) => {
-            // The library drops a result in unescaped angle brackets.
+            // `html_to_text` mistakes a result in angle brackets for a tag, and drops it. So scan both the HTML and its
+            // text, and keep the reading with more intact results.
             let readings = [html, html_to_text(html).as_str()].map(|text| results_in_text(text.as_bytes()));
             readings.into_iter().max_by_key(|items| (intact_count(items), items.len())).unwrap_or_default()
         }
@@ -74,18 +75,19 @@ fn results_in_part(part: &MessagePart<'_>, depth: usize) -> Vec<Item> {
         .content_type()
         .map(|content_type| format!("{}/{}", content_type.ctype(), content_type.subtype().unwrap_or_default()));
     let is_attached =
-        !part.is_text() || part.content_disposition().is_some_and(|content_type| content_type.is_attachment());
+        !part.is_text() || part.content_disposition().is_some_and(|disposition| disposition.is_attachment());
     match part.attachment_name().or(media_type.as_deref().filter(|_| is_attached)) {
         Some(name) => with_origin(&plain(name, NAME_MAX), items),
         None => items,
     }
 }
 
-/// A picture that the HTML body shows, such as the logo of a signature. A mail without a result is listed anyway.
+/// Whether a part is a picture within the HTML body, such as the logo in a signature. Unlike an attachment, it is not
+/// reported for lacking a result.
 fn is_inline_image(part: &MessagePart<'_>) -> bool {
     part.content_id().is_some()
         && part.content_type().is_some_and(|content_type| content_type.ctype() == "image")
-        && !part.content_disposition().is_some_and(|content_type| content_type.is_attachment())
+        && !part.content_disposition().is_some_and(|disposition| disposition.is_attachment())
 }
 
 fn results_in_message(message: &Message<'_>, depth: usize) -> Vec<Item> {
@@ -93,7 +95,7 @@ fn results_in_message(message: &Message<'_>, depth: usize) -> Vec<Item> {
         return vec![(String::new(), UNDECODED.to_owned())];
     }
     let mut items = Vec::<Item>::new();
-    // The text and the HTML version repeat each other.
+    // A mail often has its body both as text and as HTML, so a repeated result is listed once.
     for item in message.parts.iter().filter(|part| !is_inline_image(part)).flat_map(|part| results_in_part(part, depth))
     {
         let (_, symbols) = &item;
@@ -104,7 +106,7 @@ fn results_in_message(message: &Message<'_>, depth: usize) -> Vec<Item> {
             break;
         }
     }
-    // A subject may repeat only the start of the body's result.
+    // A result in the subject counts too, unless it is only the beginning of one in the body.
     let mut in_subject = results_in_text(message.subject().unwrap_or_default().as_bytes());
     in_subject.retain(|(_, start)| !items.iter().any(|(_, symbols)| symbols.starts_with(start)));
     items.append(&mut in_subject);

@@ -12,6 +12,7 @@ fn lines(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
     bytes.split_inclusive(|&byte| byte == b'\n')
 }
 
+/// The name of the header on a line, such as `Subject` in `Subject: Homework`.
 fn header_name(line: &[u8]) -> Option<&[u8]> {
     let (name, rest) = line.split_at(line.iter().position(|it| !it.is_ascii_alphanumeric() && !b"-_.".contains(it))?);
     (name.first()?.is_ascii_alphabetic() && rest.trim_ascii_start().starts_with(b":")).then_some(name)
@@ -21,7 +22,7 @@ fn is_source_header(line: &[u8]) -> bool {
     header_name(line).is_some_and(|name| SOURCE_HEADERS.iter().any(|text| name.eq_ignore_ascii_case(text.as_bytes())))
 }
 
-/// The indentation or the quotation marks of the first source header.
+/// The indentation or the quoting prefix, such as `> `, before the first of the [`SOURCE_HEADERS`] in a text.
 fn margin(bytes: &[u8]) -> Option<&[u8]> {
     lines(bytes).find_map(|line| {
         let (margin, rest) = line.split_at(line.iter().position(|byte| !b" \t>".contains(byte))?);
@@ -35,6 +36,7 @@ pub fn has_source(bytes: &[u8]) -> bool {
 
 /// Undoes what editors do to a source: UTF-16, a byte order mark, other line ends, trailing spaces and indentation.
 pub fn normalized(bytes: &[u8]) -> Vec<u8> {
+    // UTF-16 shows in a byte order mark, or in the zero byte of a first ASCII character.
     let decode = match bytes {
         [0xff, 0xfe, ..] | [_, 0, ..] => charset_decoder(b"utf-16le"),
         [0xfe, 0xff, ..] | [0, ..] => charset_decoder(b"utf-16be"),
@@ -45,7 +47,8 @@ pub fn normalized(bytes: &[u8]) -> Vec<u8> {
         bytes.iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
     }
     let bytes = bytes.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&bytes);
-    // In a signature, a folded list of header names looks like an indented header.
+    // Remove a margin only if no source header starts its line. Otherwise the indented one may be a continuation line,
+    // as in the list of header names in a DKIM signature.
     let margin = margin(bytes).filter(|_| !lines(bytes).any(is_source_header)).unwrap_or_default();
     let mut text = Vec::with_capacity(bytes.len() + 1);
     for line in lines(bytes) {
@@ -71,10 +74,12 @@ fn closing_line(headers: &[u8]) -> Option<String> {
 /// The line number and the offset of each mail in a normalized text. Attached mails stay inside their mail.
 pub fn mail_starts(bytes: &[u8]) -> impl Iterator<Item = (usize, usize)> {
     let (mut next_offset, mut block_end, mut is_after_separator) = (0, 0, true);
+    // The line that will end the current multipart mail. Until then, headers belong to its parts.
     let mut closing = None::<String>;
     (1..).zip(lines(bytes)).filter_map(move |(number, line)| {
         let offset = next_offset;
         next_offset += line.len();
+        // In a mailbox file, a line that starts with "From " separates the mails. So does the start of the text.
         let is_separated = std::mem::replace(&mut is_after_separator, line.starts_with(b"From "));
         closing.take_if(|text| line.starts_with(text.as_bytes()));
         if offset < block_end || header_name(line).is_none() {
@@ -82,6 +87,7 @@ pub fn mail_starts(bytes: &[u8]) -> impl Iterator<Item = (usize, usize)> {
         }
         let block = header_block(&bytes[offset..]);
         block_end = offset + block.len();
+        // `=?` starts an encoded word, such as `=?utf-8?Q?...?=`, which a mail program would not display.
         let is_source = lines(block).any(is_source_header) || memchr::memmem::find(block, b"=?").is_some();
         let has_subject = lines(block).any(|line| line.starts_with(b"Subject:") || line.starts_with(b"From:"));
         let is_start = if is_separated { is_source || has_subject } else { is_source && closing.is_none() };

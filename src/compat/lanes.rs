@@ -32,6 +32,7 @@ pub struct Lane {
     pub stretches: Vec<Stretch>,
 }
 
+/// A message, drawn from the lane of its sender to that of its receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Line {
     pub id: MessageId,
@@ -63,8 +64,8 @@ pub struct Lanes {
     pub has_thread: bool,
 }
 
-/// Builds the sequence diagram around the current time. It covers `length_us`, mostly in the past, or the whole run if
-/// `length_us` is `None`.
+/// Builds the sequence diagram around the current time. It covers `length_us`, four fifths of it in the past. If that
+/// is `None`, it covers the whole run, and at least one second.
 #[must_use]
 pub fn lanes(session: &Session, length_us: Option<u64>, hidden: TrafficKinds, selected: Option<MessageId>) -> Lanes {
     let sim = session.sim();
@@ -137,7 +138,8 @@ fn add_role_periods(session: &Session, lanes: &mut [Lane], span_us: (u64, u64)) 
     }
 }
 
-/// The interval between ticks: a round number that divides a duration into about six parts.
+/// The interval between ticks: the smallest of 100 µs, 200 µs, 500 µs, 1 ms and so on that fits at most seven times
+/// into the duration.
 fn tick_interval_us(length_us: u64) -> u64 {
     let round = [1, 2, 5].into_iter().flat_map(|digit| (2..10).map(move |power| digit * 10_u64.pow(power)));
     round.filter(|step_us| length_us / step_us <= 7).min().unwrap_or(length_us)

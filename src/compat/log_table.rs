@@ -1,4 +1,5 @@
-//! The log table: nodes as rows, offsets as columns, so that logs can be compared at a glance.
+//! The log table, [kept for compatibility](super): nodes as rows, offsets as columns, so that logs can be compared at a
+//! glance.
 //!
 //! The table shows only a window of offsets, however long the logs are.
 
@@ -84,8 +85,8 @@ pub fn log_table(sim: &Sim, first: Option<u64>, width: u64) -> LogTable {
     let mut explained: BTreeMap<u64, Vec<(Entry, Sentence)>> = BTreeMap::new();
     let mut explain = |offset: u64, entry: Entry| {
         let known = explained.entry(offset).or_default();
-        let index = known.iter().position(|(it, _)| is_same(*it, entry)).unwrap_or_else(|| {
-            known.push((entry, answerer.entry(offset, entry, None)));
+        let index = known.iter().position(|(other, _)| is_same(*other, entry)).unwrap_or_else(|| {
+            known.push((entry, answerer.entry(offset, entry, /* chance */ None)));
             known.len() - 1
         });
         known[index].1.clone()
@@ -101,7 +102,7 @@ pub fn log_table(sim: &Sim, first: Option<u64>, width: u64) -> LogTable {
                 _ if is_committed && offset < applied => CellState::Applied,
                 _ if is_committed => CellState::Committed,
                 _ if is_superseded(sim, offset, entry) => CellState::WillGo,
-                Some(leader) if entry_on(sim, leader, offset).is_none_or(|it| !is_same(it, entry)) => {
+                Some(leader) if entry_on(sim, leader, offset).is_none_or(|other| !is_same(other, entry)) => {
                     CellState::Differs
                 }
                 _ => CellState::Uncommitted,

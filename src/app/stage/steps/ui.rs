@@ -36,6 +36,7 @@ fn neighbour(event: &KeyboardEvent) -> Option<Element> {
 pub fn StepList(StepListProps { steps, current, on_time }: &StepListProps) -> Html {
     // Only a small screen folds the list.
     let (list, is_unfolded) = (use_node_ref(), use_state_eq(|| false));
+    // Scroll to the current step, which is the only row with a `tabindex` of 0.
     use_effect_with((list.clone(), *current, *is_unfolded), |(list, ..)| reveal(list, "[tabindex='0']"));
     let Some(oldest) = steps.first() else { return html! { <div class="past-steps" /> } };
     let row = |&ListedStep { position, ref name }: &ListedStep| {

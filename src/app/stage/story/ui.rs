@@ -70,7 +70,7 @@ fn summary(story: &Story) -> Html {
             </li>
         })
     };
-    let rule = |rule: &FigureRule| {
+    let paper_rule = |rule: &FigureRule| {
         let href = story.chapters.iter().position(|chapter| chapter.id == rule.chapter).map(chapter_url);
         html! {
             <li>
@@ -87,7 +87,10 @@ fn summary(story: &Story) -> Html {
                 <summary>{ label!("story-figure") }</summary>
                 <div>
                     { for story.text.figure.iter().map(|figure_box| html! {
-                        <div class="card"><h2>{ figure_box.title.clone() }</h2><ul>{ for figure_box.rules.iter().map(rule) }</ul></div>
+                        <div class="card">
+                            <h2>{ figure_box.title.clone() }</h2>
+                            <ul>{ for figure_box.rules.iter().map(paper_rule) }</ul>
+                        </div>
                     }) }
                 </div>
             </details>
@@ -95,7 +98,8 @@ fn summary(story: &Story) -> Html {
     }
 }
 
-/// The rules or the summary. The tour, and a chapter that compares two runs, show neither.
+/// The rules or the summary. The tour, a short story that plays by itself, shows neither, and nor does a chapter that
+/// compares two runs.
 pub fn story_regions(run: RunContext<'_>) -> Option<Html> {
     let story_place = run.story()?;
     match story_place.chapter.activity {

@@ -14,7 +14,7 @@ const SANDBOX_TOOLS: [Tool; 5] = [Tool::Timeout, Tool::Write, Tool::Read, Tool::
 
 #[derive(Clone, Debug)]
 pub struct ToolButton {
-    /// Identifies it to the styles.
+    /// The `data-action` attribute, by which the style sheet selects the button.
     pub name: &'static str,
     pub text: String,
     pub effect: Effect,
@@ -35,13 +35,14 @@ fn partition_button() -> ToolButton {
 
 /// The button for a kind of action. While the network is partitioned, *Partition* becomes *Heal*.
 pub fn button(kind: Tool, sim: &Sim) -> ToolButton {
+    let is_partitioned = sim.groups().last() > 0;
     let on_node = ToolbarMsg::Use(NodeTool::OnNode(kind));
     let (name, id, msg) = match kind {
         Tool::Timeout => ("timeout", "action-force-timeout", on_node),
         Tool::Write => ("write", "action-write", ToolbarMsg::Use(NodeTool::Write)),
         Tool::Read => ("read", "action-read", ToolbarMsg::Read),
         Tool::Crash => ("crash", "action-crash", ToolbarMsg::Use(NodeTool::Crash)),
-        Tool::Partition if sim.groups().last() > 0 => ("partition", "page-heal", ToolbarMsg::Heal),
+        Tool::Partition if is_partitioned => ("partition", "page-heal", ToolbarMsg::Heal),
         Tool::Partition => return partition_button(),
         Tool::Messages => ("messages", "toolbar-messages", ToolbarMsg::Messages),
         Tool::Restart => ("restart", "action-restart", on_node),
@@ -62,8 +63,8 @@ pub fn button(kind: Tool, sim: &Sim) -> ToolButton {
 /// The buttons for a kind of action during a lesson's task. A task may need a second partition, so it keeps that button
 /// beside *Heal*.
 fn task_buttons(kind: Tool, sim: &Sim) -> Vec<ToolButton> {
-    let is_healing = kind == Tool::Partition && sim.groups().last() > 0;
-    if is_healing {
+    let is_partitioned = sim.groups().last() > 0;
+    if kind == Tool::Partition && is_partitioned {
         vec![partition_button(), ToolButton { name: "heal", ..button(kind, sim) }]
     } else {
         vec![button(kind, sim)]
@@ -84,6 +85,7 @@ pub fn buttons(run: RunContext<'_>, sim: &Sim) -> Vec<ToolButton> {
 pub fn election_presets(run: RunContext<'_>) -> Vec<(ToolbarMsg, String)> {
     let is_offered = run.toolbar.tool() == Some(NodeTool::OnNode(Tool::Timeout)) && run.challenge_attempt().is_none();
     let Some(session) = run.session.filter(|_| is_offered) else { return Vec::new() };
+    // A tie may require a node to crash first. The label then names that node.
     let tie = tie_crash(session.sim())
         .map_or_else(|| label!("toolbar-tie"), |id| label!("toolbar-tie-with-crash", node = node_label(session, id)));
     vec![

@@ -28,7 +28,7 @@ impl NodeViews {
         let update = |view: Option<NodeView>, session: Option<&Session>| {
             let (session, node) =
                 session.zip(run.viewer()).filter(|(session, node)| node.0 < session.sim().replicas())?;
-            let mut observations = view.map_or_else(|| Observations::new(session, node), |it| it.observations);
+            let mut observations = view.map_or_else(|| Observations::new(session, node), |view| view.observations);
             observations.catch_up(session, node);
             Some(NodeView { picture: Picture::observed(session, &observations), observations })
         };

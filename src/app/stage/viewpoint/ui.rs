@@ -2,8 +2,7 @@
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::{click_handler, switch};
-use crate::app::common::view::wording;
-use crate::app::common::view::wording::language;
+use crate::app::common::view::wording::{self, language};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Viewpoint;
@@ -12,6 +11,7 @@ use yew::prelude::*;
 
 /// The switch between the named node's view and the whole cluster. It emits true for the cluster.
 pub fn reveal_switch(node: String, is_revealed: bool, send: &Callback<bool>) -> Html {
+    // Each option has its text, whether it is selected, and the value that it emits.
     let options =
         [(label!("viewpoint-own", node = node), !is_revealed, false), (label!("viewpoint-cluster"), is_revealed, true)];
     switch(label!("viewpoint"), options, send)
@@ -25,7 +25,7 @@ pub fn viewpoint_bar(run: RunContext<'_>, viewpoint: Viewpoint, on_effect: &Call
     Some(html! {
         <div class="toolbar viewpoint">
             { reveal_switch(name, is_revealed, &reveal) }
-            if run.references().is_none_or(|references| references.viewer.is_none()) {
+            if !run.chapter_selects_node() {
                 <Button
                     kind={ButtonKind::Quiet}
                     label={label!("viewpoint-leave")}

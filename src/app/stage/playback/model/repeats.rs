@@ -38,25 +38,22 @@ impl RepeatedOutcome {
             .iter()
             .filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None });
         let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
-        // A user's command is never grouped, and neither is a node that gives up a role.
-        let can_be_grouped = !trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)))
-            && notes
-                .clone()
-                .filter_map(|note| note.role_change())
-                .all(|change| change.from != Some(RoleKind::Candidate));
+        let mut role_changes = notes.clone().filter_map(|note| note.role_change());
+        let is_user_command = trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));
+        let ends_candidacy = role_changes.clone().any(|change| change.from == Some(RoleKind::Candidate));
         match change {
-            _ if !can_be_grouped => None,
+            _ if is_user_command || ends_candidacy => None,
+            // A node that changes its role and also rejects the request has done more than follow the winner.
             Change::Role(_) if trace.iter().any(is_rejection) => None,
             Change::Vote { is_yes: true, .. } => is_pre_vote.then_some(Self::PreVoteGranted),
             Change::Vote { .. } => Some(Self::Rejected { is_pre_vote, reason: notes.find_map(|note| note.ballot())? }),
             Change::Counted { is_yes, .. } => Some(Self::Counted { is_pre_vote, is_granted: is_yes }),
-            Change::Role(_) => (notes.filter_map(|note| note.role_change()).next_back()?.to == RoleKind::Follower)
-                .then_some(Self::Follows),
+            Change::Role(_) => (role_changes.next_back()?.to == RoleKind::Follower).then_some(Self::Follows),
             _ => None,
         }
     }
 
-    /// The kind of the last event, if it is one that can repeat.
+    /// The outcome of the last event, if it is one that can repeat.
     pub fn last(session: &Session) -> Option<Self> {
         let trace = session.last_step();
         Self::of(change_at(session, session.begun(), trace)?, trace)

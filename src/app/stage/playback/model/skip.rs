@@ -69,6 +69,7 @@ impl Skip {
                 }
             };
             if has_arrived || session.sim().violations().len() > violations_before {
+                // Rebuild the traces of the last steps, which the narration needs.
                 session.look_back();
                 return ControlFlow::Break(None);
             }
@@ -82,7 +83,8 @@ impl Skip {
         ControlFlow::Continue(())
     }
 
-    /// Explains why the skip has ended at the current moment without reaching its target.
+    /// Explains why the skip has ended without reaching its target. A session is *full* once it has the most steps that
+    /// a run may have.
     fn failure(self, session: &Session) -> SkipFailure {
         let failed = |text, can_wait| SkipFailure {
             notice: if can_wait { Notice::NotYet(self.limit_us) } else { Notice::Never },

@@ -16,8 +16,10 @@ const FIRST_ELECTION_FLIGHT_MS: f64 = 900.0;
 const FLIGHT_MS: f64 = 600.0;
 /// The same if only routine messages, such as heartbeats, are in flight.
 const ROUTINE_FLIGHT_MS: f64 = 400.0;
-/// The most real time that an idle period takes, in milliseconds: without a leader, and with one.
-const IDLE_MAX_MS: [f64; 2] = [2_500.0, 1_200.0];
+/// The most real time that a period without messages takes while there is no leader, in milliseconds.
+const LEADERLESS_IDLE_MAX_MS: f64 = 2_500.0;
+/// The same with a leader. It is shorter, because the next event is usually just a heartbeat.
+const IDLE_MAX_MS: f64 = 1_200.0;
 /// The factor by which an idle period is slowed down, up to the limit above.
 const IDLE_SLOWDOWN: f64 = 5.0;
 /// The length of the automatic pause at a change, in milliseconds.
@@ -45,13 +47,11 @@ pub(crate) const fn float(us: u64) -> f64 {
 /// The playback speed for the current moment, in virtual microseconds per real millisecond.
 pub(crate) fn adaptive_speed(session: &Session, scene: &Scene) -> f64 {
     let now_us = session.playhead_us();
+    // `flight_us` holds the times at which a message is sent and arrives.
     let in_flight = || scene.flights.iter().filter(|flight| flight.flight_us.1 > now_us && flight.held.is_none());
     let shortest_flight_us = |flights: &mut dyn Iterator<Item = &Rc<Flight>>| {
-        flights
-            .map(|flight| flight.flight_us)
-            .map(|(sent_us, arrives_us)| arrives_us.saturating_sub(sent_us))
-            .min()
-            .map(float)
+        let spans_us = flights.map(|flight| flight.flight_us);
+        spans_us.map(|(sent_us, arrives_us)| arrives_us.saturating_sub(sent_us)).min().map(float)
     };
     let has_had_leader = session.marks().iter().any(|mark| {
         mark.step < session.position() && matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
@@ -63,9 +63,9 @@ pub(crate) fn adaptive_speed(session: &Session, scene: &Scene) -> f64 {
         return flight_us / ROUTINE_FLIGHT_MS;
     }
     let gap_us = float(session.next_due_us().saturating_sub(session.sim().now_us()));
-    // With a leader, the next event is usually a heartbeat.
-    let idle_max_ms = IDLE_MAX_MS[usize::from(session.leader().is_some())];
-    gap_us / (gap_us / 1_000.0 * IDLE_SLOWDOWN).min(idle_max_ms).max(1.0)
+    let idle_max_ms = if session.leader().is_some() { IDLE_MAX_MS } else { LEADERLESS_IDLE_MAX_MS };
+    let real_ms = (gap_us / 1_000.0 * IDLE_SLOWDOWN).min(idle_max_ms).max(1.0);
+    gap_us / real_ms
 }
 
 /// How long a reader needs for this many words, in milliseconds.

@@ -18,7 +18,10 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) 
     // A healthy cluster sends only heartbeats, so a step ends after the longest timeout at the latest.
     let latest_us = session.playhead_us().saturating_add(session.base().protocol.longest_timeout_us());
     for _ in 0..=SEARCH_STEPS_PER_FRAME {
-        let (true, decision) = Decision::step(session) else { break };
+        let (has_stepped, decision) = Decision::step(session);
+        if !has_stepped {
+            break;
+        }
         let is_of_interest = match only_node {
             Some(node) => is_event_of(session.last_step(), node),
             None => {
@@ -31,6 +34,7 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) 
             break;
         }
     }
+    // Rebuild the traces of the last steps, which the narration needs.
     session.look_back();
     session.position() > start
 }
@@ -39,6 +43,7 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) 
 pub(super) fn step_back(session: &mut Session) {
     session.step_back();
     let change = last_notable_change(session).map_or(0, |(step, ..)| step);
+    // A notable decision after that change is nearer, and so takes precedence.
     let decisions = Decision::since(session, change.max(session.position().saturating_sub(STEPS_BACK)));
     let notable = decisions.into_iter().rfind(|(_, decision)| decision.is_notable());
     session.seek(notable.map_or(change, |(position, _)| position));
@@ -60,7 +65,7 @@ pub(super) fn step_over_repeats(session: &mut Session) {
     while session.position() < end && step_forward(session, None) {}
 }
 
-/// Goes back to before the last change, and before those that it has repeated.
+/// Goes back over the last change, and over all changes directly before it that had the same outcome.
 pub(super) fn step_back_over_repeats(session: &mut Session) {
     let outcome = RepeatedOutcome::last(session);
     step_back(session);

@@ -17,15 +17,17 @@ const CONDITIONS: [(Condition, &str); 3] = [
 
 /// `can_search` says whether playback can run until a condition holds.
 pub fn destination_menu(can_search: bool, send: &Callback<TimeMsg>) -> Html {
+    // The class `spoken` marks text that is only for screen readers.
     let caption = html! { <span class="spoken">{ label!("navigation-go-to") }</span> };
+    let destination = |id: &str, msg| item(label!(id), click_handler(msg, send));
     html! {
         <Dropdown kind={ButtonKind::Secondary} class="destinations" title={label!("navigation-go-to")} {caption}>
-            { item(label!("page-next-event"), click_handler(TimeMsg::Step { is_event: true }, send)) }
+            { destination("page-next-event", TimeMsg::Step { is_event: true }) }
             if can_search {
-                { for CONDITIONS.map(|(condition, id)| item(label!(id), click_handler(TimeMsg::Until(condition), send))) }
+                { for CONDITIONS.map(|(condition, id)| destination(id, TimeMsg::Until(condition))) }
             }
             <hr/>
-            { item(label!("page-go-to-start"), click_handler(TimeMsg::GoToStep(0), send)) }
+            { destination("page-go-to-start", TimeMsg::GoToStep(0)) }
         </Dropdown>
     }
 }

@@ -38,6 +38,7 @@ pub fn Transport(
 ) -> Html {
     let press = |msg: TimeMsg| send.reform(move |_: MouseEvent| msg);
     let (is_first, is_last) = frames.map_or((false, false), |(current, last)| (current == 0, current == last));
+    // The icons are two bars for *Pause*, and a triangle for *Play*.
     let (name, shape) = if *is_playing {
         (label!("page-pause"), "M3.5 2H6.5V14H3.5ZM9.5 2H12.5V14H9.5Z")
     } else {

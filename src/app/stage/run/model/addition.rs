@@ -3,8 +3,8 @@
 //! The steps are simulated ahead on a copy of the run, and are added to its history only if they succeed. Playback then
 //! shows them like any other events.
 //!
-//! The node comes from the run's reserve, which `Sim::ids` omits until it starts. A run without a reserve is first
-//! replayed with one.
+//! A simulation cannot grow, so the new node is a *reserve* node: one that has been part of it from the beginning, but
+//! is hidden until it starts. A run that has no such node is first replayed with one.
 
 use super::membership::Membership;
 use crate::app::common::view::wording;
@@ -62,6 +62,7 @@ impl AdditionRefusal {
     pub fn text(&self, session: &Session) -> String {
         match self {
             Self::Full => label!("add-node-full", count = REPLICAS_MAX),
+            // In KRaft, whose followers pull entries, fixed voters are called a static quorum.
             Self::FixedVoters if wording::words(session).pulls => label!("add-node-static-quorum"),
             Self::FixedVoters => label!("add-node-fixed-voters"),
             Self::Partitioned => label!("add-node-partitioned"),
@@ -98,7 +99,7 @@ impl Addition {
             Ok((lookahead, addition))
         };
         // On a slow network, a Raft leader gives up on a joining node. A learner has no deadline for catching up.
-        match try_plan(false) {
+        match try_plan(/* is_learner_first */ false) {
             Err(AdditionRefusal::Stuck(Phase::CatchUp)) if is_raft(session) => try_plan(true),
             outcome => outcome,
         }
@@ -110,7 +111,8 @@ impl Addition {
         let timeout_us = session.base().protocol.longest_timeout_us();
         let (deadline_us, last_position) =
             (session.playhead_us() + TIMEOUTS_MAX * timeout_us, session.position() + EVENTS_MAX);
-        // The last request with its leader and term, and its time.
+        // The last request, with the leader that received it, and the time at which it was sent. It is sent again only
+        // if the leader or its term changes, or after `RETRY_TIMEOUTS`.
         let mut last_request = None;
         loop {
             let Some((phase, request)) = next_step(session, self.node, is_learner_first) else {
@@ -121,9 +123,9 @@ impl Addition {
                 self.phases.push((session.position(), phase));
             }
             let (now_us, current_request) = (session.playhead_us(), (session.leader(), request));
-            let is_pending =
-                |&(last, at_us): &(_, u64)| last == current_request && now_us < at_us + RETRY_TIMEOUTS * timeout_us;
-            if let Some(request) = request.filter(|_| !last_request.as_ref().is_some_and(is_pending)) {
+            let is_pending = last_request
+                .is_some_and(|(last, at_us)| last == current_request && now_us < at_us + RETRY_TIMEOUTS * timeout_us);
+            if !is_pending && let Some(request) = request {
                 session.perform_without_undo(request)?;
                 last_request = Some((current_request, now_us));
             } else if now_us > deadline_us || session.position() > last_position || !session.step() {
@@ -156,9 +158,10 @@ impl Addition {
 fn check_preconditions(session: &Session) -> Result<(), AdditionRefusal> {
     let (sim, protocol) = (session.sim(), &session.base().protocol);
     let events = || session.branches().iter().map(|branch| branch.length).sum::<u64>();
+    let has_custom_quorum_sizes = protocol.quorum().is_some();
     if sim.replicas() == REPLICAS_MAX {
         Err(AdditionRefusal::Full)
-    } else if !protocol.changes_voters() || protocol.quorum().is_some() {
+    } else if !protocol.changes_voters() || has_custom_quorum_sizes {
         Err(AdditionRefusal::FixedVoters)
     } else if sim.groups().last() > 0 {
         Err(AdditionRefusal::Partitioned)
@@ -175,10 +178,12 @@ fn check_preconditions(session: &Session) -> Result<(), AdditionRefusal> {
 fn next_step(session: &Session, node: ReplicaId, is_learner_first: bool) -> Option<(Phase, Option<Command>)> {
     let sim = session.sim();
     let membership = Membership::of(session).filter(|membership| !sim.is_paused(membership.leader));
-    let Some((membership, leader)) = membership.and_then(|it| Some((it.clone(), sim.replica(it.leader)?))) else {
+    let leader = membership.as_ref().and_then(|membership| sim.replica(membership.leader));
+    let Some((membership, leader)) = membership.zip(leader) else {
         return Some((Phase::Election, None));
     };
     let (end, committed) = (leader.log().end_offset(), leader.status().committed.unwrap_or(0));
+    // A leader accepts no change before it has committed an entry of its term. If it has none yet, write one.
     if let Some(offset) = membership.awaited_offset {
         let write = Command::Append { replica: membership.leader, key: 0, value: next_value(sim), count: 1 };
         return Some((Phase::FirstCommit, (end <= offset).then_some(write)));
@@ -188,8 +193,8 @@ fn next_step(session: &Session, node: ReplicaId, is_learner_first: bool) -> Opti
     if membership.voters.contains(node) {
         return is_changing.then_some((Phase::Configuration, None));
     }
-    // A Raft leader brings a new node up to date when asked to add it. An observer or a learner must have the log
-    // first.
+    // A Raft leader that is asked to add a new node first brings it up to date, so it can be asked at once. A KRaft
+    // observer or a Raft learner must already have the committed entries.
     let is_unknown = is_raft(session) && !membership.learners.contains(node);
     let is_ready = is_unknown || sim.status(node).is_some_and(|status| status.end_offset >= committed);
     let change = if is_unknown && is_learner_first { MemberChange::Learn } else { MemberChange::Add };

@@ -51,22 +51,18 @@ impl ComparedRun {
     /// Opens the second run and advances it towards the playhead of `session`. Returns `None` if it cannot be opened.
     #[must_use]
     pub fn new(session: &Session, target: ComparisonTarget) -> Option<Self> {
-        let other = open_target(session, target)?;
-        let mut compared_run =
-            Self { target, scene: scene(&other), session: Box::new(other), is_behind: false, is_from_lesson: false };
+        let mut compared_run = Self::of_session(open_target(session, target)?, target);
         compared_run.follow(session.playhead_us());
         Some(compared_run)
     }
 
     /// Wraps the run that a lesson's chapter shows beside its own.
     pub(crate) fn from_lesson(other: Session) -> Self {
-        Self {
-            target: UNUSED_TARGET,
-            scene: scene(&other),
-            session: Box::new(other),
-            is_behind: false,
-            is_from_lesson: true,
-        }
+        Self { is_from_lesson: true, ..Self::of_session(other, UNUSED_TARGET) }
+    }
+
+    fn of_session(other: Session, target: ComparisonTarget) -> Self {
+        Self { target, scene: scene(&other), session: Box::new(other), is_behind: false, is_from_lesson: false }
     }
 
     pub(crate) const fn is_from_lesson(&self) -> bool {

@@ -40,7 +40,7 @@ pub struct RunContext<'a> {
 }
 
 impl<'a> RunContext<'a> {
-    /// The node to whose knowledge the screen is limited.
+    /// The node for which *See as this node* is active, so that the screen shows only what it knows.
     pub(crate) fn viewer(&self) -> Option<ReplicaId> {
         self.view_state
             .viewpoint
@@ -103,7 +103,8 @@ impl<'a> RunContext<'a> {
         self.lesson_player.course()?.walkthrough()
     }
 
-    /// The offsets of the entries that the current chapter of a lesson names.
+    /// The offsets, from 0, of the entries that the current chapter of a lesson names. The chapter numbers them as its
+    /// protocol does: `first` is 1 in Raft, and 0 in KRaft.
     pub(crate) fn referenced_offsets(&self) -> Vec<u64> {
         let Some((references, session)) = self.references().zip(self.session) else { return Vec::new() };
         references.entries.iter().filter_map(|number| number.checked_sub(wording::words(session).first)).collect()

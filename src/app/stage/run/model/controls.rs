@@ -13,7 +13,7 @@ pub struct Controls {
     /// Whether the narration offers to start, explain, undo and replay the run, and to deliver a message.
     pub has_narration_buttons: bool,
     pub has_selectable_entries: bool,
-    /// Whether a compared branch offers to go to its first difference.
+    /// Whether there is a button that goes to the first event in which two compared branches differ.
     pub has_first_difference: bool,
     pub has_timeline_bar: bool,
     /// Whether one step covers consecutive events with the same outcome, such as several rejected votes.

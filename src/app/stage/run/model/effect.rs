@@ -5,10 +5,9 @@ use super::branch_message::BranchMsg;
 use super::lesson_player::{ChallengeMsg, LessonMsg};
 use super::protocol_view::{Pane, ProtocolMsg};
 use super::toolbar::ToolbarMsg;
-use super::view_state::{Overlay, ViewMsg};
+use super::view_state::{Overlay, ViewMsg, Viewpoint};
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::view_state::Viewpoint;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::lesson::story::Bidder;
 use crate::lesson::walkthrough::{Step, Walkthrough};
@@ -39,7 +38,8 @@ pub enum Effect {
     Runs(RunsMsg),
     /// Starts a new run.
     Begin(Box<Run>),
-    /// Shows the moment of a walkthrough's step, in the user's own run if that contains it.
+    /// Previews one step of a [`Walkthrough`], a presentation made of moments of runs. If the user's own run passes
+    /// through that moment, it is shown there.
     ShowWalkthroughStep(Box<Step>),
     PlayWalkthrough(Box<Walkthrough>),
     /// Goes to a step of the walkthrough that is being played, counted from 1.
@@ -108,7 +108,7 @@ impl Effect {
         Self::Perform(actions.into_iter().map(Into::into).collect())
     }
 
-    /// Reports why an edit of a document was rejected.
+    /// Shows a notice that says why an edit, for example of a walkthrough, was rejected.
     pub const fn rejection(reason: String) -> Self {
         Self::Notify(Notice::Failed(Failure::Walkthrough(reason)))
     }

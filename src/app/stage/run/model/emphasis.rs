@@ -24,10 +24,14 @@ impl<'a> RunContext<'a> {
         (beat.position == session.position()).then_some(beat)
     }
 
-    /// Whether a decision in the last event gets a callout.
+    /// Whether the node that made a decision in the last event gets a speech bubble.
     pub(crate) fn shows_callout(&self, session: &Session) -> bool {
-        // While a message in flight is selected, the table points at the check that it will cause instead.
-        let is_message_selected = matches!(self.protocol_view.selected(), Some(Selected::Message(name)) if find_flight(session.sim(), name).is_some());
+        // While a message in flight is selected, the table highlights what its receiver is going to check. A bubble
+        // about the previous event would compete with that.
+        let is_message_selected = matches!(
+            self.protocol_view.selected(),
+            Some(Selected::Message(name)) if find_flight(session.sim(), name).is_some()
+        );
         if is_message_selected || self.compared_run.is_some() || self.view_state.is_setting_up() {
             return false;
         }
@@ -37,12 +41,14 @@ impl<'a> RunContext<'a> {
         if self.playback.is_going() {
             return self.playback.is_paused_for_callout(session);
         }
-        // The text of a chapter without beats is not about one event.
+        // Where a chapter stops, or before a challenge starts, the lesson's text describes the whole situation and not
+        // the last event. The exception is a chapter in which the student selects majorities.
         let is_chapter_moment = self.lesson_player.course().is_some_and(|course| match course.attempt() {
             Some(attempt) => session.playhead_us() < attempt.challenge.start_us(),
             None => session.position() == course.position() && course.majorities().is_none(),
         });
-        session.playhead_us() == session.sim().now_us() && !is_chapter_moment && !self.has_open_question()
+        let is_at_last_event = session.playhead_us() == session.sim().now_us();
+        is_at_last_event && !is_chapter_moment && !self.has_open_question()
     }
 
     /// The entries to frame in the table, as nodes and offsets: those that the beat names, or else those that the
@@ -60,10 +66,10 @@ impl<'a> RunContext<'a> {
         let Some(course) = self.lesson_player.course() else {
             return if self.has_open_question() { Withheld::Conflicts } else { Withheld::Nothing };
         };
-        // A follow-up asks for the reason of something that the student has already seen.
-        let is_revealed =
-            course.is_at_follow_up() || course.stage() != Stage::Told && self.lesson_player.beat_index.is_some();
-        if is_revealed || !self.has_open_question() || course.words().asks.is_empty() {
+        let is_answer_playing = course.stage() != Stage::Told && self.lesson_player.beat_index.is_some();
+        let is_asking = self.has_open_question() && !course.words().asks.is_empty();
+        // A follow-up question asks for the reason of something that the student has already seen.
+        if !is_asking || is_answer_playing || course.is_at_follow_up() {
             Withheld::Nothing
         } else if course.asks_about_current_commits() {
             Withheld::Commits

@@ -6,6 +6,8 @@ use crate::label;
 use crate::raft::ReplicaId;
 use crate::session::{Condition, Session};
 
+/// A link can set only the conditions in [`crate::lesson::goal`], so the variant identifies the goal. For example,
+/// `Role` always asks for a leader, whose number counts from 1, and `Next` for a commit.
 pub fn goal_text(goal: Condition, session: &Session) -> String {
     match goal {
         Condition::Role { node, .. } => {

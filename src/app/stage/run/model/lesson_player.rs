@@ -128,7 +128,7 @@ impl LessonPlayer {
         }
     }
 
-    /// Closes the open task if the student's run solves it, and returns true if so.
+    /// Marks the open task as solved if the student's run solves it, and returns true if so.
     pub fn watch(&mut self, session: &Session) -> bool {
         self.run_link.is_empty() && self.course.as_mut().is_some_and(|course| course.watch(session))
     }
@@ -157,6 +157,7 @@ impl LessonPlayer {
             session.set_playhead(moment.playhead_us);
         }
         course.arrive(session);
+        // Emptying `run_link` hands the run to the student, so that their own actions are not discarded later.
         if course.has_task() && !std::mem::take(&mut self.run_link).is_empty() {
             session.forget_ahead();
         }
@@ -185,6 +186,6 @@ pub enum ChallengeMsg {
     Hint,
     /// Starts again with another seed.
     Retry,
-    /// Starts again with this setting.
+    /// Starts again with another of the protocol configurations that the challenge offers, given by its index.
     ChooseSetting(usize),
 }

@@ -9,7 +9,8 @@ pub struct Membership {
     pub leader: ReplicaId,
     pub voters: Voters,
     pub learners: ReplicaSet,
-    /// The offset of the leader's first entry, while that is not committed. No change is accepted until then.
+    /// The offset of the first entry of the leader's term, while that is not committed. No change is accepted until
+    /// then.
     pub awaited_offset: Option<u64>,
 }
 

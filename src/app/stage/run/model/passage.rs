@@ -43,7 +43,8 @@ impl<'a> Passage<'a> {
         Some(Self { index: self.index.checked_sub(1)?, ..self })
     }
 
-    /// The sentences up to the current one. The rule that ends a lesson is not a beat.
+    /// The sentences up to the current one. A lesson ends with a summary that starts with "Rule:", which has no beat
+    /// and is left out.
     pub fn sentences(self) -> Vec<&'a str> {
         let prose = self.text.split_once(&label!("lessons-rule")).map_or(self.text, |(prose, _)| prose);
         sentences(prose).into_iter().take(self.index + 1).collect()
@@ -72,7 +73,8 @@ impl BeatParameter {
 }
 
 impl LessonPlayer {
-    /// The value of the parameter `beat`, unless the chapter is at its start. A link never leads past a question.
+    /// The value of the URL parameter `beat`; `None` at the chapter's start. Once the student has responded, it stays
+    /// `last`, so that a link never gives away the answer.
     pub(crate) fn beat_parameter(&self) -> Option<String> {
         let course = self.course()?;
         if course.is_at_follow_up() {
@@ -88,8 +90,9 @@ impl LessonPlayer {
     pub(crate) fn passage(&self) -> Option<Passage<'_>> {
         let course = self.course()?;
         let is_answer = match course.stage() {
+            // The student has not responded yet.
             Stage::Told => false,
-            // A class votes before the answer starts to play.
+            // The student has responded. In a class, the beats of the answer start only when the lecturer reveals it.
             Stage::Guessed(_) => self.beat_index.is_some(),
             // The student has solved the task, and the beats would describe the lesson's solution instead.
             Stage::Shown(StudentResponse::Did) => return None,

@@ -49,10 +49,12 @@ fn stopped_node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<Cluster
         offer("action-restart", 'S', ClusterAction::Start { node, is_wiped: false }),
         offer("action-restart-with-an-empty-disk", 'E', ClusterAction::Start { node, is_wiped: true }),
     ];
+    // A voter that is down can be removed. In Raft, it can also be replaced by a running node that is not a voter.
     if let Some(removal) = voter_change_offer(sim, node).filter(|_| sim.voters().contains(node)) {
         offers.push(removal);
         let spare = sim.ids().find(|&other| !sim.voters().contains(other) && sim.replica(other).is_some());
-        if let Some(by) = spare.filter(|_| sim.settings().protocol.answers_clients()) {
+        let is_raft = sim.settings().protocol.answers_clients();
+        if is_raft && let Some(by) = spare {
             let text = wording::plain(session, &language().replaced_by(by));
             offers.push(Offer::with_key(text, 'N', ClusterAction::Replace { node, by }));
         }
@@ -67,6 +69,7 @@ fn node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>>
     if sim.is_paused(node) {
         offers.insert(0, offer("action-resume", 'G', ClusterAction::Resume(node)));
     } else if replica.campaigns_on().is_some() {
+        // The node has a timer whose expiry starts an election.
         offers.push(offer("action-force-timeout", 'T', ClusterAction::TimeOut(node)));
     }
     let sides = partition_sides(sim);
@@ -83,8 +86,8 @@ fn node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>>
     if is_leader && !sim.is_paused(node) {
         offers.push(offer("action-write-here", 'W', ClusterAction::WriteHere(node)));
     }
-    if !is_leader && sim.voters().contains(node) && sim.leader().is_some() && sim.settings().protocol.answers_clients()
-    {
+    let is_raft = sim.settings().protocol.answers_clients();
+    if is_raft && !is_leader && sim.voters().contains(node) && sim.leader().is_some() {
         offers.push(offer("action-transfer-leadership", 'O', ClusterAction::HandOver(node)));
     }
     offers.extend(voter_change_offer(sim, node));

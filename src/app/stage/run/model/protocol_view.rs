@@ -28,7 +28,7 @@ pub enum Pane {
     Safety,
     Statistics,
     Executor,
-    /// The executors in both modes.
+    /// A node's executor, the queue that runs its tasks, in both of its modes side by side.
     Modes,
 }
 
@@ -38,7 +38,7 @@ pub enum ProtocolMsg {
     Spacing(Spacing),
     /// Shows more events in the sequence diagram if true, and fewer if false.
     Zoom(bool),
-    /// The offset that the node table shows; `None` follows the events.
+    /// Scrolls the logs in the node table to this offset. With `None`, they follow the latest events.
     FirstEntry(Option<u64>),
 }
 
@@ -54,7 +54,6 @@ pub struct ProtocolView {
     pub(crate) selection: Option<(Selected, bool)>,
     /// The `select` parameter of a link whose run is still being replayed.
     pub(crate) requested_selection: Option<String>,
-
     /// The rule that a search has led to, until a tab is selected.
     pub(crate) found_rule: Option<(Family, &'static ProtocolRule)>,
     pub(crate) is_maximised: bool,
@@ -71,7 +70,6 @@ impl Default for ProtocolView {
             first_entry: None,
             selection: None,
             requested_selection: None,
-
             found_rule: None,
             is_maximised: false,
             is_executor_maximised: true,
@@ -113,7 +111,7 @@ impl ProtocolView {
         }
     }
 
-    /// How many events a sequence diagram of this width shows.
+    /// How many events a sequence diagram of this width shows: as many as fit beside a margin of 4 rem, from 3 to 200.
     #[must_use]
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "clamped")]
     pub fn event_count(&self, width_rem: f64) -> usize {

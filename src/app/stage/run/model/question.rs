@@ -15,7 +15,8 @@ impl<'a> RunContext<'a> {
     #[must_use]
     pub fn question(&self) -> Option<&'a Chapter> {
         let (session, question) = (self.session?, question_of(self.session?)?);
-        // A question can be asked between two tasks of an event.
+        // An event consists of executor tasks, and the sender may have paused after only some of them. `tasks_into`
+        // counts those that have run, and `begun` is the position including such an unfinished event.
         let is_at_link = (session.position(), session.sim().tasks_into()) == (question.position, session.base().tasks);
         let is_at_question = session.begun() == question.position || is_at_link;
         (is_at_question && self.lesson_player.answer().is_none() && !self.playback.is_going()).then_some(question)

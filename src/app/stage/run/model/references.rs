@@ -57,7 +57,7 @@ pub struct References {
     pub has_threads: bool,
     /// Whether this is the lesson's challenge, or its solution.
     pub is_challenge: bool,
-    /// The rule whose counterexample the chapter offers.
+    /// From `without-RULE`: the chapter offers a run that shows what goes wrong without this rule.
     pub rule: Option<&'static str>,
 }
 
@@ -65,7 +65,8 @@ impl References {
     /// Reads a chapter's keywords. It ignores those for things that the cluster view always shows.
     fn parse(keywords: &'static str) -> Self {
         let mut references = Self { has_votes: keywords.split(' ').any(|word| word == "votes"), ..Self::default() };
-        // A prefix says whether a thing exists before or after the answer. Its column stays for the whole chapter.
+        // A keyword such as `<votes` or `>entry-3` names something that exists only before, or only after, the answer.
+        // The prefix is ignored here, so that the table keeps its columns for the whole chapter.
         for word in keywords.split_whitespace().map(|word| word.trim_start_matches(['<', '>'])) {
             let entry = word.strip_prefix("entry-").and_then(|number| number.parse::<u64>().ok());
             let variable = Some(word).filter(|word| VARIABLES.contains(word));
@@ -103,6 +104,8 @@ impl RunContext<'_> {
     /// The references of the current chapter; `None` outside a lesson.
     pub(crate) fn references(&self) -> Option<References> {
         let course = self.lesson_player.course()?;
+        // *Invent Raft* derives its keywords from the concepts that it has introduced so far. `as-2 pair` shows two
+        // runs side by side, both as node 2 sees them.
         if let Some(story_place) = course.story() {
             let keywords = match story_place.chapter.activity {
                 Activity::Compare(_) => "as-2 pair",
@@ -123,20 +126,17 @@ impl RunContext<'_> {
         let pane =
             chapter_references.pane.or_else(|| chapters.iter().find_map(|keywords| References::parse(keywords).pane));
         let position = self.session.map_or(0, Session::position);
-        // `None` if the chapter has no beats, and `Some(None)` while the run is still playing towards the current one.
-        let beat = self.lesson_player.passage().map(|passage| {
-            Some(passage.beat())
-                .filter(|_| passage.reached_at(position).is_some_and(|reached| reached.index == passage.index))
-        });
-        let node_numbers = beat.map_or(course.looks_at(), |reached| reached.map_or(&[], |beat| &beat.nodes));
-        let task = beat.flatten().and_then(|beat| beat.task);
-        Some(References {
-            pane,
-            nodes: node_set(node_numbers),
-            task,
-            is_challenge: index + 1 == chapters.len(),
-            ..chapter_references
-        })
+        // A chapter may be told one sentence (beat) at a time. Each beat then has its own highlights, which appear once
+        // the run has reached its event.
+        let (node_numbers, task) = match self.lesson_player.passage() {
+            None => (course.looks_at(), None),
+            Some(passage) if passage.reached_at(position).is_some_and(|reached| reached.index == passage.index) => {
+                (&passage.beat().nodes[..], passage.beat().task)
+            }
+            Some(_) => (&[][..], None),
+        };
+        let is_challenge = index + 1 == chapters.len();
+        Some(References { pane, nodes: node_set(node_numbers), task, is_challenge, ..chapter_references })
     }
 }
 
@@ -213,7 +213,7 @@ mod tests {
                     }
                     let session = variant.at(chapter, answered.unwrap_or(asked)).unwrap();
                     let offsets: Vec<u64> =
-                        references.entries.iter().map(|it| it - wording::words(&session).first).collect();
+                        references.entries.iter().map(|number| number - wording::words(&session).first).collect();
                     let request = TableOptions {
                         width_rem: 23.0,
                         variables: &references.variables,

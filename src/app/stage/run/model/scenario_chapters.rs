@@ -36,9 +36,8 @@ impl RunContext<'_> {
     /// Whether a run without chapters is paused at its start, in the simple view.
     #[must_use]
     pub fn is_at_start(&self) -> bool {
-        !self.view_state.is_close
-            && self.session.is_some_and(|session| session.begun() == 0)
-            && self.scenario_chapter().is_none()
-            && !self.playback.is_going()
+        let is_simple_view = !self.view_state.is_close;
+        let is_before_first_event = self.session.is_some_and(|session| session.begun() == 0);
+        is_simple_view && is_before_first_event && self.scenario_chapter().is_none() && !self.playback.is_going()
     }
 }

@@ -17,12 +17,10 @@ pub const DISK_TOOLS: [Tool; 3] = [Tool::Durations, Tool::SyncInterval, Tool::Ba
 
 /// Actions that the inspector usually hides under *More*. A challenge may need them, so it offers them directly.
 fn challenge_actions(replica: ReplicaId) -> [Offer<Vec<Command>>; 4] {
+    // Makes the node's clock run at this percentage of its normal rate. `key` is the keyboard shortcut.
     let clock = |percent: u32, key| {
-        Offer::with_key(
-            label!("challenge-clock", percent = percent),
-            key,
-            vec![Command::SetClock { replica, rate_ppm: percent * 10_000 }],
-        )
+        let command = Command::SetClock { replica, rate_ppm: percent * 10_000 };
+        Offer::with_key(label!("challenge-clock", percent = percent), key, vec![command])
     };
     [
         Offer::with_key(label!("details-shut-down"), 'D', vec![actions::shutdown(replica)]),
@@ -47,6 +45,7 @@ impl RunContext<'_> {
         let usual = possible_actions(session, subject)
             .into_iter()
             .map(|offer| offer.map(|action| actions::commands_for_client(session, action, client)));
+        // A selected node may get further buttons: those of `challenge_actions`, and one that opens *Disks*.
         let challenge_node =
             node.filter(|&id| self.challenge_attempt().is_some() && session.sim().replica(id).is_some());
         let disk_node = node.filter(|_| self.offers_actions() && self.allows_any(&DISK_TOOLS));

@@ -25,7 +25,7 @@ pub enum Panel {
     /// *Settings*, or a panel that has no variant of its own.
     Menu,
     Share,
-    /// The inspector of a subject, with *More* unfolded.
+    /// The inspector of a node, message or other subject, with its section *More* unfolded.
     Details(Selected),
     NewCluster,
     /// The state editor.
@@ -50,7 +50,7 @@ pub enum Panel {
     Membership,
 }
 
-/// The panel beside the run, or the screen that covers it. It succeeds [`Panel`], which cannot grow.
+/// What is open besides the run: a panel in the sidebar, such as *Share*, or a whole screen, such as *Help*.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Overlay {
     #[default]
@@ -68,7 +68,8 @@ pub enum Overlay {
     Screen(Screen),
 }
 
-/// The overlays that [`Panel`] can name. It calls the others [`Panel::Menu`].
+/// Each [`Panel`] with the [`Overlay`] that means the same. `Details` is converted separately, because it has a field.
+/// Any other overlay, such as `Disks`, is stored as [`Panel::Menu`] plus `ViewState::menu_overlay`.
 const RELEASED_PANELS: [(Panel, Overlay); 12] = [
     (Panel::Narration, Overlay::None),
     (Panel::Share, Overlay::Share),
@@ -89,7 +90,8 @@ impl Overlay {
 }
 
 impl Panel {
-    /// Whether it is a screen from the page header. The run's panel stays open underneath such a screen.
+    /// Whether it is a screen that the page header opens: *What if?*, *Import logs*, *Help* or *Lessons*. The panel in
+    /// the sidebar is remembered while such a screen covers it.
     const fn is_header_screen(self) -> bool {
         matches!(self, Self::Hunt | Self::Trace | Self::Marks | Self::Lessons)
     }
@@ -117,11 +119,11 @@ pub enum ViewMsg {
     Tab(Tab),
     /// Sets the filter of *History*.
     Sieve(EventFilter),
-    /// Hides or shows a category of messages.
+    /// Hides or shows a category of messages, such as heartbeats, given by its index in [`TrafficKinds`].
     Kind(usize),
     /// Sets the virtual time from which *Statistics* counts, in microseconds.
     CountFrom(u64),
-    /// Shows or hides the definition of a term.
+    /// Shows or hides the definition of a word from the glossary.
     Explain(GlossaryTerm),
     /// Edits the question in a shared link.
     Ask(QuestionDraft),
@@ -139,11 +141,12 @@ pub struct QuestionDraft {
     pub others: String,
 }
 
-/// The node through which a run is seen.
+/// The state of *See as this node*, which limits the screen to what one node knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Viewpoint {
     pub node: ReplicaId,
-    /// Whether the switch shows the whole cluster for the moment.
+    /// The view of a node has a switch with the options *What node N knows* and *The whole cluster*. This is true while
+    /// the second is selected.
     pub is_revealed: bool,
 }
 
@@ -168,7 +171,7 @@ pub struct ViewState {
     pub hidden: TrafficKinds,
     /// The virtual time from which *Statistics* counts.
     pub counts_from_us: u64,
-    /// The term whose definition is shown.
+    /// The word from the glossary whose definition is shown.
     pub explained: Option<GlossaryTerm>,
     /// The question that the user is writing for a shared link.
     pub asks: QuestionDraft,
@@ -180,16 +183,16 @@ pub struct ViewState {
     pub(crate) found_term: Option<usize>,
     /// Whether presentation mode hides the prose of a chapter.
     pub(crate) hides_prose: bool,
-    /// Whether the user prefers reduced motion, so that beats are shown without animation.
+    /// Whether the user prefers reduced motion. A lesson then jumps from sentence to sentence without animation.
     pub(crate) has_reduced_motion: bool,
     pub(crate) viewpoint: Option<Viewpoint>,
-    /// The `node` parameter of a link whose run is still opening.
+    /// The URL parameter `node`, which asks for that node's view. It waits here until the run has opened.
     pub(crate) requested_viewer: Option<String>,
-    /// The `beat` parameter of a link whose lesson is still loading.
+    /// The URL parameter `beat`, which names a sentence of a chapter. It waits here until the lesson has loaded.
     pub(crate) requested_beat: Option<String>,
-    /// The `until` parameter of a link whose run is still opening.
+    /// The URL parameter `until`, which becomes `question_ending` once the run has opened.
     pub(crate) requested_ending: Option<String>,
-    /// Where the answer to the question in the link stops.
+    /// A shared link can ask a question about its run. This is where playback stops after the user has answered.
     pub(crate) question_ending: Option<Ending>,
     /// The node that *Disks* is about; `None` for all nodes.
     pub(crate) disk_node: Option<ReplicaId>,
@@ -207,13 +210,11 @@ impl ViewState {
         if let Panel::Details(subject) = self.panel {
             return Overlay::Details(subject);
         }
-        RELEASED_PANELS
-            .iter()
-            .find(|(panel, _)| *panel == self.panel)
-            .map_or(self.menu_overlay, |&(_, overlay)| overlay)
+        let pair = RELEASED_PANELS.iter().find(|(panel, _)| *panel == self.panel);
+        pair.map_or(self.menu_overlay, |&(_, overlay)| overlay)
     }
 
-    /// Whether the open panel sets up a new run.
+    /// Whether the user is setting up a new run, in *New cluster* or in the state editor.
     pub(crate) const fn is_setting_up(&self) -> bool {
         matches!(self.panel, Panel::NewCluster | Panel::Situation)
     }
@@ -246,19 +247,22 @@ impl ViewState {
         (self.chosen, self.selected_timer) = (subject, None);
     }
 
+    /// Shows an event in the inspector. A delivery selects its message, and any other event is the `selected_timer`.
     pub(crate) fn select_event(&mut self, event: EventName) {
         self.select(message_of(event).map(Selected::Message));
         self.selected_timer = self.chosen.is_none().then_some(event);
     }
 
-    /// Closes the inspector, unless *More* is unfolded.
+    /// Clears the selection. That closes the inspector, unless it is open as [`Panel::Details`].
     pub(crate) const fn deselect(&mut self) {
         (self.chosen, self.selected_timer) = (None, None);
     }
 
-    /// The run's panel, even while a screen covers it.
+    /// The panel in the run's sidebar, even while a screen covers it. For example, if the user opens *Branches* and
+    /// then *Help*, this is still *Branches*.
     pub(crate) fn run_panel(&self) -> Overlay {
         let is_lesson_screen = matches!(self.overlay(), Overlay::Screen(Screen::Welcome | Screen::PathEnd));
+        // `Narration` means that no panel is open, but `cover` may have hidden one.
         if self.panel.is_header_screen() || self.panel == Panel::Narration || is_lesson_screen {
             self.covered_overlay
         } else {
@@ -299,12 +303,13 @@ impl ViewState {
         self.covered_overlay = if panel.is_header_screen() { self.run_panel() } else { Overlay::None };
         (self.asks_why, self.found_term) = (false, None);
         self.deselect();
-        (self.panel, self.menu_overlay, self.suspends_playback) = (panel, Overlay::None, panel != Panel::Narration);
+        (self.panel, self.menu_overlay) = (panel, Overlay::None);
+        self.suspends_playback = panel != Panel::Narration;
     }
 
     pub fn update(&mut self, msg: ViewMsg) {
         match msg {
-            ViewMsg::Choose(selected) => self.select(selected.filter(|_| self.chosen != selected)),
+            ViewMsg::Choose(selected) => self.select(if self.chosen == selected { None } else { selected }),
             ViewMsg::AskWhy => self.asks_why = true,
             ViewMsg::Show(panel) if panel != self.panel => self.set_panel(panel),
             ViewMsg::Show(_) => self.dismiss(),
@@ -317,7 +322,7 @@ impl ViewState {
             ViewMsg::Kind(kind) => self.hidden = self.hidden.toggled(kind),
             ViewMsg::Ask(question_draft) => self.asks = question_draft,
             ViewMsg::CountFrom(us) => self.counts_from_us = us,
-            ViewMsg::Explain(term) => self.explained = Some(term).filter(|_| self.explained != Some(term)),
+            ViewMsg::Explain(term) => self.explained = if self.explained == Some(term) { None } else { Some(term) },
         }
     }
 
@@ -327,7 +332,8 @@ impl ViewState {
         self.chosen.is_some() || self.selected_timer.is_some() || self.suspends_playback
     }
 
-    /// Resumes playback. Only panels that describe the current moment stay open.
+    /// Lets playback resume: clears the selection and closes the panel. Panels that are useful while the run plays,
+    /// such as *Network and clients* and *Branches*, stay open.
     pub const fn move_on(&mut self) {
         self.deselect();
         self.suspends_playback = false;
@@ -342,9 +348,7 @@ impl ViewState {
 
     /// Closes the panel and the inspector.
     pub const fn close(&mut self) {
-        self.deselect();
-        self.suspends_playback = false;
-        self.covered_overlay = Overlay::None;
+        self.move_on();
         self.panel = Panel::Narration;
     }
 }
@@ -354,7 +358,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_panel_needs_no_variant() {
+    fn an_overlay_without_a_panel_variant_opens_and_closes() {
         let mut view_state = ViewState::default();
         view_state.show(Overlay::Disks);
         assert_eq!((view_state.overlay(), view_state.holds_time()), (Overlay::Disks, true));

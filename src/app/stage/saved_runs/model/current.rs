@@ -75,12 +75,14 @@ pub struct Runs {
     is_attempt: bool,
     /// Whether that attempt was restored from storage, so that *Undo* does not reach its start.
     is_resumed: bool,
-    /// Whether the guest is an election by hand, which stays a guest when it is edited.
+    /// Whether the guest is the [election that the user steps through by hand](crate::app::stage::election). Unlike
+    /// other guests, it is not saved when it is edited.
     is_election: bool,
     /// The replay of the run that is being opened, with its origin and its storage entry.
     pending_replay: Option<(Replay, Source, SaveState)>,
     /// The user's own run, while a guest run is shown.
     own: Option<OpenRun>,
+    /// The runs to which *Back* returns, oldest first.
     previous: Vec<OpenRun>,
     /// The storage entry of the current run.
     save_state: SaveState,
@@ -132,7 +134,8 @@ impl Runs {
         if let Run::Shown(session) = &mut self.run { Some(session) } else { None }
     }
 
-    /// The number of runs shown so far, and whether another is being opened. If input changes neither, it was rejected.
+    /// The number of runs shown so far, and whether another is being opened. A caller compares this before and after
+    /// passing in a link or a file: if it is unchanged, that input was rejected.
     pub(crate) const fn generation(&self) -> (u64, bool) {
         (self.generation, self.pending_replay.is_some())
     }
@@ -401,6 +404,7 @@ impl Runs {
         match is_complete.and_then(|_| replay.finish()) {
             Ok(session) => {
                 let action_count = session.actions().len();
+                // Warn if the replay does not reproduce the run that was recorded.
                 let differs = session.difference().map(|first| Notice::Differs(first, action_count));
                 self.show_replayed(session, source, save_state, environment);
                 differs.or_else(|| self.warning())
@@ -484,6 +488,7 @@ impl Runs {
         self.replace(session, SaveState::default(), environment);
     }
 
+    /// Shows `session` as the user's own run and saves it. The runs that it displaces are remembered for *Back*.
     fn replace(&mut self, session: Session, mut save_state: SaveState, environment: &mut dyn PageEnvironment) {
         self.pending_replay = None;
         self.keep(environment);
@@ -507,6 +512,7 @@ impl Runs {
         self.previous.extract_if(..excess, |run| !run.save_state.has_failed()).for_each(drop);
     }
 
+    /// From a guest or an invalid link, returns to the user's own run. From that run, returns to the previous one.
     fn go_back(&mut self, environment: &mut dyn PageEnvironment) -> Option<Notice> {
         self.pending_replay = None;
         environment.clear_address();
@@ -516,6 +522,7 @@ impl Runs {
         }
         let mut previous = self.previous.pop()?;
         self.keep(environment);
+        // The run that is left stays in memory if only a guest takes its place, or if it could not be saved.
         match self.take_current() {
             Some(outgoing) if previous.is_guest => self.own = Some(outgoing),
             Some(outgoing) if outgoing.save_state.has_failed() => self.previous.insert(0, outgoing),
@@ -542,8 +549,8 @@ impl Runs {
         !self.save_state.has_failed()
     }
 
-    /// Passes the run's link to the crash screen, and saves the run unless it is a guest. Returns false if this save
-    /// failed and the previous one did not.
+    /// Saves the run unless it is a guest. Its link also goes to the screen that is shown after a panic, so that the
+    /// run is not lost. Returns false only for the first of consecutive failures, so that the user is warned once.
     pub fn keep(&mut self, environment: &mut dyn PageEnvironment) -> bool {
         let Some(encoded_run) = self.session().map(EncodedRun::of) else { return true };
         environment.hand_over(encoded_run.link());

@@ -11,6 +11,7 @@ use crate::setup::Table;
 /// what remains is complete.
 fn without_suffix(fragment: &str) -> String {
     let text = link::unescape(fragment);
+    // A link is a version, a dot, and then base64url.
     let Some(start) = text.find('.').map(|dot| dot + 1) else { return text };
     let length = text[start..].bytes().take_while(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(byte)).count();
     // A link ends in a letter or a digit; a dash or an underscore there is markup.
@@ -51,11 +52,14 @@ pub(crate) enum Document {
 
 /// The document in a link or a file; `None` if the text holds something else.
 pub(crate) fn document(text: &str) -> Result<Option<Document>, LinkError> {
+    // A file is JSON, possibly after a byte order mark.
     if text.trim_start_matches('\u{feff}').trim().starts_with('{') {
         return Ok(Walkthrough::from_file(text)?.map(Document::Walkthrough));
     }
     let fragment = without_suffix(fragment_of(text.trim()));
     match Walkthrough::from_link(&fragment) {
+        // A link to a walkthrough is also a link to its first run. If even that is invalid, the error is left to the
+        // code that opens runs.
         Err(_) if Run::from_link(&fragment).is_err() => Ok(None),
         Ok(None) => Ok(Table::from_link(&fragment)?.map(Document::Table)),
         found => Ok(found?.map(Document::Walkthrough)),

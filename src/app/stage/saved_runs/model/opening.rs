@@ -50,10 +50,8 @@ impl Replay {
 
     /// The steps replayed so far and in total, over all branches.
     fn steps(&self) -> (u64, u64) {
-        self.branches
-            .iter()
-            .map(|(_, opening)| opening.progress())
-            .fold((0, 0), |sum, (done, all)| (sum.0 + done, sum.1 + all))
+        let progress = self.branches.iter().map(|(_, opening)| opening.progress());
+        progress.fold((0, 0), |(done_sum, total_sum), (done, total)| (done_sum + done, total_sum + total))
     }
 
     /// Whether the replay may continue without confirmation.
@@ -85,7 +83,7 @@ impl Replay {
             }
             budget = budget.saturating_sub(all - done);
         }
-        // Past the middle, the rest takes less time than the user has already waited.
+        // A replay that is half done does not ask, because the rest takes less time than the user has already waited.
         let (done, all) = self.steps();
         self.is_asking = !is_complete && !self.is_confirmed && self.lasted_ms > CONFIRM_AFTER_MS && done < all / 2;
         Ok(is_complete)

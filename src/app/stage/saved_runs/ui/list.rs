@@ -29,6 +29,7 @@ struct RowProps {
 #[component]
 fn Row(RowProps { saved_run, send }: &RowProps) -> Html {
     let is_confirming = use_state_eq(|| false);
+    // The title may come from a link, so it is cleaned and limited to 80 characters.
     let title = saved_run.run.as_ref().map(|run| plain(&run.title, 80)).unwrap_or_default();
     let summary = match &saved_run.run {
         Some(run) => label!(
@@ -44,6 +45,7 @@ fn Row(RowProps { saved_run, send }: &RowProps) -> Html {
         String::from(js_sys::Date::new(&float(ms).into()).to_locale_string(language().code(), &options))
     });
     let size = saved_run.run.as_ref().map(|run| label!("saved-nodes", count = run.replicas));
+    // A run without a title already has the summary as its name.
     let details = [Some(summary).filter(|_| !title.is_empty()), size, date];
     let (id, download_name) = (saved_run.id.clone(), format!("{}.json", file_name(&title)));
     let on_download = Callback::from(move |_| {
@@ -55,6 +57,7 @@ fn Row(RowProps { saved_run, send }: &RowProps) -> Html {
     let open = send.reform(move |_| RunsMsg::OpenSaved(id.clone()));
     let id = saved_run.id.clone();
     let delete = send.reform(move |_| {
+        // The focused button is about to disappear with its row.
         browser::focus_first(".saved-runs");
         RunsMsg::DeleteSaved(id.clone())
     });

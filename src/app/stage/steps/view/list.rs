@@ -15,7 +15,7 @@ pub(crate) const STEPS_MAX: usize = 50;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListedStep {
-    /// The position after it.
+    /// The run's position after this step.
     pub position: u64,
     pub name: String,
 }
@@ -30,10 +30,8 @@ fn message_namer(session: &Session) -> MessageNamer {
 pub(crate) fn last_event(session: &Session) -> Option<(u64, String)> {
     let current = session.begun();
     let trace = session.trace_at(current).filter(|_| current > 0)?;
-    Some((
-        trace.at_us()?,
-        step_name(session, &message_namer(session), change_at(session, current, trace.events), trace),
-    ))
+    let (at_us, change) = (trace.at_us()?, change_at(session, current, trace.events));
+    Some((at_us, step_name(session, &message_namer(session), change, trace)))
 }
 
 /// Whether the user asked for an action. The page adds a client by itself, before the user's first request.
@@ -52,8 +50,9 @@ fn has_user_action(trace: StepTrace<'_>) -> bool {
 fn early_steps(session: &Session, end: u64, count: usize) -> impl Iterator<Item = ListedStep> {
     let actions = session.actions().iter().rev().filter(|placed| placed.step < end && is_by_user(placed.command));
     let actions = actions.filter_map(|placed| {
-        // An action that interrupts a step ends that step first.
-        let position = placed.step + u64::from(placed.tasks > 0) + 1;
+        // An action is a step of its own. If it was taken in the middle of another step, after some of its executor
+        // tasks, that step ends first and counts too.
+        let position = placed.step + if placed.tasks > 0 { 2 } else { 1 };
         Some((position, name_of_action(session, placed.command).filter(|_| position <= end)?))
     });
     let marks = session.marks().iter().rev().filter(|mark| (1..=end).contains(&mark.step));
@@ -68,7 +67,7 @@ fn early_steps(session: &Session, end: u64, count: usize) -> impl Iterator<Item 
 pub struct StepFilter {
     /// The last event, even if it is routine. During playback, such a row would flicker.
     pub has_last_event: bool,
-    /// The steps from which the user has gone back.
+    /// The steps after the current position, which exist if the user has gone back.
     pub has_future: bool,
 }
 

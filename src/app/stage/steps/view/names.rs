@@ -13,7 +13,8 @@ use crate::sim::{
 use crate::text::Sentence;
 use crate::{label, tr};
 
-/// The Fluent id of a sentence, the node that it is about, and a second node. With only one node, that is given twice.
+/// The Fluent id of a sentence, and the values of its `$node` and `$other`. For example, `step-votes` is "$node voted
+/// for $other". A sentence about one node has that node twice.
 type NameTemplate = (&'static str, ReplicaId, ReplicaId);
 
 fn command_name(command: Command) -> Option<NameTemplate> {
@@ -38,6 +39,7 @@ fn command_name(command: Command) -> Option<NameTemplate> {
         Command::AddClient { .. } => "step-client",
         Command::SetRate { every_us: 0, .. } => "step-writes-stop",
         Command::SetRate { .. } => "step-writes",
+        // The sides are numbered from 0, so a last side of 0 means that all nodes are together.
         Command::Partition { groups } if groups.last() > 0 => "step-partition",
         Command::Partition { .. } => "step-partition-ends",
         Command::Heal => "step-heals",
@@ -61,6 +63,7 @@ fn command_name(command: Command) -> Option<NameTemplate> {
         Command::Edit { .. } => "step-edited",
         Command::NumberEntries => "step-logs",
     };
+    // `place` is the node on which the command acts.
     Some((id, command.place(), command.place()))
 }
 
@@ -92,7 +95,9 @@ fn ends_prospective(trace: &[TraceEvent]) -> bool {
 }
 
 fn change_name(change: Change, trace: &[TraceEvent]) -> Option<NameTemplate> {
-    let is_pre_vote = trace.iter().any(|event| matches!(event.what, TraceEventKind::Note(note) if note.is_pre_vote()));
+    let mut notes =
+        trace.iter().filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None });
+    let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
     let is_timeout = matches!(subject_of(trace), Some(EventName::Timer { .. }));
     let about_one = |id, node| (id, node, node);
     Some(match change {
@@ -110,11 +115,7 @@ fn change_name(change: Change, trace: &[TraceEvent]) -> Option<NameTemplate> {
         Change::Stopped(node) => about_one("step-stops", node),
         Change::Started(node) => about_one("step-starts", node),
         Change::Committed { leader, .. } => about_one("step-commits", leader),
-        Change::Log(node)
-            if trace.iter().any(
-                |event| matches!(event.what, TraceEventKind::Note(note) if note.summary().theme == NoteCategory::Log),
-            ) =>
-        {
+        Change::Log(node) if notes.any(|note| note.summary().theme == NoteCategory::Log) => {
             about_one("step-appends", node)
         }
         Change::Cut(node) => about_one("step-truncates", node),
@@ -185,6 +186,7 @@ pub(crate) fn step_name(
     let trigger = || trace.events.iter().find_map(|event| trigger_name(session, namer, event));
     let work = || trace.notes().find_map(work_name).map(sentence);
     let ends_work = trace.notes().any(|(_, note)| matches!(note, ExtendedNote::WorkFinished { .. }));
+    // A routine step is named after its trigger, unless it finishes slow work such as a disk sync.
     let routine = || if ends_work { work() } else { trigger().or_else(work) };
     wording::plain(session, &notable.map(sentence).or_else(routine).unwrap_or_else(|| tr!("step-task")).capital())
 }

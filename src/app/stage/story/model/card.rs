@@ -64,12 +64,15 @@ pub fn story_card(run: RunContext<'_>) -> Option<Card> {
         card.buttons.push(button(ButtonStyle::Back, "navigation-previous", Effect::Lesson(LessonMsg::Back)));
     }
     let (story, is_walkthrough) = (story_place.story, course.walkthrough().is_some());
+    // The card links to the parts of the story, unless the story is included in a walkthrough, which has its own steps.
     let part = |(index, name)| (format!("{}. {name}", index + 1), Effect::GoToChapter(story.start_of(index)));
     let parts = story.text.parts.iter().enumerate().filter(|_| !is_walkthrough).map(part).collect();
     let progress = Some(if is_walkthrough { course.place() } else { course.section() });
     Some(Card { title: story.text.title.clone(), progress, parts, is_walkthrough, ..card })
 }
 
+/// The current chapter. In its text, `says` is the opening, `asks` the question, and `shows` the answer. A *retest* is
+/// the optional task of attacking the repaired protocol, and a *rematch* runs the earlier attacks against Raft.
 struct StoryChapter<'a> {
     run: RunContext<'a>,
     course: &'a Course,
@@ -99,12 +102,8 @@ impl StoryChapter<'_> {
 
     /// The last sentence of the opening, which stays above the question, except when the student retests a repair.
     fn last_of_opening(&self) -> Option<BeatText> {
-        self.story_place
-            .text
-            .says
-            .last()
-            .filter(|_| !self.story_place.is_retest)
-            .map(|sentence| beat_text(sentence, None))
+        let StoryPlace { text, is_retest, .. } = self.story_place;
+        if is_retest { None } else { Some(beat_text(text.says.last()?, /* earlier */ None)) }
     }
 
     fn play_pause_button(&self) -> Button {
@@ -121,16 +120,14 @@ impl StoryChapter<'_> {
     /// The card while the opening or the answer is being told.
     fn beat_card(&self, passage: Passage<'_>) -> Card {
         let sentences = if passage.is_answer { self.answer_sentences() } else { &self.story_place.text.says };
-        // A new rule takes the share of the screen that the previous sentence has otherwise.
+        // The previous sentence usually stays above the current one. It is left out if a new rule needs that space.
         let has_new_rule = invented_rules(self.run, self.story_place).iter().any(|rule| rule.is_new);
         let text = |reached: Passage<'_>| {
             let earlier = reached.index.checked_sub(1).filter(|_| !has_new_rule).and_then(|index| sentences.get(index));
             let sentence = sentences.get(reached.index)?;
             // On the way to the next beat, the picture no longer matches the sentence, so no phrase is highlighted.
-            Some(beat_text(
-                &if reached.index == passage.index { sentence.clone() } else { unmarked(sentence) },
-                earlier,
-            ))
+            let sentence = if reached.index == passage.index { sentence.clone() } else { unmarked(sentence) };
+            Some(beat_text(&sentence, earlier))
         };
         let has_play_pause = self.run.playback.is_going() || self.is_pausable_tour();
         let reached = self.run.session.and_then(|session| passage.reached_at(session.position()));
@@ -170,7 +167,7 @@ impl StoryChapter<'_> {
         Card {
             headline: if text.asks.is_empty() || is_repair { self.heading() } else { String::new() },
             beat: self.last_of_opening(),
-            question: Some(text.asks.clone()).filter(|it| !it.is_empty()),
+            question: Some(text.asks.clone()).filter(|question| !question.is_empty()),
             instruction: is_repair.then(|| label!("story-prepared-attack")),
             choices: (0..).map(StudentResponse::Choice).zip(&course.words().choices).map(choice).collect(),
             next_lesson,
@@ -196,6 +193,7 @@ impl StoryChapter<'_> {
             let buttons = vec![retry_button(ButtonStyle::Primary), forward];
             return Card { verdict: Some(Verdict::Incorrect), text, needs_text: true, buttons, button_set: "", ..card };
         }
+        // `attempt.hint` counts the hints shown so far. After the last one, the button offers the solution.
         let help = match attempt.hint {
             shown if is_open_ended || shown == text.hints.len() => forward,
             0 => button(ButtonStyle::Secondary, "challenge-hint", Effect::Challenge(ChallengeMsg::Hint)),
@@ -203,22 +201,19 @@ impl StoryChapter<'_> {
         };
         let has_begun = self.run.session.is_some_and(|session| attempt.challenge.has_begun(session));
         let hint = attempt.hint.checked_sub(1).and_then(|index| text.hints.get(index)).cloned();
-        let instruction = match (clip.vocabulary < Vocabulary::Roles, attempt.challenge.tools.contains(&Tool::Write)) {
-            (true, _) => label!("story-select-server"),
-            (false, true) => label!("story-select-node-or-bidder"),
-            (false, false) => label!("story-select-node"),
+        let instruction = if clip.vocabulary < Vocabulary::Roles {
+            label!("story-select-server")
+        } else if attempt.challenge.tools.contains(&Tool::Write) {
+            label!("story-select-node-or-bidder")
+        } else {
+            label!("story-select-node")
         };
-        Card {
-            beat: self.last_of_opening().filter(|_| hint.is_none()),
-            instruction: hint.or(Some(instruction)),
-            buttons: [help]
-                .into_iter()
-                .chain(
-                    [retry_button(ButtonStyle::Secondary), self.play_pause_button()].into_iter().filter(|_| has_begun),
-                )
-                .collect(),
-            ..card
+        let mut buttons = vec![help];
+        if has_begun {
+            buttons.extend([retry_button(ButtonStyle::Secondary), self.play_pause_button()]);
         }
+        let beat = if hint.is_some() { None } else { self.last_of_opening() };
+        Card { beat, instruction: Some(hint.unwrap_or(instruction)), buttons, ..card }
     }
 
     /// The card with the verdict on the student's attack or choice.
@@ -226,17 +221,13 @@ impl StoryChapter<'_> {
         let StoryPlace { chapter, text, trial, is_retest, is_complete, .. } = self.story_place;
         let (_, is_correct) = self.course.outcome();
         let choose_again_button = |id| button(ButtonStyle::Primary, id, Effect::Lesson(LessonMsg::Back));
+        let continue_or_retry = || vec![continue_button(), retry_button(ButtonStyle::Secondary)];
         let (verdict, headline, buttons) = match chapter.activity {
-            _ if is_retest => (
-                Verdict::Neutral,
-                label!("story-stopped"),
-                vec![continue_button(), retry_button(ButtonStyle::Secondary)],
-            ),
-            Activity::Attack { .. } if response == StudentResponse::Did => (
-                Verdict::Correct,
-                label!("story-broken"),
-                vec![continue_button(), retry_button(ButtonStyle::Secondary)],
-            ),
+            _ if is_retest => (Verdict::Neutral, label!("story-stopped"), continue_or_retry()),
+            // The student's own attack has succeeded. In the next arm, they have asked for the solution instead.
+            Activity::Attack { .. } if response == StudentResponse::Did => {
+                (Verdict::Correct, label!("story-broken"), continue_or_retry())
+            }
             Activity::Attack { .. } => {
                 let try_yourself =
                     Button { text: label!("story-try-yourself"), ..retry_button(ButtonStyle::Secondary) };

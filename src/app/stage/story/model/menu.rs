@@ -13,6 +13,10 @@ use crate::lesson::story::{Bidder, Vocabulary, next_bid};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::Session;
 
+fn is_partitioned(session: &Session) -> bool {
+    session.sim().groups().last() > 0
+}
+
 /// One action for each leader to which the bidder can send its next bid.
 fn bid_offers(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> Vec<Offer> {
     let (leaders, price): (Vec<_>, _) =
@@ -31,13 +35,14 @@ fn node_actions(session: &Session, node: ReplicaId) -> Vec<(&'static str, Cluste
     }
     let isolate = ("action-isolate", ClusterAction::CutOff { nodes: ReplicaSet::only(node), with_client: false });
     let usual = [("action-crash", ClusterAction::Crash(node)), ("action-force-timeout", ClusterAction::TimeOut(node))];
-    usual.into_iter().chain((session.sim().groups().last() == 0).then_some(isolate)).collect()
+    usual.into_iter().chain((!is_partitioned(session)).then_some(isolate)).collect()
 }
 
 /// The allowed actions for the selection. `None` if nothing is selected, or a bidder is selected in a task without
 /// bids.
 pub fn menu(run: RunContext<'_>, session: &Session, vocabulary: Vocabulary) -> Option<Menu> {
     let subject = run.view_state.chosen?;
+    // The menu shows this text if it has no actions.
     let mut note = label!("story-no-actions");
     let offers = if let Selected::Client(number) = subject {
         let bidder = *Bidder::ALL.get(usize::from(number)).filter(|_| run.allows_any(&[Tool::Write]))?;
@@ -45,8 +50,9 @@ pub fn menu(run: RunContext<'_>, session: &Session, vocabulary: Vocabulary) -> O
         bid_offers(session, bidder, vocabulary)
     } else {
         let on_node = if let Selected::Node(node) = subject { node_actions(session, node) } else { Vec::new() };
-        // Before terms, the story has no rule for two primaries that meet.
-        let can_heal = session.sim().groups().last() > 0 && vocabulary >= Vocabulary::Terms;
+        // Healing is offered only once the story has introduced terms. Until then, no rule says which of two leaders
+        // must step down when they meet.
+        let can_heal = is_partitioned(session) && vocabulary >= Vocabulary::Terms;
         let actions = on_node.into_iter().chain(can_heal.then_some(("page-heal-partition", ClusterAction::HEAL)));
         actions
             .map(|(id, action)| (id, commands(session, action)))

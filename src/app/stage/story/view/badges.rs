@@ -12,8 +12,8 @@ use crate::raft::{Replica, ReplicaId};
 use crate::session::Session;
 use crate::sim::{Action, Command};
 
-/// The name and the content of a box beside a server: the spare machine that is going to replace it, or the archive of
-/// its disk.
+/// The title and the content of a box beside a server. A restart with an empty disk that is still ahead is shown as an
+/// empty spare machine. A backup is shown as an archive with the last price that it holds.
 fn spare_or_archive(session: &Session, id: ReplicaId) -> Option<(String, String)> {
     session.actions().iter().find_map(|placed| match placed.command {
         Action::Command(Command::Restart { replica, is_wiped: true }) if replica == id => {
@@ -26,7 +26,8 @@ fn spare_or_archive(session: &Session, id: ReplicaId) -> Option<(String, String)
     })
 }
 
-/// The vote of a follower that keeps it only in memory.
+/// If the protocol does not persist votes: a note that says which vote the node holds in memory. A vote for itself gets
+/// none.
 fn volatile_vote(session: &Session, id: ReplicaId) -> Option<String> {
     let is_volatile = session.base().protocol.changes().contains(&"volatile_vote");
     match session.sim().replica(id).filter(|_| is_volatile)?.status().voted {
@@ -54,7 +55,8 @@ pub fn story_badges(session: &Session, vocabulary: Vocabulary, keeps_tally: bool
     sim.ids().map(badges).collect()
 }
 
-/// Writes the remaining time beside each timer that runs by itself. It is accurate only while the run is paused.
+/// Writes the remaining time beside each node whose election timer (`fuse`) is drawn. It is accurate only while the run
+/// is paused.
 pub fn add_remaining_times(badges: &mut [Badges], scene: &Scene, session: &Session, vocabulary: Vocabulary) {
     let is_random = session.base().protocol.timing().timeout_spread_ms > Some(0);
     let id = match (is_random, vocabulary) {
@@ -63,7 +65,8 @@ pub fn add_remaining_times(badges: &mut [Badges], scene: &Scene, session: &Sessi
         (false, Vocabulary::Terms) => "story-constant-time-left",
         (false, _) => "story-time-left",
     };
-    for (badges, timer) in badges.iter_mut().zip(&scene.nodes).filter_map(|(it, node)| Some((it, node.fuse?))) {
+    for (badges, timer) in badges.iter_mut().zip(&scene.nodes).filter_map(|(badges, node)| Some((badges, node.fuse?))) {
+        // Round to the nearest tenth of a second.
         let tenths = (timer.due_us.saturating_sub(session.playhead_us()) + 50_000) / 100_000;
         let seconds = format!("{}.{}", tenths / 10, tenths % 10);
         badges.note = Some(label!(id, seconds = seconds));

@@ -38,7 +38,7 @@ fn receipt(story::Receipt { bid, status }: story::Receipt, vocabulary: Vocabular
 /// A label that says why a bidder cannot simply bid: it reaches no leader, or several.
 pub fn bidding_obstacle(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> Option<Receipt> {
     let text = match (reachable_leaders(session.sim(), bidder).count(), vocabulary) {
-        // The tour shows its servers before it introduces leaders.
+        // Several servers are shown before leaders have been introduced, so having no leader is no failure yet.
         (0, Vocabulary::Server) if session.sim().replicas() > 1 => return None,
         (0, Vocabulary::Server) => label!("story-cannot-bid"),
         (0, _) if vocabulary < Vocabulary::Roles => label!("story-no-primary"),
@@ -54,6 +54,7 @@ fn most_important(all: Vec<Receipt>) -> Vec<Receipt> {
     let mut ranked: Vec<_> = all.into_iter().enumerate().rev().collect();
     ranked.sort_by_key(|(_, receipt)| receipt.state != ReceiptState::Broken);
     let mut free_lines = RECEIPT_LINES_MAX;
+    // Keep each receipt that still fits, and deduct its lines.
     ranked.retain(|(_, receipt)| free_lines.checked_sub(receipt.lines.len()).map(|rest| free_lines = rest).is_some());
     ranked.sort_by_key(|&(index, _)| index);
     ranked.into_iter().map(|(_, receipt)| receipt).collect()
@@ -71,7 +72,7 @@ pub fn mark_endless_wait(client: &mut NamedClient) {
 
 pub fn named_bidder(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> NamedClient {
     let own = receipts(session).into_iter().filter(|receipt| receipt.bid.bidder == bidder);
-    let all = own.map(|it| receipt(it, vocabulary)).chain(bidding_obstacle(session, bidder, vocabulary));
+    let all = own.map(|outcome| receipt(outcome, vocabulary)).chain(bidding_obstacle(session, bidder, vocabulary));
     NamedClient {
         name: bidder_name(bidder),
         receipts: most_important(all.collect()),
@@ -90,6 +91,7 @@ fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
         .filter(|(_, event)| matches!(event.what, TraceEventKind::Note(note) if note.commit().is_some()));
     let answers = commits.filter_map(|(step, event)| {
         let (before, after) = session.after_step(step.checked_sub(1)?).zip(session.after_step(step))?;
+        // A bid is acknowledged if this very step saved it, and no partition separates its bidder from the node.
         let is_answered = move |bid: &Bid| {
             is_saved(&after, bid.value)
                 && !is_saved(&before, bid.value)
@@ -107,6 +109,7 @@ fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabula
         label!("story-arrow-bid", price = price(bid.value))
     } else {
         ends.reverse();
+        // In the text of an arrow, the outcome of a response follows a line break.
         format!("\n✓ {}", label!("story-arrow-saved"))
     };
     let [(from, sender), (to, receiver)] = ends;

@@ -21,7 +21,7 @@ struct Narrator<'a> {
     vocabulary: Vocabulary,
 }
 
-/// A result and its reason.
+/// The two sentences of a bubble: what the node has decided, and why.
 type Statement = (String, String);
 
 impl Narrator<'_> {
@@ -52,10 +52,8 @@ impl Narrator<'_> {
 
     /// Says that a price is not saved or committed yet.
     fn not_saved_text(&self, price: &str) -> String {
-        label!(
-            if self.vocabulary < Vocabulary::Logs { "story-says-not-saved" } else { "story-says-no-commit" },
-            price = price
-        )
+        let id = if self.vocabulary < Vocabulary::Logs { "story-says-not-saved" } else { "story-says-no-commit" };
+        label!(id, price = price)
     }
 
     /// A leader has counted the copies of an entry, and commits it or waits.
@@ -66,6 +64,7 @@ impl Narrator<'_> {
         let result = match outcome {
             Outcome::Commit if self.vocabulary < Vocabulary::Logs => label!("story-says-saved", price = price),
             Outcome::Commit => label!("story-says-commit", price = price),
+            // The price is already saved, but this leader does not know that yet.
             _ if values(self.session.sim(), *node).nth(offset.try_into().ok()?).is_some_and(is_saved) => {
                 label!("story-says-unaware", price = price)
             }
@@ -75,6 +74,7 @@ impl Narrator<'_> {
             return Some((result, self.copy_count_text(*node, have)?));
         }
         let sim = self.session.sim();
+        // There are enough copies, but the entry is from an earlier term than the leader's own (Figure 8 of the paper).
         let (term, own) = (sim.log(*node)?.get(offset)?.epoch, sim.status(*node)?.epoch);
         let text = match outcome {
             _ if self.vocabulary < Vocabulary::Logs => self.copy_count_text(*node, have)?,
@@ -94,11 +94,8 @@ impl Narrator<'_> {
             label!("story-says-deny", who = candidate.to_lowercase())
         };
         let earlier_vote = || {
-            Some(if check.node(&["votedFor"])? == callout.node {
-                label!("story-myself")
-            } else {
-                self.name(check.node(&["votedFor"])?).to_lowercase()
-            })
+            let voted_for = check.node(&["votedFor"])?;
+            Some(if voted_for == callout.node { label!("story-myself") } else { self.name(voted_for).to_lowercase() })
         };
         let lengths = check.compared(&["lastLogIndex"]);
         let text = match check.name {
@@ -142,6 +139,7 @@ impl Narrator<'_> {
         })
     }
 
+    /// A follower has appended an entry.
     fn append(&self, callout: &Callout, decision: &Decision) -> Option<Statement> {
         let (last, value) = values(self.session.sim(), callout.node).enumerate().last()?;
         if self.vocabulary < Vocabulary::Logs {
@@ -165,7 +163,7 @@ impl Narrator<'_> {
             }
             _ => return Some(callout),
         };
-        // A node that counts only itself needs no mark.
+        // The picture marks the nodes whose votes or copies were counted, unless the speaker is the only one.
         let counted = Some(callout.reason.counted).filter(|nodes| nodes.len() > 1).unwrap_or_default();
         let reason = Reason { text, counted, ..callout.reason };
         Some(Callout { speaker_name: self.name(callout.node), result, reason, ..callout })
@@ -175,20 +173,22 @@ impl Narrator<'_> {
     /// bid that it cannot save yet.
     fn waiting_callout(&self) -> Option<Callout> {
         let (session, sim) = (self.session, self.session.sim());
-        let is_candidacy = |kind| matches!(kind, TraceEventKind::Note(note) if note.role_change().is_some_and(|change| change.to == RoleKind::Candidate));
+        let is_candidacy = |kind| match kind {
+            TraceEventKind::Note(note) => note.role_change().is_some_and(|change| change.to == RoleKind::Candidate),
+            _ => false,
+        };
         let (node, outcome, result, reason) = match sim.last_step().iter().find(|event| is_candidacy(event.what)) {
-            Some(event) if self.vocabulary >= Vocabulary::Votes => (
-                event.replica,
-                Outcome::AwaitVotes,
-                label!("story-says-candidate"),
-                label!("story-says-timeout").into(),
-            ),
+            Some(event) if self.vocabulary >= Vocabulary::Votes => {
+                let reason = label!("story-says-timeout").into();
+                (event.replica, Outcome::AwaitVotes, label!("story-says-candidate"), reason)
+            }
             _ => {
                 let receipt = receipts(session)
                     .pop()
                     .filter(|receipt| receipt.status == Status::Waiting && receipt.bid.at_us == sim.now_us())?;
                 let (node, offset) = (receipt.bid.node, offset_of(sim, receipt.bid.value)? as u64);
-                let reason = Reason { entries: vec![(node, offset)], ..self.copy_count_text(node, 1)?.into() };
+                let text = self.copy_count_text(node, /* have */ 1)?;
+                let reason = Reason { entries: vec![(node, offset)], ..text.into() };
                 (node, Outcome::AwaitReplicas, self.not_saved_text(&price(receipt.bid.value)), reason)
             }
         };

@@ -22,14 +22,14 @@ pub const TAKEOVER_MAX_US: u64 = 60_000_000;
 /// The simplified text of an arrow; `None` if that kind of message has not been introduced. As in [`Flight::says`], the
 /// outcome of a response follows a line break.
 fn message_name(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
-    let is_vote = flight.kind == Traffic::Votes as usize;
+    let (is_vote, is_rejection) = (flight.kind == Traffic::Votes as usize, flight.is_no);
     let for_candidate =
         |message: &str, id: ReplicaId| label!(message, vote = label!("callout-vote"), node = id.to_string());
     let (required, name) = match flight.manner {
-        _ if flight.is_no && is_vote => {
+        _ if is_rejection && is_vote => {
             (Vocabulary::Votes, format!("\n✗ {}", for_candidate("arrow-no-vote-for", flight.to)))
         }
-        _ if flight.is_no => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-rejected"))),
+        _ if is_rejection => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-rejected"))),
         MessageStyle::HEARTBEAT_RESPONSE => return None,
         _ if client_number(flight.from).is_some() => (Vocabulary::Server, label!("story-arrow-write")),
         _ if client_number(flight.to).is_some() => (Vocabulary::Server, format!("\n✓ {}", label!("story-arrow-saved"))),
@@ -44,8 +44,8 @@ fn message_name(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
     (vocabulary >= required).then_some(name)
 }
 
-/// The simplified message, or `None` to hide it. Its name is removed so that it cannot be selected, because the story
-/// has no inspector. Only a duplicate keeps the name, which tells it from its original.
+/// The simplified message, or `None` to hide it. Its identifier (`name`) is removed so that it cannot be selected,
+/// because the story has no inspector. Only a duplicate keeps it, to be told from its original.
 fn simplify_message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
     let flight = Flight { name: flight.name.filter(|&(.., is_copy)| is_copy), ..flight.clone() };
     if vocabulary == Vocabulary::Rpcs {
@@ -56,12 +56,8 @@ fn simplify_message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
         |id| if client_number(id).is_some() { label!("page-client") } else { node_name(id, vocabulary) };
     let label =
         label!("story-message", name = text.trim(), from = endpoint_name(flight.from), to = endpoint_name(flight.to));
-    Some(Flight {
-        says: text,
-        label,
-        term: if vocabulary >= Vocabulary::Terms { flight.term } else { NO_TERM },
-        ..flight
-    })
+    let term = if vocabulary >= Vocabulary::Terms { flight.term } else { NO_TERM };
+    Some(Flight { says: text, label, term, ..flight })
 }
 
 /// Labels the entries in flight with the auction prices that they hold.
@@ -108,6 +104,7 @@ impl SceneSimplifier {
 
     fn simplify_node(&self, node: &Node) -> Node {
         let vocabulary = self.vocabulary;
+        // Marks the nodes involved in a safety failure. Until logs are introduced, that includes every leader.
         let is_broken =
             self.is_unsafe && (node.is_broken || vocabulary < Vocabulary::Logs && node.role == Some(RoleKind::Leader));
         if vocabulary >= Vocabulary::Terms {
@@ -128,7 +125,8 @@ impl SceneSimplifier {
             None | Some(RoleKind::Candidate) => return node.word,
             _ if self.vocabulary == Vocabulary::Server => "story-role-server",
             Some(RoleKind::Leader) => "story-role-primary",
-            // A remote node has a word only if it was last heard as the primary.
+            // In one node's view, the roles of the others are unknown. Such a node has a word only if it was last heard
+            // as the primary.
             Some(_) if is_remote && !node.word.is_empty() => "story-role-primary",
             Some(_) => "story-role-backup",
         };

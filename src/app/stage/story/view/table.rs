@@ -11,6 +11,7 @@ use std::rc::Rc;
 /// The table with nothing but the logs, whose entries are prices, and either committed or not.
 pub fn only_logs(mut table: NodeTable, sim: &Sim) -> NodeTable {
     for row in table.rows.iter_mut().map(Rc::make_mut) {
+        // `trailing` has the columns to the right of the log.
         row.trailing.clear();
         let committed_end = committed_values(sim, row.id).count() as u64;
         for cell in &mut row.cells {
@@ -19,6 +20,8 @@ pub fn only_logs(mut table: NodeTable, sim: &Sim) -> NodeTable {
                 let value = usize::try_from(cell.column.first).ok().and_then(|offset| values(sim, row.id).nth(offset));
                 cell.command = value.map(price).unwrap_or_default();
             }
+            // The full table also shows whether a node knows of a commit (`Unannounced`), and how its log differs from
+            // the leader's. The story has neither distinction.
             cell.slot.state = match cell.slot.state {
                 SlotState::Unannounced => SlotState::Committed,
                 SlotState::Conflicting | SlotState::Superseded | SlotState::Extra

@@ -18,6 +18,8 @@ const MARGIN: f64 = 6.0;
 const BAR_TOP: f64 = 10.0;
 const BAR_HEIGHT: f64 = 17.0;
 const BAR_BOTTOM: f64 = BAR_TOP + BAR_HEIGHT;
+/// The baseline of the text inside the bar.
+const TEXT_BASELINE: f64 = BAR_TOP + 12.5;
 /// The height of the strip for a leader that has a successor, but has not stepped down.
 const STRIP_HEIGHT: f64 = 4.0;
 /// The depths below the bar at which branches are drawn, in turn.
@@ -34,6 +36,7 @@ pub struct TimelineBarProps {
     pub branches: Vec<(u64, u64)>,
     pub now_us: u64,
     pub width: f64,
+    /// The user's font size, in pixels.
     pub rem: f64,
     /// The playhead, which each animation frame moves.
     pub playhead: NodeRef,
@@ -62,6 +65,7 @@ impl TimelineBarProps {
         x_at_time(&self.timeline, self.width, self.rem, us)
     }
 
+    /// Converts a length to the user's font size.
     fn scaled(&self, length: f64) -> f64 {
         length * self.rem / 16.0
     }
@@ -71,7 +75,8 @@ impl TimelineBarProps {
         html! { <rect {class} x={px(x)} y={px(self.scaled(top))} width={px(width)} height={px(self.scaled(height))} /> }
     }
 
-    /// The longest of the texts that fits into a period.
+    /// The first of the texts, which are ordered longest first, that fits into a period. The estimate is 6 px for each
+    /// character, plus 14 px of padding.
     fn fitting_text<'a>(&self, texts: &'a [String], (from_us, to_us): (u64, u64)) -> Option<&'a String> {
         texts.iter().find(|text| self.scaled(text_columns(text) * 6.0 + 14.0) < self.x(to_us) - self.x(from_us))
     }
@@ -82,11 +87,13 @@ impl TimelineBarProps {
         let periods = &self.timeline.reigns;
         let replaced_us = |index: usize| periods.get(index + 1).map_or(u64::MAX, |next| next.span_us.0);
         let bar = |(index, period): (usize, &LeaderPeriod)| {
-            let span = (period.span_us.0, period.span_us.1.min(replaced_us(index)));
-            let (x, y) = (self.x(span.0) + self.scaled(8.0), self.scaled(BAR_TOP + 12.5));
+            let (elected_us, end_us) = period.span_us;
+            let span = (elected_us, end_us.min(replaced_us(index)));
+            let class = classes!("leadership", term_class(period.term), extra_class);
+            let (x, y) = (self.x(elected_us) + self.scaled(8.0), self.scaled(TEXT_BASELINE));
             html! {
                 <>
-                    { self.rect(classes!("leadership", term_class(period.term), extra_class), span, BAR_TOP, BAR_HEIGHT) }
+                    { self.rect(class, span, BAR_TOP, BAR_HEIGHT) }
                     if let Some(text) = self.fitting_text(&period.says, span) {
                         <text class={classes!("owner-name", term_class(period.term), extra_class)} x={px(x)} y={px(y)}>
                             { text.clone() }
@@ -96,16 +103,14 @@ impl TimelineBarProps {
             }
         };
         let strip = |(index, period): (usize, &LeaderPeriod)| {
-            let (span, class) = (
-                (replaced_us(index), period.span_us.1),
-                classes!("leadership", "stale", term_class(period.term), extra_class),
-            );
-            (span.0 < span.1).then(|| self.rect(class, span, BAR_BOTTOM - STRIP_HEIGHT, STRIP_HEIGHT))
+            let (from_us, (_, to_us)) = (replaced_us(index), period.span_us);
+            let class = classes!("leadership", "stale", term_class(period.term), extra_class);
+            (from_us < to_us).then(|| self.rect(class, (from_us, to_us), BAR_BOTTOM - STRIP_HEIGHT, STRIP_HEIGHT))
         };
         periods.iter().enumerate().map(bar).chain(periods.iter().enumerate().filter_map(strip)).collect()
     }
 
-    /// A flag for each action, except those that would cover the previous one.
+    /// An SVG path with a triangular flag on a pole for each action. One within 9 px of the previous flag is left out.
     fn action_flags(&self) -> String {
         let (mut path, mut last) = (String::new(), f64::MIN);
         let [top, foot, width, height] = [1.5, BAR_TOP, 7.0, 3.0].map(|length| px(self.scaled(length)));
@@ -118,13 +123,21 @@ impl TimelineBarProps {
         path
     }
 
-    /// The marks for elections, for the user's actions, and for the first safety violation.
+    /// The marks for elections, for the user's actions, and for the first safety violation. An election is the shape of
+    /// a candidate with a radius of 4 px, centred in the lane above the bar.
     fn marks(&self) -> Html {
         html! {
             <>
                 { for self.timeline.campaigns.iter().map(|campaign| html! {
-                    <path class={classes!("asked", term_class(campaign.term), (campaign.at_us > self.now_us).then_some("ahead"))}
-                        transform={translation((self.x(campaign.at_us), self.scaled(5.0)))} d={shape(Some(RoleKind::Candidate), self.scaled(4.0))} />
+                    <path
+                        class={classes!(
+                            "asked",
+                            term_class(campaign.term),
+                            (campaign.at_us > self.now_us).then_some("ahead"),
+                        )}
+                        transform={translation((self.x(campaign.at_us), self.scaled(5.0)))}
+                        d={shape(Some(RoleKind::Candidate), self.scaled(4.0))}
+                    />
                 }) }
                 <path class="action-flag" d={self.action_flags()} />
                 if let Some(us) = self.timeline.broken_us {
@@ -138,13 +151,15 @@ impl TimelineBarProps {
         let line = |(&(from_us, to_us), depth): (&(u64, u64), &f64)| {
             let (x, y) = (self.x(from_us), self.scaled(BAR_BOTTOM));
             let end = self.x(to_us).max(x + self.scaled(MARGIN));
-            html! { <path class="branch" d={format!("M{} {}v{}H{}", px(x), px(y), px(self.scaled(*depth)), px(end))} /> }
+            let path = format!("M{} {}v{}H{}", px(x), px(y), px(self.scaled(*depth)), px(end));
+            html! { <path class="branch" d={path} /> }
         };
         self.branches.iter().zip(BRANCH_DEPTHS.iter().cycle()).map(line).collect()
     }
 
     /// The times of an imported log, and its periods without a leader.
     fn labels(&self, axis: &Axis) -> Html {
+        // `every_us` is the interval between ticks. If their labels would overlap, only every third is drawn.
         let is_crowded = self.x(self.timeline.every_us) - self.x(0) < self.scaled(TICK_WIDTH);
         let tick = |(tick_index, text): (u64, &String)| {
             let us = tick_index * self.timeline.every_us;
@@ -158,7 +173,7 @@ impl TimelineBarProps {
                 .then(|| html! { <text class={anchor} x={px(self.x(us))} y={px(y)}>{ text.clone() }</text> })
         };
         let outage = |&(span, ref texts): &((u64, u64), [String; 2])| {
-            let (x, y) = (self.x(span.0.midpoint(span.1)), self.scaled(BAR_TOP + 12.5));
+            let (x, y) = (self.x(span.0.midpoint(span.1)), self.scaled(TEXT_BASELINE));
             Some(html! { <text class="outage" x={px(x)} y={px(y)}>{ self.fitting_text(texts, span)?.clone() }</text> })
         };
         (0..).zip(&axis.ticks).filter_map(tick).chain(axis.outages.iter().filter_map(outage)).collect()
@@ -172,14 +187,15 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
     let seek = {
         let (timeline, on_seek, width, rem, svg) = (timeline.clone(), on_seek.clone(), *width, *rem, svg.clone());
         Callback::from(move |event: PointerEvent| {
-            // Seeking continues while the button is down, even outside the timeline.
+            // Seeking continues while the primary button (bit 0) is down, even outside the timeline.
             let Some(svg) = svg.cast::<web_sys::Element>().filter(|_| event.buttons() & 1 == 1) else { return };
             let _ = svg.set_pointer_capture(event.pointer_id());
             let x = f64::from(event.client_x()) - svg.get_bounding_client_rect().left();
             on_seek.emit(time_at(&timeline, width, rem, x));
         })
     };
-    let [top, bottom, half] = [BAR_TOP - 3.0, BAR_BOTTOM + 2.0, 4.0].map(|length| px(props.scaled(length)));
+    // The playhead is a line that overhangs the bar, with a triangle of height `tip` below it.
+    let [top, bottom, tip] = [BAR_TOP - 3.0, BAR_BOTTOM + 2.0, 4.0].map(|length| px(props.scaled(length)));
     html! {
         <svg
             class="time"
@@ -201,7 +217,7 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
             <path
                 class="now"
                 ref={playhead.clone()}
-                d={format!("M0 {top}V{bottom}m-{half} {half}l{half} -{half}l{half} {half}z")}
+                d={format!("M0 {top}V{bottom}m-{tip} {tip}l{tip} -{tip}l{tip} {tip}z")}
             />
         </svg>
     }

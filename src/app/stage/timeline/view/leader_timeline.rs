@@ -70,20 +70,12 @@ impl LeaderTimeline {
                 MarkKind::Became { role: RoleKind::Leader, epoch } => {
                     let (node, row) = (mark.replica, timeline.free_row(mark.at_us));
                     let span_us = (mark.at_us, end_of(index, node));
-                    timeline.reigns.push(LeaderPeriod {
-                        node,
-                        says: language.reign(terminology, node, epoch).map(|text| wording::plain(session, &text)),
-                        term: epoch,
-                        span_us,
-                        row,
-                    });
+                    let texts = language.reign(terminology, node, epoch).map(|text| wording::plain(session, &text));
+                    timeline.reigns.push(LeaderPeriod { node, says: texts, term: epoch, span_us, row });
                 }
                 MarkKind::Became { role: RoleKind::Candidate, epoch } => {
-                    timeline.campaigns.push(Campaign {
-                        at_us: mark.at_us,
-                        term: epoch,
-                        row: timeline.free_row(mark.at_us),
-                    });
+                    let row = timeline.free_row(mark.at_us);
+                    timeline.campaigns.push(Campaign { at_us: mark.at_us, term: epoch, row });
                 }
                 MarkKind::Broken => timeline.broken_us = timeline.broken_us.or(Some(mark.at_us)),
                 MarkKind::Became { .. } | MarkKind::Stopped | MarkKind::Committed { .. } | MarkKind::Fault => {}
@@ -119,6 +111,7 @@ impl LeaderTimeline {
         self.acts_us.retain(|&at_us| at_us <= now_us);
         self.known_us = self.known_us.min(now_us);
         let shortest_us = self.until_us.min(LESSON_SHORTEST_US);
+        // The scale must not betray the length of the run either, so it is fitted to a quarter more than has passed.
         self.fitted(shortest_us, now_us.saturating_add(now_us / 4))
     }
 }
@@ -149,8 +142,9 @@ fn ancestry(session: &Session, id: u32) -> Vec<(u32, u64)> {
 pub(crate) fn other_branches(session: &Session) -> Vec<(u64, u64)> {
     let own_ancestry = ancestry(session, session.branch());
     let span = |(id, end_us): (u32, u64)| {
+        // Two branches diverge when the first of them leaves their nearest common ancestor.
         let diverges_us = ancestry(session, id).into_iter().find_map(|(ancestor, other_us)| {
-            own_ancestry.iter().find(|(it, _)| *it == ancestor).map(|&(_, own_us)| own_us.min(other_us))
+            own_ancestry.iter().find(|(own_id, _)| *own_id == ancestor).map(|&(_, own_us)| own_us.min(other_us))
         });
         (diverges_us.unwrap_or(0).min(end_us), end_us)
     };

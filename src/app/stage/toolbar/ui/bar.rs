@@ -59,10 +59,10 @@ fn protocol_options(run: RunContext<'_>, send: &Callback<Family>) -> Vec<SwitchO
 
 /// The options of the switch between the simple and the protocol view.
 fn view_options(run: RunContext<'_>, on_effect: &Callback<Effect>) -> Vec<SwitchOption> {
-    let option = |text, is_protocol| {
-        (text, run.view_state.is_close == is_protocol, on_effect.reform(|()| Effect::View(ViewMsg::Closer)))
-    };
-    vec![option(label!("view-simple"), false), option(label!("view-protocol"), true)]
+    let is_protocol_view = run.view_state.is_close;
+    let toggle = on_effect.reform(|()| Effect::View(ViewMsg::Closer));
+    let simple = (label!("view-simple"), !is_protocol_view, toggle.clone());
+    vec![simple, (label!("view-protocol"), is_protocol_view, toggle)]
 }
 
 pub fn toolbar(
@@ -72,7 +72,7 @@ pub fn toolbar(
     on_effect: &Callback<Effect>,
     on_protocol: &Callback<Family>,
 ) -> Html {
-    let session = run.session.filter(|_| run.offers_actions());
+    let has_actions = run.offers_actions();
     let has_switches = !browser::is_embedded() && controls.has_view_switches;
     let switches = [
         (label!("switch-protocol"), protocol_options(run, on_protocol)),
@@ -83,9 +83,14 @@ pub fn toolbar(
     let (tool, election_presets) = (run.toolbar.tool(), election_presets(run));
     html! {
         <div
-            class={classes!("toolbar", session.map(|_| "with-tools"), hint.is_some().then_some("with-hint"), (!election_presets.is_empty()).then_some("with-contests"))}
+            class={classes!(
+                "toolbar",
+                has_actions.then_some("with-tools"),
+                hint.is_some().then_some("with-hint"),
+                (!election_presets.is_empty()).then_some("with-contests"),
+            )}
         >
-            if session.is_some() {
+            if has_actions {
                 { action_buttons(run, buttons, on_effect) }
                 if run.challenge_attempt().is_none() {
                     { setup_menu(run, &switches, on_effect) }

@@ -12,8 +12,13 @@ use yew::prelude::*;
 
 /// The height of a menu item, which is large enough for a finger.
 const ROW_REM: f64 = 2.75;
+/// The distance between the menu and its subject.
+const GAP_PX: f64 = 6.0;
+/// The least distance between the menu and the edge of the view.
+const MARGIN_PX: f64 = 2.0;
 
-/// The top left corner of a menu of a given size. The menu is on the inner side of its subject, and within the view.
+/// The top left corner of a menu of a given size. The menu is on the side of its subject that faces the middle of the
+/// view, with its first row level with the subject.
 fn top_left_corner(subject: Selected, (width, height): Point, layout: &SceneLayout) -> Point {
     let area = layout.ground();
     let middle = (area.width / 2.0, area.height / 2.0);
@@ -24,17 +29,20 @@ fn top_left_corner(subject: Selected, (width, height): Point, layout: &SceneLayo
         Selected::Client(number) => (layout.client_position(number).unwrap_or(middle), layout.client_radius()),
         _ => (middle, 0.0),
     };
-    let left = if x > middle.0 + 1.0 { x - radius - 6.0 - width } else { x + radius + 6.0 };
+    // The extra pixel keeps rounding from deciding the side for a subject in the middle.
+    let left = if x > middle.0 + 1.0 { x - radius - GAP_PX - width } else { x + radius + GAP_PX };
     let top = y - ROW_REM * area.rem / 2.0;
-    (left.min(area.width - width - 2.0).max(2.0), top.min(area.height - height - 2.0).max(2.0))
+    (left.min(area.width - width - MARGIN_PX).max(MARGIN_PX), top.min(area.height - height - MARGIN_PX).max(MARGIN_PX))
 }
 
 pub fn action_menu(Menu { subject, offers, note }: &Menu, layout: &SceneLayout, on_effect: &Callback<Effect>) -> Html {
     let rem = layout.ground().rem;
     let widest =
         offers.iter().map(|offer| text_width(&offer.text)).reduce(f64::max).unwrap_or_else(|| text_width(note));
+    // The text gets 2.5 rem of padding, and the menu is at least 6 rem wide.
     let (width, row_height) = ((widest + 2.5).max(6.0) * rem, ROW_REM * rem);
     let height = float(offers.len().max(1)) * row_height;
+    // A baseline 0.35 rem below the middle of the row centres the letters.
     let text = |text: &str| {
         html! { <text x={px(width / 2.0)} y={px(row_height / 2.0 + 0.35 * rem)}>{ text.to_owned() }</text> }
     };

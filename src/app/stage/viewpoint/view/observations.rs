@@ -15,8 +15,10 @@ pub struct Observation {
     /// The position of the run after it. It counts the events of all nodes, so it is never shown.
     pub step: u64,
     pub at_us: u64,
-    /// The trigger of the event, and the notes of its change, from which it is named.
+    /// The part of the trace that the list of steps needs to name the event: its first item, which is the trigger (such
+    /// as a delivery), and the notes of the replica if there is a `change`.
     pub trace: Vec<TraceEvent>,
+    /// What was notable about the event, such as a vote; `None` if it was routine.
     pub change: Option<Change>,
     /// The sender and the content of the message that arrived.
     pub received: Option<(ReplicaId, MessageSummary<AnyKind>)>,
@@ -49,10 +51,8 @@ impl Observations {
         }
         // The recorded events stay valid up to the first action that differs, as after an undo or in another branch.
         let shared_count = self.actions.iter().zip(session.actions()).take_while(|(old, new)| old == new).count();
-        let differing_steps = [self.actions.get(shared_count), session.actions().get(shared_count)]
-            .into_iter()
-            .flatten()
-            .map(|card| card.step);
+        let differing_actions = [self.actions.get(shared_count), session.actions().get(shared_count)];
+        let differing_steps = differing_actions.into_iter().flatten().map(|action| action.step);
         let valid_until = differing_steps.fold(self.position.min(session.position()), u64::min);
         self.events.truncate(self.events.partition_point(|event| event.step <= valid_until));
         if valid_until < session.position() {
@@ -107,7 +107,8 @@ fn observation(step: u64, trace: &[TraceEvent], node: ReplicaId) -> Option<Obser
             TraceEventKind::Command(Command::Crash { .. }) | TraceEventKind::Failed(..) | TraceEventKind::Ended(_)
         )
     });
-    let change = change(&own_trace, true);
+    // One node cannot know whether an entry was committed before, so each commit counts as the first.
+    let change = change(&own_trace, /* is_commit */ true);
     let notes = own_trace[1..].iter().filter(|event| change.is_some() && matches!(event.what, TraceEventKind::Note(_)));
     Some(Observation {
         step,

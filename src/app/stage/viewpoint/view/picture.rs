@@ -3,8 +3,7 @@
 
 use crate::app::common::view::flights::find_flight;
 use crate::app::common::view::rpc::{MessageNamer, describe};
-use crate::app::common::view::wording;
-use crate::app::common::view::wording::language;
+use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::ballot::Ballot;
 use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
@@ -19,7 +18,8 @@ use crate::session::Session;
 use crate::sim::{FlightName, TraceEvent, TraceEventKind, client_number};
 use std::rc::Rc;
 
-/// The role that a request shows its sender to have had.
+/// The role that a message shows its sender to have had. For example, only a leader sends AppendEntries, or answers a
+/// Fetch without an error.
 fn claimed_role(message: &MessageSummary<AnyKind>) -> Option<RoleKind> {
     Some(match (message.verdict, message.kind.rpc()?) {
         (Verdict::REQUEST, "AppendEntries" | "InstallSnapshot" | "BeginQuorumEpoch")
@@ -70,24 +70,23 @@ fn other_node(
         (None, None) => LastHeard::Never,
     };
     let last_heard_text = last_heard.text();
+    // The role is written inside the node only while the viewer knows of no later claim.
     let word = heard
         .and_then(|(message, _)| claimed_role(&message))
         .filter(|_| claim >= latest.heard.max(latest.own))
         .map_or("", |role| language().condition(terminology, Some(role), None));
     let mut name = format!("{name}, {}", format!("{word} {last_heard_text}").trim_start());
     if let Some((message, _)) = heard {
-        name = label!(
-            "viewpoint-heard",
-            node = name,
-            message = MessageNamer::without_history(session).name_summary((id, id, 0), &message).line()
-        );
+        // A namer without history does not use the id of the message, so a placeholder will do.
+        let rpc = MessageNamer::without_history(session).name_summary((id, id, 0), &message);
+        name = label!("viewpoint-heard", node = name, message = rpc.line());
     }
     (Node { word, ..blank_node(session, id, name) }, Badges { last_heard: Some(last_heard), ..Badges::default() })
 }
 
 fn own_node(session: &Session, id: ReplicaId) -> (Node, Badges) {
-    let tally = session.sim().votes(id);
-    let mut node = local_node(session, id, tally.is_none_or(|votes| votes.voters.contains(id)));
+    let is_voter = session.sim().votes(id).is_none_or(|votes| votes.voters.contains(id));
+    let mut node = local_node(session, id, is_voter);
     node.name = format!("{}, {}", node.name, label!("viewpoint-you"));
     (node, Badges { caption: Some(Caption::You), ..Badges::of_ballot(session, Ballot::in_progress(session.sim(), id)) })
 }
@@ -97,6 +96,7 @@ fn own_node(session: &Session, id: ReplicaId) -> (Node, Badges) {
 fn arrows(session: &Session, trace: &[TraceEvent], number: u32) -> Vec<Rc<Flight>> {
     let namer = MessageNamer::without_history(session);
     let arrow = |(number, event): (u32, &TraceEvent)| {
+        // The times of sending and arrival place the arrow: `(0, 0)` has long arrived, and `NEVER` never does.
         let (from, to, summary, flight_us) = match event.what {
             TraceEventKind::Delivered { from, summary, .. } => (from, event.replica, summary, (0, 0)),
             TraceEventKind::Sent { to, summary, .. } => (event.replica, to, summary, (event.at_us, NEVER)),
@@ -125,12 +125,8 @@ impl Picture {
         observations: &Observations,
         name @ (from, to, ..): FlightName,
     ) -> Option<Self> {
-        let kind = TraceEventKind::Delivered {
-            from,
-            number: 0,
-            summary: find_flight(session.sim(), name)?.message.summary(),
-            is_wasted: false,
-        };
+        let summary = find_flight(session.sim(), name)?.message.summary();
+        let kind = TraceEventKind::Delivered { from, number: 0, summary, is_wasted: false };
         let trace = [TraceEvent { at_us: session.playhead_us(), replica: to, what: kind }];
         Some(Self::with_messages(session, observations, &trace, Some(from)))
     }
@@ -142,6 +138,7 @@ impl Picture {
         trace: &[TraceEvent],
         unhandled_sender: Option<ReplicaId>,
     ) -> Self {
+        // The last message from a node, and when it arrived. A viewer that is down remembers none.
         let heard = |id| {
             trace
                 .iter()
@@ -158,20 +155,13 @@ impl Picture {
             .map(|status| Claim { term: status.epoch, is_leader: status.role == RoleKind::Leader });
         let latest = LatestClaims { heard: session.sim().ids().filter_map(|id| Claim::of(&heard(id)?.0)).max(), own };
         let node = |id| {
-            if id == observations.node {
-                own_node(session, id)
-            } else {
-                other_node(
-                    session,
-                    id,
-                    heard(id),
-                    if Some(id) == unhandled_sender { LatestClaims::default() } else { latest },
-                )
-            }
+            let latest = if Some(id) == unhandled_sender { LatestClaims::default() } else { latest };
+            if id == observations.node { own_node(session, id) } else { other_node(session, id, heard(id), latest) }
         };
         let (nodes, badges) = session.sim().ids().map(node).map(|(node, badges)| (Rc::new(node), badges)).unzip();
-        // The arrows of each event have numbers of their own, so that they are animated as new ones.
+        // Each event gets its own block of 128 arrow numbers, so that its arrows are animated as new ones.
         let flights = arrows(session, trace, u32::try_from(observations.events().len() * 128).unwrap_or(0));
+        // The ids of clients are above those of nodes.
         let has_client = flights.iter().any(|flight| client_number(flight.from.max(flight.to)).is_some());
         let client = has_client.then(|| Client {
             next: String::new(),
@@ -179,8 +169,8 @@ impl Picture {
             waits: false,
             is_unsure: false,
         });
-        let scene =
-            Scene { flights, client, altered: wording::changed_rules_notice(session).0, ..Scene::of_nodes(nodes) };
+        let (short_notice, _) = wording::changed_rules_notice(session);
+        let scene = Scene { flights, client, altered: short_notice, ..Scene::of_nodes(nodes) };
         Self { scene, badges }
     }
 }

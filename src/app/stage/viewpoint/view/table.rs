@@ -76,21 +76,20 @@ pub fn known_table(session: &Session, node: ReplicaId, space: LogSpace, has_vote
             .filter(|_| has_votes)
             .map(|(key, variable)| (key, hide_others(variable)))
             .collect(),
-        trailing: vec![("machine", hide_others(reader.state_machine(label!("table-machine"), 2)))],
+        trailing: vec![("machine", hide_others(reader.state_machine(label!("table-machine"), /* keys_max */ 2)))],
         is_large: space.is_large,
         ..TableSpec::default()
     };
+    // A node without a commit index still knows that the entries that it has applied are committed.
+    let applied_end = replica.map_or(0, |replica| replica.listener().next_offset());
     let logs = KnownLogs {
         run_logs: RunLogs::new(session),
         node,
         log: stored_log(session.sim(), node),
-        committed: replica.map_or(0, |it| it.status().committed.unwrap_or_else(|| it.listener().next_offset())),
+        committed: replica.and_then(|replica| replica.status().committed).unwrap_or(applied_end),
         peers: replica.and_then(Replica::peers).unwrap_or_default(),
     };
-    // Spare columns would draw the other logs as empty.
-    NodeTable {
-        active: Some(node),
-        spare_columns: 0,
-        ..NodeTable::new(wording::words(session), spec, &logs, space.width_rem)
-    }
+    let table = NodeTable::new(wording::words(session), spec, &logs, space.width_rem);
+    // Blank columns after the last one would suggest that the other logs end there.
+    NodeTable { active: Some(node), spare_columns: 0, ..table }
 }

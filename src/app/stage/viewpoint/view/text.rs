@@ -1,7 +1,6 @@
 //! The narration of one node's situation and last event, limited to what that node knows.
 
-use crate::app::common::view::wording;
-use crate::app::common::view::wording::language;
+use crate::app::common::view::wording::{self, language};
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::viewpoint::view::observations::Observations;
 use crate::raft::{Replica, ReplicaId, RoleKind};
@@ -29,9 +28,10 @@ fn headline(session: &Session, id: ReplicaId) -> Sentence {
 }
 
 pub fn own_narration(session: &Session, observations: &Observations) -> Narration {
+    let trace = observations.last_trace(session);
     let brief = match observations.events() {
         [] => tr!("viewpoint-start"),
-        _ => wording::describe(session, StepTrace::new(&observations.last_trace(session), &[]), false),
+        _ => wording::describe(session, StepTrace::new(&trace, &[]), /* is_unfinished */ false),
     };
     Narration {
         headline: headline(session, observations.node).capital(),

@@ -13,15 +13,12 @@ use crate::sim::{Mark, MarkKind, StepTrace};
 /// The node's latest events, oldest first.
 pub fn own_steps(session: &Session, observations: &Observations) -> Vec<ListedStep> {
     let namer = MessageNamer::without_history(session);
-    let latest = observations
-        .events()
-        .iter()
-        .skip(observations.events().len().saturating_sub(STEPS_MAX).max(observations.forgotten_count()));
+    let first_index = observations.events().len().saturating_sub(STEPS_MAX).max(observations.forgotten_count());
     let step = |event: &Observation| ListedStep {
         position: event.step,
         name: step_name(session, &namer, event.change, StepTrace::new(&event.trace, &[])),
     };
-    latest.map(step).collect()
+    observations.events().iter().skip(first_index).map(step).collect()
 }
 
 /// The node's candidacies and periods of leadership up to the present. Safety violations are omitted, because no single

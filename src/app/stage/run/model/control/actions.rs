@@ -29,9 +29,11 @@ impl RunControl<'_> {
             *self.schedule_at_us = None;
             return self.refuse(reason);
         }
+        // In the auction lesson, a write that is still on its way must arrive first, or this action would discard it.
         self.deliver_pending_bid();
         self.skip_to_challenge_start();
         let Some(session) = self.runs.session_mut() else { return };
+        // If any of the actions cannot be scheduled, all run at once, and the chosen time stays set for the next one.
         let schedulable: Option<Vec<Action>> =
             actions.iter().map(|&action| actions::schedulable(session, action)).collect();
         let schedule_at_us = self.schedule_at_us.take_if(|_| schedulable.is_some());
@@ -87,6 +89,7 @@ impl RunControl<'_> {
         if let Some(session) = self.runs.session() {
             self.playback.pause_after_action(session);
         }
+        // An attempt is stored with its task. Otherwise `acted` saves the run as the user's own, which may fail.
         if has_task {
             self.runs.mark_attempt();
             self.save_run(environment);

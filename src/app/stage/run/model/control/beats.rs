@@ -20,6 +20,7 @@ impl RunControl<'_> {
     /// there are none.
     pub(super) fn start_passage(&mut self) -> bool {
         let Some(course) = self.lesson_player.course() else { return false };
+        // `Told`: the question is open. `Guessed`: the student has responded. `Shown`: the answer is revealed.
         let (beats, question_position) = match course.stage() {
             Stage::Told => (&course.beats().opening, None),
             Stage::Guessed(_) => (&course.beats().answer, Some(course.begins())),
@@ -81,7 +82,8 @@ impl RunControl<'_> {
         }
     }
 
-    /// Whether the current beat waits until the reader presses *Continue*.
+    /// Whether the current beat waits until the reader presses *Continue*. In an embedded figure, only a decisive beat
+    /// does: one that shows a node's decision or, in *Invent Raft*, any from the turning point of the chapter on.
     fn waits_for_reader(&self, passage: Passage<'_>) -> bool {
         let decisive_index = self.deciding_story_beat(passage.is_answer);
         let is_decisive = decisive_index.map_or(passage.beat().is_decision, |index| passage.index >= index);
@@ -103,6 +105,7 @@ impl RunControl<'_> {
             self.seek_to_chapter();
         } else if !(is_passage_end || self.waits_for_reader(passage) || self.view_state.has_reduced_motion) {
             let sentence_ms = passage.sentences().pop().map_or(0.0, reading_ms);
+            // A decision also has a speech bubble to read.
             let callout_ms = callout_reading_ms(session).filter(|_| passage.beat().is_decision).unwrap_or(0.0);
             self.playback.wait((sentence_ms + callout_ms).max(BEAT_PAUSE_MIN_MS));
         }
@@ -148,9 +151,8 @@ impl RunControl<'_> {
         let passage = self.lesson_player.passage().filter(|passage| {
             !passage.is_finished || self.lesson_player.course().is_some_and(|course| course.stage() == Stage::Told)
         });
-        let Some((passage, index)) = passage.and_then(|passage| Some((passage, passage.index.checked_sub(1)?))) else {
-            return false;
-        };
+        let Some(passage) = passage.filter(|passage| passage.index > 0) else { return false };
+        let index = passage.index - 1;
         self.seek(passage.beats[index].position);
         self.lesson_player.beat_index = Some(index);
         true

@@ -14,7 +14,8 @@ impl RunControl<'_> {
         self.view_state.deselect();
         *self.notice = None;
         self.toolbar.cancel();
-        // Playback towards a fixed position must stop, because that position is in the branch that is being left.
+        // Only playback without an end (`is_playing`) continues. Playback towards a fixed position must stop, because
+        // that position is in the branch that is being left.
         if !self.playback.is_playing() && matches!(msg, BranchMsg::Undo | BranchMsg::Switch(_)) {
             self.playback.stop();
         }
@@ -48,6 +49,7 @@ impl RunControl<'_> {
                 }
             }
         }
+        // Pause briefly, so that the user sees the result before playback continues.
         self.playback.look_first();
         self.save_run(environment);
     }
@@ -74,8 +76,8 @@ impl RunControl<'_> {
         self.view_state.close();
         self.lesson_player.leave();
         *self.compared_run = None;
-        *self.notice =
-            Some(if self.runs.acted(environment) { Notice::OtherFuture(previous_branch) } else { Notice::NotKept });
+        let is_saved = self.runs.acted(environment);
+        *self.notice = Some(if is_saved { Notice::OtherFuture(previous_branch) } else { Notice::NotKept });
     }
 
     pub fn rename_run(&mut self, title: String, environment: &mut dyn PageEnvironment) {

@@ -26,12 +26,14 @@ impl RunControl<'_> {
     /// Shows a hint, or restarts the challenge or task.
     pub(crate) fn update_challenge(&mut self, msg: ChallengeMsg) {
         let Some(course) = self.lesson_player.course_mut() else { return };
+        // A plain task, which is not a challenge, has no `Attempt`. It restarts by returning to its chapter.
         if msg == ChallengeMsg::Retry && course.has_task() && course.attempt().is_none() {
             *self.notice = None;
             self.view_state.close();
             return self.seek_to_chapter();
         }
         let hint_count = course.notes().challenge.hints.len();
+        // After `Stage::Told`, the challenge is solved or its solution is shown. Going back reopens it.
         if msg != ChallengeMsg::Hint && course.attempt().is_some() && course.stage() != Stage::Told {
             course.go_back();
         }
@@ -53,11 +55,8 @@ impl RunControl<'_> {
 
     /// Plays the effect of an action. Outside a challenge, playback has no end.
     pub(crate) fn play_turn(&mut self) {
-        let end = self
-            .context()
-            .challenge_attempt()
-            .zip(self.runs.session())
-            .map(|(attempt, session)| attempt.turn_end(session));
+        let attempt = self.context().challenge_attempt();
+        let end = attempt.zip(self.runs.session()).map(|(attempt, session)| attempt.turn_end(session));
         match (end, self.runs.session_mut()) {
             (Some(end), Some(session)) if end > session.position() => {
                 self.playback.update(TimeMsg::PlayTo(end), session);
@@ -75,6 +74,8 @@ impl RunControl<'_> {
         let is_open = course.is_open();
         let Some(attempt) = course.attempt_mut() else { return };
         if is_open || self.lesson_player.run_link != SOLUTION {
+            // A setting is one of the protocol configurations that a challenge offers. The student's choice is kept
+            // only while the challenge is open.
             attempt.choose_setting(if is_open { attempt.setting } else { 0 });
             let Some(session) = (if is_open { attempt.start() } else { attempt.solution() }) else {
                 return *self.notice = Some(Notice::NoLesson);
@@ -118,7 +119,8 @@ impl RunControl<'_> {
     /// Checks whether the student has just solved or failed the task, and stops playback if so. If a node's decision
     /// defeated the attempt, it goes to that event.
     pub fn check_attempt(&mut self) {
-        if self.runs.session().is_some_and(|session| self.lesson_player.watch(session)) {
+        let is_solved = self.runs.session().is_some_and(|session| self.lesson_player.watch(session));
+        if is_solved {
             self.playback.stop();
         }
         let is_paused = !self.playback.is_going();

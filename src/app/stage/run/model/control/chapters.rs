@@ -39,11 +39,14 @@ impl RunControl<'_> {
                 let Some(course) = &mut self.lesson_player.course else { return };
                 course.guess(response);
                 self.lesson_player.beat_index = None;
+                // When a class votes, the answer stays hidden until the lecturer reveals it. But a choice that has a
+                // run of its own (a trial) plays at once.
                 if course.trial().is_some() || !course.waits_for_class() {
                     self.play_to_chapter();
                 }
             }
             LessonMsg::Next if self.lesson_player.unfinished_passage().is_some() => self.go_to_next_beat(),
+            // A goal that a shared link has set is a single task, with no chapter after it.
             LessonMsg::Next if self.lesson_player.course().is_some_and(Course::is_goal) => self.leave_for_sandbox(),
             LessonMsg::Next if self.lesson_player.course().is_some_and(Course::is_open_ended) => {
                 self.go_to_next_chapter()
@@ -58,7 +61,7 @@ impl RunControl<'_> {
                 } else if matches!(course.stage(), Stage::Guessed(_)) {
                     // The first request plays towards the answer, and a second one skips to it.
                     let is_under_way = self.playback.is_going();
-                    self.show_chapter(!is_under_way);
+                    self.show_chapter(/* is_animated */ !is_under_way);
                 } else if course.needs_another_choice() {
                     self.update_lesson(LessonMsg::Back);
                 } else if course.go_on() {
@@ -147,6 +150,7 @@ impl RunControl<'_> {
 
     /// Answers the open question with a selected node, entry or message. Returns false if that is not an answer.
     pub(crate) fn answer_by_selecting(&mut self, selected: Selected) -> bool {
+        // Some questions ask for a group of nodes, such as a majority. Each click then adds or removes one.
         if let Selected::Node(id) | Selected::EntryOn(id, _) = selected
             && self.lesson_player.course_mut().is_some_and(|course| course.toggle_node(id))
         {
@@ -156,7 +160,8 @@ impl RunControl<'_> {
         self.response_for(selected).map(|response| self.update_lesson(LessonMsg::Guess(response))).is_some()
     }
 
-    /// Whether the lesson's run has yet to reach the current chapter or its answer.
+    /// Whether the lesson's run has yet to reach the current chapter or its answer. It is false once the student
+    /// controls the run, which an empty `run_link` indicates.
     fn is_before_chapter(&self) -> bool {
         let session_and_course = self.runs.session().zip(self.lesson_player.course());
         !self.lesson_player.run_link.is_empty()
@@ -184,12 +189,12 @@ impl RunControl<'_> {
 
     /// Plays to the moment of the current chapter or of its answer, through any beats.
     pub(crate) fn play_to_chapter(&mut self) {
-        self.show_chapter(true);
+        self.show_chapter(/* is_animated */ true);
     }
 
     /// Jumps to that moment, past any beats.
     pub(crate) fn seek_to_chapter(&mut self) {
-        self.show_chapter(false);
+        self.show_chapter(/* is_animated */ false);
     }
 
     /// Loads the current chapter's run if necessary. Plays to its moment if `is_animated`, and otherwise jumps there.
@@ -197,6 +202,7 @@ impl RunControl<'_> {
         self.lesson_player.beat_index = None;
         self.enter_included_lesson();
         let Some(course) = &mut self.lesson_player.course else { return };
+        // A chapter about overlapping majorities builds its run from the nodes that the student has selected.
         course.prepare_majorities();
         if course.attempt().is_some() {
             self.show_chapter_viewpoint();
@@ -209,7 +215,7 @@ impl RunControl<'_> {
                 return;
             }
         } else if run_link != self.lesson_player.run_link {
-            // Another run is shown from where the chapter begins.
+            // This chapter uses a different run from the one on screen. It opens where the chapter begins.
             let Some(session) = course.open() else {
                 *self.lesson_player = LessonPlayer::default();
                 *self.notice = Some(Notice::NoLesson);
@@ -224,9 +230,8 @@ impl RunControl<'_> {
             return;
         }
         // The narration during playback would be true of only one of two runs that are shown side by side.
-        self.go_to_chapter_position(
-            is_animated && !self.compared_run.as_ref().is_some_and(ComparedRun::is_from_lesson),
-        );
+        let has_two_runs = self.compared_run.as_ref().is_some_and(ComparedRun::is_from_lesson);
+        self.go_to_chapter_position(is_animated && !has_two_runs);
     }
 
     /// Plays or jumps to the position of the chapter or of its answer, within the run that is loaded.

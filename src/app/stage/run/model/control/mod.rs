@@ -48,24 +48,22 @@ pub struct RunControl<'a> {
 impl RunControl<'_> {
     fn context(&self) -> RunContext<'_> {
         let Self { playback, view_state, protocol_view, lesson_player, toolbar, .. } = self;
-        let (session, compared_run, schedule_at_us) =
-            (self.runs.session(), self.compared_run.as_ref(), *self.schedule_at_us);
         RunContext {
-            session,
+            session: self.runs.session(),
             playback,
             view_state,
             protocol_view,
             lesson_player,
             toolbar,
-            compared_run,
-            schedule_at_us,
+            compared_run: self.compared_run.as_ref(),
+            schedule_at_us: *self.schedule_at_us,
             callout: None,
             is_moving: playback.is_going(),
             is_resumed_attempt: self.runs.is_resumed_attempt(),
         }
     }
 
-    /// Shows the protocol view with this pane, or else the simple view.
+    /// Shows the protocol view (`is_close`) with this pane, or else the simple view.
     pub fn show_pane(&mut self, pane: Option<Pane>) {
         self.view_state.is_close = pane.is_some();
         if let Some(pane) = pane {
@@ -73,7 +71,7 @@ impl RunControl<'_> {
         }
     }
 
-    /// Forgets everything that belongs to the previous run.
+    /// Forgets everything that belongs to the previous run, and pauses an open lesson.
     pub(crate) fn reset_view(&mut self) {
         *self.playback = PlaybackState::default();
         self.view_state.close();
@@ -82,12 +80,11 @@ impl RunControl<'_> {
         self.view_state.viewpoint = None;
         *self.toolbar = Toolbar::default();
         self.protocol_view.reset();
-
         self.lesson_player.go_away();
     }
 
-    /// Saves an edit that is not a command, such as a new title. A run from a link then becomes one of the user's saved
-    /// runs, but a lesson continues.
+    /// Saves an edit that is not a command, such as a new title. Outside a lesson, [`Runs::acted`] also turns a run
+    /// from a link into one of the user's saved runs. A failure to save is reported as `NotKept`.
     pub(crate) fn save_edit(&mut self, environment: &mut dyn PageEnvironment) {
         if self.lesson_player.course().is_some() {
             self.save_run(environment);

@@ -18,17 +18,17 @@ impl RunControl<'_> {
         let is_lesson_driving = self.lesson_player.course().is_some_and(|course| !course.has_task())
             || self.lesson_player.unfinished_passage().is_some();
         if matches!(msg, TimeMsg::PlayPause) && !self.playback.is_going() && is_lesson_driving {
-            self.play_lesson();
-            return;
+            return self.play_lesson();
         }
         if matches!(msg, TimeMsg::Step { .. }) && self.position_relative_to_question().is_some_and(Ordering::is_ge) {
             return self.update_lesson(LessonMsg::Guess(StudentResponse::ShowMe));
         }
         *self.notice = None;
-        // While playback is suspended, the button says *Play* and resumes it.
+        // An open panel or an active tool suspends playback. The button then says *Play*, and cancelling the tool and
+        // closing the panel (`move_on`) is all that it takes to resume.
         let is_suspended = self.context().suspends_playback();
         self.toolbar.cancel();
-        // An explanation stays open while the user visits its events.
+        // The *Why?* panel stays open while the user steps to the events that it mentions.
         if self.view_state.overlay() != Overlay::Why || matches!(msg, TimeMsg::PlayPause) {
             self.view_state.move_on();
         }
@@ -45,6 +45,7 @@ impl RunControl<'_> {
                 self.lesson_player.sync_beat_with_position(session);
             }
             if matches!(msg, TimeMsg::Step { .. }) {
+                // This reveals the answer if the step has reached it.
                 self.lesson_player.arrive(session);
             }
         }

@@ -11,6 +11,7 @@ impl RunControl<'_> {
     /// Keeps the stored ending up to date. It comes from the link's `until` parameter, or else from simulating ahead,
     /// and is discarded when the run changes.
     pub(crate) fn update_question_ending(&mut self) {
+        // Wait until the run has been opened.
         if self.runs.is_replaying() || self.runs.progress().is_some() {
             return;
         }
@@ -26,6 +27,7 @@ impl RunControl<'_> {
         let identity = RunIdentity { generation, branch: session.branch(), action_count: session.actions().len() };
         self.view_state.question_ending.take_if(|ending| ending.run != identity);
         let linked_position = requested.filter(|&position| position > question_position);
+        // Simulates ahead from the question. A `fate` is the commit or the loss of a write that was undecided there.
         let outcomes = || (question_position <= session.length()).then(|| Outcomes::of(session, question_position));
         if let Some(position) = linked_position {
             let fate = outcomes().and_then(|outcomes| outcomes.fate_at(position));
@@ -34,6 +36,8 @@ impl RunControl<'_> {
             && (is_open || self.runs.is_guest())
             && let Some(outcomes) = outcomes()
         {
+            // The link names no ending. One is needed while the question is open, or the run is still as it came from
+            // the link (a guest).
             let position = outcomes.default_ending;
             let fate = outcomes.fate_at(position);
             self.view_state.question_ending =
@@ -54,6 +58,8 @@ impl RunControl<'_> {
         let Some(session) = self.runs.session_mut() else { return };
         let Some(position) = question_of(session).map(|question| question.position) else { return };
         self.playback.update(TimeMsg::GoToStep(position), session);
+        // The link records its moment more exactly than a position does: it may be between two events, or after some of
+        // the executor tasks of one.
         if session.base().position == position {
             let (tasks, playhead_us) = (session.base().tasks, session.base().playhead_us);
             session.seek_task(position, tasks);

@@ -22,6 +22,8 @@ impl RunControl<'_> {
         let (position, departure_us) = (session.position(), session.playhead_us());
         let mut lookahead = session.detached();
         let has_ended = attempt.challenge.play(&mut lookahead, departure_us + BID_LATENCY_US).is_some();
+        // The bid travels only if the challenge is still open on arrival, and the node is still a leader. Otherwise it
+        // is appended now.
         if !has_ended && leaders(lookahead.sim()).any(|(id, _)| id == node) {
             session.forget_ahead();
             while session.position() < lookahead.position() && session.step() {}
@@ -65,9 +67,11 @@ impl RunControl<'_> {
         if self.context().story().is_none() {
             return;
         }
+        // Leave the protocol view.
         self.view_state.is_close = false;
         let opens_menu =
             matches!(self.view_state.chosen, Some(Selected::Node(_) | Selected::Client(_) | Selected::PARTITION));
+        // The student wants to act, so finish what is still playing: the introduction, and a travelling bid.
         if opens_menu && self.lesson_player.has_task() {
             if self.lesson_player.unfinished_passage().is_some() {
                 self.seek_to_chapter();

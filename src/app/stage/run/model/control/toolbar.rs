@@ -1,5 +1,5 @@
-//! Handles the toolbar. Some buttons act at once. Others, such as *Crash*, activate a [`NodeTool`] that waits for the user
-//! to select a node.
+//! Handles the toolbar. Some buttons act at once. Others, such as *Crash*, activate a [`NodeTool`] that waits for the
+//! user to select a node.
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
@@ -28,11 +28,13 @@ impl RunControl<'_> {
     pub(crate) fn update_toolbar(&mut self, msg: ToolbarMsg, environment: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.session().filter(|_| self.context().offers_actions()) else { return };
         let (sim, can_split) = (session.sim(), self.context().can_split());
+        let is_partitioned = sim.groups().last() > 0;
         self.view_state.deselect();
         let action = match (msg, self.toolbar.tool) {
             (ToolbarMsg::Dismiss, _) => return self.toolbar.cancel(),
             (ToolbarMsg::Use(tool), Some(current)) if tool == current => return self.toolbar.cancel(),
-            (ToolbarMsg::Use(NodeTool::Write), _) if sim.groups().last() == 0 && leaders(sim).count() < 2 => {
+            // The user has to select the target of a write only if there may be several.
+            (ToolbarMsg::Use(NodeTool::Write), _) if !is_partitioned && leaders(sim).count() < 2 => {
                 ClusterAction::Write
             }
             (ToolbarMsg::Use(NodeTool::Partition), _) if sim.replicas() == 1 => {
@@ -57,11 +59,8 @@ impl RunControl<'_> {
             }
             (ToolbarMsg::AddNode, _) => return self.add_node(environment),
             (ToolbarMsg::TwoCandidates, _) => {
-                return self.start_contested_election(
-                    two_candidates(session),
-                    "toolbar-no-two-candidates",
-                    environment,
-                );
+                let script = two_candidates(session);
+                return self.start_contested_election(script, "toolbar-no-two-candidates", environment);
             }
             (ToolbarMsg::Tie, _) => return self.start_contested_election(tie(session), "toolbar-no-tie", environment),
             (ToolbarMsg::SplitVote, _) => return self.time_out_all(environment),
@@ -72,8 +71,10 @@ impl RunControl<'_> {
             (ToolbarMsg::Pick(node), Some(NodeTool::Crash)) if sim.replica(node).is_some() => {
                 ClusterAction::Crash(node)
             }
+            // On a node that is down, the *Crash* tool restarts it.
             (ToolbarMsg::Pick(node), Some(NodeTool::Crash)) => ClusterAction::Start { node, is_wiped: false },
             (ToolbarMsg::Pick(node), Some(NodeTool::Partition)) => {
+                // Toggle the node in the selection.
                 let (picked, node) = (self.toolbar.picked, ReplicaSet::only(node));
                 return self.toolbar.picked = picked.union(node).without(picked.intersection(node));
             }
@@ -143,7 +144,7 @@ impl RunControl<'_> {
         let pending_end = self.context().addition().map(|addition| addition.end);
         let Some(session) = self.runs.session_mut() else { return };
         let branch = session.branch();
-        // A second request continues where the first one ends.
+        // If another node is still being added, this addition starts where that one ends.
         let mut start = session.clone();
         if let Some(end) = pending_end {
             start.seek(end);
@@ -163,7 +164,8 @@ impl RunControl<'_> {
         }
         let progress = Some((addition, session.branch()));
         self.view_state.move_on();
-        self.finish_action(branch, None, environment);
+        self.finish_action(branch, /* schedule_at_us */ None, environment);
+        // This comes last, because `finish_action` resets the toolbar.
         self.toolbar.addition = progress;
     }
 }

@@ -15,7 +15,8 @@ use crate::text::{Failure, Notice};
 const QUOTE_MAX: usize = 30;
 
 impl RunControl<'_> {
-    /// Shows the run as one node sees it, or with `None`, the whole cluster. A node's view closes the protocol view.
+    /// Shows the run as one node sees it, or with `None`, the whole cluster. A node's view turns off the protocol view
+    /// (`is_close`), which would show the state of all nodes.
     pub(crate) fn set_viewpoint(&mut self, viewpoint: Option<Viewpoint>) {
         self.view_state.close();
         self.toolbar.cancel();
@@ -31,11 +32,8 @@ impl RunControl<'_> {
             match text.trim().parse::<u8>().ok().filter(|number| (1..=node_count).contains(number)) {
                 Some(number) => self.set_viewpoint(Some(Viewpoint::of(ReplicaId(number - 1)))),
                 None => {
-                    *self.notice = Some(Notice::Failed(Failure::UnknownNode(label!(
-                        "viewpoint-no-node",
-                        value = plain(&text, QUOTE_MAX),
-                        nodes = node_count
-                    ))));
+                    let reason = label!("viewpoint-no-node", value = plain(&text, QUOTE_MAX), nodes = node_count);
+                    *self.notice = Some(Notice::Failed(Failure::UnknownNode(reason)));
                 }
             }
         }
@@ -43,6 +41,7 @@ impl RunControl<'_> {
             self.view_state.is_close || self.view_state.is_setting_up() || self.view_state.overlay() == Overlay::Why;
         self.view_state.viewpoint.take_if(|viewpoint| shows_cluster || viewpoint.node.0 >= node_count);
         self.playback.viewer = self.context().viewer();
+        // In a node's view, only nodes can be selected.
         if self.playback.viewer.is_some() && !matches!(self.view_state.chosen, Some(Selected::Node(_))) {
             self.view_state.select(None);
         }

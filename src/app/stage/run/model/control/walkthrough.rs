@@ -15,7 +15,7 @@ impl RunControl<'_> {
     /// Starts a walkthrough. If it includes lessons that have not loaded, it waits for them.
     pub(crate) fn play_walkthrough(&mut self, walkthrough: Walkthrough) {
         let must_wait = self.units.is_empty() && walkthrough.steps.iter().any(Step::is_lesson);
-        self.start_walkthrough(walkthrough, 0);
+        self.start_walkthrough(walkthrough, /* index */ 0);
         self.lesson_player.awaited_step = must_wait.then_some(0);
         self.report_missing_lesson();
     }
@@ -44,7 +44,7 @@ impl RunControl<'_> {
     /// Warns at the start, so that a lecturer does not first learn of a missing lesson in front of the class.
     fn report_missing_lesson(&mut self) {
         let course = self.lesson_player.course().filter(|_| self.lesson_player.awaited_step.is_none());
-        let missing = course.and_then(|it| it.missing_references().find(|&origin| origin != it.origin()));
+        let missing = course.and_then(|course| course.missing_references().find(|&origin| origin != course.origin()));
         if let Some(text) = missing.and_then(missing_lesson_text) {
             *self.notice = Some(Notice::Failed(Failure::Walkthrough(text)));
         }
@@ -57,8 +57,9 @@ impl RunControl<'_> {
         };
         let index = number.saturating_sub(1);
         course.go_to(index);
-        (self.lesson_player.entered_step, self.lesson_player.awaited_step) =
-            (None, self.lesson_player.awaited_step.and(Some(index)));
+        self.lesson_player.entered_step = None;
+        // If the lessons are still loading, this becomes the step to show once they arrive.
+        self.lesson_player.awaited_step = self.lesson_player.awaited_step.and(Some(index));
         self.seek_to_chapter();
         self.start_passage();
     }
@@ -67,8 +68,10 @@ impl RunControl<'_> {
     /// unless its step names another.
     pub(super) fn enter_included_lesson(&mut self) {
         let Some(course) = &self.lesson_player.course else { return };
+        // `part` is the index of the step. All chapters of an included lesson belong to the same step.
         let Some(step) = course.walkthrough().map(|walkthrough| &walkthrough.steps[course.part()]) else { return };
-        if self.lesson_player.entered_step.replace(course.part()) != Some(course.part()) && step.is_lesson() {
+        let previous_index = self.lesson_player.entered_step.replace(course.part());
+        if previous_index != Some(course.part()) && step.is_lesson() {
             let view = step.view.clone();
             self.lesson_player.run_link.clear();
             self.protocol_view.reset();
@@ -86,6 +89,7 @@ impl RunControl<'_> {
                 return false;
             }
         };
+        // Warn if the replay does not reproduce the run that was recorded.
         if let Some(first_difference) = target.difference() {
             *self.notice = Some(Notice::Differs(first_difference, target.actions().len()));
         }
@@ -99,14 +103,13 @@ impl RunControl<'_> {
 
     /// Selects a view by its name in a URL or a step: `simple`, `protocol` or a pane. Other names change nothing.
     pub(crate) fn show_view(&mut self, name: &str) {
-        match PANE_NAMES
-            .iter()
-            .find(|(_, pane_name)| *pane_name == name)
-            .map(|&(pane, _)| pane)
-            .or((name == "protocol").then_some(Pane::State))
-        {
-            Some(pane) => (self.view_state.is_close, self.protocol_view.pane) = (true, pane),
-            None => self.view_state.is_close &= name != "simple",
+        let named_pane = PANE_NAMES.iter().find(|(_, pane_name)| *pane_name == name).map(|&(pane, _)| pane);
+        let is_protocol_view = &mut self.view_state.is_close;
+        match (named_pane, name) {
+            (Some(pane), _) => (*is_protocol_view, self.protocol_view.pane) = (true, pane),
+            (None, "protocol") => (*is_protocol_view, self.protocol_view.pane) = (true, Pane::State),
+            (None, "simple") => *is_protocol_view = false,
+            (None, _) => {}
         }
     }
 
@@ -116,7 +119,7 @@ impl RunControl<'_> {
         self.lesson_player.go_away();
         if step.is_lesson() {
             let course = Course::of_walkthrough(Walkthrough::new(String::new(), vec![step.clone()]), self.units);
-            if let Some(session) = course.and_then(|it| it.open().or_else(|| it.attempt()?.start())) {
+            if let Some(session) = course.and_then(|course| course.open().or_else(|| course.attempt()?.start())) {
                 self.runs.visit(session);
                 *self.compared_run = None;
             }

@@ -83,7 +83,7 @@ impl EncodedRun {
         Self { raftwerk_branches: vec![StoredBranch { link: link.to_owned(), ..StoredBranch::default() }] }
     }
 
-    /// Reads a backup file. `None` if the text is not meant to be one.
+    /// Reads a backup file. `None` unless the text is JSON with the key `raftwerk_branches`.
     pub(crate) fn from_file(text: &str) -> Option<Result<Self, InputError>> {
         #[derive(Deserialize)]
         struct Marker {
@@ -136,7 +136,8 @@ impl EncodedRun {
         self == other || edits(self).is_some_and(|ours| Some(ours) == edits(other))
     }
 
-    /// Whether one of the branches has all the actions of `earlier`, and has passed through its moment.
+    /// Whether this run is a later state of `earlier`: a branch has the same settings, starts with the same actions,
+    /// and has reached the position of `earlier` before any further action.
     pub(crate) fn continues(&self, earlier: &Run) -> bool {
         let settings = |run: &Run| {
             let mut start = run.at_start(run.seed);

@@ -77,8 +77,9 @@ impl SaveState {
 
     /// Saves the run, and makes it the one that this tab reopens.
     pub(crate) fn save(&mut self, encoded_run: EncodedRun, environment: &mut dyn PageEnvironment) {
-        self.has_failed = self.clean.as_ref() != Some(&encoded_run)
-            && !(encoded_run.fits_in_links() && self.write(encoded_run, environment));
+        let is_unchanged = self.clean.as_ref() == Some(&encoded_run);
+        let is_saved = is_unchanged || (encoded_run.fits_in_links() && self.write(encoded_run, environment));
+        self.has_failed = !is_saved;
         if let Some(id) = &self.id {
             environment.set_tab_item(TAB_RUN_ID_KEY, id);
         }
@@ -98,6 +99,7 @@ impl SaveState {
         if !entries.write(&id, &encoded_run, environment) {
             return false;
         }
+        // A new entry replaces the blank ones, so that they do not pile up.
         if target.is_none() {
             for blank in entries.all.iter().filter(|entry| is_blank(entry)) {
                 Entries::remove(blank, environment);
@@ -138,19 +140,17 @@ pub(crate) fn select(id: &str, environment: &mut dyn PageEnvironment) -> bool {
 fn find(environment: &dyn PageEnvironment, matches: &dyn Fn(&EncodedRun) -> bool) -> Option<String> {
     let entries = Entries::read(environment);
     let own = environment.tab_item(TAB_RUN_ID_KEY).and_then(|id| entries.get(&id));
-    own.into_iter()
-        .chain(&entries.all)
-        .find(|entry| entry.run.as_ref().is_ok_and(matches))
-        .map(|entry| entry.id.clone())
+    let entry = own.into_iter().chain(&entries.all).find(|entry| entry.run.as_ref().is_ok_and(matches))?;
+    Some(entry.id.clone())
 }
 
-/// The id of the saved run that is at exactly this moment.
+/// The id of the saved run whose current branch has the same settings, actions and position as `run`.
 pub(crate) fn find_equal(run: &Run, environment: &dyn PageEnvironment) -> Option<String> {
     let link = run.to_link();
     find(environment, &|saved| saved.link() == link)
 }
 
-/// The id of a saved run that has passed through this moment.
+/// The id of a saved run that [continues](EncodedRun::continues) `run`.
 pub(crate) fn find_continuation(run: &Run, environment: &dyn PageEnvironment) -> Option<String> {
     find(environment, &|saved| saved.continues(run) && !saved.is_blank())
 }

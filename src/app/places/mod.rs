@@ -1,4 +1,5 @@
-//! The places of the header other than the sandbox.
+//! The places of the page other than the sandbox, such as *Lessons* and *Practice*. The user moves between them with
+//! the navigation in the page header.
 
 pub mod assignments;
 pub mod check_logs;

@@ -31,8 +31,10 @@ pub(crate) struct Term {
 /// The terms of both protocols, by number. Those that the protocols share occur twice.
 pub(crate) fn all_terms(language: &dyn Language) -> Vec<Term> {
     let mut terminologies = Family::ALL.map(|family| language.words(family));
-    // The paper's wording comes last, so it defines the terms that both protocols use.
+    // KRaft, whose followers pull entries, sorts first. `glossary` keeps the last definition of each name, so the
+    // paper's wording defines the terms that both protocols use.
     terminologies.sort_by_key(|terminology| !terminology.pulls);
+    // `art` returns the name and the definition of a term of art.
     let linked =
         terminologies.into_iter().flat_map(|terminology| LINKED_TERMS.map(|term| language.art(terminology, term)));
     let further = language.further_terms().into_iter().map(|(name, meaning)| (name, meaning.to_owned()));

@@ -18,7 +18,7 @@ use crate::trace::{
 };
 use serde::Serialize;
 
-/// The two lines between which a bound is measured.
+/// The two log lines between which the shortest or the longest possible time without a leader is measured.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[non_exhaustive]
 pub struct CitedInterval {
@@ -35,10 +35,10 @@ pub struct ElectionRow {
     pub leader: Option<String>,
     pub date: Option<String>,
     pub time: Option<String>,
-    /// A stable code.
+    /// Why the election happened, as a stable code such as `timeout`.
     pub cause: &'static str,
     pub cause_text: String,
-    /// Since the first sign of the cause. This is an estimate, not a bound.
+    /// The time from the first line that shows the cause until the election. This is an estimate, not a bound.
     pub leaderless_ms: Option<f64>,
     /// Since the first node detected the loss of the previous leader.
     pub since_detection_ms: Option<f64>,
@@ -49,7 +49,9 @@ pub struct ElectionRow {
     pub max_between: Option<CitedInterval>,
     /// Whether elections may be missing between the previous row and this one.
     pub may_follow_unlisted: bool,
+    /// The line that shows the election.
     pub at: Citation,
+    /// The line that shows its cause.
     pub cause_at: Option<Citation>,
     /// The row as text, in the order of [`columns`].
     #[serde(skip)]
@@ -82,7 +84,7 @@ fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
         Cause::Timeout => ("timeout", label!("trace-cause-timeout", leader = leader)),
         Cause::Unreachable => ("unreachable", label!("trace-cause-unreachable", leader = leader)),
         Cause::Transfer => ("transfer", label!("trace-cause-transfer", leader = leader)),
-        // A program's own `stop` line may mean a crash.
+        // In a user's own Raft, unlike in a known system such as etcd, a `stop` line may also mean a crash.
         Cause::Shutdown if !trace.format.is_known_system() => {
             ("shutdown", label!("trace-cause-stopped", leader = leader))
         }
@@ -120,8 +122,9 @@ fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
     }
 }
 
-/// Whether the line that shows a cause is known to precede its election. Without times, only terms order separate
-/// files.
+/// Whether, in a log without timestamps, the line that shows a cause is known to precede its election. Lines of
+/// separate files can then be ordered only by their terms. So both lines must be in one file, or the node that printed
+/// the cause must have printed a term by then.
 fn is_ordered_without_times(import: &Import, trace: &Trace, election: &Election) -> bool {
     let Some(sign) = election.cause_event.filter(|_| trace.format.is_known_system()) else { return true };
     let file = |event: &Event| import.locate(event.line).file;
@@ -140,6 +143,7 @@ impl ElectionRow {
         let (cause, cause_text) =
             if is_ordered { cause(trace, election) } else { ("unknown", label!("trace-cause-unknown")) };
         let leader = election.leader.map(|id| trace.names[id.index()].clone());
+        // A dash marks a cell that does not apply, such as the time without a leader before the first election.
         let unknown = || if leader.is_none() || cause == "startup" { "–".into() } else { label!("trace-unknown") };
         let timestamp = time.as_ref().map(|time| match &date {
             Some(date) if spans_days => format!("{date} {time}"),
@@ -162,12 +166,13 @@ impl ElectionRow {
                 cause_text.clone()
             },
         ];
+        // A log without timestamps has no clock, and therefore no durations.
         #[expect(clippy::cast_precision_loss, reason = "52 bits of microseconds are 142 years")]
         let ms = |us: Option<u64>| clock.and(us).map(|us| us as f64 / 1e3);
         let bound = |interval: Option<Interval>, side| ms(Some(bound_us(trace, clock?, interval?, side)));
         let cite = |event| Citation::new(import, trace, event);
         let between = |interval: Option<Interval>| {
-            clock.and(interval).map(|it| CitedInterval { from: cite(it.from), to: cite(it.to) })
+            clock.and(interval).map(|Interval { from, to, .. }| CitedInterval { from: cite(from), to: cite(to) })
         };
         Self {
             term: election.term,
@@ -202,7 +207,9 @@ pub struct Unchecked {
 #[must_use]
 pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> Vec<Unchecked> {
     let total = elections.iter().filter(|election| election.leader.is_some()).count();
+    // `count` is the number of elections in which the winner's majority could not be checked.
     let (count, absent) = (total.saturating_sub(coverage.counted_elections), coverage.nodes_without_lines);
+    // The log may end with a period in which the leader is unknown.
     let ends_unknown = elections.last().is_some_and(|last| last.unknown_from.is_some());
     let is_incomplete = ends_unknown || elections.iter().any(|election| election.may_follow_unlisted);
     let partial = [
@@ -215,6 +222,7 @@ pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> 
     partial.into_iter().flatten().chain(impossible).map(|(code, text)| Unchecked { code, text }).collect()
 }
 
+/// Why a new section begins here: for example, because the cluster was restored from a snapshot.
 #[deny(clippy::wildcard_enum_match_arm)]
 fn reason(restart: Restart) -> String {
     match restart {
@@ -229,6 +237,7 @@ fn reason(restart: Restart) -> String {
 /// Caveats about the times and nodes of a section.
 #[must_use]
 pub fn notes(section: &Section) -> Vec<String> {
+    // `moved` counts the events that were reordered because the clocks of the nodes disagree.
     let (clock, moved, omitted) = (section.clock, section.trace.moved, section.omitted_observers);
     let reformatted = Some(section.reformatted).filter(|nodes| !nodes.is_empty());
     let notes = [

@@ -2,8 +2,7 @@
 //! the proof of a violation. It shows only what the lines establish.
 
 use super::replay::{joined_nodes, role_and_term, words};
-use crate::app::stage::node_table::view::columns::LogSpace;
-use crate::app::stage::node_table::view::columns::{Logs, Slot, SlotState};
+use crate::app::stage::node_table::view::columns::{LogSpace, Logs, Slot, SlotState};
 use crate::app::stage::node_table::view::table::{NodeTable, TableSpec};
 use crate::app::stage::node_table::view::variables::StateTable;
 use crate::label;
@@ -32,15 +31,20 @@ impl Logs for PrintedLogs<'_> {
     fn slot(&self, row: usize, offset: u64) -> Slot {
         let Some(inferred_node) = self.nodes[row] else { return Slot { state: SlotState::Empty, term: None } };
         let index = offset + 1;
+        // `last` is the last index of the log, and `log` has the terms of those entries that the lines reveal.
         let has_entry = |inferred_node: &InferredNode| inferred_node.last.is_some_and(|last| index <= last);
         let term = inferred_node.log.get(&index).copied().filter(|_| has_entry(inferred_node));
         let leader = self.leader.filter(|leader| has_entry(leader));
-        let state = match term.zip(leader.and_then(|leader| leader.log.get(&index))) {
-            _ if !has_entry(inferred_node) && leader.is_some() && !inferred_node.may_have_more => SlotState::Missing,
-            _ if !has_entry(inferred_node) => SlotState::Empty,
-            _ if inferred_node.commit.is_some_and(|commit| index <= commit) => SlotState::Committed,
-            Some((own, &leader_term)) if own != leader_term => SlotState::Conflicting,
-            _ => SlotState::Stored,
+        let leader_term = leader.and_then(|leader| leader.log.get(&index).copied());
+        let state = if !has_entry(inferred_node) {
+            // An entry counts as missing only if the leader has it, and this node certainly lacks it.
+            if leader.is_some() && !inferred_node.may_have_more { SlotState::Missing } else { SlotState::Empty }
+        } else if inferred_node.commit.is_some_and(|commit| index <= commit) {
+            SlotState::Committed
+        } else if term.is_some() && leader_term.is_some() && term != leader_term {
+            SlotState::Conflicting
+        } else {
+            SlotState::Stored
         };
         Slot { state, term }
     }
@@ -52,8 +56,8 @@ pub fn has_logs(replay: &Replay) -> bool {
         .any(|(id, inferred_node)| replay.knows_log(id) && inferred_node.last.is_some_and(|last| last > 0))
 }
 
-/// The table in the replay. `state` has the roles first, and then the variables that `has_variables` adds.
-/// `first_entry` is the offset to which the user has scrolled, if any.
+/// The table in the replay. The first variable of `state` is the role, which is always shown. With `shows_variables`,
+/// the others follow the log. `first_entry` is the offset to which the user has scrolled, if any.
 pub fn log_table(
     replay: &Replay,
     state: &StateTable,
@@ -72,7 +76,8 @@ pub fn log_table(
     table(replay, state, outline, space.width_rem)
 }
 
-/// The terms and the logs around the index that a violation concerns.
+/// The table beside a proof: each node's term, its log around the `index` that the violation concerns, and its last
+/// index. For a violation that concerns no index, the last column shows the vote instead.
 pub fn proof_table(replay: &Replay, state: &StateTable, index: Option<u64>) -> NodeTable {
     // These are indexes into the variables of `state_table`.
     let (term, voted_for, last_log_index) = (1, 2, 4);
@@ -84,8 +89,9 @@ pub fn proof_table(replay: &Replay, state: &StateTable, index: Option<u64>) -> N
     NodeTable { active: None, ..table(replay, state, outline, PROOF_WIDTH_REM) }
 }
 
-/// Completes an outline, which selects the columns, with the nodes, their roles and their logs.
+/// Completes a [`TableSpec`], which selects the columns, with the nodes, their roles and their logs.
 fn table(replay: &Replay, state: &StateTable, outline: TableSpec, width_rem: f64) -> NodeTable {
+    // A node's inferred state, if the lines so far show its log.
     let known = |id: ReplicaId| replay.knows_log(id).then(|| &replay.minds()[id.index()]);
     let leaders = joined_nodes(replay)
         .map(|(id, _)| (role_and_term(replay, id), id))

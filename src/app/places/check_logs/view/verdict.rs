@@ -7,11 +7,11 @@ use super::names::heading;
 use super::panels::state_table;
 use super::proof::{ProofStep, steps};
 use super::table::proof_table;
-use crate::app::common::view::counterexample;
+use crate::app::common::view::counterexample::stored_counterexample;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::node_table::view::variables::StateTable;
 use crate::label;
-use crate::raft::{ReplicaId, ReplicaSet};
+use crate::raft::{Family, ReplicaId, ReplicaSet};
 use crate::trace::{Ending, FaultKind, Import, PrintMistake, Replay, Section, Suspect, Verdict, Violation};
 use std::rc::Rc;
 
@@ -58,6 +58,8 @@ pub fn test_advice(section: &Section, verdict: &Verdict) -> Option<String> {
 /// What the recording of a section lacks.
 pub fn recorder_notes(import: &Import, section: &Section) -> Vec<String> {
     let halt = section.test.halt.as_ref().map(|reason| label!("trace-recorder-halt", reason = reason.as_str()));
+    // If the recorder stopped early, that already explains the missing lines. Line 0 means that lines may be missing
+    // anywhere.
     let missing = section.calls.missing_from().filter(|_| halt.is_none()).map(|line| match import.locate(line) {
         _ if line == 0 => label!("trace-missing-lines"),
         at => label!("trace-missing-lines-from", place = place(at.file, at.line)),
@@ -89,11 +91,13 @@ fn changed_rule(code: &str, after_restart: bool) -> Option<&'static str> {
 /// The drawing of a violation's proof.
 #[derive(Clone, Debug)]
 pub struct Proof {
-    /// The nodes that take part, with their short names.
+    /// The nodes that take part, with their short names. Each is a line in the sequence diagram.
     pub lifelines: Vec<(ReplicaId, String)>,
     pub steps: Vec<ProofStep>,
-    /// The nodes at the violation, or just before it if it destroys the state that it contradicts.
+    /// The nodes' terms and logs at the violation.
     pub table: Rc<NodeTable>,
+    /// Whether the table shows the moment just before the violation. That is needed if the violation overwrites its own
+    /// evidence, as a second vote overwrites the first.
     pub is_before: bool,
     /// The log index that the violation concerns, which the table highlights.
     pub index: Option<u64>,
@@ -104,6 +108,7 @@ pub struct Proof {
 impl Proof {
     /// Builds the drawing. This moves the replay to the violation, to read the nodes' state there.
     pub fn new(replay: &mut Replay, violation: &Violation, finding: &Finding) -> Self {
+        // The listed kinds of violation are visible in the state that they leave behind.
         let is_before = !matches!(
             violation.fault.wrong,
             FaultKind::VotedForOlderLog { .. }
@@ -113,17 +118,19 @@ impl Proof {
                 | FaultKind::CommittedWithoutMajority { .. }
                 | FaultKind::CommittedOther { .. }
         );
-        replay.go_to(violation.fault.event + usize::from(!is_before));
+        replay.go_to(if is_before { violation.fault.event } else { violation.fault.event + 1 });
         let (trace, index) = (&replay.trace, violation.index());
         let steps = steps(trace, replay.calls(), violation);
         let involved: ReplicaSet = steps.iter().flat_map(|step| step.ends).collect();
         let lifelines = involved.iter().map(|id| (id, heading(&trace.names, &trace.names[id.index()]))).collect();
         let table = proof_table(replay, &state_table(replay, &StateTable::default()), index);
+        // The checker may suspect a particular bug behind the violation. The stored counterexamples show only these
+        // two, so they would mislead if another is suspected.
         let has_other_cause =
             violation.suspect.is_some_and(|suspect| !matches!(suspect, Suspect::EarlierGrants | Suspect::Truncation));
         let counterexample = changed_rule(finding.code, finding.after_restart).filter(|_| !has_other_cause);
         let counterexample = counterexample.and_then(|name| {
-            Some((name, counterexample::stored_counterexample(crate::raft::Family::PAPER, name)?.run.to_link()))
+            Some((name, stored_counterexample(Family::PAPER, name)?.run.to_link()))
         });
         Self { lifelines, steps, table: Rc::new(table), is_before, index, counterexample }
     }
@@ -142,8 +149,7 @@ mod tests {
         let changes: std::collections::BTreeSet<_> = codes.flatten().collect();
         assert_eq!(changes.len(), 12);
         for change in changes {
-            let link =
-                counterexample::stored_counterexample(crate::raft::Family::PAPER, change).expect(change).run.to_link();
+            let link = stored_counterexample(Family::PAPER, change).expect(change).run.to_link();
             let session = Session::from_run(crate::scenario::Run::from_link(&link).unwrap().unwrap()).unwrap();
             assert!(
                 session.base().protocol.changes().contains(&change) && !session.sim().violations().is_empty(),

@@ -16,6 +16,7 @@ use yew::prelude::*;
 /// The radius of the nodes on this page.
 const RADIUS: f64 = 30.0;
 
+/// A sample node: number 2, in term 1. Without a role it is drawn as crashed. `decoration` is drawn on top of it.
 fn node(role: Option<RoleKind>, inside: Html) -> Html {
     html! {
         <g class={classes!("node", role_class(role), term_class(1))}>
@@ -29,8 +30,9 @@ fn node(role: Option<RoleKind>, inside: Html) -> Html {
 /// Log entries as the node table draws them, each with its state and term.
 fn entries(all: &[(SlotState, u32)]) -> Html {
     let entry = |&(state, term): &(SlotState, u32)| {
+        let (state_class, _) = appearance(state);
         html! {
-            <span class={classes!("entry", appearance(state).0, term_class(term))}>
+            <span class={classes!("entry", state_class, term_class(term))}>
                 if state != SlotState::Missing {
                     { format!("t{term}") }
                 }
@@ -40,7 +42,8 @@ fn entries(all: &[(SlotState, u32)]) -> Html {
     html! { <p class="entries" aria-hidden="true">{ for all.iter().map(entry) }</p> }
 }
 
-/// An arrow with its label, and perhaps an entry.
+/// A message that has travelled 70% of its way, as a labelled arrow. With `has_entry`, it carries a log entry. The CSS
+/// classes select its style: `ask` for a request, and `answer` for a response.
 fn message(classes: &'static str, text: &str, has_entry: bool) -> Html {
     let route = Route::straight((-55.0, 8.0), (55.0, 8.0));
     html! {
@@ -63,9 +66,11 @@ fn message(classes: &'static str, text: &str, has_entry: bool) -> Html {
     }
 }
 
-/// Draws a symbol of the legend, centred in a picture of 120 by 80.
+/// Draws a symbol of the legend, centred in a picture of 120 by 80 units. The CSS classes are those of the cluster view
+/// and the timeline, so that each symbol looks as it does there.
 fn draw(symbol: LegendSymbol) -> Html {
     use SlotState::{Committed, Conflicting, Missing, Unannounced, Uncommitted};
+    let timeline_bar = |class: Classes| html! { <rect {class} x="-50" y="-8" width="100" height="16" rx="4" /> };
     let drawing = match symbol {
         LegendSymbol::Follower => node(Some(RoleKind::Follower), html! {}),
         LegendSymbol::Candidate => node(Some(RoleKind::Candidate), html! {}),
@@ -75,6 +80,7 @@ fn draw(symbol: LegendSymbol) -> Html {
             Some(RoleKind::Follower),
             html! { <path class="pause-bars" transform="translate(0 12)" d={pause_bars(9.0)} /> },
         ),
+        // A timer ring of radius 38, with 30% of its time left.
         LegendSymbol::ELECTION_TIMEOUT => node(
             Some(RoleKind::Follower),
             html! {
@@ -137,36 +143,19 @@ fn draw(symbol: LegendSymbol) -> Html {
                 </g>
             }
         }
-        LegendSymbol::LEADERSHIP => {
-            html! {
-                <>
-                    <rect class={classes!("leadership", term_class(1))} x="-50" y="-8" width="100" height="16" rx="4" />
-                </>
-            }
-        }
+        LegendSymbol::LEADERSHIP => timeline_bar(classes!("leadership", term_class(1))),
         LegendSymbol::ELECTION => {
             html! { <path class={classes!("asked", term_class(2))} d={shape(Some(RoleKind::Candidate), 8.0)} /> }
         }
         LegendSymbol::ACTION => html! { <path class="action-flag" d="M0 8v-16h10l-3 4l3 4h-10" /> },
-        LegendSymbol::Ahead => {
-            html! {
-                <rect
-                    class={classes!("leadership", "ahead", term_class(2))}
-                    x="-50"
-                    y="-8"
-                    width="100"
-                    height="16"
-                    rx="4"
-                />
-            }
-        }
+        LegendSymbol::Ahead => timeline_bar(classes!("leadership", "ahead", term_class(2))),
         LegendSymbol::VIOLATION => html! { <path class="alarm" d="M0 -14V14" /> },
         LegendSymbol::Terms => return entries(&[1, 2, 3, 4, 5].map(|term| (Committed, term))),
     };
     html! { <svg class="stage" viewBox="-60 -40 120 80" aria-hidden="true">{ drawing }</svg> }
 }
 
-/// The help page. `found_term` is the number of the term that a search has led to.
+/// The help page. `found_term` is the number of the glossary term that a search has led to.
 pub fn help_page(found_term: Option<usize>) -> Html {
     let symbol = |(symbol, name, description): &(LegendSymbol, &'static str, &'static str)| {
         html! {
@@ -206,7 +195,7 @@ pub fn help_page(found_term: Option<usize>) -> Html {
                 <h2>{ keys_heading }</h2>
                 <dl class="keys">{ for keys.iter().map(key) }</dl>
             </section>
-            { crate::app::places::help::ui::glossary::glossary(found_term) }
+            { super::glossary::glossary(found_term) }
         </>
     }
 }

@@ -26,11 +26,13 @@ impl AttemptKey {
     /// The key for the current chapter. The [owner](crate::app::places::assignments::model::challenges) identifies an
     /// assignment and a student.
     pub fn of_chapter(course: &Course, owner: Option<&str>) -> Self {
-        let owner_suffix = course.graded_attempt().and(owner).map(|text| format!(".{text}")).unwrap_or_default();
+        // Only the graded challenge at the end of a lesson is stored separately for each owner.
+        let owner_suffix = course.graded_attempt().and(owner).map(|owner| format!(".{owner}")).unwrap_or_default();
         let chapter = course.chapter_index();
         Self::Chapter(format!("{PREFIX}{}.{}.{}{owner_suffix}", course.name(), course.variant() + 1, chapter + 1))
     }
 
+    /// The key for a goal. The checksum of the run tells apart links that set the same goal.
     pub fn of_goal(name: &str, course: &Course) -> Self {
         Self::Goal(format!("{PREFIX}{name}.{:08x}", checksum(course.run())))
     }
@@ -57,6 +59,7 @@ impl AttemptKey {
         match self {
             Self::Chapter(name) => environment.set_item(name, text.as_deref()),
             Self::Goal(name) => {
+                // An embedded page stores nothing, which is not a failure.
                 set_tab_item(name, &text.unwrap_or_default(), environment) || environment.has_parameter("embed")
             }
         }
@@ -65,5 +68,6 @@ impl AttemptKey {
 
 /// An attempt that version 1.3 or earlier stored as a saved run.
 pub fn load_saved_run(id: &str, environment: &dyn PageEnvironment) -> Option<Session> {
-    open_now(&store::load(id, environment)?.0)
+    let (encoded_run, ..) = store::load(id, environment)?;
+    open_now(&encoded_run)
 }

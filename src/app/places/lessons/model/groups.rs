@@ -30,7 +30,8 @@ pub fn load(course: &Course, environment: &dyn PageEnvironment) -> Option<Majori
     Some(Majorities { holders: parse_group(&holders)?, voters: parse_group(&voters)? })
 }
 
-/// Stores the choices while a step is about them. Returns false if the storage refuses.
+/// Stores the chosen nodes, if the current step asks for them and they have changed. Returns false if the storage
+/// refuses.
 pub fn save(course: &Course, environment: &mut dyn PageEnvironment) -> bool {
     let chosen = course.chosen_majorities();
     if course.majorities().is_none() || load(course, environment).unwrap_or_default() == chosen {

@@ -20,16 +20,18 @@ enum StoredResponse {
 #[serde(deny_unknown_fields)]
 pub(crate) struct LessonProgress {
     pub(crate) chapter: usize,
-    /// Whether the question of that chapter is closed. Going back reopens it but keeps the answer.
+    /// Whether that chapter's question is shown as answered. Going back to a chapter asks its question again, although
+    /// the earlier answer stays in `answers`.
     pub(crate) is_answered: bool,
     pub(crate) is_finished: bool,
     /// The storage key of the attempt at that chapter's task. Up to version 1.3, it was the id of a saved run.
     pub(crate) attempt: Option<String>,
-    /// By chapter.
+    /// The answer to each chapter's main question, by the index of the chapter.
     answers: BTreeMap<usize, StoredResponse>,
     /// Whether the reader is at that chapter's follow-up question, to which `is_answered` then refers.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_at_follow_up: bool,
+    /// The same for the follow-up questions.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     follow_ups: BTreeMap<usize, StoredResponse>,
 }
@@ -49,6 +51,7 @@ impl LessonProgress {
         let chapter = course.chapter_index();
         Self {
             chapter,
+            // `Told` is the stage in which the question is still open.
             is_answered: course.stage() != Stage::Told,
             is_finished: course.is_over(),
             attempt,
@@ -83,6 +86,7 @@ impl LessonProgress {
     }
 
     /// Saves the position and the answers given since `before`, so that answers from other tabs survive.
+    /// Returns false if the stored progress is unreadable, or the storage refuses.
     pub(crate) fn save(&self, before: &Self, course: &Course, environment: &mut dyn PageEnvironment) -> bool {
         let Some(Self { mut answers, mut follow_ups, .. }) = Self::load(course.name(), course.variant(), environment)
         else {

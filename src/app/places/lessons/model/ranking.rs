@@ -7,7 +7,8 @@
 use super::terms::{is_chinese, is_typo, mentions_kafka, sentences, terms};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The weight and the typical number of terms of the titles, of keywords, and of a text.
+/// A document has three fields: its titles, its keywords and its text. This is each field's weight, and its typical
+/// number of terms.
 const FIELDS: [(f64, f64); 3] = [(2.0, 16.0), (1.5, 20.0), (1.0, 40.0)];
 /// How much a field's length lowers the weight of its terms.
 const B: f64 = 0.5;
@@ -21,17 +22,19 @@ const CHARACTER_WEIGHT: f64 = 0.2;
 const PAIR_WEIGHT: f64 = 0.5;
 /// Keeps one rare but incidental word from outweighing several common ones, such as "leader" and "commit".
 const RARITY_MIN: f64 = 1.5;
-/// What a term adds if it occurs in a title that has no terms but those of the query.
+/// The weight of the [resemblance](Index::resemblance) between the query and a document's closest title.
 const TITLE_BONUS: f64 = 0.7;
 /// The same for the first title, which names the document's subject.
 const SUBJECT_BONUS: f64 = 0.2;
-/// The factor for a document about KRaft unless the query has one of Kafka's words, and for the others if it has.
+/// Lowers the score of a document about the other protocol. A query is about KRaft if it has one of Kafka's words, and
+/// otherwise about the paper's Raft.
 const OTHER_PROTOCOL_FACTOR: f64 = 0.6;
 /// Results below this share of the best score are noise.
 const CUTOFF: f64 = 0.15;
 /// The number of documents whose titles and sentences are compared with the query.
 const CANDIDATES_MAX: usize = 100;
 const RESULTS_MAX: usize = 30;
+/// Further words of a query are ignored.
 const WORDS_MAX: usize = 30;
 
 /// The text of a document.
@@ -61,7 +64,8 @@ struct Document {
     is_kafka: bool,
 }
 
-/// A pattern that is matched against the terms of a text.
+/// A substring to look for in the terms of a text. Those are one string, with a space around each term. So `" log "`
+/// matches that term exactly, and `" log"` matches every term that starts with it.
 struct Pattern {
     text: String,
     /// What a match is worth. A rarer pattern has a higher weight.
@@ -100,6 +104,7 @@ impl Document {
         self.fields.iter().map(|(terms, weight)| weight * float(terms.matches(pattern).count())).sum()
     }
 
+    /// The sentence that covers most of the query, and the index of its chapter. Questions are skipped.
     fn best_passage(&self, patterns: &[Pattern]) -> Option<(usize, &str)> {
         let (mut best_score, mut best) = (f64::MIN_POSITIVE, None);
         for (number, chapter) in self.chapters.iter().enumerate() {
@@ -123,10 +128,10 @@ fn insert<'a>(best: &mut Vec<Match<'a>>, found: Match<'a>, limit: usize) {
 
 impl Index {
     pub fn add(&mut self, DocumentText { title, keywords, chapters, weight, is_kafka }: DocumentText<'_>) {
-        let sentence = |text: &str| Sentence { text: text.into(), terms: terms(text) };
+        let to_sentence = |text: &str| Sentence { text: text.into(), terms: terms(text) };
         let chapters: Vec<Vec<_>> =
-            chapters.iter().map(|text| sentences(text).into_iter().map(sentence).collect()).collect();
-        let text = chapters.iter().flatten().map(|it| it.terms.as_str()).collect();
+            chapters.iter().map(|text| sentences(text).into_iter().map(to_sentence).collect()).collect();
+        let text = chapters.iter().flatten().map(|sentence| sentence.terms.as_str()).collect();
         let titles: Vec<_> = title.lines().map(terms).collect();
         let mut fields = [titles.concat(), terms(keywords), text].map(|terms| (terms, 0.0));
         for ((field_terms, term_weight), (weight, typical)) in fields.iter_mut().zip(FIELDS) {
@@ -147,6 +152,7 @@ impl Index {
             document.weight * if document.is_kafka == is_kafka { 1.0 } else { OTHER_PROTOCOL_FACTOR }
         };
 
+        // The first pass scores every document by BM25F.
         let mut candidates = Vec::new();
         for (number, document) in self.documents.iter().enumerate() {
             let scores = patterns
@@ -155,6 +161,7 @@ impl Index {
             let score = weight(document) * scores.sum::<f64>();
             insert(&mut candidates, Match { document: number, passage: None, score }, CANDIDATES_MAX);
         }
+        // The second pass adds the bonuses for the titles of the best ones.
         let mut found = Vec::new();
         for mut candidate in candidates {
             let document = &self.documents[candidate.document];
@@ -171,7 +178,8 @@ impl Index {
         found
     }
 
-    /// The weight of the patterns in a title, scaled by their share of the title and of the query.
+    /// How closely a title resembles the query. It is the weight of the patterns that the title contains, times the
+    /// geometric mean of two shares: how much of the title they cover, and how much of the query.
     fn resemblance(&self, patterns: &[Pattern], title: &str) -> f64 {
         let common = coverage(patterns, title);
         if common <= 0.0 {
@@ -185,9 +193,8 @@ impl Index {
             title_weight += weight;
             matched_weight += if patterns.iter().any(|pattern| term.starts_with(&pattern.text)) { weight } else { 0.0 };
         }
-        common
-            * (matched_weight / title_weight * common / patterns.iter().map(|pattern| pattern.weight).sum::<f64>())
-                .sqrt()
+        let query_weight: f64 = patterns.iter().map(|pattern| pattern.weight).sum();
+        common * (matched_weight / title_weight * common / query_weight).sqrt()
     }
 
     /// BM25's inverse document frequency.
@@ -200,7 +207,7 @@ impl Index {
     fn patterns(&self, terms: &str) -> Vec<Pattern> {
         let words: Vec<&str> = terms.split_whitespace().take(WORDS_MAX).collect();
         let mut patterns: Vec<Pattern> = Vec::new();
-        // Returns whether any document has the pattern.
+        // Adds a pattern, unless it is already listed or no document has it. Returns whether any document has it.
         let mut add = |text: String, weight| {
             patterns.iter().any(|pattern| pattern.text == text)
                 || self.pattern(text, weight).map(|pattern| patterns.push(pattern)).is_some()
@@ -236,6 +243,6 @@ impl Index {
     /// A known term of which an unknown one is a misspelling. A short word resembles too many others.
     fn correction(&self, word: &str) -> Option<&str> {
         let mut known = self.document_counts.keys().map(String::as_str);
-        (word.len() >= 6).then(|| known.find(|text| is_typo(word, text)))?
+        if word.len() < 6 { None } else { known.find(|term| is_typo(word, term)) }
     }
 }

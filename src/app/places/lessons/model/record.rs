@@ -15,7 +15,9 @@ const MISSED_KEY: &str = "missed.1";
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StudentRecord {
+    /// The names of the lessons that the student has read to the end, not counting their challenges.
     seen: Vec<String>,
+    /// The names of the lessons whose challenge the student has solved.
     solved: Vec<String>,
     /// Each as `lesson:chapter:variant`, counted from 0. A `?` after the chapter means its follow-up question.
     missed: Vec<String>,
@@ -39,6 +41,7 @@ impl StudentRecord {
     pub fn load(environment: &dyn PageEnvironment) -> Self {
         let mut seen = finished_lessons(environment);
         let run_score = RunScore::load(environment);
+        // The practice step of the path counts as seen once it has a score.
         seen.extend(run_score.map(|_| path::PLAY_A_NODE.to_owned()));
         Self { seen, solved: load_list(SOLVED_KEY, environment), missed: load_list(MISSED_KEY, environment), run_score }
     }
@@ -61,7 +64,7 @@ impl StudentRecord {
 
     /// The first new step of the path; `None` once the student has reached its end.
     pub fn next_step(&self) -> Option<&'static str> {
-        // A student who has begun with a lesson is not sent back to the story.
+        // A student who has skipped the first steps is not sent back to them.
         let begun = path::STEPS.iter().position(|step| self.step_status(step) != LessonStatus::New).unwrap_or(0);
         path::STEPS[begun..].iter().copied().find(|step| self.step_status(step) == LessonStatus::New)
     }
@@ -87,7 +90,7 @@ impl StudentRecord {
     }
 }
 
-/// Adds the current chapter's result to the record.
+/// Adds the current chapter's result to the record, once its correct answer is shown.
 pub fn update_record(course: &Course, environment: &mut dyn PageEnvironment) {
     let name = course.name().to_owned();
     if course.has_only_challenges_left() {
@@ -102,6 +105,9 @@ pub fn update_record(course: &Course, environment: &mut dyn PageEnvironment) {
     let chapter = course.chapter_index();
     let question_prefix = format!("{name}:{chapter}{}:", if course.is_at_follow_up() { "?" } else { "" });
     let item = format!("{question_prefix}{}", course.variant());
+    // A solved challenge joins the solved list. A question joins the missed list after a wrong answer, and leaves it
+    // after a correct one. Not recorded are the introductory story, ungraded tasks, questions without a correct answer,
+    // and answers given in front of a class. `Did` means that a task was solved.
     let (key, item, is_added) = match response {
         _ if course.story().is_some() => return,
         StudentResponse::Did if course.graded_attempt().is_some() => (SOLVED_KEY, name, true),
@@ -109,7 +115,7 @@ pub fn update_record(course: &Course, environment: &mut dyn PageEnvironment) {
         _ => (MISSED_KEY, item, !is_correct),
     };
     let mut items = load_list(key, environment);
-    // Correcting an answer that was just revealed does not settle the question; another variant does.
+    // A student who has missed a question has seen its answer, so only another variant can take it off the list.
     if items.contains(&item) {
         return;
     }
@@ -121,7 +127,7 @@ pub fn update_record(course: &Course, environment: &mut dyn PageEnvironment) {
     }
 }
 
-/// Hands the solution of an assigned challenge to its assignment.
+/// Hands the solution of an assigned challenge to its assignment. `owner` identifies the assignment and the student.
 pub fn hand_in(
     course: &Course,
     session: &Session,

@@ -112,6 +112,7 @@ impl Scope {
             Ok(Some(run)) if !run.protocol.changes().is_empty() || lacks_safeguard(&run.protocol) => Self::ChangedRules,
             _ => Self::Example,
         };
+        // The first variant of the lesson stands for all of them.
         let runs: Vec<_> = lesson.variants.iter().take(1).flat_map(|variant| &variant.runs).map(scope).collect();
         lesson.chapters.iter().map_while(|chapter| runs.get(chapter.run).copied()).collect()
     }
@@ -120,6 +121,7 @@ impl Scope {
     fn quote(self, sentence: &str) -> String {
         match self {
             Self::UnfinishedDesign => label!("lessons-from-design", sentence = sentence),
+            // A sentence that starts with "Rule:" does state a rule of Raft.
             _ if sentence.starts_with(&label!("lessons-rule")) => sentence.into(),
             Self::ChangedRules => label!("lessons-from-changed-run", sentence = sentence),
             Self::Example => label!("lessons-from-example", sentence = sentence),
@@ -132,7 +134,7 @@ fn loaded_languages() -> impl Iterator<Item = &'static LanguageInfo> {
     TONGUES.iter().filter(|language| fluent::is_available(language.code))
 }
 
-/// A message in all languages.
+/// The text of a Fluent id in every loaded language, each on a line of its own.
 fn translations(id: &str) -> String {
     loaded_languages().map(|language| fluent::format(language.code, id, &[]).plain(&[]) + "\n").collect()
 }
@@ -164,11 +166,8 @@ impl Search {
         }
         for kind in Kind::OFFERED {
             let hit = hit(Destination::Practice(kind), question(kind), "practice-title", &name(kind));
-            search.add(
-                hit,
-                [&format!("{}\n{}", question(kind), name(kind)), &translations("practice-keywords"), ""],
-                OTHER_WEIGHT,
-            );
+            let titles = format!("{}\n{}", question(kind), name(kind));
+            search.add(hit, [&titles, &translations("practice-keywords"), ""], OTHER_WEIGHT);
         }
         search
     }
@@ -179,19 +178,21 @@ impl Search {
         let mut hits: Vec<(Hit, bool)> = Vec::new();
         for found in self.index.rank(query) {
             let (hit, is_answer) = (self.hit_with_quote(&found), self.hits[found.document].sentence.is_some());
-            if !hits.iter().any(|(other, was_answer)| other.destination == hit.destination && *was_answer != is_answer)
-            {
+            let mut same_destination = hits.iter().filter(|(other, _)| other.destination == hit.destination);
+            if same_destination.all(|&(_, is_other_answer)| is_other_answer == is_answer) {
                 hits.push((hit, is_answer));
             }
         }
         hits.into_iter().map(|(hit, _)| hit).collect()
     }
 
+    /// The result for a match. A lesson without a prepared answer quotes its best sentence, and opens at that chapter.
     fn hit_with_quote(&self, found: &Match<'_>) -> Hit {
         let mut hit = self.hits[found.document].clone();
         if let Hit { destination: Destination::Lesson(lesson, chapter), sentence: quote @ None, .. } = &mut hit
             && let Some((number, sentence)) = found.passage
         {
+            // A part of the story counts its chapters from its own first one.
             *chapter += number;
             *quote = Some(self.scopes[*lesson].get(*chapter).unwrap_or(&Scope::Example).quote(sentence));
         }
@@ -218,12 +219,9 @@ impl Search {
             let Unit { lesson, wording, story, follow_ups, answers, .. } = unit;
             let text = |(chapter, own): (usize, &ChapterWording)| {
                 let follow_up = follow_ups.get(chapter).into_iter().flatten().map(|up| &up.words);
-                [own]
-                    .into_iter()
-                    .chain(follow_up)
-                    .flat_map(|it| [it.says.as_str(), &it.then])
-                    .collect::<Vec<_>>()
-                    .join("\n")
+                // `says` is the text before the question, and `then` is the text after the answer.
+                let paragraphs = [own].into_iter().chain(follow_up).flat_map(|part| [part.says.as_str(), &part.then]);
+                paragraphs.collect::<Vec<_>>().join("\n")
             };
             let texts: Vec<_> = wording.chapters.iter().enumerate().map(text).collect();
             let chapters: Vec<_> = texts.iter().map(String::as_str).collect();
@@ -231,6 +229,7 @@ impl Search {
                 self.add_story(index, story, &chapters);
                 continue;
             }
+            // The run in the lesson's thumbnail tells its protocol.
             let is_kafka =
                 matches!(Run::from_link(&lesson.still), Ok(Some(run)) if run.protocol.family() != Family::PAPER);
             self.index.add(DocumentText {
@@ -240,6 +239,7 @@ impl Search {
                 weight: OTHER_WEIGHT,
                 is_kafka,
             });
+            // A scenario has no duration.
             let (kind, detail) = match lesson.minutes {
                 0 => ("lessons-scenarios", String::new()),
                 minutes => ("lessons-title", language().minutes(minutes)),
@@ -260,6 +260,7 @@ impl Search {
 
     /// Indexes each part of the story as a result of its own, because the whole story would match every query.
     fn add_story(&mut self, index: usize, story: &Story, texts: &[&str]) {
+        // Only the last part of the story describes the finished protocol.
         let scope = |part| if part + 1 < story.text.parts.len() { Scope::UnfinishedDesign } else { Scope::Example };
         self.scopes.push(story.chapters.iter().map(|chapter| scope(chapter.part)).collect());
         for (part, name) in story.text.parts.iter().enumerate() {
@@ -294,6 +295,7 @@ impl Search {
             for &(topic, rules) in family.rulebook() {
                 let (topic, protocol) = (format!("topic-{topic}"), language().words(family).protocol);
                 for &rule in rules {
+                    // A rule that can be disabled is also found by the label of its switch.
                     let switch = rule
                         .switch
                         .into_iter()
@@ -315,20 +317,14 @@ impl Search {
             hit(Destination::Page(Target::Variant(name)), title, "lessons-rule-variants", detail)
         };
         let sizes = ["what-if-election-quorum", "what-if-commit-quorum"].map(translations).concat();
-        self.add(
-            variant(QUORUM, label!("what-if-quorum"), ""),
-            [&translations("what-if-quorum"), "", &sizes],
-            OTHER_WEIGHT,
-        );
+        let quorum_hit = variant(QUORUM, label!("what-if-quorum"), "");
+        self.add(quorum_hit, [&translations("what-if-quorum"), "", &sizes], OTHER_WEIGHT);
         for it in Variant::ALL {
             let (name, rule) = (it.name(), it.rule());
             let title = translations(&format!("variant-{}", name.replace('_', "-")));
             let detail = label!("lessons-variant-rule", rule = wording(rule));
-            self.add(
-                variant(name, rule_change_name(name), &detail),
-                [&title, "", &translations(&message_id(rule))],
-                OTHER_WEIGHT,
-            );
+            let hit = variant(name, rule_change_name(name), &detail);
+            self.add(hit, [&title, "", &translations(&message_id(rule))], OTHER_WEIGHT);
         }
     }
 }

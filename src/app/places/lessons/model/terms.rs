@@ -18,7 +18,8 @@ const STOP_WORDS: &str = "a an and are as at be by can could do does for from ha
     一个 一条 一般 会不会 能不能 是不是 要不要 如何 是否 可以 应该 必须 发生 出现 问题 原理 机制 含义 算法 协议 进行 \
     的 了 吗 呢 就 还 是 会 和 与 要 能 被 在 里 啥 一定 到底 已经 具体 一下 情况 时候 干嘛 叫 合适 工作 也 都";
 
-const KAFKA_WORDS: &str = "kafka kraft kip controller broker observer epoch fetch offset watermark 控制器 观察者 纪元 偏移量 水位 zookeeper zk isr";
+const KAFKA_WORDS: &str = "kafka kraft kip controller broker observer epoch fetch offset watermark \
+    控制器 观察者 纪元 偏移量 水位 zookeeper zk isr";
 
 /// Each line starts with the word that replaces the others. The Chinese words also divide a sentence into terms, and
 /// let English terms find Chinese text.
@@ -41,6 +42,8 @@ const PHRASES: [(&str, &str); 13] = [
     ("out of date", "old"),
 ];
 
+/// Removes the first suffix that leaves at least three letters: "elections" and "elected" both become "elect". A word
+/// such as "loss" is not a plural.
 fn stem(word: &str) -> &str {
     let suffixes = [
         "ations", "ation", "ating", "ated", "ates", "ate", "ions", "ion", "ment", "ies", "ied", "ing", "ed", "es", "s",
@@ -49,7 +52,7 @@ fn stem(word: &str) -> &str {
     let strip = |suffix: &&str| word.strip_suffix(suffix).filter(|stem| stem.len() >= 3 && !word.ends_with("ss"));
     // "apply" and "reply" are not adverbs.
     let stem = if word.ends_with("ply") { strip(&"y") } else { suffixes.iter().find_map(strip) }.unwrap_or(word);
-    // "committed" and "commit" must agree.
+    // A doubled last letter is dropped, so that "committed" and "commit" agree.
     match stem.as_bytes() {
         [.., before, last] if before == last && last.is_ascii_lowercase() => &stem[..stem.len() - 1],
         _ => stem,
@@ -102,6 +105,7 @@ pub fn terms(text: &str) -> String {
     }
     let mut terms = String::from(" ");
     let letters: Vec<char> = text.chars().collect();
+    // A word ends where the kind of character changes, so "figure8" is two terms.
     let class = |letter: char| (is_chinese(letter), letter.is_alphabetic(), letter.is_numeric());
     for chunk in letters.chunk_by(|&one, &next| class(one) == class(next)) {
         if is_chinese(chunk[0]) {
@@ -122,15 +126,19 @@ pub fn terms(text: &str) -> String {
 pub fn mentions_kafka(text: &str) -> bool {
     let text = text.to_lowercase();
     let mut found = KAFKA_WORDS.split(' ').flat_map(|word| text.match_indices(word));
+    // The match must begin a word, so that "kip" is not found in "skip".
     found.any(|(at, _)| !text[..at].ends_with(|character: char| character.is_ascii_alphabetic()))
 }
 
-/// Whether two words differ by one missing, extra or wrong letter, or by two swapped ones.
+/// Whether two words differ by one missing, extra or wrong letter, or by two swapped ones. Their first letters
+/// must agree.
 pub fn is_typo(one: &str, other: &str) -> bool {
     let same = one.bytes().zip(other.bytes()).take_while(|(a, b)| a == b).count();
     match (&one.as_bytes()[same..], &other.as_bytes()[same..]) {
         _ if same == 0 => false,
+        // The two letters after the common prefix are swapped.
         ([a, b, one @ ..], [c, d, other @ ..]) if (a, b, one) == (d, c, other) => true,
+        // The rest agrees after skipping a letter in one word, in the other, or in both.
         (one, other) => one.get(1..) == Some(other) || other.get(1..) == Some(one) || one.get(1..) == other.get(1..),
     }
 }

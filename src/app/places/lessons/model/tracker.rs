@@ -55,6 +55,7 @@ pub fn should_resume(
     environment: &dyn PageEnvironment,
 ) -> bool {
     let names_chapter = start.chapter > 0 || environment.has_parameter("chapter");
+    // A challenge counts as one more chapter at the end of its lesson.
     !start.has_class
         && stored.chapter < unit.lesson.chapters.len() + usize::from(unit.challenge.is_some())
         && if names_chapter { stored.chapter == start.chapter } else { !stored.is_finished }
@@ -92,10 +93,10 @@ impl LessonTracker {
     /// Stores the hints and solutions that the student has seen. An assignment counts them only until the challenge is
     /// solved.
     pub fn save_help(&self, course: &Course, environment: &mut dyn PageEnvironment) {
-        if let Some(saved_attempt) = course.graded_attempt()
-            && !self.owner().is_some_and(|text| challenges::has_solution(text, course.name(), environment))
+        if let Some(attempt) = course.graded_attempt()
+            && !self.owner().is_some_and(|owner| challenges::has_solution(owner, course.name(), environment))
         {
-            help::add(challenge_key(course.name()), self.owner(), &saved_attempt.help, environment);
+            help::add(challenge_key(course.name()), self.owner(), &attempt.help, environment);
         }
     }
 
@@ -119,6 +120,7 @@ impl LessonTracker {
         let (key, stored_key) = (self.attempt_key(course), stored.and_then(|progress| progress.attempt.as_deref()));
         // Up to version 1.3, an attempt was stored as a saved run, and the progress had that run's id.
         let load_old_attempt = || load_saved_run(stored_key?, environment);
+        // The owner matters only for the graded challenge.
         match course.graded_attempt().and(self.owner.as_deref()) {
             _ if stored_key == Some(key.name()) => Resumption { attempt: key.load(environment), answer },
             None => Resumption { attempt: load_old_attempt(), answer },
@@ -140,8 +142,9 @@ impl LessonTracker {
         Some(LessonProgress::of(course, runs.task_attempt().map(|_| self.attempt_key(course).name().to_owned())))
     }
 
-    /// Treats the progress with which a lesson has opened as saved. The attempt keeps its stored key, so that a
-    /// different key counts as a change.
+    /// Treats the progress with which a lesson has opened as already saved. If an attempt is open, the key from
+    /// `stored` is remembered for it. Should its key now be another, the next save sees a change and writes the new
+    /// one.
     pub fn start_tracking(&mut self, stored: LessonProgress, lesson_player: &LessonPlayer, runs: &Runs) {
         self.last_progress = self.current_progress(lesson_player, runs).map(|mut last_progress| {
             last_progress.attempt = last_progress.attempt.and(stored.attempt);
@@ -161,6 +164,7 @@ impl LessonTracker {
             .course()
             .filter(|course| course.is_lesson() || course.goal().is_some())
             .map(|course| self.attempt_key(course));
+        // The run that was last written under this key, if any.
         let saved_snapshot = self
             .saved_attempt
             .take()
@@ -195,6 +199,7 @@ impl LessonTracker {
         if is_saved {
             self.saved_progress = progress.clone();
         }
-        std::mem::replace(&mut self.has_save_failed, !is_saved) || is_saved
+        let was_warned = std::mem::replace(&mut self.has_save_failed, !is_saved);
+        is_saved || was_warned
     }
 }

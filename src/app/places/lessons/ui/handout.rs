@@ -5,6 +5,7 @@ use crate::lesson::{ChapterWording, Course, StudentResponse};
 use crate::session::Session;
 use yew::prelude::*;
 
+/// Prints each chapter's introduction (`says`) with its question (`asks`), and later its explanation (`then`).
 pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
     let question = |(chapter, wording, _): (usize, &ChapterWording, Option<StudentResponse>)| {
         html! {

@@ -18,14 +18,10 @@ fn content(title: String, detail: String) -> Html {
 }
 
 pub fn link(href: String, title: String, detail: String) -> Html {
-    html! {
-        <li>
-            <Button kind={ButtonKind::Row} size={ButtonSize::Large} {href}>{ content(title, detail) }</Button>
-        </li>
-    }
+    passage(href, title, None, detail)
 }
 
-/// A lesson, with the sentence that was found in it.
+/// A link, with the sentence that the search has found at its destination.
 pub fn passage(href: String, title: String, sentence: Option<String>, detail: String) -> Html {
     let sentence = sentence.map(|text| {
         html! {
@@ -64,7 +60,7 @@ pub fn text(title: String, detail: String) -> Html {
     }
 }
 
-/// The items after the first `visible` are folded.
+/// A list under a heading, or nothing if it is empty. The items after the first `visible_count` are folded.
 pub fn section(heading: String, mut items: Vec<Html>, visible: usize) -> Html {
     let rest = items.split_off(items.len().min(visible));
     html! {

@@ -26,10 +26,10 @@ use crate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The `Lesson::path` of the lessons that follow the paper.
+/// `Lesson::path` is the number of a lesson's group in this list. This group follows the sections of the Raft paper.
 const PAPER_SECTIONS: usize = 0;
 
-/// Each section of electives: the `Lesson::path` of its lessons, and the Fluent ids of its heading and its description.
+/// Each section of electives: its group number, and the Fluent ids of its heading and its description.
 const ELECTIVES: [(usize, &str, &str); 7] = [
     (PAPER_SECTIONS, "lessons-course", "lessons-course-about"),
     (1, "lessons-handling-faults", "lessons-faults-about"),
@@ -40,10 +40,14 @@ const ELECTIVES: [(usize, &str, &str); 7] = [
     (6, "lessons-scenarios", "lessons-scenarios-about"),
 ];
 
+/// Further search results are folded.
+const VISIBLE_RESULTS: usize = 8;
+
 /// Loads all lessons. Returns `None` if that fails.
 pub async fn load() -> Option<Units> {
     loop {
         let code = selected_language().code;
+        // The lessons, the story and the tour each have two files: their structure, and their text in this language.
         let names = ["all", code, "story", &format!("{code}-story"), "tour", &format!("{code}-tour")];
         let [lessons, words, story, story_text, tour, tour_text] =
             names.map(|name| browser::fetch_text(&format!("lessons/{name}.json")));
@@ -62,7 +66,7 @@ const THUMBNAIL_SIZE: (f64, f64) = (640.0, 450.0);
 
 #[derive(Clone, PartialEq, Properties)]
 struct ThumbnailProps {
-    /// The moment, as the fragment of a link.
+    /// The moment of a run that the thumbnail shows, as the fragment of a link.
     moment: String,
 }
 
@@ -124,7 +128,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
             </li>
         }
     };
-    // A replaced lesson stays in the list of a student who has a result in it.
+    // A lesson that a newer one has replaced is no longer listed, except for a student who has a result in it.
     let is_shown = |unit: &Unit| unit.is_listed() || student_record.status(unit) != LessonStatus::New;
     let lessons = |path: usize| units.iter().filter(move |unit| unit.lesson.path == path && is_shown(unit));
     let elective = |(path, heading, note): (usize, &'static str, &'static str)| {
@@ -141,7 +145,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
         }
     };
     let is_searching = !search.trim().is_empty();
-    // The index is built at the first key, and again when the lessons have loaded.
+    // The index is built at the first keystroke, and again when the lessons have loaded.
     let index =
         use_memo((is_searching, units.as_ptr()), |_| if is_searching { Search::new(units) } else { Search::default() });
     let result = |Hit { destination, title, detail, sentence }: Hit| match destination {
@@ -178,7 +182,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                         { label!("lessons-no-match") }
                     }
                 </p>
-                { hits::section(label!("lessons-results"), results, 8) }
+                { hits::section(label!("lessons-results"), results, VISIBLE_RESULTS) }
             } else {
                 if let Some((title, (index, count))) = open_lesson {
                     <div class="card open-lesson">

@@ -19,11 +19,14 @@ use crate::practice::Kind;
 use yew::prelude::*;
 
 const PRACTICE_MINUTES: u8 = 8;
+/// Further missed questions or unsolved challenges are folded.
+const VISIBLE_ITEMS: usize = 3;
 
 fn find_unit<'a>(units: &'a [Unit], step: &str) -> Option<&'a Unit> {
     units.iter().find(|unit| unit.lesson.name == step)
 }
 
+/// The title of a step. The one step that is not a lesson is *Play a node*.
 fn title(units: &[Unit], step: &str) -> String {
     find_unit(units, step).map_or_else(|| name(Kind::Node), |unit| unit.wording.title.clone())
 }
@@ -37,6 +40,7 @@ fn solved_count(units: &[Unit], student_record: &StudentRecord) -> String {
     label!("lessons-solved-count", solved = solved, count = with_challenges(units).count())
 }
 
+/// The URL of a chapter. If the current URL hides the answers for use in class, so does this one.
 pub(super) fn chapter_link(unit: &Unit, start: LessonStart) -> String {
     let has_class = matches!(address::current().subject, Subject::Lesson(link) if link.hides_answers);
     address::of(Subject::chapter(&unit.lesson.name, LessonStart { has_class, ..start }))
@@ -78,7 +82,11 @@ fn step_cards(names: &[&str], units: &[Unit], student_record: &StudentRecord) ->
                 <Button kind={ButtonKind::Card} href={address::of_step(&NextStep::of_path(Some(step)))}>
                     <span class="lesson-number">{ number }</span>
                     <b>{ title(units, step) }</b>
-                    { find_unit(units, step).map_or_else(|| practice_details(student_record.run_score), |unit| details(unit, student_record.status(unit))) }
+                    if let Some(unit) = find_unit(units, step) {
+                        { details(unit, student_record.status(unit)) }
+                    } else {
+                        { practice_details(student_record.run_score) }
+                    }
                 </Button>
             </li>
         }
@@ -90,6 +98,7 @@ fn step_cards(names: &[&str], units: &[Unit], student_record: &StudentRecord) ->
     }
 }
 
+/// The steps of the path, and links to the parts of the introductory story. `None` until the lessons have loaded.
 pub(super) fn section(units: &[Unit], student_record: &StudentRecord) -> Option<Html> {
     let story = find_unit(units, story::NAME)?.story.as_ref()?;
     let part = |(index, title): (usize, &String)| {
@@ -155,16 +164,18 @@ pub(super) fn missed_questions(units: &[Unit], student_record: &StudentRecord) -
     let link = |(unit, start, question): (&Unit, LessonStart, &str)| {
         hits::link(chapter_link(unit, start), question.to_owned(), unit.wording.title.clone())
     };
-    hits::section(label!("lessons-missed"), student_record.missed_questions(units).into_iter().map(link).collect(), 3)
+    let links = student_record.missed_questions(units).into_iter().map(link).collect();
+    hits::section(label!("lessons-missed"), links, VISIBLE_ITEMS)
 }
 
 fn unsolved_challenges(units: &[Unit], student_record: &StudentRecord) -> Html {
     let link = |unit: &Unit| {
+        // The challenge comes after the last chapter.
         let start = LessonStart { chapter: unit.lesson.chapters.len(), ..LessonStart::default() };
         hits::link(chapter_link(unit, start), unit.notes.template.general_task(), unit.wording.title.clone())
     };
     let open = with_challenges(units).filter(|unit| student_record.status(unit) == LessonStatus::Seen);
-    hits::section(label!("lessons-open-challenges"), open.map(link).collect(), 3)
+    hits::section(label!("lessons-open-challenges"), open.map(link).collect(), VISIBLE_ITEMS)
 }
 
 /// What a student can do after the path: practise, check the logs of their own Raft, or study KRaft.

@@ -16,9 +16,9 @@ pub enum AnswerMsg {
     Submit,
     /// Returns to the previous field.
     Back,
-    /// Goes to the next decision of a run, or to its replay.
+    /// Goes to the next decision of *Play a node*, or to its replay.
     Continue,
-    /// Returns to a decision of a run.
+    /// Returns to the decision of *Play a node* with this index.
     Show(usize),
     /// Shows the whole cluster (true), or only what the deciding node knows.
     Reveal(bool),
@@ -32,7 +32,8 @@ pub enum AnswerMsg {
 #[derive(Clone, Debug)]
 pub struct Attempt {
     pub problem: Rc<Problem>,
-    /// The fields of all answered decisions, in order.
+    /// The student's answers so far: one value for each field of each answered decision, in order. A value is a list of
+    /// numbers, such as `[3]` for a term, or `[1, 1, 2]` for a log.
     given: Vec<Vec<u64>>,
     /// The index of the decision on screen.
     pub decision_index: usize,
@@ -43,6 +44,7 @@ pub struct Attempt {
     pub is_revealed: bool,
     /// The replay that follows an answered election problem, or the last decision of *Play a node*.
     pub replay: Option<Replay>,
+    /// Whether the student has left the introduction.
     has_started: bool,
 }
 
@@ -95,14 +97,14 @@ impl Attempt {
 
     /// The whole answer, once every decision has one.
     pub fn complete_answer(&self) -> Option<&[Vec<u64>]> {
-        Some(self.given()).filter(|it| it.len() == self.problem.answer().len())
+        (self.given.len() == self.problem.answer().len()).then_some(self.given())
     }
 
     pub fn is_correct(&self) -> bool {
         self.problem.is_solved_by(&self.given)
     }
 
-    /// Adopts stored answers in place of the own ones, and continues after them.
+    /// Replaces the answers with stored ones, and shows the first decision that they leave unanswered.
     pub fn restore(&mut self, stored: &[Vec<u64>]) {
         let complete_answers: Vec<_> =
             self.problem.split_answer(stored).flat_map(|(_, given)| given.to_vec()).collect();
@@ -112,7 +114,8 @@ impl Attempt {
         }
     }
 
-    /// Shows a decision, but none after the first open one. After the last one of a run comes its replay.
+    /// Shows a decision, but never skips an unanswered one. In *Play a node* ([`Kind::Node`]), the index after the last
+    /// decision starts the replay.
     fn show_decision(&mut self, decision_index: usize) {
         let (decision_index, count) = (decision_index.min(self.verdicts().len()), self.problem.decisions().len());
         (self.decision_index, self.is_revealed, self.shows_errors) = (decision_index.min(count - 1), false, false);
@@ -156,9 +159,7 @@ impl Attempt {
             AnswerMsg::Continue => self.show_decision(self.decision_index + 1),
             AnswerMsg::Show(decision_index) => self.show_decision(decision_index),
             AnswerMsg::Reveal(is_revealed) if !is_unanswered => self.is_revealed = is_revealed,
-            AnswerMsg::Demonstrate(decision_index) if !is_unanswered => {
-                self.replay = Some(Replay::new(&problem, decision_index))
-            }
+            AnswerMsg::Demonstrate(candidate) if !is_unanswered => self.replay = Some(Replay::new(&problem, candidate)),
             AnswerMsg::Replay(msg) => self.replay.iter_mut().for_each(|replay| replay.update(msg, &problem)),
             _ => {}
         }

@@ -41,13 +41,12 @@ pub struct Board {
 /// The width for which the table of the whole cluster is laid out. It fits a phone.
 const TABLE_REM: f64 = 23.0;
 
-/// The reply and the resulting variables, as a worksheet lists them.
+/// What the node did in one event of *Find the bug*: its reply and its resulting variables. They are the last group of
+/// values in the figure that a worksheet prints for the event.
 fn outcome_text(problem: &Problem, event_index: usize) -> String {
     let values = exhibits(problem).swap_remove(event_index).groups.pop().map(|(_, values)| values).unwrap_or_default();
-    label!(
-        "practice-outcome",
-        values = values.iter().map(|(name, value)| format!("{name} = {value}")).collect::<Vec<_>>().join(", ")
-    )
+    let values: Vec<_> = values.iter().map(|(name, value)| format!("{name} = {value}")).collect();
+    label!("practice-outcome", values = values.join(", "))
 }
 
 impl Board {
@@ -67,13 +66,14 @@ impl Board {
     fn of_cluster(session: &Session) -> Self {
         let table =
             node_table(session, &TableOptions { width_rem: TABLE_REM, prefers_logs: true, ..TableOptions::default() });
+        let (keeps_tally, is_single_step) = (false, false);
         Self {
-            picture: Picture { scene: Scene { client: None, ..scene(session) }, badges: badges(session, false) },
+            picture: Picture { scene: Scene { client: None, ..scene(session) }, badges: badges(session, keeps_tally) },
             at_us: session.playhead_us(),
             event: None,
             logs: LogTable { table: Rc::new(table), actions: Vec::new() },
             selected: ReplicaSet::default(),
-            caption: wording::plain(session, &narration(session, false).brief),
+            caption: wording::plain(session, &narration(session, is_single_step).brief),
             link: Some(session.run().to_link()),
         }
     }
@@ -81,11 +81,13 @@ impl Board {
     /// For the question of who can win an election. Roles and terms play no part in it, so the cluster view shows only
     /// which nodes are running.
     fn of_election(attempt: &Attempt, election: &Election) -> Self {
-        let (session, winners) =
-            (session_at(&attempt.problem, 0, None), attempt.draft.value(Field::Winners, &attempt.problem));
+        // Each candidate has a demonstration run. The start of the first shows the cluster before any election.
+        let session = session_at(&attempt.problem, 0, None);
+        let winners = attempt.draft.value(Field::Winners, &attempt.problem);
         let selected: ReplicaSet = session.sim().ids().filter(|id| winners.contains(&(u64::from(id.0) + 1))).collect();
         let node = |id: ReplicaId| {
             let named = |name| blank_node(&session, id, label!(name, node = id.0 + 1));
+            // A node's `word` is the label of its state, such as "crashed".
             match session.sim().replica(id) {
                 None => Node { role: None, word: local_node(&session, id, true).word, ..named("practice-node-down") },
                 Some(_) if selected.contains(id) => Node { word: "✓", ..named("practice-node-selected") },
@@ -108,6 +110,8 @@ impl Board {
     /// answered.
     fn of_delivery(attempt: &Attempt) -> Option<Self> {
         let (problem, is_unanswered) = (attempt.decision(), attempt.answer().is_none());
+        // *Find the bug* has several events. It shows the one that the student has selected, counted from 1, and
+        // afterwards the faulty one. Other problems have only one event.
         let event_index = if is_unanswered {
             usize::try_from(attempt.draft.value(Field::Event, problem)[0] - 1).ok()?
         } else {
@@ -116,13 +120,13 @@ impl Board {
         let mut session = session_at(problem, event_index, None);
         session.set_playhead(session.next_due_us());
         let (name, link) = (session.sim().next_event()?.name, Some(session.run().to_link()));
-        let event = card(&session, name, problem, is_unanswered)?;
+        let event = Some(card(&session, name, problem, is_unanswered)?);
         if !is_unanswered {
             session.step();
         }
         let caption = if problem.kind == Kind::Bug { outcome_text(problem, event_index) } else { String::new() };
         if attempt.is_revealed {
-            return Some(Self { event: Some(event), caption, link, ..Self::of_cluster(&session) });
+            return Some(Self { event, caption, link, ..Self::of_cluster(&session) });
         }
         let observations = Observations::new(&session, name.place());
         let picture = if is_unanswered {
@@ -131,19 +135,14 @@ impl Board {
             Picture::observed(&session, &observations)
         };
         let logs = log_table(attempt, event_index, session.sim())?;
-        Some(Self {
-            picture,
-            at_us: session.playhead_us(),
-            event: Some(event),
-            logs,
-            selected: ReplicaSet::default(),
-            caption,
-            link,
-        })
+        let at_us = session.playhead_us();
+        Some(Self { picture, at_us, event, logs, selected: ReplicaSet::default(), caption, link })
     }
 }
 
 /// The receiver's log: with the student's edits while they are answering, and with the correct result afterwards.
+/// [`append_logs`] handles an AppendEntries request, and [`own_log`] any other message. Their last argument makes
+/// entries clickable.
 fn log_table(attempt: &Attempt, event_index: usize, sim: &Sim) -> Option<LogTable> {
     let (problem, draft) = (attempt.decision(), attempt.answer().is_none().then_some(&attempt.draft));
     Some(match (&problem.question, draft) {

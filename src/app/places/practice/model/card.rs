@@ -12,6 +12,7 @@ use crate::sim::EventName;
 /// The card of the next delivery. Once the decision is answered, it marks the rule that the problem is about.
 pub fn card(session: &Session, name: EventName, problem: &Problem, is_unanswered: bool) -> Option<EventView> {
     let (mut event, receiver) = (event_view(session, name, is_unanswered)?, session.sim().status(name.place())?);
+    // The second column is that of the receiver.
     event.headings[1] = label!("viewpoint-you");
     let is_deciding = |row: &Comparison| row.topic.rules().contains(&problem.case.rule().name);
     let has_deciding_row = !is_unanswered && event.rows.iter().any(is_deciding);
@@ -22,6 +23,7 @@ pub fn card(session: &Session, name: EventName, problem: &Problem, is_unanswered
         match (row.topic, receiver.voted) {
             // The inspector's own text would give away that an earlier vote no longer counts.
             (Topic::Vote, Some(id)) => row.receiver_value = label!("node-voted-for", node = id.to_string()),
+            // A leader has this value for every follower, so the text says which one is meant.
             (Topic::Progress, _) => {
                 let (sender, ..) = message_of(name)?;
                 row.receiver_value =

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 pub enum Edit {
     /// Selects the value of a field, or toggles one of the winners.
     Choose(Field, u64),
-    /// Deletes the own entries from this offset on, or restores them.
+    /// Deletes the node's entries from this offset (the log index minus 1) on, or restores them.
     Truncate(u64),
     /// Appends the request's entry at this offset, or takes it back.
     Append(u64),
@@ -21,6 +21,7 @@ pub enum Edit {
 pub struct Draft {
     /// The index of the field that is being asked for.
     pub field_index: usize,
+    /// The selected values. Only [`Field::Winners`], the nodes that can win an election, can have several.
     choices: Vec<(Field, u64)>,
     /// The offset of the first deleted entry.
     pub truncated_from: Option<u64>,
@@ -45,15 +46,16 @@ impl Draft {
         }
         match edit {
             Edit::Choose(field @ Field::Winners, node) if self.choices.contains(&(field, node)) => {
-                self.choices.retain(|&it| it != (field, node));
+                self.choices.retain(|&choice| choice != (field, node));
             }
             Edit::Choose(field, value) => {
                 self.choices.retain(|&(other, _)| other != field || field == Field::Winners);
                 self.choices.push((field, value));
             }
-            // The first entry stays: a handed-in result cannot encode an empty log, and no problem replaces it.
             Edit::Truncate(offset) => {
-                self.truncated_from = Some(offset.max(1)).filter(|&it| Some(it) != self.truncated_from)
+                // The first entry stays: no problem replaces it, and a handed-in result cannot encode an empty log.
+                let selected = Some(offset.max(1));
+                self.truncated_from = if self.truncated_from == selected { None } else { selected };
             }
             Edit::Append(offset) => {
                 if !self.appended.remove(&offset) {
@@ -92,9 +94,8 @@ impl Draft {
         let Some(Delivery { before, message, .. }) = problem.delivery() else { return Vec::new() };
         let kept = (0..self.truncated_from.unwrap_or(u64::MAX)).zip(&before.log);
         let Message::AppendEntries { prev_index, entries, .. } = message else { return before.log.clone() };
-        kept.chain((*prev_index..).zip(entries).filter(|(offset, _)| self.appended.contains(offset)))
-            .map(|(_, &term)| term)
-            .collect()
+        let appended = (*prev_index..).zip(entries).filter(|(offset, _)| self.appended.contains(offset));
+        kept.chain(appended).map(|(_, &term)| term).collect()
     }
 
     /// The current value of a field; empty while the student has yet to choose.
@@ -103,6 +104,7 @@ impl Draft {
             self.choices.iter().filter(|&&(other, _)| other == field).map(|&(_, value)| value).collect();
         match field {
             Field::Log => self.log(problem).into_iter().map(u64::from).collect(),
+            // *Find the bug* starts with its first event selected.
             Field::Event if chosen.is_empty() => vec![1],
             _ => chosen.into_iter().collect(),
         }
@@ -112,7 +114,8 @@ impl Draft {
     pub fn values(&self, problem: &Problem) -> Option<Vec<Vec<u64>>> {
         let asked = self.asked_fields(problem);
         let value = |(field, _)| match field {
-            _ if asked.contains(&field) => Some(self.value(field, problem)).filter(|it| !it.is_empty()),
+            _ if asked.contains(&field) => Some(self.value(field, problem)).filter(|value| !value.is_empty()),
+            // After a rejection, the log and commitIndex are not asked for, and keep their old values.
             Field::Log => Some(receiver(problem)?.log.iter().copied().map(u64::from).collect()),
             _ => Some(vec![receiver(problem)?.commit_index]),
         };

@@ -1,5 +1,6 @@
 //! The text that explains the correct answer to a practice problem. Each [`Case`] has a sentence, which is filled in
-//! with the problem's terms and indexes.
+//! with the problem's terms and indexes. In these sentences, `own` is the deciding node's value, as opposed to the one
+//! in the message. `id.0 + 1` is a node's number on screen.
 
 use crate::label;
 use crate::practice::{Candidacy, Case, Delivery, Election, Message, Problem, Question, Response};
@@ -29,6 +30,7 @@ pub fn explanation(problem: &Problem) -> Vec<String> {
     }
 }
 
+/// Why a candidate or a leader reacts to a response as it does. `votes` is its count before the response.
 fn response_reason(&Response { from, ref before, ref after, votes, next_index, case, .. }: &Response) -> String {
     match case {
         Case::VoteCounted => label!("practice-why-counted", votes = votes + 1),
@@ -40,6 +42,7 @@ fn response_reason(&Response { from, ref before, ref after, votes, next_index, c
     }
 }
 
+/// Why a node can or cannot win: its last entry, and the nodes that would vote for it.
 fn candidacy_reason(election: &Election, candidacy: &Candidacy) -> String {
     let (term, index) = election.nodes[candidacy.id.index()].last_entry();
     let others = candidacy.votes.iter().filter(|&id| id != candidacy.id).map(|id| id.to_string()).collect::<Vec<_>>();
@@ -61,6 +64,7 @@ fn candidacy_reason(election: &Election, candidacy: &Candidacy) -> String {
     }
 }
 
+/// Why a request is accepted or rejected, or why an acknowledgement does or does not advance the leader's commitIndex.
 fn delivery_reason(Delivery { message, before, correct, case, .. }: &Delivery) -> String {
     let (own_term, own_index) = before.last_entry();
     match *message {
@@ -89,12 +93,8 @@ fn delivery_reason(Delivery { message, before, correct, case, .. }: &Delivery) -
                     label!("practice-why-mismatch", index = prev_index, term = prev_term, own = own)
                 }
                 Case::Conflict => {
-                    label!(
-                        "practice-why-conflict",
-                        index = kept + 1,
-                        own = before.log[kept],
-                        term = correct.state.log[kept]
-                    )
+                    let (own, term) = (before.log[kept], correct.state.log[kept]);
+                    label!("practice-why-conflict", index = kept + 1, own = own, term = term)
                 }
                 Case::KnownEntries => label!("practice-why-known", index = own_index),
                 _ => label!("practice-why-appends", index = prev_index, term = prev_term),
@@ -120,7 +120,8 @@ fn delivery_reason(Delivery { message, before, correct, case, .. }: &Delivery) -
 fn follower_commit_reason(Delivery { message, before, correct, .. }: &Delivery) -> Option<String> {
     let Message::AppendEntries { prev_index, ref entries, commit, .. } = *message else { return None };
     let (last, own) = (prev_index + entries.len() as u64, correct.state.commit_index);
-    Some(if !correct.reply? {
+    let is_accepted = correct.reply?;
+    Some(if !is_accepted {
         label!("practice-why-unchanged")
     } else if commit > before.commit_index {
         label!("practice-why-commit-min", commit = commit, last = last, own = own)

@@ -26,7 +26,7 @@ pub(super) fn join_with_spaces<T: ToString>(numbers: &[T]) -> String {
     numbers.iter().map(T::to_string).collect::<Vec<_>>().join(" ")
 }
 
-/// The running nodes of an election, or the events of a `bug` problem.
+/// The running nodes of an election, or the events of *Find the bug*.
 pub(super) fn node_or_event_options(problem: &Problem) -> Vec<(u64, String)> {
     match &problem.question {
         Question::Delivery(_) | Question::Response(_) | Question::Run { .. } => Vec::new(),
@@ -40,7 +40,8 @@ pub(super) fn node_or_event_options(problem: &Problem) -> Vec<(u64, String)> {
     }
 }
 
-/// A rule's wording outside the list of rules, where "index N" would be undefined.
+/// The text of a rule, for quoting it alone. The two commit rules have a text of their own here, because their usual
+/// one mentions an "index N" that only the full list of rules defines.
 #[must_use]
 pub fn rule_wording(rule: &ProtocolRule) -> String {
     match rule.id {
@@ -61,6 +62,7 @@ pub fn role_name(role: RoleKind) -> String {
 /// One input for each part of [`Problem::answer`].
 #[must_use]
 pub fn inputs(problem: &Problem) -> Vec<Input> {
+    // A reply is encoded as 1 for yes, and 0 for no.
     let reply = |yes| (label!("practice-field-reply"), Control::OneOf(vec![(1, yes), (0, label!("practice-reject"))]));
     let input = |(field, _)| {
         let (label, control) = match field {

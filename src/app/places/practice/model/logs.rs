@@ -21,6 +21,8 @@ struct LogRow {
     action: Option<EntryAction>,
 }
 
+/// The table is laid out for a width so large that no entries are folded.
+const WIDTH_REM: f64 = 100.0;
 const EMPTY: Slot = Slot { state: SlotState::Empty, term: None };
 
 const fn entry_state(offset: u64, commit_index: u64) -> SlotState {
@@ -35,6 +37,7 @@ impl LogRow {
         Self { name, slots: (0..first_offset).map(|_| EMPTY).chain(entries).collect(), action: None }
     }
 
+    /// A whole log, whose entries up to `commit_index` are drawn as committed.
     fn of(name: String, terms: &[u32], commit_index: u64) -> Self {
         Self::new(name, 0, terms, |offset| entry_state(offset, commit_index))
     }
@@ -66,16 +69,13 @@ pub struct LogTable {
     pub actions: Vec<Option<EntryAction>>,
 }
 
-fn table(rows: Vec<LogRow>, columns: u64, trailing: Vec<(&'static str, Variable)>) -> LogTable {
+/// Builds a table with room for at least `columns_min` entries. `trailing` has the columns to the right of the logs.
+fn table(rows: Vec<LogRow>, columns_min: u64, trailing: Vec<(&'static str, Variable)>) -> LogTable {
+    // The table identifies its rows by node ids, so each row gets its index as an id.
     let nodes = (0..).map(ReplicaId).zip(rows.iter().map(|row| row.name.clone())).collect();
     let actions = rows.iter().map(|row| row.action).collect();
-    // The width is so large that nothing is folded.
-    let table = NodeTable::new(
-        language().words(Family::PAPER),
-        TableSpec { nodes, trailing, ..TableSpec::default() },
-        &Rows { rows, columns_min: columns },
-        100.0,
-    );
+    let spec = TableSpec { nodes, trailing, ..TableSpec::default() };
+    let table = NodeTable::new(language().words(Family::PAPER), spec, &Rows { rows, columns_min }, WIDTH_REM);
     LogTable { table: Rc::new(NodeTable { spare_columns: 0, ..table }), actions }
 }
 
@@ -84,14 +84,14 @@ pub fn election_logs(election: &Election) -> LogTable {
     table(election.nodes.iter().map(row).collect(), 0, Vec::new())
 }
 
-/// The node's own log. A leader also has what each follower has confirmed.
+/// The deciding node's log. A leader also gets a row for each follower, with the entries that it has acknowledged.
 pub fn own_log(sim: &Sim, node: &NodeState, action: Option<EntryAction>) -> LogTable {
     let own = LogRow { action, ..LogRow::of(label!("practice-your-log"), &node.log, node.commit_index) };
     let mut peers = sim.replica(node.id).and_then(Replica::peers).unwrap_or_default();
     peers.retain(|peer| peer.id != node.id);
     let follower = |peer: &PeerView| {
         let slot = |(offset, &term)| {
-            if Some(offset) < peer.matched {
+            if peer.matched.is_some_and(|match_index| offset < match_index) {
                 Slot { state: entry_state(offset, node.commit_index), term: Some(term) }
             } else {
                 Slot { state: SlotState::Unknown, term: None }
@@ -100,11 +100,13 @@ pub fn own_log(sim: &Sim, node: &NodeState, action: Option<EntryAction>) -> LogT
         LogRow { name: peer.id.to_string(), slots: (0..).zip(&node.log).map(slot).collect(), action: None }
     };
     let column = |name: &'static str, read: fn(&PeerView) -> Option<u64>| {
+        // The first row is the leader's own, which has no such value.
         let values = [None].into_iter().chain(peers.iter().map(read));
-        let cells =
-            values.map(|it| StateCell { value: it.map_or_else(|| ABSENT.to_owned(), |it| it.to_string()), old: None });
+        let texts = values.map(|index| index.map_or_else(|| ABSENT.to_owned(), |index| index.to_string()));
+        let cells = texts.map(|value| StateCell { value, old: None });
         (!peers.is_empty()).then(|| (name, Variable { name: name.to_owned(), cells: cells.collect() }))
     };
+    // `next` is an offset from 0, whereas nextIndex counts from 1.
     let variables = [column("matchIndex", |peer| peer.matched), column("nextIndex", |peer| Some(peer.next? + 1))];
     table([own].into_iter().chain(peers.iter().map(follower)).collect(), 0, variables.into_iter().flatten().collect())
 }
@@ -119,10 +121,9 @@ pub fn append_logs(
     let Message::AppendEntries { prev_index, entries, .. } = message else { return None };
     let mut own = LogRow::of(label!("practice-your-log"), &before.log, before.commit_index);
     let truncated_from = editing.and_then(|(draft, _)| draft.truncated_from).unwrap_or(u64::MAX);
-    (0..)
-        .zip(&mut own.slots)
-        .filter(|&(offset, _)| offset >= truncated_from)
-        .for_each(|(_, slot)| slot.state = SlotState::Omitted);
+    for (_, slot) in (0..).zip(&mut own.slots).filter(|&(offset, _)| offset >= truncated_from) {
+        slot.state = SlotState::Omitted;
+    }
     let request = LogRow::new(label!("practice-entries"), *prev_index, entries, |_| SlotState::Stored);
     let result = after.map(|state| LogRow::of(label!("practice-result"), &state.log, state.commit_index));
     let actions: [Option<EntryAction>; 3] = match editing {

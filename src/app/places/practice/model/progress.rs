@@ -26,10 +26,12 @@ pub struct Score {
 
 #[derive(Clone, Debug)]
 struct GradedAnswer {
+    /// The storage key of the rule's score.
     key: String,
     seed: String,
     is_correct: bool,
-    /// An answer is counted under one rule, and changes only the reviews of any others.
+    /// Whether it adds to `correct` or `missed`. An answer that involves several rules does so only for the first, so
+    /// that the totals count it once. It changes the reviews of all of them.
     is_counted: bool,
 }
 
@@ -68,7 +70,7 @@ pub struct Progress {
 }
 
 impl Progress {
-    /// Counts an answer under the deciding rule of its seed.
+    /// Counts an answer under the rule that the problem with this seed is about.
     pub fn record(&mut self, kind: Kind, seed: u64, is_correct: bool, environment: &mut dyn PageEnvironment) {
         self.record_under_rules(kind, seed, is_correct, &[kind.case(seed).rule()], environment);
     }
@@ -101,14 +103,11 @@ impl Progress {
         let seed = seed.to_string();
         if self.scores(kind, environment).iter().all(|(_, score)| score.seed != seed) {
             for (index, rule) in rules.iter().enumerate() {
-                self.unsaved.push(GradedAnswer {
-                    key: storage_key(kind, rule),
-                    seed: seed.clone(),
-                    is_correct,
-                    is_counted: index == 0,
-                });
+                let key = storage_key(kind, rule);
+                self.unsaved.push(GradedAnswer { key, seed: seed.clone(), is_correct, is_counted: index == 0 });
             }
         }
+        // Writes each answer, and keeps only those that could not be written.
         self.unsaved.retain(|answer| {
             let text = Score::load(&answer.key, environment)
                 .and_then(|score| serde_json::to_string(&score.with_answer(answer)).ok());
@@ -138,21 +137,23 @@ impl Progress {
         })
     }
 
-    /// A random seed. Each seed has the weight `1 + reviews` of its deciding rule, or of the rule for higher terms if
-    /// that applies and has more reviews.
+    /// Chooses the seed of the next problem at random. A problem has the weight `1 + reviews` of the rule that it is
+    /// about. If its node adopts a higher term, the reviews of that rule ([`term_rule`]) are used if they are more.
     #[must_use]
     pub fn next_seed(&self, kind: Kind, entropy: u64, environment: &dyn PageEnvironment) -> u64 {
+        // `u8::MAX` only selects a random sequence of its own for this purpose.
         let (scores, mut random) = (self.scores(kind, environment), RandomStream::new(entropy, u8::MAX));
+        // *Play a node* covers many rules, so all its seeds are equally likely.
         if kind == Kind::Node {
             return random.below(SEED_COUNT).into();
         }
+        // This is rejection sampling: a seed is accepted if its rule's reviews reach a random threshold.
         loop {
             let (seed, threshold) = (u64::from(random.below(SEED_COUNT)), random.below(REVIEWS_MAX + 1));
             let is_due = |wanted| scores.iter().any(|(rule, score)| *rule == wanted && score.reviews >= threshold);
             let adopts_term = || Problem::generate(kind, seed).is_some_and(|problem| problem.adopts_term());
-            if scores.iter().all(|(_, score)| score.seed != seed.to_string())
-                && (is_due(kind.case(seed).rule()) || is_due(term_rule()) && adopts_term())
-            {
+            let is_repeat = scores.iter().any(|(_, score)| score.seed == seed.to_string());
+            if !is_repeat && (is_due(kind.case(seed).rule()) || (is_due(term_rule()) && adopts_term())) {
                 return seed;
             }
         }

@@ -8,6 +8,8 @@ use crate::practice::{Field, Kind, Message, Problem, Question, Reply};
 use crate::raft::RoleKind;
 use std::ops::RangeInclusive;
 
+/// The main question of a decision. A response that has a `next_index` is a rejected AppendEntries, after which the
+/// leader must lower nextIndex.
 pub fn headline(problem: &Problem) -> String {
     let (id, from) = match &problem.question {
         Question::Delivery(delivery) if problem.kind == Kind::Vote => ("practice-ask-vote", delivery.from),
@@ -41,6 +43,7 @@ pub fn hint(problem: &Problem) -> String {
         (_, Kind::Append) => "practice-hint-append",
         (_, Kind::Commit) => "practice-hint-commit",
         (_, Kind::Election) => "practice-hint-election",
+        // In *Find the bug*, any of these rules may be the broken one.
         _ =>
             return ["practice-hint-vote", "practice-hint-append", "practice-hint-commit"]
                 .map(|id| label!(id))
@@ -92,7 +95,7 @@ pub fn number_options(problem: &Problem, field: Field, draft: &Draft) -> Option<
     let message_term = match (&problem.question, field) {
         (_, Field::NextIndex) => return Some(1..=last_index + 1),
         (_, Field::CommitIndex) => {
-            // Selecting an entry can choose an index below the present one.
+            // The options start at the current commitIndex, unless the student has clicked an earlier entry.
             let first = draft.value(field, problem).into_iter().fold(node.commit_index, u64::min);
             return Some(first..=node.commit_index.max(draft.log(problem).len() as u64));
         }
@@ -104,7 +107,9 @@ pub fn number_options(problem: &Problem, field: Field, draft: &Draft) -> Option<
         },
         _ => return None,
     };
-    // Neither the number of options nor the position of one gives the answer away.
+    // The options span the node's term and the message's, and are padded to at least four. The run's position serves as
+    // a random number that splits the padding between both ends, without going below term 1. So neither the number of
+    // options nor their order gives the answer away.
     let (low, high) = (u64::from(message_term.min(node.term)), u64::from(message_term.max(node.term)));
     let extra_options = 3_u64.saturating_sub(high - low);
     let extra_below = (problem.run.position % (extra_options + 1)).min(low - 1);

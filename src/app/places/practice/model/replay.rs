@@ -9,6 +9,7 @@ use std::ops::Range;
 
 #[derive(Clone, Copy, Debug)]
 pub enum ReplayMsg {
+    /// The student has pressed a playback button, such as play or step.
     Transport(TimeMsg),
     /// It is time for the next change.
     Tick,
@@ -18,6 +19,7 @@ pub enum ReplayMsg {
 pub struct Replay {
     /// An index into [`Problem::demonstrations`].
     pub demonstration: usize,
+    /// The part of the run that is replayed, counted in steps of the simulation.
     pub positions: Range<u64>,
     pub position: u64,
     pub is_playing: bool,
@@ -28,6 +30,7 @@ pub fn session_at(problem: &Problem, demonstration: usize, position: Option<u64>
     let (run, positions) = problem.demonstrations().swap_remove(demonstration);
     let mut run = run.clone();
     run.position = position.unwrap_or(positions.start);
+    // Commands that come after the demonstration are dropped.
     run.commands.retain(|placed| placed.step < positions.end);
     Session::from_run(run).expect("a generated run can be replayed")
 }
@@ -47,9 +50,11 @@ impl Replay {
         let (step, keeps_playing) = match msg {
             ReplayMsg::Transport(TimeMsg::PlayPause) => {
                 self.position = if self.position == end { start } else { self.position };
-                return self.is_playing ^= true;
+                self.is_playing = !self.is_playing;
+                return;
             }
             ReplayMsg::Transport(step) => (step, false),
+            // A tick advances to the next visible change, rather than by a single event.
             ReplayMsg::Tick => (TimeMsg::Step { is_event: false }, self.is_playing),
         };
         let mut session = self.session(problem);

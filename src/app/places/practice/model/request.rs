@@ -5,10 +5,11 @@ use crate::label;
 use crate::practice::{Kind, Problem};
 use crate::scenario::plain;
 
+/// The names of the URL parameters, in the order of the fields of [`Request`].
 pub const PARAMETERS: [&str; 4] = PRACTICE_PARAMETERS;
 /// The most problems on a worksheet.
 pub const WORKSHEET_MAX: u64 = 30;
-/// How many characters of an invalid value an error quotes.
+/// How many characters of an invalid value an error quotes. [`plain`] shortens it and makes it safe to display.
 const QUOTE_MAX: usize = 30;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,7 +53,7 @@ impl Request {
 
     #[must_use]
     pub fn parameters(&self) -> Vec<(&'static str, String)> {
-        let [seed, worksheet] = [self.seed, self.worksheet].map(|number| number.map(|it| it.to_string()));
+        let [seed, worksheet] = [self.seed, self.worksheet].map(|number| number.map(|number| number.to_string()));
         let values = [Some(self.kind.name().to_owned()), seed, worksheet, self.shows_answer_key.then(String::new)];
         PARAMETERS.into_iter().zip(values).filter_map(|(name, value)| Some((name, value?))).collect()
     }

@@ -24,6 +24,8 @@ pub fn lesson(rule: &ProtocolRule) -> Option<&'static str> {
 
 /// The link to a stored run in which ignoring the rule violates safety.
 pub fn counterexample(rule: &ProtocolRule) -> Option<&'static str> {
+    // Counterexamples are stored under the name of the switch that disables a rule. The follower's commit rule uses a
+    // faulty variant instead.
     let change = if rule.id == "raft-follower-commit" { "commit_to_log_end" } else { rule.switch? };
     Some(counterexample_link(Family::PAPER, change)).filter(|link| !link.is_empty())
 }

@@ -19,6 +19,7 @@ impl RunScore {
         serde_json::from_str(&environment.item(KEY)?).ok()
     }
 
+    /// Compares the shares of correct answers, by cross-multiplying the two fractions.
     const fn is_better_than(self, other: Self) -> bool {
         self.correct.saturating_mul(other.total) > other.correct.saturating_mul(self.total)
     }

@@ -33,7 +33,7 @@ pub struct Worksheet {
 
 #[derive(Default)]
 pub struct Practice {
-    /// The problems that are still unanswered, and last the current one.
+    /// The last attempt is the one on screen. The others are unfinished, and are kept in case the student returns.
     attempts: Vec<Attempt>,
     pub worksheet: Option<Worksheet>,
     pub progress: Progress,
@@ -77,7 +77,7 @@ impl Practice {
                     Some(attempt) => attempt,
                     None => resume_attempt(request.problems()?.remove(0), environment),
                 };
-                self.attempts.retain(|it| it.complete_answer().is_none());
+                self.attempts.retain(|other| other.complete_answer().is_none());
                 self.attempts.push(attempt);
             }
         }
@@ -91,14 +91,13 @@ impl Practice {
             PracticeMsg::Answer(AnswerMsg::Next) => return Some(Request::of(attempt?.problem.kind)),
             PracticeMsg::Answer(msg) => {
                 let attempt = attempt?;
-                if attempt.update(msg) {
+                let has_answered = attempt.update(msg);
+                if has_answered {
                     self.progress.record_answer(attempt.decision(), attempt.answer()?, environment);
                     if attempt.problem.kind == Kind::Node {
                         RunScore::record(attempt, environment);
-                        environment.set_tab_item(
-                            NODE_ANSWERS_KEY,
-                            &serde_json::to_string(&(attempt.problem.seed, attempt.given())).ok()?,
-                        );
+                        let answers = serde_json::to_string(&(attempt.problem.seed, attempt.given())).ok()?;
+                        environment.set_tab_item(NODE_ANSWERS_KEY, &answers);
                     }
                 }
             }

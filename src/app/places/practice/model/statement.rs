@@ -6,6 +6,7 @@ use crate::label;
 use crate::practice::{Delivery, Kind, Message, NodeState, Problem, Question};
 use crate::raft::ReplicaId;
 
+/// A log, or the entries of a request, given by the term of each entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogRow {
     pub label: String,

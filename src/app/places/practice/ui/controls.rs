@@ -11,32 +11,41 @@ use crate::label;
 use crate::practice::{Field, Kind};
 use yew::prelude::*;
 
+/// The buttons from which the student chooses the value of one field.
 fn field_control(attempt: &Attempt, field: Field, input: &Input, send: &Callback<AnswerMsg>) -> Html {
     let (problem, name) = (attempt.decision(), input.label.clone());
     let value = attempt.draft.value(field, problem);
-    let options = match &input.control {
-        Control::OneOf(all) if field == Field::Event => Some(all.iter().map(|&(it, _)| (it, it.to_string())).collect()),
+    let numbered = |number: u64| (number, number.to_string());
+    let options: Option<Vec<_>> = match &input.control {
+        // Events and rules get shorter labels than on a worksheet, so that they fit on buttons.
+        Control::OneOf(events) if field == Field::Event => {
+            Some(events.iter().map(|&(number, _)| numbered(number)).collect())
+        }
         Control::OneOf(_) if field == Field::Rule => {
             Some((1..).zip(Kind::Bug.rules().into_iter().map(rule_name)).collect())
         }
-        Control::OneOf(all) => Some(all.clone()),
-        _ => number_options(problem, field, &attempt.draft)
-            .map(|all| all.map(|it| (it, it.to_string())).collect::<Vec<_>>()),
+        Control::OneOf(options) => Some(options.clone()),
+        _ => number_options(problem, field, &attempt.draft).map(|range| range.map(numbered).collect()),
     };
     let option = |(option, text): (u64, String)| {
         let onclick = (value != [option]).then(|| click_handler(AnswerMsg::Edit(Edit::Choose(field, option)), send));
         html! { <Button kind={ButtonKind::Choice} pressed={value == [option]} {onclick}>{ text }</Button> }
     };
     let is_missing = attempt.shows_errors && value.is_empty();
+    let class = classes!(
+        "answer-field",
+        is_missing.then_some("invalid"),
+        (field == Field::Rule).then_some("long"),
+        // The table already shows the edited log, so this copy is only for screen readers.
+        (field == Field::Log).then_some("spoken")
+    );
     html! {
-        <div
-            class={classes!("answer-field", is_missing.then_some("invalid"), (field == Field::Rule).then_some("long"), (field == Field::Log).then_some("spoken"))}
-        >
+        <div {class}>
             <span>{ name.clone() }</span>
             if let Some(options) = options {
                 <div class="choices" role="group" aria-label={name}>{ for options.into_iter().map(option) }</div>
             } else {
-                // This field is answered in the picture.
+                // This field is answered by clicking nodes or log entries.
                 <output aria-label={name}>{ input.describe(&value) }</output>
             }
             if is_missing {
@@ -61,13 +70,11 @@ pub fn controls(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
     let confirmed: Vec<_> = (fields.iter().take(draft.field_index))
         .filter(|(field, _)| *field != Field::Log)
         .map(|(field, input)| {
-            label!(
-                "practice-confirmed",
-                field = input.label.clone(),
-                value = input.describe(&draft.value(*field, problem))
-            )
+            let value = input.describe(&draft.value(*field, problem));
+            label!("practice-confirmed", field = input.label.clone(), value = value)
         })
         .collect();
+    let current_input = fields.iter().filter(|(field, _)| *field == current);
     let submit = if draft.is_at_last_field(problem) { label!("practice-check") } else { label!("navigation-next") };
     html! {
         <div
@@ -82,7 +89,7 @@ pub fn controls(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
             if let Some(help) = field_help(problem, current).or_else(|| first_run_help(attempt, current)) {
                 <p class="field-help">{ help }</p>
             }
-            { for fields.iter().filter(|(field, _)| *field == current).map(|(field, input)| field_control(attempt, *field, input, send)) }
+            { for current_input.map(|(field, input)| field_control(attempt, *field, input, send)) }
             <p class="do">
                 <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Submit, send)}>{ submit }</Button>
                 if draft.field_index > 0 {

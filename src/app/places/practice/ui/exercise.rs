@@ -37,6 +37,7 @@ fn describe(picture: &Picture) -> String {
 
 /// Renders the table of logs, and turns a click on an entry into an edit of the answer.
 fn logs(LogTable { table, actions }: LogTable, caption: Option<String>, send: &Callback<AnswerMsg>) -> Html {
+    // The table identifies its rows by node ids. A row is selectable if it has an action.
     let selectable: ReplicaSet =
         (0..).map(ReplicaId).zip(&actions).filter_map(|(row, action)| action.and(Some(row))).collect();
     let send = send.clone();
@@ -65,14 +66,14 @@ fn logs(LogTable { table, actions }: LogTable, caption: Option<String>, send: &C
     }
 }
 
+/// Renders the question and the incoming message. After the last decision of *Play a node*, it shows the score.
 fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
     let (problem, verdicts) = (&attempt.problem, attempt.verdicts());
     let (count, is_over) = (problem.decisions().len(), problem.kind == Kind::Node && attempt.replay.is_some());
+    let number = attempt.decision_index + 1;
     let (title, text) = if is_over {
-        (
-            label!("practice-run-score", correct = verdicts.iter().filter(|&&it| it).count(), total = count),
-            Some(label!("practice-run-over")),
-        )
+        let correct = verdicts.iter().filter(|&&is_correct| is_correct).count();
+        (label!("practice-run-score", correct = correct, total = count), Some(label!("practice-run-over")))
     } else if let Some(field) = attempt.current_field() {
         (field_question(attempt.decision(), field), situation(problem, attempt.decision_index))
     } else {
@@ -84,7 +85,7 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
                 <span>{ caption }</span>
                 if let Question::Run { node, .. } = problem.question {
                     { " · " }
-                    { label!("practice-run-position", node = node.0 + 1, number = attempt.decision_index + 1, count = count) }
+                    { label!("practice-run-position", node = node.0 + 1, number = number, count = count) }
                 }
             </p>
             <h1 tabindex="-1">{ title }</h1>
@@ -112,6 +113,8 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
     }
 }
 
+/// Renders the whole problem.
+///
 /// `caption` names the problem, `next` is the control that leaves it, and `footer` follows the controls or the
 /// feedback.
 pub fn exercise(attempt: &Attempt, caption: String, next: Html, footer: Html, send: &Callback<AnswerMsg>) -> Html {
@@ -133,7 +136,7 @@ pub fn exercise(attempt: &Attempt, caption: String, next: Html, footer: Html, se
     exercise_layout(attempt, board, statement, response, send)
 }
 
-/// The pictures of a problem, between its statement and the response.
+/// Arranges the statement, the cluster, the logs and the `response`, which is the answer form or the feedback.
 pub(super) fn exercise_layout(
     attempt: &Attempt,
     board: Board,
@@ -153,18 +156,23 @@ pub(super) fn exercise_layout(
         }
         _ => None,
     };
+    // This assigns colours to the terms on screen.
     set_visible_terms(board.logs.table.terms().chain(board.picture.scene.nodes.iter().map(|node| node.term)));
     let last_change = attempt.replay.as_ref().map(|_| board.caption.clone());
     let is_about_logs = matches!(attempt.decision().kind, Kind::Append | Kind::Commit);
     let is_still = prefers_reduced_motion();
     let description = on_select.is_none().then(|| describe(&board.picture));
+    // Once the student has answered, they can switch between the receiver's view and the whole cluster.
     let viewer =
         board.event.as_ref().filter(|_| !is_unanswered).map(|view| language().who(view.name.place()).plain(&[]));
+    let class = classes!(
+        "exercise",
+        attempt.replay.is_some().then_some("replaying"),
+        is_still.then_some("still"),
+        is_about_logs.then_some("about-logs")
+    );
     html! {
-        <main
-            key={format!("{} {} {}", problem.kind.name(), problem.seed, selected_language().code)}
-            class={classes!("exercise", attempt.replay.as_ref().map(|_| "replaying"), is_still.then_some("still"), is_about_logs.then_some("about-logs"))}
-        >
+        <main key={format!("{} {} {}", problem.kind.name(), problem.seed, selected_language().code)} {class}>
             { statement }
             <div class="picture" role={on_select.is_none().then_some("img")} aria-label={description}>
                 <StandaloneCluster

@@ -13,7 +13,7 @@ use crate::practice::{Kind, Problem};
 use crate::raft::checks::ProtocolRule;
 use yew::prelude::*;
 
-/// The solution, with the parts of `given` that differ from it.
+/// Renders the correct answer and the rule behind it. Wherever the student's answer (`given`) differs, it is shown too.
 pub fn solution(problem: &Problem, given: &[Vec<u64>]) -> Html {
     let (rule, missed) = (problem.case.rule(), missed_rules(problem, given));
     let cite = |rule: &ProtocolRule| {
@@ -58,7 +58,7 @@ pub fn solution(problem: &Problem, given: &[Vec<u64>]) -> Html {
     }
 }
 
-/// The student's scores for a kind.
+/// The student's score for each rule in one kind of problem.
 pub fn scores(kind: Kind, progress: &Progress) -> Html {
     let (correct, total) = progress.totals(kind, &Browser);
     let item = |(rule, score): (_, Score)| {
@@ -109,6 +109,8 @@ pub fn next_button(text: String, send: &Callback<AnswerMsg>) -> Html {
     html! { <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Next, send)}>{ text }</Button> }
 }
 
+/// Says whether the answer was correct, and why. `next` is the control that leaves the problem. *Play a node* offers
+/// *Continue* instead until its final replay, during which only `next` is shown.
 pub fn feedback(attempt: &Attempt, next: Html, send: &Callback<AnswerMsg>) -> Html {
     let (decision, given, is_run) =
         (attempt.decision(), attempt.answer().unwrap_or_default(), attempt.problem.kind == Kind::Node);

@@ -25,18 +25,13 @@ fn introduction(attempt: &Attempt, caption: String, footer: Html, send: &Callbac
     let start = html! {
         <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Start, send)}>{ label!("practice-start") }</Button>
     };
-    exercise_layout(
-        attempt,
-        Board::of(attempt),
-        statement,
-        html! {
-            <>
-                <p class="do">{ start }</p>
-                { footer }
-            </>
-        },
-        send,
-    )
+    let response = html! {
+        <>
+            <p class="do">{ start }</p>
+            { footer }
+        </>
+    };
+    exercise_layout(attempt, Board::of(attempt), statement, response, send)
 }
 
 pub(super) fn path_step(attempt: &Attempt, scores: Html, send: &Callback<AnswerMsg>) -> Html {

@@ -1,11 +1,10 @@
-//! A problem or a worksheet, below the switch between the kinds of problem.
+//! Renders *Practice*: a problem or a worksheet, and the row of links that selects the kind of problem.
 
 use super::exercise::exercise;
 use super::feedback::{next_button, scores};
 use super::path_step::path_step;
 use super::worksheet::worksheet;
-use crate::app::common::ui::address;
-use crate::app::common::ui::browser;
+use crate::app::common::ui::{address, browser};
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::places::practice::model::state::{Practice, PracticeMsg};
 use crate::app::places::practice::model::{Request, name};
@@ -16,7 +15,8 @@ use yew::prelude::*;
 /// The initial number of problems on a worksheet.
 const WORKSHEET_PROBLEMS: u64 = 6;
 
-/// The selector of what follows a confirmed field: the feedback, the field that lacks a value, or the next question.
+/// The CSS selector of the element that gets the focus after the student confirms a field: the feedback, the field that
+/// lacks a value, or the next question.
 pub const FEEDBACK_SELECTOR: &str = ".feedback h2, .invalid button, .exercise:has(.answer-field:not(.invalid)) h1";
 
 pub fn kind_switch(current: Option<Kind>) -> Html {

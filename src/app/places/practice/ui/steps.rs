@@ -25,6 +25,7 @@ struct PlayerProps {
     send: Callback<ReplayMsg>,
 }
 
+/// The playback buttons, and the timer that advances the replay.
 #[component]
 fn Player(PlayerProps { is_playing, frames, send }: &PlayerProps) -> Html {
     let (on_tick, on_pause) = (send.clone(), send.clone());
@@ -52,6 +53,7 @@ fn buttons(attempt: &Attempt) -> Vec<(String, bool, AnswerMsg)> {
     let (verdicts, replay) = (attempt.verdicts(), attempt.replay.as_ref());
     match (&attempt.problem.question, replay) {
         (Question::Run { decisions, .. }, _) => {
+            // During the replay, the current decision is the last one that it has passed.
             let current = replay.map_or(Some(attempt.decision_index), |replay| {
                 decisions.iter().rposition(|problem| problem.run.position < replay.position)
             });
@@ -59,15 +61,13 @@ fn buttons(attempt: &Attempt) -> Vec<(String, bool, AnswerMsg)> {
                 let mark = verdicts.get(index).map_or("", |&is_correct| if is_correct { "✓ " } else { "✗ " });
                 (format!("{mark}{}", short_name(decision)), current == Some(index), AnswerMsg::Show(index))
             };
+            // Only the answered decisions and the next one get a button.
             decisions.iter().enumerate().take(verdicts.len() + 1).map(button).collect()
         }
         (Question::Election(election), Some(replay)) => {
             let button = |(index, candidacy): (usize, &Candidacy)| {
-                (
-                    label!("practice-node", node = candidacy.id.0 + 1),
-                    index == replay.demonstration,
-                    AnswerMsg::Demonstrate(index),
-                )
+                let text = label!("practice-node", node = candidacy.id.0 + 1);
+                (text, index == replay.demonstration, AnswerMsg::Demonstrate(index))
             };
             election.candidacies.iter().enumerate().map(button).collect()
         }

@@ -12,6 +12,7 @@ use crate::practice::Problem;
 use gloo_utils::window;
 use yew::prelude::*;
 
+/// The space for one answer on paper: boxes to tick, or a line to write on.
 fn blank(Input { label, control }: Input) -> Html {
     let space = match control {
         Control::OneOf(options) | Control::SomeOf(options) => {

@@ -16,7 +16,7 @@ use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::{Outcome, client_number};
 
-/// Bounds a jump to the next state. It is enough for several elections.
+/// The most simulation steps that [`Demo::skip_to`] takes. It is enough for several elections.
 const STEPS_MAX: usize = 2_000;
 
 pub struct Demo {
@@ -31,7 +31,8 @@ pub struct Demo {
 /// The cluster in a beginner's words: with roles, but without terms, and without the followers' acknowledgements.
 fn simplified_scene(session: &Session) -> Scene {
     let mut scene = SceneSimplifier::new(session, Vocabulary::Roles, None).simplify(scene(session));
-    // The label of a confirmation would cover the stored values.
+    // The label of an acknowledgement would cover the stored values. So of the responses in flight, only votes and
+    // replies to the client are kept.
     scene.flights.retain(|flight| {
         flight.manner != MessageStyle::RESPONSE
             || flight.kind == Traffic::Votes as usize
@@ -63,6 +64,7 @@ impl Default for Demo {
 impl Demo {
     /// Returns true if the scene has changed.
     pub fn tick(&mut self, elapsed_ms: f64) -> bool {
+        // There is no narration, so playback waits for 0 words to be read.
         let has_stepped = self.playback.tick(elapsed_ms, &mut self.session, &self.scene, 0).has_stepped;
         if has_stepped {
             self.scene = simplified_scene(&self.session);
@@ -123,6 +125,7 @@ impl Demo {
         self.has_acted.then(|| format!("#{}", self.session.run().to_link()))
     }
 
+    /// The marks on each node: its stored value, such as "x = 1" (key 0 is `x`), and the votes that it has collected.
     pub fn badges(&self) -> Vec<Badges> {
         let (session, sim) = (&self.session, self.session.sim());
         let badges = |id| Badges {
@@ -132,15 +135,13 @@ impl Demo {
         sim.ids().map(badges).collect()
     }
 
+    /// The client, which shows "x = 1" as saved once its write is acknowledged.
     pub fn client(&self) -> NamedClient {
         let lines = vec![label!("story-saved", value = language().write(0, 1))];
+        let receipt = Receipt { lines, state: ReceiptState::Saved };
         NamedClient {
             name: label!("page-client"),
-            receipts: self
-                .is_write_acknowledged()
-                .then_some(Receipt { lines, state: ReceiptState::Saved })
-                .into_iter()
-                .collect(),
+            receipts: if self.is_write_acknowledged() { vec![receipt] } else { Vec::new() },
             neighbour: ReplicaId(0),
             is_referenced: false,
             is_selectable: false,

@@ -17,6 +17,7 @@ pub struct WelcomeProps {
     pub has_reduced_motion: bool,
     /// It receives the URL of the run that the sandbox is to continue, if there is one.
     pub on_sandbox: Callback<Option<String>>,
+    /// Opens the election that the visitor runs by hand.
     pub on_election: Callback<()>,
 }
 
@@ -60,6 +61,7 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &We
             if has_changed {
                 render.force_update();
             }
+            // The cluster view moves its messages to the returned time, unless a new scene is about to be rendered.
             (!has_changed).then(|| demo.borrow().session.playhead_us())
         })
     });

@@ -15,6 +15,8 @@ const ORDER: [&str; 7] = ["election", "replication", "commit", "terms", "members
 const BASIC: [&str; 6] =
     ["one_vote", "compare_logs", "check_prev", "cut_at_conflict", "count_own_term", "refuse_old_term"];
 
+/// The topic of the rule that a change replaces or disables. A [`Variant`] always replaces a rule of the paper's Raft.
+/// A rule's `switch` is the name of the change that disables it.
 fn topic(name: &str, family: Family) -> &'static str {
     if let Some((topic, _)) = TOPICS.iter().find(|(_, names)| names.contains(&name)) {
         return topic;
@@ -32,7 +34,7 @@ pub fn changes_by_topic(family: Family) -> Vec<(&'static str, Vec<&'static str>)
     let variants = Variant::ALL.iter().map(|variant| variant.name());
     let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
     let (basic, others): (Vec<_>, Vec<_>) =
-        ProtocolSettings::rules(family).into_iter().partition(|text| BASIC.contains(text));
+        ProtocolSettings::rules(family).into_iter().partition(|name| BASIC.contains(name));
     for name in basic.into_iter().chain([QUORUM]).chain(variants).chain(others) {
         let topic = topic(name, family);
         match groups.iter_mut().find(|(other, _)| *other == topic) {
@@ -40,7 +42,7 @@ pub fn changes_by_topic(family: Family) -> Vec<(&'static str, Vec<&'static str>)
             None => groups.push((topic, vec![name])),
         }
     }
-    groups.sort_by_key(|(topic, _)| ORDER.iter().take_while(|other| *other != topic).count());
+    groups.sort_by_key(|(topic, _)| ORDER.iter().position(|other| other == topic).unwrap_or(ORDER.len()));
     groups
 }
 

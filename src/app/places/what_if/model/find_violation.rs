@@ -9,17 +9,20 @@ use crate::session::Condition;
 pub const SEARCH_CONDITIONS: [Option<Condition>; 5] = [
     None,
     Some(Condition::Leaders(2)),
+    // There is no leader for at least ten seconds.
     Some(Condition::Gap { from_ms: 10_000 }),
+    // A write is lost.
     Some(Condition::Vanished),
+    // No node can be elected.
     Some(Condition::NoMajority),
 ];
 
 /// The search options.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SearchOptions {
-    /// An index into [`SEARCH_CONDITIONS`].
+    /// The condition to search for, as an index into [`SEARCH_CONDITIONS`].
     pub aim: usize,
-    /// The disabled rule.
+    /// The name of the rule to disable or change during the search, such as `one_vote`.
     pub off: Option<&'static str>,
     /// Whether to search the current cluster instead of random ones.
     pub is_here: bool,
@@ -81,9 +84,9 @@ impl ViolationSearch {
             HuntMsg::Go(seed, now_ms) => {
                 self.started_ms = now_ms;
                 self.progress = Progress::Looks { events: 0, runs: 0, a_second: 0.0 };
-                let SearchOptions { aim, off, is_here } = self.wish;
-                let condition = SEARCH_CONDITIONS.get(aim).copied().flatten();
-                Job::Search { condition, off: off.map(str::to_owned), is_here, seed }
+                let SearchOptions { aim: condition_index, off: rule_change, is_here } = self.wish;
+                let condition = SEARCH_CONDITIONS.get(condition_index).copied().flatten();
+                Job::Search { condition, off: rule_change.map(str::to_owned), is_here, seed }
             }
             HuntMsg::Small => {
                 self.progress = Progress::Shrinks;

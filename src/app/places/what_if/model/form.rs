@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 /// The text fields of a setting, by their names in JSON.
 pub const FIELDS: [&str; 6] = ["nodes", "election_timeout_ms", "latency_ms", "loss_percent", "quorum", "sync_ms"];
 
+/// This needs an alias, because the code that serde derives has a `FIELDS` of its own.
 type Texts = [String; FIELDS.len()];
 
 /// One setting. An empty field keeps the value of the current cluster or of the preset.
@@ -21,6 +22,7 @@ pub struct SettingRow {
     /// In the order of [`FIELDS`].
     pub texts: Texts,
     pub pre_vote: Option<bool>,
+    /// The name of a rule change, such as `one_vote`.
     pub change: Option<String>,
     /// The form has no field for it, but keeps the value from a link.
     pub node_timeout: Option<NodeTimeout>,
@@ -36,6 +38,7 @@ pub struct ExperimentForm {
     pub swept: Option<SweptParameter>,
     /// The range of the sweep, and the number of the node whose timeout it varies.
     pub sweep_texts: [String; 2],
+    /// Whether trials that start from the current moment keep its messages in flight, and its running timers.
     pub keep_messages: bool,
     pub keep_timers: bool,
 }
@@ -54,8 +57,9 @@ fn parse_number<T: std::str::FromStr>(text: &str, field: &str) -> Option<T> {
     let is_separator = |letter: char| field == "trials" && (letter.is_whitespace() || ",，".contains(letter));
     let groups: Vec<_> = text.split(is_separator).map(ascii_number).collect();
     let (first, others) = groups.split_first()?;
-    // “0,500” is a fraction.
-    let is_grouped = (1..=3).contains(&first.len()) && !first.starts_with('0') && others.iter().all(|it| it.len() == 3);
+    // Thousands are grouped as in “12,500”. A leading zero, as in “0,500”, would mean a fraction.
+    let is_grouped =
+        (1..=3).contains(&first.len()) && !first.starts_with('0') && others.iter().all(|group| group.len() == 3);
     groups.concat().parse().ok().filter(|_| others.is_empty() || is_grouped)
 }
 
@@ -90,35 +94,28 @@ impl SettingRow {
     pub fn of(setting: &Setting) -> Self {
         let range = |[min, max]: [u32; 2]| if min == max { min.to_string() } else { format!("{min}–{max}") };
         let texts = [
-            setting.nodes.map(|it| it.to_string()),
+            setting.nodes.map(|nodes| nodes.to_string()),
             setting.election_timeout_ms.map(range),
             setting.latency_ms.map(range),
-            setting.loss_percent.map(|it| it.to_string()),
+            setting.loss_percent.map(|percent| percent.to_string()),
             setting.quorum.map(|sizes| format!("{}/{}", sizes.election, sizes.commit)),
-            setting.sync_ms.map(|it| it.to_string()),
+            setting.sync_ms.map(|ms| ms.to_string()),
         ];
         let Setting { protocol, pre_vote, change, node_timeout, .. } = setting.clone();
         Self { protocol, texts: texts.map(Option::unwrap_or_default), pre_vote, change, node_timeout }
     }
 
-    /// Parses the field with this index in [`FIELDS`], which may hold up to `count_max` numbers.
-    fn parse_numbers<T: Copy + std::str::FromStr>(
-        &self,
-        field: usize,
-        count_max: usize,
-    ) -> Result<Option<[T; 2]>, InputError> {
-        parse_numbers(&self.texts[field], FIELDS[field], count_max)
-    }
-
     fn to_setting(&self) -> Result<Setting, InputError> {
         let mut setting = Setting::default();
         (setting.protocol, setting.pre_vote, setting.change) = (self.protocol, self.pre_vote, self.change.clone());
-        setting.nodes = self.parse_numbers(0, 1)?.map(|[nodes, _]| nodes);
-        setting.election_timeout_ms = self.parse_numbers(1, 2)?;
-        setting.latency_ms = self.parse_numbers(2, 2)?;
-        setting.loss_percent = self.parse_numbers(3, 1)?.map(|[percent, _]| percent);
-        setting.quorum = self.parse_numbers(4, 2)?.map(|[election, commit]| QuorumSizes::new(election, commit));
-        setting.sync_ms = self.parse_numbers(5, 1)?.map(|[ms, _]| ms);
+        let [nodes, election_timeout_ms, latency_ms, loss_percent, quorum, sync_ms] = &self.texts;
+        setting.nodes = parse_numbers(nodes, "nodes", 1)?.map(|[nodes, _]| nodes);
+        setting.election_timeout_ms = parse_numbers(election_timeout_ms, "election_timeout_ms", 2)?;
+        setting.latency_ms = parse_numbers(latency_ms, "latency_ms", 2)?;
+        setting.loss_percent = parse_numbers(loss_percent, "loss_percent", 1)?.map(|[percent, _]| percent);
+        setting.quorum =
+            parse_numbers(quorum, "quorum", 2)?.map(|[election, commit]| QuorumSizes::new(election, commit));
+        setting.sync_ms = parse_numbers(sync_ms, "sync_ms", 1)?.map(|[ms, _]| ms);
         setting.node_timeout = self.node_timeout;
         Ok(setting)
     }
@@ -150,11 +147,8 @@ impl ExperimentForm {
     /// The same form for another preset. Settings that the user has not changed become those of that preset.
     pub fn with_preset(&self, preset: Preset) -> Self {
         let rows = |preset: Preset| preset.settings().iter().map(SettingRow::of).collect::<Vec<_>>();
-        Self {
-            preset,
-            rows: if self.rows == rows(self.preset) { rows(preset) } else { self.rows.clone() },
-            ..self.clone()
-        }
+        let is_unedited = self.rows == rows(self.preset);
+        Self { preset, rows: if is_unedited { rows(preset) } else { self.rows.clone() }, ..self.clone() }
     }
 
     /// The rows that the experiment uses: only the first during a sweep, and otherwise all.
@@ -162,7 +156,7 @@ impl ExperimentForm {
         &self.rows[..if self.swept.is_some() { 1 } else { self.rows.len() }]
     }
 
-    /// The number of nodes in the swept setting, given that of the preset's cluster.
+    /// The size of the cluster during a sweep: the number in the first row, or else `default`.
     pub fn swept_nodes(&self, default: u8) -> u8 {
         self.rows.first().and_then(|row| parse_number(&row.texts[0], FIELDS[0])).unwrap_or(default)
     }

@@ -38,7 +38,8 @@ impl RuleChange {
     /// The change in a URL, if it is offered for a run of this protocol.
     pub fn from_parameters(parameters: &Parameters, family: Family) -> Option<Self> {
         let name = parameters.get("change")?;
-        let name = changes_by_topic(family).into_iter().flat_map(|(_, names)| names).find(|text| *text == name)?;
+        let name = changes_by_topic(family).into_iter().flat_map(|(_, names)| names).find(|known| *known == name)?;
+        // `quorum=5-4-2` means five nodes, of which four elect a leader and two commit an entry.
         let Some(sizes) = parameters.get("quorum") else { return Some(Self { name, ..Self::default() }) };
         let sizes: Vec<u8> = sizes.split('-').map(|size| size.parse().ok()).collect::<Option<_>>()?;
         let [nodes, election, commit] = sizes.try_into().ok()?;
@@ -56,7 +57,8 @@ impl RuleChange {
         Variant::named(self.name)
     }
 
-    /// The protocol to which it applies, given that of the current run.
+    /// The protocol to which the change applies. Variants and quorum sizes exist only for the paper's Raft, whereas a
+    /// rule is disabled in the `current` run's protocol.
     pub fn family(self, current: Family) -> Family {
         if self.name == QUORUM || self.variant().is_some() { Family::PAPER } else { current }
     }
@@ -79,7 +81,7 @@ impl RuleChange {
         self.impact() != Impact::Unsafe && is_exercised
     }
 
-    /// A cluster with this change, in addition to those that it has.
+    /// A new run with the settings of `cluster` and this change. Earlier changes of that cluster stay.
     pub fn apply(self, cluster: &Run) -> Result<Run, InputError> {
         let mut run = cluster.under(self.family(cluster.protocol.family())).at_start(cluster.seed).into_new_run();
         if self.name == QUORUM {
@@ -93,16 +95,15 @@ impl RuleChange {
         run.validate().map(|()| run)
     }
 
-    /// The search for a counterexample, and its limit in events.
+    /// The search for a counterexample, and its limit in events. Its seed is always 0, so that everyone gets the
+    /// same result.
     pub fn search(self, current: Family) -> Result<(RandomSearch, u64), InputError> {
         let family = self.family(current);
         let search = if self.name == QUORUM {
             RandomSearch::new(SearchCriteria::default(), 0).in_cluster(Some(self.apply(&Run::of(family))?))
         } else {
-            RandomSearch::new(
-                SearchCriteria { family: Some(family), off: Some(self.name.to_owned()), ..SearchCriteria::default() },
-                0,
-            )
+            let off = Some(self.name.to_owned());
+            RandomSearch::new(SearchCriteria { family: Some(family), off, ..SearchCriteria::default() }, 0)
         };
         let needs_search = self.name == QUORUM && self.impact() == Impact::Unsafe;
         Ok((search, if needs_search { LONG_SEARCH_EVENTS } else { SHORT_SEARCH_EVENTS }))

@@ -36,7 +36,9 @@ pub enum WhatIfMsg {
     /// Runs the experiment in the form.
     Run,
     Cancel,
+    /// Selects the quantity that the results show.
     Measure(Measure),
+    /// Opens one trial of a setting as a run.
     OpenTrial {
         setting: usize,
         number: u32,
@@ -70,6 +72,7 @@ pub enum WorkerActivity {
     Searching(Family),
     RunningTrials {
         experiment: Box<Experiment>,
+        /// How many trials have finished.
         trials: usize,
     },
 }
@@ -89,9 +92,10 @@ pub struct WhatIf {
     pub error: Option<String>,
     /// The design of the last experiment that the user ran, and the link to its base run.
     pub last_experiment: Option<(Design, String)>,
-    /// Whether that was before a reload, so that its results must be computed again.
+    /// Whether `last_experiment` must run again, because a reload has lost its results or another task has interrupted
+    /// it.
     pub awaits_rerun: bool,
-    /// The design and the fragment of the link that filled the form, until the user edits it.
+    /// If a link filled the form: its design as JSON, and its URL fragment. Editing the form clears this.
     pub opened_link: Option<(String, String)>,
 }
 
@@ -104,11 +108,12 @@ impl Experiment {
 }
 
 impl WhatIf {
-    /// The parameters that lead to the change on screen and its verdict. Empty until the user has selected either.
+    /// The URL parameters that restore the first tab, such as `change=one_vote&verdict`. They are empty on other tabs,
+    /// and until the user has selected a change or asked for a verdict.
     pub fn change_parameters(&self) -> Parameters {
         let is_asked = self.is_search_complete || matches!(self.activity, WorkerActivity::Searching(_));
         let has_verdict = self.finding.is_some() && is_asked;
-        if self.tab != Tab::Rule || self.rule_change == RuleChange::default() && !has_verdict {
+        if self.tab != Tab::Rule || (self.rule_change == RuleChange::default() && !has_verdict) {
             return Parameters::default();
         }
         let mut parameters = self.rule_change.to_parameters();
@@ -118,19 +123,18 @@ impl WhatIf {
 
     /// The experiment whose progress or results are on screen.
     pub fn experiment(&self) -> Option<&Experiment> {
-        let running = if let WorkerActivity::RunningTrials { experiment, .. } = &self.activity {
-            Some(&**experiment)
-        } else {
-            None
+        let experiment = match &self.activity {
+            WorkerActivity::RunningTrials { experiment, .. } => Some(&**experiment),
+            _ => self.results.as_deref().map(|(experiment, _)| experiment),
         };
-        running
-            .or(self.results.as_deref().map(|(experiment, _)| experiment))
-            .filter(|experiment| experiment.tab == self.tab)
+        experiment.filter(|experiment| experiment.tab == self.tab)
     }
 
-    /// Gives up the worker. An experiment starts again when the user returns to it.
+    /// Notes that another task has taken over the worker. An experiment starts again when the user returns to it.
     pub fn interrupt(&mut self) {
-        self.awaits_rerun |= matches!(&self.activity, WorkerActivity::RunningTrials { experiment, .. } if experiment.tab == Tab::Experiment);
+        if let WorkerActivity::RunningTrials { experiment, .. } = &self.activity {
+            self.awaits_rerun |= experiment.tab == Tab::Experiment;
+        }
         self.stop();
     }
 

@@ -6,21 +6,22 @@ use super::state::{Tab, WhatIf};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::experiment::{Design, SETTINGS_MAX};
 
-/// The per-tab item with the form, the last experiment, and whether *Experiment* is the selected tab.
+/// The key in the browser tab's storage.
 const KEY: &str = "experiment.1";
 
+/// The form, [`WhatIf::last_experiment`], and whether *Experiment* is the selected tab.
 type Stored = (ExperimentForm, Option<(Design, String)>, bool);
 
 impl WhatIf {
     pub fn restore(environment: &dyn PageEnvironment) -> Self {
         let stored = environment.tab_item(KEY).and_then(|text| serde_json::from_str::<Stored>(&text).ok());
-        let Some((form, last_run, is_tab_selected)) =
+        let Some((form, last_experiment, is_tab_selected)) =
             stored.filter(|(form, ..)| (1..=SETTINGS_MAX).contains(&form.rows.len()))
         else {
             return Self::default();
         };
         let tab = if is_tab_selected { Tab::Experiment } else { Tab::default() };
-        Self { tab, form, last_experiment: last_run, awaits_rerun: true, ..Self::default() }
+        Self { tab, form, last_experiment, awaits_rerun: true, ..Self::default() }
     }
 
     pub fn save(&self, environment: &mut dyn PageEnvironment) {

@@ -28,6 +28,7 @@ fn read_design(text: &str) -> Result<Design, InputError> {
 }
 
 impl WhatIf {
+    /// Sends the worker a task, and notes what it is now doing.
     fn send_task(&mut self, task: &Task, activity: WorkerActivity, environment: &mut dyn PageEnvironment) {
         self.activity = activity;
         environment.hunt(&task.to_json());
@@ -53,19 +54,21 @@ impl WhatIf {
             self.last_experiment = Some((design, experiment.base.to_link()));
         }
         self.results = None;
-        self.send_task(
-            &task,
-            WorkerActivity::RunningTrials { experiment: Box::new(experiment), trials: 0 },
-            environment,
-        );
+        let activity = WorkerActivity::RunningTrials { experiment: Box::new(experiment), trials: 0 };
+        self.send_task(&task, activity, environment);
         Ok(())
+    }
+
+    /// Drops the results if they are about a rule change. Those of the *Experiment* tab stay.
+    fn clear_comparison(&mut self) {
+        self.results.take_if(|results| matches!(**results, (Experiment { tab: Tab::Rule, .. }, _)));
     }
 
     fn choose_change(&mut self, rule_change: RuleChange, environment: &mut dyn PageEnvironment) {
         self.cancel_task(environment);
 
         (self.rule_change, self.guess, self.finding) = (rule_change, None, None);
-        self.results.take_if(|results| results.0.tab == Tab::Rule);
+        self.clear_comparison();
         self.tab = Tab::Rule;
     }
 
@@ -81,9 +84,10 @@ impl WhatIf {
             WhatIfMsg::Choose(rule_change) => self.choose_change(rule_change, environment),
             WhatIfMsg::Guess(impact) => self.guess = Some(impact),
             WhatIfMsg::FindOut => {
+                // This only checks that the search is valid. The worker builds its own.
                 rule_change.search(run.protocol.family())?;
                 (self.finding, self.is_search_complete) = (Some(Finding::Nothing { events: 0, runs: 0 }), false);
-                self.results.take_if(|results| results.0.tab == Tab::Rule);
+                self.clear_comparison();
                 let (name, quorum) =
                     (rule_change.name.to_owned(), [rule_change.quorum.election, rule_change.quorum.commit]);
                 let task = Task::new(&cluster, Job::Predict { name, nodes: rule_change.nodes, quorum });
@@ -102,13 +106,15 @@ impl WhatIf {
             // A reload must not replace the user's version with that of the link.
             WhatIfMsg::Edit(form) => (self.form, self.opened_link) = (form, None),
             WhatIfMsg::Run => {
-                // The current run is often a counterexample, and the form has a field of its own for changes.
+                // The current run is often a counterexample with a changed rule. The experiment must not inherit that,
+                // because the form has its own field for rule changes.
                 cluster.protocol.clear_changes();
                 let design = self.form.to_design()?;
                 let base = if design.preset == Preset::CurrentMoment { run } else { &cluster };
                 self.run_experiment(base, design, environment)?;
             }
             WhatIfMsg::Cancel => {
+                // A cancelled experiment must not start again after a reload.
                 self.last_experiment.take_if(|_| self.tab == Tab::Experiment);
                 self.cancel_task(environment);
             }
@@ -162,6 +168,7 @@ impl WhatIf {
         }
         let (design, measure) = self.rule_change.comparison();
         let base = Run::of(self.rule_change.family(current)).into_new_run();
+        // An experiment belongs to the tab that is selected when it starts, and the user may have moved to another.
         let selected_tab = std::mem::replace(&mut self.tab, Tab::Rule);
         self.error = self.run_experiment(&base, design, environment).err().as_ref().map(error);
         (self.tab, self.measure) = (selected_tab, measure);

@@ -48,6 +48,7 @@ pub fn Evidence(EvidenceProps { link, children }: &EvidenceProps) -> Html {
         let session = Rc::new(Session::from_run(Run::from_link(link).ok()??).ok()?);
         let room_rem = browser::width_rem() - MARGINS_REM;
         let (callout, logs) = (Callout::last(&session), logs(&session, TABLE_WIDTH_REM.min(room_rem)));
+        // One rem is 16 pixels.
         let size = (CLUSTER_SIZE.0.min(16.0 * room_rem), CLUSTER_SIZE.1);
         Some((html! { <StillPicture {session} {size} {callout} /> }, logs))
     });

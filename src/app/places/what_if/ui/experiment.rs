@@ -19,7 +19,21 @@ use crate::session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A list whose first option leaves the value unchanged.
+/// A callback that applies `edit` to a copy of `original`, which is the form or one of its rows, and sends that copy.
+fn edit_callback<T: Clone + 'static, Input: 'static>(
+    original: &T,
+    send: &Callback<T>,
+    edit: impl Fn(&mut T, Input) + 'static,
+) -> Callback<Input> {
+    let original = original.clone();
+    send.reform(move |input| {
+        let mut copy = original.clone();
+        edit(&mut copy, input);
+        copy
+    })
+}
+
+/// A drop-down list of values with their labels. An extra first option sends `None`, which keeps the cluster's value.
 fn optional_select<T: Clone + PartialEq + 'static>(
     name: String,
     choices: Vec<(T, String)>,
@@ -40,18 +54,6 @@ fn optional_select<T: Clone + PartialEq + 'static>(
 
 /// The fields of one setting. `placeholders` has the values of those that stay empty.
 fn setting_fields(row: &SettingRow, placeholders: &SettingRow, current: Family, send: &Callback<SettingRow>) -> Html {
-    fn edit_callback<T: 'static>(
-        row: &SettingRow,
-        send: &Callback<SettingRow>,
-        edit: impl Fn(&mut SettingRow, T) + 'static,
-    ) -> Callback<T> {
-        let row = row.clone();
-        send.reform(move |value| {
-            let mut row = row.clone();
-            edit(&mut row, value);
-            row
-        })
-    }
     let text = |(index, name): (usize, &str)| {
         let oninput = edit_callback(row, send, move |row, event: InputEvent| row.texts[index] = input_value(&event));
         html! {
@@ -74,43 +76,35 @@ fn setting_fields(row: &SettingRow, placeholders: &SettingRow, current: Family, 
         .map(|name| (name.to_owned(), rule_change_name(name)))
         .collect();
     let switches = vec![(true, label!("page-on")), (false, label!("page-off"))];
+    // Each protocol has its own rule changes, so selecting a protocol clears the change.
+    let on_protocol = edit_callback(row, send, |row, name| (row.protocol, row.change) = (name, None));
+    let on_pre_vote = edit_callback(row, send, |row, pre_vote| row.pre_vote = pre_vote);
+    let on_rule_change = edit_callback(row, send, |row, change| row.change = change);
     html! {
         <>
-            { optional_select(label!("panel-protocol"), protocols, row.protocol.as_ref(), &edit_callback(row, send, |row, name| (row.protocol, row.change) = (name, None))) }
+            { optional_select(label!("panel-protocol"), protocols, row.protocol.as_ref(), &on_protocol) }
             { for FIELDS.into_iter().enumerate().map(text) }
-            { optional_select("PreVote".to_owned(), switches, row.pre_vote.as_ref(), &edit_callback(row, send, |row, it| row.pre_vote = it)) }
-            { optional_select(label!("what-if-change"), changes, row.change.as_ref(), &edit_callback(row, send, |row, it| row.change = it)) }
+            { optional_select("PreVote".to_owned(), switches, row.pre_vote.as_ref(), &on_pre_vote) }
+            { optional_select(label!("what-if-change"), changes, row.change.as_ref(), &on_rule_change) }
         </>
     }
 }
 
 /// The fields of the sweep, and, for the preset *The current moment*, whether its trials keep the run's messages and
 /// timers.
-fn options(form: &ExperimentForm, session: &Session, send: &Callback<WhatIfMsg>) -> Html {
-    fn edit_callback<T: 'static>(
-        form: &ExperimentForm,
-        send: &Callback<WhatIfMsg>,
-        edit: impl Fn(&mut ExperimentForm, T) + 'static,
-    ) -> Callback<T> {
-        let form = form.clone();
-        send.reform(move |value| {
-            let mut form = form.clone();
-            edit(&mut form, value);
-            WhatIfMsg::Edit(form)
-        })
-    }
-    let checkbox = |name: String, checked: bool, toggle: fn(&mut ExperimentForm, Event)| {
+fn options(form: &ExperimentForm, session: &Session, send: &Callback<ExperimentForm>) -> Html {
+    let checkbox = |label_id: &str, checked: bool, toggle: fn(&mut ExperimentForm, Event)| {
         html! {
             <label class="experiment-option">
                 <input type="checkbox" {checked} onchange={edit_callback(form, send, toggle)} />
-                { name }
+                { label!(label_id) }
             </label>
         }
     };
     let on_range = edit_callback(form, send, |form, event: InputEvent| form.sweep_texts[0] = input_value(&event));
     let on_node = edit_callback(form, send, |form, index: usize| form.sweep_texts[1] = (index + 1).to_string());
     let count = form.swept_nodes(form.preset.defaults_for(session.base()).nodes.unwrap_or(1));
-    // A node that a smaller cluster lacks stays selected, and the error names it.
+    // If the user shrinks the cluster, the selected node stays in the list. Running the experiment then reports it.
     let nodes: Rc<[String]> =
         (0..count.max(form.swept_node()).min(REPLICAS_MAX)).map(|id| node(session, ReplicaId(id))).collect();
     let options: Rc<[String]> = [label!("search-none")]
@@ -119,13 +113,13 @@ fn options(form: &ExperimentForm, session: &Session, send: &Callback<WhatIfMsg>)
         .collect();
     let selected = form.swept.map_or(0, |parameter| parameter as usize + 1);
     let on_change = edit_callback(form, send, |form, index: usize| {
-        form.swept = index.checked_sub(1).map(|it| SweptParameter::ALL[it])
+        form.swept = index.checked_sub(1).map(|index| SweptParameter::ALL[index])
     });
     html! {
         <>
             if form.preset == Preset::CurrentMoment {
-                { checkbox(label!("experiment-keep-messages"), form.keep_messages, |form, _| form.keep_messages ^= true) }
-                { checkbox(label!("experiment-keep-timers"), form.keep_timers, |form, _| form.keep_timers ^= true) }
+                { checkbox("experiment-keep-messages", form.keep_messages, |form, _| form.keep_messages ^= true) }
+                { checkbox("experiment-keep-timers", form.keep_timers, |form, _| form.keep_timers ^= true) }
             }
             <div
                 class="fields sweep"
@@ -160,21 +154,10 @@ fn options(form: &ExperimentForm, session: &Session, send: &Callback<WhatIfMsg>)
 pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
     let cluster = context.session.base();
     let (form, placeholders) = (&state.form, SettingRow::of(&state.form.preset.defaults_for(cluster)));
-    let edit = |change: Box<dyn Fn(&mut ExperimentForm)>| {
-        let form = form.clone();
-        send.reform(move |_: MouseEvent| {
-            let mut form = form.clone();
-            change(&mut form);
-            WhatIfMsg::Edit(form)
-        })
-    };
+    let on_form = &send.reform(WhatIfMsg::Edit);
     let setting = |(index, row): (usize, &SettingRow)| {
-        let (shown, name) = (form.clone(), label!("experiment-setting", number = index + 1));
-        let on_row = send.reform(move |row| {
-            let mut form = shown.clone();
-            form.rows[index] = row;
-            WhatIfMsg::Edit(form)
-        });
+        let name = label!("experiment-setting", number = index + 1);
+        let on_row = edit_callback(form, on_form, move |form, row| form.rows[index] = row);
         html! {
             <fieldset class="field setting">
                 <legend>{ name.clone() }</legend>
@@ -182,7 +165,7 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
                 <Button
                     disabled={form.used_rows().len() == 1}
                     label={format!("{}: {name}", label!("experiment-remove"))}
-                    onclick={edit(Box::new(move |form| _ = form.rows.remove(index)))}
+                    onclick={edit_callback(form, on_form, move |form, _: MouseEvent| _ = form.rows.remove(index))}
                 >
                     { label!("experiment-remove") }
                 </Button>
@@ -191,11 +174,11 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
     };
     let presets: Rc<[String]> = Preset::ALL.iter().map(|&preset| wording::preset(preset)).collect();
     let selected = Preset::ALL.iter().position(|&preset| preset == form.preset).unwrap_or(0);
-    let (for_preset, for_trials) = (form.clone(), form.clone());
-    let on_change = send.reform(move |index: usize| WhatIfMsg::Edit(for_preset.with_preset(Preset::ALL[index])));
-    let oninput =
-        send.reform(move |event| WhatIfMsg::Edit(ExperimentForm { trials: input_value(&event), ..for_trials.clone() }));
-    let add = edit(Box::new(|form| form.rows.push(form.rows.last().cloned().unwrap_or_default())));
+    let on_change = edit_callback(form, on_form, |form, index: usize| *form = form.with_preset(Preset::ALL[index]));
+    let oninput = edit_callback(form, on_form, |form, event: InputEvent| form.trials = input_value(&event));
+    let add = edit_callback(form, on_form, |form, _: MouseEvent| {
+        form.rows.push(form.rows.last().cloned().unwrap_or_default());
+    });
     let is_busy = state.activity != WorkerActivity::Idle;
     let onsubmit = send.reform(move |event: SubmitEvent| {
         event.prevent_default();
@@ -221,7 +204,7 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
                     </label>
                 </div>
                 <p class="note">{ wording::method(form.preset) }</p>
-                { options(form, context.session, send) }
+                { options(form, context.session, on_form) }
                 { for form.used_rows().iter().enumerate().map(setting) }
                 <p class="do">
                     <Button kind={ButtonKind::Primary} submit=true>

@@ -1,8 +1,10 @@
-//! The *Find a violation* tab: search options, progress and result.
+//! Renders the *Find a violation* tab of *What if?*: the options, the progress and the result of a search through
+//! random runs. A run that is found is then shrunk to the actions that matter.
 
 use crate::app::common::model::worker::Counterexample;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
+use crate::app::common::ui::controls::click_handler;
 use crate::app::common::view::wording::{language, rule_change_name};
 use crate::app::panels::why::ui::Causes;
 use crate::app::places::what_if::model::find_violation::{HuntMsg, Progress, SearchOptions, ViolationSearch};
@@ -29,21 +31,21 @@ fn select_field(label: String, options: &[String], selected: usize, is_disabled:
     }
 }
 
-/// The run that was found, and the chain of events that produces its result.
+/// The run that was found, and the chain of events that produces its result. `is_done` means that it is no longer
+/// being shrunk.
 pub fn found_run(counterexample: &Counterexample, is_done: bool, on_open: &Callback<String>) -> Html {
-    let open = {
-        let run = counterexample.run.clone();
-        on_open.reform(move |_: MouseEvent| run.clone())
-    };
+    let Counterexample { run: link, says: description, acts: action_count, events, .. } = counterexample;
+    let size_after_shrinking = language().made_small(*action_count, *events, is_done);
+    let open = click_handler(link.clone(), on_open);
     html! {
         <>
-            <h2>{ counterexample.says.clone() }</h2>
-            <p class="says">{ language().made_small(counterexample.acts, counterexample.events, is_done) }</p>
+            <h2>{ description.clone() }</h2>
+            <p class="says">{ size_after_shrinking }</p>
             if is_done {
                 <p class="do">
                     <Button kind={ButtonKind::Primary} onclick={open}>{ label!("search-show-me") }</Button>
                 </p>
-                <Causes link={counterexample.run.clone()} />
+                <Causes link={link.clone()} />
             }
         </>
     }
@@ -56,6 +58,7 @@ pub fn panel(
 ) -> Html {
     let family = session.base().protocol.family();
     let on_open = &on_effect.reform(|link| Effect::Runs(RunsMsg::Given(link)));
+    // These are in the order of `SEARCH_CONDITIONS`.
     let conditions = [
         "search-safety-is-violated",
         "search-there-are-two-leaders",
@@ -66,11 +69,12 @@ pub fn panel(
     .map(|id| label!(id));
     let scopes = [label!("search-random-clusters"), label!("search-this-cluster")];
     let (options, is_running) = (state.wish, state.is_going());
+    let SearchOptions { aim: selected_condition, off: rule_change, is_here: is_this_cluster } = options;
     let rules = ProtocolSettings::possible_changes(family);
     let change_names: Vec<String> =
         std::iter::once(label!("search-none")).chain(rules.iter().map(|rule| rule_change_name(rule))).collect();
     let selected_change =
-        options.off.and_then(|off| rules.iter().position(|rule| *rule == off)).map_or(0, |index| index + 1);
+        rule_change.and_then(|name| rules.iter().position(|rule| *rule == name)).map_or(0, |index| index + 1);
     let on_options = on_search.reform(HuntMsg::Wish);
     let on_condition = on_options.reform(move |aim| SearchOptions { aim, ..options });
     let on_change = on_options.reform(move |index: usize| SearchOptions {
@@ -81,8 +85,10 @@ pub fn panel(
     let start_or_stop = on_search.reform(move |_: MouseEvent| {
         if is_running { HuntMsg::Stop } else { HuntMsg::Go(browser::fresh_seed(), browser::now_ms()) }
     });
+    // While searching, this reports the work so far. If the worker has crashed, it says so. Otherwise the help is
+    // shown.
     let text = match state.progress {
-        Progress::Looks { events, runs, a_second } => language().hunted(events, runs, a_second),
+        Progress::Looks { events, runs, a_second: speed } => language().hunted(events, runs, speed),
         Progress::Broke => label!("search-failed"),
         Progress::Rests | Progress::Shrinks => String::new(),
     };
@@ -94,9 +100,9 @@ pub fn panel(
                     { found_run(counterexample, !is_running, on_open) }
                 }
             </div>
-            { select_field(label!("search-until"), &conditions, options.aim, is_running, &on_condition) }
+            { select_field(label!("search-until"), &conditions, selected_condition, is_running, &on_condition) }
             { select_field(label!("what-if-change"), &change_names, selected_change, is_running, &on_change) }
-            { select_field(label!("search-scope"), &scopes, usize::from(options.is_here), is_running, &on_scope) }
+            { select_field(label!("search-scope"), &scopes, usize::from(is_this_cluster), is_running, &on_scope) }
             <p class="do">
                 <Button kind={ButtonKind::primary_if(state.catch.is_none())} onclick={start_or_stop}>
                     { if is_running { label!("search-stop") } else { label!("search-start") } }

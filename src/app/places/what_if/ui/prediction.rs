@@ -31,20 +31,18 @@ fn impact_name(impact: Impact) -> String {
     }
 }
 
+/// Three drop-down lists: the size of the cluster (index 0), and the two quorum sizes, which cannot exceed it.
 fn quorum_fields(rule_change: RuleChange, send: &Callback<WhatIfMsg>) -> Html {
     let values = [rule_change.nodes, rule_change.quorum.election, rule_change.quorum.commit];
     let field = |(index, name): (usize, String)| {
-        let options: Rc<[String]> =
-            (1..=if index == 0 { NODES_MAX } else { rule_change.nodes }).map(|it| it.to_string()).collect();
+        let size_max = if index == 0 { NODES_MAX } else { rule_change.nodes };
+        let options: Rc<[String]> = (1..=size_max).map(|size| size.to_string()).collect();
         let on_change = send.reform(move |selected: usize| {
             let mut values = values;
             values[index] = u8::try_from(selected + 1).unwrap_or(1);
             let [nodes, election, commit] = values;
-            WhatIfMsg::Choose(RuleChange {
-                nodes,
-                quorum: Quorum::new(election.min(nodes), commit.min(nodes)),
-                ..rule_change
-            })
+            let quorum = Quorum::new(election.min(nodes), commit.min(nodes));
+            WhatIfMsg::Choose(RuleChange { nodes, quorum, ..rule_change })
         });
         html! {
             <label class="field">
@@ -67,6 +65,13 @@ fn safety_argument(rule_change: RuleChange) -> String {
     }
 }
 
+fn search_progress(events: u64, runs: u64) -> String {
+    let millions = format!("{:.1}", events as f64 / 1e6);
+    if runs == 0 { label!("what-if-searching") } else { label!("what-if-searched", millions = millions, runs = runs) }
+}
+
+/// The change's impact beside the user's guess. While the worker is busy, it reports how many runs have been searched,
+/// or how far the counterexample has been shrunk.
 fn verdict(state: &WhatIf) -> Html {
     let heading = |impact: Impact| {
         let guess = state.guess.map(|guess| label!("what-if-your-guess", guess = impact_name(guess)));
@@ -101,7 +106,7 @@ fn verdict(state: &WhatIf) -> Html {
                     class="note"
                     aria-live="off"
                 >
-                    { if *runs == 0 { label!("what-if-searching") } else { label!("what-if-searched", millions = format!("{:.1}", *events as f64 / 1e6), runs = *runs) } }
+                    { search_progress(*events, *runs) }
                 </p>
             </>
         },

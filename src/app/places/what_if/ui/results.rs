@@ -26,14 +26,16 @@ struct ResultsProps {
     send: Callback<WhatIfMsg>,
 }
 
-/// Typing in the form must not sort the trials again.
+/// The results are compared by pointer and the callback is ignored. Otherwise every keystroke in the form would render
+/// them again, which sorts all trials.
 impl PartialEq for ResultsProps {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.results, &other.results) && self.measure == other.measure
     }
 }
 
-/// A setting with a sample of its curve, or the value of a sweep.
+/// The first cell of a setting's row: its line style in the chart and its name. If the experiment sweeps a parameter
+/// over a range, it is that parameter's value.
 fn row_heading(report: &Report, index: usize, setting: &Setting) -> Html {
     match report.study().design().sweep {
         Some(sweep) => html! { <th scope="row">{ sweep.values()[index].to_string() }</th> },
@@ -68,6 +70,7 @@ fn table(caption: String, headings: Vec<String>, rows: Html) -> Html {
 
 /// The percentiles of each setting. Each one opens its trial.
 fn percentile_table(report: &Report, measure: Measure, send: &Callback<WhatIfMsg>) -> Html {
+    // For some settings, the Raft paper reports the time without a leader.
     let published_result = |setting: &Setting| {
         published(report.study().design().preset, setting).filter(|_| measure == Measure::Leaderless)
     };
@@ -121,23 +124,14 @@ fn outcome_table(report: &Report, names: &[String]) -> Html {
     let has_violations = summaries.iter().any(|(_, summary)| summary.violated.count > 0);
     let row = |(index, (setting, summary)): (usize, &(&Setting, Summary))| {
         let wins = |&node: &u8| {
-            summary
-                .winners
-                .iter()
-                .find(|winner| winner.node == node)
-                .map_or_else(|| "0".to_owned(), |winner| wording::share(winner.share))
+            let winner = summary.winners.iter().find(|winner| winner.node == node);
+            winner.map_or_else(|| "0".to_owned(), |winner| wording::share(winner.share))
         };
-        let limit = label!(
-            "experiment-limited",
-            count = summary.limited.count,
-            seconds = report.study().time_limit_us(index) / 1_000_000
-        );
+        let seconds = report.study().time_limit_us(index) / 1_000_000;
+        let limit = label!("experiment-limited", count = summary.limited.count, seconds = seconds);
         let cells = [limit].into_iter().chain(has_violations.then(|| wording::share(summary.violated)));
-        let cells = cells
-            .chain(
-                [summary.split_vote, summary.one_candidate].into_iter().filter(|_| has_elections).map(wording::share),
-            )
-            .chain(winners.iter().map(wins));
+        let election_shares = [summary.split_vote, summary.one_candidate].into_iter().filter(|_| has_elections);
+        let cells = cells.chain(election_shares.map(wording::share)).chain(winners.iter().map(wins));
         html! { <tr>{ row_heading(report, index, setting) }{ for cells.map(|cell| html! { <td>{ cell }</td> }) }</tr> }
     };
     let headings =
@@ -149,6 +143,7 @@ fn outcome_table(report: &Report, names: &[String]) -> Html {
     table(label!("experiment-shares"), headings, summaries.iter().enumerate().map(row).collect())
 }
 
+/// The message that opens the clicked point of the chart. `data-trial="1 42"` means trial 42 of setting 1.
 fn selected_trial(event: &MouseEvent) -> Option<WhatIfMsg> {
     let trial = event.target_dyn_into::<web_sys::Element>()?.get_attribute("data-trial")?;
     let (setting, number) = trial.split_once(' ')?;
@@ -175,7 +170,7 @@ fn chart_svg((experiment, report): &(Experiment, Report), measure: Measure, widt
 fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
     let (experiment, report) = &**results;
     let measures = Measure::of_preset(experiment.study.design().preset);
-    let measure = Some(*measure).filter(|it| measures.contains(it)).unwrap_or_default();
+    let measure = if measures.contains(measure) { *measure } else { Measure::default() };
     let (design, copied, section) = (experiment.study.design(), use_state_eq(String::new), use_node_ref());
     use_effect_with(experiment.tab, {
         let section = section.clone();
@@ -185,8 +180,8 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
             }
         }
     });
-    let options: Rc<[String]> = measures.iter().map(|&it| wording::measure(it)).collect();
-    let selected = measures.iter().position(|&it| it == measure).unwrap_or(0);
+    let options: Rc<[String]> = measures.iter().map(|&measure| wording::measure(measure)).collect();
+    let selected = measures.iter().position(|&other| other == measure).unwrap_or(0);
     let on_change = send.reform(move |index: usize| WhatIfMsg::Measure(measures[index]));
     let open = send.clone();
     let onclick = move |event: MouseEvent| selected_trial(&event).into_iter().for_each(|msg| open.emit(msg));
@@ -249,6 +244,7 @@ fn Progress(&ProgressProps { played, total }: &ProgressProps) -> Html {
     let field = use_node_ref();
     use_effect_with(field.clone(), |field| {
         if let Some(field) = field.cast::<web_sys::Element>() {
+            // `false` aligns it with the bottom of the window.
             field.scroll_into_view_with_bool(false);
         }
     });
@@ -268,6 +264,7 @@ pub fn outcome(state: &WhatIf, tab: Tab, send: &Callback<WhatIfMsg>) -> Html {
         }
         _ => None,
     };
+    let is_own_result = state.results.as_deref().is_some_and(|(experiment, _)| experiment.tab == tab);
     html! {
         <>
             if let Some(error) = &state.error {
@@ -276,7 +273,7 @@ pub fn outcome(state: &WhatIf, tab: Tab, send: &Callback<WhatIfMsg>) -> Html {
             if let Some((played, total)) = progress {
                 <Progress {played} {total} />
             }
-            if let Some(results) = state.results.as_ref().filter(|it| it.0.tab == tab) {
+            if let Some(results) = state.results.as_ref().filter(|_| is_own_result) {
                 <Results results={results.clone()} measure={state.measure} send={send.clone()} />
             }
         </>

@@ -20,10 +20,13 @@ const STROKES: [(&str, &str); 6] = [
 const POINTS: usize = 20;
 /// The number of segments of a curve.
 const SEGMENTS: usize = 200;
+/// The layout in pixels: the margins around the plot, its height, and where the legend begins.
 const LEFT: f64 = 48.0;
+const RIGHT: f64 = 24.0;
 const TOP: f64 = 12.0;
 const PLOT_HEIGHT: f64 = 200.0;
 const LEGEND_TOP: f64 = 270.0;
+const LEGEND_ROW_HEIGHT: f64 = 20.0;
 
 /// The horizontal axis. It is logarithmic if the values span more than a factor of 30.
 struct Axis {
@@ -37,6 +40,7 @@ impl Axis {
     fn new(values: impl Iterator<Item = f64> + Clone, width: f64) -> Self {
         let (min, max) = (values.clone().fold(f64::INFINITY, f64::min), values.fold(0.0, f64::max));
         let is_logarithmic = min > 0.0 && max / min > 30.0;
+        // The range is padded, so that the extreme values do not lie on the edge.
         let (min, max) = if is_logarithmic { (min / 1.2, max * 1.2) } else { (0.0, (max * 1.05).max(1.0)) };
         Self { min, max, is_logarithmic, width }
     }
@@ -50,21 +54,25 @@ impl Axis {
         LEFT + share * self.width
     }
 
+    /// Round values to label: 1, 2 or 5 times a power of ten.
     fn ticks(&self) -> Vec<f64> {
         let powers = || (-2..9).map(|exponent| 10_f64.powi(exponent));
         if self.is_logarithmic {
+            // The ticks at 2 and 5 fit only if each power of ten gets more than 130 pixels.
             let factors: &[f64] =
                 if (self.max / self.min).log10() * 130.0 < self.width { &[1.0, 2.0, 5.0] } else { &[1.0] };
             let all = powers().flat_map(|power| factors.iter().map(move |factor| factor * power));
             return all.filter(|value| (self.min..=self.max).contains(value)).collect();
         }
         let mut steps = powers().flat_map(|power| [power, 2.0 * power, 5.0 * power]);
+        // The smallest step that keeps the ticks at least 60 pixels apart.
         let step = steps.find(|step| (self.max - self.min) / step <= self.width / 60.0).unwrap_or(self.max);
         let first = (self.min / step).ceil();
         (0..=20).map(|count| (first + f64::from(count)) * step).take_while(|&value| value <= self.max).collect()
     }
 }
 
+/// The vertical position of a share from 0 to 1.
 fn y(share: f64) -> f64 {
     TOP + (1.0 - share) * PLOT_HEIGHT
 }
@@ -81,6 +89,7 @@ fn write_text(svg: &mut String, (x, y): (f64, f64), anchor: &str, content: &str)
     );
 }
 
+/// Draws the grid lines and the labels of both axes. The small offsets, in pixels, move the labels clear of the plot.
 fn write_grid(svg: &mut String, axis: &Axis, name: String) {
     let name = if axis.is_logarithmic { label!("experiment-logarithmic", name = name) } else { name };
     let mut lines = String::new();
@@ -106,15 +115,13 @@ fn stroke(setting: usize) -> String {
 /// time limit have no value, so the curve can end below 100 %. Each point names its trial, which a click opens.
 fn write_curve(svg: &mut String, axis: &Axis, setting: usize, ranked_trials: &[(u32, Option<f64>)]) {
     let finished = ranked_trials.partition_point(|(_, value)| value.is_some());
+    // Picks evenly spaced trials that divide the curve into `count` parts. Each is the trial's number, x and y.
     let samples = |count: usize| {
         let mut ranks: Vec<usize> = (0..=count).map(|step| step * finished.saturating_sub(1) / count).collect();
         ranks.dedup();
         let point = |rank: usize| {
-            Some((
-                ranked_trials.get(rank)?.0,
-                axis.x(ranked_trials[rank].1?),
-                y((rank + 1) as f64 / ranked_trials.len() as f64),
-            ))
+            let &(number, value) = ranked_trials.get(rank)?;
+            Some((number, axis.x(value?), y((rank + 1) as f64 / ranked_trials.len() as f64)))
         };
         ranks.into_iter().filter_map(point).collect::<Vec<_>>()
     };
@@ -123,6 +130,7 @@ fn write_curve(svg: &mut String, axis: &Axis, setting: usize, ranked_trials: &[(
     let mut path = format!("M{start:.1} {}", y(0.0));
     line.iter().for_each(|(_, x, y)| _ = write!(path, "H{x:.1}V{y:.1}"));
     let _ = write!(svg, r#"<path d="{path}" {}/>"#, stroke(setting));
+    // The wide, invisible stroke makes a point easier to click.
     for (number, x, y) in samples(POINTS) {
         let (colour, _) = STROKES[setting % STROKES.len()];
         let _ = write!(
@@ -151,7 +159,7 @@ pub fn chart(report: &Report, measure: Measure, width: f64, is_export: bool) -> 
         .flatten()
         .filter_map(|&(_, value)| value)
         .chain(published_results.iter().flatten().map(|result| f64::from(result.ms())));
-    let (axis, mut svg) = (Axis::new(values, width - LEFT - 24.0), String::new());
+    let (axis, mut svg) = (Axis::new(values, width - LEFT - RIGHT), String::new());
     write_grid(&mut svg, &axis, wording::measure(measure));
     for (index, (setting, _)) in report.settings().enumerate() {
         write_curve(&mut svg, &axis, index, &curves[index]);
@@ -160,20 +168,14 @@ pub fn chart(report: &Report, measure: Measure, width: f64, is_export: bool) -> 
             let _ = write!(svg, r#"<path class="published" d="M{x:.1} {}l6 10h-12z" fill="{colour}"/>"#, y(0.0) - 10.0);
         }
         if is_export {
-            let (y, mark) = (
-                LEGEND_TOP + 20.0 * index as f64,
-                published_results[index].map(|result| format!(" · ▲ {}", wording::published(result))),
-            );
+            let y = LEGEND_TOP + LEGEND_ROW_HEIGHT * index as f64;
+            let mark = published_results[index].map(|result| format!(" · ▲ {}", wording::published(result)));
+            let name = wording::setting(setting) + &mark.unwrap_or_default();
             let _ = write!(svg, r#"<path d="M{LEFT} {y}h30" {}/>"#, stroke(index));
-            write_text(
-                &mut svg,
-                (LEFT + 38.0, y + 4.0),
-                "start",
-                &(wording::setting(setting) + &mark.unwrap_or_default()),
-            );
+            write_text(&mut svg, (LEFT + 38.0, y + 4.0), "start", &name);
         }
     }
-    let height = LEGEND_TOP + if is_export { 20.0 * curves.len() as f64 } else { -10.0 };
+    let height = LEGEND_TOP + if is_export { LEGEND_ROW_HEIGHT * curves.len() as f64 } else { -10.0 };
     svg_document(&svg, (width, height), &label!("experiment-chart", measure = wording::measure(measure)), is_export)
 }
 
@@ -204,30 +206,33 @@ pub fn sweep_chart(
     let mut lines: Vec<(String, Vec<Option<f64>>)> = endings.into_iter().map(line).collect();
     if lines.is_empty() {
         let medians: Vec<_> = report.settings().map(|(_, trials)| finding::median(trials, measure)).collect();
-        let top = medians.iter().flatten().fold(f64::MIN_POSITIVE, |top, &it| top.max(it));
+        let top = medians.iter().flatten().fold(f64::MIN_POSITIVE, |top, &median| top.max(median));
         let name = label!("experiment-relative", measure = wording::measure(measure), top = wording::number(top));
-        lines.push((name, medians.into_iter().map(|it| Some(it? / top)).collect()));
+        lines.push((name, medians.into_iter().map(|median| Some(median? / top)).collect()));
     }
     let axis = Axis {
         min: sweep.from.into(),
         max: sweep.to.max(sweep.from.saturating_add(1)).into(),
         is_logarithmic: false,
-        width: width - LEFT - 24.0,
+        width: width - LEFT - RIGHT,
     };
     let mut svg = String::new();
     write_grid(&mut svg, &axis, wording::swept(sweep.field));
     for (index, (name, shares)) in lines.iter().enumerate() {
         let points = values.iter().zip(shares).filter_map(|(&value, &share)| Some((axis.x(value.into()), y(share?))));
         let points = points.fold(String::new(), |all, (x, y)| format!("{all}{x:.1},{y:.1} "));
-        let row = LEGEND_TOP + 20.0 * index as f64;
+        let row = LEGEND_TOP + LEGEND_ROW_HEIGHT * index as f64;
         let _ = write!(svg, r#"<polyline points="{points}" {0}/><path d="M{LEFT} {row}h30" {0}/>"#, stroke(index));
         write_text(&mut svg, (LEFT + 38.0, row + 4.0), "start", name);
     }
-    svg_document(&svg, (width, LEGEND_TOP + 20.0 * lines.len() as f64), &wording::swept(sweep.field), is_export)
+    let height = LEGEND_TOP + LEGEND_ROW_HEIGHT * lines.len() as f64;
+    svg_document(&svg, (width, height), &wording::swept(sweep.field), is_export)
 }
 
 fn svg_document(svg: &str, (width, height): (f64, f64), name: &str, is_export: bool) -> String {
     let name = escaped(name);
+    // For an export, this text ends the `<svg>` tag and adds a white rectangle. The `>` after `{background}` below then
+    // closes that rectangle.
     let background = if is_export {
         r#" color="black" font-family="sans-serif"><rect width="100%" height="100%" fill="white"/"#
     } else {

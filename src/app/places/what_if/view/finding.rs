@@ -10,12 +10,12 @@ use crate::raft::ReplicaId;
 /// Medians within this factor count as the same.
 const SAME_FACTOR: f64 = 1.03;
 
-/// A node, counted from 1, by the name that it has in the trials.
+/// The name of the node with this number, from 1. `names` has the user's custom names, if there are any.
 pub fn node_name(number: u8, names: &[String]) -> String {
     language().who(ReplicaId(number - 1)).plain(names)
 }
 
-/// The name of an ending, for a heading.
+/// The heading for one way in which a trial can end, such as a split vote.
 #[deny(clippy::wildcard_enum_match_arm)]
 pub fn ending_name(ending: Ending, names: &[String]) -> String {
     match ending {
@@ -50,14 +50,8 @@ fn compare_medians(report: &Report, measure: Measure) -> Option<String> {
         _ if high <= low * SAME_FACTOR => label!("result-same", measure = measure, value = median_text(low)),
         _ => {
             let (best, worst) = (wording::setting(best), wording::setting(worst));
-            label!(
-                "result-range",
-                measure = measure,
-                low = median_text(low),
-                best = best,
-                high = median_text(high),
-                worst = worst
-            )
+            let (low, high) = (median_text(low), median_text(high));
+            label!("result-range", measure = measure, low = low, best = best, high = high, worst = worst)
         }
     })
 }
@@ -65,9 +59,11 @@ fn compare_medians(report: &Report, measure: Measure) -> Option<String> {
 /// Who wins and how often the vote splits, for a single setting.
 fn election_sentences(trials: &[Trial], names: &[String]) -> Vec<String> {
     let summary = Summary::of(trials);
-    let winner = summary.winners.iter().find(|winner| winner.share.share > 0.5);
-    let winner =
-        winner.map(|it| label!("result-winner", node = node_name(it.node, names), percent = percent(it.share.share)));
+    // A winner is named only if it wins most of the trials.
+    let mut win_shares = summary.winners.iter().map(|winner| (winner.node, winner.share.share));
+    let winner = win_shares
+        .find(|&(_, share)| share > 0.5)
+        .map(|(node, share)| label!("result-winner", node = node_name(node, names), percent = percent(share)));
     let has_elections = !summary.winners.is_empty() || summary.split_vote.count > 0;
     let split = has_elections.then(|| label!("result-split", percent = percent(summary.split_vote.share)));
     winner.into_iter().chain(split).collect()
@@ -86,7 +82,10 @@ fn interval_text(SweepInterval { from, to, ending, .. }: SweepInterval, names: &
     }
 }
 
+/// The summary above the chart. For a sweep or a single setting, it first says how the elections end. It then compares
+/// the medians.
 pub fn finding(report: &Report, measure: Measure, names: &[String]) -> String {
+    // Each interval is a range of swept values in which most trials end in the same way.
     let (intervals, settings): (_, Vec<_>) = (report.stretches(), report.settings().collect());
     let first = match (report.study().design().sweep, &settings[..]) {
         (Some(sweep), _) if intervals.iter().any(|interval| interval.ending.is_some()) => {

@@ -1,4 +1,4 @@
-//! Projections of the results.
+//! Turns the results of experiments and searches into charts and text.
 
 pub mod chart;
 pub mod finding;

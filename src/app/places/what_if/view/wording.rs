@@ -30,22 +30,19 @@ pub fn field(name: &str) -> String {
     label_for("experiment-field-", name)
 }
 
+/// The name of the parameter that a sweep varies.
 pub fn swept(field: SweptParameter) -> String {
     label_for("swept-", field.name())
 }
 
 /// Three significant digits, or all digits of a larger number.
 pub fn number(value: f64) -> String {
-    let text = format!(
-        "{value:.*}",
-        if value >= 100.0 {
-            0
-        } else if value >= 10.0 {
-            1
-        } else {
-            2
-        }
-    );
+    let decimals = match value {
+        100.0.. => 0,
+        10.0.. => 1,
+        _ => 2,
+    };
+    let text = format!("{value:.decimals$}");
     if text.contains('.') { text.trim_end_matches('0').trim_end_matches('.').to_owned() } else { text }
 }
 
@@ -76,17 +73,17 @@ pub fn defaults(preset: Preset, base: &Run) -> String {
     if preset == Preset::CurrentMoment
         && let Ok(session) = Session::from_run(base.clone())
     {
-        // Each link can have conditions of its own.
+        // Each link can have conditions of its own, so the text gives the whole range of latencies and the highest
+        // loss.
         let sim = session.sim();
         let pairs = sim.ids().flat_map(|from| sim.ids().filter(move |&to| to != from).map(move |to| (from, to)));
         let links: Vec<_> = pairs.map(|(from, to)| sim.link(from, to)).collect();
-        let (min, max) = (
-            links.iter().map(|conditions| conditions.latency_min_us).min(),
-            links.iter().map(|conditions| conditions.latency_max_us).max(),
-        );
+        let min = links.iter().map(|conditions| conditions.latency_min_us).min();
+        let max = links.iter().map(|conditions| conditions.latency_max_us).max();
         values.latency_ms = min.zip(max).map(|(min, max)| [min / 1_000, max.div_ceil(1_000)]);
         values.loss_percent = links.iter().map(|conditions| conditions.loss_ppm / (PPM / 100)).max();
     }
+    // Figure 16 reproduces the paper's cluster, so the rule changes of the current run do not apply.
     let changes = wording::change_names(&base.protocol).filter(|_| preset != Preset::Figure16);
     label!("experiment-defaults", values = wording::list([setting(&values)].into_iter().chain(changes)))
 }
@@ -112,7 +109,8 @@ pub fn setting(setting: &Setting) -> String {
     list.unwrap_or_else(|| label!("experiment-unchanged"))
 }
 
-/// An error, with the number of its setting in place of its path.
+/// The text of an error. A path such as `settings[0].latency_ms` is replaced by the number of the setting and the label
+/// of its field.
 pub fn error(error: &InputError) -> String {
     let setting = error.path.strip_prefix("settings[").and_then(|rest| rest.split_once("]."));
     match setting.and_then(|(index, path)| Some((index.parse::<usize>().ok()?, path))) {
@@ -123,7 +121,8 @@ pub fn error(error: &InputError) -> String {
     }
 }
 
-/// The label of the form's field behind a path in a setting or in its cluster.
+/// The label of the form's field that an error's path refers to. The first listed substring that the path contains
+/// decides, so `_ms` catches only the durations that are left, which are timeouts.
 fn field_at(path: &str) -> String {
     let fields = [
         ("latency", "latency_ms"),

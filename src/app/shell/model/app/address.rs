@@ -23,7 +23,8 @@ pub struct HistoryWork {
     pub retry_ms: Option<f64>,
 }
 
-/// Whether a session is still at the moment at which it was opened.
+/// Whether a session is still at the moment at which it was opened: at the same step, after as many of that
+/// step's tasks, and with the playhead no further on.
 pub(super) fn is_at_opened_moment(session: &Session) -> bool {
     let opened = session.base();
     (session.position(), session.sim().tasks_into()) == (opened.position, opened.tasks)
@@ -96,6 +97,8 @@ impl App {
     }
 
     /// The history entry for what is on screen. A run that is too long for the address bar is left out of the URL.
+    ///
+    /// Its `route` leads here within this tab, and its `address` does so in any browser.
     fn current_entry(&self) -> Entry {
         let route = self.route();
         let election = self.page.runs.election().filter(|_| route.subject == Subject::Election);
@@ -110,11 +113,14 @@ impl App {
             return Entry { address: route.to(Subject::Sandbox), route, own_run, ..Entry::default() };
         }
         address.other = route.other.clone();
-        let is_unstored = match self.page.school.course() {
-            // The storage has the student's answers and choices, but not how far a chapter's introduction has played.
+        let lesson_player = &self.page.school;
+        // Whether a reload would lose this moment if it relied on the storage alone.
+        let is_unstored = match lesson_player.course() {
+            // The storage has the student's answers, and the nodes that they choose in an exercise on majorities. It
+            // does not have how far the introduction before an open question (`Stage::Told`) has played.
             Some(course) => {
                 let is_before_answer = course.stage() == Stage::Told && !course.is_at_follow_up();
-                let is_choosing = course.majorities().is_some() && self.page.school.unfinished_passage().is_none();
+                let is_choosing = course.majorities().is_some() && lesson_player.unfinished_passage().is_none();
                 is_before_answer && !is_choosing && address.fragment == route.fragment
             }
             None => self.page.runs.is_unsaved() || self.is_run_from_fragment(),
@@ -134,7 +140,7 @@ impl App {
         self.page.runs.is_guest() && single_run(&self.environment.route.fragment).is_some()
     }
 
-    /// Whether the run on screen is the one in the tab's fragment, without an edit.
+    /// Whether the run on screen is the one in the URL's fragment, without an edit, and belongs to no lesson.
     fn shows_received_run(&self) -> bool {
         self.is_run_from_fragment() && self.page.school.latest().is_none()
     }
@@ -142,10 +148,12 @@ impl App {
     /// A route that shows the current screen in a browser that lacks this one's storage: it has the run or the document
     /// in its fragment, and the selection in its query. `None` if `route` is to be used as it is.
     fn portable_route(&self, route: &Route) -> Option<Route> {
-        let page = &self.page;
+        let (page, lesson_player) = (&self.page, &self.page.school);
+        // *Practice* needs no run, and a run that is still being opened is not on screen yet.
         if route.subject.is_practice() || page.runs.progress().is_some() {
             return None;
         }
+        // The state editor is open, so the URL holds its table of the nodes' states.
         if let Some(table) = page.shared_table() {
             let link = table.link().ok().filter(|_| !page.state_editor.paste_status.awaits_confirmation());
             return Some(link.map_or_else(
@@ -158,8 +166,9 @@ impl App {
         }
         let (session, mut address) = (page.session()?, route.clone());
         address.view.set("select", selection_parameter(page.context()));
-        address.view.set(BEAT, page.school.beat_parameter());
-        match page.school.course() {
+        // The beat says how far a lesson's chapter has played.
+        address.view.set(BEAT, lesson_player.beat_parameter());
+        match lesson_player.course() {
             Some(course) if route.fragment.is_empty() && course.is_goal() => {
                 (address.subject, address.fragment) =
                     (Subject::Goal(page.lesson_tracker.goal_name.clone()), course.run().to_owned());
@@ -171,9 +180,9 @@ impl App {
                 address.fragment = walkthrough.link().unwrap_or_default();
             }
             Some(_) => {}
-            // The lesson is missing, and a reload may find it.
-            None if matches!(route.subject, Subject::Lesson(_)) && page.school.latest().is_none() => return None,
-            // The link stays as it was sent, with its digests and in its format.
+            // The URL names a lesson that could not be loaded. It stays, because a reload may succeed.
+            None if matches!(route.subject, Subject::Lesson(_)) && lesson_player.latest().is_none() => return None,
+            // An untouched link keeps its fragment. Encoding the run again could change its format and its checksums.
             None if is_at_opened_moment(session) && self.shows_received_run() => address.subject = Subject::Sandbox,
             None => (address.subject, address.fragment) = (Subject::Sandbox, session.run().to_link()),
         }

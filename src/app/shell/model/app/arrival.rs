@@ -4,6 +4,9 @@
 //! A lesson may have to be downloaded, and a run replayed, so arriving has two phases. [`App::load`] or [`App::arrive`]
 //! starts the work and sets `pending_route`. Once the content is there, [`App::finish_arrival`] applies the rest of the
 //! route.
+//!
+//! In [`Page`](crate::app::shell::model::page::Page), `school` is the lesson player, `look` is the state of the view,
+//! and `choices` has the stored preferences.
 
 use super::history::RouteCause;
 use super::{App, LessonDownload, PracticePage};
@@ -48,6 +51,7 @@ fn take_election(route: &mut Route) -> Option<Session> {
 impl App {
     /// Opens the route with which the page has loaded.
     pub(super) fn load(&mut self, mut route: Route) {
+        // A lesson that was downloaded with the page is dropped unless the route names it.
         self.linked_lesson
             .take_if(|unit| !matches!(&route.subject, Subject::Lesson(link) if link.name == unit.lesson.name));
         self.page.choices.is_projector = route.other.get("projector").is_some();
@@ -81,7 +85,7 @@ impl App {
 
     /// Applies the route's view parameters, such as the selection and the open pane.
     pub(super) fn restore_view(&mut self, route: &Route) {
-        // Until its lesson has loaded, the run on the page is not the one that these parameters are about.
+        // These four parameters refer to a run. For a lesson they must wait, because its run has not loaded yet.
         let applies =
             |name: &str| ![WHY, NODE, BEAT, "select"].contains(&name) || !matches!(route.subject, Subject::Lesson(_));
         self.page.restore_view(!route.fragment.is_empty(), |name| route.view.get(name).filter(|_| applies(name)));
@@ -155,14 +159,17 @@ impl App {
                 self.navigate(NavigationMsg::ResumeLesson);
             }
             Subject::Lesson(_) => {
-                // A lesson's text refers to its own panel, so only its link can ask for the protocol view.
+                // A lesson is written for the simple view, so the protocol view is turned off. Its link can turn it on
+                // again.
                 self.page.look.is_close = false;
                 self.restore_view(&route);
-                return self.pending_route = Some((route, cause));
+                self.pending_route = Some((route, cause));
+                return;
             }
             _ => {
                 self.open_run(&route, cause);
-                return self.pending_route = Some((route, cause));
+                self.pending_route = Some((route, cause));
+                return;
             }
         }
         self.show_screen(route);
@@ -170,13 +177,10 @@ impl App {
 
     /// Whether a lesson is current or paused. It may have advanced since the history entry was made.
     fn is_lesson_open(&self, link: &LessonLink) -> bool {
-        self.page
-            .school
-            .open_course()
-            .zip(link.start())
-            // The story has links to its own chapters, so there the chapter must match too.
-            .filter(|(course, start)| course.story().is_none_or(|story_place| story_place.index == start.chapter))
-            .is_some_and(|(course, start)| (course.name(), course.variant()) == (&link.name, start.variant))
+        let Some((course, start)) = self.page.school.open_course().zip(link.start()) else { return false };
+        // The story has links to its own chapters, so there the chapter must match too.
+        course.story().is_none_or(|story_place| story_place.index == start.chapter)
+            && (course.name(), course.variant()) == (&link.name, start.variant)
     }
 
     fn open_election(&mut self, session: Session, route: Route) {
@@ -195,6 +199,7 @@ impl App {
         if !is_shown || cause == RouteCause::Link && !route.fragment.is_empty() {
             self.environment.route = route.clone();
             self.send_to_page(Effect::Runs(RunsMsg::Address(self.environment.fragment())));
+            // The run opens in the view that the user prefers, simple or protocol, unless the route names one.
             self.page.look.is_close = self.page.choices.is_close;
             self.restore_view(route);
         }
@@ -216,7 +221,8 @@ impl App {
                 self.page.protocol_view.requested_selection = route.view.get("select");
                 self.page.synchronise(&mut self.environment);
             }
-            // The user has cancelled the replay.
+            // The fragment has changed meanwhile, because the user cancelled opening the run. Reporting that as a move
+            // in the history adds no entry.
             _ if route.fragment != self.environment.route.fragment => return Some(RouteCause::History),
             Subject::Goal(name) => self.send_to_page(PageMsg::StartGoal(name.clone())),
             _ if cause == RouteCause::Load => resume_goal(&mut self.page, &mut self.environment),
@@ -267,6 +273,7 @@ impl App {
         if let Some(design) = experiment.filter(|design| Some(design) != self.linked_experiment()) {
             self.send_to_page(PageMsg::WhatIf(WhatIfMsg::Link(design)));
         } else if screen.is_some() && screen != self.page.screen() && !is_invalid {
+            // Navigating clears the notice, but a notice about the link must stay.
             let notice = self.page.notice.take();
             self.navigate(NavigationMsg::Show(screen));
             self.page.notice = notice;
@@ -283,7 +290,8 @@ impl App {
         else {
             let given = ["change", "quorum"].map(|name| Some(format!("{name}={}", change.get(name)?)));
             let list = given.into_iter().flatten().collect::<Vec<_>>().join(", ");
-            return self.page.notice = (!list.is_empty()).then_some(Notice::Failed(Failure::IgnoredParameters(list)));
+            self.page.notice = (!list.is_empty()).then_some(Notice::Failed(Failure::IgnoredParameters(list)));
+            return;
         };
         self.send_to_page(PageMsg::WhatIf(WhatIfMsg::Choose(rule_change)));
         if change.get("verdict").is_some() {
@@ -312,7 +320,8 @@ impl App {
         if let Some(units) = units {
             self.page.school.translate_units(&units);
             self.page.lesson_tracker.units = units.clone();
-            return (self.place_states.units, self.place_states.download) = (units, LessonDownload::Complete);
+            (self.place_states.units, self.place_states.download) = (units, LessonDownload::Complete);
+            return;
         }
         self.place_states.download = LessonDownload::NotRequested;
         if self.awaits_lesson() {

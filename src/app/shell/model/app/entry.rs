@@ -67,7 +67,8 @@ impl Entry {
             own_run: self.own_run.clone(),
             serial: self.serial,
         };
-        serde_json::to_string(&state).ok().filter(|_| self.route != self.address || self.serial.is_some())
+        let is_url_sufficient = self.route == self.address && self.serial.is_none();
+        if is_url_sufficient { None } else { serde_json::to_string(&state).ok() }
     }
 
     /// The route that returns to this entry while the tab has its run. For the user's own run it has no fragment,

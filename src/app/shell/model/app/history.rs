@@ -38,9 +38,10 @@ pub struct BrowserHistory {
     /// The current entry, once all changes are performed.
     written_entry: Entry,
     changes: Vec<HistoryChange>,
-    /// A frame shares the history of its host, so only links add entries.
+    /// Whether the page is in an iframe. That shares the history of its host, so only links add entries.
     is_framed: bool,
-    /// Whether the current entry is a screen that was opened directly over the run.
+    /// Whether the current entry is a screen, such as *Help*, that was opened directly over the run. Going back one
+    /// entry then closes it.
     covers_run: bool,
     /// Going back is asynchronous, and other changes wait for it.
     is_going_back: bool,
@@ -76,15 +77,15 @@ impl BrowserHistory {
     }
 
     /// Sets what the current entry should become once the user pauses. A different proposal restarts the wait.
-    pub fn propose(&mut self, written_entry: Entry) {
-        if *self.latest() != written_entry && !self.is_going_back {
-            (self.pending, self.due_ms) =
-                (Some(written_entry).filter(|written_entry| *written_entry != self.written_entry), None);
+    pub fn propose(&mut self, entry: Entry) {
+        if *self.latest() != entry && !self.is_going_back {
+            self.pending = (entry != self.written_entry).then_some(entry);
+            self.due_ms = None;
         }
     }
 
-    /// Writes the pending entry if it is due, or else returns the milliseconds until then. Only another moment of the
-    /// same run has to wait.
+    /// Writes the pending entry if it is due, or else returns the milliseconds until then. It waits only if the user
+    /// has merely moved within the same run; any other change is written at once.
     pub fn write_when_idle(&mut self, now_ms: f64) -> Option<f64> {
         let pending = self.pending.as_ref()?;
         let is_same_place = (&pending.route, &pending.own_run, pending.serial)
@@ -98,21 +99,22 @@ impl BrowserHistory {
     }
 
     pub fn write_pending(&mut self) {
-        if let Some(written_entry) = self.pending.take() {
-            self.set_entry(written_entry);
+        if let Some(entry) = self.pending.take() {
+            self.set_entry(entry);
         }
     }
 
     /// Rewrites the current entry.
-    fn set_entry(&mut self, written_entry: Entry) {
+    fn set_entry(&mut self, entry: Entry) {
         self.pending = None;
-        if self.written_entry == written_entry {
+        if self.written_entry == entry {
             return;
         }
-        self.written_entry = written_entry.clone();
+        self.written_entry = entry.clone();
+        // If a write of this entry is still queued, it is updated instead of adding another.
         match self.changes.last_mut() {
-            Some(HistoryChange::Push(last) | HistoryChange::Replace(last)) => *last = written_entry,
-            Some(HistoryChange::Back) | None => self.changes.push(HistoryChange::Replace(written_entry)),
+            Some(HistoryChange::Push(last) | HistoryChange::Replace(last)) => *last = entry,
+            Some(HistoryChange::Back) | None => self.changes.push(HistoryChange::Replace(entry)),
         }
     }
 
@@ -125,18 +127,19 @@ impl BrowserHistory {
 
     /// Adds an entry for a new screen or place, removes that of a closed screen, or else rewrites the current entry.
     pub fn record_route_change(&mut self, from: &Route, to: &Route, cause: RouteCause) {
-        if from == to && cause != RouteCause::History || cause == RouteCause::Load || self.is_going_back {
+        // After the browser has moved, its entry may need correcting even if the route on screen is unchanged.
+        if (from == to && cause != RouteCause::History) || cause == RouteCause::Load || self.is_going_back {
             return;
         }
         let is_elsewhere =
             cause == RouteCause::Navigation && (&from.subject, &from.fragment) != (&to.subject, &to.fragment);
         let needs_new_entry =
-            cause == RouteCause::Link || (from.screen != to.screen || is_elsewhere) && !self.is_framed;
+            cause == RouteCause::Link || ((from.screen != to.screen || is_elsewhere) && !self.is_framed);
         if !needs_new_entry || cause == RouteCause::History {
             return self.replace(to);
         }
         self.write_pending();
-        // These screens lead to a run, and have then served their purpose.
+        // These screens close by themselves when the user opens a run from them, which counts as closing them.
         let has_led_to_run = cause == RouteCause::Other
             && matches!(from.screen, Some(Screen::Lessons | Screen::Help | Screen::StateEditor));
         if self.covers_run && to.screen.is_none() && (has_led_to_run || cause == RouteCause::Closing) {
@@ -149,12 +152,12 @@ impl BrowserHistory {
         self.changes.push(HistoryChange::Push(self.written_entry.clone()));
     }
 
-    /// Notes that the browser is at `written_entry` while the page shows `shown`. Returns true if the page has to follow.
-    pub fn handle_move(&mut self, written_entry: &Entry, shown: &Route) -> bool {
-        let previous = std::mem::replace(&mut self.written_entry, written_entry.clone());
+    /// Notes that the browser is at `entry` while the page shows `shown`. Returns true if the page has to follow.
+    pub fn handle_move(&mut self, entry: &Entry, shown: &Route) -> bool {
+        let previous = std::mem::replace(&mut self.written_entry, entry.clone());
         // Entering the same URL again only clears the entry's state.
         let is_same =
-            previous == *written_entry || previous.address == written_entry.address && written_entry.state().is_none();
+            previous == *entry || (previous.address == entry.address && entry.state().is_none());
         self.pending = None;
         if is_same && !self.is_going_back {
             return false;
@@ -163,7 +166,8 @@ impl BrowserHistory {
         if !std::mem::take(&mut self.is_going_back) {
             return true;
         }
-        // Another screen may have opened in the meantime.
+        // The move is our own `Back`, which closed a screen. If the user has opened another screen in the meantime,
+        // that one gets its entry now.
         let uncovered = Route { screen: None, experiment: None, change: Parameters::default(), ..shown.clone() };
         self.replace(&uncovered);
         self.record_route_change(&uncovered, shown, RouteCause::Navigation);

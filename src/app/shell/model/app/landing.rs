@@ -1,7 +1,7 @@
-//! Decides where a visit without a link begins: on the first screen, in the lesson that the user left, or in the
+//! Decides where a visit without a link begins: on the welcome screen, in the lesson that the user left, or in the
 //! sandbox.
 //!
-//! `www/early.js` makes the first of these decisions again, before the first paint.
+//! `www/early.js` repeats the test for the welcome screen, because it needs the result before the first paint.
 
 use super::App;
 use crate::app::common::model::environment::{PageEnvironment, Slot};
@@ -31,6 +31,7 @@ impl App {
         if !is_bare || has_shown_document(environment) || environment.tab_item(SANDBOX_SHOWN_KEY).is_some() {
             return route;
         }
+        // A new user has neither a saved run nor a finished lesson.
         let is_new_user = [Slot::Run, Slot::Lessons].into_iter().all(|slot| environment.read(slot).is_none());
         let old_first_lesson =
             environment.item(OLD_FIRST_LESSON_KEY).filter(|_| is_new_user).map(|_| "?lesson=who-leads".to_owned());
@@ -46,7 +47,8 @@ impl App {
         if self.pending_route.is_some() || self.environment.has_parameter("embed") {
             return;
         }
-        let query = match self.page.school.lesson() {
+        let open_lesson = self.page.school.lesson();
+        let query = match open_lesson {
             Some(course) if course.has_only_challenges_left() => None,
             Some(course) if course.chapter_index() > 0 => Some(Route::from(self.subject_on_stage()).to_url("")),
             None if self.page.current_place() == Place::Sandbox => {

@@ -42,7 +42,8 @@ impl App {
                 Subject::Goal(self.page.lesson_tracker.goal_name.clone())
             }
             (None, _) if self.page.runs.election().is_some() => Subject::Election,
-            // A lesson that is missing, or whose run the user is exploring.
+            // No lesson is playing, but the URL keeps naming one if it failed to load, or if the user is exploring its
+            // run.
             (None, lesson @ Subject::Lesson(_)) => lesson.clone(),
             _ => Subject::Sandbox,
         }
@@ -59,24 +60,22 @@ impl App {
     fn view_parameters(&self) -> Parameters {
         let page = &self.page;
         let mut view: Parameters = page.view_parameters().into_iter().collect();
-        if page.choices.is_close && !page.look.is_close && page.runs.election().is_none() {
+        let (prefers_protocol_view, shows_protocol_view) = (page.choices.is_close, page.look.is_close);
+        // Without this parameter, a reload would switch to the preferred view.
+        if prefers_protocol_view && !shows_protocol_view && page.runs.election().is_none() {
             view.set("view", Some("simple"));
         }
-        let step = page
-            .walkthrough()
-            .and(page.school.course())
-            .map(Course::place)
-            .map(|(index, _)| page.school.awaited_step().unwrap_or(index) + 1);
+        // A walkthrough names its step, from 1. While its lessons load, that is the step that it is waiting to show.
+        let lesson_player = &page.school;
+        let walkthrough_position = page.walkthrough().and(lesson_player.course()).map(Course::place);
+        let step = walkthrough_position.map(|(index, _)| lesson_player.awaited_step().unwrap_or(index) + 1);
         view.set("step", step.filter(|&step| step > 1));
         view.set(WHY, page.panels.why.url_parameter());
+        // The position at which the answer to a shared question stops playing.
         view.set(UNTIL, page.look.question_ending.and_then(Ending::parameter));
         // The URL names the node whose view is shown, unless the chapter selects that node anyway.
-        view.set(
-            NODE,
-            page.context()
-                .viewer()
-                .filter(|&node| page.context().references().and_then(|references| references.viewer) != Some(node)),
-        );
+        let chapter_viewer = || page.context().references().and_then(|references| references.viewer);
+        view.set(NODE, page.context().viewer().filter(|&node| chapter_viewer() != Some(node)));
         view
     }
 
@@ -91,6 +90,7 @@ impl App {
         let Route { subject, screen, change, .. } = self.route();
         let of_screen = |screen| Route { screen: Some(screen), ..Route::default() };
         Some(match (subject, screen) {
+            // The shared link is the students' page, even if the teacher is on the page that collects the results.
             (Subject::Assignment { code, title, .. }, _) => Subject::Assignment { code, title, collects: false }.into(),
             (subject @ Subject::Practice(_), _) => subject.into(),
             (_, Some(Screen::LogReport | Screen::LogReplay)) => of_screen(Screen::CheckLogs),
@@ -107,7 +107,8 @@ impl App {
         })
     }
 
-    /// The route of the full page for an embed.
+    /// The route that opens the content of an embed in the full page. A lesson keeps its route, whereas a run or a
+    /// walkthrough goes into the fragment.
     pub fn full_page_route(&self) -> Route {
         let mut route = Route { screen: None, change: Parameters::default(), ..self.route() };
         route.other.take("embed");

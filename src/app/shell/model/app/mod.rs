@@ -1,14 +1,14 @@
 //! The whole page without a browser: the simulator, *Practice*, and the route that says which of them shows what.
 //!
-//! The model changes only through [`App::update`]; the run of the first screen is not part of it. The model has no
-//! clock, storage or URL: time arrives as a message, storage is behind [`PageEnvironment`], and changes of the history are
-//! returned as data. Native tests therefore drive whole visits, with Back and reloads (`tests/tab.rs`).
+//! The model changes only through [`App::update`]; the demo on the welcome screen is not part of it. The model has no
+//! clock, storage or URL: time arrives as a message, storage is behind [`PageEnvironment`], and changes of the history
+//! are returned as data. Native tests therefore drive whole visits, with Back and reloads (`tests/tab.rs`).
 //!
 //! A [`Route`] names the subject, the screen that covers it, and the view. `location.rs` derives it and the link of
 //! *Share* from the state, `arrival.rs` shows one, and `history.rs` decides between push, replace and back.
-//! `address.rs` adds what another browser needs to show the same, such as the run itself. `unwritten.rs`
-//! and `recognition.rs` lead from such an address back to the user's own run.
-//! `www/bridge/links.js` recognises a pasted link of any kind.
+//! `address.rs` adds what another browser needs to show the same, such as the run itself. `unwritten.rs` and
+//! `recognition.rs` lead from such an address back to the user's own run. `www/bridge/links.js` recognises a pasted
+//! link of any kind.
 
 pub mod address;
 mod arrival;
@@ -121,7 +121,7 @@ pub struct App {
     is_address_urgent: bool,
     /// Whether the run in the first address is the user's own, which the storage has rejected.
     is_restoring_unsaved_run: bool,
-    /// The lesson that the first URL names, which is downloaded together with the wasm file. Opening it takes it.
+    /// The lesson that the first URL names, which is downloaded together with the wasm file. It is `None` once opened.
     linked_lesson: Option<Unit>,
     /// A key press that leads to another lesson, and is repeated once the lessons have loaded.
     pending_key: Option<Key>,
@@ -148,6 +148,7 @@ impl App {
         linked_lesson: Option<Unit>,
         mut browser: Box<dyn PageEnvironment>,
     ) -> Self {
+        // The address bar is written with a delay, so the tab's storage may have a newer form of this entry.
         let latest = if conditions.is_reload && !conditions.is_framed {
             unwritten::catch_up_after_reload(&entry, &*browser)
         } else {
@@ -155,6 +156,7 @@ impl App {
         };
         unwritten::leave_current_entry(&mut *browser);
         let route = Self::first_route(&latest, &mut *browser);
+        // The simulator sees only this route, and *Practice* is not part of the simulator.
         let environment = RoutedEnvironment {
             route: if route.subject.is_practice() { route.to(Subject::Sandbox) } else { route.clone() },
             browser,
@@ -182,6 +184,7 @@ impl App {
             linked_lesson,
             pending_key: None,
         };
+        // The user's stored preference overrides the system's setting.
         app.set_reduced_motion(app.page.choices.is_still.or(conditions.prefers_reduced_motion));
         app.load(app.landing_route(route));
         app.remember_place();
@@ -207,6 +210,7 @@ impl App {
     }
 
     fn send_to_page(&mut self, msg: impl Into<PageMsg>) {
+        // The 0 is the number of words in the narration, which only paces playback.
         self.page.handle(msg.into(), 0, &mut self.environment);
     }
 }

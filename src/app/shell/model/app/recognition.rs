@@ -19,7 +19,7 @@ use crate::text::{Failure, Notice};
 /// The run that a route opens in the sandbox.
 fn linked_run(route: &Route) -> Option<Run> {
     let is_plain_run = route.subject == Subject::Sandbox && route.screen.is_none();
-    is_plain_run.then(|| single_run(&route.fragment))?
+    if is_plain_run { single_run(&route.fragment) } else { None }
 }
 
 /// A saved run's id, and the route to show once that run is open.
@@ -48,7 +48,8 @@ impl StoredRun {
     }
 }
 
-/// The route of an entry whose run is not in the storage. A deleted run is still in the address.
+/// The route to open if an entry's run is not in the storage. If it was saved and has since been deleted, the copy in
+/// the address is used.
 const fn unstored_route(entry: &Entry) -> &Route {
     if matches!(entry.own_run, Some(OwnRun::Saved(_))) { &entry.address } else { entry.route_after_reload() }
 }
@@ -66,7 +67,8 @@ impl App {
     pub(super) fn return_to(&mut self, entry: &Entry) {
         if self.has_run_of(entry) {
             self.arrive(entry.route_to_open_run(), RouteCause::History);
-            // A link that is entered again opens at its own moment.
+            // An entry without a history state is a link that the user has entered again. If they have moved within its
+            // run since, it reopens at the moment that it names.
             let is_link =
                 self.history.has_address_bar() && entry.state().is_none() && linked_run(&entry.address).is_some();
             if is_link && self.page.session().is_some_and(|session| !is_at_opened_moment(session)) {
@@ -79,13 +81,15 @@ impl App {
         }
     }
 
-    /// Whether the run of an entry is still open, on the stage or set aside. It then stays as it is.
+    /// Whether an entry's run is still open, either on screen or set aside during a lesson. It need not be opened
+    /// again.
     fn has_run_of(&self, entry: &Entry) -> bool {
         let runs = &self.page.runs;
         match &entry.own_run {
             Some(OwnRun::Saved(id)) => runs.own_id() == Some(id),
             Some(OwnRun::Unsaved) => linked_run(&entry.address)
                 .is_none_or(|run| runs.own_session().is_some_and(|own| EncodedRun::of(own).continues(&run))),
+            // An election that the user runs by hand is always rebuilt from its URL.
             None if entry.route.subject == Subject::Election => false,
             None => {
                 let open = [&self.environment.route.fragment, &self.page.navigation.sandbox.fragment];
@@ -98,6 +102,7 @@ impl App {
         self.navigate(NavigationMsg::Go(Place::Sandbox));
         self.environment.clear_address();
         self.send_to_page(Effect::Runs(RunsMsg::OpenSaved(id)));
+        // The run opens in the view that the user prefers, simple or protocol, unless the route names one.
         self.page.look.is_close = self.page.choices.is_close;
         self.restore_view(&route);
         self.pending_route =
@@ -108,6 +113,7 @@ impl App {
     /// tried again, which renews the warning. If it is an earlier state of a saved run, a notice offers the latest.
     pub(super) fn reconcile_with_storage(&mut self, route: &Route) {
         let was_unsaved = std::mem::take(&mut self.is_restoring_unsaved_run);
+        // A guest is a run that the user has opened, but has not edited or saved.
         let is_guest = self.page.runs.is_guest() && self.page.session().is_some();
         let Some(run) = linked_run(route).filter(|_| is_guest) else { return };
         if was_unsaved {

@@ -13,7 +13,8 @@ use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::{Action, Command, FlightName, Placed, Sim};
 
-/// Whether a run has the default cluster, and the user has chosen each of its events.
+/// Whether a run has the default cluster, and the user has chosen each of its events: every step is a `RunNow` command
+/// at time 0. It must not stop inside an event (`tasks`), or have scheduled actions (`plans`) or chapters.
 pub fn is_by_hand(run: &Run) -> bool {
     let mut settings = run.at_start(run.seed).into_new_run();
     settings.title.clear();
@@ -32,10 +33,12 @@ pub fn is_by_hand(run: &Run) -> bool {
 pub fn open(fragment: &str) -> Option<Session> {
     let run = if fragment.is_empty() { Run::newcomer().into_new_run() } else { single_run(fragment)? };
     let mut session = Session::from_run(Some(run).filter(is_by_hand)?).ok()?;
-    // Replay to the end and return, so that the list of steps includes those from which the sender had gone back.
+    // Whoever shared the link may have stepped back first. Replay to the end and return, so that the later steps are
+    // listed too.
     let position = session.position();
     session.seek(session.actions().len() as u64);
     session.seek(position);
+    // Reject a link whose replay differs from what was recorded.
     session.difference().is_none().then_some(session)
 }
 
@@ -56,6 +59,7 @@ pub fn next_message(sim: &Sim) -> Option<FlightName> {
 #[derive(Clone, Copy, Debug)]
 pub enum ElectionInput {
     Act(ClusterAction),
+    /// Goes to the moment after this many steps.
     GoTo(u64),
     Undo,
     Nothing,
@@ -65,6 +69,7 @@ impl ElectionInput {
     /// Translates an effect. There is no inspector, so selecting something acts on it. `None` if the effect has its
     /// usual meaning.
     pub fn of(effect: &Effect, session: &Session) -> Option<Self> {
+        // The session has a future if the user has stepped back, so that recorded steps lie ahead.
         let (position, has_future) = (session.position(), session.has_future());
         let deliver = |message| Self::Act(ClusterAction::Deliver(message));
         Some(match *effect {
@@ -99,6 +104,7 @@ pub fn undo(session: &mut Session) {
 /// Discards all steps, in a way that *Undo* reverses.
 pub fn restart(session: &mut Session) {
     if !session.actions().is_empty() {
+        // Add an undo entry that returns to this moment.
         session.mark_place();
         session.seek(0);
         session.forget_ahead();

@@ -16,11 +16,13 @@ use crate::lesson::story::TOUR;
 use yew::prelude::*;
 
 pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Html {
-    let ElectionText { headline, explanation, instruction: invitation } = election_text(session);
+    let ElectionText { headline, explanation, instruction } = election_text(session);
     let deliver = next_message(session.sim()).map(|message| Effect::Act(ClusterAction::Deliver(message)));
     let undo = can_undo(session).then_some(Effect::Branches(BranchMsg::Undo));
     let restart = (!session.actions().is_empty()).then_some(Effect::RestartElection);
     let sandbox = Route { fragment: session.run().to_link(), ..address::current().to(Subject::Sandbox) };
+    // A button without an effect gets no handler, which disables it.
+    let onclick = |effect: Option<Effect>| effect.map(|effect| controls::click_handler(effect, on_effect));
     html! {
         <>
             <div class="election-text">
@@ -29,26 +31,17 @@ pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Htm
                 <p class="says" aria-live="polite">
                     { explanation }
                     { " " }
-                    if let Some(invitation) = invitation {
-                        <b>{ invitation }</b>
+                    if let Some(instruction) = instruction {
+                        <b>{ instruction }</b>
                     } else {
                         <a href={address::of_lesson(TOUR)}>{ label!("election-tour") }</a>
                     }
                 </p>
             </div>
             <p class="election-buttons">
-                <Button
-                    kind={ButtonKind::Primary}
-                    onclick={deliver.map(|effect| controls::click_handler(effect, on_effect))}
-                >
-                    { label!("election-deliver") }
-                </Button>
-                <Button onclick={undo.map(|effect| controls::click_handler(effect, on_effect))}>
-                    { label!("page-undo") }
-                </Button>
-                <Button onclick={restart.map(|effect| controls::click_handler(effect, on_effect))}>
-                    { label!("election-restart") }
-                </Button>
+                <Button kind={ButtonKind::Primary} onclick={onclick(deliver)}>{ label!("election-deliver") }</Button>
+                <Button onclick={onclick(undo)}>{ label!("page-undo") }</Button>
+                <Button onclick={onclick(restart)}>{ label!("election-restart") }</Button>
                 <Button href={address::url(&sandbox)}>{ label!("election-sandbox") }</Button>
             </p>
         </>

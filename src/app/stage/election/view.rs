@@ -24,6 +24,8 @@ pub const fn vocabulary(session: &Session) -> Vocabulary {
 /// The scene without the client and the heartbeats, which the text does not explain.
 pub fn election_scene(session: &Session) -> Scene {
     let mut scene = SceneSimplifier::new(session, vocabulary(session), None).simplify(scene(session));
+    // The simplifier removes the name by which a message is selected, so restore it. `false` means that it is not a
+    // duplicate.
     let selectable = |flight: &Rc<Flight>| {
         Rc::new(Flight { name: Some((flight.from, flight.to, flight.number, false)), ..Flight::clone(flight) })
     };
@@ -57,7 +59,8 @@ fn last_rule(session: &Session) -> String {
     if delivery.is_some_and(|(receiver, message)| message.epoch < term(receiver)) {
         return label!("election-old-term");
     }
-    match change(session.last_step(), false) {
+    let is_commit = false;
+    match change(session.last_step(), is_commit) {
         Some(Change::Campaigns(_)) if session.position() == 1 => label!("election-first-term"),
         Some(Change::Campaigns(node)) if term(node) > 1 => label!("election-later-candidate"),
         Some(Change::Campaigns(_)) => label!("election-candidate"),

@@ -16,12 +16,12 @@ use crate::tr;
 
 /// The option, PreVote or CheckQuorum, with which the page offers to replay a run that has stalled without it.
 pub fn offered_safeguard(run: RunContext<'_>, controls: Controls) -> Option<Safeguard> {
-    run.session
-        .filter(|_| run.is_sandbox() && !run.playback.is_going() && controls.has_narration_buttons)
-        .and_then(recommended_safeguard)
+    let can_offer = run.is_sandbox() && !run.playback.is_going() && controls.has_narration_buttons;
+    if can_offer { recommended_safeguard(run.session?) } else { None }
 }
 
-/// The answer to a shared question, while the run is paused at it.
+/// If the run came from a link with a question, such as whether a write commits: the answer, while the run is paused at
+/// the event that decides it.
 fn answer(run: RunContext<'_>) -> Option<Answer> {
     Answer::at(run.session.filter(|_| run.is_at_ending())?, run.view_state.question_ending?.fate)
 }
@@ -29,10 +29,8 @@ fn answer(run: RunContext<'_>) -> Option<Answer> {
 /// Whether the line below the headline is omitted, because a node's [speech bubble](crate::app::stage::callout) says
 /// the same. The protocol view keeps its line, which describes the whole event.
 pub fn is_line_replaced_by_callout(run: RunContext<'_>) -> bool {
-    run.callout.is_some()
-        && !run.view_state.is_close
-        && !run.session.is_some_and(explains_lost_write)
-        && answer(run).is_none()
+    let is_simple_view = !run.view_state.is_close;
+    run.callout.is_some() && is_simple_view && !run.session.is_some_and(explains_lost_write) && answer(run).is_none()
 }
 
 /// Whether the last event was a dropped message or a client's request. The narration must then describe that event,
@@ -78,23 +76,23 @@ pub fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
 /// The narration for the current moment; `None` if no run is open.
 pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     let (session, is_paused) = (run.session?, !run.playback.is_going());
-    let mut narration = if run.view_state.is_close && is_paused && session.begun() > 0 {
+    let is_protocol_view = run.view_state.is_close;
+    // Usually the last notable change is described. After a single step or some actions, it is the last event.
+    let is_detailed = is_protocol_view && is_paused && session.begun() > 0;
+    let describes_last_event = is_detailed
+        || is_paused && (run.playback.is_single() || run.is_sandbox() && is_drop_or_client_request(session));
+    let mut narration = narration(session, describes_last_event);
+    if is_detailed {
+        // If the run changes a rule of the protocol, add what the standard rule would have decided.
         let standard_outcome = run.callout.and_then(|callout| callout.standard_outcome.clone()).unwrap_or_default();
-        Narration {
-            full: phrases(session).join([last_event(session), standard_outcome.into()]),
-            ..narration(session, true)
-        }
-    } else {
-        narration(
-            session,
-            is_paused && (run.playback.is_single() || run.is_sandbox() && is_drop_or_client_request(session)),
-        )
-    };
-    if let Some(reason) = misdirected_request(session).filter(|_| !run.view_state.is_close) {
+        narration.full = phrases(session).join([last_event(session), standard_outcome.into()]);
+    }
+    if !is_protocol_view && let Some(reason) = misdirected_request(session) {
         narration.brief = reason;
     }
+    // While a node is being added, the headline reports its progress, unless there is a safety violation to report.
     let addition = run.addition().filter(|_| narration.broken.is_none());
-    if let Some(headline) = addition.and_then(|it| it.headline(session.position())) {
+    if let Some(headline) = addition.and_then(|addition| addition.headline(session.position())) {
         (narration.headline, narration.lesson) = (headline, None);
     }
     if let Some(Answer { headline, explanation, lesson }) = answer(run) {

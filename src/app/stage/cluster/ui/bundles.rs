@@ -10,9 +10,11 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The arrows of one colour and one kind: their two elements, and the paths collected for the next frame.
+/// The requests, or the responses, of one term. Each field is a `<path>` element, with the path data that has been
+/// collected for its next frame.
 #[derive(Debug, Default)]
 struct Bundle {
+    /// The lines of the arrows, as far as their messages have travelled.
     trails: (NodeRef, String),
     heads: (NodeRef, String),
 }
@@ -37,12 +39,12 @@ impl Bundles {
         for arrow in arrows {
             self.by_key.entry(bundle_key(arrow)).or_default();
         }
-        let lost_path = arrows.iter().filter(|arrow| arrow.flight.lost.is_some());
-        self.lost_path = lost_path.map(|arrow| cross_at(arrow.route.at(arrow.end), 5.0)).collect();
+        let lost_arrows = arrows.iter().filter(|arrow| arrow.flight.lost.is_some());
+        self.lost_path = lost_arrows.map(|arrow| cross_at(arrow.route.at(arrow.end), 5.0)).collect();
     }
 
-    /// Appends an arrow to its bundle's paths for this frame. A small square behind its head stands for any log
-    /// entries.
+    /// Appends an arrow to its bundle's paths for this frame. `progress` is the fraction of its route that it covers,
+    /// and `head_size` the length of its arrowhead in pixels.
     pub fn add(&mut self, arrow: &Arrow, progress: f64, head_size: f64) {
         let Some(Bundle { trails: (_, trails), heads: (_, heads) }) = self.by_key.get_mut(&bundle_key(arrow)) else {
             return;
@@ -50,14 +52,11 @@ impl Bundles {
         trails.push_str(&arrow.route.path(progress));
         heads.push_str(&arrow.route.head(progress, head_size));
         if !arrow.flight.entries.is_empty() {
+            // A small square, a little behind the arrowhead, stands for the log entries in the message.
             let (x, y) = arrow.route.at((progress - 1.6 * ENTRY_WIDTH * head_size / arrow.route.length()).max(0.0));
             let half = 0.3 * head_size;
-            heads.push_str(&polygon_path(&[
-                (x - half, y - half),
-                (x + half, y - half),
-                (x + half, y + half),
-                (x - half, y + half),
-            ]));
+            let (left, right, top, bottom) = (x - half, x + half, y - half, y + half);
+            heads.push_str(&polygon_path(&[(left, top), (right, top), (right, bottom), (left, bottom)]));
         }
     }
 

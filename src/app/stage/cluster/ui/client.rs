@@ -1,6 +1,9 @@
 //! Draws a client as a small figure of a person. Usually there is one, inside the ring of nodes. Some lessons instead
 //! show named clients with their [receipts](crate::app::stage::cluster::view::clients::Receipt), which say what the
 //! cluster has told them.
+//!
+//! Each part is drawn around the centre of the figure, with y pointing down. Its offsets are multiples of the figure's
+//! radius or of the font size, so that the drawing scales as a whole.
 
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::{ClusterInput, px};
@@ -21,6 +24,7 @@ const TARGET_SIZE_MIN: f64 = 28.0;
 const RECEIPT_LINE: f64 = 1.15;
 const RECEIPT_PADDING: f64 = 0.35;
 
+/// A head above a half circle for the shoulders.
 fn figure(radius: f64) -> Html {
     html! {
         <g class="figure" transform={format!("scale({:.2})", radius / FIGURE_RADIUS)}>
@@ -43,6 +47,7 @@ fn receipts(receipts: &[Receipt], font_size: f64) -> Html {
             ReceiptState::Saved => "receipt saved",
             ReceiptState::Broken => "receipt broken",
         };
+        // The first baseline is 1.08 font sizes below the top of the frame.
         let line = |(index, text): (usize, &String)| {
             html! {
                 <text y={px(top + (float(index) * RECEIPT_LINE + 1.08) * font_size)} font-size={px(font_size)}>
@@ -61,8 +66,8 @@ fn receipts(receipts: &[Receipt], font_size: f64) -> Html {
     receipts.iter().rev().map(receipt).collect()
 }
 
-/// Draws a named client. In a corner of the picture, it has its receipts above it and its name on its outer side.
-/// Inside the ring, both are below it.
+/// Draws a named client. Of two clients, number 0 is in the left corner of the picture and number 1 in the right, each
+/// with its receipts above it and its name on its outer side. A single client is inside the ring, with both below it.
 pub fn named_client(
     client: &NamedClient,
     number: u8,
@@ -73,8 +78,8 @@ pub fn named_client(
     let (radius, is_in_corner) = (layout.client_radius(), layout.client_placement.is_some());
     let font_size =
         layout.client_placement.map_or(0.8125 * layout.ground().rem, |client_placement| client_placement.font_size);
-    let name_x =
-        (0.8 * radius + (text_width(&client.name) / 2.0 + 0.5) * font_size) * if number == 0 { -1.0 } else { 1.0 };
+    let outward_sign = if number == 0 { -1.0 } else { 1.0 };
+    let name_x = (0.8 * radius + (text_width(&client.name) / 2.0 + 0.5) * font_size) * outward_sign;
     let name_at = if is_in_corner { (name_x, 0.55 * radius) } else { (0.0, 0.7 * radius + font_size) };
     let receipts_y = if is_in_corner { -1.1 * radius } else { 0.7 * radius + 3.0 * font_size };
     let onclick = client.is_selectable.then(|| {
@@ -107,6 +112,7 @@ pub struct ClientProps {
     pub client: scene::Client,
     pub at: Point,
     pub radius: f64,
+    /// The root font size in pixels.
     pub rem: f64,
     pub is_selected: bool,
     pub on_press: Callback<ClusterInput>,

@@ -39,14 +39,15 @@ struct Gesture {
     tolerance: f64,
     /// The messages at the start, nearest first.
     messages: Vec<FlightName>,
-    /// A drag that starts beside the arrows draws a partition instead.
+    /// Whether moving the pointer drags a message. If the press was beside the arrows, it draws a partition instead.
     can_drag: bool,
-    /// The client and a partition handle their own clicks.
+    /// Whether a click selects a message. It does not on the client or a partition line, which handle their own clicks.
     can_select: bool,
     /// Where the pointer is, once it has left the start.
     dragged_to: Option<Point>,
     is_down: bool,
-    /// Stops the click from reaching a nearby node, which would time out.
+    /// In an election by hand, clicking a node makes it time out. This listener intercepts a click that was meant for
+    /// an arrow, but that the browser sends to a nearby node.
     _click_guard: Option<EventListener>,
 }
 
@@ -61,11 +62,12 @@ pub struct MessageDrag {
 }
 
 /// The event's target or its nearest ancestor that matches a selector.
-fn ancestor(event: &Event, selector: &str) -> Option<Element> {
+pub(super) fn ancestor(event: &Event, selector: &str) -> Option<Element> {
     event.target_dyn_into::<Element>()?.closest(selector).ok()?
 }
 
 impl DragProps {
+    /// The pointer's position within the cluster view.
     fn position(&self, event: &Event) -> Option<Point> {
         let (event, origin) =
             (event.dyn_ref::<MouseEvent>()?, self.motion.svg().cast::<Element>()?.get_bounding_client_rect());
@@ -81,7 +83,9 @@ impl DragProps {
         ancestor(pointer, ".stage").filter(|stage| Some(stage) == self.motion.svg().cast().as_ref())?;
         let at = self.position(pointer)?;
         let near = self.motion.messages_at(at, self.tolerance(pointer));
-        // A node's target is larger than its body, and browsers also give it the taps that are merely close.
+        // A node's target is larger than its body, and browsers also give it the taps that are merely close. In an
+        // election by hand, an arrow therefore wins if it is nearer than every node's body. `gap` is about the distance
+        // to the arrow, and negative on its head or label.
         let is_nearer_than_nodes = |&(gap, _): &(f64, FlightName)| {
             self.layout.spots.iter().all(|position| gap.max(0.0) < distance(at, position.at) - position.radius)
         };
@@ -115,7 +119,8 @@ impl DragProps {
         })
     }
 
-    /// The centre and the radius of the area in which a message can be dropped.
+    /// The centre and the radius of the circle in which a message can be dropped. It is somewhat larger than the
+    /// receiver.
     fn drop_area(&self, (_, to, ..): FlightName) -> Option<(Point, f64)> {
         self.layout.endpoint(&self.scene, to).map(|(at, _)| (at, 1.45 * self.layout.radius))
     }
@@ -123,11 +128,8 @@ impl DragProps {
     /// The dragged message whose receiver is under the pointer.
     fn message_at_receiver(&self, gesture: &Gesture) -> Option<FlightName> {
         let at = gesture.dragged_to.filter(|_| gesture.can_drag)?;
-        gesture
-            .messages
-            .iter()
-            .copied()
-            .find(|&it| self.drop_area(it).is_some_and(|(centre, radius)| distance(at, centre) <= radius))
+        let contains_pointer = |(centre, radius)| distance(at, centre) <= radius;
+        gesture.messages.iter().copied().find(|&message| self.drop_area(message).is_some_and(contains_pointer))
     }
 }
 
@@ -174,14 +176,10 @@ impl Component for MessageDrag {
             (_, None) => return false,
             ("pointermove", Some(gesture)) => {
                 let was_dragging = gesture.dragged_to.is_some();
-                gesture.dragged_to = props
-                    .position(&event)
-                    .filter(|&at| was_dragging || distance(at, gesture.start) > gesture.tolerance);
-                if let Some(&message) = gesture
-                    .messages
-                    .first()
-                    .filter(|_| gesture.can_drag && !was_dragging && gesture.dragged_to.is_some())
-                {
+                let is_dragging = |&at: &Point| was_dragging || distance(at, gesture.start) > gesture.tolerance;
+                gesture.dragged_to = props.position(&event).filter(is_dragging);
+                let starts_drag = gesture.can_drag && !was_dragging && gesture.dragged_to.is_some();
+                if starts_drag && let Some(&message) = gesture.messages.first() {
                     props.on_press.emit(ClusterInput::Grab(message));
                 }
             }
@@ -192,10 +190,10 @@ impl Component for MessageDrag {
                     props.on_press.emit(ClusterInput::Act(ClusterAction::Deliver(message)));
                 }
             }
+            // A click, a cancelled pointer or any key ends the gesture.
             (name, gesture) => {
-                if let Some(gesture) =
-                    gesture.take().filter(|it| name == "click" && it.can_select && it.dragged_to.is_none())
-                {
+                let Some(gesture) = gesture.take() else { return true };
+                if name == "click" && gesture.can_select && gesture.dragged_to.is_none() {
                     self.tap(&gesture, props);
                 }
             }

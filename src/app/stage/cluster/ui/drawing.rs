@@ -18,6 +18,7 @@ use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::layout::SceneLayout;
+use crate::app::stage::cluster::view::placement::interpolate;
 use crate::app::stage::cluster::view::scene::{Link, Scene};
 use crate::app::stage::cluster::view::shapes::{cross, point, translation};
 use crate::label;
@@ -82,49 +83,33 @@ pub struct ClusterViewProps {
 
 #[component]
 pub fn ClusterView(props: &ClusterViewProps) -> Html {
-    let ClusterViewProps {
-        names,
-        scene,
-        layout,
-        motion,
-        selected,
-        pointed,
-        pointed_message,
-        size,
-        answered_node,
-        is_asking,
-        is_by_hand,
-        filtered_count,
-        badges,
-        clients,
-        groups,
-        referenced,
-        annotation,
-        on_press,
-    } = props;
+    let ClusterViewProps { scene, layout, motion, selected, size, clients, annotation, on_press, .. } = props;
+    let (area, is_interactive) = (layout.ground(), size.is_none());
     let is_subject_selected = |subject: Selected| *selected == Some(subject);
 
-    let node = |(node_index, node): (usize, &Rc<crate::app::stage::cluster::view::scene::Node>)| {
-        let (refs, badges) = (motion.node_refs(node_index), badges.get(node.id.index()).cloned().unwrap_or_default());
+    let draw_node = |(node_index, node): (usize, &Rc<crate::app::stage::cluster::view::scene::Node>)| {
+        let badges = props.badges.get(node.id.index()).cloned().unwrap_or_default();
+        // The flag on the student's answer is about 3 rem wide. At the right edge, it has to point to the left.
+        let is_at_right_edge = layout.spots[node_index].at.0 + layout.radius + 3.2 * area.rem > area.width;
         let label = |id: &ReplicaId| Some(scene.nodes.iter().find(|other| other.id == *id)?.label.clone());
         let vote = badges.vote.as_ref().and_then(label);
         html! {
             <Node
                 key={node.id.0}
                 node={node.clone()}
-                name={names.get(node.id.index()).cloned().unwrap_or_default()}
+                name={props.names.get(node.id.index()).cloned().unwrap_or_default()}
                 position={layout.spots[node_index]}
-                rem={layout.ground().rem}
-                refs={refs}
+                rem={area.rem}
+                refs={motion.node_refs(node_index)}
                 is_upper={layout.is_upper(node_index)}
                 has_room_below={scene.nodes.len() <= 2}
                 has_margin={layout.has_margin(node_index)}
                 side={layout.side_letter(node_index)}
                 {badges}
                 {vote}
-                is_referenced={referenced.contains(node.id)}
-                is_selected={is_subject_selected(Selected::Node(node.id)) || pointed.contains(node.id)}
-                answer_flag={(*answered_node == Some(node.id)).then(|| layout.spots[node_index].at.0 + layout.radius + 3.2 * layout.ground().rem > layout.ground().width)}
+                is_referenced={props.referenced.contains(node.id)}
+                is_selected={is_subject_selected(Selected::Node(node.id)) || props.pointed.contains(node.id)}
+                answer_flag={(props.answered_node == Some(node.id)).then_some(is_at_right_edge)}
                 on_press={on_press.clone()}
             />
         }
@@ -137,8 +122,8 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     };
     let is_selected =
         |arrow: &Arrow| arrow.flight.name.is_some_and(|name| is_subject_selected(Selected::Message(name)));
-    let is_pointed = |arrow: &Arrow| pointed_message.is_some() && arrow.flight.name == *pointed_message;
-    let arrow = |arrow: &Rc<Arrow>| {
+    let is_pointed = |arrow: &Arrow| props.pointed_message.is_some() && arrow.flight.name == props.pointed_message;
+    let draw_line = |arrow: &Rc<Arrow>| {
         html! {
             <MessageArrow
                 key={key(arrow)}
@@ -150,57 +135,69 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             />
         }
     };
-    let head = |it: &Rc<Arrow>| {
+    let draw_head = |arrow: &Rc<Arrow>| {
         html! {
             <MessageHead
-                key={key(it)}
-                arrow={it.clone()}
-                refs={motion.flight_refs(it)}
-                is_selected={is_selected(it)}
+                key={key(arrow)}
+                arrow={arrow.clone()}
+                refs={motion.flight_refs(arrow)}
+                is_selected={is_selected(arrow)}
                 on_press={on_press.clone()}
             />
         }
     };
-    let label = |it: &Rc<Arrow>| {
-        html! {
-            <MessageLabel key={key(it)} arrow={it.clone()} is_selected={is_selected(it)} on_press={on_press.clone()} />
-        }
+    let draw_label = |arrow: &Rc<Arrow>| {
+        let on_press = on_press.clone();
+        html! { <MessageLabel key={key(arrow)} arrow={arrow.clone()} is_selected={is_selected(arrow)} {on_press} /> }
     };
-    let arriving = motion.arriving().into_iter().map(|(it, refs)| {
-        html! { <MessageArrow key={key(&it)} arrow={it.clone()} {refs} is_arriving=true on_press={on_press.clone()} /> }
+    // These messages have been delivered, and only finish their animation.
+    let arriving = motion.arriving().into_iter().map(|(arrow, refs)| {
+        html! {
+            <MessageArrow key={key(&arrow)} arrow={arrow.clone()} {refs} is_arriving=true on_press={on_press.clone()} />
+        }
     });
-    let hidden = arrows.unplaced + filtered_count;
+    let hidden = arrows.unplaced + props.filtered_count;
     let is_electing = scene.nodes.iter().any(|node| node.votes.is_some())
         && scene.nodes.iter().all(|node| node.role != Some(RoleKind::Leader));
     let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
-    let has_own_elements = |it: &&Rc<Arrow>| {
-        !is_crowded || is_selected(it) || is_pointed(it) || it.flight.is_touched || it.flight.held.is_some()
+    // For speed, a large cluster merges its arrows into a few shared paths, `motion.bundles()`. Only those that the
+    // user has selected, pointed at, manipulated or held remain separate elements.
+    let has_own_elements = |arrow: &&Rc<Arrow>| {
+        !is_crowded || is_selected(arrow) || is_pointed(arrow) || arrow.flight.is_touched || arrow.flight.held.is_some()
     };
+    let partition_input = |(nodes, with_client)| ClusterInput::Act(ClusterAction::CutOff { nodes, with_client });
 
     html! {
         <svg
-            class={classes!("stage", motion.is_rearranging().then_some("rearranging"), is_asking.then_some("asking"), is_electing.then_some("electing"))}
+            class={classes!(
+                "stage",
+                motion.is_rearranging().then_some("rearranging"),
+                props.is_asking.then_some("asking"),
+                is_electing.then_some("electing"),
+            )}
             viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))}
             ref={motion.svg()}
             onmousedown={|event: MouseEvent| browser::clear_focus(&event)}
             aria-label={label!("page-cluster-view")}
             role="group"
         >
-            { bands(groups, scene, layout) }
-            { partition_lines(layout, size.is_none().then_some(on_press)) }
+            { bands(&props.groups, scene, layout) }
+            { partition_lines(layout, is_interactive.then_some(on_press)) }
             { for scene.links.iter().filter_map(|link| link_line(scene, layout, link)) }
             { annotation.background.clone() }
             { motion.bundles() }
-            <g class="arrows">{ for arrows.arrows.iter().filter(has_own_elements).map(arrow) }</g>
+            <g class="arrows">{ for arrows.arrows.iter().filter(has_own_elements).map(draw_line) }</g>
             <g>{ for arriving }</g>
             <>
-                { for clients.iter().zip(0..).map(|(client, number)| named_client(client, number, layout, is_subject_selected(Selected::Client(number)), on_press)) }
+                { for clients.iter().zip(0..).map(|(client, number)| {
+                    named_client(client, number, layout, is_subject_selected(Selected::Client(number)), on_press)
+                }) }
             </>
             if let (Some(client), Some(at), true) = (&scene.client, layout.client, clients.is_empty()) {
                 <Client
                     client={client.clone()}
                     at={at}
-                    rem={layout.ground().rem}
+                    rem={area.rem}
                     radius={layout.client_radius()}
                     is_selected={is_subject_selected(Selected::Client(0))}
                     on_press={on_press.clone()}
@@ -209,39 +206,40 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             <g
                 class="nodes"
             >
-                { for scene.nodes.iter().enumerate().map(node) }
+                { for scene.nodes.iter().enumerate().map(draw_node) }
             </g>
             { ballots(scene, layout) }
-            <g aria-hidden="true">{ for arrows.labelled(scene, layout, &is_selected).iter().map(label) }</g>
-            <g class="heads">{ for arrows.arrows.iter().filter(has_own_elements).map(head) }</g>
+            <g aria-hidden="true">{ for arrows.labelled(scene, layout, &is_selected).iter().map(draw_label) }</g>
+            <g class="heads">{ for arrows.arrows.iter().filter(has_own_elements).map(draw_head) }</g>
             { for arrows.overflow.iter().map(|&(at, count)| html! {
                 <text class="overflow" transform={translation(at)} y="4">{ format!("+{count}") }</text>
             }) }
             if hidden > 0 {
-                <text class="overflow total" x="12" y={px(layout.ground().height - 6.0)}>
+                <text class="overflow total" x="12" y={px(area.height - 6.0)}>
                     { label!("arrow-hidden", count = hidden) }
                 </text>
             }
             { motion.entry_animations() }
+            // The notice that a rule of the protocol is disabled.
             if !scene.altered.is_empty() {
                 <text class="altered" x="12" y="20">{ scene.altered.clone() }</text>
             }
             { annotation.foreground.clone() }
-            if size.is_none() {
+            if is_interactive {
                 <MessageDrag
                     layout={layout.clone()}
                     scene={scene.clone()}
                     motion={motion.clone()}
                     selected={*selected}
-                    is_by_hand={*is_by_hand}
+                    is_by_hand={props.is_by_hand}
                     on_press={on_press.clone()}
                 />
             }
-            if size.is_none() && !is_by_hand {
+            if is_interactive && !props.is_by_hand {
                 <Lasso
                     layout={layout.clone()}
                     scene={scene.clone()}
-                    on_partition={on_press.reform(|(nodes, with_client)| ClusterInput::Act(ClusterAction::CutOff { nodes, with_client }))}
+                    on_partition={on_press.reform(partition_input)}
                 />
             }
         </svg>
@@ -272,7 +270,7 @@ fn partition_lines(layout: &SceneLayout, on_press: Option<&Callback<ClusterInput
 /// Draws a slow link with its latency, or a blocked link with a cross.
 fn link_line(scene: &Scene, layout: &SceneLayout, link: &Link) -> Option<Html> {
     let (from, to) = layout.link(scene, link.from, link.to)?;
-    let at = |fraction: f64| (from.0 + (to.0 - from.0) * fraction, from.1 + (to.1 - from.1) * fraction);
+    let middle = interpolate(from, to, 0.5);
     Some(match &link.takes {
         Some(latency) => html! {
             <g class="link" aria-hidden="true">
@@ -284,8 +282,8 @@ fn link_line(scene: &Scene, layout: &SceneLayout, link: &Link) -> Option<Html> {
         },
         None => html! {
             <g class="link" aria-hidden="true">
-                <path class="link-line" d={format!("M{}L{}", point(from), point(at(0.5)))} />
-                <path class="lost" transform={translation(at(0.5))} d={cross(6.0)} />
+                <path class="link-line" d={format!("M{}L{}", point(from), point(middle))} />
+                <path class="lost" transform={translation(middle)} d={cross(6.0)} />
             </g>
         },
     })

@@ -29,7 +29,8 @@ enum Phase {
     /// `is_new`.
     InFlight { start: Option<Point>, is_new: bool },
     /// The message is no longer in flight. The entry takes `delay_ms` to reach the end of the arrow, and then moves to
-    /// the receiver's `cell`, if it was accepted.
+    /// the receiver's `cell`, if it was accepted. The first frame of this phase looks up the cell, and stores its own
+    /// time in `since_ms`.
     Landing { delay_ms: f64, since_ms: Option<f64>, cell: Option<(Element, Point)> },
 }
 
@@ -51,6 +52,7 @@ struct EntryAnimation {
 pub struct EntryAnimations {
     animations: Vec<EntryAnimation>,
     next_serial: u64,
+    /// The root font size in pixels.
     rem: f64,
 }
 
@@ -58,6 +60,7 @@ pub struct EntryAnimations {
 /// visible.
 fn table_cell(svg: &NodeRef, node: ReplicaId, offset: u64) -> Option<(Element, Point)> {
     let svg = svg.cast::<Element>()?;
+    // The table is in the `.dock` beside the SVG. It is ignored while a drawer is open.
     let selector = format!(":scope:not(.with-drawer) > .dock [data-row='{node}'] > [data-offset='{offset}']");
     let cell = svg.parent_element()?.query_selector(&selector).ok()??;
     let [cell_rect, origin, frame] =
@@ -76,10 +79,12 @@ fn ease_in_out(fraction: f64) -> f64 {
 impl EntryAnimation {
     /// The text, unless the arrow is too short for it.
     fn text(&self, rem: f64) -> &str {
+        // 1.75 rem are kept for the padding of the entry's box and for the arrowhead.
         let fits = (text_width(&self.entries.text) * TEXT_REM + 1.75) * rem <= self.arrow.route.length();
         if fits { &self.entries.text } else { "" }
     }
 
+    /// The width of the entry's box in pixels: its text and 0.65 rem of padding.
     fn width(&self, rem: f64) -> f64 {
         (text_width(self.text(rem)) * TEXT_REM + 0.65) * rem
     }
@@ -91,6 +96,7 @@ impl EntryAnimation {
         // The entry stays upright, so its extent along the arrow depends on the direction.
         let half = (self.width(rem) / 2.0 / x.abs()).min(0.7 * TEXT_REM * rem / y.abs());
         let length = route.length().max(1.0);
+        // On a short arrow, the box may stick out behind the start by a tenth of the route, but no more.
         let route_fraction = (self.progress - (ENTRY_WIDTH * head_size + half) / length).max(half / length - 0.1);
         let (at, fraction) = (route.at(route_fraction), cell.map_or(0.0, |_| ease_in_out(fraction)));
         let scale = 1.0 + (SCALE_AT_TABLE - 1.0) * fraction;
@@ -101,6 +107,7 @@ impl EntryAnimation {
 
 impl Drop for EntryAnimation {
     fn drop(&mut self) {
+        // The element remains until Yew renders again, so the styles have to hide it.
         toggle_attribute(&self.element, "data-landed", true);
         if let Phase::Landing { cell: Some((cell, _)), .. } = &self.phase {
             let _ = cell.remove_attribute(AWAITED);
@@ -123,30 +130,22 @@ impl EntryAnimations {
         for arrow in arrows {
             let Some(entries) = CarriedEntries::of(&arrow.flight) else { continue };
             let (arrow, entries) = (arrow.clone(), entries_by_message.get(&id(arrow)).cloned().unwrap_or(entries));
-            let known = previous
-                .iter()
-                .position(|animation| animation.arrow.key() == arrow.key())
-                .map(|index| previous.remove(index));
-            match known.filter(|animation| matches!(animation.phase, Phase::InFlight { .. })) {
-                Some(mut animation) => {
+            let previous_index = previous.iter().position(|animation| animation.arrow.key() == arrow.key());
+            let animation = match previous_index.map(|index| previous.remove(index)) {
+                Some(mut animation) if matches!(animation.phase, Phase::InFlight { .. }) => {
                     (animation.arrow, animation.entries) = (arrow, entries);
-                    self.animations.push(animation);
+                    animation
                 }
-                None => {
+                _ => {
                     let phase = Phase::InFlight { start: None, is_new: is_forward };
                     let serial = self.next_serial;
                     self.next_serial += 1;
-                    self.animations.push(EntryAnimation {
-                        serial,
-                        arrow,
-                        entries,
-                        element: NodeRef::default(),
-                        progress: 0.0,
-                        phase,
-                    });
+                    EntryAnimation { serial, arrow, entries, element: NodeRef::default(), progress: 0.0, phase }
                 }
-            }
+            };
+            self.animations.push(animation);
         }
+        // The remaining animations have lost their arrows. Their entries land, or vanish if the user has gone back.
         for mut animation in previous.into_iter().filter(|_| is_forward) {
             if matches!(animation.phase, Phase::InFlight { .. }) {
                 let delay_ms = if delivered.contains(&id(&animation.arrow)) { STEP_MS } else { 0.0 };
@@ -159,8 +158,9 @@ impl EntryAnimations {
         }
     }
 
-    /// Positions all entries for one frame, and removes those that have landed. `arrows` gives the progress of an arrow
-    /// and the time at which it appeared. Returns true while an entry is between the table and an arrow.
+    /// Positions all entries for one frame, and removes those that have landed. `look_up_arrow` gives the progress of
+    /// an arrow and the time at which it appeared. With `is_still`, animations are off, and entries stay on their
+    /// arrows. Returns true while an entry is between the table and an arrow.
     pub fn draw(
         &mut self,
         svg: &NodeRef,
@@ -172,14 +172,12 @@ impl EntryAnimations {
         let (mut is_moving, rem) = (false, self.rem);
         self.animations.retain_mut(|animation| {
             let flight = &animation.arrow.flight;
+            // `fraction` is 1 at the sender's cell, and falls to 0 as the entry reaches the arrow.
             let (cell, fraction) = match &mut animation.phase {
                 Phase::InFlight { start, is_new } => {
                     if std::mem::take(is_new) && !is_still {
-                        *start = animation
-                            .entries
-                            .offset
-                            .and_then(|offset| table_cell(svg, flight.from, offset))
-                            .map(|(_, at)| at);
+                        let cell = animation.entries.offset.and_then(|offset| table_cell(svg, flight.from, offset));
+                        *start = cell.map(|(_, centre)| centre);
                     }
                     let (progress, since_ms) = arrows(&animation.arrow.key()).unwrap_or((animation.progress, f64::MIN));
                     animation.progress = progress;
@@ -202,6 +200,7 @@ impl EntryAnimations {
                     let (start, fraction) = (animation.progress, (elapsed_ms / delay_ms.max(1.0)).min(1.0));
                     let (target, transfer) =
                         (target.as_ref().map(|&(_, at)| at), (elapsed_ms - *delay_ms) / TRANSFER_MS);
+                    // The progress is advanced only for drawing, because each frame interpolates from the same start.
                     animation.progress = start + (1.0 - start) * fraction;
                     animation.draw(target, transfer, head_size, rem);
                     (animation.progress, is_moving) = (start, true);

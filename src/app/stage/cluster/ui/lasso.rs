@@ -2,6 +2,7 @@
 //!
 //! The line starts on the background and ends wherever the pointer is released. `Escape` or a second finger cancels it.
 
+use super::drag::ancestor;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::cluster::view::scene::Scene;
@@ -71,6 +72,7 @@ impl Component for Lasso {
 
     fn update(&mut self, ctx: &Context<Self>, message: LassoMsg) -> bool {
         match message {
+            // The listeners are on the document, so they also receive the presses in other cluster views.
             LassoMsg::Down(event) if self.stage() != stage_of(&event) => return false,
             LassoMsg::Down(event) => self.line = self.pointer_position(&event).into_iter().collect(),
             LassoMsg::Move(_) if self.line.is_empty() => return false,
@@ -81,9 +83,9 @@ impl Component for Lasso {
                     |&(x, y): &Point| line.first().map_or(0.0, |first| (first.0 - x).hypot(first.1 - y));
                 if line.iter().any(|point| distance_from_start(point) > LINE_LENGTH_MIN) {
                     let LassoProps { layout, scene, on_partition } = ctx.props();
-                    separated_nodes(scene, layout, &line)
-                        .into_iter()
-                        .for_each(|separated| on_partition.emit(separated));
+                    if let Some(separated) = separated_nodes(scene, layout, &line) {
+                        on_partition.emit(separated);
+                    }
                 }
             }
             LassoMsg::Cancel => self.line.clear(),
@@ -111,15 +113,14 @@ impl Lasso {
     }
 }
 
+/// The cluster view in which an event happened.
 fn stage_of(event: &Event) -> Option<Element> {
-    event.target()?.dyn_into::<Element>().ok()?.closest(".stage").ok()?
+    ancestor(event, ".stage")
 }
 
 /// Whether a line can start here: in a cluster view, and not on a button or a message label.
 fn is_on_background(event: &PointerEvent) -> bool {
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let is_on_control = target
-        .is_some_and(|element| element.closest("[role=button], .message-label").is_ok_and(|thing| thing.is_some()));
+    let is_on_control = ancestor(event, "[role=button], .message-label").is_some();
     event.is_primary() && event.button() == 0 && !is_on_control && stage_of(event).is_some()
 }
 

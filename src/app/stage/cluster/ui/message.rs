@@ -42,6 +42,7 @@ impl MessageProps {
             flight.is_quiet.then_some("routine"),
             self.is_selected.then_some("chosen"),
             self.is_pointed.then_some("pointed"),
+            // The user has delayed, reordered, duplicated or held this message.
             (flight.is_touched || flight.held.is_some()).then_some("yours")
         )
     }
@@ -58,7 +59,7 @@ impl MessageProps {
     }
 }
 
-/// The line of an arrow: a target for the pointer (`reach`), the whole route, and the part travelled so far (`trail`).
+/// The line of an arrow: a wide target for the pointer, the whole route, and the part travelled so far (`trail`).
 #[component]
 pub fn MessageArrow(props: &MessageProps) -> Html {
     let (Arrow { flight, route, end, .. }, refs) = (&*props.arrow, &props.refs);

@@ -1,6 +1,10 @@
 //! Draws one node. Its shape shows its role, the arc around it is its election timer, and the tag below it has its
 //! term. Its [badges](crate::app::stage::cluster::view::badges::Badges), such as its vote or its clock rate, appear as
 //! a caption or as *plates*: small framed labels stacked above it.
+//!
+//! The origin is the node's centre, and y points down. Offsets and sizes are multiples of the node's radius or of
+//! `rem`, the root font size, so that the drawing scales with both. A text is centred vertically by lowering its
+//! baseline by 0.33 of its font size.
 
 use super::animation::NodeRefs;
 use crate::app::common::view::wording::term_letter;
@@ -10,7 +14,7 @@ use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::badges::{Badges, PLATE_REM};
 use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
 use crate::app::stage::cluster::view::layout::NodePosition;
-use crate::app::stage::cluster::view::placement::WORDS_FROM_REM;
+use crate::app::stage::cluster::view::placement::{WORDS_FROM_REM, float};
 use crate::app::stage::cluster::view::scene::{self, NO_TERM};
 use crate::app::stage::cluster::view::shapes::{pause_bars, shape, text_columns, text_width, timer_tip, translation};
 use crate::label;
@@ -26,7 +30,7 @@ pub struct NodeProps {
     /// Empty if the node has only a number.
     pub name: String,
     pub badges: Badges,
-    /// The label of the node in `badges.vote`.
+    /// The label of the node for which it has voted.
     pub vote: Option<String>,
     /// Whether there is room for a caption outside the node.
     pub has_margin: bool,
@@ -49,24 +53,10 @@ pub struct NodeProps {
 
 #[component]
 pub fn Node(props: &NodeProps) -> Html {
-    let NodeProps {
-        node,
-        name,
-        badges,
-        vote,
-        has_margin,
-        position,
-        rem,
-        is_upper,
-        has_room_below,
-        side,
-        refs,
-        is_selected,
-        is_referenced,
-        answer_flag: flag,
-        on_press,
-    } = props;
-    let (radius, rem, measures) = (position.radius, *rem, &position.measures);
+    let NodeProps { node, name, badges, vote, position, is_upper, refs, on_press, .. } = props;
+    let (radius, rem, measures) = (position.radius, props.rem, &position.measures);
+    let (role_word, has_timer, timer_radius) = (node.word, node.fuse.is_some(), measures.ring);
+    // A large node spells out its role and its term, as in "leader" and "term 2". A small one shows only "t2".
     let has_room_for_words = radius >= WORDS_FROM_REM * rem;
     let word_y = radius * 0.04 + (rem * 0.78).max(radius * 0.38);
     let tag_y = if has_room_for_words { radius.max(word_y + rem * 0.8) } else { radius.max(rem * 1.15) };
@@ -80,14 +70,14 @@ pub fn Node(props: &NodeProps) -> Html {
         event.stop_propagation();
         ClusterInput::Select(selected)
     });
-    let outline = shape(node.role, if node.fuse.is_some() { measures.ring + radius * 0.14 } else { radius * 1.13 });
+    let outline = shape(node.role, if has_timer { timer_radius + radius * 0.14 } else { radius * 1.13 });
     let class = classes!(
         "node",
         role_class(node.role),
         term_class(node.term),
         node.is_observer.then_some("observes"),
-        is_selected.then_some("chosen"),
-        is_referenced.then_some("referenced"),
+        props.is_selected.then_some("chosen"),
+        props.is_referenced.then_some("referenced"),
         node.is_broken.then_some("broken"),
         badges.last_heard.as_ref().map(|_| "remote"),
     );
@@ -113,30 +103,31 @@ pub fn Node(props: &NodeProps) -> Html {
     let plates =
         [nameplate.map(|name| ("nameplate", name)), badges.clock.as_ref().map(|rate| ("nameplate clock-rate", rate))];
     let plates: Vec<_> = plates.into_iter().flatten().collect();
-    let level = |level: usize| {
-        translation((0.0, -radius - 0.25 * rem - PLATE_REM * rem * f64::from(u8::try_from(level).unwrap_or(0))))
-    };
+    let stack_plate = |level: usize| translation((0.0, -radius - 0.25 * rem - PLATE_REM * rem * float(level)));
     let has_tally = node.votes.is_some() || badges.ballot.is_some();
-    let word_width = text_width(node.word) * TEXT_REM * rem;
+    let word_width = text_width(role_word) * TEXT_REM * rem;
     let word_fits = has_room_for_words && word_width <= 2.3 * radius;
     // A word that is slightly too wide is condensed.
     let word_length = (word_width > 1.7 * radius).then(|| px(1.7 * radius));
-    // The caption says what has no room inside the node.
-    let role = Some(node.word).filter(|_| has_room_for_words && !word_fits && !node.is_paused);
+    // There is room for one caption. The first choice is the one in the badges, such as "learner", unless the word
+    // inside the node says the same. Next comes the role, if it does not fit inside, and then the vote.
+    let role = Some(role_word).filter(|_| has_room_for_words && !word_fits && !node.is_paused);
     let is_shown =
         |caption: Caption| caption == Caption::You || has_room_for_words && !(word_fits && caption.is_implied_by(node));
-    // Small nodes are too close together for the longest caption, and omitting the time means the same.
+    // Small nodes are too close together for the text "not heard". Showing no time says the same.
     let last_heard = badges.last_heard.filter(|&heard| has_room_for_words || heard != LastHeard::Never);
     let caption = caption_text.as_deref().filter(|_| badges.caption.is_some_and(is_shown)).or(role);
-    // A vote is the caption, or else a plate above the node.
-    let vote_caption = voted_for.as_deref().filter(|_| *has_margin && caption.is_none());
+    // A vote that cannot be the caption becomes a plate above the node.
+    let vote_caption = voted_for.as_deref().filter(|_| props.has_margin && caption.is_none());
     let vote_plate = vote.as_ref().filter(|_| vote_caption.is_none());
     let vote_plate = vote_plate.map(|name| {
         if has_room_for_words { label!("inspector-vote-for", node = name.as_str()) } else { format!("→{name}") }
     });
     let caption = caption.or(vote_caption);
     let has_plate = !plates.is_empty() || vote_plate.is_some() || badges.work.is_some() || badges.note.is_some();
-    let caption_y = if *is_upper && !has_plate && !has_tally { -measures.ring - 0.3 * rem } else { tag_y + 1.4 * rem };
+    let caption_y = if *is_upper && !has_plate && !has_tally { -timer_radius - 0.3 * rem } else { tag_y + 1.4 * rem };
+    let pause_bars_at = if has_room_for_words { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) };
+    // The font shrinks for each character of the label after the second.
     let id_size = (radius * (0.76 - 0.13 * (text_columns(&node.label) - 2.0).max(0.0))).max(TEXT_REM * rem);
     html! {
         <g
@@ -151,7 +142,7 @@ pub fn Node(props: &NodeProps) -> Html {
             onclick={onclick}
         >
             <circle class="target" r={px(measures.outer.max(22.0))} />
-            if node.fuse.is_some() {
+            if has_timer {
                 <path class="fuse" ref={refs.timer_arc.clone()} />
                 <path class="timer-tip" ref={refs.timer_tip.clone()} d={timer_tip(radius)} />
             }
@@ -160,7 +151,7 @@ pub fn Node(props: &NodeProps) -> Html {
                 d={outline}
             />
             // A new shape is a new element, so that its entry animation plays.
-            <path key={node.word} class="body" d={shape(node.role, radius)} />
+            <path key={role_word} class="body" d={shape(node.role, radius)} />
             <text
                 class="id"
                 font-size={px(id_size)}
@@ -171,7 +162,7 @@ pub fn Node(props: &NodeProps) -> Html {
             if node.is_paused {
                 <path
                     class="pause-bars"
-                    transform={translation(if has_room_for_words { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) })}
+                    transform={translation(pause_bars_at)}
                     d={pause_bars(radius * 0.3)}
                 />
             } else if word_fits {
@@ -182,7 +173,7 @@ pub fn Node(props: &NodeProps) -> Html {
                     textLength={word_length}
                     lengthAdjust="spacingAndGlyphs"
                 >
-                    { node.word }
+                    { role_word }
                 </text>
             }
             if let Some(when) = last_heard {
@@ -191,7 +182,7 @@ pub fn Node(props: &NodeProps) -> Html {
                 </text>
             }
             if let Some(value) = &badges.value {
-                { value_box(value, position, rem, *has_room_below) }
+                { value_box(value, position, rem, props.has_room_below) }
             }
             if let Some((name, value)) = &badges.reserve {
                 { reserve_box(name, value, radius, rem) }
@@ -199,17 +190,17 @@ pub fn Node(props: &NodeProps) -> Html {
             if let Some(note) = &badges.note {
                 <g
                     class="nameplate fact"
-                    transform={translation((0.0, -measures.ring.max(radius + 0.7 * rem) - 0.75 * rem))}
+                    transform={translation((0.0, -timer_radius.max(radius + 0.7 * rem) - 0.75 * rem))}
                 >
-                    { plate(note, 1.1 * rem, false) }
+                    { plate(note, 1.1 * rem, Corners::Square) }
                 </g>
             }
             if node.term != NO_TERM {
-                <g class="term-tag" transform={translation((0.0, tag_y))}>{ plate(&term_tag, rem, true) }</g>
+                <g class="term-tag" transform={translation((0.0, tag_y))}>{ plate(&term_tag, rem, Corners::Round) }</g>
             }
             { for plates.iter().enumerate().map(|(index, &(class, text))| html! {
-                <g {class} transform={level(index)}>
-                    { plate(&shortened(text, &node.label, (3.2 * radius / rem).max(4.5)), rem, false) }
+                <g {class} transform={stack_plate(index)}>
+                    { plate(&shortened(text, &node.label, (3.2 * radius / rem).max(4.5)), rem, Corners::Square) }
                 </g>
             }) }
             if let Some(caption) = caption {
@@ -217,36 +208,38 @@ pub fn Node(props: &NodeProps) -> Html {
                     { caption.to_owned() }
                 </text>
             }
-            if let Some(letter) = side {
+            if let Some(letter) = props.side {
                 <g class="partition-side" transform={translation((-0.95 * radius, -0.7 * radius))}>
-                    { plate(&letter.to_string(), rem, false) }
+                    { plate(&letter.to_string(), rem, Corners::Square) }
                 </g>
             }
             if let Some(work) = &badges.work {
-                <g class="nameplate busy" transform={level(plates.len())}>
+                <g class="nameplate busy" transform={stack_plate(plates.len())}>
                     { work_plate(work, badges.work_us.is_some(), &refs.work, rem) }
                 </g>
             }
             if let Some((has, needs)) = node.votes.filter(|_| badges.ballot.is_none()) {
-                // An imported log does not say who has rejected a candidate.
-                <g class="tally vote" transform={level(plates.len())}>
-                    { plate(&format!("{has}/{needs}"), rem, true) }
+                // A plain count such as "2/3", for an imported log, which does not say how each voter responded.
+                <g class="tally vote" transform={stack_plate(plates.len())}>
+                    { plate(&format!("{has}/{needs}"), rem, Corners::Round) }
                 </g>
             }
             if let Some(text) = &vote_plate {
-                <g class="vote" transform={level(plates.len() + usize::from(badges.work.is_some()))}>
-                    { plate(text, rem, true) }
+                <g class="vote" transform={stack_plate(plates.len() + usize::from(badges.work.is_some()))}>
+                    { plate(text, rem, Corners::Round) }
                 </g>
             }
-            if let Some(points_left) = *flag {
+            if let Some(points_left) = props.answer_flag {
                 { answer_flag(position, rem, points_left) }
             }
         </g>
     }
 }
 
-/// As much of a name as fits in a width. The start is cut off if the node's label would be otherwise, as in an address.
+/// As much of a name as fits in a width. Usually the end is cut off. If that would remove the `label` that identifies
+/// the node, the start is cut off instead: `10.0.0.17` with the label `17` becomes `…0.17`.
 fn shortened(name: &str, label: &str, width_rem: f64) -> String {
+    // Remove the invisible Unicode marks that isolate the direction of a text.
     let name = name.trim_matches(['\u{2068}', '\u{2069}']);
     let fits = |text: &str| text_width(text) * TEXT_REM <= width_rem;
     if fits(name) {
@@ -260,8 +253,14 @@ fn shortened(name: &str, label: &str, width_rem: f64) -> String {
     }
 }
 
+#[derive(Clone, Copy)]
+enum Corners {
+    Round,
+    Square,
+}
+
 /// Text on a plate that is centred on the origin.
-fn plate(text: &str, rem: f64, is_round: bool) -> Html {
+fn plate(text: &str, rem: f64, corners: Corners) -> Html {
     let size = TEXT_REM * rem;
     let (width, height) = ((text_width(text) + 1.0) * size, 1.4 * size);
     html! {
@@ -271,7 +270,7 @@ fn plate(text: &str, rem: f64, is_round: bool) -> Html {
                 y={px(-height / 2.0)}
                 width={px(width)}
                 height={px(height)}
-                rx={px(if is_round { height / 2.0 } else { 3.0 })}
+                rx={px(if matches!(corners, Corners::Round) { height / 2.0 } else { 3.0 })}
             />
             <text y={px(0.33 * size)}>{ text.to_owned() }</text>
         </>
@@ -297,7 +296,13 @@ fn reserve_box(name: &str, value: &str, radius: f64, rem: f64) -> Html {
     let half = 2.5 * size;
     html! {
         <g class="reserve" transform={translation((1.5 * radius + half, 0.6 * radius))} font-size={px(size)}>
-            <rect x={px(-half)} y={px(-0.7 * half)} width={px(2.0 * half)} height={px(1.4 * half)} rx={px(0.4 * size)} />
+            <rect
+                x={px(-half)}
+                y={px(-0.7 * half)}
+                width={px(2.0 * half)}
+                height={px(1.4 * half)}
+                rx={px(0.4 * size)}
+            />
             <text y={px(-0.3 * size)}>{ name.to_owned() }</text>
             <text class="content" y={px(size)}>{ value.to_owned() }</text>
         </g>
@@ -308,11 +313,12 @@ fn reserve_box(name: &str, value: &str, radius: f64, rem: f64) -> Html {
 fn work_plate(text: &str, has_progress: bool, bar: &NodeRef, rem: f64) -> Html {
     let size = TEXT_REM * rem;
     let half = (text_width(text) + 1.0) * size / 2.0;
+    let lower_edge = format!("M{} {}H{}", px(-half), px(0.7 * size), px(half));
     html! {
         <>
-            { plate(text, rem, false) }
+            { plate(text, rem, Corners::Square) }
             if has_progress {
-                <path ref={bar.clone()} pathLength="100" d={format!("M{} {}H{}", px(-half), px(0.7 * size), px(half))} />
+                <path ref={bar.clone()} pathLength="100" d={lower_edge} />
             }
         </>
     }
@@ -320,6 +326,7 @@ fn work_plate(text: &str, has_progress: bool, bar: &NodeRef, rem: f64) -> Html {
 
 /// The flag on the node that the student chose. Near the top edge it is drawn lower, so that it is not clipped.
 fn answer_flag(position: &NodePosition, rem: f64, points_left: bool) -> Html {
+    // The path is a pole 54 units high with a swallow-tailed flag. A unit is a pixel at a root font size of 16.
     let (side, d, x) = if points_left {
         (-1.0, "M0 0V-54H-46L-39 -44L-46 -34H0", "-20")
     } else {

@@ -22,6 +22,7 @@ pub struct StandaloneClusterProps {
     /// The log entries to draw on the arrows.
     #[prop_or_default]
     pub entries_by_message: CarriedEntriesByMessage,
+    /// The virtual time of the picture.
     pub at_us: u64,
     /// Whether changes appear without animation.
     pub is_still: bool,
@@ -85,7 +86,8 @@ impl StandaloneCluster {
         if let Some(on_frame) = &ctx.props().on_frame {
             let elapsed_ms = self.frame_ms.replace(now_ms).map_or(0.0, |last_ms| now_ms - last_ms);
             let Some(at_us) = on_frame.emit(elapsed_ms) else {
-                // Yew skips the render if the properties are equal, so playback cannot depend on it.
+                // A render would request the next frame, but Yew skips it if the new properties equal the old ones.
+                // Request the frame here, so that playback does not stop.
                 self.frame = Some(Self::request_frame(ctx));
                 return;
             };
@@ -114,6 +116,7 @@ impl Component for StandaloneCluster {
 
     fn changed(&mut self, ctx: &Context<Self>, _: &StandaloneClusterProps) -> bool {
         self.at_us = ctx.props().at_us;
+        // Forget the last frame while paused, so that the pause does not count as elapsed time.
         self.frame_ms.take_if(|_| ctx.props().on_frame.is_none());
         self.lay_out(ctx.props());
         true
@@ -153,6 +156,7 @@ impl Component for StandaloneCluster {
                         {on_press}
                     />
                 } else {
+                    // An empty SVG is rendered first, so that its size can be measured.
                     <svg class="stage" ref={motion.svg()} />
                 }
             </div>

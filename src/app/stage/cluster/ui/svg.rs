@@ -7,8 +7,9 @@ use crate::sim::FlightName;
 /// A gesture in the cluster view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ClusterInput {
-    /// Selects a subject.
+    /// The user has selected something, such as a node or a message.
     Select(Selected),
+    /// A gesture that changes the run, such as dragging a message to its receiver.
     Act(ClusterAction),
     /// The pointer is on this message, or has left it.
     Hover(Option<FlightName>),
@@ -31,7 +32,7 @@ pub const fn role_class(role: Option<RoleKind>) -> &'static str {
     }
 }
 
-/// A length as an attribute.
+/// Formats a length for an SVG attribute, rounded to a tenth of a pixel.
 pub fn px(value: f64) -> String {
     crate::app::stage::cluster::view::shapes::px(value).to_string()
 }

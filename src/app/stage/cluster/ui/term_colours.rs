@@ -31,9 +31,8 @@ impl Palette {
         for colours_to_try in [1, COLOURS] {
             for &term in terms.iter().filter(|&&term| term > 0) {
                 let mut colours = (0..colours_to_try).map(|step| (usual_colour(term) + step) % COLOURS);
-                if let Some(free) =
-                    colours.find(|&colour| self.0[colour].is_none()).filter(|_| !self.0.contains(&Some(term)))
-                {
+                let needs_colour = !self.0.contains(&Some(term));
+                if needs_colour && let Some(free) = colours.find(|&colour| self.0[colour].is_none()) {
                     self.0[free] = Some(term);
                 }
             }
@@ -64,7 +63,7 @@ pub fn add_visible_terms(terms: impl Iterator<Item = u32>) {
     PALETTE.set(PALETTE.get().with(&terms.collect::<Vec<_>>()));
 }
 
-/// The class that gives an element the colour of a term.
+/// The class that gives an element the colour of a term. Term 0, before any election, has its own class `t0`.
 pub fn term_class(term: u32) -> String {
     format!("t{}", if term == 0 { 0 } else { PALETTE.get().colour(term) + 1 })
 }

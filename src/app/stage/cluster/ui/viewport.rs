@@ -31,18 +31,20 @@ impl Viewport {
     /// the messages whose arrival is to be animated.
     pub fn lay_out(&mut self, scene: &Scene, at_us: u64, delivered: &[MessageId]) {
         let has_two_clients = self.clients.len() == 2;
+        // Two clients need a different arrangement, with one in each upper corner.
+        let old_layout = self.layout.as_ref().filter(|layout| layout.client_placement.is_some() == has_two_clients);
         if let Some(area) = &self.area
-            && !self
-                .layout
-                .as_ref()
-                .is_some_and(|layout| layout.suits(scene, area) && layout.client_placement.is_some() == has_two_clients)
+            && !old_layout.is_some_and(|layout| layout.suits(scene, area))
         {
             self.layout = Some(Rc::new(SceneLayout::with_clients(scene, area, &self.clients, self.ring_width)));
         }
         let Some(layout) = &mut self.layout else { return };
+        // The layout also records where the badges are, so that message labels can avoid them: the plates above a node,
+        // the captions, and the ballot with the votes of each candidate.
         let with_plates = (0..).zip(self.badges.iter()).filter(|(_, badges)| badges.plates_rem() > 0.0);
         let nodes_with_plates: ReplicaSet = with_plates.map(|(id, _)| ReplicaId(id)).collect();
         let (is_captioned, ballots) = (are_captioned(&self.badges), place_ballots(scene, layout, &self.badges));
+        // Components share the layout, so writing to it makes a copy. Do that only if something has changed.
         if (layout.nodes_with_plates, layout.is_captioned, &layout.ballots)
             != (nodes_with_plates, is_captioned, &ballots)
         {
@@ -73,12 +75,13 @@ impl Viewport {
             let _ = style.set_property("--layout-width", &layout.ground().width.to_string());
             let _ = style.set_property("--layout-height", &layout.ground().height.to_string());
         }
+        // A hidden view has no size, and keeps its last measurement.
         let is_visible = area.width > 0.0 && area.height > 0.0;
         let has_changed = self.area != Some(area) && is_visible;
         if has_changed {
             self.ring_width = min_width(&svg).unwrap_or(area.width);
+            self.area = Some(area);
         }
-        self.area = Some(area).filter(|_| is_visible).or(self.area);
         has_changed
     }
 }

@@ -70,13 +70,16 @@ impl Badges {
         PLATE_REM * float(plates.into_iter().filter(|&is_shown| is_shown).count())
     }
 
-    /// Estimates the areas of the text around a node, apart from its ballot, so that other labels can avoid them.
+    /// Estimates the areas of the text around a node, apart from its ballot, so that other labels can avoid them. The
+    /// factors approximate the positions and the typical widths of what `cluster/ui/node.rs` draws.
     pub fn text_areas(&self, layout: &SceneLayout, node_index: usize) -> Vec<Rect> {
         let (NodePosition { at: (x, y), radius, measures, .. }, rem) = (layout.spots[node_index], layout.ground().rem);
+        // One line of text, `offset` pixels below the node's centre.
         let line = |offset: f64, half_rem: f64| Rect { centre: (x, y + offset), half: (half_rem * rem, 0.5 * rem) };
         let has_words = radius >= WORDS_FROM_REM * rem;
         let tag_y = radius.max(if has_words { 1.6 } else { 1.15 } * rem);
         let has_caption = self.caption.is_some() || self.last_heard.is_some();
+        // A vote is shown as the caption if that is free and has room, and otherwise as one more plate.
         let is_vote_caption = self.vote.is_some() && layout.has_margin(node_index) && !has_caption;
         let plates = (self.plates_rem() + if self.vote.is_some() && !is_vote_caption { PLATE_REM } else { 0.0 }) * rem;
         let is_caption_above =
@@ -84,6 +87,7 @@ impl Badges {
         let caption_y = if is_caption_above { -measures.ring - 0.6 * rem } else { tag_y + 1.1 * rem };
         let plates_half = (if self.plates_rem() > 0.0 { 3.0 } else { 1.2 } * rem, plates / 2.0);
         let has_value_below = self.value.is_some() && layout.spots.len() <= 2;
+        // In order: the term, the caption, the plates, the note and the stored value.
         let areas = [
             Some(line(tag_y, if has_words { 1.7 } else { 0.8 })),
             (has_caption || is_vote_caption).then(|| line(caption_y, if has_caption { 2.5 } else { 2.2 })),
@@ -95,7 +99,8 @@ impl Badges {
     }
 }
 
-/// Whether every node has a caption, so that the layout has to leave room for them.
+/// Whether every node has a caption, so that the layout has to leave room for them. That is so when the run is seen
+/// through one node: it is marked as the viewer, and the others say when it last heard from them.
 pub fn are_captioned(badges: &[Badges]) -> bool {
     !badges.is_empty() && badges.iter().all(|node| node.caption == Some(Caption::You) || node.last_heard.is_some())
 }
@@ -113,18 +118,15 @@ pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
     let sim = session.sim();
     let badges = |id: ReplicaId| {
         let rate = Some(sim.clock(id).rate_ppm).filter(|&rate| rate != LocalClock::default().rate_ppm);
+        let name = session.names().get(id.index());
         let state = sim.node_work(id, session.playhead_us());
         Badges {
             vote: open_vote(sim, id),
             work: work_badge(&state),
             work_us: state.busy.or(state.background_sync).map(|work| (work.start_us, work.end_us)),
-
             clock: rate.map(|rate| label!("node-clock", rate = language().percent(rate))),
             caption: membership(sim, wording::words(session), id),
-            has_nameplate: session
-                .names()
-                .get(id.index())
-                .is_some_and(|name| !name.is_empty() && *name != node_label(session, id)),
+            has_nameplate: name.is_some_and(|name| !name.is_empty() && *name != node_label(session, id)),
             ..Badges::of_ballot(session, Ballot::of(session, id, keeps_tally))
         }
     };

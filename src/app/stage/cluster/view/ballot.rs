@@ -71,6 +71,8 @@ impl Ballot {
 
     /// The ballot that elected a leader, if that was recent. The replica itself discards its tally when it wins.
     fn winning(session: &Session, leader: ReplicaId) -> Option<Self> {
+        // Walk back through the steps from its win to the start of its candidacy, and collect the votes that it
+        // counted.
         let past = session.recent().rev().skip_while(|&(step, _)| step > session.begun()).map(|(_, trace)| trace);
         let past = past.skip_while(|trace| !becomes(trace, leader, RoleKind::Leader));
         let events = past.take_while(|trace| !becomes(trace, leader, RoleKind::Candidate)).flatten();
@@ -88,7 +90,8 @@ impl Ballot {
             |wanted: bool| responses.iter().filter(move |&&(_, is_granted)| is_granted == wanted).map(|&(id, _)| id);
         let voters = session.sim().votes(leader)?.voters;
         let ballot = Self::new(voters, senders(true).chain([leader]).collect(), senders(false).collect());
-        // The start of the election may be forgotten, and the configuration may have changed since.
+        // The history may not reach back to the start of the election, and the voters may have changed since. So the
+        // result is trusted only if it looks like the moment of a win: a majority that one vote fewer could break.
         let is_deciding = |id| !voters.is_majority(ballot.granted.without(ReplicaSet::only(id)));
         (voters.is_majority(ballot.granted) && ballot.granted.iter().any(is_deciding)).then_some(ballot)
     }

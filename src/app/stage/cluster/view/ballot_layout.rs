@@ -16,7 +16,7 @@ const MARK_REM: f64 = 1.125;
 const GAP_REM: f64 = 0.1;
 /// The most marks in a row.
 const ROW_MAX: usize = 5;
-/// In a lower picture, nodes are too close together for a second row of marks.
+/// The least height of the picture for a second row of marks. Below it, the nodes are too close together.
 const TWO_ROWS_FROM_REM: f64 = 24.0;
 /// Beside nodes that are larger than this radius, the marks grow too.
 const USUAL_RADIUS_REM: f64 = 2.1;
@@ -26,7 +26,8 @@ const EDGE: f64 = 3.0;
 /// How many points of each link are compared with a ballot.
 const LINK_SAMPLES: u8 = 16;
 
-/// The cost of covering each kind of object, in units of the step from one preferred place to the next.
+/// The penalty for covering each kind of object. For comparison, the preferred place costs 0, the next one 1, and so
+/// on.
 mod cost {
     pub const BALLOT: f64 = 200.0;
     pub const NODE: f64 = 100.0;
@@ -58,28 +59,23 @@ fn rows(ballot: Ballot, scene: &Scene, rows_max: usize) -> Vec<Row> {
     };
     if let Some(sets) = ballot.voters.both() {
         let names = [label!("ballot-old"), label!("ballot-new")];
-        let named = names
-            .into_iter()
-            .zip(sets)
-            .map(|(name, set)| [vec![(BallotMarkKind::SetName, name)], marks(set, ROW_MAX)].concat());
-        return named.collect();
+        let named_row = |(name, set)| [vec![(BallotMarkKind::SetName, name)], marks(set, ROW_MAX)].concat();
+        return names.into_iter().zip(sets).map(named_row).collect();
     }
     let all_marks = marks(ballot.voters.all(), rows_max * ROW_MAX);
-    all_marks
-        .chunks(all_marks.len().div_ceil(all_marks.len().div_ceil(ROW_MAX).max(1)).max(1))
-        .map(<[_]>::to_vec)
-        .collect()
+    let row_count = all_marks.len().div_ceil(ROW_MAX).max(1);
+    let row_length = all_marks.len().div_ceil(row_count).max(1);
+    all_marks.chunks(row_length).map(<[_]>::to_vec).collect()
 }
 
-/// The marks in left-aligned rows, and half the size of them all.
+/// Positions the marks in left-aligned rows, centred on the origin. Also returns half the width and height of the whole
+/// ballot.
 fn arrange(rows: Vec<Row>, rem: f64) -> (Vec<BallotMark>, Point) {
+    // The width of a mark, including its padding.
     let text_rem = |text: &str| text_width(text) * TEXT_REM + 0.45;
-    let name_rem = rows
-        .iter()
-        .flatten()
-        .filter(|(kind, _)| *kind == BallotMarkKind::SetName)
-        .map(|(_, name)| text_rem(name))
-        .fold(0.0, f64::max);
+    // The names of the old and the new voters get the same width, so that their rows line up.
+    let set_names = rows.iter().flatten().filter(|(kind, _)| *kind == BallotMarkKind::SetName);
+    let name_rem = set_names.map(|(_, name)| text_rem(name)).fold(0.0, f64::max);
     let (mut marks, mut width) = (Vec::new(), 0.0_f64);
     let height = (float(rows.len()) * (MARK_REM + GAP_REM) - GAP_REM) * rem;
     for (index, row) in rows.into_iter().enumerate() {
@@ -103,10 +99,13 @@ fn arrange(rows: Vec<Row>, rem: f64) -> (Vec<BallotMark>, Point) {
 /// The places around a node, the preferred one first. A place at the edge is moved into the picture.
 fn possible_places(layout: &SceneLayout, node_index: usize, badges: &Badges, half: Point) -> [Rect; 8] {
     let (NodePosition { at: (x, y), measures, .. }, area) = (layout.spots[node_index], layout.ground());
+    // "Outside" is the side of the node that faces away from the middle of the picture. The places keep a pixel or two
+    // clear of the node's timer (`measures.ring` and `measures.outer`) and of the term below it (`measures.foot`).
     let outward = if x < area.width / 2.0 - 1.0 { -1.0 } else { 1.0 };
     let top = y - measures.ring - 2.0 - half.1 - badges.plates_rem() * area.rem;
     let (above, below) = ((x, top), (x, y + measures.foot + half.1 + 1.0));
     let [outside, inside] = [outward, -outward].map(|side| (x + side * (1.1 * measures.outer + half.0 + 2.0), y));
+    // Four more places are these, shifted outwards or upwards.
     let [above_outside, below_outside] = [above, below].map(|(x, y)| (x + outward * 0.7 * half.0, y));
     let [corner_outside, corner_inside] = [outside, inside].map(|(x, _)| (x, y - 0.7 * measures.ring));
     let centres = if y < 0.5 * area.height {
@@ -141,7 +140,7 @@ pub fn place_ballots(scene: &Scene, layout: &SceneLayout, badges: &[Badges]) -> 
     let mut text_areas: Vec<Rect> = layout.client_areas().collect();
     for (node_index, node) in scene.nodes.iter().enumerate() {
         let Some(node_badges) = badges.get(node.id.index()) else { continue };
-        // Any node without a ballot may get a vote to show.
+        // Any node without a ballot may vote later. Reserve the space for that now, by pretending that it has voted.
         let may_vote = Badges { vote: node_badges.ballot.is_none().then_some(node.id), ..node_badges.clone() };
         text_areas.extend(may_vote.text_areas(layout, node_index));
     }

@@ -44,13 +44,16 @@ impl Caption {
 
 /// A node's part in the cluster's configuration; `None` for an ordinary voter.
 pub fn membership(sim: &Sim, terminology: &Terminology, id: ReplicaId) -> Option<Caption> {
+    // The leader's configuration says who is a learner. Without a leader, the node's own does.
     let leader_or_self =
         sim.leader().map(|(leader, _)| leader).into_iter().chain([id]).find_map(|node| sim.replica(node));
+    // During joint consensus, the pair says whether the node is among the old and among the new voters.
     Some(match sim.voters().both().map(|sets| sets.map(|set| set.contains(id))) {
         Some([true, true]) => Caption::OldAndNewVoter,
         Some([true, false]) => Caption::OldVoter,
         Some([false, true]) => Caption::NewVoter,
         _ if is_voter(sim, id) => return None,
+        // In KRaft, where followers pull entries, every non-voter is an observer.
         _ if terminology.pulls => Caption::Observer,
         _ if leader_or_self.is_some_and(|replica| replica.learners().contains(id)) => Caption::Learner,
         _ => Caption::NonMember,

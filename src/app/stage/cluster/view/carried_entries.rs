@@ -11,13 +11,14 @@ use crate::raft::Payload;
 use crate::session::Session;
 use std::collections::BTreeMap;
 
-/// The entries of one message, drawn as the first of them.
+/// The box that stands for all entries of one message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CarriedEntries {
+    /// The term of the first entry, which gives the box its colour.
     pub term: u32,
     /// The command or the term of a single entry, or else the number of entries.
     pub text: String,
-    /// The offset at which it leaves the sender's log, if that is known.
+    /// The offset of the first entry in the sender's log, where the animation starts, if that is known.
     pub offset: Option<u64>,
     /// The offset and the term of the first entry that the receiver lacks.
     pub first_new: Option<(u64, u32)>,
@@ -59,10 +60,8 @@ pub fn entries_by_message(session: &Session) -> CarriedEntriesByMessage {
 
         let receiver_lacks =
             |&(offset, entry): &(u64, _)| !entry_on(sim, key.to, offset).is_some_and(|own| is_same(own, entry));
-        let first_new = (records.base()..)
-            .zip(records.entries().iter().copied())
-            .find(receiver_lacks)
-            .map(|(offset, entry)| (offset, entry.epoch));
+        let mut entries = (records.base()..).zip(records.entries().iter().copied());
+        let first_new = entries.find(receiver_lacks).map(|(offset, entry)| (offset, entry.epoch));
         let carried = CarriedEntries { term: first.epoch, text, offset: Some(records.base()), first_new };
         Some(((key.from, key.to, key.number), carried))
     });

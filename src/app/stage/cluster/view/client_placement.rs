@@ -3,6 +3,15 @@
 //!
 //! Together they form a convex polygon, so every client reaches every node in a straight line, and one [partition
 //! line](crate::app::stage::cluster::view::partitions) can separate any node, with one client, from the rest.
+//!
+//! ```text
+//! client 0     node 1     client 1
+//!
+//!       node 3        node 2
+//! ```
+//!
+//! Coordinates are pixels, and y points down. Bare factors are proportions of the drawing. The test below checks that
+//! they keep the links and the partition lines clear of the nodes, for two and three nodes at several screen sizes.
 
 use super::partitions::{PartitionLines, bezier_curve};
 use super::placement::{Placement, Point, Rect, StageArea, distance, float, interpolate};
@@ -12,7 +21,9 @@ use super::shapes::polar_point;
 const RECEIPTS_HALF_WIDTH: f64 = 6.0;
 const RECEIPTS_HEIGHT: f64 = 5.3;
 const FIGURE_RADIUS: f64 = 1.5;
+/// A taller drawing area gets equal margins above and below the picture.
 const PICTURE_HEIGHT: f64 = 33.0;
+/// The greatest horizontal distance of a client from the middle of the picture.
 const CLIENT_DISTANCE_MAX: f64 = 19.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -24,24 +35,30 @@ pub struct ClientPlacement {
 
 /// The centres of the nodes and their radius, for the space between the clients and the y coordinate `bottom`.
 fn node_centres(count: usize, area: &StageArea, client_placement: &ClientPlacement, bottom: f64) -> (Vec<Point>, f64) {
-    let (StageArea { width, rem, .. }, font_size, top) =
-        (*area, client_placement.font_size, client_placement.clients[0].1);
+    let StageArea { width, rem, .. } = *area;
+    let ClientPlacement { clients: [(_, top), _], font_size } = *client_placement;
     let middle = width / 2.0;
     if count <= 2 {
-        // The stored value is drawn below the node.
+        // One or two nodes stand in a row. Their radius is limited by the font size, the width and the free height.
         let radius = (4.2 * font_size).min(0.115 * width).min(0.2 * (bottom - top));
+        // Leave room below each node for the value that it stores, but stay within 4 radii of the clients.
         let y = (bottom - 2.2 * radius).min(top + 4.0 * radius);
         let offset_x = if count == 1 { 0.0 } else { (0.28 * width).min(2.6 * radius) };
         return ([(middle - offset_x, y), (middle + offset_x, y)][..count].to_vec(), radius);
     }
+    // More nodes have tighter limits, and four or five shrink by another 15%.
     let radius = (3.2 * font_size).min(0.095 * width).min(0.155 * (bottom - top)) * if count > 3 { 0.85 } else { 1.0 };
     let last_y = bottom - 1.1 * radius - 1.5 * rem;
-    // The first node is as far below the clients as the arrows between the nodes allow.
+    // The first node is at the top, between the clients. It is 5.5 radii above the lowest nodes, to give the arrows
+    // some length, provided that it stays about level with the clients.
     let first_y = (last_y - 5.5 * radius).clamp(top - 0.4 * radius, top + radius);
-    // The others are on the lower part of a ring.
+    // The others are spread evenly over the lower arc of a unit circle, from right to left. Angles are in turns,
+    // clockwise from 12 o'clock: of three nodes, these two are at 0.36 and 0.64, or about 4 and 8 o'clock.
     let gap = if count == 3 { 0.36 } else { 0.27 };
     let arc: Vec<Point> =
         (0..count - 1).map(|at| polar_point(1.0, gap + (1.0 - 2.0 * gap) * float(at) / float(count - 2))).collect();
+    // Stretch the circle, so that its top is at the first node, the lowest node is at `lowest_y`, and the ends of the
+    // arc are `half_width` from the middle.
     let depth = arc.iter().map(|&(_, y)| y + 1.0).fold(0.0, f64::max);
     let half_width = (middle - 2.1 * radius).min(float(count) * 1.15 * radius);
     let others =
@@ -58,12 +75,14 @@ impl ClientPlacement {
     /// Places the two clients and `count` nodes.
     pub(super) fn arrange(count: usize, area: &StageArea) -> (Self, Placement) {
         let StageArea { width, height, rem, .. } = *area;
+        // The picture needs about 30 by 22 font sizes, but the text has to stay readable.
         let font_size = (width / 30.0).min(height / 22.0).clamp(0.75 * rem, 1.125 * rem);
         let margin = (height - PICTURE_HEIGHT * font_size).max(0.0) / 2.0;
         let offset_x = (width / 2.0 - RECEIPTS_HALF_WIDTH * font_size - 2.0).min(CLIENT_DISTANCE_MAX * font_size);
         let y = margin + (RECEIPTS_HEIGHT + FIGURE_RADIUS) * font_size;
         let client_placement = Self { clients: [(width / 2.0 - offset_x, y), (width / 2.0 + offset_x, y)], font_size };
         let (spots, radius) = node_centres(count, area, &client_placement, height - margin);
+        // Observers (`low_radius`) are as large as voters, and there is no client among the nodes.
         (client_placement, Placement { spots, radius, low_radius: radius, client: None })
     }
 
@@ -71,7 +90,7 @@ impl ClientPlacement {
         FIGURE_RADIUS * self.font_size
     }
 
-    /// The figures and the space for their receipts.
+    /// The areas that labels must not cover: each figure with the name on its outer side, and the receipts above it.
     pub fn areas(&self) -> impl Iterator<Item = Rect> {
         let (font_size, radius) = (self.font_size, self.figure_radius());
         let half = (RECEIPTS_HALF_WIDTH * font_size, RECEIPTS_HEIGHT * font_size / 2.0);
@@ -82,8 +101,11 @@ impl ClientPlacement {
         })
     }
 
-    /// The lines, or cuts, that show a partition. They leave the polygon between neighbours on different sides. `sides`
-    /// has the side of each node, and `client_sides` that of each client.
+    /// The lines, or *cuts*, that show a partition. `sides` has the side of each node, and `client_sides` that of each
+    /// client.
+    ///
+    /// The nodes and the clients are the corners of a polygon. A cut crosses each edge whose two corners are on
+    /// different sides, and all cuts meet at a *junction* inside the polygon.
     pub(super) fn partition_lines(
         &self,
         sides: &[usize],
@@ -91,6 +113,8 @@ impl ClientPlacement {
         placement: &Placement,
         area: &StageArea,
     ) -> PartitionLines {
+        // List the corners clockwise, each with its side. The clients come between two nodes that stand in a row, and
+        // otherwise before and after the top node.
         let [left, right] = [0, 1].map(|index| (self.clients[index], client_sides[index]));
         let mut clockwise: Vec<_> = placement.spots.iter().copied().zip(sides.iter().copied()).collect();
         if clockwise.len() == 2 {
@@ -99,29 +123,31 @@ impl ClientPlacement {
             clockwise.insert(1, right);
             clockwise.push(left);
         }
-        // Around one of three nodes, the cut must not reach the link from the other side's client to its far node.
+        // The junction is in the middle of the nodes. If exactly one node is isolated, it moves halfway towards that
+        // node. Otherwise the cut would also cross a working link, from the other client to the node furthest from it.
         let is_alone = |side| sides.len() > 2 && sides.iter().filter(|&&other| other == side).count() == 1;
         let alone: Vec<_> = placement.spots.iter().zip(sides).filter(|&(_, &side)| is_alone(side)).collect();
         let middle = centroid(&placement.spots);
         let junction = if let [(&node, _)] = alone[..] { interpolate(node, middle, 0.5) } else { middle };
         let pairs = clockwise.iter().zip(clockwise.iter().cycle().skip(1));
-        // Each cut crosses an edge at a right angle. An exit is its end outside the polygon, and that crossing.
+        // For each edge that is cut, find two points: where the cut ends outside the polygon, and where it crosses the
+        // edge.
         let exits = pairs.filter(|((_, side), (_, next_side))| side != next_side).map(|(&(from, _), &(to, _))| {
-            // A figure is smaller than a node, so the cut runs nearer to it.
-            let is_client = |point| f64::from(u8::from(self.clients.contains(&point)));
-            let crossing = interpolate(from, to, 0.5 + 0.12 * (is_client(to) - is_client(from)));
+            // A client is smaller than a node, so the crossing moves from the middle of the edge towards the client.
+            let shift_towards = |corner| if self.clients.contains(&corner) { 0.12 } else { 0.0 };
+            let crossing = interpolate(from, to, 0.5 + (shift_towards(to) - shift_towards(from)));
+            // The cut continues for two radii at a right angle to the edge, but stays 10 pixels inside the picture.
             let scale = 2.0 * placement.radius / distance(from, to);
             let (x, y) = (crossing.0 + (to.1 - from.1) * scale, crossing.1 - (to.0 - from.0) * scale);
             [(x.min(area.width - 10.0).max(10.0), y.min(area.height - 10.0).max(10.0)), crossing]
         });
         let lines = match exits.collect::<Vec<_>>().as_slice() {
+            // Two cuts are joined into one smooth curve.
             &[[start, first], [end, second]] => {
-                // With this control point, the middle of the curve is the junction.
-                let control = interpolate(
-                    interpolate(interpolate(start, end, 0.5), interpolate(first, second, 0.5), 5.0 / 6.0),
-                    junction,
-                    1.6,
-                );
+                // At its middle, this Bézier curve weights the ends by 2/32, the crossings by 10/32, and the doubled
+                // control point by 20/32. Solve for the control point that puts the middle on the junction.
+                let mean = interpolate(interpolate(start, end, 0.5), interpolate(first, second, 0.5), 10.0 / 12.0);
+                let control = interpolate(mean, junction, 32.0 / 20.0);
                 vec![bezier_curve(&[start, first, control, control, second, end])]
             }
             all => all.iter().map(|&[start, crossing]| bezier_curve(&[start, crossing, junction])).collect(),
@@ -148,7 +174,7 @@ mod tests {
                 let all: Vec<_> = nodes.clone().chain(client_placement.clients.into_iter().zip(client_sides)).collect();
                 for ((node, side), (other, other_side)) in nodes.flat_map(|node| all.iter().map(move |&it| (node, it)))
                 {
-                    // Arrows run beside the straight line, and so never through a corner of the cut.
+                    // Shift the link slightly, as a real arrow is, so that it does not hit a vertex of the cut exactly.
                     let crossings: Vec<_> = partition_lines.crossings(node, (other.0 + 0.1, other.1 + 0.3)).collect();
                     let context = format!("{width}x{height} {sides:?}: {node:?} to {other:?}");
                     assert_eq!(crossings.len(), usize::from(side != other_side), "{context}");

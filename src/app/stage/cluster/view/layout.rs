@@ -9,7 +9,7 @@ use super::client_placement::ClientPlacement;
 use super::clients::NamedClient;
 use super::messages::Flight;
 use super::partitions::{Group, PartitionLines, SideOutlines};
-use super::placement::{Measures, Point, Rect, SMALL_RADIUS, StageArea, default_measures};
+use super::placement::{Measures, Point, Rect, SMALL_RADIUS, StageArea, default_measures, interpolate};
 use super::ring::{CAPTIONS_FROM_REM, VOTES_FROM_REM, arrange_within};
 use super::scene::{Link, Scene};
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -47,12 +47,11 @@ impl Track {
     /// The position of the head at a fraction of the path, from 0 to 1.
     #[must_use]
     pub fn head(&self, progress: f64) -> Point {
-        let progress = progress.min(self.ends);
-        (self.first.0 + (self.last.0 - self.first.0) * progress, self.first.1 + (self.last.1 - self.first.1) * progress)
+        interpolate(self.first, self.last, progress.min(self.ends))
     }
 }
 
-/// The inputs of a layout.
+/// Everything on which a layout depends. It can be reused for as long as these stay the same.
 #[derive(Clone, Debug, PartialEq)]
 struct LayoutInputs {
     area: StageArea,
@@ -83,7 +82,8 @@ pub struct SceneLayout {
     pub(crate) partition_lines: PartitionLines,
     /// The nodes that show their clock rate or their work, which labels must not cover.
     pub(crate) nodes_with_plates: ReplicaSet,
-    /// Whether every node has a caption even without a margin, as in the view of one node.
+    /// Whether every node has a caption, however little room there is. That is so when the run is seen through one
+    /// node.
     pub(crate) is_captioned: bool,
     /// The width for which the ring is laid out.
     pub(crate) ring_width: f64,
@@ -120,8 +120,10 @@ impl LayoutInputs {
     }
 }
 
-/// The distance from the centre of a node at which a line in some direction is clear of its timer and its tag.
+/// How far from a node's centre a line has to start, in the direction of the unit vector `(x, y)`, to be clear of the
+/// node. `outline_radii` is the size of the node with its timer, as a multiple of `radius`.
 pub(crate) fn clear_distance((x, y): Point, ring: f64, radius: f64) -> f64 {
+    // A line that points down must also clear the tag with the term, which extends 0.9 radii sideways and 1.35 down.
     let below = if y > 0.0 { (0.9 / x.abs()).min(1.35 / y) } else { 0.0 };
     radius * ring.max(below) + radius * 0.08 + 3.0
 }
@@ -158,6 +160,7 @@ impl SceneLayout {
         let spot = |&position: &usize| {
             let (x, y) = placement.spots[position];
             let (dx, dy) = (x - area.width / 2.0, area.height / 2.0 - y);
+            // A node on the vertical axis has no outer side, so it uses the upper left.
             let outward = if dx.abs() < 5.0 { 0.875 } else { dx.atan2(dy) / TAU };
             // A flag beside the node needs room for three letters.
             let is_left = if dx < -5.0 { x - radius > rem * 3.0 } else { x + radius + rem * 3.0 > area.width };
@@ -197,7 +200,7 @@ impl SceneLayout {
         self.ground().height >= CAPTIONS_FROM_REM * self.ground().rem && self.spots.len() <= 6
     }
 
-    /// Whether there is room for a caption outside this node.
+    /// Whether there is room for a caption outside this node. In a low picture, only the bottom nodes have any.
     pub(crate) fn has_margin(&self, node: usize) -> bool {
         let is_lowest = self.spots.iter().all(|other| other.at.1 < self.spots[node].at.1 + 1.0);
         self.has_captions()
@@ -243,6 +246,7 @@ impl SceneLayout {
             return self.client_position(number).map(|at| (at, 0.7));
         }
         let node = scene.nodes.iter().position(|node| node.id == id)?;
+        // The arc of a running timer makes the outline larger.
         Some((self.spots[node].at, if scene.nodes[node].fuse.is_some() { 1.27 } else { 1.05 }))
     }
 
@@ -265,7 +269,7 @@ impl SceneLayout {
         self.partition_lines.crossings(from, to).reduce(f64::min).unwrap_or(0.6)
     }
 
-    /// The ends of a link between two nodes.
+    /// The ends of a link between two nodes, just outside their timers.
     #[must_use]
     pub fn link(&self, scene: &Scene, from: ReplicaId, to: ReplicaId) -> Option<(Point, Point)> {
         let track =
@@ -273,10 +277,11 @@ impl SceneLayout {
         Some((track.from, track.last))
     }
 
-    /// Where the delay of a slow link is written.
+    /// Where the delay of a slow link is written. It is nearer to the receiver, so that the labels of the two
+    /// directions do not overlap.
     pub(crate) fn latency_label_position(&self, scene: &Scene, link: &Link) -> Option<Point> {
         let (from, to) = self.link(scene, link.from, link.to)?;
-        Some((from.0 + (to.0 - from.0) * 0.72, from.1 + (to.1 - from.1) * 0.72))
+        Some(interpolate(from, to, 0.72))
     }
 
     /// The indices of the nodes that a drawn line partitions from the rest, and whether the client is on their side.
@@ -295,13 +300,14 @@ impl SceneLayout {
         if !enclosed.0.is_empty() || !is_long {
             return enclosed;
         }
+        // The sign of the cross product tells on which side of the line, taken as straight, a point lies.
         let is_left = |at: Point, _| (to.0 - from.0) * (at.1 - from.1) - (to.1 - from.1) * (at.0 - from.0) > 0.0;
         let (left, right) = (nodes_where(&is_left), nodes_where(&|at, radius| !is_left(at, radius)));
         if left.0.len() < right.0.len() { left } else { right }
     }
 }
 
-/// Whether a polygon contains a point.
+/// Whether a polygon contains a point: a ray from the point to the right then crosses an odd number of edges.
 fn is_inside(line: &[Point], (x, y): Point) -> bool {
     let mut is_inside = false;
     for (index, &(ax, ay)) in line.iter().enumerate() {

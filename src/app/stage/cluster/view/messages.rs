@@ -26,7 +26,8 @@ pub enum MessageStyle {
 /// A message between two nodes, or between a client and a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flight {
-    /// The name by which it can be selected. A lost message has none.
+    /// The key by which it is selected: sender, receiver, number, and whether it is a duplicate. A lost message has
+    /// none.
     pub name: Option<FlightName>,
     pub from: ReplicaId,
     pub to: ReplicaId,
@@ -128,11 +129,13 @@ fn was_manipulated(session: &Session, name: FlightName) -> bool {
 fn dropped_flights(session: &Session) -> impl Iterator<Item = Flight> {
     let now_us = session.playhead_us();
     let past = session.actions().iter().rev().skip_while(|placed| placed.step >= session.position());
+    // Walk back through the actions and the steps together, for as long as each step was a drop.
     let latest_drops = past.zip((0..session.position()).rev()).take_while(|(placed, step)| {
         placed.step == *step && matches!(placed.command.as_command(), Some(Command::Drop { .. }))
     });
     latest_drops.take(RECENT_ACTIONS_MAX).filter_map(move |(placed, _)| {
         let Command::Drop { from, to, number, is_copy: false } = placed.command.as_command()? else { return None };
+        // The simulator no longer has the message, so it is rebuilt from the event that sent it.
         let sent = session.sent().find_map(|event| match event.what {
             TraceEventKind::Sent { to: receiver, number: sent_number, at_us, summary, .. }
                 if (event.replica, receiver, sent_number) == (from, to, number) =>
@@ -159,15 +162,16 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
             let summary = flight.message.summary();
             // A message that waits for a paused node is drawn as if it had arrived there.
             let arrives_us = flight.door_us.unwrap_or(key.at_us);
+            // How far a held message had come, in thousandths of its latency.
             let held = flight.held.map(|(since_us, left_us)| {
                 let flown_us = since_us.saturating_sub(flight.sent_us);
                 u16::try_from(flown_us * 1_000 / (flown_us + left_us).max(1)).unwrap_or(1_000)
             });
             let rpc = namer.name_message((key.from, key.to, key.number), &flight.message);
             let mut basic = basic_flight(&rpc, (key.from, key.to), key.number, &summary, (flight.sent_us, arrives_us));
-            if let Some(check) =
-                basic.is_no.then(|| ConsistencyCheck::of(sim, key.from, key.to, &flight.message)).flatten()
-            {
+            // A rejection by the log consistency check names the index that did not match, counted from 1.
+            let is_rejection = basic.is_no;
+            if is_rejection && let Some(check) = ConsistencyCheck::of(sim, key.from, key.to, &flight.message) {
                 basic.says = format!("{}\n{}", rpc.title, label!("arrow-no-match", index = check.offset + 1));
             }
             let name = (key.from, key.to, key.number, key.is_copy);
@@ -178,6 +182,7 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
             Flight { name: Some(name), is_touched, label, held, entries, ..basic }
         })
         .collect();
+    // The messages that the network has lost are drawn until they would have arrived.
     for lost in session.lost() {
         if let TraceEventKind::Sent { to, number, at_us, summary, .. } = lost.sent.what {
             let rpc = namer.name_summary((lost.sent.replica, to, number), &summary);

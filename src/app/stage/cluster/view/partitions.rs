@@ -10,7 +10,8 @@ use std::f64::consts::TAU;
 
 /// The number of straight pieces of a cut.
 const SEGMENTS: usize = 32;
-/// A cut that spans more than this part of a turn around the client bends around it.
+/// The widest arc of nodes, as a fraction of the ring, that a simple curve cuts off. For a wider one, that curve would
+/// come too near the client in the middle, so the cut makes a detour around it.
 const WIDE_TURN: f64 = 0.41;
 /// Half the size of the word beside a cut, in rem.
 pub const CAPTION_HALF_REM: Point = (1.9, 0.55);
@@ -65,12 +66,15 @@ pub(super) fn bezier_curve(controls: &[Point]) -> Vec<Point> {
 /// The line from `start` to `end` that separates the nodes clockwise between them from the client's place.
 fn cut_around_arc(ring: &Ring, start: Point, end: Point) -> Vec<Point> {
     let client_position = ring.client_position();
+    // The direction of a point as seen from the client, in turns clockwise from 12 o'clock.
     let turn =
         |(x, y): Point| ((x - client_position.0) / ring.half.0).atan2((client_position.1 - y) / ring.half.1) / TAU;
     let span = (turn(end) - turn(start)).rem_euclid(1.0);
     if span <= WIDE_TURN {
         return bezier_curve(&[start, client_position, end]);
     }
+    // Four control points lie on a smaller ring around the client, which grows with the span. They are evenly spaced,
+    // from a tenth of a turn after the start to a tenth before the end.
     let bend = |step: usize| {
         let (x, y) = polar_point(0.2 + 0.4 * span, turn(start) + 0.1 + (span - 0.2) * float(step) / 3.0);
         (client_position.0 + x * ring.half.0, client_position.1 + y * ring.half.1)
@@ -90,18 +94,22 @@ impl PartitionLines {
         area: &StageArea,
     ) -> Self {
         let (count, is_client_alone) = (sides.len(), !sides.contains(&inner_side));
-        let size = |side: &usize| sides.iter().filter(|&it| it == side).count();
-        let inner_side = sides.iter().copied().max_by_key(size).filter(|_| is_client_alone).unwrap_or(inner_side);
+        let size = |side: &usize| sides.iter().filter(|&other| other == side).count();
+        let largest_side = sides.iter().copied().max_by_key(size).unwrap_or(inner_side);
+        let inner_side = if is_client_alone { largest_side } else { inner_side };
         let arc_starts: Vec<usize> = (0..count).filter(|&at| sides[at] != sides[(at + count - 1) % count]).collect();
+        // The sides are lettered in the order in which they first appear.
         let mut seen = Vec::new();
         let mut letter = |&side: &usize| {
             seen.extend((!seen.contains(&side)).then_some(side));
-            ('A'..).zip(&seen).find_map(|(letter, &it)| (it == side).then_some(letter)).unwrap_or('A')
+            ('A'..).zip(&seen).find_map(|(letter, &other)| (other == side).then_some(letter)).unwrap_or('A')
         };
         let needs_letters = arc_starts.len() > if ring.is_some() { 2 } else { 0 };
         let letters = if needs_letters { sides.iter().map(&mut letter).collect() } else { Vec::new() };
         let Some(ring) = ring.filter(|_| count > 0) else { return Self { letters, ..Self::default() } };
 
+        // A cut ends halfway between a node and the previous one, about one node radius outside the ring, and at least
+        // 10 pixels inside the picture.
         let edge = |position: usize| {
             let (x, y) = ring.at(float(position) - 0.5, 1.0 + 1.1 * placement.radius / ring.half.1);
             (x.min(area.width - 10.0).max(10.0), y.min(area.height - 10.0).max(10.0))
@@ -134,12 +142,14 @@ impl PartitionLines {
 
     /// All cuts as one SVG path.
     pub fn path(&self) -> String {
-        let line = |line: &Vec<Point>| line.iter().map(|&at| point(at)).collect::<Vec<_>>().join("L");
-        self.lines.iter().flat_map(|it| ["M".to_owned(), line(it)]).collect()
+        let format_line = |line: &Vec<Point>| line.iter().map(|&at| point(at)).collect::<Vec<_>>().join("L");
+        self.lines.iter().flat_map(|line| ["M".to_owned(), format_line(line)]).collect()
     }
 
     /// The fractions of the segment between two points at which it crosses a cut.
     pub fn crossings(&self, from: Point, to: Point) -> impl Iterator<Item = f64> {
+        // The cross product: its sign tells on which side of the line from `a` to `b` a point lies, and its size is
+        // proportional to the distance. Two segments cross if each has its ends on different sides of the other.
         let side = |a: Point, b: Point, (x, y): Point| (b.0 - a.0) * (y - a.1) - (b.1 - a.1) * (x - a.0);
         self.lines.iter().flat_map(|line| line.windows(2)).filter_map(move |piece| {
             let (before, after) = (side(piece[0], piece[1], from), side(piece[0], piece[1], to));
@@ -154,10 +164,12 @@ fn caption_place(lines: &[Vec<Point>], placement: &Placement, area: &StageArea) 
     let half = (CAPTION_HALF_REM.0 * area.rem, CAPTION_HALF_REM.1 * area.rem);
     let ends = lines.iter().flat_map(|line| [line[0], line[SEGMENTS]]);
     let inside = ends.map(|(x, y)| (x.min(area.width - half.0).max(half.0), y.min(area.height - half.1).max(half.1)));
+    // The distance from the caption's box to the centre of the nearest node or client.
     let clearance = |(x, y): Point| {
         let to = |&(a, b): &Point| distance((a, b), (a.clamp(x - half.0, x + half.0), b.clamp(y - half.1, y + half.1)));
         placement.spots.iter().chain(&placement.client).map(to).fold(f64::INFINITY, f64::min)
     };
+    // A later place must be better by a pixel, so that rounding does not decide between symmetric ones.
     let best = inside.reduce(|best, other| if clearance(other) > clearance(best) + 1.0 { other } else { best });
     best.filter(|&at| clearance(at) > 1.3 * placement.radius + 0.5 * area.rem)
 }

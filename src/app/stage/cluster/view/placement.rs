@@ -62,7 +62,7 @@ pub struct Measures {
     pub place: f64,
     /// The distance from one entry to the next.
     pub step: f64,
-    /// Half the width of the tag with the term.
+    /// Half the width of the tag that shows the term, on the lower edge of the node.
     pub half: f64,
     /// The lower edge of that tag, below the centre.
     pub foot: f64,
@@ -79,6 +79,7 @@ pub fn measures(radius: f64, rem: f64, has_large_entries: bool) -> Measures {
     let entry_size = radius * if has_large_entries { 0.42 } else { 0.31 };
     let ring = radius * 1.27;
     let strip = ring + rem * 0.95;
+    // These factors define the proportions of a node. The parts that hold text also depend on the font size.
     Measures {
         ring,
         outer: radius * 1.33,
@@ -136,6 +137,7 @@ pub struct Rect {
 }
 
 impl Rect {
+    /// Whether two rectangles overlap, or are less than 2 pixels apart.
     #[must_use]
     pub fn overlaps(&self, other: &Self) -> bool {
         (self.centre.0 - other.centre.0).abs() < self.half.0 + other.half.0 + 2.0

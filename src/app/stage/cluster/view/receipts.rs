@@ -15,8 +15,8 @@ fn receipt(request: &ClientRequest, sim: &Sim) -> Receipt {
         ClientOperation::Register => label!("receipt-register"),
     };
     let is_stale = sim.violations().iter().any(|violation| violation.property == Property::LinearizableReads);
-    let (response_text, state) =
-        match (request.outcome, request.result.filter(|_| request.want == ClientOperation::Read)) {
+    let value_read = if request.want == ClientOperation::Read { request.result } else { None };
+    let (response_text, state) = match (request.outcome, value_read) {
             (Outcome::Acknowledged { .. }, Some(value)) if is_stale => {
                 (label!("receipt-stale", value = language().write(request.key, value)), ReceiptState::Broken)
             }
@@ -49,13 +49,8 @@ pub fn named_clients(sim: &Sim, referenced: Option<u8>) -> Vec<NamedClient> {
         } else {
             label!("receipt-client", number = number + 1)
         },
-        receipts: client
-            .requests()
-            .next_back()
-            .map(|request| receipt(request, sim))
-            .filter(is_shown)
-            .into_iter()
-            .collect(),
+        receipts: Vec::from_iter(client.requests().next_back().map(|request| receipt(request, sim)).filter(is_shown)),
+        // The client is drawn on the same side of a partition as this node.
         neighbour: sim.ids().find(|&id| !sim.groups().are_apart(id, client_id(number))).unwrap_or(ReplicaId(0)),
         is_referenced: referenced == Some(number),
         is_selectable: false,

@@ -14,7 +14,7 @@ const RING_RADIUS_MIN: f64 = 12.0;
 /// The height of the buttons at the top right, in units of the root font size.
 const NAV_HEIGHT: f64 = 2.6;
 
-/// The least radius of a round ring, in rem.
+/// If a circular ring would have a smaller radius than this, in rem, it is widened into an ellipse.
 const ROUND_FROM_REM: f64 = 5.0;
 /// From this size of the area, in rem, there is a margin for the captions of the nodes.
 pub(super) const CAPTIONS_FROM_REM: f64 = 20.0;
@@ -31,13 +31,16 @@ pub(crate) struct Ring {
 }
 
 impl Ring {
-    /// The largest ring on which nodes of a radius stay inside the area.
+    /// The largest ring on which nodes of a radius stay inside the area, and which is at most `aspect_max` times as
+    /// wide as high.
     fn fit(count: usize, area: &StageArea, radius: f64, aspect_max: f64) -> Option<Self> {
         let StageArea { width, height, rem, .. } = *area;
         let measures = default_measures(radius, rem);
         let caption = if height >= CAPTIONS_FROM_REM * rem { 1.1 * rem } else { 2.0 };
         // The lowest nodes keep room for a vote even in a smaller area.
         let bottom = if height >= VOTES_FROM_REM * rem { caption.max(0.8 * rem) } else { caption };
+        // The margins are measured from a node's centre. They hold its timer (`measures.outer`), the labels above and
+        // beside it, and the term below it (`measures.foot`).
         let (top, side) = (measures.outer.max(radius + 0.8 * rem) + caption, measures.outer.max(1.9 * rem) + 4.0);
         let (free_width, free_height) = (width - 2.0 * side, height - top - measures.foot - bottom);
         // Measure how far the nodes and the client extend on a ring of radius 1, and scale that to the free space.
@@ -45,20 +48,19 @@ impl Ring {
         let points = unit.node_centres().into_iter().chain([unit.client_position()]);
         let (right, up, down) =
             points.fold((0.5, 0.0, 0.0), |(right, up, down), (x, y)| (x.max(right), y.min(up), y.max(down)));
-        // Two nodes need no more distance than three.
+        // Up to three nodes stay within 5 radii of the centre. For more, adding `width` lifts that limit.
         let half_width = (free_width / (2.0 * right)).min(5.0 * radius + if count > 3 { width } else { 0.0 });
         let half_height = (free_height / (down - up)).min(half_width);
         let centre = (width / 2.0, top + (free_height - half_height * (down + up)) / 2.0);
-        (half_height > 0.0).then_some(Self {
-            count,
-            centre,
-            half: (half_width.min(aspect_max * half_height), half_height),
-        })
+        let half_width = half_width.min(aspect_max * half_height);
+        (half_height > 0.0).then_some(Self { count, centre, half: (half_width, half_height) })
     }
 
-    /// The point at a position, counted clockwise in nodes from the first, on the ring scaled around its centre.
+    /// A point of the ring. `position` counts nodes clockwise, so 0.5 is halfway between the first two. `scale` is 1 on
+    /// the ring itself, and 0 at its centre.
     pub fn at(&self, position: f64, scale: f64) -> Point {
-        // Two nodes are placed side by side above the centre; otherwise the first one is at the top.
+        // The first node is at 12 o'clock, unless there are two. The formula puts those at 10 and 2 o'clock, and the
+        // positions between them at 12 and 6.
         let aside = position - 0.5;
         let turn =
             if self.count == 2 { aside * (0.5 + aside.abs()) / 3.0 } else { position / float(self.count.max(1)) };
@@ -70,7 +72,8 @@ impl Ring {
         (0..self.count).map(|index| self.at(float(index), 1.0)).collect()
     }
 
-    /// The place of the client, from which a link reaches each node. It avoids the links between opposite nodes.
+    /// The place of the client, which is usually the centre. With 4, 6 or 8 nodes, the links between opposite nodes
+    /// cross there, so it moves part of the way towards a gap between two lower nodes.
     pub fn client_position(&self) -> Point {
         let scale = match self.count {
             4 => 0.3,
@@ -84,6 +87,8 @@ impl Ring {
 /// Places nodes in rows, as large as they fit.
 fn arrange_in_rows(count: usize, area: &StageArea) -> Placement {
     let StageArea { width, height, rem, .. } = *area;
+    // For a number of columns: the largest radius that leaves 4 pixels between nodes, that number, and the size of a
+    // cell.
     let grid = |columns: usize| {
         let cell = (width / float(columns), height / float(count.div_ceil(columns)));
         let fits = |&radius: &f64| {
@@ -92,13 +97,14 @@ fn arrange_in_rows(count: usize, area: &StageArea) -> Placement {
         };
         (radii(SMALL_RADIUS - 0.5, 1.0).find(fits).unwrap_or(1.0), columns, cell)
     };
-    let (radius, columns, cell) = (2..=count).map(grid).fold(grid(1), |best, it| if it.0 > best.0 { it } else { best });
+    // Take the grid with the largest radius, and among equals the one with the fewest columns.
+    let (radius, columns, (cell_width, cell_height)) =
+        (2..=count).map(grid).fold(grid(1), |best, other| if other.0 > best.0 { other } else { best });
     let measures = default_measures(radius, rem);
     let centre = |index: usize| {
-        (
-            (float(index % columns) + 0.5) * cell.0,
-            (float(index / columns) + 0.5) * cell.1 + (measures.outer - measures.foot) / 2.0,
-        )
+        let (x, y) = ((float(index % columns) + 0.5) * cell_width, (float(index / columns) + 0.5) * cell_height);
+        // A node extends further down than up, because its term is below it.
+        (x, y + (measures.outer - measures.foot) / 2.0)
     };
     Placement { spots: (0..count).map(centre).collect(), radius, low_radius: radius, client: None }
 }
@@ -117,6 +123,7 @@ fn has_room(ring: &Ring, radius: f64, rem: f64) -> bool {
         measures.outer + measures.foot.min(measures.outer + 4.0) + if is_small { 0.7 * radius } else { 0.0 };
     (0..count).all(|index| {
         let [before, node, after] = [count - 1, 0, 1].map(|step| centres[(index + step) % count]);
+        // The links that pass nearest to a node: between its two neighbours, and from the client to each of them.
         let links = [(before, after), (ring.client_position(), before), (ring.client_position(), after)];
         let is_clear =
             || links.iter().all(|&(from, to)| distance_to_segment(node, from, to) >= clearance(radius) + 5.0);
@@ -126,6 +133,7 @@ fn has_room(ring: &Ring, radius: f64, rem: f64) -> bool {
 
 /// The ring with the largest nodes, among those that are at most `aspect_max` times as wide as high.
 fn largest_ring(count: usize, area: &StageArea, aspect_max: f64) -> Option<(Ring, f64)> {
+    // The preferred radius of a node, as a fraction of the shorter side of the area.
     let radius_share = match count {
         0..3 => 0.17,
         3 => 0.11,
@@ -133,6 +141,7 @@ fn largest_ring(count: usize, area: &StageArea, aspect_max: f64) -> Option<(Ring
         6 | 7 => 0.075,
         _ => 0.064,
     };
+    // In a small area, the search still starts with a radius that has room for the name of a role.
     let readable = (area.height / 9.0).max(WORDS_FROM_REM * area.rem).min(1.8 * area.rem);
     let largest = (radius_share * area.width.min(area.height)).max(readable);
     radii(largest, if count > CLEAR_LINKS_MAX { RING_RADIUS_MIN } else { 0.75 * RING_RADIUS_MIN }).find_map(|radius| {
@@ -152,10 +161,8 @@ fn arrange(count: usize, area: &StageArea) -> (Placement, Option<Ring>) {
         }
     }
     let Some((ring, radius)) = best else { return (arrange_in_rows(count, area), None) };
-    (
-        Placement { spots: ring.node_centres(), radius, low_radius: radius, client: Some(ring.client_position()) },
-        Some(ring),
-    )
+    let client = Some(ring.client_position());
+    (Placement { spots: ring.node_centres(), radius, low_radius: radius, client }, Some(ring))
 }
 
 /// Like [`arrange`], but uses only `width` in the middle of the drawing area.

@@ -10,13 +10,13 @@ use crate::app::common::view::wording::{self, language};
 use crate::executor::NEVER;
 use crate::raft::{Log, Payload, Replica, ReplicaId, RoleKind, Timer, TimerKind};
 use crate::session::{Jump, Session};
-use crate::sim::{ClientOperation, Sim, client_id};
+use crate::sim::{ClientOperation, Outcome, Sim, client_id};
 use std::rc::Rc;
 
 /// The most entries that a log shows under a node.
 pub const LOG_ENTRIES_MAX: usize = 6;
-/// The term of a node or a message that is drawn without one, as before the first election. The released fields
-/// cannot become optional. Only drawing code may test for it.
+/// The term of a node or a message that is drawn without one, as before the first election. It stands in for `None`,
+/// because the `term` fields are public API and cannot become optional. Only drawing code may test for it.
 pub(crate) const NO_TERM: u32 = 0;
 /// The longest name, in letters, that a node shows instead of its number.
 const SHORT_NAME_MAX: usize = 4;
@@ -197,13 +197,14 @@ fn node_timer(sim: &Sim, id: ReplicaId) -> Option<TimerRing> {
     (at_us != NEVER).then(|| TimerRing { due_us: clock.global_us(at_us), whole_us })
 }
 
-/// A node's timeout and its side of a partition, in words.
+/// Says in words when a node times out and, during a partition, which nodes are on its side.
 fn hint(session: &Session, id: ReplicaId, timer: Option<TimerRing>) -> String {
     let sim = session.sim();
     let groups = sim.groups();
     let same_side = || sim.ids().filter(|other| groups.of(*other) == groups.of(id)).collect();
     let timeout = timer.map(|timer_ring| language().patience(timer_ring.due_us));
-    let side = (groups.last() > 0).then(|| language().island(same_side()));
+    let is_partitioned = groups.last() > 0;
+    let side = is_partitioned.then(|| language().island(same_side()));
     let parts: Vec<String> = timeout.iter().chain(&side).map(|sentence| wording::plain(session, sentence)).collect();
     parts.join(", ")
 }
@@ -234,7 +235,9 @@ pub(crate) fn blank_node(session: &Session, id: ReplicaId, name: String) -> Node
     }
 }
 
-/// Whether a node votes in the cluster's configuration, or in one that it shares with another running leader.
+/// Whether a node is drawn as a voter. Usually the cluster's configuration decides. In Raft, two leaders can have
+/// different configurations during a partition, so a node also counts if both it and the running leader that it follows
+/// list it as a voter. That does not apply to KRaft (`pulls`).
 pub(super) fn is_voter(sim: &Sim, id: ReplicaId) -> bool {
     let lists_node = |other| sim.votes(other).is_some_and(|votes| votes.voters.contains(id));
     let leader = sim.status(id).filter(|_| !language().words_of(sim).pulls).and_then(|status| status.leader);
@@ -253,14 +256,13 @@ fn node(session: &Session, id: ReplicaId) -> Node {
 /// A node, as far as its own state determines it.
 pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> Node {
     let sim = session.sim();
-    let terminology = language().words_of(sim);
+    let terminology = wording::words(session);
     let replica = sim.replica(id);
-    let status = sim.status(id);
     let role = replica.map(|replica| replica.status().role);
-    let term = status.map_or(0, |status| status.epoch);
+    let term = sim.status(id).map_or(0, |status| status.epoch);
     let is_observer = !is_voter;
     let word = match role {
-        Some(RoleKind::Follower | RoleKind::Unattached) if is_observer => wording::words(session).observer,
+        Some(RoleKind::Follower | RoleKind::Unattached) if is_observer => terminology.observer,
         None if sim.fault(id).is_some() => {
             crate::text::fluent::constant(wording::selected_language().code, "value-failed")
         }
@@ -296,6 +298,7 @@ fn node_order(sim: &Sim) -> Vec<ReplicaId> {
 /// The groups of a partition; empty if there is none.
 fn groups(sim: &Sim, order: &[ReplicaId]) -> Vec<Group> {
     let groups = sim.groups();
+    // Without a partition, the highest group number is 0.
     if groups.last() == 0 {
         return Vec::new();
     }
@@ -322,7 +325,8 @@ fn links(session: &Session) -> Vec<Link> {
     links
 }
 
-/// The next value to write to x: one more than the highest in the recent log entries and the clients' requests.
+/// The next value to write to x, which is key 0: one more than the highest in the recent log entries and the clients'
+/// requests.
 #[must_use]
 pub fn next_value(sim: &Sim) -> u64 {
     let in_logs = sim.ids().filter_map(|id| log_of(sim, id)).flat_map(|log| {
@@ -348,6 +352,7 @@ pub(crate) fn client(session: &Session, number: u8) -> Option<Client> {
     let last_request = sim.clients().get(usize::from(number)).and_then(|client| client.requests().next_back());
     let outcome = last_request.map(|request| request.outcome);
     let next = language().write(0, next_value(sim));
+    // For a screen reader, the client is described by its last request and what it knows of the outcome.
     let name = match last_request.map(|request| (request.want, request)) {
         Some((ClientOperation::Read, _)) => crate::label!("client-last-read"),
         Some((ClientOperation::Register, _)) | None => language().client_knows(None),
@@ -361,8 +366,8 @@ pub(crate) fn client(session: &Session, number: u8) -> Option<Client> {
     Some(Client {
         name,
         next,
-        waits: matches!(outcome, Some(crate::sim::Outcome::Asked | crate::sim::Outcome::Waits)),
-        is_unsure: outcome == Some(crate::sim::Outcome::Unknown),
+        waits: matches!(outcome, Some(Outcome::Asked | Outcome::Waits)),
+        is_unsure: outcome == Some(Outcome::Unknown),
     })
 }
 

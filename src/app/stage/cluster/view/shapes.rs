@@ -1,4 +1,7 @@
 //! The shapes of the cluster view as SVG paths, centred on the origin.
+//!
+//! Lengths are pixels, and y points down. A factor of `radius` or `size` is a proportion of the shape, which therefore
+//! looks the same at any size.
 
 use super::placement::Point;
 use crate::raft::RoleKind;
@@ -71,17 +74,19 @@ fn circle(radius: f64) -> String {
     format!("M0 {}A{r} {r} 0 0 1 0 {r}A{r} {r} 0 0 1 0 {}Z", -r, -r)
 }
 
-/// A square with round corners. `side` is half of its side, and `corner` the radius of its corners.
+/// A square with round corners, drawn clockwise from the left end of its top edge.
 fn square(side: f64, corner: f64) -> String {
-    let (s, e) = (px(side), px(side - corner));
+    // The edges lie at `min` and `max` on each axis, and are straight between `from` and `to`.
+    let (max, to) = (px(side), px(side - corner));
+    let (min, from) = (-max, -to);
     format!(
-        "M{} {}H{e}Q{s} {} {s} {}V{e}Q{s} {s} {e} {s}H{}Q{} {s} {} {e}V{}Q{} {} {} {}Z",
-        -e, -s, -s, -e, -e, -s, -s, -e, -s, -s, -e, -s
+        "M{from} {min}H{to}Q{max} {min} {max} {from}V{to}Q{max} {max} {to} {max}\
+         H{from}Q{min} {max} {min} {to}V{from}Q{min} {min} {from} {min}Z"
     )
 }
 
-/// The arc of a node's timer. `left` is the remaining fraction, from 0 to 1. The arc shrinks clockwise towards 12
-/// o'clock, where it bends into the node.
+/// The arc of a node's timer. The arc shrinks clockwise towards 12 o'clock, where it bends into the node. Its length is
+/// the remaining fraction of a full circle, from 0 to 1.
 #[must_use]
 pub fn timer_arc(ring: f64, radius: f64, left: f64) -> String {
     let bend = radius * 0.12;
@@ -102,6 +107,7 @@ pub fn timer_arc(ring: f64, radius: f64, left: f64) -> String {
 #[must_use]
 pub fn timer_tip(radius: f64) -> String {
     let size = (radius * 0.1).max(3.2);
+    // The corners alternate between the eight points of the star and the notches between them.
     let reach = |corner: i32| size * if corner % 2 == 1 { 0.62 } else { 1.25 };
     let corners: Vec<Point> = (0..16).map(|corner| polar_point(reach(corner), f64::from(corner) / 16.0)).collect();
     polygon_path(&corners)
@@ -122,7 +128,7 @@ pub fn pause_bars(size: f64) -> String {
     format!("M{} 0v{height}M{offset} 0v{height}", -offset)
 }
 
-/// A cross. `half` is half of its width.
+/// A diagonal cross.
 #[must_use]
 pub fn cross(half: f64) -> String {
     let h = px(half);
@@ -134,7 +140,7 @@ pub(crate) fn cross_at((x, y): Point, half: f64) -> String {
     [half, -half].map(|side| format!("M{}L{}", point((x - half, y - side)), point((x + half, y + side)))).concat()
 }
 
-/// The width and half the height of a label with rounded ends. `letters` is the font size.
+/// The width and half the height of a label with rounded ends, estimated at 0.46 font sizes per column plus padding.
 #[must_use]
 pub fn pill_size(words: &str, letters: f64) -> (f64, f64) {
     (text_columns(words) * 0.46 * letters + 1.3 * letters, 0.8 * letters)
@@ -146,7 +152,8 @@ pub fn text_columns(text: &str) -> f64 {
     f64::from(u32::try_from(text.width()).unwrap_or(u32::MAX))
 }
 
-/// An estimate of the width of a label, in units of its font size.
+/// An estimate of the width of a label, in units of its font size. An average letter takes 0.51, and a capital or a
+/// symbol a third more.
 pub(crate) fn text_width(text: &str) -> f64 {
     let wide = text.chars().filter(|letter| letter.is_uppercase() || "→✓✗".contains(*letter));
     0.51 * text_columns(text) + wide.map(|_| 0.17).sum::<f64>()
@@ -163,7 +170,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_fuse_ends_where_so_much_of_a_turn_is_left() {
+    fn a_timer_arc_covers_the_remaining_fraction_of_a_circle() {
         // With a quarter remaining, the arc starts at 9 o'clock.
         assert!(timer_arc(100.0, 80.0, 0.25).starts_with("M-100 0A100 100 0 0 1"), "{}", timer_arc(100.0, 80.0, 0.25));
         assert!(timer_arc(100.0, 80.0, 0.75).starts_with("M100 0A100 100 0 1 1"));

@@ -53,7 +53,7 @@ pub struct NarrationPanelProps {
     pub has_lesson: bool,
     /// The label of the *Undo* button, if there is an edit to undo.
     pub undo: Option<String>,
-    /// The option with which the run can be replayed.
+    /// PreVote or CheckQuorum, if the run has stalled without it. A button offers to replay the run with it.
     pub safeguard: Option<Safeguard>,
     pub on_effect: Callback<Effect>,
     pub on_sentence: Callback<SentenceMsg>,
@@ -62,48 +62,30 @@ pub struct NarrationPanelProps {
 
 #[component]
 pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
-    let NarrationPanelProps {
-        title,
-        narration,
-        names,
-        is_playing,
-        is_line_replaced,
-        has_callout,
-        repeats,
-        definition,
-        is_start,
-        has_past,
-        has_question,
-        is_answer,
-        shows_delivery_hint,
-        has_lesson,
-        undo,
-        safeguard,
-        on_effect,
-        on_sentence,
-        on_request,
-    } = props;
+    let NarrationPanelProps { narration, names, is_playing, has_callout, on_effect, on_request, .. } = props;
     let render = |sentence: &crate::text::Sentence| {
-        html! { { render_sentence(sentence, names, on_sentence) } }
+        html! { { render_sentence(sentence, names, &props.on_sentence) } }
     };
+    // The first safety violation, if there is one. A button leads there from any other position.
+    let (violation_step, is_at_violation) = (narration.broken, narration.is_at_break);
     let is_long = narration.headline.plain(names).len() > LONG_HEADLINE_BYTES;
     html! {
         <>
-            <p class={classes!("title", has_question.then_some("asked"))}>{ title.clone() }</p>
+            <p class={classes!("title", props.has_question.then_some("asked"))}>{ props.title.clone() }</p>
             <h1
-                class={classes!("headline", narration.broken.map(|_| "alarm"), is_long.then_some("long"))}
+                class={classes!("headline", violation_step.map(|_| "alarm"), is_long.then_some("long"))}
                 aria-live="polite"
             >
                 { render(&narration.headline) }
             </h1>
-            if let Some(step) = narration.broken.filter(|_| !narration.is_at_break) {
+            if let Some(step) = violation_step.filter(|_| !is_at_violation) {
                 <p class="do">
                     <Button onclick={on_effect.reform(move |_| Effect::Playback(TimeMsg::GoToStep(step)))}>
                         { label!("page-go-there") }
                     </Button>
                 </p>
             }
-            if *is_line_replaced {
+            if props.is_line_replaced {
                 <p class="says" aria-live="polite" />
             } else if narration.brief.is_empty() {
                 <p class="says" aria-live={if *has_callout { "off" } else { "polite" }}>{ render(&narration.full) }</p>
@@ -111,14 +93,14 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 // During playback, a screen reader announces only the headline.
                 <p class="says" aria-live={if *is_playing { "off" } else { "polite" }}>{ render(&narration.brief) }</p>
             }
-            if let Some(repeats) = repeats {
+            if let Some(repeats) = &props.repeats {
                 <p class="says repeats">{ render(repeats) }</p>
             }
-            if let Some(definition) = definition {
+            if let Some(definition) = &props.definition {
                 <p class="note" role="status">{ definition.clone() }</p>
             }
             <p class="do">
-                if *is_start {
+                if props.is_start {
                     <Button
                         kind={ButtonKind::Primary}
                         onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}
@@ -126,42 +108,42 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                         { label!("page-run-the-election") }
                     </Button>
                 }
-                if let Some(safeguard) = safeguard {
+                if let Some(safeguard) = props.safeguard {
                     <Button onclick={on_request.reform(|_| NarrationRequest::ReplayWithSafeguard)}>
                         { label!("page-replay-with", option = safeguard.name()) }
                     </Button>
                 }
-                if *has_past && !*is_playing {
+                if props.has_past && !*is_playing {
                     <Button
-                        kind={ButtonKind::primary_if(*is_answer)}
+                        kind={ButtonKind::primary_if(props.is_answer)}
                         onclick={on_request.reform(|_| NarrationRequest::Why)}
                     >
                         { label!("page-why") }
                     </Button>
                 }
-                if *has_question {
+                if props.has_question {
                     <Button onclick={on_effect.reform(|_| Effect::BackToQuestion)}>
                         { label!("page-back-to-the-question") }
                     </Button>
                 }
-                if *is_answer {
+                if props.is_answer {
                     <Button onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}>
                         { label!("page-continue") }
                     </Button>
                 }
-                if let Some(undo) = undo {
+                if let Some(undo) = &props.undo {
                     <Button onclick={on_effect.reform(|_| Effect::Branches(BranchMsg::Undo))}>{ undo.clone() }</Button>
                 }
                 if let Some(name) = narration.lesson.filter(|_| !*is_playing && !browser::is_embedded()) {
                     <Button href={address::of_lesson(name)}>{ label!("lessons-related-lesson") }</Button>
                 }
-                if *has_lesson {
+                if props.has_lesson {
                     <Button onclick={on_effect.reform(|_| Effect::Lesson(LessonMsg::Resume))}>
                         { label!("lessons-back-to-the-lesson") }
                     </Button>
                 }
             </p>
-            if *shows_delivery_hint {
+            if props.shows_delivery_hint {
                 <p class="note invitation">{ label!("inspector-invitation") }</p>
             }
         </>
@@ -175,8 +157,8 @@ pub enum NarrationRequest {
     ReplayWithSafeguard,
 }
 
-/// Draws the narration of a run. `definition` explains the term that the user selected. `has_lesson` offers the way
-/// back to a paused lesson.
+/// Draws the narration of a run. `definition` explains the glossary term that the user selected. `has_lesson` offers
+/// the way back to a paused lesson.
 pub fn panel(
     &PanelContext { run, session, on_effect, on_sentence }: &PanelContext<'_>,
     controls: Controls,
@@ -193,15 +175,15 @@ pub fn panel(
     });
 
     let is_answer = has_buttons && run.is_at_ending();
+    let is_protocol_view = run.view_state.is_close;
     let shows_delivery_hint = has_buttons
         && !is_answer
         && !run.playback.is_going()
-        && !run.view_state.is_close
+        && !is_protocol_view
         && session.sim().flights().next().is_some();
-    let repeats = repeated_outcome(run);
     html! {
         <NarrationPanel
-            {repeats}
+            repeats={repeated_outcome(run)}
             has_callout={run.callout.is_some()}
             is_line_replaced={is_line_replaced_by_callout(run)}
             {shows_delivery_hint}

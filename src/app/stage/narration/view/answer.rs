@@ -45,6 +45,7 @@ impl Answer {
         Some(Self { headline, explanation, lesson: None })
     }
 
+    /// The usual narration, if it reports a write that was lost before the last event.
     fn earlier_loss(session: &Session) -> Option<Self> {
         let Summary { text, lesson, loss, .. } =
             summary(session, last_notable_change(session).map(|(_, change, _)| change));
@@ -60,6 +61,7 @@ impl Answer {
     fn commit(session: &Session, WriteFate { offset, entry, .. }: WriteFate) -> Self {
         let (sim, phrases) = (session.sim(), wording::phrases(session));
         let (term, latest_term) = (phrases.term(entry.epoch), sim.committed_log().last_epoch());
+        // An entry of an earlier term is committed indirectly, by an entry of a later one (§5.4.2).
         let explanation = if latest_term > entry.epoch {
             tr!(
                 "answer-committed-later",
@@ -86,6 +88,7 @@ fn deciding_event(session: &Session) -> Sentence {
     // The usual sentence for a new role counts the leader's followers, and does not say why this node gave up.
     let change = change_at(session, step, trace).filter(|change| !matches!(change, Change::Role(_)));
     let brief = change.map(|change| brief(session, step, change, trace));
+    // Without a short sentence, describe the whole step; `false` says that none of its tasks is still to run.
     brief.filter(|brief| !brief.is_empty()).unwrap_or_else(|| wording::describe(session, session.last_trace(), false))
 }
 

@@ -45,6 +45,8 @@ fn changed_node(change: Change) -> Option<ReplicaId> {
 /// Gathers the facts that the general sentence needs, such as the size of a majority and the changed node's role.
 pub(super) fn change_context(session: &Session, step: u64, change: Change) -> ChangeContext {
     let sim = session.sim();
+    // The voters and their quorum. `committers` are the same nodes with the quorum for a commit, which a run may set
+    // separately from that for an election.
     let voters = match change {
         // A leader of a later term may have another configuration.
         Change::Elected { leader, .. } => sim.votes(leader).map_or_else(|| sim.voters(), |votes| votes.voters),
@@ -67,12 +69,14 @@ pub(super) fn change_context(session: &Session, step: u64, change: Change) -> Ch
     let active_voters: ReplicaSet =
         sim.ids().filter(|&id| is_running(&id) && !sim.is_paused(id) && sim.is_voter(id)).collect();
     ChangeContext {
+        // A quorum is `need` out `of` all voters, and `left` of them are still active.
         need: voters.needed_with(active_voters),
         of: voters.all().len(),
         left: active_voters.len(),
         role: changed_node(change).and_then(|id| sim.replica(id)).map(|replica| replica.status().role),
         epoch: status.map_or(0, |status| status.epoch),
         leader: known_leader.filter(is_running),
+        // A leader that the node still believes in, although it is down.
         late: known_leader.filter(|leader| !is_running(leader)),
         write,
         is_in_vain: newest.is_some_and(|(offset, entry)| is_lost(sim, offset, entry)),
@@ -155,11 +159,13 @@ fn specific_brief(
         trace.iter().filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None });
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
     let trace_has = |predicate: fn(&TraceEventKind) -> bool| trace.iter().any(|event| predicate(&event.what));
+    // During a membership change, a leader's own configuration and the cluster's can differ, so both are tested.
     let is_joint = |id| session.sim().votes(id).is_some_and(|votes| votes.voters.both().is_some());
     let has_two_sets = session.sim().voters().both().is_some();
     let between = |message, node, voter| tr!(message, node = language.who(node), voter = language.who(voter));
     let about = |message, id| phrases.about_nodes(message, ReplicaSet::only(id));
     let brief = match change {
+        // A node has stopped with an error, so the whole step is described.
         _ if trace_has(|kind| matches!(kind, TraceEventKind::Failed(..))) => {
             wording::describe(session, StepTrace::new(trace, &[]), false)
         }
@@ -174,6 +180,7 @@ fn specific_brief(
             let (node, term) = (language.who(id), phrases.term(role.epoch));
             match role.to {
                 RoleKind::Candidate if is_pre_vote => tr!("brief-pre-vote-won", node = node, term = term),
+                // A message has started the election, and not a timeout. The node's own note gives the reason.
                 _ if trace_has(is_message) => phrases.note(id, &note),
                 // A message that has waited for a busy node has ended the election in the same event.
                 RoleKind::Follower | RoleKind::Unattached => phrases.note(id, &note),
@@ -194,10 +201,12 @@ fn specific_brief(
         Change::Committed { leader, end } => {
             let offset = end.checked_sub(1)?;
             let entry = session.sim().log(leader).and_then(|log| log.get(offset));
+            // The general wording covers a client's write. Other entries, such as a no-op, are named by their index.
             if matches!(entry, Some(Entry { payload: Payload::Set { .. }, .. })) {
                 return None;
             }
-            tr!(for phrases, "brief-committed-entry", need = context.need, voters = context.of, entry = phrases.entry(offset))
+            let entry = phrases.entry(offset);
+            tr!(for phrases, "brief-committed-entry", need = context.need, voters = context.of, entry = entry)
         }
         // Records that wait for their batch, and the chunks of a snapshot, do not change the log yet.
         Change::Log(id) if !notes.clone().any(|note| note.is_append()) => phrases.note(

@@ -66,7 +66,8 @@ fn defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, CandidateSta
     about(wording::phrases(session), message, losers.iter().map(|&(id, _)| id).collect())
 }
 
-/// How many votes each of the candidates needs, if that is one number.
+/// Says how many votes each candidate needs. `None` if their configurations differ or are joint, so that no single
+/// number applies.
 fn votes_needed(session: &Session, candidates: ReplicaSet) -> Option<Sentence> {
     let mut sets = candidates.iter().filter_map(|id| session.sim().votes(id)).map(|tally| tally.voters);
     let voters = sets.next().filter(|first| first.both().is_none() && sets.all(|other| other == *first))?;
@@ -83,7 +84,8 @@ fn prospects(phrases: Phrases<'_>, role: RoleKind, nodes: ReplicaSet, can_all_wi
     }
 }
 
-/// Says which of the nodes in `role` can still win, and which cannot. `None` if their tally says all that is known.
+/// Says which of the nodes in `role` can still win, and which cannot. `None` if the usual headline with the count of
+/// votes is enough, because nobody has lost and there is no known contest.
 pub(super) fn election_headline(session: &Session, role: RoleKind) -> Option<Sentence> {
     let (sim, phrases) = (session.sim(), wording::phrases(session));
     let contenders =
@@ -93,7 +95,8 @@ pub(super) fn election_headline(session: &Session, role: RoleKind) -> Option<Sen
         .partition(|(_, status)| matches!(status, CandidateStatus::CanWin | CandidateStatus::Unknown));
     let can_all_win = undefeated.iter().all(|(_, status)| *status == CandidateStatus::CanWin);
     let remaining: ReplicaSet = undefeated.iter().map(|&(id, _)| id).collect();
-    let second = match losers.as_slice() {
+    // The second sentence is about the losers, or if there are none, about the votes that the rivals need.
+    let details = match losers.as_slice() {
         [] if remaining.len() < 2 || !can_all_win => return None,
         [] => votes_needed(session, remaining).unwrap_or_default(),
         [(one, first), (other, second)] if remaining.is_empty() => {
@@ -101,5 +104,5 @@ pub(super) fn election_headline(session: &Session, role: RoleKind) -> Option<Sen
         }
         losers => defeats(session, role, losers),
     };
-    Some(phrases.join([prospects(phrases, role, remaining, can_all_win), second]))
+    Some(phrases.join([prospects(phrases, role, remaining, can_all_win), details]))
 }

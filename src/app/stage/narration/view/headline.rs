@@ -3,6 +3,9 @@
 //!
 //! [`Headline`] selects what is reported. This module adds the facts that it cannot hold: stalls, lost writes, nodes
 //! that are not voters, and the two voter sets of a joint configuration.
+//!
+//! Of its variants, `Broken` is a safety violation, `Asks` a candidate that requests votes, `Done` a committed write,
+//! and `Waits` an uncommitted one, which is stored `on` some number of voters.
 
 use super::disks;
 use super::election::election_headline;
@@ -56,7 +59,8 @@ fn replication_progress(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: b
     } else {
         tr!("headline-mixed-count", all = all_holders.len(), count = voting_holders.len())
     };
-    Some(match (joint_counts(voters, voting_holders), voters.is_majority(voting_holders), is_old) {
+    let is_on_majority = voters.is_majority(voting_holders);
+    Some(match (joint_counts(voters, voting_holders), is_on_majority, is_old) {
         (Some([[old, old_size, old_need], [new, new_size, new_need]]), false, false) => tr!(
             "headline-joint-replicating",
             write = write,
@@ -75,7 +79,7 @@ fn replication_progress(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: b
     })
 }
 
-/// The progress of the write that a node has just appended, which the sentence below the headline names.
+/// The headline for the last write in a node's log, if it is from the leader's term and not yet committed.
 fn appended_write_progress(sim: &Sim, node: ReplicaId) -> Option<Headline> {
     let (leader, term) = sim.leader()?;
     let offset = sim.log(node)?.end_offset().checked_sub(1)?;
@@ -95,6 +99,7 @@ fn appended_write_progress(sim: &Sim, node: ReplicaId) -> Option<Headline> {
 fn unapplied_write(sim: &Sim, phrases: Phrases<'_>, leader: ReplicaId, term: u32) -> Option<Sentence> {
     let (log, committed_end) = (sim.log(leader)?, sim.status(leader)?.committed.unwrap_or(0));
     let is_newest = sim.ids().filter_map(|id| sim.status(id)).all(|status| status.epoch <= term);
+    // The explanation holds only for the leader of the latest term, and only if no rule of the protocol is changed.
     if log.last_epoch() >= term || !is_newest || !sim.settings().protocol.changes().is_empty() {
         return None;
     }
@@ -188,9 +193,12 @@ pub(super) fn summary(session: &Session, last_change: Option<Change>) -> Summary
         actions: &commands[..commands.partition_point(|placed| placed.step < session.position())],
     };
     let headline = match (headline(sim, last_change), last_change) {
+        // The line below the headline names the write that a node has just appended. With several pending writes, the
+        // headline has to be about the same one.
         (first @ Headline::Waits { is_old: false, .. }, Some(Change::Log(node))) => {
             appended_write_progress(sim, node).unwrap_or(first)
         }
+        // If the rule of §5.4.2 is disabled, a write of an earlier term only needs more copies, like any other.
         (Headline::Waits { write, on, need, .. }, _) if on < need && commits_older_by_count(sim) => {
             Headline::Waits { write, on, need, is_old: false }
         }
@@ -202,16 +210,12 @@ pub(super) fn summary(session: &Session, last_change: Option<Change>) -> Summary
         _ => diagnose(sim, past),
     };
     if let Some(stall) = stall {
-        return Summary {
-            text: phrases
-                .join([stall::describe(phrases, stall), stall::waiting_read(session, stall).unwrap_or_default()]),
-            lesson: lesson_for(stall),
-            loss: None,
-            stall: Some(stall),
-        };
+        let waiting_read = stall::waiting_read(session, stall).unwrap_or_default();
+        let text = phrases.join([stall::describe(phrases, stall), waiting_read]);
+        return Summary { text, lesson: lesson_for(stall), loss: None, stall: Some(stall) };
     }
     let has_nothing_pending = matches!(headline, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));
-    if let Some(lost) = has_nothing_pending.then(|| LostWrite::find(session)).flatten() {
+    if has_nothing_pending && let Some(lost) = LostWrite::find(session) {
         let loss = Some(lost.explanation(sim, phrases));
         let text = phrases.join([lost.headline(), disks::remark(sim, phrases, past.now_us)]);
         return Summary { text, lesson: Some("two-leaders"), loss, stall: None };

@@ -33,6 +33,7 @@ fn vote_decision(session: &Session) -> Option<(u64, Sentence)> {
 /// with the voter's reason.
 #[must_use]
 pub fn last_event(session: &Session) -> Sentence {
+    // Omit the user's command to deliver the message, which precedes the delivery itself.
     let trace = match session.last_step() {
         [first, rest @ ..]
             if matches!(first.what, TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } })) =>
@@ -41,7 +42,8 @@ pub fn last_event(session: &Session) -> Sentence {
         }
         trace => trace,
     };
-    let sentence = wording::describe(session, StepTrace::new(trace, session.last_trace().extended), session.is_open());
+    let is_unfinished = session.is_open();
+    let sentence = wording::describe(session, StepTrace::new(trace, session.last_trace().extended), is_unfinished);
     match vote_decision(session) {
         Some((step, reason)) => tr!("narration-vote", now = sentence, event = step, reason = reason),
         None => sentence,

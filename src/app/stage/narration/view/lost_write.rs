@@ -47,7 +47,8 @@ pub(super) fn linked_name(offset: u64, entry: Entry) -> Sentence {
     Part::Thing(Referent::Entry(offset), write_name(entry).unwrap_or_default().into()).into()
 }
 
-/// The first write at the end of a log that can never commit.
+/// Finds the tail of a log that conflicts with the committed entries, and returns its first write that cannot commit as
+/// another entry either, for example after a retry.
 fn first_lost(sim: &Sim, log: &Log) -> Option<(u64, Entry)> {
     let entries = (0..log.end_offset()).rev().map_while(|offset| Some((offset, log.get(offset)?)));
     let (first, _) = entries.take_while(|&(offset, entry)| is_superseded(sim, offset, entry)).last()?;
@@ -58,7 +59,8 @@ fn first_lost(sim: &Sim, log: &Log) -> Option<(u64, Entry)> {
     })
 }
 
-/// The last truncation and its step, unless an action, an election or a fault has followed it.
+/// The step and the node of the last log truncation, if it is still news: it is recent, and no action, election or
+/// fault has followed it.
 fn last_truncation(session: &Session) -> Option<(u64, ReplicaId)> {
     let position = session.begun();
     for (step, trace) in session.recent().rev().skip_while(|&(step, _)| step > position) {
@@ -77,6 +79,7 @@ fn last_truncation(session: &Session) -> Option<(u64, ReplicaId)> {
 impl LostWrite {
     /// The write in an entry that is known to be lost.
     pub(super) fn of(sim: &Sim, offset: u64, entry: Entry) -> Self {
+        // Prefer a holder that is running. A node that is down has no log in memory.
         let status = match holders(sim, offset, entry).iter().min_by_key(|&id| sim.log(id).is_none()) {
             Some(holder) if sim.log(holder).is_some() => Status::held_by(sim, holder),
             Some(_) => Status::AwaitsRepair,
@@ -96,6 +99,7 @@ impl LostWrite {
         if let Some((holder, (offset, entry))) = held {
             return Some(Self { offset, entry, status: Status::held_by(sim, holder) });
         }
+        // No voter holds one. Look at the log that was truncated last, as it was just before.
         let (step, node) = last_truncation(session)?;
         let (offset, entry) = first_lost(sim, session.after_step(step.checked_sub(1)?)?.log(node)?)?;
         Some(Self { offset, entry, status: Status::Deleted })

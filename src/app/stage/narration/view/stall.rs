@@ -40,12 +40,8 @@ fn advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
         Repair::Start { down, paused } if down.union(paused).is_empty() => tr!("stall-no-known-repair"),
         Repair::Start { down, paused } => {
             let steps = [("stall-restart", down), ("stall-resume", paused)];
-            phrases.join(
-                steps
-                    .into_iter()
-                    .filter(|(_, nodes)| !nodes.is_empty())
-                    .map(|(id, nodes)| phrases.about_nodes(id, nodes)),
-            )
+            let needed_steps = steps.into_iter().filter(|(_, nodes)| !nodes.is_empty());
+            phrases.join(needed_steps.map(|(message, nodes)| phrases.about_nodes(message, nodes)))
         }
         Repair::HealPartition => tr!("stall-heal"),
         Repair::RestoreLinks => tr!("stall-restore-links"),
@@ -58,6 +54,7 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
     let (language, terminology) = (phrases.language, phrases.terminology);
     let about = |message, nodes: ReplicaSet| tr!(message, nodes = phrases.nodes(nodes), count = nodes.len());
     let advise = |repair| advice(phrases, repair);
+    // Also recommends PreVote or CheckQuorum, unless that option is already enabled.
     let advise_with_option = |repair, is_enabled: bool, message: &str| {
         phrases.join([advise(repair)].into_iter().chain((!is_enabled).then(|| tr!(message))))
     };
@@ -145,6 +142,7 @@ pub(super) fn waiting_read(session: &Session, stall: Stall) -> Option<Sentence> 
     let is_waiting =
         |request: &ClientRequest| (request.want, request.outcome) == (ClientOperation::Read, Outcome::Asked);
     let has_read = session.sim().clients().iter().any(|client| client.requests().any(is_waiting));
+    // A local read needs no majority, and with a changed rule of the protocol the statement might not hold.
     (lacks_majority && has_read && !run.has_local_reads() && run.protocol.changes().is_empty())
         .then(|| if run.protocol.has_leases() { tr!("stall-lease-read") } else { tr!("stall-read") })
 }

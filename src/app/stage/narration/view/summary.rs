@@ -61,12 +61,15 @@ pub fn narration(session: &Session, is_single: bool) -> Narration {
         if is_single { Some(session.last_trace()) } else { last_change.and_then(|(step, ..)| session.trace_at(step)) };
     let is_step_unfinished = is_single && session.is_open();
     let sentence = trace.map(|trace| wording::describe(session, trace, is_step_unfinished));
-    // The usual sentence about replication or a commit would seem to describe the lost write.
+    // Below a headline about a lost write, a sentence about the replication or the commit of another entry would seem
+    // to describe that write. The explanation of the loss replaces it, unless the node has appended a lost entry
+    // (`is_in_vain`).
     let loss = loss.filter(|_| match last_change {
         None | Some((_, Change::Committed { .. } | Change::Role(_), _)) => true,
         Some((step, change @ Change::Log(_), _)) => !change_context(session, step, change).is_in_vain,
         Some(_) => false,
     });
+    // If the brief is empty, the page shows the full description instead.
     let brief = match last_change {
         _ if is_single => Sentence::default(),
         _ if loss.is_some() => loss.unwrap_or_default(),

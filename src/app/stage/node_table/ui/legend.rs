@@ -54,19 +54,15 @@ pub const fn mark_class(mark: CellMark) -> &'static str {
 }
 
 pub fn legend(table: &NodeTable) -> Html {
-    // The samples have no colour, because colour means the term. The two basic states are explained together.
+    // "Committed" and "uncommitted" are explained together, even if only one occurs, unless the table cannot tell
+    // them apart. The samples have no colour, because colour means the term.
     let has_log = !table.columns.is_empty() || table.spare_columns > 0;
-    let basic = [SlotState::Committed, SlotState::Uncommitted].into_iter().filter(|_| {
-        has_log
-            && table.cells().all(|cell| {
-                !matches!(
-                    cell.slot.state,
-                    SlotState::Stored | SlotState::Withheld | SlotState::Unconfirmed | SlotState::Unknown
-                )
-            })
-    });
+    let undetermined = [SlotState::Stored, SlotState::Withheld, SlotState::Unconfirmed, SlotState::Unknown];
+    let shows_commits = has_log && table.cells().all(|cell| !undetermined.contains(&cell.slot.state));
+    let basic = [SlotState::Committed, SlotState::Uncommitted].into_iter().filter(|_| shows_commits);
+    let marks = [CellMark::Unsynced, CellMark::Carried, CellMark::Next, CellMark::Matched];
     let states: BTreeSet<SlotState> = table.cells().map(|cell| cell.slot.state).chain(basic).collect();
-    let state = |state: SlotState| {
+    let draw_state = |state: SlotState| {
         let (class, name) = appearance(state);
         Some(html! {
             <li>
@@ -75,7 +71,7 @@ pub fn legend(table: &NodeTable) -> Html {
             </li>
         })
     };
-    let mark = |mark: CellMark| {
+    let draw_mark = |mark: CellMark| {
         let name =
             mark_name(mark, table.is_kraft()).filter(|_| table.cells().any(|cell| cell.marks.contains(&mark)))?;
         Some(html! {
@@ -90,8 +86,8 @@ pub fn legend(table: &NodeTable) -> Html {
     html! {
         <ul class="legend" aria-label={label!("table-legend")}>
             { for table.notes.iter().map(|note| html! { <li class="statement">{ note.clone() }</li> }) }
-            { for states.into_iter().filter_map(state) }
-            { for [CellMark::Unsynced, CellMark::Carried, CellMark::Next, CellMark::Matched].into_iter().filter_map(mark) }
+            { for states.into_iter().filter_map(draw_state) }
+            { for marks.into_iter().filter_map(draw_mark) }
         </ul>
     }
 }

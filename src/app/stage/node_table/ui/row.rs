@@ -24,6 +24,7 @@ const OLD_VALUE_MAX: usize = 4;
 pub struct EntryStyle {
     /// Whether followers fetch entries, as in KRaft.
     pub is_kraft: bool,
+    /// The letter before a term, as in `t2`.
     pub term_prefix: char,
     /// The word for a term, if an entry has two lines.
     pub term_word: Option<&'static str>,
@@ -51,6 +52,7 @@ fn select(selected: Selected, on_effect: &Callback<Effect>) -> Callback<MouseEve
 
 /// The cell of a variable. If the last event changed it, it is highlighted, as in `1 → 2`.
 fn variable_cell(cell: &StateCell, class: Classes) -> Html {
+    // The contents of a state machine, such as `x=3`, never show their old value inline.
     let is_short =
         |old: &&String| *old != ABSENT && old.len().max(cell.value.len()) <= OLD_VALUE_MAX && !cell.value.contains('=');
     match &cell.old {
@@ -98,6 +100,7 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
         (None, SlotState::Missing | SlotState::Compacted | SlotState::Empty) => Html::default(),
         (None, _) => Html::from(if cell.column.is_fold { "…" } else { "?" }),
     };
+    // A change highlights the whole cell. The other marks are separate elements.
     let drawn = cell.marks.iter().filter(|&&mark| mark != CellMark::Changed);
     html! {
         <td
@@ -117,7 +120,7 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
             } else {
                 <span {class}>{ content }</span>
             }
-            // The badge would cover the term of a small entry.
+            // The "≠" is omitted on an entry that shows only its term, because it would cover that.
             if state == "conflicting" && (style.term_word.is_some() || !cell.command.is_empty()) {
                 <i class="conflict" aria-hidden="true">{ "≠" }</i>
             }
@@ -136,14 +139,8 @@ pub fn NodeRow(
     RowProps { row, is_active, is_referenced, deciding_variable, style, spare_columns, send }: &RowProps,
 ) -> Html {
     let value = |(index, cell)| {
-        variable_cell(
-            cell,
-            classes!(
-                "value",
-                (index < row.leading.len()).then_some("leading"),
-                (*deciding_variable == Some(index)).then_some("deciding")
-            ),
-        )
+        let leading = (index < row.leading.len()).then_some("leading");
+        variable_cell(cell, classes!("value", leading, (*deciding_variable == Some(index)).then_some("deciding")))
     };
     let last_entry = row.cells.iter().rposition(|cell| cell.slot.term.is_some());
     let cell = |(index, cell): (usize, &Cell)| {
@@ -163,7 +160,7 @@ pub fn NodeRow(
             data-row={row.id.to_string()}
             class={classes!(is_active.then_some("active"), is_referenced.then_some("referenced"))}
         >
-            // The keyboard selects a node in the cluster view.
+            // This is not a tab stop, because keyboard users select nodes in the cluster view.
             <th scope="row" onclick={send.as_ref().map(|on_effect| select(Selected::Node(row.id), on_effect))}>
                 <span>{ row.name.clone() }</span>
             </th>

@@ -22,9 +22,11 @@ const FOLLOWED_ROWS: std::ops::RangeInclusive<usize> = 6..=12;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Highlights {
     pub nodes: ReplicaSet,
+    /// The keys of whole columns, such as `commitIndex`.
     pub variables: Vec<&'static str>,
     pub offsets: Vec<u64>,
-    /// Single variables: a node, and the variable's column key in each protocol.
+    /// One variable of one node. It has several keys because the protocols name it differently, such as `votedFor` and
+    /// `votedId`.
     pub cells: Vec<(ReplicaId, &'static [&'static str])>,
 }
 
@@ -151,9 +153,10 @@ pub fn Table(props: &TableProps) -> Html {
             />
         }
     };
+    let class = classes!("node-table", "scrolls", table.is_large.then_some("large"), is_playing.then_some("playing"));
     html! {
         <div
-            class={classes!("node-table", "scrolls", table.is_large.then_some("large"), is_playing.then_some("playing"))}
+            {class}
             ref={element}
             tabindex="0"
             role="group"

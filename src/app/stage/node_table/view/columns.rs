@@ -36,7 +36,7 @@ pub enum SlotState {
     Omitted,
     /// The source does not say whether the entry is committed.
     Stored,
-    /// The open question asks whether the entry is committed.
+    /// A lesson is asking whether the entry is committed, so that is hidden.
     Withheld,
     /// The leader has another entry here or at an earlier position.
     Conflicting,
@@ -69,7 +69,8 @@ pub trait Logs {
 
     fn slot(&self, row: usize, offset: u64) -> Slot;
 
-    /// The content of an entry. Without `is_full`, only configurations and the requests of a session are named.
+    /// The text of an entry besides its term, such as `x=3`. Without `is_full`, space is short, and only configurations
+    /// and the requests of client sessions get a text.
     fn command(&self, _row: usize, _offset: u64, _is_full: bool) -> String {
         String::new()
     }
@@ -94,7 +95,7 @@ pub const fn float(number: u64) -> f64 {
     number as f64
 }
 
-/// The estimated width of a cell with this text.
+/// The estimated width of a cell with this text, with 2% to spare.
 pub fn text_rem(text: &str) -> f64 {
     text_width(text) * FONT_REM * 1.02 + PADDING_REM
 }
@@ -123,7 +124,8 @@ fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
         let mut found = Vec::new();
         find_changes(&|offset| logs.slot(row, offset).state, 0, end, usize::from(u8::MAX), &mut found);
         for offset in found.into_iter().chain([0]) {
-            // Each offset gets a rank, where 0 is the most important.
+            // Rank the offsets: first where a log diverges (0), then its last entry (1), its first missing entry (2),
+            // and any other change of state, such as the end of the committed part (3).
             states.extend(match logs.slot(row, offset).state {
                 SlotState::Conflicting | SlotState::Superseded | SlotState::Extra => Some((0, offset)),
                 SlotState::Missing => Some((2, offset)),
@@ -137,6 +139,7 @@ fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
         terms.extend(found);
     }
     let mut states: Vec<_> = states.into_iter().collect();
+    // The earliest divergence matters most. In the other ranks, the latest offset does.
     states.sort_by_key(|&(rank, offset)| (rank, if rank == 0 { offset } else { end - offset }));
     (states.into_iter().map(|(_, offset)| offset).collect(), terms.into_iter().rev().collect())
 }
@@ -185,11 +188,13 @@ impl Selection<'_> {
         columns
     }
 
+    /// The width of an offset's column: that of its heading or its widest entry.
     fn width_rem(&self, offset: u64) -> f64 {
         let mut widest = text_rem(&(offset + 1).to_string()).max(ENTRY_MIN_REM);
         let mut previous = None;
         for row in 0..self.logs.rows() {
             let term = self.logs.slot(row, offset).term;
+            // An entry with the same term as the one above it is the same entry, and need not be measured again.
             if let Some(number) = term.filter(|_| term != previous) {
                 let command = self.logs.command(row, offset, self.has_commands);
                 widest = widest.max(match self.space.is_large && !command.is_empty() {
@@ -211,6 +216,7 @@ impl Selection<'_> {
         let digits = |offset: u64| f64::from((offset + 1).ilog10() + 1);
         let width = |column: Column| match column {
             Column { is_fold: false, first, .. } => self.widths[&first],
+            // A fold is as wide as its heading, such as "3–17": 0.45 rem per digit, plus the dash and the padding.
             Column { first, last, .. } => (0.45 * (digits(first) + digits(last)) + 0.65).max(ENTRY_MIN_REM),
         };
         let fits = self.widths.len() == 1 || self.columns().into_iter().map(width).sum::<f64>() <= self.space.width_rem;
@@ -263,26 +269,24 @@ pub fn choose_columns(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: boo
         selection
     };
     let with_commands = select(true);
-    let count = |selection: &Selection<'_>| anchors.iter().filter(|it| selection.widths.contains_key(it)).count();
-    // When logs diverge, seeing where matters more than seeing the commands.
+    let count_anchors =
+        |selection: &Selection<'_>| anchors.iter().filter(|it| selection.widths.contains_key(it)).count();
+    // If some anchors did not fit, try narrower entries without their commands. That is worthwhile for short logs, and
+    // for logs that diverge, where seeing the place matters more than seeing the commands.
     let is_divergent = |&offset: &u64| {
         (0..logs.rows())
             .any(|row| matches!(logs.slot(row, offset).state, SlotState::Conflicting | SlotState::Superseded))
     };
     let needs_more = !is_browsing
-        && count(&with_commands) < anchors.len()
+        && count_anchors(&with_commands) < anchors.len()
         && (end <= 16 || states.first().is_some_and(is_divergent));
     let selection = needs_more
         .then(|| select(false))
-        .filter(|without_commands| count(without_commands) > count(&with_commands))
+        .filter(|without_commands| count_anchors(without_commands) > count_anchors(&with_commands))
         .unwrap_or(with_commands);
     let columns = selection.columns();
     let used_rem = selection.widths.values().map(|width| width.max(ENTRY_REM)).sum();
     let is_whole = selection.has_commands && columns.iter().all(|column| !column.is_fold);
-    ColumnLayout {
-        columns,
-        has_commands: selection.has_commands,
-        spare_columns: if is_whole { spare(used_rem) } else { 0 },
-        used_rem,
-    }
+    let spare_columns = if is_whole { spare(used_rem) } else { 0 };
+    ColumnLayout { columns, has_commands: selection.has_commands, spare_columns, used_rem }
 }

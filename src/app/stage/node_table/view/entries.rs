@@ -17,7 +17,8 @@ struct NodeLog<'a> {
     log: &'a Log,
     /// The offset below which the node knows that entries are committed.
     committed: u64,
-    /// The state of its entries past the end of the log that it is compared with.
+    /// The state of its entries from `RunLogs::reference_end` on, where there is nothing to compare them with. They
+    /// conflict if the entry just before them does.
     tail_state: SlotState,
 }
 
@@ -90,6 +91,8 @@ impl<'a> RunLogs<'a> {
         let Some(replica) = self.session.sim().ids().nth(row).and_then(|id| self.session.sim().replica(id)) else {
             return false;
         };
+        // The node must have applied the entry, and its state machine (`listener`) must never have executed a
+        // duplicate.
         let mut earlier = (offset.saturating_sub(SEARCH_MAX)..offset).filter_map(|it| replica.log().get(it));
         offset < replica.listener().next_offset()
             && !replica.listener().has_run_twice()
@@ -105,12 +108,14 @@ impl<'a> RunLogs<'a> {
             _ => None,
         });
         let sim = self.session.sim();
-        match previous.unwrap_or_else(|| (sim.settings().protocol.voters(sim.replicas()).all(), false)) {
-            (_, true) => "C_new".to_owned(),
-            (before, _) if before == voters && !learners.is_empty() => {
-                label!("table-learners", nodes = self.node_list(learners))
-            }
-            _ => label!("table-voters", nodes = self.node_list(voters)),
+        let (previous_voters, was_joint) =
+            previous.unwrap_or_else(|| (sim.settings().protocol.voters(sim.replicas()).all(), false));
+        if was_joint {
+            "C_new".to_owned()
+        } else if previous_voters == voters && !learners.is_empty() {
+            label!("table-learners", nodes = self.node_list(learners))
+        } else {
+            label!("table-voters", nodes = self.node_list(voters))
         }
     }
 }
@@ -146,6 +151,7 @@ impl Logs for RunLogs<'_> {
                 label!("table-leader-change", node = wording::short_node_name(self.session, leader))
             }
             Some(Payload::Register) if is_full => label!("table-open-session", session = offset + 1),
+            // An increment within a client session: `S3#2` is request 2 of session 3. Session 0 means none.
             Some(payload @ Payload::Add { session: session @ 1.., number, .. }) => {
                 let request = format!("S{session}#{number}");
                 match (self.is_skipped(row, offset, payload), is_full) {

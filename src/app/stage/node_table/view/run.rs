@@ -18,7 +18,7 @@ use crate::sim::{Command, FlightName, Sim, TraceEventKind};
 
 /// How many entries at the end of a log are compared to find what the last event changed.
 const CHANGES_MAX: u64 = 64;
-/// A table with less room shows fewer keys and variables.
+/// A narrower table, as on a phone, shows fewer variables and fewer keys of the state machine.
 const NARROW_REM: f64 = 26.0;
 
 /// The options of the table, and its content besides the logs and the state machines.
@@ -63,7 +63,7 @@ pub fn expects_entries(session: &Session) -> bool {
 
 /// The entries that the last event appended, replaced or removed.
 pub fn changed_entries(session: &Session, before: &Sim) -> Vec<(ReplicaId, u64)> {
-    // Numbering the initial entries is not a change to the logs.
+    // `NumberEntries` only sets up the initial logs of a run, so it does not count as a change.
     if session.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Command(Command::NumberEntries))) {
         return Vec::new();
     }
@@ -158,29 +158,33 @@ fn check_sentence(session: &Session, check: &ConsistencyCheck) -> String {
     label!("table-check", place = place, number = number, result = result)
 }
 
+/// Builds the table in three stages: it chooses the variables before (`leading`) and after (`trailing`) the logs, marks
+/// entries, and fits the result to the width.
 pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
     let (sim, reader) = (session.sim(), VariableReader { session, before: options.before });
     let is_wanted = |key: &str| options.has_all_variables || options.variables.contains(&key);
-    let machine_keys_max = if options.width_rem < NARROW_REM { 2 } else { 3 };
+    let is_narrow = options.width_rem < NARROW_REM;
+    let machine_keys_max = if is_narrow { 2 } else { 3 };
 
     let mut spec = TableSpec { nodes: reader.nodes(), roles: Some(reader.roles()), ..TableSpec::default() };
     spec.leading.extend(reader.membership().map(|variable| ("membership", variable)));
+    // A column for the membership replaces the one for the role.
     spec.roles.take_if(|_| !spec.leading.is_empty());
     spec.leading.extend(reader.snapshots(machine_keys_max - 1).map(|variable| ("snapshot", variable)));
     spec.trailing = reader.protocol_variables(&is_wanted);
-    // Snapshots and memberships need that room on a phone.
-    if options.has_votes && !options.has_all_variables && (spec.leading.is_empty() || options.width_rem >= NARROW_REM) {
+    // Put the term and the vote first, unless a narrow table already has a membership or a snapshot there.
+    if options.has_votes && !options.has_all_variables && (spec.leading.is_empty() || !is_narrow) {
         spec.leading.splice(..0, reader.term_and_vote());
         spec.trailing.retain(|(key, _)| spec.leading.iter().all(|(other, _)| key != other));
     }
-    // On a phone, the variables that a lesson is about take the place of the state machine.
+    // The state machine is omitted along with empty logs, and in a narrow table that has two other variables to show.
     let is_about_votes = options.variables.contains(&"votedFor") && !options.has_all_variables;
     let has_logs = !(options.omits_empty_logs || is_about_votes) || expects_entries(session);
-    if is_wanted("machine") || has_logs && (spec.trailing.len() < 2 || options.width_rem >= NARROW_REM) {
+    if is_wanted("machine") || has_logs && (spec.trailing.len() < 2 || !is_narrow) {
         spec.trailing.insert(0, ("machine", reader.state_machine(label!("table-machine"), machine_keys_max)));
     }
-    // The marker on the log says the same as the column.
-    if !options.has_all_variables && options.width_rem < NARROW_REM && spec.trailing.len() > 2 {
+    // If space is short, nextIndex loses its column, because a mark in the log shows it too.
+    if !options.has_all_variables && is_narrow && spec.trailing.len() > 2 {
         spec.trailing.retain(|&(key, _)| key != "nextIndex");
     }
     spec.may_scroll = options.has_all_variables;
@@ -190,6 +194,7 @@ pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
     if options.variables.contains(&"voters") || options.has_all_variables && is_reconfigured() {
         spec.trailing.push(("voters", reader.voters()));
     }
+    // Only KRaft's dynamic quorum identifies voters by their disks.
     if is_wanted("directoryId") && sim.settings().protocol.knows_disks() {
         spec.trailing.push(("directoryId", reader.directories()));
     }
@@ -200,12 +205,14 @@ pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
     let shows_check =
         options.message.is_some() || options.framed.is_none() && usize::from(sim.replicas()) <= DETAILED_NODES_MAX;
     let check = shows_check.then(|| current_check(sim, options.message, last_log_change(session))).flatten();
-    let checked = check.iter().flat_map(|it| [it.checker, it.asker].map(|id| (id, it.offset, CellMark::Checked)));
+    let checked =
+        check.iter().flat_map(|check| [check.checker, check.asker].map(|id| (id, check.offset, CellMark::Checked)));
     let framed = options.framed.into_iter().flatten().map(|&(id, offset)| (id, offset, CellMark::Framed));
     let highlights: Vec<_> =
         checked.chain(framed).chain(options.message.into_iter().flat_map(|name| message_marks(sim, name))).collect();
     let changed = options.before.map(|before| changed_entries(session, before)).unwrap_or_default();
     let changed: Vec<_> = changed.into_iter().map(|(id, offset)| (id, offset, CellMark::Changed)).collect();
+    // Keep the first few marks out of the folds. Three cover both sides of a consistency check and one more entry.
     let marked_offsets = highlights.iter().take(3).chain(changed.first()).map(|&(_, offset, _)| offset);
     spec.focus =
         options.scrolled_offset.into_iter().chain(options.offsets.iter().copied()).chain(marked_offsets).collect();
@@ -216,13 +223,11 @@ pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
     let logs = RunLogs::new(session).withholding(options.withheld);
     let table = NodeTable::new(wording::words(session), spec, &logs, options.width_rem);
     let check = check.map(|check| check_sentence(session, &check));
+    let empty_note = (!has_logs).then(|| label!("table-no-entries"));
     NodeTable {
+        // The last event may have happened at a client, which has no row.
         active: session.last_step().first().map(|event| event.replica).filter(|id| id.0 < sim.replicas()),
-        notes: joint_consensus_notes(session)
-            .into_iter()
-            .chain(check)
-            .chain((!has_logs).then(|| label!("table-no-entries")))
-            .collect(),
+        notes: joint_consensus_notes(session).into_iter().chain(check).chain(empty_note).collect(),
         spare_columns: if has_logs { table.spare_columns } else { 0 },
         ..table
     }

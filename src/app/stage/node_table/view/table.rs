@@ -16,9 +16,9 @@ const ROLES_REM: f64 = 3.75;
 const NAMES_MIN_REM: f64 = 2.25;
 /// The width kept for the state machine, so that the log does not move when it changes.
 const MACHINE_REM: f64 = 3.5;
-/// The room that the log keeps before the remaining variables move out of view, to the right.
+/// If the log would get less than this width, variables may move out of view, to the right.
 const LOG_MIN_REM: f64 = 9.0;
-/// The room that the log keeps before the roles are left to the cluster view.
+/// If the log needs this width and would get less, the roles are omitted. The cluster view shows them anyway.
 const LOG_ROOMY_REM: f64 = 11.25;
 
 /// The longest log that takes precedence over the variables.
@@ -87,8 +87,9 @@ pub struct NodeTable {
     pub notes: Vec<String>,
     /// The number of empty columns after the last entry, which keep entries the same size as the logs grow.
     pub spare_columns: usize,
-    /// Whether an entry has two lines, and the protocol's word for a term on the second.
+    /// Whether an entry has two lines: its command, and its term.
     pub is_large: bool,
+    /// How a term is written in a large entry ("term 2") and in a small one ("t2").
     pub term_word: &'static str,
     pub term_prefix: char,
     /// The width that the columns need, without the spare ones.
@@ -115,7 +116,7 @@ pub struct TableSpec {
     pub is_large: bool,
 }
 
-/// A heading in two lines, split at its last space or capital letter.
+/// A heading in two lines, split at its last space, or else at its first capital letter, as in "commit" and "Index".
 pub fn heading_lines(text: &str) -> (&str, &str) {
     let split = text.rfind(' ').or_else(|| text.find(|letter: char| letter.is_ascii_uppercase()).filter(|&at| at > 0));
     text.split_at(split.unwrap_or(text.len()))
@@ -131,25 +132,29 @@ impl NodeTable {
     /// Fits a table to `width_rem`. It first decides which variables stay in view, then gives the remaining width to
     /// the log, and finally builds the rows.
     pub fn new(terminology: &Terminology, mut spec: TableSpec, logs: &dyn Logs, width_rem: f64) -> Self {
+        // A name counts for at most 8 rem. Below, 0.75 rem of the width are held back as a margin.
         let names_rem = spec.nodes.iter().map(|(_, name)| text_rem(name).min(8.0)).fold(NAMES_MIN_REM, f64::max);
         let total_rem = |all: &[(&str, Variable)]| all.iter().map(column_rem).sum::<f64>();
         let marked_end = spec.marks.iter().map(|&(_, offset, _)| offset + 1).max().unwrap_or(0);
         let end = logs.end().max(marked_end);
         let (mut free_rem, variables_rem) =
             (width_rem - 0.75 - names_rem, total_rem(&spec.leading) + total_rem(&spec.trailing));
-        // The roles are omitted if that lets the whole log fit.
+        // The width that would remain with every entry at its narrowest. If it is negative, the log must be folded.
         let slack_rem = free_rem - variables_rem - ENTRY_MIN_REM * float(end);
         let log_rem = if spec.may_scroll { LOG_ROOMY_REM } else { LOG_ROOMY_REM.min(ENTRY_REM * float(end)) };
         let has_room_for_roles = !spec.is_browsing && free_rem - variables_rem - ROLES_REM >= log_rem;
-        let has_room_for_roles = has_room_for_roles && (slack_rem >= 0.0 || spec.leading.is_empty());
-        let mut roles = spec.roles.take().filter(|_| has_room_for_roles && !(0.0..ROLES_REM).contains(&slack_rem));
+        // The roles must not be what forces a fold. A log that is folded anyway has either them or variables before it.
+        let log_allows_roles = if slack_rem >= 0.0 { slack_rem >= ROLES_REM } else { spec.leading.is_empty() };
+        let mut roles = spec.roles.take().filter(|_| has_room_for_roles && log_allows_roles);
         free_rem -= if roles.is_some() { ROLES_REM } else { 0.0 };
         let mut log_space_rem = free_rem - variables_rem;
         if log_space_rem < LOG_MIN_REM && spec.may_scroll {
+            // Move all variables behind the log, and keep only the first of them in view.
             spec.trailing.append(&mut spec.leading);
             log_space_rem = free_rem - total_rem(&spec.trailing[..spec.trailing.len().min(1)]);
         }
-        // Short logs that diverge are shown whole, as in Figure 7, even if some variables move out of view.
+        // Short logs that diverge are shown whole, as in Figure 7 of the paper. To make room, variables move out of
+        // view, or else the roles and the state machine are omitted.
         let diverges = |offset: u64| {
             let mut terms = (0..logs.rows()).filter_map(|row| logs.slot(row, offset).term);
             terms.next().is_some_and(|first| terms.any(|term| term != first))
@@ -170,7 +175,7 @@ impl NodeTable {
         let ColumnLayout { columns, has_commands, spare_columns, used_rem } =
             choose_columns(logs, end, &spec.focus, spec.is_browsing, space);
         let content_rem = width_rem - space.width_rem + used_rem;
-        // Directly after the number of its node, a bare term would read as part of it.
+        // Without the roles in between, node 1 and term 2 would read as "1 2". Write the term as "t2" then.
         if let Some((_, terms)) = spec.leading.first_mut().filter(|(key, _)| roles.is_none() && TERM_KEYS.contains(key))
         {
             for cell in terms.cells.iter_mut().filter(|cell| cell.value != ABSENT) {
@@ -226,13 +231,9 @@ impl NodeTable {
     pub fn of_terms(terminology: &Terminology, logs: &[(String, u64, &[u32])]) -> Self {
         let nodes = (0..).map(ReplicaId).zip(logs.iter().map(|(name, ..)| name.clone())).collect();
         let terms = TermLogs(logs);
-        // Nothing may be folded, because the reader has no other way to see it.
-        let table = Self::new(
-            terminology,
-            TableSpec { nodes, ..TableSpec::default() },
-            &terms,
-            20.0 + 4.0 * float(terms.end()),
-        );
+        // The width is generous, because the reader could not open a fold.
+        let width_rem = 20.0 + 4.0 * float(terms.end());
+        let table = Self::new(terminology, TableSpec { nodes, ..TableSpec::default() }, &terms, width_rem);
         debug_assert!(table.columns.iter().all(|column| !column.is_fold));
         Self { spare_columns: 0, ..table }
     }

@@ -63,14 +63,12 @@ impl VariableReader<'_> {
         self.session.sim().ids().map(|id| (id, wording::short_node_name(self.session, id))).collect()
     }
 
+    /// The role of each running node, or a word such as "crashed".
     pub fn roles(self) -> Variable {
         let terminology = wording::words(self.session);
         self.read(label!("state-role"), |sim, id| {
-            Some(
-                language()
-                    .condition(terminology, sim.replica(id).map(|replica| replica.status().role), sim.ended(id))
-                    .to_owned(),
-            )
+            let role = sim.replica(id).map(|replica| replica.status().role);
+            Some(language().condition(terminology, role, sim.ended(id)).to_owned())
         })
     }
 
@@ -125,7 +123,8 @@ impl VariableReader<'_> {
         self.read("directoryId".to_owned(), |sim, id| Some(sim.directory(id).to_string()))
     }
 
-    /// The term and the vote under plain names. A change is not marked, because that would widen their columns.
+    /// The term and the vote, with headings for beginners, such as "term" instead of `currentTerm`. A change is not
+    /// marked, because that would widen their columns.
     pub fn term_and_vote(self) -> Vec<(&'static str, Variable)> {
         let mut variables = Self { before: None, ..self }
             .protocol_variables(&|key| TERM_KEYS.contains(&key) || VOTE_KEYS.contains(&key));
@@ -142,6 +141,7 @@ impl VariableReader<'_> {
         let (now, terminology, settings) = (session.sim(), wording::words(session), &session.base().protocol);
         let is_raft = settings.family() == Family::PAPER;
         let mut variables = Vec::new();
+        // Adds a column if it is wanted. Its heading is `name`, or the key if that is `None`.
         let mut add = |key: &'static str, name: Option<String>, read: &dyn Fn(&Sim, ReplicaId) -> Option<String>| {
             if wanted(key) {
                 variables.push((key, self.read(name.unwrap_or_else(|| key.to_owned()), read)));
@@ -149,6 +149,7 @@ impl VariableReader<'_> {
         };
         let node = |id: Option<ReplicaId>| value(session, Value::Node(id));
         let running = |sim: &Sim, id: ReplicaId| sim.replica(id).map(Replica::status);
+        // A node that is down still shows its vote, unless the user has disabled the rule that writes it to disk.
         let keeps_vote = !settings.switched_off().contains(&"vote_on_disk");
 
         add(if is_raft { "currentTerm" } else { "leaderEpoch" }, None, &|sim, id| {
@@ -174,11 +175,13 @@ impl VariableReader<'_> {
 
         let is_leader = |id: &ReplicaId| running(now, *id).is_some_and(|status| status.role == RoleKind::Leader);
         let leaders: Vec<ReplicaId> = now.ids().filter(is_leader).collect();
-        // Without a leader the columns stay, so that the table does not move at an election.
+        // Each leader gets columns for its view of the followers. Without a leader there is one empty set of them, so
+        // that the table does not move at an election.
         for leader in leaders.iter().copied().map(Some).chain(leaders.is_empty().then_some(None)) {
             let peers = |sim: &Sim| leader.and_then(|id| sim.replica(id)?.peers()).unwrap_or_default();
             let (current, earlier) = (peers(now), self.before.map(peers).unwrap_or_default());
             let peer = |sim: &Sim, id: ReplicaId| -> Option<PeerView> {
+                // `sim` is either the current state or the one before the last event.
                 let peers = if std::ptr::eq(sim, now) { &current } else { &earlier };
                 peers.iter().copied().find(|peer| peer.id == id && Some(id) != leader)
             };

@@ -27,6 +27,7 @@ impl TableWidth {
         if longest_log(session) > ENTRIES_MAX || usize::from(session.sim().replicas()) > DETAILED_NODES_MAX {
             return Self::Full;
         }
+        // Build the table with far more room than it can use, and see how much it takes.
         let needed_rem = node_table(session, &TableOptions { width_rem: 100.0, is_large: true, ..options }).content_rem;
         let fits = |&width: &u8| f64::from(width) >= needed_rem + MARGINS_REM;
         WIDTHS_REM.into_iter().find(fits).map_or(Self::Full, Self::Rem)

@@ -81,8 +81,10 @@ impl Obstacle {
         let specific = match condition {
             Some(Condition::Idle) if has_periodic_writes(sim) => Some(Self::PeriodicWrites),
             _ if session.holds(Condition::NoMajority, start) => Some(Self::NoMajority),
+            // The skip waited for several leaders at once, but one may merely have followed the other.
             Some(Condition::Leaders(2..)) => succession(session, start),
             Some(Condition::Idle | Condition::Leaders(1)) => cut_off(sim),
+            // A condition numbers the nodes from 1, and 0 does not name a particular one.
             Some(Condition::Committed { node: node @ 1.., .. }) => in_minority(sim, ReplicaId(node - 1)),
             _ => None,
         };
@@ -119,12 +121,14 @@ impl Obstacle {
 fn has_settled(session: &Session) -> bool {
     let (now_us, timeout_us) = (session.playhead_us(), session.base().protocol.longest_timeout_us());
     let last_change_us = wins(session).next().map(|win| win.at_us).max(session.actions().last().map(|card| card.at_us));
+    // A message that the user holds, or that waits for a paused node (`door_us`), does not arrive by itself.
     let has_delayed_message = session.sim().flights().any(|(key, flight)| {
         flight.held.is_none() && flight.door_us.is_none() && key.at_us > now_us.saturating_add(timeout_us)
     });
     now_us.saturating_sub(last_change_us.unwrap_or(0)) >= SETTLING_TIMEOUTS * timeout_us && !has_delayed_message
 }
 
+/// Whether some link loses a part of its messages, but not all. `PPM` is 100%.
 fn loses_messages_at_random(sim: &Sim) -> bool {
     sim.ids().any(|from| sim.ids().any(|to| from != to && (1..PPM).contains(&sim.link(from, to).loss_ppm)))
 }
@@ -132,6 +136,7 @@ fn loses_messages_at_random(sim: &Sim) -> bool {
 /// Whether anything can still remove the obstacle without a new action of the user.
 pub(super) fn can_waiting_help(session: &Session, condition: Option<Condition>, obstacle: Obstacle) -> bool {
     let sim = session.sim();
+    // Scheduled or recorded actions still lie ahead, and may change anything.
     if !session.scheduled().is_empty() || session.actions().last().is_some_and(|card| card.step >= session.position()) {
         return true;
     }
@@ -143,6 +148,7 @@ pub(super) fn can_waiting_help(session: &Session, condition: Option<Condition>, 
         Obstacle::NoMajority | Obstacle::InMinority(_) | Obstacle::CutOff(_) => false,
         Obstacle::NoLeader => true,
         Obstacle::Succession { .. } | Obstacle::SameLeader(_) | Obstacle::NewLeader(_) => {
+            // Under a stable leader, only random loss or new writes change anything, and writes cause no election.
             loses_messages_at_random(sim) || has_periodic_writes(sim) && !is_about_leaders
         }
     }

@@ -67,7 +67,7 @@ impl Pace {
 enum StopCondition {
     /// When the user pauses.
     UserPause,
-    /// At the target of a skip, or else back at its start.
+    /// At the target of a skip. A skip that fails returns to where it started.
     Skip(Skip),
     /// At this position.
     Position(u64),
@@ -127,7 +127,7 @@ pub struct PlaybackState {
     last_skip: Option<Skip>,
     /// Why that skip has failed.
     pub(crate) skip_failure: Option<String>,
-    /// The node to whose events steps and pauses are limited.
+    /// Set if the run is seen through one node. Steps and pauses are then limited to the events of that node.
     pub(crate) viewer: Option<ReplicaId>,
     /// The pauses in which the user reads a node's speech bubble.
     pub(crate) callout_pauses: CalloutPauses,
@@ -290,6 +290,7 @@ impl PlaybackState {
         self.stop();
         self.is_single = is_event;
         let has_stepped = if is_event && self.viewer.is_none() {
+            // This also keeps the state before the event, so that the view can show what changed.
             session.step_and_look()
         } else {
             step_forward(session, self.viewer)
@@ -313,6 +314,8 @@ impl PlaybackState {
         let mut result = FrameResult::default();
         let mut left_ms = elapsed_ms.min(TICK_MAX_MS);
         let mut steps = 0;
+        // Spend the real time of this frame. Each round waits out a pause, or advances the clock to the next event and
+        // runs it.
         while let Some(stop_condition) = self.stop_condition.filter(|_| left_ms > 0.0) {
             if self.pause_left_ms > 0.0 {
                 let paused_ms = self.pause_left_ms.min(left_ms);
@@ -344,6 +347,7 @@ impl PlaybackState {
             let redraw_us = self.redraw_us.filter(|&at_us| now_us < at_us && at_us < due_us);
             let gap_us = float(redraw_us.unwrap_or(due_us).saturating_sub(now_us));
             let advance_us = left_ms * self.speed;
+            // The frame ends before anything happens, so only the clock moves.
             if advance_us < gap_us {
                 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "less than a gap")]
                 session.set_playhead(now_us + advance_us as u64);
@@ -370,6 +374,7 @@ impl PlaybackState {
             let stops_at_violation = session.sim().violations().len() > violations_before
                 && !matches!(stop_condition, StopCondition::Position(_));
             if has_arrived || stops_at_violation && self.viewer.is_none() {
+                // Rebuild the state before the last event, so that the paused view can show what changed.
                 session.look_back();
                 self.stop();
             } else if let Some(node) = self.viewer {
@@ -389,7 +394,8 @@ impl PlaybackState {
 
     /// Runs one frame of a skip. Returns a notice if the skip has failed.
     fn continue_skip(&mut self, skip: Skip, session: &mut Session) -> Option<Notice> {
-        // A failure must not take back an edit that the user has made meanwhile.
+        // A failed skip returns to its start by undoing its own entry, `Edit::Search`. If the user has made another
+        // edit meanwhile, start again from here, so that this edit is not undone instead.
         if !matches!(session.to_undo(), Some(Edit::Search)) {
             self.start_skip(Skip::new(skip.target, session), session);
             return None;
@@ -428,7 +434,7 @@ mod tests {
     use super::*;
     use crate::app::stage::cluster::view::scene::scene;
 
-    /// Plays until a time has passed or something holds, in frames of 16 ms; how long it took, in milliseconds.
+    /// Plays in frames of 16 ms until a condition holds. Returns the real time that this took, in milliseconds.
     fn play(playback: &mut PlaybackState, session: &mut Session, until: impl Fn(&Session) -> bool) -> f64 {
         let mut lasted_ms = 0.0;
         while !until(session) {
@@ -444,14 +450,14 @@ mod tests {
     fn the_first_election_can_be_followed() {
         let (mut playback, mut session) = (PlaybackState::default(), Session::newcomer());
         playback.update(TimeMsg::PlayPause, &mut session);
-        let waited = play(&mut playback, &mut session, |it| it.sim().flights().next().is_some());
+        let waited = play(&mut playback, &mut session, |session| session.sim().flights().next().is_some());
         assert!((1_000.0..4_000.0).contains(&waited), "somebody asks after {waited} ms");
-        let elected = play(&mut playback, &mut session, |it| it.leader().is_some());
+        let elected = play(&mut playback, &mut session, |session| session.leader().is_some());
         assert!((1_800.0..8_000.0).contains(&elected), "and is elected {elected} ms later");
     }
 
     #[test]
-    fn a_step_goes_to_the_next_moment_and_stands_there_and_back_goes_where_it_came_from() {
+    fn back_retraces_the_positions_of_step() {
         let (mut playback, mut session) = (PlaybackState::default(), Session::newcomer());
         let mut moments = vec![session.position()];
         for _ in 0..12 {

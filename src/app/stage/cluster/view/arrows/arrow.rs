@@ -12,7 +12,7 @@ pub(super) const INITIAL_PROGRESS: f64 = 0.48;
 /// The distance from the tip of an arrowhead to the entries behind it, in units of the arrowhead's size.
 pub const ENTRY_WIDTH: f64 = 1.1;
 
-/// The length of an arrowhead as a target, in pixels.
+/// How far from the tip a click still counts as a hit on the arrowhead, in pixels.
 const HEAD_LENGTH: f64 = 14.0;
 
 /// Identifies an arrow across scenes: sender, receiver, number, whether it is a duplicate, and whether it is lost.
@@ -28,9 +28,10 @@ pub struct Arrow {
     pub label: Option<Label>,
     /// Which of the parallel routes between its two nodes it takes.
     pub(super) lane: u8,
-    /// The number of arrows of its broadcast when its label was last written.
+    /// The copies of a broadcast share one label, such as "RequestVote ×4". This is their number at the time when the
+    /// label was last updated.
     pub(super) copies: usize,
-    /// Whether the previous layout had no such arrow.
+    /// Whether its label has to be placed afresh, because the arrow has just appeared or its old label no longer fits.
     pub(super) is_new: bool,
 }
 
@@ -71,6 +72,7 @@ impl Arrow {
     /// The part of the route that the arrow covers at a time.
     #[must_use]
     pub fn progress(&self, at_us: u64) -> f64 {
+        // A message that the user has dropped stays where it was. One that the network loses travels until `end`.
         let is_dropped = matches!(self.flight.lost, Some(Some(_)));
         if is_dropped {
             self.end
@@ -90,7 +92,6 @@ pub struct Label {
     /// The terms of the entries that the message carries.
     pub entries: Vec<u32>,
     pub font_size: f64,
-
     pub rect: Rect,
     /// The nearest point of the route.
     pub anchor: Point,

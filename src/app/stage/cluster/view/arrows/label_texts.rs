@@ -16,10 +16,11 @@ const PRE_VOTE: &str = "PreVote";
 const VOTE_REQUESTS: [&str; 3] = ["RequestVote", "Vote", PRE_VOTE];
 
 pub struct LabelTexts {
-    /// The possible texts, longest first.
+    /// The possible texts, longest first. An empty one stands for a label with only the mark.
     pub texts: Vec<String>,
     /// The check mark or cross of a response.
     pub mark: String,
+    /// Whether the message is a vote or a request for one, whose longer texts say for which node.
     pub names_candidate: bool,
 }
 
@@ -33,7 +34,7 @@ pub fn is_same_broadcast(one: &Flight, other: &Flight) -> bool {
         && one.says == other.says
 }
 
-/// A title with the number of arrows that it is for.
+/// Adds the number of arrows that share a label, as in "RequestVote ×4".
 pub fn with_count(title: &str, copies: usize) -> String {
     if copies > 1 { format!("{title} ×{copies}") } else { title.to_owned() }
 }
@@ -42,14 +43,17 @@ pub fn without_count(title: &str) -> &str {
     title.split_once(" ×").map_or(title, |(name, _)| name)
 }
 
-/// The name of a request. Its term is added if some node is already in a later one.
+/// The texts for a request, such as "RequestVote for 3?" and then "RequestVote". The longest includes the term if some
+/// node is already in a later one.
 fn request_names(flight: &Flight, scene: &Scene) -> Vec<String> {
+    // An empty AppendEntries is called a heartbeat, unless another one on screen is labelled with the name of the RPC.
     let is_append_request = |it: &Rc<Flight>| it.manner == MessageStyle::REQUEST && it.says.starts_with(APPEND_ENTRIES);
     if flight.manner == MessageStyle::HEARTBEAT && !scene.flights.iter().any(is_append_request) {
         return vec![label!("arrow-heartbeat")];
     }
-    // The entries travel with the arrow, so the label does not repeat them.
+    // Cut off the entries in brackets, because they are drawn on the arrow.
     let title = flight.says.split(" [").next().unwrap_or_default();
+    // A term is written `t2`, or `e2` for an epoch in KRaft.
     let is_term = |word: &str| word.strip_prefix(['t', 'e']).is_some_and(|text| text.parse::<u32>().is_ok());
     let name = title.rsplit_once(' ').filter(|(_, last)| is_term(last)).map_or(title, |(name, _)| name);
     let is_stale = scene.nodes.iter().any(|node| node.term > flight.term);
@@ -80,15 +84,12 @@ fn candidate_label<'a>(flight: &Flight, scene: &'a Scene) -> Option<&'a str> {
     Some(&node.label)
 }
 
-/// The outcome of a vote or a pre-vote, with its candidate.
+/// The texts for a response to the candidate `node`, such as "vote for 3", then "for 3", and then only the mark.
 fn vote_outcomes(flight: &Flight, node: &str) -> Vec<String> {
     let vote = vote_name(flight);
     let messages = if flight.is_no { ["arrow-no-vote-for", "arrow-not-for"] } else { ["arrow-vote-for", "arrow-for"] };
-    messages
-        .map(|message| label!(message, vote = vote.as_str(), node = node))
-        .into_iter()
-        .chain([String::new()])
-        .collect()
+    let [long, short] = messages.map(|message| label!(message, vote = vote.as_str(), node = node));
+    vec![long, short, String::new()]
 }
 
 impl LabelTexts {
@@ -96,9 +97,10 @@ impl LabelTexts {
     pub fn new(flight: &Flight, scene: &Scene, labelled: &[Rc<Flight>]) -> Self {
         let (mut texts, mut mark) = if let Some((_, outcome)) = flight.says.split_once('\n') {
             let (mark, text) = outcome.split_once(' ').unwrap_or((outcome, ""));
+            // An outcome in brackets is the range of offsets that a response carries.
             let range = text.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
             let text = range.map_or_else(|| text.to_owned(), |range| label!("arrow-offsets", range = range));
-            // A routine response is spelled out once.
+            // Of several identical routine responses, only the first gets a text. The others show just their mark.
             let is_routine = flight.says.starts_with(APPEND_ENTRIES) && !flight.is_no || flight.is_quiet;
             let is_repeated = is_routine && labelled.iter().any(|other| other.says == flight.says);
             let shorter = flight.is_no.then(|| label!("arrow-rejected"));
@@ -107,6 +109,7 @@ impl LabelTexts {
         } else {
             (request_names(flight, scene), "")
         };
+        // A held or lost message says so instead of showing a mark, as in "AppendEntries · lost".
         if let Some(status) = flight.held.map(|_| label!("arrow-held")).or(flight.lost.map(|_| label!("arrow-lost"))) {
             texts = texts.iter().filter(|text| !text.is_empty()).map(|text| format!("{text} · {status}")).collect();
             texts.push(status);

@@ -26,7 +26,7 @@ const MARK_WIDTH: f64 = 0.9;
 const PADDING: f64 = 0.8;
 /// The distance between an arrow and its label, in pixels.
 const GAP: f64 = 5.0;
-/// The places that are tried, as parts of the drawn arrow.
+/// The places that are tried for a label, in order, as fractions of the drawn part of its arrow.
 const PLACES: [f64; 9] = [0.6, 0.7, 0.5, 0.8, 0.4, 0.9, 0.3, 1.0, 0.2];
 
 /// How much a label may overlap the arrows.
@@ -38,6 +38,7 @@ enum Fit {
     Tight,
 }
 
+/// The font size of a label in pixels. It grows with the nodes, and keeps up with the text at any named clients.
 fn font_size(layout: &SceneLayout) -> f64 {
     let usual = (layout.radius * 0.33).clamp(0.75 * layout.ground().rem, 0.875 * layout.ground().rem);
     layout.client_placement.map_or(usual, |client_placement| usual.max(0.9 * client_placement.font_size))
@@ -74,20 +75,21 @@ struct Obstacles {
 impl Obstacles {
     fn new(arrows: &[Arrow], scene: &Scene, layout: &SceneLayout, at_us: u64) -> Self {
         let (area, rem) = (layout.ground(), layout.ground().rem);
+        // The area of one line of text. The widths passed to it are estimates, because text is not measured here.
         let line = |centre, half_rem: f64| Rect { centre, half: (half_rem * rem, 0.45 * rem) };
         let mut rects = Vec::new();
         // The space for a term and a vote is always kept, so that no label has to give way to them.
         for (index, (position, node)) in layout.spots.iter().zip(&scene.nodes).enumerate() {
             let ((x, y), radius) = (position.at, position.radius);
+            // The term, on the lower edge of the node.
             rects.push(line((x, y + radius), 1.6));
-            rects.push(line(
-                (x, y - radius - 0.25 * rem),
-                if layout.nodes_with_plates.contains(node.id) { 2.4 } else { 1.2 },
-            ));
+            // The vote on its upper edge, or a wider label such as its clock rate.
+            let upper_half_rem = if layout.nodes_with_plates.contains(node.id) { 2.4 } else { 1.2 };
+            rects.push(line((x, y - radius - 0.25 * rem), upper_half_rem));
             let caption_y =
                 if layout.is_upper(index) { -position.measures.ring - 0.6 * rem } else { radius + 1.05 * rem };
             rects.extend((layout.has_margin(index) || layout.is_captioned).then(|| line((x, y + caption_y), 2.1)));
-            // A ballot moves the caption below the node.
+            // A candidate shows its votes, which move its caption below it.
             rects
                 .extend((layout.is_captioned && node.votes.is_some()).then(|| line((x, y + radius + 1.05 * rem), 1.0)));
         }
@@ -118,14 +120,16 @@ impl Obstacles {
     fn keeps_arrows_readable(&self, rect: &Rect, arrow_index: usize, fit: Fit) -> bool {
         self.arrows.iter().enumerate().all(|(index, &(route, drawn))| {
             let is_beyond = |least: f64, fraction: f64| rect.distance(route.at(fraction)) > least;
+            // The middle of the arrowhead, 7 pixels behind its tip. A label stays 3 pixels away from that.
             let head = drawn - 7.0 / route.length().max(14.0);
+            // The whole route is tested at evenly spaced points.
             let is_clear = || (0..=16).all(|step| is_beyond(GAP + 1.0, f64::from(step) / 16.0));
             is_beyond(3.0, head) && (index == arrow_index || fit == Fit::Tight || is_clear())
         })
     }
 
-    /// Finds a place for a label with the half size `half`, and returns it with the point of the arrow that it belongs
-    /// to. `entries_half` is the half size of any log entries on the arrow.
+    /// Finds a place for a label, and returns it with the point of the arrow that it belongs to. `entries_half_size` is
+    /// set if the arrow carries a box of log entries, which must be able to pass the label.
     fn find_place(
         &self,
         arrow_index: usize,
@@ -134,13 +138,15 @@ impl Obstacles {
         fit: Fit,
     ) -> Option<(Rect, Point)> {
         let (route, drawn) = self.arrows[arrow_index];
+        // Sideways offsets: 0 is on the arrow, 1 and -1 are to its right and left, and ±1.6 are further out.
         let sides: &[f64] =
             if fit == Fit::Tight && entries_half.is_none() { &[0.0, 1.0, -1.0, 1.6, -1.6] } else { &[1.0, -1.0] };
         sides.iter().flat_map(|side| PLACES.map(|fraction| (side, fraction * drawn))).find_map(|(side, fraction)| {
             let (at, (x, y)) = (route.at(fraction), route.direction(fraction));
             let normal = (-y * side, x * side);
-            let gap = GAP + entries_half.map_or(0.0, |it| it.0 * y.abs() + it.1 * x.abs());
-            // Beside a slanted arrow, the label's round end is what touches it.
+            let gap = GAP + entries_half.map_or(0.0, |(half_x, half_y)| half_x * y.abs() + half_y * x.abs());
+            // A label has round ends. Unless the arrow is nearly horizontal, the label is shifted left or right, so
+            // that one end lies next to the arrow instead of its middle.
             let (aside, shift) = (half.1 + gap, (half.0 - half.1) * (4.0 * normal.0).clamp(-1.0, 1.0));
             let rect = Rect { centre: (at.0 + normal.0 * aside + shift, at.1 + normal.1 * aside), half };
             (self.is_free(&rect) && self.keeps_arrows_readable(&rect, arrow_index, fit)).then_some((rect, at))
@@ -158,6 +164,7 @@ impl Obstacles {
     ) -> Option<Label> {
         let rem = layout.ground().rem;
         let font_size = font_size(layout);
+        // A box with several entries shows their number, and is about twice as wide.
         let entries_half =
             (!flight.entries.is_empty()).then_some((if flight.entries.len() > 1 { 1.8 } else { 0.9 } * rem, 0.3 * rem));
         label_texts.texts.iter().find_map(|title| {
@@ -169,7 +176,8 @@ impl Obstacles {
     }
 }
 
-/// A label for one more arrow. If there is no room at the arrow, it takes the nearest free place.
+/// A label for the selected arrow, which must have one. It prefers a free place at the arrow, then one that covers
+/// other labels, then a free place nearby, and finally the middle of the arrow.
 pub(super) fn place_anywhere(
     arrows: &[Arrow],
     arrow_index: usize,
@@ -185,6 +193,7 @@ pub(super) fn place_anywhere(
         let (title, font_size) = (label_texts.texts.last().cloned().unwrap_or_default(), font_size(layout));
         let (half, anchor) =
             (half_size(&title, &label_texts.mark, font_size), arrow.route.at(arrow.progress(at_us) / 2.0));
+        // Search outwards on 12 circles, in 16 directions each.
         let offsets = (1..=12)
             .flat_map(|ring| (0..16).map(move |turn| polar_point(f64::from(ring) * half.1, f64::from(turn) / 16.0)));
         let mut nearby = offsets.map(|(x, y)| Rect { centre: (anchor.0 + x, anchor.1 + y), half });
@@ -215,6 +224,7 @@ pub(super) fn place_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLa
         // After a step back, the arrow may no longer reach its label.
         let reach = distance(arrow.route.from, arrow.route.at(arrow.progress(at_us))) + 1.0;
         let copies = count_copies(&arrow.flight);
+        // The text must still apply, and its count may only go down.
         let is_current = copies <= arrow.copies
             && LabelTexts::new(&arrow.flight, scene, &[]).texts.iter().any(|text| text == without_count(&label.title));
         let hides_arrow = new_heads.iter().any(|&at| label.rect.distance(at) < 1.0);
@@ -231,13 +241,14 @@ pub(super) fn place_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLa
     if arrows.len() > ARROWS_MAX {
         return;
     }
-    // A displaced label stays with its arrow. In a new broadcast, the arrow that arrives last keeps a label longest.
+    // The first arrow of a broadcast that has room gets the label. Prefer the one that had it before, then those that
+    // are not lost, and then the one that arrives last, so that the label stays longest.
     let mut order: Vec<_> = (0..arrows.len()).collect();
     order.sort_by_key(|&index| {
         (!had_label[index], arrows[index].flight.lost.is_some(), Reverse(arrows[index].flight.flight_us.1))
     });
-    // Each pass is `(is_quiet, fit, has_count)`.
-    // A count is omitted only if it has room nowhere, and heartbeats come last.
+    // Each pass is `(is_quiet, fit, has_count)`. Quiet messages, which are routine traffic such as heartbeats, come
+    // last and never get a tight place. A count such as "×4" is omitted only if it has room nowhere.
     let passes = [
         (false, Fit::Clear, true),
         (false, Fit::Tight, true),
@@ -250,6 +261,7 @@ pub(super) fn place_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLa
     {
         let Arrow { flight, label: label @ None, copies, is_new, .. } = &mut arrows[index] else { continue };
         let has_labelled_copy = labelled.iter().any(|other| is_same_broadcast(other, flight));
+        // A quiet message gets no label in mid-flight. A pass without the count can help only a broadcast.
         let needs_label = !has_labelled_copy && (*is_new || !is_quiet) && (has_count || *copies > 1);
         if needs_label && !is_suppressed(flight) && flight.is_quiet == is_quiet && labelled.len() < LABELS_MAX {
             let mut label_texts = LabelTexts::new(flight, scene, &labelled);
@@ -264,7 +276,7 @@ pub(super) fn place_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLa
                 label_texts.texts.iter_mut().for_each(|text| *text = with_count(text, *copies));
             }
             *label = obstacles.label(index, flight, &label_texts, layout, fit);
-            obstacles.rects.extend(label.as_ref().map(|it| it.rect));
+            obstacles.rects.extend(label.as_ref().map(|label| label.rect));
             labelled.extend(label.as_ref().map(|_| flight.clone()));
         }
     }

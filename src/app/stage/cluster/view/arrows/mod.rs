@@ -23,8 +23,8 @@ use route::LANES;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// With more nodes than this, the logs are compact rows, and arrows share their paths. Only the selected arrow has a
-/// label, because they lie too close together for a label to belong to one.
+/// The largest cluster that is drawn in full detail. With more nodes, the logs are compact rows, and the arrows are
+/// merged into a few SVG paths. Only the selected arrow then has a label, because they lie too close together.
 pub(crate) const DETAILED_NODES_MAX: usize = 12;
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -32,7 +32,7 @@ pub struct Arrows {
     pub arrows: Vec<Rc<Arrow>>,
     /// For each link with more messages than lanes: where its count is shown, and how many have no arrow.
     pub overflow: Vec<(Point, usize)>,
-    /// The messages of clients that have no place in the cluster view.
+    /// How many messages have no arrow because their client is not drawn.
     pub unplaced: usize,
     /// The time at which the arrows are drawn when motion is off.
     pub at_us: u64,
@@ -45,8 +45,10 @@ impl Arrows {
         let previous_by_key: BTreeMap<ArrowKey, &Rc<Arrow>> =
             previous.arrows.iter().map(|arrow| (arrow.key(), arrow)).collect();
         let mut links: BTreeMap<(usize, usize), Vec<&Rc<Flight>>> = BTreeMap::new();
-        // Clients that share one place also share their lanes.
-        let last_endpoint = crate::sim::client_id(layout.client_placement.is_some().into()).index();
+        // The ids of clients follow those of the nodes. One or two clients are drawn, and any further ones share the
+        // lanes of the last.
+        let last_drawn_client = if layout.client_placement.is_some() { 1 } else { 0 };
+        let last_endpoint = crate::sim::client_id(last_drawn_client).index();
         let endpoint = |id: ReplicaId| id.index().min(last_endpoint);
         for flight in &scene.flights {
             links.entry((endpoint(flight.from), endpoint(flight.to))).or_default().push(flight);
@@ -56,10 +58,12 @@ impl Arrows {
         for mut flights in links.into_values() {
             let first = flights[0];
             let route = |lane: u8| Route::new(scene, layout, first.from, first.to, lane);
+            // The count of surplus messages is written where one more lane would be.
             let Some(outermost) = route(LANES) else {
                 result.unplaced += flights.len();
                 continue;
             };
+            // If the lanes run out, lost messages are omitted first, and then routine ones such as heartbeats.
             flights.sort_by_key(|flight| (flight.lost.is_some(), flight.is_quiet));
             if flights.len() > LANES.into() {
                 let (x, y) = outermost.at(0.5);
@@ -79,7 +83,7 @@ impl Arrows {
                     Some(Some(thousandths)) => {
                         INITIAL_PROGRESS + (1.0 - INITIAL_PROGRESS) * f64::from(thousandths) / 1_000.0
                     }
-                    // The network lost it.
+                    // The network lost it. At least 15% of the route is drawn, so that the arrow is visible.
                     Some(None) => layout.lost_at(route.from, route.to).max(0.15),
                 };
                 let (label, is_new) = previous_arrow(flight).map_or((None, true), |arrow| (arrow.label.clone(), false));

@@ -39,13 +39,17 @@ impl Route {
     pub(super) fn new(scene: &Scene, layout: &SceneLayout, from: ReplicaId, to: ReplicaId, lane: u8) -> Option<Self> {
         let ((sender, _), (receiver, _), radius) =
             (layout.endpoint(scene, from)?, layout.endpoint(scene, to)?, layout.radius);
+        // `offset` is the distance in pixels from the line between the centres. Lane 0 is about half a spacing to its
+        // right.
         let spacing = (radius * 0.22).clamp(8.0, 12.0);
         let offset = spacing * (f64::from(lane) + 0.55);
         if from == to {
+            // The loop faces the middle of the picture. Angles are in turns: 0.25 points right, and 0.75 left.
             let turn = if sender.0 > layout.ground().width / 2.0 + 1.0 { 0.75 } else { 0.25 };
             let around = |distance: f64, by: f64| {
                 (sender.0 + polar_point(distance, turn + by).0, sender.1 + polar_point(distance, turn + by).1)
             };
+            // Its ends lie just outside the node's timer, a little to either side of that direction.
             let edge = radius * 1.38;
             return Some(Self {
                 from: around(edge, 0.06),
@@ -55,7 +59,8 @@ impl Route {
         }
         let length = (receiver.0 - sender.0).hypot(receiver.1 - sender.1).max(1.0);
         let (x, y) = ((receiver.0 - sender.0) / length, (receiver.1 - sender.1) / length);
-        // The least and the preferred distance from the centre of each end.
+        // The least and the preferred distance of the arrow from the centre of each end. At a node, these are the edge
+        // of its body, and a point outside its timer, which is taken to be 1.22 radii away.
         let margins = |id: ReplicaId, direction: Point| match client_number(id) {
             Some(_) => (layout.client_radius(), layout.client_radius() + 5.0),
             None => (radius, clear_distance(direction, 1.22, radius)),
@@ -64,8 +69,10 @@ impl Route {
         // Between close nodes, the margins shrink towards their minimum, so that the arrow stays long enough.
         let slack = from_max - from_min + to_max - to_min;
         let slack_kept = ((length - LENGTH_MIN - from_min - to_min) / slack).clamp(0.0, 1.0);
+        // Each margin takes at most 45% of the distance, so that the ends never cross.
         let start = (from_min + (from_max - from_min) * slack_kept).min(0.45 * length);
         let end = length - (to_min + (to_max - to_min) * slack_kept).min(0.45 * length);
+        // The point at `distance` from the sender towards the receiver, and `offset` to the right of that line.
         let at =
             |distance: f64, offset: f64| (sender.0 - y * offset + x * distance, sender.1 + x * offset + y * distance);
         let (from, to) = (at(start, offset), at(end, offset));
@@ -79,7 +86,8 @@ impl Route {
             layout.spots.len() > CLEAR_LINKS_MAX
                 || others.all(|position| route.distance(position.at) >= clearance(radius))
         };
-        // If a node is in the way, the arrow swerves to the far side of the opposite direction's lanes.
+        // Take the first shape that avoids the other nodes: bent outwards, straight, or swerving to the far side of the
+        // opposite direction's lanes. If none does, use the line between the centres.
         let swerve = -2.0 * (offset + spacing * (f64::from(LANES) + lane)) - step * f64::from(LANES - 1);
         let central = Self::straight(at(start, 0.0), at(end, 0.0));
         [bent(step * lane), Self::straight(from, to), bent(swerve)].into_iter().find(is_clear).or(Some(central))
@@ -90,7 +98,7 @@ impl Route {
         (self.to.0 - self.from.0).hypot(self.to.1 - self.from.1)
     }
 
-    /// The distance from a point to the route.
+    /// The distance from a point to the route. A curve is approximated by straight segments.
     pub(crate) fn distance(&self, point: Point) -> f64 {
         let segments: u8 = if *self == Self::straight(self.from, self.to) { 1 } else { 12 };
         let to_segment = |index: u8| {
@@ -103,11 +111,8 @@ impl Route {
     /// The point at a fraction of the route, from 0 to 1.
     #[must_use]
     pub fn at(&self, fraction: f64) -> Point {
-        interpolate(
-            interpolate(self.from, self.control, fraction),
-            interpolate(self.control, self.to, fraction),
-            fraction,
-        )
+        let (a, b) = (interpolate(self.from, self.control, fraction), interpolate(self.control, self.to, fraction));
+        interpolate(a, b, fraction)
     }
 
     /// The direction at a fraction of the route, as a unit vector.

@@ -603,11 +603,13 @@ fn the_private_state_of_the_page_has_one_field_per_feature() {
 #[test]
 fn the_introduction_to_the_page_matches_the_source() {
     let introduction = include_str!("../src/app/README.md");
-    let mention = regex::Regex::new(r"(?:(?<item>\w+)`\s\()?`(?<path>\w+/[\w/]+\.\w+)`(?::\s+```diff(?<diff>[^`]+))?").unwrap();
+    let mention =
+        regex::Regex::new(r"(?:(?<item>\w+)`\s\()?`(?<path>\w+/[\w/]+\.\w+)`(?::\s+```diff(?<diff>[^`]+))?").unwrap();
     let mut diff_count = 0;
     for found in mention.captures_iter(introduction) {
         let path = &found["path"];
-        let source = fs::read_to_string(Path::new("src/app").join(path)).or_else(|_| fs::read_to_string(path)).expect(path);
+        let source =
+            fs::read_to_string(Path::new("src/app").join(path)).or_else(|_| fs::read_to_string(path)).expect(path);
         let diff = found.name("diff").map_or("", |diff| diff.as_str());
         let old_lines = diff.lines().filter_map(|line| line.strip_prefix([' ', '-']));
         // The part before the first bracket survives, if a reader applies the example.

@@ -34,10 +34,8 @@ pub(crate) struct ServeArgs {
 }
 
 #[derive(clap::Args)]
-#[command(
-    after_help = "Examples:\n  raftwerk site public --base-url https://example.org/raft/
-  raftwerk site --single-file raftwerk.html"
-)]
+#[command(after_help = "Examples:\n  raftwerk site public --base-url https://example.org/raft/
+  raftwerk site --single-file raftwerk.html")]
 pub(crate) struct SiteArgs {
     /// The output directory; it is created if necessary
     #[arg(required_unless_present = "single_file")]

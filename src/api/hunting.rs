@@ -52,7 +52,8 @@ impl Hunter {
         let family = cluster.as_ref().map(|cluster| cluster.protocol.family()).or(protocol.map(Into::into));
         // Log positions use the protocol's numbering, or KRaft's if no protocol is given.
         let first_index = family.map_or(0, |family| language().words(family).first);
-        let condition = condition.map(|goal| goal.counted_from(first_index).ok_or_else(zero_index_error)).transpose()?;
+        let condition =
+            condition.map(|goal| goal.counted_from(first_index).ok_or_else(zero_index_error)).transpose()?;
         let families = family.map_or(Family::ALL.to_vec(), |family| vec![family]);
         if let Some(rule_change) = &rule_change
             && !families.into_iter().flat_map(ProtocolSettings::possible_changes).any(|rule| rule == rule_change)

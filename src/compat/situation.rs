@@ -151,8 +151,7 @@ mod tests {
 
     #[test]
     fn the_form_round_trips_through_a_run() {
-        let rows =
-            [("1 1 2", "3", "", Part::Leads), ("1 1 2", "", "", Part::Runs), ("1 1", "2", "1", Part::IsDown)];
+        let rows = [("1 1 2", "3", "", Part::Leads), ("1 1 2", "", "", Part::Runs), ("1 1", "2", "1", Part::IsDown)];
         let session = start_run(&rows).expect("the state is valid");
         assert_eq!(session.leader(), Some((ReplicaId(0), 3)));
         assert!(session.sim().replica(ReplicaId(2)).is_none());

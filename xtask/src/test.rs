@@ -315,7 +315,11 @@ pub(crate) fn regenerate_figures(lesson: Option<&str>) -> Result<()> {
 /// Rewrites the picture that is shown while the page loads, the reference screenshots, the manual's pictures and the
 /// README's animation.
 pub(crate) fn regenerate_pictures(quick: bool) -> Result<()> {
-    let site = if quick { quick_site()? } else { release_site(/* base_url */ None)? };
+    let site = if quick {
+        quick_site()?
+    } else {
+        release_site(/* base_url */ None)?
+    };
     step("taking the pictures", || {
         run(node_test(None)?.arg("tests/e2e/pictures.test.mjs").env("RAFTWERK_SITE", &site).env("RAFTWERK_WRITE", "1"))
     })?;

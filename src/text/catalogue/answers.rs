@@ -154,20 +154,10 @@ impl<L: Localized> Answers for L {
                 text!(self, "guarantee-log-matching", term_word, index_word)
             }
             Property::LeaderCompleteness => {
-                text!(
-                    self,
-                    "guarantee-leader-completeness",
-                    entry_word,
-                    term_word
-                )
+                text!(self, "guarantee-leader-completeness", entry_word, term_word)
             }
             Property::StateMachineSafety => {
-                text!(
-                    self,
-                    "guarantee-state-machine-safety",
-                    entries_word,
-                    index_word
-                )
+                text!(self, "guarantee-state-machine-safety", entries_word, index_word)
             }
             Property::MonotonicEpoch => text!(self, "guarantee-monotonic-epoch", term_word),
             Property::MonotonicCommit => text!(self, "guarantee-monotonic-commit", commit_word),

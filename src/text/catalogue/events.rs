@@ -35,8 +35,7 @@ impl<L: Localized> Events for L {
         let effect = effect_note.as_ref().map(|(node, note)| self.note(*node, note));
         let reference = effect.as_ref().or(cause.as_ref()).map_or("", |sentence| sentence.reference);
         // The sentence about the client's request already says that the node accepted the request.
-        let is_acceptance =
-            cause_note.is_some_and(|(_, note)| note.summary().theme == NoteCategory::WRITE_ACCEPTED);
+        let is_acceptance = cause_note.is_some_and(|(_, note)| note.summary().theme == NoteCategory::WRITE_ACCEPTED);
         let cause = cause.filter(|_| !is_acceptance || client_notes.is_empty());
         let client_events =
             client_notes.iter().take(2).map(|&(id, note)| describe_client_note(locale, terminology, id, note));
@@ -128,14 +127,9 @@ fn describe_client_note(locale: Locale, terminology: &Terminology, actor: Replic
         ClientNote::Asked { number, attempt, to } => {
             say!(locale, "call-resent", actor, number, to, attempt = u16::from(attempt) + 1)
         }
-        ClientNote::Taken { client, number, offset } => say!(
-            locale,
-            "call-accepted",
-            actor,
-            client = locale.client(client),
-            number,
-            offset = index_name(offset)
-        ),
+        ClientNote::Taken { client, number, offset } => {
+            say!(locale, "call-accepted", actor, client = locale.client(client), number, offset = index_name(offset))
+        }
         ClientNote::Declined { client, number, leader: Some(leader) } => {
             say!(locale, "call-declined", actor, number, client = locale.client(client), leader)
         }
@@ -143,14 +137,9 @@ fn describe_client_note(locale: Locale, terminology: &Terminology, actor: Replic
             say!(locale, "call-no-leader", actor, client = locale.client(client), number)
         }
         ClientNote::Full { client, number } => say!(locale, "call-full", actor, client = locale.client(client), number),
-        ClientNote::Committed { client, number, offset } => say!(
-            locale,
-            "call-committed",
-            actor,
-            client = locale.client(client),
-            number,
-            offset = index_name(offset)
-        ),
+        ClientNote::Committed { client, number, offset } => {
+            say!(locale, "call-committed", actor, client = locale.client(client), number, offset = index_name(offset))
+        }
         ClientNote::NoLonger { client, number } => {
             say!(locale, "call-leadership-lost", actor, client = locale.client(client), number)
         }
@@ -200,12 +189,7 @@ pub fn describe_rejection(locale: Locale, terminology: &Terminology, node: Repli
         }
         RequestError::Append(AppendError::Full) => say!(locale, "request-full"),
         RequestError::ResignAhead { epoch: term, current } => {
-            say!(
-                locale,
-                "request-resign-ahead",
-                current = term_name(current),
-                term = term_name(term)
-            )
+            say!(locale, "request-resign-ahead", current = term_name(current), term = term_name(term))
         }
         RequestError::NoSuchThing => say!(locale, "request-unsupported"),
         RequestError::Transferring { to } => say!(locale, "request-transferring", to),

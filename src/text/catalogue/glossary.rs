@@ -19,18 +19,10 @@ pub fn define(locale: Locale, terminology: &Terminology, term: GlossaryTerm) -> 
         GlossaryTerm::ELECTION_TIMEOUT => {
             (locale.label("glossary-election-timeout"), locale.label("glossary-election-timeout-meaning").into())
         }
-        GlossaryTerm::Committed => (
-            locale.label("glossary-committed"),
-            text!(
-                locale,
-                "glossary-committed-meaning",
-                entries_word,
-                term_word
-            ),
-        ),
-        GlossaryTerm::Vote => {
-            (locale.label("glossary-vote"), text!(locale, "glossary-vote-meaning", term_word))
+        GlossaryTerm::Committed => {
+            (locale.label("glossary-committed"), text!(locale, "glossary-committed-meaning", entries_word, term_word))
         }
+        GlossaryTerm::Vote => (locale.label("glossary-vote"), text!(locale, "glossary-vote-meaning", term_word)),
         GlossaryTerm::Term => (
             if is_kraft { locale.label("glossary-epoch") } else { locale.label("glossary-term") },
             text!(locale, "glossary-term-meaning", term_word),
@@ -44,11 +36,7 @@ pub fn define(locale: Locale, terminology: &Terminology, term: GlossaryTerm) -> 
             text!(locale, "glossary-index-meaning", first = terminology.first),
         ),
         GlossaryTerm::HighWatermark => (
-            if is_kraft {
-                locale.label("glossary-high-watermark")
-            } else {
-                locale.label("glossary-commit-index")
-            },
+            if is_kraft { locale.label("glossary-high-watermark") } else { locale.label("glossary-commit-index") },
             locale.label("glossary-commit-index-meaning").into(),
         ),
     }

@@ -182,12 +182,9 @@ impl<L: Localized> Labels for L {
             Payload::LeaderChange { leader, .. } => say!(self, "payload-leader-change", leader),
             Payload::NoOp => say!(self, "payload-no-op"),
             Payload::Upgraded => "kraft.version 1".into(),
-            Payload::Voters { members, changed, .. } => say!(
-                self,
-                "payload-voters",
-                voters = names(members),
-                changed = self.mark(changed)
-            ),
+            Payload::Voters { members, changed, .. } => {
+                say!(self, "payload-voters", voters = names(members), changed = self.mark(changed))
+            }
             Payload::Set { key, value } => self.write(key, value).into(),
             Payload::Members { voters, old, learners } => {
                 let voters = names(voters);

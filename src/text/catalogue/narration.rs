@@ -65,9 +65,11 @@ pub fn headline(locale: Locale, terminology: &Terminology, headline: &Headline) 
         }
         Headline::Done(write) => say!(locale, "headline-committed", write = write_name(locale, write)),
         Headline::Leaders(ref leaders) => {
-            let list = locale.list(leaders.iter().map(|&(node, term)| {
-                say!(locale, "headline-leader-in-term", node, term = term_name(term))
-            }));
+            let list = locale.list(
+                leaders
+                    .iter()
+                    .map(|&(node, term)| say!(locale, "headline-leader-in-term", node, term = term_name(term))),
+            );
             say!(locale, "headline-leaders", count = leaders.len(), list)
         }
         Headline::TooFew { left: 0, .. } => say!(locale, "headline-no-voters"),
@@ -79,12 +81,8 @@ pub fn headline(locale: Locale, terminology: &Terminology, headline: &Headline) 
             say!(locale, "headline-candidate", candidate, votes, need).capital()
         }
         Headline::Rivals { candidates, need } => say!(locale, "headline-candidates", candidates, need).capital(),
-        Headline::PreVote { candidates, votes, need } => {
-            phrases.pre_vote(candidates, votes, need)
-        }
-        Headline::SplitVote { epoch, .. } => {
-            phrases.split_vote(epoch)
-        }
+        Headline::PreVote { candidates, votes, need } => phrases.pre_vote(candidates, votes, need),
+        Headline::SplitVote { epoch, .. } => phrases.split_vote(epoch),
         Headline::Nobody => say!(locale, "headline-no-leader"),
         // A write is in the logs of `count` voters, but is not committed yet.
         Headline::Waits { write, on: count, need, is_old: is_from_older_term } => {
@@ -183,12 +181,7 @@ pub fn reason(locale: Locale, terminology: &Terminology, reason: Reason) -> Sent
             say!(locale, "reason-down-empty", term = term_name(term))
         }
         Reason::Down { epoch: term, entries } => {
-            say!(
-                locale,
-                "reason-down",
-                term = term_name(term),
-                entries = locale.entries(terminology, entries)
-            )
+            say!(locale, "reason-down", term = term_name(term), entries = locale.entries(terminology, entries))
         }
         Reason::Paused => say!(locale, "reason-paused"),
         Reason::Leads { of: 1, .. } => say!(locale, "reason-leads-alone"),
@@ -211,12 +204,9 @@ pub fn reason(locale: Locale, terminology: &Terminology, reason: Reason) -> Sent
         Reason::WouldLose { is_apart: true } => say!(locale, "reason-minority"),
         Reason::WouldLose { .. } => say!(locale, "reason-would-lose"),
         Reason::AsksPreVotes { votes, need } => say!(locale, "reason-pre-votes", votes, need),
-        Reason::LogBehind { own, ahead, theirs } => {
-            phrases.log_behind(own, ahead, theirs)
-        }
+        Reason::LogBehind { own, ahead, theirs } => phrases.log_behind(own, ahead, theirs),
         Reason::NewDisk => say!(locale, "reason-new-disk").by("KIP-853"),
-        Reason::LacksMajorityOf(voters) => phrases
-            .about_nodes("reason-lacks-majority", voters),
+        Reason::LacksMajorityOf(voters) => phrases.about_nodes("reason-lacks-majority", voters),
         Reason::Resigned => say!(locale, "reason-resigned"),
     }
 }

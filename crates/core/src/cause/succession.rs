@@ -173,11 +173,7 @@ impl<'a> Builder<'a> {
         let is_late = |fact: &Fact| {
             matches!(fact.change, Change::Stopped) && fact.at_us > self.journal.time_us(since).midpoint(timeout.at_us)
         };
-        if (!has_ended || end.is_some_and(is_late))
-            && !is_forced
-            && node != leader.node
-            && since < timeout.step
-        {
+        if (!has_ended || end.is_some_and(is_late)) && !is_forced && node != leader.node && since < timeout.step {
             self.add_silence(leader, timeout, since);
         }
         // The end of the leadership matters if it preceded the timeout, was a handover, or took the leader down.

@@ -41,9 +41,7 @@ pub use moment::{Change, Headline, Write, change, headline};
 pub use reason::{Reason, reason};
 pub(crate) use trial::rejects_until_timer_fires;
 
-use crate::raft::{
-    AnyKind, AnyNote, Fault, MessageSummary, NoteCategory, ReplicaId, RequestError, TaskKind, Timer,
-};
+use crate::raft::{AnyKind, AnyNote, Fault, MessageSummary, NoteCategory, ReplicaId, RequestError, TaskKind, Timer};
 use crate::sim::{ClientNote, ClientTimer, Command, EventName, StepTrace, TraceEvent, TraceEventKind};
 
 /// The cause of a step.

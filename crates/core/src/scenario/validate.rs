@@ -511,8 +511,7 @@ fn check_starts(run: &Run) -> Result<(), InputError> {
 }
 
 fn check_start(path: &str, id: ReplicaId, start: &Start, replicas: u8, voters: Voters) -> Result<(), InputError> {
-    let error =
-        |field: &str, message: String| contradiction(format!("{path}.{field}"), message);
+    let error = |field: &str, message: String| contradiction(format!("{path}.{field}"), message);
     if start.log.len() as u64 > START_RECORDS_MAX {
         return error("log", format!("there are more than {START_RECORDS_MAX} records"));
     }

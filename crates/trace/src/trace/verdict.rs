@@ -134,8 +134,7 @@ impl Verdict {
 
 /// The section to show first: the first with a violation, with a failed test or with a hint, or else the longest.
 pub fn main_section(sections: &[Section], verdicts: &[Verdict]) -> usize {
-    let longest =
-        || sections.iter().enumerate().rev().max_by_key(|(_, section)| section.trace.events.len());
+    let longest = || sections.iter().enumerate().rev().max_by_key(|(_, section)| section.trace.events.len());
     (verdicts.iter().position(|verdict| verdict.total > 0))
         .or_else(|| sections.iter().position(|section| section.test.has_passed == Some(false)))
         .or_else(|| verdicts.iter().position(|verdict| !verdict.hints.is_empty()))

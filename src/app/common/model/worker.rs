@@ -59,15 +59,9 @@ impl Task {
 pub(crate) enum Report {
     /// Nothing has been found yet.
     #[serde(alias = "Looks")]
-    Searching {
-        events: u64,
-        runs: u64,
-    },
+    Searching { events: u64, runs: u64 },
     /// The search reached its limit without finding anything.
-    NotFound {
-        events: u64,
-        runs: u64,
-    },
+    NotFound { events: u64, runs: u64 },
     /// The smallest run so far.
     #[serde(alias = "Has")]
     Shrinking(Counterexample),
@@ -77,9 +71,7 @@ pub(crate) enum Report {
     #[serde(alias = "Nothing")]
     NothingToShrink,
     /// The progress of an experiment.
-    Playing {
-        trials: usize,
-    },
+    Playing { trials: usize },
     /// The finished trials of an experiment.
     Results(Vec<Trial>),
     /// The experiment exceeded a limit.
@@ -87,9 +79,7 @@ pub(crate) enum Report {
     /// How often each outcome of the election occurred.
     Shares(Shares),
     /// The search for a history has made this many failed attempts.
-    Planning {
-        attempts: u32,
-    },
+    Planning { attempts: u32 },
     /// The link of a history, or why there is none.
     History(Result<String, String>),
 }

@@ -16,10 +16,7 @@ const ATTEMPTS_MAX: usize = 2;
 #[derive(Clone, Copy)]
 pub enum Chance {
     /// The entry commits if `leader` leads. With `needs_repairs`, the continuation restarts nodes or restores links.
-    Possible {
-        leader: ReplicaId,
-        needs_repairs: bool,
-    },
+    Possible { leader: ReplicaId, needs_repairs: bool },
     /// These voters have more up-to-date logs than every holder, and no holder can win without them.
     Never(ReplicaSet),
     /// No continuation that was tried commits the entry, but nothing rules it out either.

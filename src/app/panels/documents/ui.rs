@@ -33,7 +33,11 @@ pub(crate) fn draft_list<D: Document>(
     let on_new = has_content.then(|| click_handler(DocumentMsg::New, send));
     let on_delete = has_content.then(|| click_handler(DocumentMsg::Delete, send));
     let item = |(text, msg): (String, DocumentMsg)| {
-        html! { <li><Button kind={ButtonKind::Text} onclick={click_handler(msg, send)}>{ text }</Button></li> }
+        html! {
+            <li>
+                <Button kind={ButtonKind::Text} onclick={click_handler(msg, send)}>{ text }</Button>
+            </li>
+        }
     };
     html! {
         <>

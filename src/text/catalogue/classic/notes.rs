@@ -128,8 +128,7 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
             shared::voted_again(locale, node, to, before, term_name(term)).by("Raft §5.2")
         }
         Note::Granted { to, term, pre_vote: true, theirs, .. } => {
-            say!(locale, "raft-pre-vote-granted", node, to, term = term_name(term), theirs = log(theirs))
-                .by("D §9.6")
+            say!(locale, "raft-pre-vote-granted", node, to, term = term_name(term), theirs = log(theirs)).by("D §9.6")
         }
         Note::Granted { to, term, theirs, .. } => {
             say!(locale, "event-vote-granted", node, to, term = term_name(term), theirs = log(theirs))
@@ -137,9 +136,7 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
         }
         Note::Refused { to, term, pre_vote, why: refusal, theirs, ours } => {
             let reason = match refusal {
-                Refusal::OldTerm => {
-                    say!(locale, "rejection-stale", term = term_name(term)).by("Raft §5.1")
-                }
+                Refusal::OldTerm => say!(locale, "rejection-stale", term = term_name(term)).by("Raft §5.1"),
                 Refusal::VotedFor(other) if other == node => {
                     say!(locale, "rejection-own-vote", term = term_name(term)).by("Raft §5.2")
                 }
@@ -161,26 +158,18 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
             let source = if pre_vote { "D §9.6" } else { "Raft §5.2" };
             shared::vote_counted(locale, node, from, granted, pre_vote, (have, need)).by(source)
         }
-        Note::Lost { term } => {
-            say!(locale, "event-election-lost", node, term = term_name(term)).by("Raft §5.2")
-        }
+        Note::Lost { term } => say!(locale, "event-election-lost", node, term = term_name(term)).by("Raft §5.2"),
         Note::Late { from } => say!(locale, "event-late-response", node, from).by("Raft §5.1"),
-        Note::Stale { from, term } => {
-            say!(locale, "raft-stale", node, from, term = term_name(term)).by("Raft §5.1")
-        }
+        Note::Stale { from, term } => say!(locale, "raft-stale", node, from, term = term_name(term)).by("Raft §5.1"),
         // Two leaders of the same term have met.
-        Note::Rival { from, term } => {
-            say!(locale, "raft-rival", node, from, term = term_name(term)).by("Raft §5.2")
-        }
+        Note::Rival { from, term } => say!(locale, "raft-rival", node, from, term = term_name(term)).by("Raft §5.2"),
         Note::Took { index, count: 1 } => {
             say!(locale, "raft-command-appended", node, index = index_name(index))
         }
         Note::Took { index, count } => {
             say!(locale, "raft-commands-appended", node, count, index = index_name(index))
         }
-        Note::NoOp { index } => {
-            say!(locale, "raft-no-op", index = index_name(index)).by("Raft §8 · §5.4.2")
-        }
+        Note::NoOp { index } => say!(locale, "raft-no-op", index = index_name(index)).by("Raft §8 · §5.4.2"),
         Note::Appended { count, last } => {
             say!(locale, "raft-appended", node, entries = locale.entries(terminology, count), last)
         }
@@ -236,41 +225,22 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
         Note::CatchingUp { whom: nodes, goal: index } => {
             say!(locale, "raft-catching-up", nodes, index = index_name(index)).by("D §4.2.1")
         }
-        Note::Members { index, configuration } => say!(
-            locale,
-            "raft-members",
-            node,
-            index = index_name(index),
-            members = members(locale, configuration)
-        )
-        .by("D §4.1"),
+        Note::Members { index, configuration } => {
+            say!(locale, "raft-members", node, index = index_name(index), members = members(locale, configuration))
+                .by("D §4.1")
+        }
         Note::ChangeEnded { how: end } => change_ended(locale, node, end),
         // The snapshot covers the entries up to `last`, and the log is discarded up to `base`.
-        Note::SnapshotTaken { last, base } => say!(
-            locale,
-            "raft-snapshot-taken",
-            node,
-            last = index_name(last),
-            base = index_name(base)
-        )
-        .by("Raft §7"),
-        Note::ChunkSent { to, last, chunk, chunks } => say!(
-            locale,
-            "raft-chunk-sent",
-            node,
-            to,
-            chunk = chunk + 1,
-            chunks,
-            last = index_name(last)
-        )
-        .by("Raft §7"),
+        Note::SnapshotTaken { last, base } => {
+            say!(locale, "raft-snapshot-taken", node, last = index_name(last), base = index_name(base)).by("Raft §7")
+        }
+        Note::ChunkSent { to, last, chunk, chunks } => {
+            say!(locale, "raft-chunk-sent", node, to, chunk = chunk + 1, chunks, last = index_name(last)).by("Raft §7")
+        }
         Note::ChunkStored { last, stored, chunks } => {
-            say!(locale, "raft-chunk-stored", node, stored, chunks, last = index_name(last))
-                .by("Raft §7")
+            say!(locale, "raft-chunk-stored", node, stored, chunks, last = index_name(last)).by("Raft §7")
         }
-        Note::SnapshotKnown { last } => {
-            say!(locale, "raft-snapshot-known", node, last = index_name(last)).by("D §5.1")
-        }
+        Note::SnapshotKnown { last } => say!(locale, "raft-snapshot-known", node, last = index_name(last)).by("D §5.1"),
         Note::SnapshotInstalled { last } => {
             say!(locale, "raft-snapshot-installed", node, last = index_name(last)).by("Raft §7")
         }

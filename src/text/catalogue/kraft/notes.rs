@@ -77,18 +77,11 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
         Note::Granted { to, pre_vote, theirs, ours, .. } if theirs.is_behind(ours) => {
             shared::voted_for_older(locale, node, to, pre_vote, log(theirs), log(ours)).by("KIP-595 · Raft §5.4.1")
         }
-        Note::VotedAgain { to, before, epoch } => {
-            shared::voted_again(locale, node, to, before, epoch_name(epoch))
+        Note::VotedAgain { to, before, epoch } => shared::voted_again(locale, node, to, before, epoch_name(epoch)),
+        Note::Granted { to, epoch, pre_vote: true, theirs, .. } => {
+            say!(locale, "kraft-pre-vote-granted", node, to, epoch = epoch_name(epoch), theirs = log(theirs))
+                .by("KIP-996")
         }
-        Note::Granted { to, epoch, pre_vote: true, theirs, .. } => say!(
-            locale,
-            "kraft-pre-vote-granted",
-            node,
-            to,
-            epoch = epoch_name(epoch),
-            theirs = log(theirs)
-        )
-        .by("KIP-996"),
         Note::Granted { to, epoch: term, theirs, .. } => {
             say!(locale, "event-vote-granted", node, to, term = epoch_name(term), theirs = log(theirs))
                 .by("KIP-595 · Raft §5.4.1")
@@ -98,8 +91,7 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
                 Refusal::LogBehind => say!(locale, "rejection-log-behind", theirs = log(theirs), ours = log(ours))
                     .by("KIP-595 · Raft §5.4.1"),
                 Refusal::VotedFor(other) => {
-                    say!(locale, "rejection-voted", other, term = epoch_name(term))
-                        .by("KIP-595 · Raft §5.2")
+                    say!(locale, "rejection-voted", other, term = epoch_name(term)).by("KIP-595 · Raft §5.2")
                 }
                 Refusal::KnowsLeader(leader) => {
                     say!(locale, "rejection-knows-leader", leader, term = epoch_name(term))
@@ -107,14 +99,10 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
                 Refusal::Fetched(leader) => {
                     say!(locale, "rejection-fetched", leader, term = epoch_name(term)).by("KAFKA-17641")
                 }
-                Refusal::OwnCandidate => {
-                    say!(locale, "rejection-own-vote", term = epoch_name(term)).by("Raft §5.2")
-                }
+                Refusal::OwnCandidate => say!(locale, "rejection-own-vote", term = epoch_name(term)).by("Raft §5.2"),
                 Refusal::Leads => say!(locale, "rejection-leads", term = epoch_name(term)),
                 Refusal::HasResigned => say!(locale, "rejection-has-resigned", term = epoch_name(term)),
-                Refusal::OldEpoch => {
-                    say!(locale, "rejection-stale", term = epoch_name(term)).by("KIP-595 · Raft §5.1")
-                }
+                Refusal::OldEpoch => say!(locale, "rejection-stale", term = epoch_name(term)).by("KIP-595 · Raft §5.1"),
                 Refusal::NotMeant => say!(locale, "rejection-wrong-voter").by("KIP-853"),
                 Refusal::Invalid => say!(locale, "rejection-invalid"),
             };
@@ -157,19 +145,14 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
         Note::Truncated { end_offset } => say!(locale, "kraft-truncated", node, end_offset).by("KIP-595 · Raft §5.3"),
         Note::UpToDate { end_offset } => say!(locale, "kraft-up-to-date", node, end_offset),
         Note::LeaderChangeAppended { offset } => {
-            say!(locale, "kraft-leader-change-appended", node, offset = offset_name(offset))
-                .by("KIP-595 · Raft §5.4.2")
+            say!(locale, "kraft-leader-change-appended", node, offset = offset_name(offset)).by("KIP-595 · Raft §5.4.2")
         }
         Note::HighWatermark { to } => say!(locale, "kraft-high-watermark", node, to).by("KIP-595 · Raft §5.3"),
         // A majority has reached the offset `majority`, but not yet stored the first record of the leader's epoch.
-        Note::HighWatermarkWaits { majority, epoch_start } => say!(
-            locale,
-            "kraft-high-watermark-waits",
-            majority,
-            node,
-            epoch_start = offset_name(epoch_start)
-        )
-        .by("KAFKA-12619 · Raft §5.4.2"),
+        Note::HighWatermarkWaits { majority, epoch_start } => {
+            say!(locale, "kraft-high-watermark-waits", majority, node, epoch_start = offset_name(epoch_start))
+                .by("KAFKA-12619 · Raft §5.4.2")
+        }
         // A follower fetches from a lower offset than before, so it has lost part of its log.
         Note::FellBack { from, before, now } => say!(locale, "kraft-fell-back", from, now, before),
         Note::HighWatermarkStays { at, have, need } => {
@@ -214,37 +197,28 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
         )
         .by("KIP-630"),
         Note::SnapshotNeeded { end_offset } => {
-            say!(locale, "kraft-snapshot-needed", node, end_offset = offset_name(end_offset))
-                .by("KIP-630")
+            say!(locale, "kraft-snapshot-needed", node, end_offset = offset_name(end_offset)).by("KIP-630")
         }
         Note::ToldSnapshot { to, end_offset } => {
-            say!(locale, "kraft-snapshot-offered", node, to, end_offset = offset_name(end_offset))
-                .by("KIP-630")
+            say!(locale, "kraft-snapshot-offered", node, to, end_offset = offset_name(end_offset)).by("KIP-630")
         }
         Note::SnapshotServed { to, end_offset } => {
-            say!(locale, "kraft-snapshot-served", node, to, end_offset = offset_name(end_offset))
-                .by("KIP-630")
+            say!(locale, "kraft-snapshot-served", node, to, end_offset = offset_name(end_offset)).by("KIP-630")
         }
         Note::SnapshotPiece { have, size } => say!(locale, "kraft-snapshot-chunk", node, have, size).by("KIP-630"),
         Note::SnapshotGone => say!(locale, "kraft-snapshot-gone", node).by("KIP-630"),
         Note::SnapshotLoaded { end_offset } => {
-            say!(locale, "kraft-snapshot-loaded", node, end_offset = offset_name(end_offset))
-                .by("KIP-630")
+            say!(locale, "kraft-snapshot-loaded", node, end_offset = offset_name(end_offset)).by("KIP-630")
         }
         Note::Told { leader: Some(leader), epoch } => {
-            say!(locale, "kraft-listener-notified", node, leader, epoch = epoch_name(epoch))
-                .by("KAFKA-17333")
+            say!(locale, "kraft-listener-notified", node, leader, epoch = epoch_name(epoch)).by("KAFKA-17333")
         }
         Note::Told { leader: None, epoch } => {
             say!(locale, "kraft-listener-no-leader", node, epoch = epoch_name(epoch)).by("KAFKA-17333")
         }
-        Note::ResignAsked { epoch, current } if epoch < current => say!(
-            locale,
-            "kraft-resign-ignored",
-            node,
-            epoch = epoch_name(epoch),
-            current = epoch_name(current)
-        ),
+        Note::ResignAsked { epoch, current } if epoch < current => {
+            say!(locale, "kraft-resign-ignored", node, epoch = epoch_name(epoch), current = epoch_name(current))
+        }
         Note::ResignAsked { epoch, .. } => {
             say!(locale, "kraft-resign-asked", node, epoch = epoch_name(epoch))
         }

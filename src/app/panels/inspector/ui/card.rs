@@ -98,12 +98,7 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, on_effect, on_
     let class = classes!("inspector", card.is_selected.then_some("selected"), has_fixed_layout.then_some("steady"));
     html! {
         <>
-            <section
-                {class}
-                tabindex="0"
-                aria-labelledby="inspector-title"
-                onkeydown={on_key_down(card, on_effect)}
-            >
+            <section {class} tabindex="0" aria-labelledby="inspector-title" onkeydown={on_key_down(card, on_effect)}>
                 <div class="inspector-bar">
                     <h2 id="inspector-title" aria-live={card.is_selected.then_some("polite")}>
                         { card.title.clone() }
@@ -141,7 +136,9 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, on_effect, on_
                         if let Some(primary) = &card.primary {
                             { show_offer(primary, ButtonKind::Primary, ButtonSize::Medium, on_effect) }
                         }
-                        <>{ for card.actions.iter().map(action_button) }</>
+                        <>
+                            { for card.actions.iter().map(action_button) }
+                        </>
                         if let Some(more) = &card.more {
                             <Button
                                 kind={ButtonKind::Quiet}

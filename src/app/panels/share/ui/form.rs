@@ -157,7 +157,10 @@ pub fn Share(props: &ShareProps) -> Html {
             if let Some(texts) = &props.class {
                 { classroom_section(texts, &copied) }
             }
-            <ExportSections share={props.clone()} copied={copied.clone()} />
+            <ExportSections
+                share={props.clone()}
+                copied={copied.clone()}
+            />
             { manual::links(&[manual::SANDBOX, manual::SHARING]) }
         </section>
     }

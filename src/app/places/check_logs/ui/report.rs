@@ -119,14 +119,17 @@ fn ending(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
         }
     };
     let node = |ending: &NodeEnding| {
-        html! { <div><dt>{ ending.heading.clone() }</dt>{ for ending.events.iter().map(event) }</div> }
+        html! {
+            <div>
+                <dt>{ ending.heading.clone() }</dt>
+                { for ending.events.iter().map(event) }
+            </div>
+        }
     };
     html! {
         if !nodes.is_empty() {
             <h2>{ label!("trace-ending") }</h2>
-            <dl class="log-ending">
-                { for nodes.iter().map(node) }
-            </dl>
+            <dl class="log-ending">{ for nodes.iter().map(node) }</dl>
         }
     }
 }

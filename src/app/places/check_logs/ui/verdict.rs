@@ -100,7 +100,14 @@ fn first_violation(
     let offsets = proof.index.and_then(|index| index.checked_sub(1)).into_iter().collect();
     let highlights = Highlights { cells: Vec::new(), nodes: ReplicaSet::default(), offsets, variables: Vec::new() };
     let value_row = |compared: &Compared| {
-        html! { <><dt>{ compared.name.clone() }</dt><dd><b>{ compared.value.clone() }</b></dd></> }
+        html! {
+            <>
+                <dt>{ compared.name.clone() }</dt>
+                <dd>
+                    <b>{ compared.value.clone() }</b>
+                </dd>
+            </>
+        }
     };
     let heading_id = if proof.is_before { "trace-state-before" } else { "trace-state-at" };
     html! {
@@ -135,9 +142,7 @@ fn first_violation(
             </div>
             <div>
                 { proof_diagram(proof, finding, send) }
-                <h2>
-                    { label!(heading_id, line = finding.at.to_string()) }
-                </h2>
+                <h2>{ label!(heading_id, line = finding.at.to_string()) }</h2>
                 <div class="proof-table">
                     <Table table={proof.table.clone()} {highlights} />
                 </div>

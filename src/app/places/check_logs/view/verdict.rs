@@ -129,9 +129,8 @@ impl Proof {
         let has_other_cause =
             violation.suspect.is_some_and(|suspect| !matches!(suspect, Suspect::EarlierGrants | Suspect::Truncation));
         let counterexample = changed_rule(finding.code, finding.after_restart).filter(|_| !has_other_cause);
-        let counterexample = counterexample.and_then(|name| {
-            Some((name, stored_counterexample(Family::PAPER, name)?.run.to_link()))
-        });
+        let counterexample =
+            counterexample.and_then(|name| Some((name, stored_counterexample(Family::PAPER, name)?.run.to_link())));
         Self { lifelines, steps, table: Rc::new(table), is_before, index, counterexample }
     }
 }

@@ -156,8 +156,7 @@ impl BrowserHistory {
     pub fn handle_move(&mut self, entry: &Entry, shown: &Route) -> bool {
         let previous = std::mem::replace(&mut self.written_entry, entry.clone());
         // Entering the same URL again only clears the entry's state.
-        let is_same =
-            previous == *entry || (previous.address == entry.address && entry.state().is_none());
+        let is_same = previous == *entry || (previous.address == entry.address && entry.state().is_none());
         self.pending = None;
         if is_same && !self.is_going_back {
             return false;

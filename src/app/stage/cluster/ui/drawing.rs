@@ -236,11 +236,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
                 />
             }
             if is_interactive && !props.is_by_hand {
-                <Lasso
-                    layout={layout.clone()}
-                    scene={scene.clone()}
-                    on_partition={on_press.reform(partition_input)}
-                />
+                <Lasso layout={layout.clone()} scene={scene.clone()} on_partition={on_press.reform(partition_input)} />
             }
         </svg>
     }

@@ -160,11 +160,7 @@ pub fn Node(props: &NodeProps) -> Html {
                 { node.label.clone() }
             </text>
             if node.is_paused {
-                <path
-                    class="pause-bars"
-                    transform={translation(pause_bars_at)}
-                    d={pause_bars(radius * 0.3)}
-                />
+                <path class="pause-bars" transform={translation(pause_bars_at)} d={pause_bars(radius * 0.3)} />
             } else if word_fits {
                 <text
                     class="role-caption"
@@ -296,13 +292,7 @@ fn reserve_box(name: &str, value: &str, radius: f64, rem: f64) -> Html {
     let half = 2.5 * size;
     html! {
         <g class="reserve" transform={translation((1.5 * radius + half, 0.6 * radius))} font-size={px(size)}>
-            <rect
-                x={px(-half)}
-                y={px(-0.7 * half)}
-                width={px(2.0 * half)}
-                height={px(1.4 * half)}
-                rx={px(0.4 * size)}
-            />
+            <rect x={px(-half)} y={px(-0.7 * half)} width={px(2.0 * half)} height={px(1.4 * half)} rx={px(0.4 * size)} />
             <text y={px(-0.3 * size)}>{ name.to_owned() }</text>
             <text class="content" y={px(size)}>{ value.to_owned() }</text>
         </g>

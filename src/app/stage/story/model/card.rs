@@ -103,7 +103,11 @@ impl StoryChapter<'_> {
     /// The last sentence of the opening, which stays above the question, except when the student retests a repair.
     fn last_of_opening(&self) -> Option<BeatText> {
         let StoryPlace { text, is_retest, .. } = self.story_place;
-        if is_retest { None } else { Some(beat_text(text.says.last()?, /* earlier */ None)) }
+        if is_retest {
+            None
+        } else {
+            Some(beat_text(text.says.last()?, /* earlier */ None))
+        }
     }
 
     fn play_pause_button(&self) -> Button {

@@ -103,7 +103,8 @@ fn file_error(error: link::LinkError) -> anyhow::Error {
 fn session_from_table(table: &Table) -> Result<Session> {
     let (outcome, family) = (evaluate(table), table.settings().protocol.family());
     let names: Vec<String> = table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
-    let findings: Vec<String> = outcome.findings.iter().map(|it| finding(&it.problem, family).plain(&names)).collect();
+    let findings: Vec<String> =
+        outcome.findings.iter().map(|found| finding(&found.problem, family).plain(&names)).collect();
     let Some(run) = outcome.run else {
         bail!("this state table cannot start; open it in a browser to correct it: {}", findings.join(" "));
     };

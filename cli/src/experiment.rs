@@ -26,7 +26,7 @@ pub(crate) struct Args {
     /// [default: five Raft nodes]
     scenario: Option<PathBuf>,
     /// The state that each trial starts from [default: leader_crash]
-    #[arg(long, value_name = "NAME", value_parser = presets())]
+    #[arg(long, value_name = "NAME", value_parser = preset_parser())]
     preset: Option<Preset>,
     /// A setting to compare, as JSON; up to six
     #[arg(long = "setting", value_name = "JSON", value_parser = |text: &str| serde_json::from_str::<Setting>(text))]
@@ -54,19 +54,19 @@ pub(crate) struct Args {
     open: Option<(u32, u32)>,
 }
 
-fn presets() -> impl TypedValueParser<Value = Preset> {
+fn preset_parser() -> impl TypedValueParser<Value = Preset> {
     let names = PossibleValuesParser::new(Preset::ALL.iter().map(|preset| preset.name()));
     names.map(|name| Preset::ALL.iter().copied().find(|preset| preset.name() == name).unwrap_or_default())
 }
 
 /// Plays all trials on all cores.
 fn run_trials(study: &Study) -> Result<Vec<Trial>, InputError> {
-    let (next, events, progress_bar) =
+    let (next_position, events, progress_bar) =
         (AtomicUsize::new(0), AtomicU64::new(0), new_progress_bar(study.total_trials() as u64));
     // Each thread keeps taking the next unplayed trial. The results are put back in order afterwards.
-    let work = || {
-        let positions =
-            std::iter::repeat_with(|| next.fetch_add(1, Relaxed)).take_while(|&it| it < study.total_trials());
+    let play_remaining = || {
+        let positions = std::iter::repeat_with(|| next_position.fetch_add(1, Relaxed))
+            .take_while(|&position| position < study.total_trials());
         let play = |position| {
             let trial = study.play(position)?;
             Study::check_events(events.fetch_add(trial.events, Relaxed) + trial.events)?;
@@ -76,8 +76,9 @@ fn run_trials(study: &Study) -> Result<Vec<Trial>, InputError> {
         positions.map(play).collect::<Result<Vec<_>, InputError>>()
     };
     let mut trials = std::thread::scope(|scope| {
-        let threads: Vec<_> =
-            (0..std::thread::available_parallelism().map_or(1, usize::from)).map(|_| scope.spawn(work)).collect();
+        let threads: Vec<_> = (0..std::thread::available_parallelism().map_or(1, usize::from))
+            .map(|_| scope.spawn(play_remaining))
+            .collect();
         threads.into_iter().map(|thread| thread.join().expect("a trial does not panic")).collect::<Result<Vec<_>, _>>()
     })?
     .concat();
@@ -90,7 +91,7 @@ fn run_trials(study: &Study) -> Result<Vec<Trial>, InputError> {
 fn summary_text(report: &Report) -> String {
     let mut text = String::new();
     // A statistic has no value if it depends on trials that reached the limit of time or events.
-    let cell = |value: Option<f64>| value.map_or_else(|| "limit".to_owned(), |value| format!("{value:.1}"));
+    let format_cell = |value: Option<f64>| value.map_or_else(|| "limit".to_owned(), |value| format!("{value:.1}"));
     for (index, (setting, trials)) in report.settings().enumerate() {
         let _ = writeln!(text, "Setting {}: {}", index + 1, serde_json::json!(setting));
         let _ = writeln!(text, "  {:20}{:>10}{:>10}{:>10}{:>10}{:>10}", "", "mean", "p50", "p90", "p99", "max");
@@ -99,7 +100,8 @@ fn summary_text(report: &Report) -> String {
             .filter_map(|&measure| Some((measure.name(), Distribution::of(trials, measure)?)))
         {
             let [mean, p50, p90, p99, max] =
-                [distribution.mean, distribution.p50, distribution.p90, distribution.p99, distribution.max].map(cell);
+                [distribution.mean, distribution.p50, distribution.p90, distribution.p99, distribution.max]
+                    .map(format_cell);
             let _ = writeln!(text, "  {name:20}{mean:>10}{p50:>10}{p90:>10}{p99:>10}{max:>10}");
         }
         let summary = Summary::of(trials);

@@ -34,7 +34,7 @@ pub(crate) struct WhyArgs {
     #[command(flatten)]
     moment: MomentArgs,
     /// What to explain [default: the most pressing]
-    #[arg(long, value_name = "TOPIC", value_parser = topics())]
+    #[arg(long, value_name = "TOPIC", value_parser = topic_parser())]
     about: Option<Topic>,
 }
 
@@ -59,7 +59,7 @@ pub(crate) struct HistoryArgs {
     table: Option<PathBuf>,
 }
 
-fn topics() -> impl TypedValueParser<Value = Topic> {
+fn topic_parser() -> impl TypedValueParser<Value = Topic> {
     PossibleValuesParser::new(Topic::ALL.map(Topic::name)).map(|name| Topic::named(&name).unwrap_or(Topic::Event))
 }
 

@@ -42,7 +42,7 @@ pub(crate) struct Args {
     #[arg(long)]
     all: bool,
     /// Disable a protocol rule, or use a rule variant
-    #[arg(long, visible_alias = "change", value_name = "RULE", value_parser = rules())]
+    #[arg(long, visible_alias = "change", value_name = "RULE", value_parser = rule_parser())]
     off: Option<String>,
     /// Use separate election and commit quorum sizes in Raft
     #[arg(long, value_name = "ELECTION,COMMIT", value_parser = parse_pair::<u8>, conflicts_with = "all")]
@@ -58,7 +58,7 @@ pub(crate) struct Args {
     seed: u64,
 }
 
-fn rules() -> PossibleValuesParser {
+fn rule_parser() -> PossibleValuesParser {
     Family::ALL.into_iter().flat_map(ProtocolSettings::possible_changes).collect::<BTreeSet<_>>().into()
 }
 
@@ -78,7 +78,7 @@ fn cluster(args: &Args) -> Result<Option<Run>> {
     // The search applies `--off` by itself. This copy only checks that the rule fits the cluster.
     let mut changed = run.clone();
     anyhow::ensure!(
-        args.off.as_ref().is_none_or(|text| changed.protocol.apply_change(text)),
+        args.off.as_ref().is_none_or(|rule| changed.protocol.apply_change(rule)),
         "--quorum needs a rule of Raft"
     );
     changed.validate()?;
@@ -184,15 +184,16 @@ fn describe(run: Run) -> Result<(String, Value)> {
     let (fragment, events) = (run.to_link(), run.position);
     let session = Session::from_run(run)?;
     let violation = violations(&session).into_iter().next().context("the replay does not reproduce the violation")?;
-    let timed = |at_us: u64, text: &str| format!("{:8.3} s  {text}\n", at_us as f64 / 1e6);
+    let format_timed_line = |at_us: u64, text: &str| format!("{:8.3} s  {text}\n", at_us as f64 / 1e6);
     let (mut text, mut actions) = (format!("{} is violated:\n", violation.name), Vec::new());
     for explanation in action_explanations(&session) {
-        text += &timed(explanation.at_us, &format!("{}  Without it: {}", explanation.act, explanation.without));
+        text +=
+            &format_timed_line(explanation.at_us, &format!("{}  Without it: {}", explanation.act, explanation.without));
         actions.push(
             json!({ "at_us": explanation.at_us.to_string(), "text": explanation.act, "without": explanation.without }),
         );
     }
-    text += &timed(session.playhead_us(), &violation.text);
+    text += &format_timed_line(session.playhead_us(), &violation.text);
     text += &format!("It takes {events} events. Open it in the page:\n#{fragment}");
     Ok((text, json!({ "violation": violation.json(), "actions": actions, "fragment": fragment })))
 }

@@ -51,20 +51,20 @@ pub(crate) struct SiteArgs {
     force: bool,
 }
 
-fn embedded() -> Result<Site> {
+fn embedded_site() -> Result<Site> {
     ensure!(!FILES.is_empty(), "this build does not contain the page; install it without --no-default-features");
     Ok(Site { files: FILES.iter().map(|&(name, content)| (name.into(), content.into())).collect() })
 }
 
 pub(crate) fn serve(args: &ServeArgs, output: &mut Output) -> Result<Verdict> {
     let server = Server::bind(&args.host, args.port)?;
-    let mut site = embedded()?;
+    let mut site = embedded_site()?;
     // Adds the generated files. A local server has no public URL to put in them.
     site.finish(None)?;
-    let (url, others) = (server.url(), server.other_urls());
-    output.result(format_args!("ready: {url}"), &json!({ "url": url, "other_urls": others }))?;
+    let (url, other_urls) = (server.url(), server.other_urls());
+    output.result(format_args!("ready: {url}"), &json!({ "url": url, "other_urls": other_urls }))?;
     if !output.json {
-        others.iter().for_each(|other| note(format_args!("also:  {other}")));
+        other_urls.iter().for_each(|other| note(format_args!("also:  {other}")));
         if server.is_local() {
             note(
                 "note: only this computer can open this address; to serve a class, join a network and pass \
@@ -87,8 +87,8 @@ impl SiteArgs {
     }
 }
 
-fn single_file(path: &Path, args: &SiteArgs, output: &mut Output) -> Result<Verdict> {
-    let (file, html) = (path.display().to_string(), embedded()?.single_file(args.base_url.as_deref())?);
+fn write_single_file(path: &Path, args: &SiteArgs, output: &mut Output) -> Result<Verdict> {
+    let (file, html) = (path.display().to_string(), embedded_site()?.single_file(args.base_url.as_deref())?);
     args.check_overwrite(path, &html)?;
     std::fs::write(path, &html).with_context(|| format!("cannot write {file}"))?;
     output
@@ -98,10 +98,10 @@ fn single_file(path: &Path, args: &SiteArgs, output: &mut Output) -> Result<Verd
 
 pub(crate) fn site(args: &SiteArgs, output: &mut Output) -> Result<Verdict> {
     if let Some(path) = &args.single_file {
-        return single_file(path, args, output);
+        return write_single_file(path, args, output);
     }
     let dir = args.dir.as_ref().context("the output directory is missing")?;
-    let mut site = embedded()?;
+    let mut site = embedded_site()?;
     site.finish(args.base_url.as_deref())?;
     site.compress()?;
     for (name, content) in &site.files {

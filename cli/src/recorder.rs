@@ -9,7 +9,7 @@ use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 const SOURCE: &str = include_str!("../recorder/recorder.go");
-const NAME: &str = "recorder.go";
+const RECORDER_FILE: &str = "recorder.go";
 /// The lab's file, which the user edits.
 const LAB_FILE: &str = "labrpc.go";
 /// The text to find in that file, and its replacement. The top of `SOURCE` has the same edits.
@@ -29,15 +29,22 @@ pub(crate) struct Args {
 }
 
 pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
-    let start = args.dir.as_deref().unwrap_or(Path::new("."));
-    ensure!(start.is_dir(), "{} is not a directory; name the lab's labrpc directory", start.display());
+    let starting_directory = args.dir.as_deref().unwrap_or(Path::new("."));
+    ensure!(
+        starting_directory.is_dir(),
+        "{} is not a directory; name the lab's labrpc directory",
+        starting_directory.display()
+    );
     let has_lab_file = |directory: &Path| directory.join(LAB_FILE).is_file();
-    let nearby = || LAB_DIRECTORIES.into_iter().map(Path::new).find(|directory| has_lab_file(directory));
-    let directory = args.dir.as_deref().or_else(nearby).unwrap_or(start);
-    let path = directory.join(NAME);
+    let find_nearby_lab = || LAB_DIRECTORIES.into_iter().map(Path::new).find(|directory| has_lab_file(directory));
+    let directory = args.dir.as_deref().or_else(find_nearby_lab).unwrap_or(starting_directory);
+    let path = directory.join(RECORDER_FILE);
     let written = write(&path, args.force)?;
     if !has_lab_file(directory) {
-        note(format_args!("note: {} has no {LAB_FILE}; move {NAME} to the directory that has it", directory.display()));
+        note(format_args!(
+            "note: {} has no {LAB_FILE}; move {RECORDER_FILE} to the directory that has it",
+            directory.display()
+        ));
     }
 
     let path = path.display().to_string();

@@ -117,11 +117,11 @@ fn print_diagram(session: &Session, output: &mut Output) -> Result<()> {
     // Tells the user how many events give a diagram that Mermaid can still render.
     let advice = || {
         let mut shorter = session.clone();
-        let fitting = last_fitting_end(0, events.min(EVENTS_PER_BATCH), |events| {
+        let fitting_events = last_fitting_end(0, events.min(EVENTS_PER_BATCH), |events| {
             advance(&mut shorter, Some(events), None);
             diagram(&shorter)
         });
-        format!("the first {0} events fit: pass --events {0}", fitting.unwrap_or(0))
+        format!("the first {0} events fit: pass --events {0}", fitting_events.unwrap_or(0))
     };
     ensure!(
         events <= EVENTS_PER_BATCH,
@@ -215,12 +215,12 @@ impl Violation {
 pub(crate) fn violations(session: &Session) -> Vec<Violation> {
     let (language, terminology) = (say::language(), say::words(session));
     // `property` returns a tuple whose first item is the name. Users count nodes from 1.
-    let all = session.sim().violations().iter().map(|violation| Violation {
+    let violations = session.sim().violations().iter().map(|violation| Violation {
         name: language.property(terminology, violation.property).0.to_string(),
         property: raftwerk::text::STABLE.property(terminology, violation.property).0.to_string(),
         step: violation.step,
         node: violation.replica.0 + 1,
         text: say::plain(session, &say::violation(session, violation)),
     });
-    all.collect()
+    violations.collect()
 }

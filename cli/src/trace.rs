@@ -39,9 +39,9 @@ pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
         section.title = stable_section_title(&import, index);
     }
     if let Some(text) = &args.only {
-        let first = sections[0].title.clone();
+        let first_title = sections[0].title.clone();
         sections.retain(|section| section.title.contains(text));
-        ensure!(!sections.is_empty(), "no test run or group has {text:?} in its title; the first is {first:?}");
+        ensure!(!sections.is_empty(), "no test run or group has {text:?} in its title; the first is {first_title:?}");
     }
     if output.json {
         output.line(to_json(&import, &sections))?;
@@ -108,10 +108,10 @@ fn print_findings(section: &SectionReport, output: &mut Output) -> Result<()> {
     if let Some(advice) = &section.test_advice {
         output.line(advice)?;
     }
-    let mut proven = BTreeSet::new();
+    let mut checks_with_proof = BTreeSet::new();
     for finding in &section.faults {
         output.line(format_args!("{}: {} ({})", finding.at, finding.text, finding.rule))?;
-        if proven.insert(finding.code) {
+        if checks_with_proof.insert(finding.code) {
             print_proof(finding, output)?;
         }
     }
@@ -144,7 +144,7 @@ fn print(sections: &[SectionReport], has_titles: bool, output: &mut Output) -> R
     let caveats = |section: &SectionReport| -> BTreeSet<String> {
         section.unchecked.iter().map(|unchecked| unchecked.text.clone()).chain(section.notes.clone()).collect()
     };
-    let common = sections.iter().map(caveats).reduce(|one, other| &one & &other).unwrap_or_default();
+    let common_caveats = sections.iter().map(caveats).reduce(|one, other| &one & &other).unwrap_or_default();
     for section in sections {
         if has_titles {
             output.line(format_args!("== {}", section.title))?;
@@ -152,9 +152,11 @@ fn print(sections: &[SectionReport], has_titles: bool, output: &mut Output) -> R
         print_findings(section, output)?;
         output.line(section.table())?;
         print_ending(section, output)?;
-        caveats(section).difference(&common).for_each(|caveat| note(format_args!("{}: {caveat}", section.title)));
+        caveats(section)
+            .difference(&common_caveats)
+            .for_each(|caveat| note(format_args!("{}: {caveat}", section.title)));
     }
-    common.iter().for_each(note);
+    common_caveats.iter().for_each(note);
     Ok(())
 }
 
@@ -162,12 +164,12 @@ fn print(sections: &[SectionReport], has_titles: bool, output: &mut Output) -> R
 fn to_json(import: &Import, reports: &[SectionReport]) -> Value {
     let (mut elections, mut faults, mut sections) = (Vec::new(), Vec::new(), Vec::new());
     for (index, report) in reports.iter().enumerate() {
-        let in_section = |mut row: Value| {
+        let add_section_index = |mut row: Value| {
             row["section"] = index.into();
             row
         };
-        elections.extend(report.elections.iter().map(|row| in_section(json!(row))));
-        faults.extend(report.faults.iter().map(|row| in_section(json!(row))));
+        elections.extend(report.elections.iter().map(|row| add_section_index(json!(row))));
+        faults.extend(report.faults.iter().map(|row| add_section_index(json!(row))));
         sections.push(json!({
             "title": report.title,
             "nodes": report.nodes,

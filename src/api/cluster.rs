@@ -246,14 +246,14 @@ impl Simulation {
     pub fn settle(&mut self) -> Result<u32, JsValue> {
         let task_loop_failures =
             |sim: &Sim| sim.ids().filter_map(|id| sim.fault(id)).filter(|halt| halt.fault == Fault::TaskLoop).count();
-        let before = task_loop_failures(self.session.sim());
+        let failures_before = task_loop_failures(self.session.sim());
         self.session.transaction(|session| {
             let mut delivered = 0;
             loop {
                 // An endless exchange either fills the run or stops a node for running too many tasks at one instant.
                 match deliver(session, &Ends::default()) {
                     Ok(0) => return Ok(delivered),
-                    Ok(more) if task_loop_failures(session.sim()) == before => delivered += more,
+                    Ok(more) if task_loop_failures(session.sim()) == failures_before => delivered += more,
                     _ => return Err(error(Code::TooMuch.name(), "", "the network does not become idle")),
                 }
             }
@@ -268,15 +268,17 @@ impl Simulation {
     pub fn only_links(&mut self, links: LinksValue) -> Result<(), JsValue> {
         let links: Vec<(u32, u32)> = from_js("links", &links)?;
         let replicas = self.session.sim().replicas();
-        let end = |number| replica_id("links", number, replicas);
-        let kept =
-            links.into_iter().map(|(from, to)| Ok((end(from)?, end(to)?))).collect::<Result<Vec<_>, JsValue>>()?;
+        let parse_node = |number| replica_id("links", number, replicas);
+        let open_links = links
+            .into_iter()
+            .map(|(from, to)| Ok((parse_node(from)?, parse_node(to)?)))
+            .collect::<Result<Vec<_>, JsValue>>()?;
         let ids: Vec<ReplicaId> = self.session.sim().ids().collect();
         let mut commands = Vec::new();
         for (from, to) in
             ids.iter().flat_map(|&from| ids.iter().map(move |&to| (from, to))).filter(|(from, to)| from != to)
         {
-            let is_cut = !kept.contains(&(from, to));
+            let is_cut = !open_links.contains(&(from, to));
             if self.session.sim().is_cut(from, to) != is_cut {
                 commands.push(Command::SetCut { from, to, is_cut });
             }

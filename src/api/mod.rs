@@ -95,7 +95,7 @@ extern "C" {
 /// Deserializes plain data through JSON text, in which a `bigint` becomes a decimal string. The shared JSON reader and
 /// its limits then reject input that is too deep, too long or misspelt. A cyclic value fails the conversion to JSON.
 fn from_js<T: DeserializeOwned>(path: &str, value: &JsValue) -> Result<T, JsValue> {
-    read_json(path, &json_text(path, value)?).map_err(|problem| input_error(&problem))
+    read_json(path, &json_text(path, value)?).map_err(|error| input_error(&error))
 }
 
 fn json_text(path: &str, value: &JsValue) -> Result<String, JsValue> {

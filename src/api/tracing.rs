@@ -23,9 +23,9 @@ extern "C" {
 }
 
 /// Reads JavaScript's bytes in chunks, so that they are never copied whole.
-struct Bytes(Uint8Array);
+struct ByteArrayReader(Uint8Array);
 
-impl Read for Bytes {
+impl Read for ByteArrayReader {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let length = self.0.length().min(saturating_u32(buffer.len()));
         self.0.subarray(0, length).copy_to(&mut buffer[..length as usize]);
@@ -62,7 +62,7 @@ fn import_file(importer: &mut Importer, name: &str, data: &JsValue, path: &str) 
         .cloned()
         .or_else(|| data.dyn_ref::<ArrayBuffer>().map(|buffer| Uint8Array::new(buffer)));
     let bytes = bytes.ok_or_else(|| error(Code::Shape.name(), path, "expected a string or a Uint8Array"))?;
-    importer.add(name, &mut Bytes(bytes)).map_err(read_error)
+    importer.add(name, &mut ByteArrayReader(bytes)).map_err(read_error)
 }
 
 /// Lists the elections in a cluster's logs and the lines that prove a violation. Bytes may be gzip or UTF-16.

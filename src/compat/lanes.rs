@@ -113,9 +113,9 @@ pub fn lanes(session: &Session, length_us: Option<u64>, hidden: TrafficKinds, se
 
 /// Fills each lane with the roles that its node has had. The current role lasts until the next event.
 fn add_role_periods(session: &Session, lanes: &mut [Lane], span_us: (u64, u64)) {
-    let nodes = usize::from(session.sim().replicas());
+    let node_count = usize::from(session.sim().replicas());
     let mut current_periods: Vec<Stretch> =
-        vec![Stretch { span_us: (0, 0), role: Some(RoleKind::Unattached), term: 0 }; nodes];
+        vec![Stretch { span_us: (0, 0), role: Some(RoleKind::Unattached), term: 0 }; node_count];
     let mut end_period = |row: usize, period: &Stretch, at_us: u64| {
         let (from_us, to_us) = (period.span_us.0.max(span_us.0), at_us.min(span_us.1));
         if to_us > from_us {
@@ -141,6 +141,7 @@ fn add_role_periods(session: &Session, lanes: &mut [Lane], span_us: (u64, u64)) 
 /// The interval between ticks: the smallest of 100 µs, 200 µs, 500 µs, 1 ms and so on that fits at most seven times
 /// into the duration.
 fn tick_interval_us(length_us: u64) -> u64 {
-    let round = [1, 2, 5].into_iter().flat_map(|digit| (2..10).map(move |power| digit * 10_u64.pow(power)));
-    round.filter(|step_us| length_us / step_us <= 7).min().unwrap_or(length_us)
+    let round_intervals_us =
+        [1, 2, 5].into_iter().flat_map(|digit| (2..10).map(move |power| digit * 10_u64.pow(power)));
+    round_intervals_us.filter(|step_us| length_us / step_us <= 7).min().unwrap_or(length_us)
 }

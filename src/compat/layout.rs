@@ -67,9 +67,10 @@ impl SceneLayout {
             |room: f64| (0..=20).map(move |step| MARGIN + (room - 2.0 * MARGIN).max(0.0) * f64::from(step) / 20.0);
         let covers = |corner, centre, radius: f64| distance_to_menu(centre, corner, (width, height)) < radius;
         let cost = |corner: Point| {
-            let nodes = self.spots.iter().filter(|position| covers(corner, position.at, position.radius)).count();
+            let covered_count =
+                self.spots.iter().filter(|position| covers(corner, position.at, position.radius)).count();
             let anchor_distance = (corner.0 + width / 2.0 - x).hypot(corner.1 + height / 2.0 - y);
-            (covers(corner, (x, y), /* radius in pixels */ 30.0), nodes, anchor_distance)
+            (covers(corner, (x, y), /* radius in pixels */ 30.0), covered_count, anchor_distance)
         };
         let candidates =
             steps(area_width - width).flat_map(|left| steps(area_height - height).map(move |top| (left, top)));

@@ -31,12 +31,12 @@ pub fn client_half(radius: f64, rem: f64) -> f64 {
 type Rect = [f64; 4];
 
 /// The distance between a circle and a rectangle.
-fn circle_to_rect((x, y): Point, radius: f64, [left, top, right, bottom]: Rect) -> f64 {
+fn circle_rect_gap((x, y): Point, radius: f64, [left, top, right, bottom]: Rect) -> f64 {
     distance((x, y), (x.min(right).max(left), y.min(bottom).max(top))) - radius
 }
 
 /// The horizontal or the vertical gap between two rectangles, whichever is larger.
-fn rect_to_rect([left_a, top_a, right_a, bottom_a]: Rect, [left_b, top_b, right_b, bottom_b]: Rect) -> f64 {
+fn rect_gap([left_a, top_a, right_a, bottom_a]: Rect, [left_b, top_b, right_b, bottom_b]: Rect) -> f64 {
     (left_a - right_b).max(left_b - right_a).max(top_a - bottom_b).max(top_b - bottom_a)
 }
 
@@ -52,9 +52,9 @@ pub fn between(a: Point, b: Point, radius: f64, rem: f64) -> f64 {
     let (tag_a, tag_b) = (tag_rect(a, radius, &measures), tag_rect(b, radius, &measures));
     let circle_gap = distance(a, b) - 2.0 * measures.outer;
     circle_gap
-        .min(circle_to_rect(a, measures.outer, tag_b))
-        .min(circle_to_rect(b, measures.outer, tag_a))
-        .min(rect_to_rect(tag_a, tag_b))
+        .min(circle_rect_gap(a, measures.outer, tag_b))
+        .min(circle_rect_gap(b, measures.outer, tag_a))
+        .min(rect_gap(tag_a, tag_b))
 }
 
 impl SideOutline {

@@ -46,9 +46,9 @@ impl Schedule {
         let scripts = SAFETY_DEMOS.iter().map(|it| (&it.1, it.2)).chain(LIVENESS_DEMOS.iter().map(|it| (&it.1, it.2)));
         let scripts = scripts.chain(VARIANT_DEMOS.iter().map(|it| (&it.1, it.2)));
         scripts
-            .map(|(given, events)| Self {
-                nodes: given.servers,
-                settings: settings(given, None),
+            .map(|(cluster, events)| Self {
+                nodes: cluster.servers,
+                settings: settings(cluster, None),
                 events: events.into(),
             })
             .collect()

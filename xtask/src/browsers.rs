@@ -88,7 +88,7 @@ impl Program {
 }
 
 /// Sets up Firefox and WebKit. They are required in CI; elsewhere their tests are skipped if they are missing.
-pub(crate) fn set_up_other_engines() -> Result<()> {
+pub(crate) fn set_up_other_browsers() -> Result<()> {
     for program in [FIREFOX, WEBKIT, XVFB] {
         match program.require() {
             Err(error) if is_ci() => return Err(error),

@@ -58,13 +58,13 @@ fn rust() -> Result<()> {
                 .args(libraries.iter().flat_map(|name| ["--package", name]))
                 .env("RUSTDOCFLAGS", "-D warnings"))
         }),
-        separate_workspace("fuzz"),
-        separate_workspace("tests/openraft"),
+        check_separate_workspace("fuzz"),
+        check_separate_workspace("tests/openraft"),
     ])
 }
 
 /// Checks that a crate outside the main workspace still compiles.
-fn separate_workspace(directory: &str) -> Result<()> {
+fn check_separate_workspace(directory: &str) -> Result<()> {
     step(&format!("{directory} compiles"), || {
         run(cargo()
             .args(["check", "--quiet", "--locked", "--manifest-path", &format!("{directory}/Cargo.toml")])

@@ -14,13 +14,13 @@ const POLL_INTERVAL: Duration = Duration::from_millis(300);
 
 /// A built site. The manual, the lessons' articles and the single-file version of the site are added only when a
 /// missing file is requested, so that no rebuild waits for them.
-struct Served {
+struct ServedSite {
     site: Site,
     /// The same content, in the form that the server takes.
     files: Files,
 }
 
-impl Served {
+impl ServedSite {
     fn new(site: Site) -> Self {
         Self { files: site.clone().into(), site }
     }
@@ -43,7 +43,7 @@ impl Served {
 struct Build {
     compiler: Compiler,
     sources: Vec<(PathBuf, SystemTime)>,
-    site: Result<Served>,
+    site: Result<ServedSite>,
 }
 
 impl Build {
@@ -56,7 +56,7 @@ impl Build {
         if sources != self.sources {
             self.sources = sources;
             let recipe = Recipe { root: &root(), compiler: &self.compiler, minify: None, is_for_editing: true };
-            self.site = step("building the page", || recipe.build()).map(Served::new);
+            self.site = step("building the page", || recipe.build()).map(ServedSite::new);
             if let Err(error) = &self.site {
                 eprintln!("{error:#}");
             }
@@ -83,7 +83,8 @@ pub(crate) fn serve_built(directory: &Path, port: u16, opens_browser: bool) -> R
 pub(crate) fn serve(port: u16, opens_browser: bool) -> Result<()> {
     // Report a port in use before the long build, but accept no connection until the page exists.
     drop(Server::bind("127.0.0.1", port)?);
-    let mut build = Build { compiler: compiler("quick")?, sources: Vec::new(), site: Ok(Served::new(Site::default())) };
+    let mut build =
+        Build { compiler: compiler("quick")?, sources: Vec::new(), site: Ok(ServedSite::new(Site::default())) };
     build.refresh();
     let server = listen(port, opens_browser)?;
     let build = Arc::new(Mutex::new(build));

@@ -1,6 +1,6 @@
 //! Runs the test suites, either to check the generated files and screenshots or to rewrite them.
 
-use crate::browsers::{CHROME, CHROMEDRIVER, node, node_test, set_up_other_engines};
+use crate::browsers::{CHROME, CHROMEDRIVER, node, node_test, set_up_other_browsers};
 use crate::build::{package, quick_site, release_site, site_dir};
 use crate::format;
 use crate::go::{self, GO};
@@ -21,7 +21,7 @@ use std::{env, thread};
 const QUICK_TESTS: &str = r"\[quick\]";
 
 /// The environment variable that sets how many seeds the randomised tests try. See `tests/common/seeds.rs`.
-const SEEDS: &str = "RAFTWERK_SEEDS";
+const SEEDS_VARIABLE: &str = "RAFTWERK_SEEDS";
 
 #[derive(Args)]
 pub(crate) struct Options {
@@ -110,7 +110,7 @@ fn quick_tier(options: &Options) -> Result<()> {
 
 /// Everything that the quick tier leaves out.
 fn full_tier(options: &Options) -> Result<()> {
-    set_up_other_engines()?;
+    set_up_other_browsers()?;
     // Matches every name without `[quick]`; `[^]` is any character in JavaScript. It must match neither `<root>` nor
     // the empty name: Node.js tries those for the parent of all tests, and a match would select every test.
     let others = format!("^(?!<root>$)(?![^]*{QUICK_TESTS})[^]");
@@ -120,7 +120,7 @@ fn full_tier(options: &Options) -> Result<()> {
     GO.require()?;
     Toolchain::new(&[])?;
     let mut native_tests = cargo_test();
-    native_tests.env(SEEDS, all_seeds());
+    native_tests.env(SEEDS_VARIABLE, all_seeds());
     // `web` shares the page's build directory, so the page is built first.
     let built = build(options);
     in_parallel(
@@ -169,7 +169,7 @@ fn native() -> Result<()> {
 }
 
 fn all_seeds() -> OsString {
-    env::var_os(SEEDS).unwrap_or_else(|| "full".into())
+    env::var_os(SEEDS_VARIABLE).unwrap_or_else(|| "full".into())
 }
 
 /// The unit tests of the library crates, and the comparisons with raft-rs. They need a build of their own.
@@ -183,7 +183,7 @@ fn cargo_test_crates() -> Command {
 
 fn crates() -> Result<()> {
     all([
-        step("unit tests of the crates, and raft-rs", || run(cargo_test_crates().env(SEEDS, all_seeds()))),
+        step("unit tests of the crates, and raft-rs", || run(cargo_test_crates().env(SEEDS_VARIABLE, all_seeds()))),
         // Selected together, these two reuse the dependencies of the running xtask.
         step("site builder and xtask tests", || {
             run(cargo().args(["test", "--quiet", "-p", "xtask", "-p", "raftwerk-site"]))
@@ -263,7 +263,7 @@ fn e2e_command(options: &Options) -> Result<Command> {
     let paths = options.paths()?;
     // These two test files also use Firefox and WebKit.
     if options.includes("engines") || options.includes("single-file") {
-        set_up_other_engines()?;
+        set_up_other_browsers()?;
     }
     let mut node = browser_tests(options.name.as_deref(), !options.release)?;
     node.args(paths);

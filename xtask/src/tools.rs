@@ -9,11 +9,11 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use which::which;
 
-const SEMVER_CHECKS: &str = "0.51.0";
-const TRUNK: &str = "0.21.14";
+const SEMVER_CHECKS_VERSION: &str = "0.51.0";
+const TRUNK_VERSION: &str = "0.21.14";
 /// Must equal the version of the `wasm-bindgen` dependency in Cargo.toml.
-const WASM_BINDGEN: &str = "0.2.130";
-const YEW_FMT: &str = "0.6.3";
+const WASM_BINDGEN_VERSION: &str = "0.2.130";
+const YEW_FMT_VERSION: &str = "0.6.3";
 
 /// A tool's directory in the cache, locked against concurrent installs until the returned file is dropped.
 fn cache(name: &str) -> Result<(PathBuf, std::fs::File)> {
@@ -65,22 +65,22 @@ fn cargo_tool(name: &str, program: &str, version: &str) -> Result<PathBuf> {
 
 /// The directory that contains `trunk`.
 pub(crate) fn trunk() -> Result<PathBuf> {
-    cargo_tool("trunk", "trunk", TRUNK)
+    cargo_tool("trunk", "trunk", TRUNK_VERSION)
 }
 
 /// The directory that contains `wasm-bindgen` and its test runner.
 pub(crate) fn wasm_bindgen() -> Result<PathBuf> {
-    cargo_tool("wasm-bindgen-cli", "wasm-bindgen", WASM_BINDGEN)
+    cargo_tool("wasm-bindgen-cli", "wasm-bindgen", WASM_BINDGEN_VERSION)
 }
 
 /// The directory that contains `cargo-semver-checks`.
 pub(crate) fn semver_checks() -> Result<PathBuf> {
-    cargo_tool("cargo-semver-checks", "cargo-semver-checks", SEMVER_CHECKS)
+    cargo_tool("cargo-semver-checks", "cargo-semver-checks", SEMVER_CHECKS_VERSION)
 }
 
 /// The directory that contains `yew-fmt`.
 pub(crate) fn yew_fmt() -> Result<PathBuf> {
-    cargo_tool("yew-fmt", "yew-fmt", YEW_FMT)
+    cargo_tool("yew-fmt", "yew-fmt", YEW_FMT_VERSION)
 }
 
 /// The `node_modules` directory with the packages of `tools/package-lock.json`.

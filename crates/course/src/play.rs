@@ -287,34 +287,34 @@ impl Play {
         }
         // `P1x4` has the verb `P`, the node `1` and the factor `4`.
         let (verb, rest) = event.split_at(event.find(|c: char| c.is_ascii_digit()).unwrap_or(event.len()));
-        let (node_digits, times) = rest.split_once('x').unwrap_or((rest, "1"));
-        let first = || id(digits(node_digits)[0]);
+        let (node_digits, factor) = rest.split_once('x').unwrap_or((rest, "1"));
+        let named_node = || id(digits(node_digits)[0]);
         match verb {
             "*" => self.deliver_among(if rest.is_empty() { all_nodes } else { parse_nodes(rest) }),
             "x" => self.drop_messages(|_| true),
             "+" => self.advance_ms(rest.parse().expect("milliseconds")),
             "T" => {
-                let timer = self.session.sim().replica(first()).and_then(Replica::campaigns_on);
-                self.fire_timer(first(), timer.map_or(TimerKind::Election, |timer| timer.kind));
+                let timer = self.session.sim().replica(named_node()).and_then(Replica::campaigns_on);
+                self.fire_timer(named_node(), timer.map_or(TimerKind::Election, |timer| timer.kind));
             }
-            "H" => self.fire_timer(first(), TimerKind::Heartbeat),
-            "K" => self.act(Command::Crash { replica: first(), keep_unflushed: false }),
-            "U" => self.act(Command::Restart { replica: first(), is_wiped: false }),
+            "H" => self.fire_timer(named_node(), TimerKind::Heartbeat),
+            "K" => self.act(Command::Crash { replica: named_node(), keep_unflushed: false }),
+            "U" => self.act(Command::Restart { replica: named_node(), is_wiped: false }),
             "W" => {
-                self.act(Command::Crash { replica: first(), keep_unflushed: false });
-                self.act(Command::Restart { replica: first(), is_wiped: true });
+                self.act(Command::Crash { replica: named_node(), keep_unflushed: false });
+                self.act(Command::Restart { replica: named_node(), is_wiped: true });
             }
             "P" => {
-                for _ in 0..times.parse::<u32>().expect("a number") {
+                for _ in 0..factor.parse::<u32>().expect("a number") {
                     self.value += 1;
-                    self.act(Command::Append { replica: first(), key: 0, value: self.value, count: 1 });
+                    self.act(Command::Append { replica: named_node(), key: 0, value: self.value, count: 1 });
                 }
             }
-            "R" => self.act(Command::Ask { replica: first(), ask: StateMachineRequest::Read { key: 0 } }),
-            "snap" => self.act(Command::TakeSnapshot { replica: first() }),
+            "R" => self.act(Command::Ask { replica: named_node(), ask: StateMachineRequest::Read { key: 0 } }),
+            "snap" => self.act(Command::TakeSnapshot { replica: named_node() }),
             "clock" => {
-                let percent: u32 = times.parse().expect("percent");
-                self.act(Command::SetClock { replica: first(), rate_ppm: percent * 10_000 });
+                let percent: u32 = factor.parse().expect("percent");
+                self.act(Command::SetClock { replica: named_node(), rate_ppm: percent * 10_000 });
             }
             "cut" => self.block_links(&digits(rest)),
             "heal" => self.act(Command::Heal),

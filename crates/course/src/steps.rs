@@ -59,8 +59,8 @@ impl Step {
     /// The simulator's actions for this step. Waiting has none, and is left to the caller.
     pub fn actions(self, sim: &Sim) -> Vec<Action> {
         let oldest_message = |from, to| {
-            let numbers = sim.flights().filter(|(key, _)| (key.from, key.to) == (id(from), id(to)));
-            (id(from), id(to), numbers.map(|(key, _)| key.number).min().expect("a message in flight"))
+            let flights = sim.flights().filter(|(key, _)| (key.from, key.to) == (id(from), id(to)));
+            (id(from), id(to), flights.map(|(key, _)| key.number).min().expect("a message in flight"))
         };
         let command = match self {
             Self::WaitMs(_) => return Vec::new(),

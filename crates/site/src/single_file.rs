@@ -31,11 +31,11 @@ fn base85(bytes: &[u8]) -> String {
         for group in line.chunks(4) {
             let mut word = [0; 4];
             word[..group.len()].copy_from_slice(group);
-            let (word, mut unit) = (u32::from_be_bytes(word), 85 * 85 * 85 * 85);
-            while unit > 0 {
-                let digit = b'(' + (word / unit % 85) as u8;
+            let (word, mut place_value) = (u32::from_be_bytes(word), 85 * 85 * 85 * 85);
+            while place_value > 0 {
+                let digit = b'(' + (word / place_value % 85) as u8;
                 text.push(char::from(if digit < b'<' { digit } else { digit + 1 }));
-                unit /= 85;
+                place_value /= 85;
             }
         }
     }
@@ -44,7 +44,7 @@ fn base85(bytes: &[u8]) -> String {
 
 /// Escapes a script's non-ASCII characters, so that the hash in the Content Security Policy still matches if an editor
 /// saves the file in another encoding.
-fn ascii(script: &str) -> String {
+fn escape_non_ascii(script: &str) -> String {
     let escape = |unit: u16| match u8::try_from(unit) {
         Ok(byte) if byte.is_ascii() => char::from(byte).to_string(),
         _ => format!("\\u{unit:04x}"),
@@ -77,7 +77,10 @@ impl Site {
         encoder.write_all(&self.archive())?;
         let gzip = encoder.finish()?;
         // The block keeps the loader's names out of the global scope. Browsers normalise line ends before they hash.
-        let loader = format!("\"use strict\";{{\n{}}}", ascii(&include_str!("../assets/loader.js").replace('\r', "")));
+        let loader = format!(
+            "\"use strict\";{{\n{}}}",
+            escape_non_ascii(&include_str!("../assets/loader.js").replace('\r', ""))
+        );
         let html = format!(
             include_str!("../assets/single-file.html"),
             hash = BASE64_STANDARD.encode(hmac_sha256::Hash::hash(loader.as_bytes())),

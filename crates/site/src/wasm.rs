@@ -72,7 +72,7 @@ impl Compiler {
         // run is not reused.
         let (output, stamp) = (wasm.with_extension("bindings"), wasm.with_extension("stamp"));
         let inputs = format!("{:?}", (fs_err::metadata(&wasm)?.modified()?, &self.wasm_opt, binary.wasm_opt_options));
-        if !output.is_dir() || !fs_err::read_to_string(&stamp).is_ok_and(|bound| bound == inputs) {
+        if !output.is_dir() || !fs_err::read_to_string(&stamp).is_ok_and(|previous_inputs| previous_inputs == inputs) {
             fs_err::write(&stamp, "")?;
             if output.exists() {
                 fs_err::remove_dir_all(&output)?;

@@ -22,14 +22,16 @@ fn distance(a: Point, b: Point) -> f64 {
 fn label_points(arrow: &Arrow) -> impl Iterator<Item = Point> {
     let (rect, (sine, cosine)) = (arrow.label.as_ref().unwrap().rect, arrow.label_angle().to_radians().sin_cos());
     (-10..=10)
-        .flat_map(move |step| [-1.0, 0.0, 1.0].map(|side| (rect.half.0 * f64::from(step) / 10.0, rect.half.1 * side)))
+        .flat_map(move |step| {
+            [-1.0, 0.0, 1.0].map(|side| (rect.half_size.0 * f64::from(step) / 10.0, rect.half_size.1 * side))
+        })
         .map(move |(x, y)| (rect.centre.0 + x * cosine - y * sine, rect.centre.1 + x * sine + y * cosine))
 }
 
 fn covers(arrow: &Arrow, at: Point) -> bool {
     let (rect, (sine, cosine)) = (arrow.label.as_ref().unwrap().rect, arrow.label_angle().to_radians().sin_cos());
     let (x, y) = (at.0 - rect.centre.0, at.1 - rect.centre.1);
-    (x * cosine + y * sine).abs() < rect.half.0 && (y * cosine - x * sine).abs() < rect.half.1
+    (x * cosine + y * sine).abs() < rect.half_size.0 && (y * cosine - x * sine).abs() < rect.half_size.1
 }
 
 #[test]
@@ -157,7 +159,7 @@ fn any_two_candidates_of_five_have_a_label_for_each_broadcast_and_response() {
                 let arrows = Arrows::new(&scene(&session), &layout, 0, &Arrows::default());
                 let is_named = |arrow: &&Rc<Arrow>| {
                     let (from, to) = (arrow.flight.from, arrow.flight.to);
-                    arrow.label.as_ref().is_some_and(|Label { title, detail, .. }| match phase {
+                    arrow.label.as_ref().is_some_and(|Label { title, mark: detail, .. }| match phase {
                         "requests" => title.contains(&format!("for {from}")) && title.ends_with("×4"),
                         // A low picture may have space only for the mark.
                         _ => {

@@ -158,12 +158,15 @@ fn loading_a_state_or_starting_a_run_keeps_the_draft() {
 #[test]
 fn an_invalid_setting_survives_and_can_be_undone() {
     let mut tab = table(LOGS);
-    let mut form = tab.editor().settings.clone();
-    form.texts[1] = "many".into();
-    tab.edit_table(EditorMsg::Settings(form));
+    let mut draft = tab.editor().settings.clone();
+    draft.texts[1] = "many".into();
+    tab.edit_table(EditorMsg::Settings(draft));
     tab.reload();
-    let form = &tab.editor().settings;
-    assert_eq!((form.texts[1].as_str(), form.error.as_ref().map(|error| error.path.as_str())), ("many", Some("seed")));
+    let draft = &tab.editor().settings;
+    assert_eq!(
+        (draft.texts[1].as_str(), draft.error.as_ref().map(|error| error.path.as_str())),
+        ("many", Some("seed"))
+    );
     tab.undo();
     assert_eq!(tab.editor(), table(LOGS).editor());
 }

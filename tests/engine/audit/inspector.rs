@@ -193,7 +193,8 @@ fn audit(
                 .any(|it| matches!(it.what, TraceEventKind::Sent { to, summary, .. } if to == from && summary.verdict == verdict))
         };
         let has_failed = view.rows.iter().any(|row| row.passed == Some(false));
-        let past = event_view(&delivered, name, false).filter(|it| it.when == EventStatus::Past(delivered.position()));
+        let past =
+            event_view(&delivered, name, false).filter(|it| it.event_status == EventStatus::Past(delivered.position()));
         let has_won = was.role != is.role && is.role == RoleKind::Leader;
         let claims = [
             ("what happened is what was predicted", past.is_some_and(|past| content(&past) == content(&view))),

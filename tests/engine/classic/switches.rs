@@ -7,8 +7,8 @@ use raftwerk::sim::Property;
 use raftwerk_course::demos::raft::{Cluster, LEASES, LIVENESS_DEMOS, SAFETY_DEMOS, THREE_NODES, members, settings};
 use raftwerk_course::play::Play;
 
-fn play(given: &Cluster, mode: ExecutorMode, off: Option<Rule>, events: &str) -> Play {
-    let mut play = Play::with_protocol(given.servers, mode, ProtocolSettings::Classic(settings(given, off)));
+fn play(cluster: &Cluster, mode: ExecutorMode, off: Option<Rule>, events: &str) -> Play {
+    let mut play = Play::with_protocol(cluster.servers, mode, ProtocolSettings::Classic(settings(cluster, off)));
     play.play(events);
     play
 }
@@ -17,12 +17,12 @@ const FORMS: [ExecutorMode; 2] = [ExecutorMode::SeparateEvents, ExecutorMode::On
 
 /// Without the rule the property is broken; with it none is.
 fn breaks(rule: Rule) {
-    let (_, given, events, property) =
+    let (_, cluster, events, property) =
         SAFETY_DEMOS.iter().find(|script| script.0 == rule).expect("the rule has a script");
     for mode in FORMS {
-        let with = play(given, mode, None, events);
+        let with = play(cluster, mode, None, events);
         assert_eq!((with.violated_properties(), &with.faults), (vec![], &vec![]), "with {rule:?}\n#{}", with.link());
-        let without = play(given, mode, Some(rule), events);
+        let without = play(cluster, mode, Some(rule), events);
         assert!(
             without.violated_properties().contains(property),
             "{:?} without {rule:?}\n#{}",
@@ -33,10 +33,10 @@ fn breaks(rule: Rule) {
 }
 
 /// What differs without the rule, where it is progress and no property.
-fn hinders(rule: Rule, given: &Cluster, events: &str, is_well: impl Fn(&Play) -> bool) {
+fn hinders(rule: Rule, cluster: &Cluster, events: &str, is_well: impl Fn(&Play) -> bool) {
     for mode in FORMS {
         for off in [None, Some(rule)] {
-            let play = play(given, mode, off, events);
+            let play = play(cluster, mode, off, events);
             assert_eq!(play.violated_properties(), []);
             assert_eq!(is_well(&play), off.is_none(), "without {off:?}\n#{}", play.link());
         }
@@ -78,20 +78,20 @@ switches! {
 
 #[test]
 fn rejecting_pre_votes_while_a_leader_is_active_keeps_that_leader() {
-    let (rule, given, events) = &LIVENESS_DEMOS[0];
-    hinders(*rule, given, events, |it| it.leads(1, 1));
+    let (rule, cluster, events) = &LIVENESS_DEMOS[0];
+    hinders(*rule, cluster, events, |it| it.leads(1, 1));
 }
 
 #[test]
 fn catching_up_a_new_voter_first_keeps_the_cluster_committing() {
-    let (rule, given, events) = &LIVENESS_DEMOS[1];
-    hinders(*rule, given, events, |it| it.commit_index(1) == it.replica(1).last_index());
+    let (rule, cluster, events) = &LIVENESS_DEMOS[1];
+    hinders(*rule, cluster, events, |it| it.commit_index(1) == it.replica(1).last_index());
 }
 
 #[test]
 fn a_transfer_succeeds_only_if_it_waits_for_the_target_to_catch_up() {
-    let (rule, given, events) = &LIVENESS_DEMOS[2];
-    hinders(*rule, given, events, |it| it.leads(3, 2));
+    let (rule, cluster, events) = &LIVENESS_DEMOS[2];
+    hinders(*rule, cluster, events, |it| it.leads(3, 2));
 }
 
 /// A setting and what differs without it.
@@ -160,11 +160,11 @@ fn local_reads_can_be_stale() {
 }
 
 /// A restart from the disk, and one from an empty disk instead.
-fn needs_its_disk(given: &Cluster, before: &str, server: u8, after: &str, property: Property) {
+fn needs_its_disk(cluster: &Cluster, before: &str, server: u8, after: &str, property: Property) {
     for mode in FORMS {
-        let kept = play(given, mode, None, &format!("{before} K{server} U{server} {after}"));
+        let kept = play(cluster, mode, None, &format!("{before} K{server} U{server} {after}"));
         assert_eq!(kept.violated_properties(), [], "\n#{}", kept.link());
-        let lost = play(given, mode, None, &format!("{before} W{server} {after}"));
+        let lost = play(cluster, mode, None, &format!("{before} W{server} {after}"));
         assert!(lost.violated_properties().contains(&property), "{:?}\n#{}", lost.violated_properties(), lost.link());
     }
 }

@@ -102,8 +102,11 @@ impl Builder<'_> {
                 factor.parts.iter().find(|part| part.is_active_during(&(onset..u64::MAX))).unwrap_or(&factor.parts[0]);
             // An instantaneous fault can be omitted only by starting before it. A lasting one can also be ended at the
             // start, so the replays go back for it only if it is relevant and recent.
-            let is_seen = self.has_observed(factor) || is_independent_of_timing;
-            first.step.checked_sub(1).filter(|&step| !factor.kind.is_lasting() || is_seen && step >= earliest)
+            let should_omit_entirely = self.has_observed(factor) || is_independent_of_timing;
+            first
+                .step
+                .checked_sub(1)
+                .filter(|&step| !factor.kind.is_lasting() || should_omit_entirely && step >= earliest)
         });
         starts.fold(onset, u64::min).max(self.earliest_replay_start())
     }
@@ -168,12 +171,12 @@ impl CauseSearch {
         let budget_after_slice = self.budget.saturating_sub(events);
         while self.budget > budget_after_slice {
             if let Some((trial, replay)) = &mut self.replay {
-                let mut slice = self.budget - budget_after_slice;
-                if let Some(has_effect) = replay.advance(&self.episode, &mut slice) {
+                let mut slice_budget = self.budget - budget_after_slice;
+                if let Some(has_effect) = replay.advance(&self.episode, &mut slice_budget) {
                     self.evidence.results.insert(*trial, has_effect);
                     self.replay = None;
                 }
-                self.budget = budget_after_slice + slice;
+                self.budget = budget_after_slice + slice_budget;
                 continue;
             }
             match self.evidence.verdict() {
@@ -181,7 +184,8 @@ impl CauseSearch {
                     let Episode { effect, ref start, end_us, .. } = self.episode;
                     // The page already shows a diagnosis for a stall, so its causes must include a factor that this
                     // diagnosis points to.
-                    let agrees = |set: FactorSet| effect != Effect::Stall || set & self.evidence.observed != 0;
+                    let agrees_with_diagnosis =
+                        |set: FactorSet| effect != Effect::Stall || set & self.evidence.observed != 0;
                     let blame = |(set, claim)| Blame {
                         effect,
                         claim,
@@ -189,7 +193,7 @@ impl CauseSearch {
                         start: start.position(),
                         end_us,
                     };
-                    return Progress::Finished(verdict.filter(|&(set, _)| agrees(set)).map(blame));
+                    return Progress::Finished(verdict.filter(|&(set, _)| agrees_with_diagnosis(set)).map(blame));
                 }
                 // The verdict needs the result of one more replay.
                 Err(trial @ (omitted, continuation)) => {

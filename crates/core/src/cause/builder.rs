@@ -150,17 +150,17 @@ impl<'a> Builder<'a> {
         let (_, flight) =
             sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (hop.from, hop.to, hop.number))?;
         let NetworkMessage::Peer(message) = &flight.message else { return None };
-        let (mut previous, mut commit) = (None, None);
+        let (mut prev_log_index, mut leader_commit) = (None, None);
         message.fields(hop.from, &mut |name, value| match (name, value) {
-            ("prevLogIndex", Value::Number(index)) => previous = Some(index),
-            ("leaderCommit", Value::Number(index)) => commit = Some(index),
+            ("prevLogIndex", Value::Number(index)) => prev_log_index = Some(index),
+            ("leaderCommit", Value::Number(index)) => leader_commit = Some(index),
             _ => {}
         });
         Some(Event::Sent {
             to: hop.to,
-            prev_log_index: previous?,
+            prev_log_index: prev_log_index?,
             entries: hop.summary.entries,
-            leader_commit: commit?,
+            leader_commit: leader_commit?,
         })
     }
 

@@ -40,7 +40,7 @@ impl<'a> Builder<'a> {
     pub fn campaign(&self, node: Option<ReplicaId>, term: u32, step: u64) -> Option<&'a Fact> {
         self.journal.last(step, &|fact| {
             node.is_none_or(|id| id == fact.node)
-                && matches!(fact.change, Change::Campaigned { term: it, .. } if it == term)
+                && matches!(fact.change, Change::Campaigned { term: fact_term, .. } if fact_term == term)
         })
     }
 
@@ -48,7 +48,8 @@ impl<'a> Builder<'a> {
     pub fn election(&self, node: Option<ReplicaId>, term: u32, step: u64) -> Option<Election<'a>> {
         let journal = self.journal;
         let win = journal.last(step, &|fact| {
-            node.is_none_or(|id| id == fact.node) && matches!(fact.change, Change::Elected { term: it } if it == term)
+            node.is_none_or(|id| id == fact.node)
+                && matches!(fact.change, Change::Elected { term: fact_term } if fact_term == term)
         })?;
         let campaign = self.campaign(Some(win.node), term, win.step);
         // Without a campaign, this range is empty, and no votes are found.
@@ -58,8 +59,9 @@ impl<'a> Builder<'a> {
         let mut votes = Vec::new();
         for fact in journal.facts.iter().filter(|fact| fact.node == win.node && steps.contains(&fact.step)) {
             let Change::Counted { voter } = fact.change else { continue };
-            let is_vote = |it: &Fact| {
-                it.node == voter && matches!(it.change, Change::Voted { candidate, .. } if candidate == win.node)
+            let is_vote = |earlier: &Fact| {
+                earlier.node == voter
+                    && matches!(earlier.change, Change::Voted { candidate, .. } if candidate == win.node)
             };
             // Only a voter's first response counts. It leads back to the event that granted the vote.
             let response = journal.handled_message(fact.step, Some(voter)).filter(|_| !voters.contains(voter));
@@ -68,7 +70,13 @@ impl<'a> Builder<'a> {
             );
             voters.insert(voter);
         }
-        Some(Election { win, term, campaign, votes, voters: members.map_or(voters, |all| voters.intersection(all)) })
+        Some(Election {
+            win,
+            term,
+            campaign,
+            votes,
+            voters: members.map_or(voters, |members| voters.intersection(members)),
+        })
     }
 
     /// The position after a node's last restart up to a step, or else 0.
@@ -89,8 +97,8 @@ impl<'a> Builder<'a> {
             return;
         }
         let Trigger { contact, is_forced, handover_request: request, .. } = trigger;
-        let (leader, told_by) = (contact.map(|it| it.leader), request.map(|hop| hop.from));
-        let silent_us = contact.map_or(0, |it| fact.at_us - it.at_us);
+        let (leader, told_by) = (contact.map(|last_contact| last_contact.leader), request.map(|hop| hop.from));
+        let silent_us = contact.map_or(0, |last_contact| fact.at_us - last_contact.at_us);
         let event = match fact.change {
             Change::Campaigned { term, .. } => Event::StartedElection { term, leader, silent_us, is_forced, told_by },
             _ => Event::RequestedPreVotes { is_forced, told_by },
@@ -108,11 +116,11 @@ impl<'a> Builder<'a> {
             return self.add_with_origins(fact.step, weight, 0);
         };
         // A node that campaigns votes for itself.
-        let is_other_vote = |it: &Fact| match it.change {
+        let is_other_vote = |earlier: &Fact| match earlier.change {
             Change::Voted { candidate: other, term: other_term, .. } => {
-                it.node == fact.node && other_term == term && other != candidate
+                earlier.node == fact.node && other_term == term && other != candidate
             }
-            Change::Campaigned { term: other_term, .. } => it.node == fact.node && other_term == term,
+            Change::Campaigned { term: other_term, .. } => earlier.node == fact.node && other_term == term,
             _ => false,
         };
         let is_second = self.journal.last(fact.step, &is_other_vote).is_some();
@@ -153,7 +161,7 @@ impl<'a> Builder<'a> {
         let Change::Elected { term } = fact.change else { return None };
         let election = self.election(Some(fact.node), term, fact.step)?;
         let previous_leadership =
-            election.campaign.and_then(|it| self.latest_leadership(term.checked_sub(1)?, it.step));
+            election.campaign.and_then(|campaign| self.latest_leadership(term.checked_sub(1)?, campaign.step));
         if let Some(campaign) = election.campaign {
             previous_leadership.into_iter().for_each(|leader| self.add_election_reason(campaign, leader));
             self.add_campaign(campaign, ESSENTIAL);

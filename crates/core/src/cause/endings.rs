@@ -105,11 +105,11 @@ impl Endings {
                     added.extend(is_needed.then(|| Link::of_factor(next_factor, ESSENTIAL)));
                     // The replacement needs an ending too. If its whole factor is shown, so do all its parts.
                     let tracked_parts = next_factor.parts.iter().filter(|&&other| is_needed || other == next_part);
-                    let new: Vec<_> = tracked_parts
+                    let new_parts: Vec<_> = tracked_parts
                         .map(|&other| (next_factor, other))
                         .filter(|pair| !active_parts.contains(pair))
                         .collect();
-                    active_parts.extend(new);
+                    active_parts.extend(new_parts);
                 } else if kind.is_collective() && action != Command::Heal.into() {
                     // Such a fault is undone one network link or node at a time.
                     add_repair(&mut added, kind, part);

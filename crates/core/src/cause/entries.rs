@@ -69,8 +69,9 @@ impl<'a> Builder<'a> {
         let voters = |step| self.sim_after(step).votes(fact.node).map(|votes| votes.voters);
         let previous_voters = is_configuration.then(|| voters(fact.step - 1)).flatten();
         // The previous voters are mentioned only if the entry changes them, and they were not a joint configuration.
-        let replaces =
-            previous_voters.filter(|it| it.both().is_none() && Some(*it) != voters(fact.step)).map(|it| it.all());
+        let replaces = previous_voters
+            .filter(|previous| previous.both().is_none() && Some(*previous) != voters(fact.step))
+            .map(|previous| previous.all());
         self.add_fact_with_hops(fact, Event::Appended { entry, replaces }, weight, request);
         Some(fact)
     }
@@ -162,8 +163,9 @@ impl<'a> Builder<'a> {
             (sim.status(fact.node).map_or(0, |status| status.epoch), self.journal.handled_message(fact.step, None));
         // An entry from an earlier term commits with a later one.
         let Change::Committed { end, .. } = fact.change else { return };
-        let deciding_entry =
-            self.entry_of(fact.node, end - 1, fact.step).filter(|it| entry.term < term && it.term == term);
+        let deciding_entry = self
+            .entry_of(fact.node, end - 1, fact.step)
+            .filter(|last_entry| entry.term < term && last_entry.term == term);
         if let Some(deciding_entry) = deciding_entry {
             self.add_append(deciding_entry, ESSENTIAL);
         }
@@ -174,8 +176,8 @@ impl<'a> Builder<'a> {
         let followers = deciding_follower
             .into_iter()
             .chain(others.iter().filter(|&id| Some(id) != deciding_follower && sim.is_voter(id)));
-        let needed = sim.committers().majority().saturating_sub(1) as usize;
-        for follower in followers.take(needed.min(FOLLOWERS_SHOWN)) {
+        let followers_needed = sim.committers().majority().saturating_sub(1) as usize;
+        for follower in followers.take(followers_needed.min(FOLLOWERS_SHOWN)) {
             self.add_store(follower, deciding_entry, fact.step, CONTEXT);
         }
         self.add_commit(fact, entry, None, ESSENTIAL);
@@ -188,8 +190,8 @@ impl<'a> Builder<'a> {
                 Change::Elected { term } if term > entry.term => Some((fact, term)),
                 _ => None,
             });
-        let lacks = |(fact, _): &(&Fact, u32)| self.entry_of(fact.node, entry.offset, fact.step) != Some(entry);
-        let Some((fact, term)) = later_wins.take(ELECTIONS_MAX).find(lacks) else { return };
+        let lacks_entry = |(fact, _): &(&Fact, u32)| self.entry_of(fact.node, entry.offset, fact.step) != Some(entry);
+        let Some((fact, term)) = later_wins.take(ELECTIONS_MAX).find(lacks_entry) else { return };
         let Some(election) = self.election(Some(fact.node), term, fact.step) else { return };
         if let Some(campaign) = election.campaign {
             self.latest_leadership(entry.term, campaign.step)
@@ -197,11 +199,11 @@ impl<'a> Builder<'a> {
                 .for_each(|leader| self.add_election_reason(campaign, leader));
             self.add_campaign(campaign, DETAIL);
         }
-        let existed = appended.is_none_or(|it| it.step < fact.step);
-        self.add_win(&election, existed.then_some(entry), ReplicaSet::default(), ESSENTIAL);
+        let existed_at_election = appended.is_none_or(|append| append.step < fact.step);
+        self.add_win(&election, existed_at_election.then_some(entry), ReplicaSet::default(), ESSENTIAL);
         if let Some(appended) = appended {
             self.onset = self.onset.min(appended.step - 1);
-            if existed && appended.node != fact.node {
+            if existed_at_election && appended.node != fact.node {
                 self.add_failed_replication(entry, appended, fact);
             }
         }
@@ -227,7 +229,7 @@ impl<'a> Builder<'a> {
         let is_new = |found| {
             !self.links.iter().any(|link| matches!(link.event, Event::Unheard { obstacle, .. } if obstacle == found))
         };
-        let finding = finding.filter(|it| it.obstacle != Obstacle::InFlight && is_new(it.obstacle));
+        let finding = finding.filter(|found| found.obstacle != Obstacle::InFlight && is_new(found.obstacle));
         self.add_obstacles(&period, finding.into_iter().collect());
     }
 
@@ -240,7 +242,7 @@ impl<'a> Builder<'a> {
         let committed_log = sim.committed_log();
         // Compare with the entry committed at the same offset, or with the last one if the committed log is shorter.
         let offset = entry.offset.min(committed_log.end_offset().saturating_sub(1));
-        let committed_entry = committed_log.get(offset).map(|it| EntryId::new(offset, it));
+        let committed_entry = committed_log.get(offset).map(|stored| EntryId::new(offset, stored));
         // A leader's message removed the entry, or will remove it. Otherwise a crash or a disk fault did.
         let is_truncated = removal.is_none_or(|fact| self.journal.handled_message(fact.step, None).is_some());
         if is_truncated {
@@ -263,19 +265,21 @@ impl<'a> Builder<'a> {
     pub fn explain_read(&mut self, fact: &Fact, missed_entry: Option<EntryId>) {
         let Change::Read { key, value, applied } = fact.change else { return };
         let sim = self.sim_after(fact.step);
-        let mut entries = (0..applied).rev().map_while(|at| Some(EntryId::new(at, entry_on(&sim, fact.node, at)?)));
+        let mut entries =
+            (0..applied).rev().map_while(|offset| Some(EntryId::new(offset, entry_on(&sim, fact.node, offset)?)));
         if let Some(entry) = entries.find(|entry| writes_key(entry.payload, key)) {
             self.add_append(entry, DETAIL);
             let weight = if missed_entry.is_some() { DETAIL } else { ESSENTIAL };
             // After a violation, another entry may have been committed at the same index.
-            let is_about_entry = |it: &&Fact| self.entry_of(it.node, entry.offset, it.step) == Some(entry);
+            let is_about_entry =
+                |commit_fact: &&Fact| self.entry_of(commit_fact.node, entry.offset, commit_fact.step) == Some(entry);
             let commit = self.first_commit(entry.offset).filter(is_about_entry);
-            let covers = |it: &Fact| {
-                it.node == fact.node
-                    && matches!(it.change, Change::Committed { start, end, is_leader: false }
+            let learns_commit = |commit_fact: &Fact| {
+                commit_fact.node == fact.node
+                    && matches!(commit_fact.change, Change::Committed { start, end, is_leader: false }
                         if (start..end).contains(&entry.offset))
             };
-            let learned = self.journal.last(fact.step, &covers).filter(is_about_entry);
+            let learned = self.journal.last(fact.step, &learns_commit).filter(is_about_entry);
             for fact in commit.into_iter().chain(learned) {
                 self.add_commit(fact, entry, None, weight);
             }

@@ -167,7 +167,7 @@ impl Factor {
             && self
                 .parts
                 .iter()
-                .any(|part| part.is_active_during(&clue.steps) && clue.nodes.is_none_or(|it| part.affects(it)))
+                .any(|part| part.is_active_during(&clue.steps) && clue.nodes.is_none_or(|nodes| part.affects(nodes)))
     }
 }
 

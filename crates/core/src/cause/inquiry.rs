@@ -88,7 +88,7 @@ impl Inquiry {
         let (leader, _) = sim.leader()?;
         let (log, commit_end) = (sim.log(leader)?, sim.status(leader)?.committed.unwrap_or(0));
         let offsets = commit_end.max(sim.committed_log().end_offset())..log.end_offset();
-        let mut entries = offsets.filter_map(|at| Some(EntryId::new(at, log.get(at)?)));
+        let mut entries = offsets.filter_map(|offset| Some(EntryId::new(offset, log.get(offset)?)));
         entries.find(|entry| entry.is_write() && self.matches_focus(Topic::Uncommitted, *entry))
     }
 
@@ -110,7 +110,7 @@ impl Inquiry {
         let sim = self.session.sim();
         sim.ids().filter(|&id| sim.is_voter(id) && sim.replica(id).is_some()).find_map(|id| {
             let log = stored_log(sim, id)?;
-            let entries = (0..log.end_offset()).rev().map_while(|at| Some(EntryId::new(at, log.get(at)?)));
+            let entries = (0..log.end_offset()).rev().map_while(|offset| Some(EntryId::new(offset, log.get(offset)?)));
             let lost = entries.take_while(|entry| is_superseded(sim, entry.offset, entry.entry()));
             lost.filter(|entry| entry.is_write() && self.matches_focus(Topic::Loss, *entry)).last()
         })
@@ -119,7 +119,8 @@ impl Inquiry {
     /// The latest committed write, or the one that the headline names, with the event that first committed it.
     fn committed_write(&self) -> Option<(&Fact, EntryId)> {
         let committed = self.session.sim().committed_log();
-        let mut entries = (0..committed.end_offset()).rev().map_while(|at| Some(EntryId::new(at, committed.get(at)?)));
+        let mut entries =
+            (0..committed.end_offset()).rev().map_while(|offset| Some(EntryId::new(offset, committed.get(offset)?)));
         let entry = entries.find(|entry| entry.is_write() && self.matches_focus(Topic::Commit, *entry))?;
         Some((Builder::new(&self.session, &self.journal).first_commit(entry.offset)?, entry))
     }
@@ -268,7 +269,7 @@ impl Inquiry {
             Topic::Commit => builder.explain_commit(fact?, self.committed_write().map(|(_, entry)| entry)?),
             Topic::Event => {
                 // Follow two messages back, such as a response and its request.
-                builder.add_with_origins(Some(position).filter(|&it| it > 0)?, ESSENTIAL, 2);
+                builder.add_with_origins(Some(position).filter(|&step| step > 0)?, ESSENTIAL, 2);
                 let failures =
                     self.session.last_step().iter().filter(|event| matches!(event.what, TraceEventKind::Failed(..)));
                 failures.for_each(|event| builder.add_fatal_error(event.replica, position));
@@ -317,10 +318,13 @@ impl Inquiry {
         let end = builder.links.iter().map(|link| link.step).max()?;
         let has_changed_rules =
             !session.base().protocol.changes().is_empty() && !self.holds_under_standard_rules(&builder, topic, effect);
-        let is_marked =
+        let shows_deviation =
             has_changed_rules && effect == Some(Effect::Violation) && self.add_deviation(&mut builder, end).is_some();
         // Once a changed rule has acted, a reader must not take the events for those of the standard protocol.
-        if has_changed_rules && !is_marked && (end > COMPARED_EVENTS_MAX || deviation::first(session, end).is_some()) {
+        if has_changed_rules
+            && !shows_deviation
+            && (end > COMPARED_EVENTS_MAX || deviation::first(session, end).is_some())
+        {
             builder.add_premise(Premise::ChangedRules, false);
         }
         Some(Investigation::new(builder, topic, effect, end))

@@ -215,10 +215,10 @@ impl Recorder {
         match kind {
             TraceEventKind::Sent { to, number, .. } => _ = self.sent_steps.insert((id, to, number), step),
             TraceEventKind::Delivered { from, number, summary, is_wasted: false } => {
-                if let (Some(node), Some(&sent_steps)) =
+                if let (Some(node), Some(&sent_step)) =
                     (self.nodes.get_mut(id.index()), self.sent_steps.get(&(from, id, number)))
                 {
-                    node.inbox.push(Hop { from, to: id, number, sent: sent_steps, delivered: step, summary });
+                    node.inbox.push(Hop { from, to: id, number, sent: sent_step, delivered: step, summary });
                 }
             }
             TraceEventKind::Task { kind: TaskKind::Message(from), .. } => {
@@ -255,32 +255,32 @@ impl Recorder {
     fn record_note(&mut self, sim: &Sim, id: ReplicaId, note: AnyNote) {
         let node = &mut self.nodes[id.index()];
         let (log, term) = (log_end(&node.log), node.term);
-        if let Some(role) = note.role_change() {
+        if let Some(role_change) = note.role_change() {
             // The leader hands over with EndQuorumEpoch in KRaft, and in Raft with TimeoutNow, whose code is "told".
             let is_handover =
-                |hop: &Hop| is_resignation(hop) || role.to == RoleKind::Candidate && reason_code(note) == "told";
+                |hop: &Hop| is_resignation(hop) || role_change.to == RoleKind::Candidate && reason_code(note) == "told";
             node.trigger.handover_request =
                 self.journal.handled_message(sim.steps(), None).filter(is_handover).or(node.trigger.handover_request);
             let trigger = node.trigger;
             // A change of role uses up the trigger, except that a pre-vote passes it on to its election. The contacts
             // are kept, unless the node has just started and so has no previous role.
-            if role.to != RoleKind::Prospective {
-                node.trigger = role
+            if role_change.to != RoleKind::Prospective {
+                node.trigger = role_change
                     .from
                     .map(|_| Trigger { is_forced: false, handover_request: None, ..trigger })
                     .unwrap_or_default();
             }
-            if role.from == Some(RoleKind::Leader) {
-                self.push(sim, id, Change::SteppedDown { term, later_term: role.epoch, note });
+            if role_change.from == Some(RoleKind::Leader) {
+                self.push(sim, id, Change::SteppedDown { term, later_term: role_change.epoch, note });
             }
-            match role.to {
+            match role_change.to {
                 RoleKind::Candidate => {
-                    self.push(sim, id, Change::Campaigned { term: role.epoch, log, trigger });
+                    self.push(sim, id, Change::Campaigned { term: role_change.epoch, log, trigger });
                 }
                 RoleKind::Prospective => self.push(sim, id, Change::RequestedPreVotes { trigger }),
                 RoleKind::Leader => {
                     self.nodes[id.index()].trigger = Trigger::default();
-                    self.push(sim, id, Change::Elected { term: role.epoch });
+                    self.push(sim, id, Change::Elected { term: role_change.epoch });
                 }
                 _ => {}
             }
@@ -309,10 +309,11 @@ impl Recorder {
         }
         let lost: Vec<_> = (common_length as u64..)
             .zip(node.log.drain(common_length..))
-            .map(|(at, entry)| EntryId::new(at, entry))
+            .map(|(offset, entry)| EntryId::new(offset, entry))
             .collect();
-        let gained: Vec<_> =
-            (common_length as u64..end).map_while(|at| Some(EntryId::new(at, entry_on(sim, id, at)?))).collect();
+        let gained: Vec<_> = (common_length as u64..end)
+            .map_while(|offset| Some(EntryId::new(offset, entry_on(sim, id, offset)?)))
+            .collect();
         node.log.extend(gained.iter().map(|entry| entry.entry()));
         let committed = status.committed.filter(|_| is_running).unwrap_or(0);
         // A node commits as the leader if it leads before or after the step.
@@ -328,8 +329,9 @@ impl Recorder {
             if is_replication(hop.summary) {
                 node.trigger.replication = node.trigger.contact;
             }
-            node.trigger.handover_request =
-                Some(*hop).filter(is_resignation).or(node.trigger.handover_request.filter(|it| it.from == hop.from));
+            node.trigger.handover_request = Some(*hop)
+                .filter(is_resignation)
+                .or(node.trigger.handover_request.filter(|request| request.from == hop.from));
         }
         // An idle node has no message left to handle.
         if !sim.has_unfinished_work(id) && sim.raft_client(id).is_none_or(|client| client.next_due_us() > sim.now_us())
@@ -396,8 +398,11 @@ impl Journal {
 
     /// The last message that a step handled, or the last one from a sender.
     pub fn handled_message(&self, step: u64, from: Option<ReplicaId>) -> Option<Hop> {
-        let earlier = self.hops[..self.hops.partition_point(|&(at, _)| at <= step)].iter().rev();
-        earlier.take_while(|&&(at, _)| at == step).map(|&(_, hop)| hop).find(|hop| from.is_none_or(|id| id == hop.from))
+        let earlier = self.hops[..self.hops.partition_point(|&(handled_step, _)| handled_step <= step)].iter().rev();
+        earlier
+            .take_while(|&&(handled_step, _)| handled_step == step)
+            .map(|&(_, hop)| hop)
+            .find(|hop| from.is_none_or(|id| id == hop.from))
     }
 
     /// The senders of the messages of some kind that a node handled during some steps.

@@ -91,17 +91,17 @@ fn overwritten(earlier: &[TimedAction], action: Action) -> Vec<usize> {
     let mut found: Vec<usize> = Vec::new();
     // Only a setting for all links can overwrite several actions.
     let is_for_all = matches!(action, Action::Command(Command::SetLink { link: None, .. }));
-    for (index, it) in earlier.iter().enumerate().rev() {
+    for (index, earlier_action) in earlier.iter().enumerate().rev() {
         // The arguments are reversed on purpose: this earlier action set everything that `action` sets, so nothing
         // before it is left to overwrite.
-        if is_ended_by(action, it.action) {
+        if is_ended_by(action, earlier_action.action) {
             found.push(index);
             break;
         }
         // A setting for one link is overwritten, unless a later one had already replaced it.
         if is_for_all
-            && is_ended_by(it.action, action)
-            && !found.iter().any(|&later| is_ended_by(it.action, earlier[later].action))
+            && is_ended_by(earlier_action.action, action)
+            && !found.iter().any(|&later| is_ended_by(earlier_action.action, earlier[later].action))
         {
             found.push(index);
         }
@@ -120,21 +120,30 @@ fn trace_repetitions(
     let mut indexes = vec![index];
     while kind.is_lasting() {
         let TimedAction { action, at_us, .. } = actions[index];
-        let old = overwritten(&actions[..index], action);
-        let Some(&previous) =
-            old.last().filter(|_| old.iter().all(|&it| set_same_value(kind, actions[it].action, action)))
+        let old_indexes = overwritten(&actions[..index], action);
+        let Some(&previous) = old_indexes
+            .last()
+            .filter(|_| old_indexes.iter().all(|&old_index| set_same_value(kind, actions[old_index].action, action)))
         else {
             // The value was new here. What it overwrote was a fault if it was significant and had not expired.
-            let is_fault = |it: &TimedAction| {
+            let is_fault = |old_action: &TimedAction| {
                 // An action that sets a latency can also end a loss of messages.
-                let is_replaced =
-                    |old: FactorKind| old == kind || old.is_collective() && !set_same_value(old, it.action, action);
-                factor_kinds(run, it.action)
+                let is_replaced = |old_kind: FactorKind| {
+                    old_kind == kind || old_kind.is_collective() && !set_same_value(old_kind, old_action.action, action)
+                };
+                factor_kinds(run, old_action.action)
                     .into_iter()
-                    .any(|old| is_replaced(old) && !old.is_negligible(run, it.action))
-                    && it.expiry_us().is_none_or(|end_us| Some(end_us) > at_us)
+                    .any(|old_kind| is_replaced(old_kind) && !old_kind.is_negligible(run, old_action.action))
+                    && old_action.expiry_us().is_none_or(|end_us| Some(end_us) > at_us)
             };
-            return (indexes, old.iter().map(|&it| actions[it]).find(is_fault).map(|it| it.step));
+            return (
+                indexes,
+                old_indexes
+                    .iter()
+                    .map(|&old_index| actions[old_index])
+                    .find(is_fault)
+                    .map(|old_action| old_action.step),
+            );
         };
         index = previous;
         indexes.push(index);
@@ -170,22 +179,23 @@ pub(super) fn factors(
     steps: &Range<u64>,
 ) -> Vec<Factor> {
     let (run, actions) = (session.base(), timed_actions(session, refused));
-    let part = |index: usize, kind: FactorKind, replaced_step| {
+    let part_at = |index: usize, kind: FactorKind, replaced_step| {
         let TimedAction { action, step, .. } = actions[index];
         let expiry = actions[index].expiry_us().map_or(u64::MAX, |at_us| position_at(at_us) + 1);
         let end = || {
             actions[index + 1..]
                 .iter()
-                .find(|it| is_ended_by(action, it.action))
-                .map_or(expiry, |it| expiry.min(it.step))
+                .find(|later| is_ended_by(action, later.action))
+                .map_or(expiry, |later| expiry.min(later.step))
         };
         Part { action, step, until: if kind.is_lasting() { end() } else { step }, replaced_step }
     };
     // Each factor is paired with the time of its first action.
     let mut timed_factors: Vec<(Option<u64>, Factor)> = Vec::new();
     for (index, timed) in actions.iter().enumerate().take_while(|(_, action)| action.step <= steps.end) {
-        for kind in
-            factor_kinds(run, timed.action).into_iter().filter(|&kind| part(index, kind, None).is_active_during(steps))
+        for kind in factor_kinds(run, timed.action)
+            .into_iter()
+            .filter(|&kind| part_at(index, kind, None).is_active_during(steps))
         {
             // A value that an action leaves unchanged belongs to the action that first set it.
             let (indexes, replaced_step) = trace_repetitions(run, &actions, index, kind);
@@ -199,16 +209,23 @@ pub(super) fn factors(
                         || is_alike && (kind.is_collective() || factor.step() == first.step))
             };
             let factor_index = timed_factors.iter().rposition(is_same_factor).unwrap_or_else(|| {
-                let factor_index =
-                    timed_factors.iter().rposition(|(_, factor)| factor.step() <= first.step).map_or(0, |it| it + 1);
+                let factor_index = timed_factors
+                    .iter()
+                    .rposition(|(_, factor)| factor.step() <= first.step)
+                    .map_or(0, |earlier_index| earlier_index + 1);
                 timed_factors.insert(factor_index, (first.at_us, Factor { kind, parts: Vec::new() }));
                 factor_index
             });
             let (_, Factor { parts, .. }) = &mut timed_factors[factor_index];
             // Keep the parts ordered by step. Once a part is already known, so are the earlier repetitions.
-            for new_part in indexes.into_iter().map(|it| part(it, kind, replaced_step)) {
-                let end = parts.partition_point(|it| it.step <= new_part.step);
-                if parts[..end].iter().rev().take_while(|it| it.step == new_part.step).any(|it| *it == new_part) {
+            for new_part in indexes.into_iter().map(|earlier_index| part_at(earlier_index, kind, replaced_step)) {
+                let end = parts.partition_point(|known| known.step <= new_part.step);
+                if parts[..end]
+                    .iter()
+                    .rev()
+                    .take_while(|known| known.step == new_part.step)
+                    .any(|known| *known == new_part)
+                {
                     break;
                 }
                 parts.insert(end, new_part);

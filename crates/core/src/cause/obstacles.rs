@@ -75,7 +75,7 @@ fn node_obstacle(sim: &Sim, id: ReplicaId) -> Option<Obstacle> {
         return Some(Obstacle::Paused);
     }
     let work = sim.has_unfinished_work(id).then(|| sim.node_work(id, sim.now_us()))?;
-    Some(match work.busy.map(|it| it.kind) {
+    Some(match work.busy.map(|task| task.kind) {
         Some(WorkKind::Apply) => Obstacle::Applying,
         Some(WorkKind::Snapshot) => Obstacle::WritingSnapshot,
         Some(_) => Obstacle::Syncing,
@@ -288,7 +288,7 @@ impl Builder<'_> {
             let lost = period
                 .lost
                 .iter()
-                .filter(|(it, hop)| *it == obstacle && nodes.contains(hop.from) && to.contains(hop.to));
+                .filter(|(kind, hop)| *kind == obstacle && nodes.contains(hop.from) && to.contains(hop.to));
             let mut lost: Vec<Hop> = lost.map(|&(_, hop)| hop).collect();
             // If all these links are still blocked but some have dropped nothing yet, the sentence reports the block
             // instead of a number of lost messages.

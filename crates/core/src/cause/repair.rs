@@ -67,14 +67,16 @@ fn end_on_all_links(session: &Session, kind: FactorKind, faulty: LinkConditions)
         if severity(current) == severity(faulty) { healthy_conditions(session.base(), kind, current) } else { current }
     };
     // One action sets all links to the repaired conditions. Further actions restore the links that differ.
-    let Some(common) = links().find(|&(from, to)| severity(sim.link(from, to)) == severity(faulty)).map(repaired)
+    let Some(common_conditions) =
+        links().find(|&(from, to)| severity(sim.link(from, to)) == severity(faulty)).map(repaired)
     else {
         return Vec::new();
     };
-    let others = links().filter(|&link| repaired(link) != common).map(|link| (Some(link), repaired(link)));
-    [(None, common)]
+    let exceptions =
+        links().filter(|&link| repaired(link) != common_conditions).map(|link| (Some(link), repaired(link)));
+    [(None, common_conditions)]
         .into_iter()
-        .chain(others)
+        .chain(exceptions)
         .map(|(link, conditions)| Command::SetLink { link, conditions }.into())
         .collect()
 }

@@ -86,8 +86,9 @@ impl Episode {
         // the same write in another term is a retry.
         let holds = |log: &Log, entry: EntryId| {
             let first = self.start.sim().committed_log().end_offset().min(entry.offset);
-            (first..log.end_offset())
-                .any(|at| log.get(at).is_some_and(|it| (it.epoch, it.payload) == (entry.term, entry.payload)))
+            (first..log.end_offset()).any(|offset| {
+                log.get(offset).is_some_and(|stored| (stored.epoch, stored.payload) == (entry.term, entry.payload))
+            })
         };
         match self.effect {
             Effect::Violation => !sim.violations().is_empty(),
@@ -153,8 +154,8 @@ impl Replay {
         loop {
             let (due_us, now_us) = (self.session.next_due_us(), self.session.sim().now_us());
             // How many events have already run at the time of the next one.
-            let done = if due_us == now_us { self.events_at_instant } else { 0 };
-            if (due_us, done) >= (at_us, events_at_instant)
+            let events_done = if due_us == now_us { self.events_at_instant } else { 0 };
+            if (due_us, events_done) >= (at_us, events_at_instant)
                 || self.last_position.is_some_and(|last_position| self.session.position() >= last_position)
             {
                 break;
@@ -163,7 +164,7 @@ impl Replay {
             if !self.session.step_unseen() {
                 break;
             }
-            self.events_at_instant = done + 1;
+            self.events_at_instant = events_done + 1;
         }
         if self.session.sim().now_us() < at_us {
             self.events_at_instant = 0;

@@ -110,7 +110,7 @@ impl<'a> Builder<'a> {
             .filter(|finding| !is_early || finding.obstacle != Obstacle::InFlight);
         if is_early && finding.is_none() {
             self.add_clue(&[FactorKind::Clock, FactorKind::ChangedTimer], [node; 2], steps);
-        } else if !is_early && finding.is_none_or(|it| it.obstacle == Obstacle::InFlight) {
+        } else if !is_early && finding.is_none_or(|found| found.obstacle == Obstacle::InFlight) {
             // The timeout was regular, and nothing stopped the messages. Either the heartbeat interval is too long, or
             // the leader's clock or timer kept it from sending.
             if timing.idle_interval_ms >= timing.idle_timeout_ms {
@@ -147,8 +147,8 @@ impl<'a> Builder<'a> {
         }
         let contact =
             trigger.replication.filter(|contact| contact.leader == leader.node && contact.step > leader.since);
-        let last_heard_step =
-            contact.map_or_else(|| self.last_start(node, campaign.step).max(leader.since), |it| it.step);
+        let last_heard_step = contact
+            .map_or_else(|| self.last_start(node, campaign.step).max(leader.since), |last_contact| last_contact.step);
         // The node may have campaigned several times since it heard from the leader. The first time needs explaining.
         let timeout = self
             .journal
@@ -158,7 +158,7 @@ impl<'a> Builder<'a> {
             self.add_campaign(timeout, ESSENTIAL);
             return self.suspect_last_action(&[FactorKind::Transfer], None, timeout.step);
         }
-        let since = contact.map_or(last_heard_step, |it| it.sent);
+        let since = contact.map_or(last_heard_step, |last_contact| last_contact.sent);
         let is_forced = matches!(timeout.change,
             Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger } if trigger.is_forced);
         // The trouble began when the leader sent the last message that got through.
@@ -170,10 +170,10 @@ impl<'a> Builder<'a> {
         }
         let has_ended = end.is_some_and(|fact| fact.step <= timeout.step);
         // A crash in the second half of the wait does not explain the silence that preceded it.
-        let is_late = |fact: &Fact| {
+        let is_late_stop = |fact: &Fact| {
             matches!(fact.change, Change::Stopped) && fact.at_us > self.journal.time_us(since).midpoint(timeout.at_us)
         };
-        if (!has_ended || end.is_some_and(is_late)) && !is_forced && node != leader.node && since < timeout.step {
+        if (!has_ended || end.is_some_and(is_late_stop)) && !is_forced && node != leader.node && since < timeout.step {
             self.add_silence(leader, timeout, since);
         }
         // The end of the leadership matters if it preceded the timeout, was a handover, or took the leader down.
@@ -240,17 +240,18 @@ impl<'a> Builder<'a> {
         };
         // A message with a later term deposed it. The campaign behind that term is the one of the next leader, or else
         // of the sender, or else the first in that term.
-        let successor = self.journal.facts.iter().take_while(|it| it.step <= hop.sent).find_map(|it| match it.change {
-            Change::Elected { term: next } if next > term => self.election(Some(it.node), next, it.step),
-            _ => None,
-        });
-        let is_first = |it: &Fact| {
-            it.step < fact.step && matches!(it.change, Change::Campaigned { term, .. } if term == later_term)
+        let successor =
+            self.journal.facts.iter().take_while(|other| other.step <= hop.sent).find_map(|other| match other.change {
+                Change::Elected { term: next } if next > term => self.election(Some(other.node), next, other.step),
+                _ => None,
+            });
+        let campaigns_in_later_term = |other: &Fact| {
+            other.step < fact.step && matches!(other.change, Change::Campaigned { term, .. } if term == later_term)
         };
         let campaign = successor.as_ref().and_then(|election| election.campaign);
         let campaign = campaign
             .or_else(|| self.campaign(Some(hop.from), later_term, hop.sent))
-            .or_else(|| self.journal.first(&is_first));
+            .or_else(|| self.journal.first(&campaigns_in_later_term));
         if let Some(campaign) = campaign {
             if campaign.step > since && self.end_of(leader).is_none_or(|end| end.step > campaign.step) {
                 self.add_election_reason(campaign, leader);

@@ -64,7 +64,7 @@ impl Evidence {
     }
 
     fn occurrences(&self, omitted: FactorSet, continuations: u32) -> Result<u32, Trial> {
-        (0..continuations).map(|it| self.occurs(omitted, it).map(u32::from)).sum()
+        (0..continuations).map(|continuation| self.occurs(omitted, continuation).map(u32::from)).sum()
     }
 
     /// In how many of [`SAMPLE_SIZE`] continuations the effect occurs if all suspects but `kept` are omitted.
@@ -139,9 +139,9 @@ impl Evidence {
             for other in members(self.suspects & !causes) {
                 // `other` replaces a member if the effect vanishes without that member, and always returns with
                 // `other`.
-                let is_irreplaceable = |it: FactorSet| {
-                    Ok(self.frequency(minimal_set & !it)? > 0
-                        || self.frequency(minimal_set & !it | other)? < SAMPLE_SIZE)
+                let is_irreplaceable = |member: FactorSet| {
+                    Ok(self.frequency(minimal_set & !member)? > 0
+                        || self.frequency(minimal_set & !member | other)? < SAMPLE_SIZE)
                 };
                 if !every(members(minimal_set), &is_irreplaceable)? {
                     causes |= other;
@@ -155,16 +155,16 @@ impl Evidence {
 
     /// The strongest claim that holds. `size` is that of a minimal set.
     fn claim(&self, causes: FactorSet, size: u32) -> Result<Option<Claim>, Trial> {
-        if every(members(causes), &|it| self.prevents(it))? {
+        if every(members(causes), &|subset| self.prevents(subset))? {
             return Ok(Some(Claim::EachNeeded));
         }
         if !self.prevents(causes)? {
             return Ok((self.suffices(causes)? && self.prevents(self.all)?).then_some(Claim::Sufficient));
         }
         // Subtracting 1 and masking enumerates all subsets of a bit set.
-        let subsets = std::iter::successors(Some(causes), |it| Some(it.checked_sub(1)? & causes));
+        let subsets = std::iter::successors(Some(causes), |subset| Some(subset.checked_sub(1)? & causes));
         let any_subset_suffices = (size + 1..=COMBINED_MAX).contains(&causes.count_ones())
-            && every(subsets.filter(|it| it.count_ones() == size), &|it| self.suffices(it))?;
+            && every(subsets.filter(|subset| subset.count_ones() == size), &|subset| self.suffices(subset))?;
         Ok(Some(if any_subset_suffices { Claim::AnySufficient(size) } else { Claim::Together }))
     }
 

@@ -41,9 +41,9 @@ impl Builder<'_> {
                 }
             }
             self.add_fact_at(step, CONTEXT);
-            let hops = self.journal.handled_message(step, None);
-            self.add_link(step, Some(replica), Event::Violated, ESSENTIAL).hops.extend(hops);
-            hops.into_iter().for_each(|hop| self.add_origin(hop));
+            let handled_message = self.journal.handled_message(step, None);
+            self.add_link(step, Some(replica), Event::Violated, ESSENTIAL).hops.extend(handled_message);
+            handled_message.into_iter().for_each(|hop| self.add_origin(hop));
         }
         // No committed entry is missing from the leader, and the only disabled rule is that it must first commit in its
         // own epoch. That alone explains its low high watermark, so no disk is suspected.
@@ -73,7 +73,8 @@ impl Builder<'_> {
     /// Adds the earlier entry with the same command as a retry.
     fn add_first_attempt(&mut self, node: ReplicaId, retry: EntryId, step: u64) {
         let sim = self.sim_after(step);
-        let mut earlier = (0..retry.offset).filter_map(|at| Some(EntryId::new(at, entry_on(&sim, node, at)?)));
+        let mut earlier =
+            (0..retry.offset).filter_map(|offset| Some(EntryId::new(offset, entry_on(&sim, node, offset)?)));
         if let Some(first) = earlier.find(|entry| entry.payload == retry.payload) {
             self.add_append(first, CONTEXT);
         }
@@ -158,14 +159,17 @@ impl Builder<'_> {
             self.add_store(fact.node, entry, fact.step, DETAIL);
             // Show every node that lost the entry, because with it, each would have rejected the candidate.
             for id in sim.ids() {
-                let is_lacking =
-                    entry_on(&sim, id, entry.offset).is_none_or(|it| EntryId::new(entry.offset, it) != entry);
+                let is_lacking = entry_on(&sim, id, entry.offset)
+                    .is_none_or(|own_entry| EntryId::new(entry.offset, own_entry) != entry);
                 if let Some(fact) = self.last_loss(id, entry, election.win.step).filter(|_| is_lacking) {
                     self.add_loss(fact, entry, ESSENTIAL);
                 }
             }
         } else if let Some(last_entry) = sim.log(leader).and_then(|log| {
-            (0..log.end_offset()).rev().filter_map(|at| Some(EntryId::new(at, log.get(at)?))).find(|it| it.term < term)
+            (0..log.end_offset())
+                .rev()
+                .filter_map(|offset| Some(EntryId::new(offset, log.get(offset)?)))
+                .find(|own_entry| own_entry.term < term)
         }) {
             // The entry with which the leader's log passed the voters' comparison.
             self.add_append(last_entry, CONTEXT);
@@ -224,7 +228,10 @@ impl Builder<'_> {
             Change::Campaigned { trigger, .. } => trigger.contact,
             _ => None,
         };
-        self.journal.last(step, &|fact| contact(fact).is_some()).and_then(contact).map_or(0, |it| it.sent)
+        self.journal
+            .last(step, &|fact| contact(fact).is_some())
+            .and_then(contact)
+            .map_or(0, |last_contact| last_contact.sent)
     }
 
     /// Explains why `node` answered a read without the committed entry at `offset`.
@@ -234,8 +241,8 @@ impl Builder<'_> {
         self.entry = Some(entry);
         if let Some(fact) = self.first_commit(offset) {
             // Either the entry's leader has replaced this node, or this node has replaced it.
-            let term = [fact.node, node].map(|id| self.sim_after(step).status(id).map_or(0, |status| status.epoch));
-            if let Some(election) = self.election(None, term[0].max(term[1]), step) {
+            let terms = [fact.node, node].map(|id| self.sim_after(step).status(id).map_or(0, |status| status.epoch));
+            if let Some(election) = self.election(None, terms[0].max(terms[1]), step) {
                 // Voters ignore the lease of a leader that transfers its leadership.
                 if let Some(campaign) = election.campaign.filter(|campaign| self.is_transfer(campaign)) {
                     self.suspect_last_action(&[FactorKind::Transfer], None, campaign.step);

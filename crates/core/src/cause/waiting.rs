@@ -132,16 +132,16 @@ impl Builder<'_> {
         self.entry = Some(entry);
         let append_step = self.add_append(entry, ESSENTIAL).map_or(0, |fact| fact.step);
         let election = self.election(Some(leader), term, end);
-        let election_step = election.as_ref().map_or(0, |it| it.win.step);
+        let election_step = election.as_ref().map_or(0, |won_election| won_election.win.step);
         self.leader_since = Some(election_step);
         election
             .iter()
             .filter(|_| entry.term < term)
-            .for_each(|it| self.add_win(it, None, ReplicaSet::default(), CONTEXT));
+            .for_each(|won_election| self.add_win(won_election, None, ReplicaSet::default(), CONTEXT));
         // An entry from an earlier term waits for the leader's first own entry.
         let log = sim.log(leader)?;
         let own_term_offset =
-            (entry.offset..log.end_offset()).find(|&at| log.get(at).is_some_and(|it| it.epoch == term));
+            (entry.offset..log.end_offset()).find(|&offset| log.get(offset).is_some_and(|stored| stored.epoch == term));
         let awaited_offset = own_term_offset.unwrap_or(entry.offset);
         let unacknowledged = sim.committers().all().without(acknowledged(sim, leader, awaited_offset));
         // Look for obstacles since the append or the election, but at most two timeouts back.
@@ -187,11 +187,18 @@ impl Builder<'_> {
     /// that attempt and what kept the responses from arriving.
     fn add_failed_attempt(&mut self, fact: &Fact, since: u64) -> Option<()> {
         // An earlier election has always failed. An earlier pre-vote has failed only if `fact` is a pre-vote again.
-        let is_election = |it: &Fact| matches!(it.change, Change::Campaigned { .. });
-        let (node, has_failed) = (fact.node, |it: &Fact| is_election(it) || starts_campaign(it) && !is_election(fact));
+        let is_election = |earlier: &Fact| matches!(earlier.change, Change::Campaigned { .. });
+        let (node, has_failed) =
+            (fact.node, |earlier: &Fact| is_election(earlier) || starts_campaign(earlier) && !is_election(fact));
         let since = since.max(self.last_start(node, fact.step));
-        let attempt = self.journal.last(fact.step - 1, &|it| it.node == node && it.step > since && has_failed(it))?;
-        let end = self.journal.first(&|it| it.node == node && it.step > attempt.step && starts_campaign(it))?.step - 1;
+        let attempt = self
+            .journal
+            .last(fact.step - 1, &|earlier| earlier.node == node && earlier.step > since && has_failed(earlier))?;
+        let end = self
+            .journal
+            .first(&|earlier| earlier.node == node && earlier.step > attempt.step && starts_campaign(earlier))?
+            .step
+            - 1;
         let voters = self.sim_after(attempt.step).votes(node)?.voters;
         let responders = self.journal.senders(node, &(attempt.step..end + 1), &|summary| {
             summary.traffic() == Traffic::Votes && summary.verdict != Verdict::REQUEST
@@ -272,9 +279,9 @@ impl Builder<'_> {
             }
             rivals
                 .into_iter()
-                .filter(|it| it.node != fact.node)
+                .filter(|rival| rival.node != fact.node)
                 .take(RIVALS_SHOWN)
-                .for_each(|it| self.add_campaign(it, ESSENTIAL));
+                .for_each(|rival| self.add_campaign(rival, ESSENTIAL));
         }
         self.add_failed_attempt(fact, previous_leadership.map_or(0, |leadership| leadership.since));
         previous_leadership.map(|leader| Effect::Timeout { node: fact.node, term: leader.term })

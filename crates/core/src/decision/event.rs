@@ -175,7 +175,7 @@ impl<'a> Event<'a> {
         let committed = leader.status().committed.unwrap_or_else(|| leader.listener().next_offset());
         // A leader repeats these checks for every Fetch. They are a decision only if the follower acknowledges an
         // uncommitted entry.
-        let confirmed =
+        let acknowledged_end =
             self.checks.last(&[RuleName::MatchIndex, RuleName::FetchOffset])?.number(&["matchIndex", "fetchOffset"])?;
         let check = self.checks.last_failed(&[
             RuleName::MajorityMatch,
@@ -186,7 +186,7 @@ impl<'a> Event<'a> {
         // Raft checks an entry's term only once a majority stores it. KRaft records the majority's offset.
         let has_majority = check.name == RuleName::OwnTerm || check.number(&["majorityOffset"]) > Some(committed);
         let outcome = if has_majority { Outcome::RefuseCommit } else { Outcome::AwaitReplicas };
-        (confirmed > committed).then(|| self.finding(outcome, check))
+        (acknowledged_end > committed).then(|| self.finding(outcome, check))
     }
 
     /// Reports `outcome` if the node evaluated any of these rules, with the first such check.

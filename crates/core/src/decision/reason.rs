@@ -50,18 +50,19 @@ pub fn deciding_check(sim: &Sim, checks: &[Check]) -> Option<Check> {
     }
     let protocol = &sim.settings().protocol;
     let mut events = sim.last_step().iter();
-    let rejects = events
+    let has_sent_rejection = events
         .any(|event| matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused));
     let failed = checks.iter().find(|check| verdict(protocol, check) == Some(false));
     // A disabled rule can still apply in part. If the node sent a rejection although no enforced rule failed, look
     // among the rules that have an off switch.
-    let disabled = || checks.iter().find(|check| rejects && check.passed == Some(false) && check.rule.switch.is_some());
+    let failed_disabled_rule =
+        || checks.iter().find(|check| has_sent_rejection && check.passed == Some(false) && check.rule.switch.is_some());
     // The routine actions come first, in their order, then any other action, and conditions last.
-    let action = || {
+    let main_action = || {
         checks.iter().filter(|check| is_enforced(protocol, check)).min_by_key(|check| {
             let rank = ROUTINE_ACTIONS.iter().position(|&name| name == check.rule.name);
             (rank.unwrap_or(ROUTINE_ACTIONS.len()), check.passed.is_some())
         })
     };
-    failed.or_else(disabled).or_else(action).cloned()
+    failed.or_else(failed_disabled_rule).or_else(main_action).cloned()
 }

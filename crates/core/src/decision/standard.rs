@@ -35,7 +35,7 @@ fn log_end(sim: &Sim, node: ReplicaId) -> Option<(u64, u32)> {
     sim.log(node).or_else(|| sim.disk_log(node)).map(|log| (log.end_offset(), log.last_epoch()))
 }
 
-fn role(sim: &Sim, node: ReplicaId) -> Option<(RoleKind, u32)> {
+fn role_and_term(sim: &Sim, node: ReplicaId) -> Option<(RoleKind, u32)> {
     sim.replica(node).map(Replica::status).map(|status| (status.role, status.epoch))
 }
 
@@ -59,19 +59,20 @@ fn involves(event: &TraceEvent, node: ReplicaId) -> bool {
 /// The state that a node would have at a position under the standard rules. `None` means that its actual state is to be
 /// used.
 fn twin_state(session: &Session, node: ReplicaId, position: u64) -> Option<NodeState> {
-    let (first, mut own_events) = (position.saturating_sub(EVENTS_MAX), BTreeSet::new());
+    let (first, mut own_steps) = (position.saturating_sub(EVENTS_MAX), BTreeSet::new());
     session.visit(first + 1, position, &mut |step, trace| {
-        own_events.extend(trace.iter().any(|event| involves(event, node)).then_some(step));
+        own_steps.extend(trace.iter().any(|event| involves(event, node)).then_some(step));
     });
     let (mut state, mut standard): (Option<NodeState>, Option<Sim>) = (None, None);
     // Before each of the node's events, the twin takes its place in a copy of the cluster and handles that event. The
     // next visit compares the two results, and keeps the twin's state if it still fits.
     session.visit_states(first, position, &mut |actual| {
         if let Some(standard) = standard.take() {
-            let fits = role(&standard, node) == role(actual, node) && log_end(&standard, node) == log_end(actual, node);
-            state = standard.node_state(node).filter(|_| fits);
+            let matches_actual = role_and_term(&standard, node) == role_and_term(actual, node)
+                && log_end(&standard, node) == log_end(actual, node);
+            state = standard.node_state(node).filter(|_| matches_actual);
         }
-        if own_events.contains(&(actual.steps() + 1)) {
+        if own_steps.contains(&(actual.steps() + 1)) {
             let mut copy = actual.with_standard_rules(node, state.take().as_ref());
             standard = repeat_event(session, &mut copy).then_some(copy);
         }
@@ -144,8 +145,8 @@ impl Departure {
         let is_about_commits = has_committed
             || decision
                 .is_some_and(|decision| matches!(decision.outcome, Outcome::AwaitReplicas | Outcome::RefuseCommit));
-        let has_other_state =
-            role(actual, node) != role(&standard, node) || log_end(actual, node) != log_end(&standard, node);
+        let has_other_state = role_and_term(actual, node) != role_and_term(&standard, node)
+            || log_end(actual, node) != log_end(&standard, node);
         // In an event about commits, another response matters only if the role, the term or the log differs too.
         let has_other_response =
             accepts(actual, node) != accepts(&standard, node) && (!is_about_commits || has_other_state);

@@ -59,8 +59,9 @@ impl Moment {
             base.protocol.family() == Family::PAPER
                 || sim.status(id).is_some_and(|status| status.role != RoleKind::Follower)
         };
-        let redrawn = sim.ids().filter(|&id| !kept_timers.contains(id) && is_random(id)).collect();
-        let original = design.keep_messages.then(|| (Run { chapters: Vec::new(), ..session.run() }, redrawn));
+        let nodes_with_new_timers = sim.ids().filter(|&id| !kept_timers.contains(id) && is_random(id)).collect();
+        let original =
+            design.keep_messages.then(|| (Run { chapters: Vec::new(), ..session.run() }, nodes_with_new_timers));
         Ok(Self { table, extension_changes: sim.extension_changes(), original })
     }
 
@@ -78,8 +79,8 @@ impl Moment {
             }
             action => action,
         });
-        if let Some((original, redrawn)) = &self.original {
-            return continuation(original, *redrawn, cluster, setting);
+        if let Some((original, nodes_with_new_timers)) = &self.original {
+            return continuation(original, *nodes_with_new_timers, cluster, setting);
         }
         let mut table = self.table.clone();
         table.set_settings(cluster);
@@ -95,7 +96,12 @@ impl Moment {
 }
 
 /// Continues the original run with a new random seed. The setting may change only values that an action can change.
-fn continuation(run: &Run, redrawn: ReplicaSet, cluster: &Run, setting: &Setting) -> Result<Run, InputError> {
+fn continuation(
+    run: &Run,
+    nodes_with_new_timers: ReplicaSet,
+    cluster: &Run,
+    setting: &Setting,
+) -> Result<Run, InputError> {
     if cluster.protocol != run.protocol {
         let message =
             "with the messages in flight kept, a setting cannot change the protocol, its rules or its timeouts";
@@ -119,7 +125,7 @@ fn continuation(run: &Run, redrawn: ReplicaSet, cluster: &Run, setting: &Setting
         .map(|ms| ms.saturating_mul(1_000));
     // Random streams are keyed by network link. No node has these ids, so this stream is independent of the run's.
     let mut random = Stream::of_link(cluster.seed, ReplicaId(31), ReplicaId(30));
-    for replica in redrawn.iter() {
+    for replica in nodes_with_new_timers.iter() {
         actions.push(Command::SetTimeout { replica, after_us: min + scale(random.draw(), max - min) }.into());
     }
     for action in actions {

@@ -170,9 +170,9 @@ pub struct SweepInterval {
 impl Summary {
     #[must_use]
     pub fn of(trials: &[Trial]) -> Self {
-        let last = trials.iter().filter_map(|trial| trial.winner).max().unwrap_or(0);
-        let winners =
-            (1..=last).map(|node| Winner { node, share: Share::of(trials, |trial| trial.winner == Some(node)) });
+        let highest_winner = trials.iter().filter_map(|trial| trial.winner).max().unwrap_or(0);
+        let winners = (1..=highest_winner)
+            .map(|node| Winner { node, share: Share::of(trials, |trial| trial.winner == Some(node)) });
         Self {
             limited: Share::of(trials, |trial| trial.is_limited),
             violated: Share::of(trials, |trial| trial.is_violated),

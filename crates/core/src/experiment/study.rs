@@ -244,10 +244,11 @@ impl Report {
         for (setting, (_, trials)) in (1..).zip(self.settings()) {
             for (seed, trial) in (u64::from(self.study.design.seed)..).zip(trials) {
                 // Numbers are rounded to three decimals.
-                let cell =
-                    |value: Option<f64>| value.map(|it| ((it * 1e3).round() / 1e3).to_string()).unwrap_or_default();
-                let values: Vec<String> = Measure::ALL.iter().map(|measure| cell(measure.of(trial))).collect();
-                let winner = cell(trial.winner.map(f64::from));
+                let format_cell = |value: Option<f64>| {
+                    value.map(|number| ((number * 1e3).round() / 1e3).to_string()).unwrap_or_default()
+                };
+                let values: Vec<String> = Measure::ALL.iter().map(|measure| format_cell(measure.of(trial))).collect();
+                let winner = format_cell(trial.winner.map(f64::from));
                 let Trial { is_limited, is_violated, .. } = trial;
                 let _ = writeln!(text, "{setting},{seed},{is_limited},{is_violated},{winner},{}", values.join(","));
             }

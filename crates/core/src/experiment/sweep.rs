@@ -53,8 +53,8 @@ pub struct Sweep {
 
 impl Sweep {
     #[must_use]
-    pub const fn new(field: SweptParameter, node: u8, from: u32, to: u32) -> Self {
-        Self { field, node, from, to }
+    pub const fn new(parameter: SweptParameter, node: u8, from: u32, to: u32) -> Self {
+        Self { field: parameter, node, from, to }
     }
 
     /// The values to try. The range is divided into at most 20 whole steps, and both ends are included.

@@ -142,7 +142,7 @@ impl Player {
                 let log = sim.committed_log();
                 // Look only at the entries that were committed since the last check.
                 let mut new_entries = (std::mem::replace(&mut checked_end, log.end_offset())..log.end_offset())
-                    .filter_map(|it| log.get(it));
+                    .filter_map(|offset| log.get(offset));
                 is_committed |= new_entries.any(|entry| entry.payload == Payload::Set { key: 0, value });
                 is_committed || sim.leader() != Some(leader)
             });
@@ -253,7 +253,7 @@ impl Player {
                 player.apply(Command::SetTimeout { replica: ReplicaId(node - 1), after_us: ms * 1_000 });
             }
         }
-        let (term, sent) = (highest_term(&player.sim), messages_sent(&player.sim));
+        let (term, messages_before) = (highest_term(&player.sim), messages_sent(&player.sim));
         let was_electing = player.first_term.is_some();
         let is_limited = !is_prepared || player.measure(preset).is_none();
         let terms = highest_term(&player.sim).saturating_sub(term);
@@ -263,7 +263,7 @@ impl Player {
             terms,
             candidates: player.candidates.len(),
             winner: player.sim.leader().filter(|_| (terms > 0 || was_electing) && !is_limited).map(|(id, _)| id.0 + 1),
-            messages: messages_sent(&player.sim) - sent,
+            messages: messages_sent(&player.sim) - messages_before,
             events: player.sim.steps(),
             ..player.trial
         };

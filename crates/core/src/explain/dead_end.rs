@@ -28,7 +28,7 @@ fn may_lead(sim: &Sim, id: ReplicaId, ahead: ReplicaSet) -> bool {
     sim.status(id).is_none_or(|status| {
         let mut voters = ahead.iter().filter_map(|node| sim.status(node));
         let may_have_vote =
-            voters.any(|it| it.epoch > status.epoch || (it.epoch, it.voted) == (status.epoch, Some(id)));
+            voters.any(|voter| voter.epoch > status.epoch || (voter.epoch, voter.voted) == (status.epoch, Some(id)));
         status.role == RoleKind::Leader || status.role == RoleKind::Candidate && may_have_vote
     })
 }
@@ -70,7 +70,7 @@ pub fn blocking_voters(sim: &Sim, offset: u64, entry: Entry) -> Option<ReplicaSe
     let best_holder_log = holders.iter().filter_map(log_end).max()?;
     // Try as the bound each log that is at least as up-to-date as those of all holders.
     let bounds: BTreeSet<LastTermAndLength> =
-        sim.ids().filter_map(log_end).filter(|&it| it >= best_holder_log).collect();
+        sim.ids().filter_map(log_end).filter(|&end| end >= best_holder_log).collect();
     bounds.into_iter().map(Some).find_map(|bound| {
         let ahead: ReplicaSet = sim.ids().filter(|&id| log_end(id) > bound).collect();
         // The node's log must stay above the bound after a crash, and while any possible leader repairs it.

@@ -111,10 +111,12 @@ pub fn is_protected(sim: &Sim, &Segment { last, entry, holders, .. }: &Segment) 
             RoleKind::Leader => sim.replica(id).is_some(),
             // A holder may have voted before it received the entry, and moved on to a later term since.
             RoleKind::Candidate => {
-                let moved_on =
-                    sim.ids().filter(|&node| sim.status(node).is_some_and(|it| it.epoch > status.epoch)).collect();
+                let in_later_term = sim
+                    .ids()
+                    .filter(|&node| sim.status(node).is_some_and(|voter| voter.epoch > status.epoch))
+                    .collect();
                 voters.is_majority(
-                    votes_cast(sim, status.epoch, |node| node == id).union(moved_on).union(without_durable_copy),
+                    votes_cast(sim, status.epoch, |node| node == id).union(in_later_term).union(without_durable_copy),
                 )
             }
             _ => false,

@@ -66,8 +66,9 @@ pub fn has_active_leader(sim: &Sim, id: ReplicaId) -> bool {
     let followed = sim.status(id).and_then(|status| status.leader);
     followed.or_else(|| sim.leader().map(|(leader, _)| leader)).is_some_and(|leader| {
         // A KRaft follower hears from its leader only in response to its own requests.
-        let is_pushed = sim.settings().protocol.family() == Family::PAPER;
-        let is_in_touch = id == leader || delivers(sim, leader, id) && (is_pushed || delivers(sim, id, leader));
+        let leader_sends_unasked = sim.settings().protocol.family() == Family::PAPER;
+        let is_in_touch =
+            id == leader || delivers(sim, leader, id) && (leader_sends_unasked || delivers(sim, id, leader));
         is_running(sim, leader)
             && sim.status(leader).is_some_and(|status| status.role == RoleKind::Leader)
             && is_in_touch
@@ -85,7 +86,9 @@ pub fn deposing_voters(sim: &Sim, leader: ReplicaId) -> Option<ReplicaSet> {
 /// A leader without a connected commit quorum whose messages keep resetting a follower's election timer.
 pub fn suppressing_leader(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
     let (protocol, status) = (&sim.settings().protocol, sim.status(id)?);
-    let leader = status.leader.filter(|&leader| sim.status(leader).is_some_and(|it| it.epoch == status.epoch))?;
+    let leader = status
+        .leader
+        .filter(|&leader| sim.status(leader).is_some_and(|leader_status| leader_status.epoch == status.epoch))?;
     let voters = protocol.committers(sim.votes(leader)?.voters);
     let resets_timer = protocol.variants().all(|variant| variant != Variant::NoResetOnAppend);
     (resets_timer && has_active_leader(sim, id) && !voters.is_majority(reach(sim, leader, voters))).then_some(leader)

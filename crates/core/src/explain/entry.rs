@@ -46,7 +46,7 @@ pub fn entry_at(sim: &Sim, offset: u64) -> Option<Entry> {
 /// The nodes that hold an entry, whether or not they are running.
 #[must_use]
 pub fn holders(sim: &Sim, offset: u64, entry: Entry) -> ReplicaSet {
-    sim.ids().filter(|&id| entry_on(sim, id, offset).is_some_and(|it| is_same(it, entry))).collect()
+    sim.ids().filter(|&id| entry_on(sim, id, offset).is_some_and(|stored| is_same(stored, entry))).collect()
 }
 
 /// The voters that hold an entry.
@@ -63,7 +63,8 @@ pub fn copies(sim: &Sim, offset: u64, entry: Entry) -> u32 {
 /// Whether an entry can never be committed: another entry is committed at its offset, or one of a later term before it.
 #[must_use]
 pub fn is_superseded(sim: &Sim, offset: u64, entry: Entry) -> bool {
-    committed_entry(sim, offset).map_or(entry.epoch < sim.committed_log().last_epoch(), |it| !is_same(it, entry))
+    committed_entry(sim, offset)
+        .map_or(entry.epoch < sim.committed_log().last_epoch(), |committed| !is_same(committed, entry))
 }
 
 /// The voters that a leader knows to hold its entry at an offset.
@@ -84,10 +85,10 @@ pub fn commit_status(sim: &Sim, offset: u64, entry: Entry) -> QuestionAnswer {
         return QuestionAnswer::IsCommitted { holders };
     }
     // `commits_from` is the first offset that the leader may commit by counting replicas (§5.4.2).
-    let leading = sim.leader().and_then(|(id, _)| Some((id, sim.replica(id)?.commits_from()?)));
+    let leader_and_epoch_start = sim.leader().and_then(|(id, _)| Some((id, sim.replica(id)?.commits_from()?)));
     // The entry was committed, but no running holder knows that any more.
-    if committed_entry(sim, offset).is_some_and(|it| is_same(it, entry)) {
-        return match leading {
+    if committed_entry(sim, offset).is_some_and(|committed| is_same(committed, entry)) {
+        return match leader_and_epoch_start {
             Some((leader, epoch_start)) if holders.contains(leader) && offset < epoch_start => {
                 QuestionAnswer::WasCommitted { leader, epoch_start }
             }
@@ -95,7 +96,7 @@ pub fn commit_status(sim: &Sim, offset: u64, entry: Entry) -> QuestionAnswer {
             _ => QuestionAnswer::IsCommitted { holders },
         };
     }
-    let Some((leader, epoch_start)) = leading else { return QuestionAnswer::NoLeader { holders } };
+    let Some((leader, epoch_start)) = leader_and_epoch_start else { return QuestionAnswer::NoLeader { holders } };
     if !holders.contains(leader) {
         return QuestionAnswer::NotInTheLeadersLog { leader };
     }

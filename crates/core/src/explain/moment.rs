@@ -123,7 +123,7 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
         })
     };
     // Only the order of these numbers matters.
-    let weight = |change: &Change| match change {
+    let importance = |change: &Change| match change {
         Change::Elected { .. } => 9,
         Change::Campaigns(_) | Change::Cut(_) => 8,
         Change::Noted { note, .. } if note.role_change().is_some() => 8,
@@ -134,7 +134,7 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
         Change::Committed { .. } => 3,
         Change::Log(_) => 2,
     };
-    trace.iter().filter_map(change).max_by_key(weight)
+    trace.iter().filter_map(change).max_by_key(importance)
 }
 
 /// A client write and its offset in the log.
@@ -257,18 +257,19 @@ fn uncommitted_write_headline(sim: &Sim, leader: ReplicaId, last_change: Option<
     let first_write = |from| (from..end).find_map(|offset| write_at(sim, leader, offset));
     let mut write = first_write(start)?;
     if log.get(write.offset)?.epoch < status.epoch {
-        let matched = |id| divergence(sim, leader, id, (start, end));
+        let matching_end = |id| divergence(sim, leader, id, (start, end));
         let offset = match last_change {
-            Some(Change::Log(id) | Change::Cut(id)) if id != leader => matched(id).saturating_sub(1),
+            Some(Change::Log(id) | Change::Cut(id)) if id != leader => matching_end(id).saturating_sub(1),
             _ => sim
                 .ids()
                 .filter(|&id| sim.replica(id).is_some() && sim.is_voter(id))
-                .map(matched)
+                .map(matching_end)
                 .min()
                 .unwrap_or(start),
         };
         let offset = offset.clamp(start, end - 1);
-        write = first_write(offset).or_else(|| (start..offset).rev().find_map(|it| write_at(sim, leader, it)))?;
+        write =
+            first_write(offset).or_else(|| (start..offset).rev().find_map(|earlier| write_at(sim, leader, earlier)))?;
     }
     let entry = log.get(write.offset)?;
     let holders = voting_holders(sim, write.offset, entry);
@@ -295,8 +296,8 @@ fn is_split(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
     candidates.len() > 1
         && !had_leader
         && candidates.iter().all(is_blocked)
-        && !sim.settings().protocol.changes().iter().any(|text| {
-            ["one_vote", "volatile_vote", "volatile_term", "clear_vote_on_append", "count_stale_votes"].contains(text)
+        && !sim.settings().protocol.changes().iter().any(|rule| {
+            ["one_vote", "volatile_vote", "volatile_term", "clear_vote_on_append", "count_stale_votes"].contains(rule)
         })
 }
 

@@ -98,7 +98,7 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
     }
     let (status, votes) = (replica.status(), replica.votes());
     let voters = votes.voters;
-    let compares_as_usual = !sim.settings().protocol.changes_log_comparison();
+    let has_standard_log_comparison = !sim.settings().protocol.changes_log_comparison();
     // What would keep this node from winning an election now.
     let election_obstacle = || prospect(sim, sim.now_us(), id).because;
     match status.role {
@@ -107,7 +107,9 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
             let voters = sim.settings().protocol.committers(voters);
             // The leader is stale if another node leads a later epoch, or if voters that it needs have reached one.
             let deposing = deposing_voters(sim, id).unwrap_or_default().iter().filter_map(|id| sim.status(id));
-            let latest_epoch = deposing.map(|it| it.epoch).fold(sim.leader().map_or(0, |(_, epoch)| epoch), u32::max);
+            let latest_epoch = deposing
+                .map(|peer_status| peer_status.epoch)
+                .fold(sim.leader().map_or(0, |(_, epoch)| epoch), u32::max);
             let (reach, voter_count) = (reach(sim, id, voters).without(wiped_voters(sim, replica)), voters.all().len());
             match voters.lacking(reach) {
                 _ if latest_epoch > status.epoch => Reason::LeftBehind { epoch: latest_epoch },
@@ -124,7 +126,9 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
             let (votes, need) = (votes.granted.intersection(voters.all()).len(), voters.needed_with(votes.granted));
             match election_obstacle() {
                 QuestionAnswer::VotesAreGone { .. } => Reason::CannotWin,
-                QuestionAnswer::LogBehind { ahead, .. } if compares_as_usual => Reason::log_behind(sim, id, ahead),
+                QuestionAnswer::LogBehind { ahead, .. } if has_standard_log_comparison => {
+                    Reason::log_behind(sim, id, ahead)
+                }
                 _ if status.role == RoleKind::Prospective => Reason::AsksPreVotes { votes, need },
                 _ => Reason::Asks { votes, need },
             }
@@ -136,7 +140,7 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
         RoleKind::Follower | RoleKind::Unattached => {
             let is_reachable_leader = |&leader: &ReplicaId| {
                 reach(sim, id, Voters::new(ReplicaSet::only(leader))).contains(leader)
-                    && sim.status(leader).is_some_and(|it| it.role == RoleKind::Leader)
+                    && sim.status(leader).is_some_and(|peer_status| peer_status.role == RoleKind::Leader)
             };
             if let Some(leader) = status.leader.filter(is_reachable_leader) {
                 return Reason::Follows(leader);
@@ -145,7 +149,9 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
                 QuestionAnswer::TooFewInReach { .. } | QuestionAnswer::DisksReplaced { .. } => {
                     Reason::WouldLose { is_apart: true }
                 }
-                QuestionAnswer::LogBehind { ahead, .. } if compares_as_usual => Reason::log_behind(sim, id, ahead),
+                QuestionAnswer::LogBehind { ahead, .. } if has_standard_log_comparison => {
+                    Reason::log_behind(sim, id, ahead)
+                }
                 _ => Reason::Waits,
             }
         }

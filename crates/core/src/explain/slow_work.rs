@@ -67,12 +67,12 @@ pub(crate) fn delay_us(sim: &Sim, now_us: u64, id: ReplicaId, is_committing: boo
         }
         // This work is not what slows the node now. Applies and snapshots are expected only if there have been some
         // before.
-        let is_used = match kind {
+        let is_expected = match kind {
             WorkKind::Apply => is_committing && sim.committed_log().end_offset() > 0,
             WorkKind::Snapshot => is_committing && sim.latest_snapshot(id).is_some(),
             _ => true,
         };
-        (is_used && is_running(sim, id) && wait_us >= threshold_us(sim).max(1)).then_some((wait_us, slowness))
+        (is_expected && is_running(sim, id) && wait_us >= threshold_us(sim).max(1)).then_some((wait_us, slowness))
     };
     [WorkKind::Snapshot, WorkKind::Apply, WorkKind::Sync].into_iter().filter_map(delay_of).max_by_key(|&(us, _)| us)
 }

@@ -139,14 +139,14 @@ fn enabled_transitions(state: &State, bounds: Bounds) -> Vec<Command> {
     for event in sim.pending() {
         let starts_election = |replica: ReplicaId, timer| {
             let is_within_bounds = sim.status(replica).is_some_and(|status| status.epoch < bounds.epochs);
-            is_within_bounds && sim.replica(replica).is_some_and(|it| it.campaigns_on() == Some(timer))
+            is_within_bounds && sim.replica(replica).is_some_and(|node| node.campaigns_on() == Some(timer))
         };
-        let is_choice = match event.name {
+        let is_transition = match event.name {
             EventName::Delivery { .. } => true,
             EventName::Timer { replica, timer, .. } => starts_election(replica, timer),
             EventName::Task { .. } | EventName::Client { .. } => false,
         };
-        if is_choice {
+        if is_transition {
             transitions.push(Command::RunNow { event: event.name });
         }
     }

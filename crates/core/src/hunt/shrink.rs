@@ -77,8 +77,8 @@ impl RunShrinker {
     /// Tries one simplification. Returns false if none is left.
     pub fn step(&mut self) -> bool {
         let Some(next) = self.next else { return false };
-        let half = self.actions.len().div_ceil(2);
-        let start_removing = ShrinkStep::RemoveActions { from: 0, size: half };
+        let half_of_actions = self.actions.len().div_ceil(2);
+        let start_removing = ShrinkStep::RemoveActions { from: 0, size: half_of_actions };
         self.next = match next {
             ShrinkStep::ResetLinks => {
                 let run = &self.smallest.run;
@@ -118,7 +118,7 @@ impl RunShrinker {
             ShrinkStep::RemoveActions { size: 0, .. } => Some(self.shift_attempt(0)),
             // The end of the actions is reached, so blocks of half the size are next.
             ShrinkStep::RemoveActions { from, size } if from >= self.actions.len() => {
-                Some(ShrinkStep::RemoveActions { from: 0, size: size.min(half) / 2 })
+                Some(ShrinkStep::RemoveActions { from: 0, size: size.min(half_of_actions) / 2 })
             }
             ShrinkStep::RemoveActions { from, size } => {
                 let mut fewer = self.actions.clone();

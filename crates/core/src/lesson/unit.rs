@@ -210,10 +210,10 @@ fn build_unit(LessonEntry { lesson, challenge, beats, mut exercises, groups }: L
     // The file has the template. Until the student gets a variation of the challenge, `{2}` simply becomes node 2.
     (notes.challenge, notes.template) = (notes.challenge.with_roles(&[]), notes.challenge);
     let follow_ups = chapters.iter_mut().map(|entry| entry.why.take()).collect();
-    let exercise = |(chapter, number): (&mut ChapterEntry, usize)| {
+    let take_exercise = |(chapter, number): (&mut ChapterEntry, usize)| {
         Some(Exercise { challenge: exercises.remove(&number.to_string())?, wording: chapter.exercise.take()? })
     };
-    let exercises = chapters.iter_mut().zip(1..).map(exercise).collect();
+    let exercises = chapters.iter_mut().zip(1..).map(take_exercise).collect();
     let beat_wordings = chapters.iter().map(|chapter| chapter.beat_words.clone()).collect();
     let (chapters, corrections) = chapters.into_iter().map(|entry| (entry.words, entry.wrong)).unzip();
     let wording = LessonWording { title, found_by, chapters };

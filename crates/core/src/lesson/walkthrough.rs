@@ -142,8 +142,8 @@ impl Step {
         if self.right.is_some_and(|right| self.options().all(|(index, _)| index != right)) {
             return Some(StepError::NoSuchChoice);
         }
-        let note = [&self.note, &self.explanation].into_iter().find_map(|text| check_length(text, NOTE_MAX));
-        note.or_else(|| self.options().find_map(|(_, choice)| check_length(choice, LINE_MAX)))
+        let note_error = [&self.note, &self.explanation].into_iter().find_map(|text| check_length(text, NOTE_MAX));
+        note_error.or_else(|| self.options().find_map(|(_, choice)| check_length(choice, LINE_MAX)))
     }
 
     /// # Errors
@@ -211,9 +211,9 @@ impl Walkthrough {
     }
 
     pub fn check_text(&self) -> Result<(), LinkError> {
-        let mut steps =
+        let mut step_errors =
             self.steps.iter().enumerate().filter_map(|(index, step)| Some((format!("steps[{index}]"), step.error()?)));
-        let error = self.title_error().map(|error| ("title".to_owned(), error)).or_else(|| steps.next());
+        let error = self.title_error().map(|error| ("title".to_owned(), error)).or_else(|| step_errors.next());
         error.map_or(Ok(()), |(path, error)| Err(InputError::new(Code::Range, path, error.to_string()).into()))
     }
 
@@ -243,8 +243,9 @@ impl Walkthrough {
     pub fn from_file(text: &str) -> Result<Option<Self>, LinkError> {
         // Some editors begin a file with a byte order mark.
         let text = text.trim_start_matches('\u{feff}').trim();
-        let has_marker = text.split("\"raftwerk_walkthrough\"").skip(1).any(|rest| rest.trim_start().starts_with(':'));
-        if !text.starts_with('{') || !has_marker {
+        let has_version_key =
+            text.split("\"raftwerk_walkthrough\"").skip(1).any(|rest| rest.trim_start().starts_with(':'));
+        if !text.starts_with('{') || !has_version_key {
             return Ok(None);
         }
         let walkthrough: Self = read_json("walkthrough", text)?;

@@ -85,9 +85,9 @@ impl Ballots {
         let compares_logs = !is_changed("compare_logs") && !protocol.changes_log_comparison();
         let mut ballots =
             Self { term, winner: None, candidacies, following_leader: ReplicaSet::default(), is_vote_final };
-        let in_term =
+        let votes_in_term =
             || sim.ids().filter_map(|id| Some((id, sim.status(id).filter(|status| status.epoch == term)?.voted)));
-        for (voter, candidate) in in_term().filter_map(|(id, voted)| Some((id, voted?))) {
+        for (voter, candidate) in votes_in_term().filter_map(|(id, voted)| Some((id, voted?))) {
             ballots.candidacies[candidate.index()].cast.insert(voter);
         }
         for id in candidates(sim, term).iter() {
@@ -95,8 +95,10 @@ impl Ballots {
             // Rejections are not stored. A node in this term that has not voted and has a better log is taken to have
             // rejected the candidate.
             let is_ahead = |node| compares_logs && sim.log(node).map(Log::last) > sim.log(id).map(Log::last);
-            ballots.candidacies[id.index()].rejecting_log =
-                in_term().filter(|&(node, voted)| voted.is_none() && is_ahead(node)).map(|(node, _)| node).collect();
+            ballots.candidacies[id.index()].rejecting_log = votes_in_term()
+                .filter(|&(node, voted)| voted.is_none() && is_ahead(node))
+                .map(|(node, _)| node)
+                .collect();
         }
         ballots
     }
@@ -152,13 +154,14 @@ impl Ballots {
     /// `None` if the node was no candidate.
     fn defeat(&self, candidacy: &Candidacy) -> Option<Defeat> {
         let (voters, mut remaining) = (candidacy.voters?, candidacy.reachable);
-        let cast = self.candidacies.iter().filter(|_| self.is_vote_final).flat_map(|it| it.cast.iter()).collect();
+        let spent_votes =
+            self.candidacies.iter().filter(|_| self.is_vote_final).flat_map(|other| other.cast.iter()).collect();
         let losses = [
             // `remaining` starts without the unreachable voters.
             (Defeat::Unreachable, ReplicaSet::default()),
             (Defeat::LogRejected, candidacy.rejecting_log),
             (Defeat::LeaderActive, self.following_leader),
-            (Defeat::SplitVote, cast),
+            (Defeat::SplitVote, spent_votes),
         ];
         let decisive = losses.into_iter().find(|&(_, lost)| {
             remaining = remaining.without(lost);
@@ -175,10 +178,10 @@ impl Ballots {
         }
         let defeats = self.candidacies.iter().filter_map(|candidacy| self.defeat(candidacy));
         let defeat = defeats.max().unwrap_or(Defeat::VotesMissing);
-        let candidacies = match defeat {
+        let losers = match defeat {
             Defeat::SplitVote => self.nodes_where(|candidacy| !candidacy.cast.is_empty()),
             _ => self.nodes_where(|candidacy| self.defeat(candidacy) == Some(defeat)),
         };
-        (Outcome::NoWinner(defeat), candidacies)
+        (Outcome::NoWinner(defeat), losers)
     }
 }

@@ -59,8 +59,8 @@ fn final_rejections(sim: &Sim, id: ReplicaId) -> ReplicaSet {
 /// The most lasting reason why a voter does not vote for a node.
 fn vote_obstacle(session: &Session, id: ReplicaId, voter: ReplicaId) -> Option<VoteObstacle> {
     let (sim, protocol) = (session.sim(), &session.base().protocol);
-    let (own, tally, theirs) = (sim.status(id)?, sim.votes(id)?, sim.status(voter)?);
-    let is_pre_vote = own.role == RoleKind::Prospective;
+    let (own_status, tally, voter_status) = (sim.status(id)?, sim.votes(id)?, sim.status(voter)?);
+    let is_pre_vote = own_status.role == RoleKind::Prospective;
     let has_changed_rules = !protocol.changes().is_empty();
     let now_us = sim.clock(voter).local_us(session.playhead_us());
     let has_leader = || sim.replica(voter).and_then(|replica| replica.loyal_to(protocol, now_us, id)).is_some();
@@ -68,8 +68,11 @@ fn vote_obstacle(session: &Session, id: ReplicaId, voter: ReplicaId) -> Option<V
     Some(match has_rejected {
         // Under changed rules, the reason for a rejection cannot be inferred from the voter's state.
         true if has_changed_rules => VoteObstacle::Rejected,
-        _ if theirs.epoch > own.epoch => VoteObstacle::LaterTerm,
-        _ if !is_pre_vote && theirs.epoch == own.epoch && theirs.voted.is_some_and(|voted| voted != id) => {
+        _ if voter_status.epoch > own_status.epoch => VoteObstacle::LaterTerm,
+        _ if !is_pre_vote
+            && voter_status.epoch == own_status.epoch
+            && voter_status.voted.is_some_and(|voted| voted != id) =>
+        {
             VoteObstacle::VotedForRival
         }
         _ if sim.log(voter).map(Log::last) > sim.log(id).map(Log::last) => VoteObstacle::LogAhead,
@@ -84,16 +87,19 @@ fn vote_obstacle(session: &Session, id: ReplicaId, voter: ReplicaId) -> Option<V
 /// Names the most lasting reasons that together defeat a node, given the voters that will not vote for it.
 fn defeat(session: &Session, id: ReplicaId, unavailable: ReplicaSet) -> CandidateStatus {
     let voters = session.sim().votes(id).unwrap_or_default().voters;
-    let mut groups = std::collections::BTreeMap::<VoteObstacle, ReplicaSet>::new();
+    let mut voters_by_obstacle = std::collections::BTreeMap::<VoteObstacle, ReplicaSet>::new();
     for voter in unavailable.iter() {
-        groups.entry(vote_obstacle(session, id, voter).unwrap_or(VoteObstacle::Down)).or_default().insert(voter);
+        voters_by_obstacle
+            .entry(vote_obstacle(session, id, voter).unwrap_or(VoteObstacle::Down))
+            .or_default()
+            .insert(voter);
     }
     let denies_majority = |lost: ReplicaSet| !voters.is_majority(voters.all().without(lost));
-    if groups.get(&VoteObstacle::LogAhead).is_some_and(|&ahead| denies_majority(ahead)) {
+    if voters_by_obstacle.get(&VoteObstacle::LogAhead).is_some_and(|&ahead| denies_majority(ahead)) {
         return CandidateStatus::LogBehind;
     }
     // Leaves out each reason without which the others still suffice, starting with the least lasting.
-    let (mut reasons, mut lost): (Vec<_>, _) = (groups.into_iter().rev().collect(), unavailable);
+    let (mut reasons, mut lost): (Vec<_>, _) = (voters_by_obstacle.into_iter().rev().collect(), unavailable);
     reasons.retain(|&(_, nodes)| {
         let is_needed = !denies_majority(lost.without(nodes));
         lost = if is_needed { lost } else { lost.without(nodes) };

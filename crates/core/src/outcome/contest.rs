@@ -104,10 +104,10 @@ fn divide_voters(dry_run: &mut DryRun, pair: [ReplicaId; 2], term: u32) -> Optio
 /// How many steps with a visible [change] it takes to elect a leader after the tie. `None` unless both candidates get
 /// half of the votes in `term`, and a later term has a winner.
 fn changes_to_resolve(mut dry_run: DryRun, pair: [ReplicaId; 2], term: u32) -> Option<usize> {
-    let half = running_voters(dry_run.sim()).len() / 2;
+    let half_of_voters = running_voters(dry_run.sim()).len() / 2;
     let (mut changes, mut has_tied) = (0, false);
     for _ in 0..BUDGET.0 {
-        has_tied |= pair.iter().all(|&id| supporters(dry_run.sim(), id, term).len() as usize == half);
+        has_tied |= pair.iter().all(|&id| supporters(dry_run.sim(), id, term).len() as usize == half_of_voters);
         if let Some((_, leader_term)) = dry_run.sim().leader().filter(|&(_, leader_term)| leader_term >= term) {
             return (has_tied && leader_term > term).then_some(changes);
         }

@@ -35,12 +35,12 @@ fn divide_votes(script: &mut Script, term: u32) {
             .into_iter()
             .filter(|message| (message.to, message.verdict) == (voter, Verdict::REQUEST));
         let sim = script.sim();
-        let is_harmless = |message: &VoteMessage| {
+        let stays_below_majority = |message: &VoteMessage| {
             let with_voter = supporters(sim, message.from, term).union(ReplicaSet::only(voter));
             candidates(sim, term).contains(message.from)
-                && sim.votes(message.from).is_some_and(|it| !it.voters.is_majority(with_voter))
+                && sim.votes(message.from).is_some_and(|tally| !tally.voters.is_majority(with_voter))
         };
-        match requests.filter(is_harmless).min_by_key(|message| supporters(sim, message.from, term).len()) {
+        match requests.filter(stays_below_majority).min_by_key(|message| supporters(sim, message.from, term).len()) {
             Some(request) => _ = script.run_now(request.event),
             // No candidate can be given this vote, so the voter times out to spend it on itself.
             None if sim.status(voter).is_some_and(|status| status.epoch + 1 == term) => _ = script.time_out(voter),
@@ -71,7 +71,7 @@ pub(super) fn no_winner(session: &Session) -> Option<Script> {
     let mut split = script.clone();
     divide_votes(&mut split, term);
     end_term(split, VoteMessages::Delivered)
-        .filter(|it| matches!(it.ballots.outcome(), (Outcome::NoWinner(Defeat::SplitVote), _)))
+        .filter(|ended| matches!(ended.ballots.outcome(), (Outcome::NoWinner(Defeat::SplitVote), _)))
         .or_else(|| end_term(script.clone(), VoteMessages::Delivered))
         .or_else(|| end_term(script, VoteMessages::Dropped))
 }

@@ -45,7 +45,7 @@ pub(super) struct Proofs<'a> {
     sim: &'a Sim,
     term: u32,
     /// Whether the protocol is the paper's Raft, and not KRaft.
-    is_raft: bool,
+    is_classic_raft: bool,
     /// Whether no node's voter set can change.
     are_voters_fixed: bool,
     /// The nodes that have received messages and not handled them yet.
@@ -59,18 +59,18 @@ pub(super) struct Proofs<'a> {
 impl<'a> Proofs<'a> {
     pub fn new(session: &'a Session, term: u32) -> Self {
         let sim = session.sim();
-        let is_raft = sim.settings().protocol.family() == Family::PAPER;
+        let is_classic_raft = sim.settings().protocol.family() == Family::PAPER;
         let has_changed_members = session.actions().iter().any(|placed| {
             placed.step < session.position() && matches!(placed.command, Action::Command(Command::ChangeMembers { .. }))
         });
         // An observer of a dynamic quorum can join by itself.
-        let can_join = !is_raft && sim.ids().any(|id| !sim.is_voter(id));
+        let can_join = !is_classic_raft && sim.ids().any(|id| !sim.is_voter(id));
         let agree_on_voters = sim.ids().filter_map(|id| sim.votes(id)).all(|votes| votes.voters == sim.voters());
         let work = |id| sim.node_work(id, sim.now_us());
         let mut proofs = Self {
             sim,
             term,
-            is_raft,
+            is_classic_raft,
             are_voters_fixed: !sim.settings().protocol.changes_voters()
                 || agree_on_voters && !has_changed_members && !can_join,
             queueing: sim.ids().filter(|&id| work(id).inbox > 0 || !work(id).ready.is_empty()).collect(),
@@ -104,9 +104,9 @@ impl<'a> Proofs<'a> {
             let summary = flight.message.summary();
             match summary.traffic() {
                 // In Raft, only the request carries entries.
-                Traffic::Entries => !self.is_raft || summary.verdict == Verdict::REQUEST,
+                Traffic::Entries => !self.is_classic_raft || summary.verdict == Verdict::REQUEST,
                 // An empty Fetch response can truncate.
-                Traffic::HEARTBEATS => !self.is_raft && summary.verdict != Verdict::REQUEST,
+                Traffic::HEARTBEATS => !self.is_classic_raft && summary.verdict != Verdict::REQUEST,
                 _ => false,
             }
         });
@@ -132,19 +132,19 @@ impl<'a> Proofs<'a> {
     fn skips_term(&self, id: ReplicaId, status: Status) -> bool {
         let (sim, tally) = (self.sim, self.sim.votes(id).unwrap_or_default());
         // A KRaft voter responds to a pre-vote with its own epoch, which the prospective node then adopts.
-        let may_pre_vote = |&voter: &ReplicaId| {
-            is_running(sim, voter) && self.status_satisfies(voter, |it| it.epoch < self.term)
+        let may_grant_pre_vote = |&voter: &ReplicaId| {
+            is_running(sim, voter) && self.status_satisfies(voter, |voter_status| voter_status.epoch < self.term)
                 || status.role == RoleKind::Prospective
                     && (tally.granted.contains(voter) || self.is_pending(voter, id, Verdict::Granted, status.epoch))
         };
         status.epoch + 1 == self.term
             && match status.role {
                 // A Raft leader never starts an election, unless CheckQuorum makes it step down first.
-                RoleKind::Leader if self.is_raft => !sim.settings().protocol.has_check_quorum(),
+                RoleKind::Leader if self.is_classic_raft => !sim.settings().protocol.has_check_quorum(),
                 // A KRaft leader first resigns, and then enters the next epoch without being a candidate in it.
                 RoleKind::Leader | RoleKind::Resigned => true,
-                _ if self.is_raft || !sim.settings().protocol.has_pre_vote() => false,
-                _ => !tally.voters.is_majority(sim.ids().filter(may_pre_vote).collect()),
+                _ if self.is_classic_raft || !sim.settings().protocol.has_pre_vote() => false,
+                _ => !tally.voters.is_majority(sim.ids().filter(may_grant_pre_vote).collect()),
             }
     }
 
@@ -152,7 +152,7 @@ impl<'a> Proofs<'a> {
     fn stays_ahead(&self, voter: ReplicaId, id: ReplicaId) -> bool {
         let [theirs, own] = [voter, id].map(|node| self.sim.log(node).map(Log::last));
         // No leader before this term deletes an entry of the previous one.
-        let only_grows = theirs.is_some_and(|(last, _)| last + 1 == self.term);
+        let only_grows = theirs.is_some_and(|(last_term, _)| last_term + 1 == self.term);
         theirs > own && !self.changing_logs.contains(id) && (only_grows || !self.changing_logs.contains(voter))
     }
 
@@ -178,8 +178,8 @@ impl<'a> Proofs<'a> {
                     && (tally.granted.contains(voter) || self.is_pending(voter, id, Verdict::Granted, term))
         };
         // A Raft candidate sends each request once.
-        let can_ask = !is_candidate || !self.is_raft;
-        let is_free = |voter| {
+        let can_ask = !is_candidate || !self.is_classic_raft;
+        let can_still_grant = |voter| {
             is_running(sim, voter)
                 && self.status_satisfies(voter, |status| {
                     status.epoch < term || status.epoch == term && status.voted.is_none_or(|node| node == id)
@@ -188,7 +188,7 @@ impl<'a> Proofs<'a> {
                 && (can_ask && delivers(sim, id, voter)
                     || is_candidate && self.is_pending(id, voter, Verdict::REQUEST, term))
         };
-        tally.voters.all().iter().filter(|&voter| !has_granted(voter) && !is_free(voter)).collect()
+        tally.voters.all().iter().filter(|&voter| !has_granted(voter) && !can_still_grant(voter)).collect()
     }
 
     /// The voters that will reject a node's log. Assumes the standard rules.

@@ -59,10 +59,10 @@ pub(super) struct VoteMessage {
 
 /// Completes the nodes' disk syncs and other work, which may release messages. Then returns the election's messages in
 /// the order in which they are due.
-pub(super) fn flush_vote_messages(run: &mut impl Driver) -> Vec<VoteMessage> {
-    run.finish_work(BUDGET, |_, _| true);
+pub(super) fn flush_vote_messages(driver: &mut impl Driver) -> Vec<VoteMessage> {
+    driver.finish_work(BUDGET, |_, _| true);
     let mut flights: Vec<_> =
-        run.sim().flights().filter(|(_, flight)| flight.message.summary().traffic() == Traffic::Votes).collect();
+        driver.sim().flights().filter(|(_, flight)| flight.message.summary().traffic() == Traffic::Votes).collect();
     flights.sort_by_key(|(key, _)| (key.at_us, key.to, key.from));
     let messages = flights.into_iter().map(|(key, flight)| VoteMessage {
         event: (key.from, key.to, key.number, key.is_copy).into(),

@@ -96,8 +96,8 @@ impl<'a> Sample<'a> {
             // A term without candidates is not over yet while a node in an earlier term could still become one, unless
             // a later term has been won.
             let is_behind = |id| sim.replica(id).is_some() && sim.status(id).is_some_and(|status| status.epoch < term);
-            let is_closed = || elected.is_some_and(|(_, won_term)| won_term > term) || !sim.ids().any(is_behind);
-            ballots.winner.is_some() || candidates(sim, term).is_empty() && is_closed()
+            let is_term_over = || elected.is_some_and(|(_, won_term)| won_term > term) || !sim.ids().any(is_behind);
+            ballots.winner.is_some() || candidates(sim, term).is_empty() && is_term_over()
         });
         Some(ballots.outcome())
     }

@@ -25,7 +25,7 @@ fn fire_timers(script: &mut Script, replica: ReplicaId, kind: TimerKind) -> bool
 fn catch_up(script: &mut Script, id: ReplicaId) {
     let is_behind = |sim: &Sim| sim.ids().any(|other| sim.log(other).map(Log::last) > sim.log(id).map(Log::last));
     for _ in 0..WAVES_MAX {
-        let start = script.sim().steps();
+        let steps_before = script.sim().steps();
         script.finish_work(BUDGET, |sim, _| is_behind(sim));
         script.deliver_where(|sim, name @ (from, to, ..)| {
             (from == id || to == id) && is_behind(sim) && !is_vote_message(sim, name)
@@ -33,7 +33,7 @@ fn catch_up(script: &mut Script, id: ReplicaId) {
         // If nothing has happened and the node is still behind, a heartbeat makes the leader send more. Without one,
         // this is the end.
         let leader = script.sim().leader().filter(|_| is_behind(script.sim()));
-        if script.sim().steps() == start
+        if script.sim().steps() == steps_before
             && !leader.is_some_and(|(leader, _)| fire_timers(script, leader, TimerKind::Heartbeat))
         {
             return;
@@ -74,19 +74,19 @@ fn campaign(mut script: Script, id: ReplicaId) -> Option<Script> {
         let in_flight = flush_vote_messages(&mut script);
         let status = script.sim().status(id).filter(|status| status.epoch <= target_term)?;
         let is_campaigning = status.epoch == target_term || status.role == RoleKind::Prospective;
-        let mut has_moved = false;
+        let mut has_delivered = false;
         for VoteMessage { event, from, to, verdict, term } in in_flight {
             let is_useful = match verdict {
                 Verdict::REQUEST => from == id,
                 Verdict::Granted => to == id,
                 _ => to == id && (status.epoch + 1..target_term).contains(&term),
             };
-            has_moved |= is_campaigning && is_useful && script.ballots.winner.is_none() && script.run_now(event);
+            has_delivered |= is_campaigning && is_useful && script.ballots.winner.is_none() && script.run_now(event);
         }
         if script.ballots.winner.is_some() {
             break;
         }
-        if has_moved {
+        if has_delivered {
             continue;
         }
         // Nothing useful was in flight. In the target term, the node has to resend its requests. Before that term, it
@@ -108,9 +108,9 @@ pub(super) fn win(session: &Session, id: ReplicaId, term: u32) -> Option<Script>
     let mut script = Script::new(DryRun::new(session), term);
     campaign(script.clone(), id).or_else(|| {
         [catch_up, time_out_followers, silence_leader].into_iter().find_map(|prepare| {
-            let start = script.sim().steps();
+            let steps_before = script.sim().steps();
             prepare(&mut script, id);
-            (script.sim().steps() > start).then(|| campaign(script.clone(), id))?
+            (script.sim().steps() > steps_before).then(|| campaign(script.clone(), id))?
         })
     })
 }

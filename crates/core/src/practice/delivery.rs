@@ -181,18 +181,22 @@ fn classify(node: &NodeState, from: ReplicaId, message: &Message) -> Option<Case
 /// Classifies a RequestVote, whose candidate's last entry is given as (term, index). A rejection must have only one
 /// reason. If the last terms differ, the lengths must not favour the same log, or comparing lengths would give the
 /// right answer too.
-fn vote_case(node: &NodeState, from: ReplicaId, term: u32, theirs: (u32, u64)) -> Option<Case> {
-    let (ours, has_rival) = (node.last_entry(), node.voted_for.is_some_and(|id| id != from));
-    let (their_term, their_index) = theirs;
+fn vote_case(node: &NodeState, from: ReplicaId, term: u32, candidate_last_entry: (u32, u64)) -> Option<Case> {
+    let (own_last_entry, has_voted_for_rival) = (node.last_entry(), node.voted_for.is_some_and(|id| id != from));
+    let (their_term, their_index) = candidate_last_entry;
     match term.cmp(&node.term) {
         _ if their_index == 0 => None,
-        Ordering::Less => (theirs >= ours).then_some(Case::StaleCandidate),
-        Ordering::Equal if has_rival => (theirs >= ours).then_some(Case::AlreadyVoted),
-        Ordering::Equal if node.voted_for.is_some() => (theirs >= ours).then_some(Case::RepeatedRequest),
+        Ordering::Less => (candidate_last_entry >= own_last_entry).then_some(Case::StaleCandidate),
+        Ordering::Equal if has_voted_for_rival => {
+            (candidate_last_entry >= own_last_entry).then_some(Case::AlreadyVoted)
+        }
+        Ordering::Equal if node.voted_for.is_some() => {
+            (candidate_last_entry >= own_last_entry).then_some(Case::RepeatedRequest)
+        }
         _ if their_term < node.last_term() => (their_index >= node.last_index()).then_some(Case::OlderLastTerm),
         _ if their_term > node.last_term() => (their_index <= node.last_index()).then_some(Case::NewerLastTerm),
         _ if their_index < node.last_index() => Some(Case::ShorterLog),
-        _ if has_rival => Some(Case::VoteInNewTerm),
+        _ if has_voted_for_rival => Some(Case::VoteInNewTerm),
         _ => Some(Case::LongEnoughLog),
     }
 }
@@ -210,13 +214,14 @@ fn append_case(
     if node.role != RoleKind::Follower || prev_index == 0 || lowers_commit {
         return None;
     }
-    let conflicts =
-        (prev_index + 1..).zip(entries).any(|(index, &new)| node.term_at(index).is_some_and(|own| own != new));
+    let conflicts = (prev_index + 1..)
+        .zip(entries)
+        .any(|(index, &new_term)| node.term_at(index).is_some_and(|own_term| own_term != new_term));
     match node.term_at(prev_index) {
         // The logs must match, so that the stale term is the only reason for the rejection.
-        own if term < node.term => (own == Some(prev_term)).then_some(Case::StaleLeader),
+        own_term if term < node.term => (own_term == Some(prev_term)).then_some(Case::StaleLeader),
         None => Some(Case::MissingEntry),
-        Some(own) if own != prev_term => Some(Case::TermMismatch),
+        Some(own_term) if own_term != prev_term => Some(Case::TermMismatch),
         _ if conflicts => Some(Case::Conflict),
         _ if last_new_index < node.last_index() => Some(Case::KnownEntries),
         _ if commit > last_new_index && last_new_index > node.commit_index => Some(Case::CommitLimited),
@@ -232,12 +237,12 @@ fn commit_case(node: &NodeState, from: ReplicaId, index: u64) -> Option<Case> {
     }
     let mut updated = node.clone();
     updated.match_index[from.index()] = index;
-    let is_current = |index| node.term_at(index) == Some(node.term);
+    let is_of_current_term = |index| node.term_at(index) == Some(node.term);
     match updated.majority_index() {
-        majority_index if majority_index <= node.commit_index => is_current(index).then_some(Case::NoMajority),
-        majority_index if !is_current(majority_index) => Some(Case::OldTermEntry),
+        majority_index if majority_index <= node.commit_index => is_of_current_term(index).then_some(Case::NoMajority),
+        majority_index if !is_of_current_term(majority_index) => Some(Case::OldTermEntry),
         majority_index if majority_index < index => Some(Case::MajorityBehind),
-        _ if !is_current(node.commit_index + 1) => Some(Case::IndirectCommit),
+        _ if !is_of_current_term(node.commit_index + 1) => Some(Case::IndirectCommit),
         _ => Some(Case::MajorityReached),
     }
 }

@@ -101,26 +101,27 @@ fn append_case(case: Case, field: Field) -> Option<Case> {
 /// a majority is needed. `None` if the student did not advance commitIndex.
 fn commit_mistake(Delivery { before, correct, .. }: &Delivery, given: &[u64]) -> Option<Case> {
     let index = *given.first().filter(|&&index| index > before.commit_index)?;
-    let is_old = index <= correct.state.majority_index() && before.term_at(index) != Some(before.term);
-    Some(if is_old { Case::OldTermEntry } else { Case::NoMajority })
+    let is_replicated_but_old = index <= correct.state.majority_index() && before.term_at(index) != Some(before.term);
+    Some(if is_replicated_but_old { Case::OldTermEntry } else { Case::NoMajority })
 }
 
 /// The rule that a wrong selection of winners points to: the comparison of logs, or that a majority suffices. `given`
 /// has the node numbers, from 1. `None` if the selection suggests neither.
 fn election_mistake(election: &Election, given: &[u64]) -> Option<Case> {
-    let last = |id: ReplicaId| election.nodes[id.index()].last_entry();
+    let last_entry = |id: ReplicaId| election.nodes[id.index()].last_entry();
     let logs = |is_selected| {
         let ids = election.candidacies.iter().map(|candidacy| candidacy.id);
-        ids.filter(move |id| given.contains(&(u64::from(id.0) + 1)) == is_selected).map(last)
+        ids.filter(move |id| given.contains(&(u64::from(id.0) + 1)) == is_selected).map(last_entry)
     };
     let (selected, omitted) = (|| logs(true), || logs(false));
-    let worst = selected().min()?;
-    if omitted().any(|other| other >= worst) {
+    let worst_selected = selected().min()?;
+    if omitted().any(|other| other >= worst_selected) {
         // A selected log is no better than one that was left out, which no count of votes explains.
         Some(Case::LongerLogLoses)
     } else {
         // Only the most up-to-date log is selected, as if a candidate needed every vote.
         let winner_count = election.candidacies.iter().filter(|candidacy| candidacy.wins).count();
-        (selected().all(|log| log == worst) && given.len() < winner_count).then_some(Case::WinsDespiteRejection)
+        (selected().all(|log| log == worst_selected) && given.len() < winner_count)
+            .then_some(Case::WinsDespiteRejection)
     }
 }

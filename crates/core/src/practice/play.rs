@@ -128,7 +128,7 @@ impl Play {
         let delivery = Delivery::peek(&self.run, |_| true).map(|delivery| Decision::Delivery(delivery.into()));
         let decision =
             delivery.or_else(|| Response::peek(&self.run, &later).map(|response| Decision::Response(response.into())));
-        let decision = decision.filter(|it| !self.has_asked(it.case()) && is_wanted(self, it));
+        let decision = decision.filter(|next| !self.has_asked(next.case()) && is_wanted(self, next));
         if decision.is_some() || decided_state(&self.run, to) == decided_state(&later, to) {
             self.decisions.extend(decision);
             self.run = later;
@@ -357,9 +357,10 @@ impl Play {
 pub(super) fn play(run: &mut PracticeRun, random: &mut RandomStream, case: Case) -> Option<(ReplicaId, Vec<Decision>)> {
     let mut play = Play { run: run.clone(), student: random.pick(run.sim.ids())?, decisions: Vec::new() };
     play.prepare(random, case == Case::Conflict)?;
-    let elected =
-        play.try_phase(random, Play::catch_up)?.try_phase(random, |it, random| it.vote(random)?.campaign(random))?;
-    let end = elected.try_phase(random, |it, random| it.lead(random)?.step_down(random))?;
+    let elected = play
+        .try_phase(random, Play::catch_up)?
+        .try_phase(random, |copy, random| copy.vote(random)?.campaign(random))?;
+    let end = elected.try_phase(random, |copy, random| copy.lead(random)?.step_down(random))?;
     *run = end.run;
     Some((end.student, end.decisions))
 }

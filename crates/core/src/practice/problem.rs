@@ -65,7 +65,7 @@ impl Problem {
                     Question::Run { node, decisions: (0..).zip(decisions).map(to_problem).collect() }
                 }
                 Kind::Vote | Kind::Append | Kind::Commit => Question::Delivery(
-                    search(&mut run, &mut random, |run, _| Delivery::peek(run, |it| it == case))?.into(),
+                    search(&mut run, &mut random, |run, _| Delivery::peek(run, |next_case| next_case == case))?.into(),
                 ),
                 Kind::Election => Question::Election(search(&mut run, &mut random, |run, random| {
                     run.sim.steps().is_multiple_of(ELECTION_INTERVAL).then(|| Election::generate(run, case, random))?
@@ -153,27 +153,27 @@ fn search<T>(
 
 /// Events of a run in their order: a violation at the index `violation`, and correct events of different cases.
 fn bug_events(run: &mut PracticeRun, random: &mut RandomStream, case: Case, violation: usize) -> Option<Vec<Delivery>> {
-    let (mut events, mut is_found) = (Vec::<Delivery>::new(), false);
+    let (mut events, mut has_violation) = (Vec::<Delivery>::new(), false);
     search(run, random, |run, random| {
         // The violation is wanted once, after enough correct events. Any other case is wanted if it is not listed yet.
-        let event = Delivery::peek(run, |next| {
-            if next == case {
-                !is_found && events.len() >= violation
+        let event = Delivery::peek(run, |next_case| {
+            if next_case == case {
+                !has_violation && events.len() >= violation
             } else {
-                events.iter().all(|delivery| delivery.case != next)
+                events.iter().all(|delivery| delivery.case != next_case)
             }
         });
         // The event of `case` must be handled wrongly, and all others correctly.
         let event = event.filter(|delivery| delivery.is_violation() == (delivery.case == case))?;
         if event.is_violation() {
-            is_found = true;
+            has_violation = true;
             // Surplus events are removed, so that the violation lands at its index.
             while events.len() > violation {
                 events.remove(random.index(events.len()));
             }
         }
         events.push(event);
-        (is_found && events.len() == BUG_EVENTS).then_some(())
+        (has_violation && events.len() == BUG_EVENTS).then_some(())
     })?;
     Some(events)
 }

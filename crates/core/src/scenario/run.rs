@@ -151,7 +151,7 @@ impl Run {
     /// only if the revision is unspecified: KRaft tries `V2`, `V4` and `V1`, and Raft tries `Repairing` and `Original`.
     /// Several revisions may fit the recording and still continue differently, so the order must not change.
     pub(crate) fn into_candidates(self) -> (Self, Vec<Self>) {
-        let others: &[Behaviour] = match &self.protocol {
+        let fallbacks: &[Behaviour] = match &self.protocol {
             ProtocolSettings::KRaft(settings) if settings.behaviour == Behaviour::Unspecified => {
                 &[Behaviour::V4, Behaviour::V1]
             }
@@ -165,8 +165,8 @@ impl Run {
             }
             _ => return (self, Vec::new()),
         };
-        let others = others.iter().map(|&kraft| self.clone().with_behaviour(kraft, Revision::Original)).collect();
-        (self.with_behaviour(Behaviour::V2, Revision::Repairing), others)
+        let fallbacks = fallbacks.iter().map(|&kraft| self.clone().with_behaviour(kraft, Revision::Original)).collect();
+        (self.with_behaviour(Behaviour::V2, Revision::Repairing), fallbacks)
     }
 
     /// Sets the revision of the run's protocol. The argument for the other protocol is ignored.

@@ -489,21 +489,22 @@ fn check_starts(run: &Run) -> Result<(), InputError> {
     }
     // All nodes agree on the committed records, and a majority stores them.
     let furthest = run.starts.iter().max_by_key(|start| start.high_watermark);
-    let Some((committed, source)) = furthest.and_then(|start| Some((start.high_watermark?, start))) else {
+    let Some((committed, most_committed)) = furthest.and_then(|start| Some((start.high_watermark?, start))) else {
         return Ok(());
     };
     let prefix =
         |start: &Start, end: u64| usize::try_from(end).ok().and_then(|end| start.log.get(..end).map(<[u32]>::to_vec));
     for (index, start) in run.starts.iter().enumerate() {
         let known = start.high_watermark.unwrap_or(0);
-        if prefix(start, known) != prefix(source, known) {
+        if prefix(start, known) != prefix(most_committed, known) {
             let message = format!("this log conflicts with a log that is committed up to {committed}");
             return contradiction(format!("starts[{index}].high_watermark"), message);
         }
     }
-    let holds = |id: &ReplicaId| prefix(&run.starts[id.index()], committed) == prefix(source, committed);
-    if !run.protocol.committers(voters).is_majority(voters.all().iter().filter(holds).collect()) {
-        let index = run.starts.iter().position(|start| start == source).unwrap_or(0);
+    let has_committed_records =
+        |id: &ReplicaId| prefix(&run.starts[id.index()], committed) == prefix(most_committed, committed);
+    if !run.protocol.committers(voters).is_majority(voters.all().iter().filter(has_committed_records).collect()) {
+        let index = run.starts.iter().position(|start| start == most_committed).unwrap_or(0);
         let message = format!("no majority of the voters holds the records below {committed}");
         return contradiction(format!("starts[{index}].high_watermark"), message);
     }
@@ -526,13 +527,13 @@ fn check_start(path: &str, id: ReplicaId, start: &Start, replicas: u8, voters: V
     if start.epoch == 0 && (start.leader.is_some() || start.voted.is_some()) {
         return error("epoch", "epoch 0 cannot have a vote or a leader".into());
     }
-    for (field, named) in [("voted", start.voted), ("leader", start.leader)] {
-        if let Some(named) = named {
-            if named.0 >= replicas {
-                return error(field, format!("there is no node {named}"));
+    for (field, node) in [("voted", start.voted), ("leader", start.leader)] {
+        if let Some(node) = node {
+            if node.0 >= replicas {
+                return error(field, format!("there is no node {node}"));
             }
-            if !voters.contains(named) {
-                return error(field, format!("node {named} is an observer"));
+            if !voters.contains(node) {
+                return error(field, format!("node {node} is an observer"));
             }
         }
     }

@@ -154,10 +154,10 @@ impl Session {
 
     /// Rejects a further command if the run would become too large to open.
     fn check_capacity(&self, path: &str) -> Result<(), InputError> {
-        let past = self.actions().partition_point(|placed| placed.step < self.position());
-        if self.is_full() || past + self.scheduled().len() >= COMMANDS_MAX {
-            let says = format!("a run is limited to {POSITION_MAX} events and {COMMANDS_MAX} commands");
-            return Err(InputError::new(Code::TooMuch, path, says));
+        let past_action_count = self.actions().partition_point(|placed| placed.step < self.position());
+        if self.is_full() || past_action_count + self.scheduled().len() >= COMMANDS_MAX {
+            let message = format!("a run is limited to {POSITION_MAX} events and {COMMANDS_MAX} commands");
+            return Err(InputError::new(Code::TooMuch, path, message));
         }
         Ok(())
     }

@@ -41,13 +41,13 @@ pub enum Condition {
     Committed {
         #[serde(default)]
         node: u8,
-        #[serde(deserialize_with = "whole")]
+        #[serde(deserialize_with = "number_or_text")]
         #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), tsify(type = "Whole"))]
         offset: u64,
     },
     /// Exactly so many logs have an entry at an offset.
     Copies {
-        #[serde(deserialize_with = "whole")]
+        #[serde(deserialize_with = "number_or_text")]
         #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), tsify(type = "Whole"))]
         offset: u64,
         count: u32,
@@ -56,7 +56,7 @@ pub enum Condition {
     Entries {
         #[serde(default)]
         node: u8,
-        #[serde(deserialize_with = "whole")]
+        #[serde(deserialize_with = "number_or_text")]
         #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), tsify(type = "Whole"))]
         count: u64,
     },
@@ -64,7 +64,7 @@ pub enum Condition {
     EntryTerm {
         #[serde(default)]
         node: u8,
-        #[serde(deserialize_with = "whole")]
+        #[serde(deserialize_with = "number_or_text")]
         #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), tsify(type = "Whole"))]
         offset: u64,
         term: u32,
@@ -75,7 +75,7 @@ pub enum Condition {
     Value {
         #[serde(default)]
         node: u8,
-        #[serde(deserialize_with = "whole")]
+        #[serde(deserialize_with = "number_or_text")]
         #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), tsify(type = "Whole"))]
         x: u64,
     },
@@ -89,7 +89,7 @@ pub enum Condition {
     /// Before the last election, the cluster had no leader for at least `from_ms`.
     Gap {
         /// The shortest time for which this holds, in milliseconds.
-        #[serde(deserialize_with = "whole")]
+        #[serde(deserialize_with = "number_or_text")]
         #[cfg_attr(all(feature = "typescript", target_arch = "wasm32"), tsify(type = "Whole"))]
         from_ms: u64,
     },
@@ -108,7 +108,7 @@ pub enum Condition {
 }
 
 /// Reads a 64-bit number that is given as a number or as decimal text.
-fn whole<'de, D: Deserializer<'de>>(source: D) -> Result<u64, D::Error> {
+fn number_or_text<'de, D: Deserializer<'de>>(source: D) -> Result<u64, D::Error> {
     #[derive(Deserialize)]
     #[serde(untagged, expecting = "expected a whole number below 2^64, as a number or as text")]
     enum Whole {
@@ -211,11 +211,13 @@ impl Session {
             Condition::Spare(count) => {
                 let running: ReplicaSet =
                     sim.ids().filter(|&id| sim.is_voter(id) && sim.replica(id).is_some()).collect();
-                let spare =
+                let tolerated_failures =
                     |set: ReplicaSet| set.intersection(running).len().saturating_sub(Voters::new(set).majority());
                 let voters = sim.voters();
                 // During joint consensus, both configurations must keep their majority.
-                voters.both().map_or(spare(voters.all()), |[old, new]| spare(old).min(spare(new))) == count
+                voters.both().map_or(tolerated_failures(voters.all()), |[old, new]| {
+                    tolerated_failures(old).min(tolerated_failures(new))
+                }) == count
             }
             Condition::Idle => self.is_idle(),
             Condition::Committed { node, offset } => node_satisfies(node, &|id| {

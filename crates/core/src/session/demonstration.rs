@@ -73,14 +73,14 @@ impl Campaign {
     /// that the node needs have timed out on that leader.
     fn await_timeouts(&mut self) {
         let node = self.node;
-        let waiting = |sim: &Sim| prospect(sim, sim.now_us(), node).votes_after_timeout;
-        for voter in waiting(self.session.sim()).iter() {
+        let waiting_voters = |sim: &Sim| prospect(sim, sim.now_us(), node).votes_after_timeout;
+        for voter in waiting_voters(self.session.sim()).iter() {
             if rejects_until_timer_fires(self.session.sim(), voter, node) && self.session.time_out(voter) {
                 // The timeout may have made the voter a rival, so drop its requests.
                 self.session.drop_where(|(from, ..)| from == voter);
             }
         }
-        self.run_until(|sim| waiting(sim).is_empty());
+        self.run_until(|sim| waiting_voters(sim).is_empty());
     }
 
     /// Makes the node's links deliver every message, unless they are down altogether.
@@ -163,12 +163,12 @@ impl Campaign {
             .filter_map(|entry| if let Payload::Set { value, .. } = entry.payload { Some(value) } else { None });
         // The new entry gets a value that sets it apart from the last entry of every log.
         let value = values.max().unwrap_or(0).wrapping_add(1);
-        let end = sim.log(replica).map_or(0, crate::raft::Log::end_offset);
+        let new_offset = sim.log(replica).map_or(0, crate::raft::Log::end_offset);
         self.session.apply(Command::Append { replica, key: 0, value, count: 1 });
         let is_replicated = |sim: &Sim| {
-            let entry = sim.log(replica).and_then(|log| log.get(end));
+            let entry = sim.log(replica).and_then(|log| log.get(new_offset));
             is_goal_reached(sim)
-                || entry.is_some_and(|entry| sim.voters().all().without(holders(sim, end, entry)).is_empty())
+                || entry.is_some_and(|entry| sim.voters().all().without(holders(sim, new_offset, entry)).is_empty())
         };
         self.run_until(|sim| is_replicated(sim) || role(sim, replica) != Some(RoleKind::Leader));
         is_replicated(self.session.sim())

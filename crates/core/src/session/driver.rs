@@ -54,9 +54,9 @@ pub(crate) trait Driver: Sized {
     /// Completes the slow work of the selected nodes, such as disk syncs, at once, and runs the tasks that were waiting
     /// for it. `is_selected` is asked again before each event.
     fn finish_work(&mut self, budget: Budget, is_selected: impl Fn(&Sim, ReplicaId) -> bool) {
-        let next = |sim: &Sim| sim.ids().find(|&id| is_working(sim, id) && is_selected(sim, id));
-        let finish = |sim: &Sim, _| Some(Command::RunNow { event: sim.work_event(next(sim)?)? });
-        self.drive_until(budget, |run| next(run.sim()).is_none(), finish);
+        let next_busy_node = |sim: &Sim| sim.ids().find(|&id| is_working(sim, id) && is_selected(sim, id));
+        let finish = |sim: &Sim, _| Some(Command::RunNow { event: sim.work_event(next_busy_node(sim)?)? });
+        self.drive_until(budget, |run| next_busy_node(run.sim()).is_none(), finish);
     }
 
     /// Lets events happen until `is_reached` holds. `intercept` can give a command to perform instead of the next

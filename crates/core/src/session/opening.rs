@@ -153,12 +153,12 @@ impl Opening {
 
     /// Continues with the migrated run if the recorded digests fit the preview release better than the current one.
     fn choose_migration(&mut self, migration: Migration, outcome: Mismatch) -> Result<(), InputError> {
-        let count = self.run.commands.len();
-        let reached = self.run.commands.partition_point(|placed| placed.step < self.history.end());
+        let command_count = self.run.commands.len();
+        let replayed_count = self.run.commands.partition_point(|placed| placed.step < self.history.end());
         let mismatch = self.first_mismatch();
         // How many commands replay as recorded, under each of the two releases.
         let (matching_as_current, matching_as_preview) =
-            (mismatch.unwrap_or(reached), migration.diverges_at.unwrap_or(count));
+            (mismatch.unwrap_or(replayed_count), migration.diverges_at.unwrap_or(command_count));
         // If both match equally many, the digests do not reveal the release. The run is then migrated only if it would
         // not open otherwise, and its error looks like a divergence: a wrong check byte, or a missing or mistimed
         // event.
@@ -183,16 +183,16 @@ impl Opening {
     /// Replays at most `steps_max` steps. After the last one it goes to the run's moment and returns true.
     fn replay(&mut self, steps_max: u64) -> Result<bool, InputError> {
         let (position, furthest) = self.progress();
-        let next = furthest.min(position.saturating_add(steps_max));
-        self.seek(next, 0)?;
-        let now = self.history.now().steps();
-        if now < next {
-            if now < self.last_position {
+        let target_position = furthest.min(position.saturating_add(steps_max));
+        self.seek(target_position, 0)?;
+        let reached_position = self.history.now().steps();
+        if reached_position < target_position {
+            if reached_position < self.last_position {
                 return Err(self.command_error(CommandError::NoSuchEvent));
             }
             return Err(InputError::new(Code::CannotBeDone, "view.position", "the run ends before that position"));
         }
-        if now < furthest {
+        if reached_position < furthest {
             return Ok(false);
         }
         self.seek(self.run.position, self.run.tasks)?;

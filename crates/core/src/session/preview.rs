@@ -131,9 +131,12 @@ impl Migration {
                     |sim: &Sim| u32::try_from(sim.raft_client(*replica)?.executor().counters().0).ok();
                 // The task has the same place in the queues of both replays.
                 let queue = |sim: &Sim| Some(sim.raft_client(*replica)?.queue());
-                *number = match queue(&self.preview)?.iter().position(|&(_, queued, _)| queued == u64::from(*number)) {
+                *number = match queue(&self.preview)?
+                    .iter()
+                    .position(|&(_, task_number, _)| task_number == u64::from(*number))
+                {
                     Some(index) => {
-                        u32::try_from(queue(&self.current)?.get(index).map(|&(_, queued, _)| queued)?).ok()?
+                        u32::try_from(queue(&self.current)?.get(index).map(|&(_, task_number, _)| task_number)?).ok()?
                     }
                     // The task does not exist, and its old number must not name another one.
                     None => submitted_tasks(&self.current)?.saturating_add(*number),

@@ -42,12 +42,12 @@ impl RecentTraces {
         }
         if self.events.len() >= 2 * TRACE_EVENTS_MAX {
             let first_kept = self.steps.partition_point(|&(_, start)| start < self.events.len() - TRACE_EVENTS_MAX);
-            let from = self.steps.get(first_kept).map_or(self.events.len(), |&(_, start)| start);
+            let dropped_events = self.steps.get(first_kept).map_or(self.events.len(), |&(_, start)| start);
             self.steps.drain(..first_kept);
             self.extended = self.extended.split_off(&self.steps.first().map_or(step, |&(first, _)| first));
-            self.events.drain(..from);
+            self.events.drain(..dropped_events);
             for (_, start) in &mut self.steps {
-                *start -= from;
+                *start -= dropped_events;
             }
         }
         self.steps.push((step, self.events.len()));
@@ -63,12 +63,12 @@ impl RecentTraces {
 
     /// Discards the traces of the steps after a position.
     pub(super) fn truncate_after(&mut self, step: u64) {
-        let kept = self.steps.partition_point(|&(last, _)| last <= step);
+        let kept = self.steps.partition_point(|&(stored_step, _)| stored_step <= step);
         if let Some(&(_, start)) = self.steps.get(kept) {
             self.events.truncate(start);
         }
         self.steps.truncate(kept);
-        self.extended.retain(|&last, _| last <= step);
+        self.extended.retain(|&stored_step, _| stored_step <= step);
     }
 
     fn nth(&self, index: usize) -> (u64, StepTrace<'_>) {

@@ -77,16 +77,16 @@ fn has_changed_membership(sim: &Sim) -> bool {
 /// The commands at the start of a run that may stem from a state table. A table sets up its faults first, and then
 /// timers and roles, so a fault after those ends the list.
 fn setup_commands(session: &Session) -> impl Iterator<Item = Command> {
-    (0..).zip(session.actions()).scan(false, |has_edited, (step, placed): (u64, &Placed<Action>)| {
+    (0..).zip(session.actions()).scan(false, |is_past_faults, (step, placed): (u64, &Placed<Action>)| {
         let command = placed.command.as_command()?;
         match command {
-            Command::SetTimeout { .. } | Command::Edit { .. } => *has_edited = true,
+            Command::SetTimeout { .. } | Command::Edit { .. } => *is_past_faults = true,
             Command::NumberEntries
             | Command::SetLink { .. }
             | Command::SetCut { .. }
             | Command::Partition { .. }
             | Command::Crash { .. }
-                if !*has_edited => {}
+                if !*is_past_faults => {}
             _ => return None,
         }
         // Setup commands follow each other at time 0, with no event in between.
@@ -124,7 +124,8 @@ fn row(session: &Session, id: ReplicaId, default_conditions: LinkConditions) -> 
     // One entry beyond the limit is enough for the parser to report it.
     let terms = (0..).map_while(|offset| Some(entry_on(sim, id, offset)?.epoch.to_string())).take(ENTRIES_MAX + 1);
     row.set(Column::Log, terms.collect::<Vec<_>>().join(" "));
-    let mut set = |column, value: Option<u64>| row.set(column, value.map(|it| it.to_string()).unwrap_or_default());
+    let mut set =
+        |column, value: Option<u64>| row.set(column, value.map(|number| number.to_string()).unwrap_or_default());
     // Before the first election, these cells stay empty.
     let has_terms = sim.ids().any(|id| sim.status(id).is_some_and(|status| status.epoch > 0));
     if let Some(status) = sim.status(id).filter(|_| has_terms) {

@@ -49,7 +49,7 @@ fn check_log_matching(state: &State, node: &Node) -> Option<Finding> {
         }
         // A term that occurs in both logs after they diverge must start at different indexes.
         let &term = node.log[common..].iter().find(|term| other.log[common..].binary_search(term).is_ok())?;
-        let [index, other_index] = [node, other].map(|it| it.entries_before(term).len() + 1);
+        let [index, other_index] = [node, other].map(|owner| owner.entries_before(term).len() + 1);
         Some(Problem::TermStartsTwice { other: other.id, index, other_index, term })
     };
     // Compare only with earlier rows, so that each conflict is reported once.
@@ -97,7 +97,7 @@ fn check_vote(state: &State, node: &Node) -> Option<Finding> {
 /// Committed entries agree on all nodes, are on a majority, and are on every node that can be the leader.
 fn check_commit(state: &State, node: &Node) -> Option<Finding> {
     let index = node.commit_index;
-    let lacks = |other: &Node| node.common_prefix(other) < index;
+    let lacks_committed = |other: &Node| node.common_prefix(other) < index;
     let conflicts = |other: &&Node| node.common_prefix(other) < index.min(other.commit_index).min(other.log.len());
     let can_lead = |other: &Node| match other.role {
         Role::Leader if other.term >= node.term => true,
@@ -108,10 +108,13 @@ fn check_commit(state: &State, node: &Node) -> Option<Finding> {
         Problem::CommitBeyondLog
     } else if let Some(other) = state.nodes.iter().find(conflicts) {
         Problem::CommitsConflict { other: other.id, index: node.common_prefix(other) + 1 }
-    } else if index > 0 && !state.is_majority(|other| !lacks(other)) {
+    } else if index > 0 && !state.is_majority(|other| !lacks_committed(other)) {
         Problem::CommitOnMinority { index }
     } else {
-        Problem::CommitCanBeLost { other: state.nodes.iter().find(|other| lacks(other) && can_lead(other))?.id, index }
+        Problem::CommitCanBeLost {
+            other: state.nodes.iter().find(|other| lacks_committed(other) && can_lead(other))?.id,
+            index,
+        }
     };
     Some(problem.at(node.cell(Column::Commit)))
 }
@@ -148,10 +151,10 @@ fn objectors(state: &State, witness: &Node, term: u32) -> ReplicaSet {
 /// Every term that has a leader or an entry was won by a majority.
 fn check_elections(state: &State, node: &Node) -> Option<Finding> {
     // `winner` is `None` if the leader is unknown, and only an entry shows that the term had one.
-    let election = |term: u32, winner: Option<&Node>| {
+    let check_election = |term: u32, winner: Option<&Node>| {
         // The voter has voted for the winner, or the user has left its vote empty (`!has_vote`).
         let has_vote_available =
-            |voter: &Node| winner.is_none_or(|it| voter.vote.map_or(!voter.has_vote, |vote| vote == it.id));
+            |voter: &Node| winner.is_none_or(|leader| voter.vote.map_or(!voter.has_vote, |vote| vote == leader.id));
         let took_part = |voter: &Node| voter.term > term || voter.term == term && has_vote_available(voter);
         if !state.is_majority(took_part) {
             return Some(Problem::NoMajority { term });
@@ -161,10 +164,12 @@ fn check_elections(state: &State, node: &Node) -> Option<Finding> {
             .then_some(Problem::ElectionRestriction { term })
     };
     if node.role == Role::Leader
-        && let Some(problem) = election(node.term, Some(node))
+        && let Some(problem) = check_election(node.term, Some(node))
     {
         return Some(problem.at(Cell::Role(node.id.index())));
     }
     // Check each distinct term of the log.
-    Some(node.log.chunk_by(u32::eq).find_map(|run| election(run[0], None))?.at(node.cell(Column::Log)))
+    Some(
+        node.log.chunk_by(u32::eq).find_map(|same_term| check_election(same_term[0], None))?.at(node.cell(Column::Log)),
+    )
 }

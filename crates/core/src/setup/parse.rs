@@ -50,7 +50,7 @@ pub(super) fn last_term(log: &[u32]) -> u32 {
 impl Node {
     /// The entries from earlier terms.
     pub fn entries_before(&self, term: u32) -> &[u32] {
-        &self.log[..self.log.partition_point(|&it| it < term)]
+        &self.log[..self.log.partition_point(|&entry_term| entry_term < term)]
     }
 
     pub fn common_prefix(&self, other: &Self) -> usize {
@@ -131,7 +131,7 @@ impl State {
         // A term with entries had a leader, even if no row has that role. Its votes matter if a rival can still run.
         let is_contested =
             |term| self.nodes.iter().any(|node| node.term < term || node.term == term && node.role == Role::Candidate);
-        let has_led = |node: &Node| {
+        let may_have_led = |node: &Node| {
             node.term > 0
                 && last_term(&node.log) == node.term
                 && node.vote.is_none_or(|vote| vote == node.id)
@@ -140,7 +140,7 @@ impl State {
         // This excludes an explicit "no vote", and a candidate's own vote that was filled in above.
         let is_vote_typed_or_empty = |node: &Node| node.has_vote == node.vote.is_some();
         let may_have_won = |node: &&Node| {
-            node.role == Role::Leader || node.role != Role::Spare && has_led(node) && is_vote_typed_or_empty(node)
+            node.role == Role::Leader || node.role != Role::Spare && may_have_led(node) && is_vote_typed_or_empty(node)
         };
         let mut winners: Vec<Node> = self.nodes.iter().filter(may_have_won).cloned().collect();
         // Keep the likeliest winner of each term: a declared leader, or else the node with the longest log.
@@ -159,7 +159,7 @@ impl State {
 }
 
 fn parse_number(text: &str, min: u32, max: u32) -> Result<u32, Problem> {
-    parse_decimal("", text, 1).ok().filter(|it| (min..=max).contains(it)).ok_or_else(|| Problem::NotANumber {
+    parse_decimal("", text, 1).ok().filter(|number| (min..=max).contains(number)).ok_or_else(|| Problem::NotANumber {
         text: text.to_owned(),
         min,
         max,

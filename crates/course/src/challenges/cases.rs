@@ -38,13 +38,14 @@ pub fn build(mut spec: ChallengeSpec, case: usize) -> Result<Challenge, String> 
     if let Some(vary) = spec.vary_case {
         vary(&mut spec, case);
     }
-    let roles: &[u8] = if spec.clusters[0].replicas == 3 { &THREE_NODE_ORDERS[case] } else { &FIVE_NODE_ORDERS[case] };
+    let node_order: &[u8] =
+        if spec.clusters[0].replicas == 3 { &THREE_NODE_ORDERS[case] } else { &FIVE_NODE_ORDERS[case] };
     let prefix_length = if spec.varies_log_length { PREFIX_LENGTHS[case] } else { 0 };
     let has_logs = !spec.clusters[0].starts.is_empty();
-    let mut spec = Renumbering { roles, prefix_length }.apply(spec);
+    let mut spec = Renumbering { roles: node_order, prefix_length }.apply(spec);
     if has_logs {
         assign_entry_values(&mut spec);
     }
     // Each case takes its seed from another hundred, so that a run's seed identifies its case.
-    Ok(Challenge { roles: roles.to_vec(), ..spec.build_with_seeds(100 * (case as u64 + 1), 1)? })
+    Ok(Challenge { roles: node_order.to_vec(), ..spec.build_with_seeds(100 * (case as u64 + 1), 1)? })
 }

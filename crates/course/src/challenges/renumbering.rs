@@ -23,16 +23,16 @@ impl Renumbering {
     pub fn apply(&self, spec: ChallengeSpec) -> ChallengeSpec {
         // The added entries are from term 1. If the cluster would have started empty, all later terms shift by one.
         let term_shift = u32::from(self.prefix_length > 0 && spec.clusters[0].starts.is_empty());
-        let steps = |all: &[Step]| &*Vec::leak(all.iter().map(|&step| self.map_step(step)).collect());
-        let checks = |all: &[Check]| all.iter().map(|check| self.map_check(check, term_shift)).collect();
+        let map_steps = |all: &[Step]| &*Vec::leak(all.iter().map(|&step| self.map_step(step)).collect());
+        let map_checks = |all: &[Check]| all.iter().map(|check| self.map_check(check, term_shift)).collect();
         ChallengeSpec {
             clusters: spec.clusters.iter().map(|run| self.map_cluster(run.clone())).collect(),
-            setup: steps(spec.setup),
-            true_at_start: checks(&spec.true_at_start),
-            scheduled_steps: steps(spec.scheduled_steps),
-            goal: checks(&spec.goal),
-            failures: checks(&spec.failures),
-            solution: steps(spec.solution),
+            setup: map_steps(spec.setup),
+            true_at_start: map_checks(&spec.true_at_start),
+            scheduled_steps: map_steps(spec.scheduled_steps),
+            goal: map_checks(&spec.goal),
+            failures: map_checks(&spec.failures),
+            solution: map_steps(spec.solution),
             ..spec
         }
     }

@@ -107,8 +107,8 @@ impl ChallengeSpec {
         self.build_with_seeds(1, SEEDS_KEPT)
     }
 
-    /// Keeps the first `count` fair seeds from `first` onward.
-    pub fn build_with_seeds(self, first: u64, count: usize) -> Result<Challenge, String> {
+    /// Keeps the first `count` fair seeds from `first_seed` onward.
+    pub fn build_with_seeds(self, first_seed: u64, count: usize) -> Result<Challenge, String> {
         let (setup, end_ms) = assign_times(self.setup, 0, 0);
         // The student takes over just after the last step of the setup.
         let start_ms = end_ms + 10;
@@ -148,11 +148,13 @@ impl ChallengeSpec {
             solution,
             ..Challenge::default()
         };
-        let verdict = |seed| check_fairness(&challenge, &self.true_at_start, seed);
-        let seeds: Vec<u64> = (first..first + SEEDS_TRIED).filter(|&seed| verdict(seed).is_ok()).take(count).collect();
+        let check_seed = |seed| check_fairness(&challenge, &self.true_at_start, seed);
+        let seeds: Vec<u64> =
+            (first_seed..first_seed + SEEDS_TRIED).filter(|&seed| check_seed(seed).is_ok()).take(count).collect();
         if seeds.len() < count {
             // Two examples keep the message short.
-            let errors: Vec<_> = (first..first + SEEDS_TRIED).filter_map(|seed| verdict(seed).err()).take(2).collect();
+            let errors: Vec<_> =
+                (first_seed..first_seed + SEEDS_TRIED).filter_map(|seed| check_seed(seed).err()).take(2).collect();
             return Err(format!("{} seeds pass; {}", seeds.len(), errors.join("; ")));
         }
         challenge.seeds = seeds;

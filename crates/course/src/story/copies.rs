@@ -113,7 +113,7 @@ pub fn one_server() -> Vec<Chapter> {
 /// Part 2: the primary answers before its copy arrives, so a bid can be lost. It must wait for a confirmation.
 pub fn backup() -> Vec<Chapter> {
     let design = copied_later(2);
-    let failures = design.clip(
+    let partition_intro = design.clip(
         FIRST_BID,
         &[SPLIT_SERVERS, SHORT_WAIT, Write(1, 2)],
         &[
@@ -169,7 +169,7 @@ pub fn backup() -> Vec<Chapter> {
         [frequent_resends.ending_with(Unavailable), confirmed, two_backups.ending_with(Unavailable)],
         surviving_a_crash(&confirmed_by_all(2), TOOLS),
     );
-    vec![watch_chapter("failures", failures), attack, repair]
+    vec![watch_chapter("failures", partition_intro), attack, repair]
 }
 
 /// Part 3: waiting for both servers stops all bidding when one crashes. Either must be able to continue alone.

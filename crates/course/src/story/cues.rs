@@ -124,7 +124,7 @@ impl Event {
             }
             Self::Partitioned => is_command(&|command| matches!(command, Command::Partition { .. })),
             Self::Healed => is_command(&|command| command == Command::Heal),
-            Self::Stored(node, value) => values(sim, id(node)).any(|it| it == value),
+            Self::Stored(node, value) => values(sim, id(node)).any(|stored_value| stored_value == value),
             Self::Saved(value) => is_saved(sim, value),
             Self::Sends(node) => has_event(
                 node,

@@ -200,7 +200,7 @@ pub fn blind_appends() -> Vec<Chapter> {
         &[at(Restarted(3)), at(Stored(2, 3)).marking_entry(&[2], 3), disagreement().with_callout()],
     );
     // The three repairs: send each entry twice, commit only on all three nodes, or check the previous entry.
-    let twice = design.clip(
+    let sent_twice = design.clip(
         new_leader(),
         &[Restart(3), SHORT_WAIT, Write(2, 3), WaitMs(1), Duplicate(2, 3)],
         &[at(Stored(2, 3)).marking_bidder(Bob), misplaced_entry(), at(Receives(3)).marking_entry(&[2, 3], 2)],
@@ -226,7 +226,7 @@ pub fn blind_appends() -> Vec<Chapter> {
         awaits_messages: false,
         ..task(&with_consistency_check)
     };
-    let trials = [twice.ending_with(Disagreement), unanimous.ending_with(Disagreement), consistent];
+    let trials = [sent_twice.ending_with(Disagreement), unanimous.ending_with(Disagreement), consistent];
     let repair =
         repair_chapter("check", clip_after_attack(&attack, &[same_moment().marking_entry(&[2, 3], 2)]), trials, retest);
     vec![attack, repair]

@@ -65,7 +65,7 @@ fn article_path(content: &Content, lesson: &str) -> String {
 }
 
 fn story_file(root: &Path, content: &Content, story: &Story) -> Result<LessonFile> {
-    let compact = |name: &str| read_json::<Value>(root, name).map(|value| value.to_string());
+    let read_minified = |name: &str| read_json::<Value>(root, name).map(|value| value.to_string());
     let ([runs, text], mut chapters) = (&story.files, Vec::new());
     for (chapter, number) in story.chapters.iter().zip(1..) {
         let chapter_text = story.text.chapters.get(&chapter.id).context("a chapter of the story has no text")?;
@@ -77,8 +77,8 @@ fn story_file(root: &Path, content: &Content, story: &Story) -> Result<LessonFil
     }
     Ok(LessonFile {
         story: Some(story.name),
-        runs: compact(runs)?,
-        text: compact(text)?,
+        runs: read_minified(runs)?,
+        text: read_minified(text)?,
         article: Some(article_path(content, story.name)),
         chapters,
     })
@@ -149,7 +149,9 @@ mod tests {
                 let file = lesson_file(&content, &lesson.name, &Value::Null, &Value::Null);
                 for (preview, chapter) in file.chapters.iter().zip(&text.chapters) {
                     assert!(chapter.says.starts_with(&preview.sentence), "{}", lesson.name);
-                    assert!(preview.still.as_ref().is_none_or(|still| !still.path.contains("-result")));
+                    assert!(
+                        preview.still.as_ref().is_none_or(|preview_figure| !preview_figure.path.contains("-result"))
+                    );
                 }
             }
         }

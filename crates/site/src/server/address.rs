@@ -49,7 +49,7 @@ pub(super) fn reachable(
         IpAddr::V6(ip) => bound.is_ipv6() && !ip.is_loopback() && !ip.is_unicast_link_local(),
     });
     interfaces.sort_by_key(|(name, ip)| {
-        (VIRTUAL_PREFIXES.iter().any(|text| name.to_lowercase().starts_with(text)), ip.is_ipv6())
+        (VIRTUAL_PREFIXES.iter().any(|prefix| name.to_lowercase().starts_with(prefix)), ip.is_ipv6())
     });
     let loopback = if bound.is_ipv4() { Ipv4Addr::LOCALHOST.into() } else { Ipv6Addr::LOCALHOST.into() };
     interfaces.into_iter().map(|(_, ip)| ip).chain([loopback]).collect()

@@ -254,11 +254,12 @@ impl Activity {
                 let is_pre_vote = role == RoleKind::Prospective;
                 // etcd and Kafka log a role when it changes, so each such line is a new campaign. A user's own program
                 // may repeat its role in every line, so there the term must differ, if it is stated.
-                let is_known = self
+                let is_same_campaign = self
                     .campaign
                     .as_ref()
                     .is_some_and(|campaign| (campaign.term, campaign.is_pre_vote) == (term, is_pre_vote));
-                if !is_known || *event_kind == EventKind::State && (format.is_known_system() || term.is_none()) {
+                if !is_same_campaign || *event_kind == EventKind::State && (format.is_known_system() || term.is_none())
+                {
                     self.start_campaign(event, term, is_pre_vote);
                 }
             }

@@ -49,7 +49,7 @@ impl Stream {
 
     /// The author of a line that names none, unless the lines of several nodes are interleaved around it. Between the
     /// lines of two nodes, a startup message belongs to the next node, and any other to the previous one.
-    fn author(&self, line: u32, is_banner: bool) -> Option<&String> {
+    fn author(&self, line: u32, is_startup: bool) -> Option<&String> {
         let mut enclosing = self.spans.iter().filter(|(_, (first, last))| (first..=last).contains(&&line));
         if let Some((node, _)) = enclosing.next() {
             return enclosing.next().is_none().then_some(node);
@@ -59,7 +59,7 @@ impl Stream {
         let overlaps = |(node, (start, end)): (&String, &(u32, u32))| {
             self.spans.iter().any(|(other, (first, last))| other != node && first < end && start < last)
         };
-        let nearest = if is_banner { next.or(previous) } else { previous.or(next) };
+        let nearest = if is_startup { next.or(previous) } else { previous.or(next) };
         nearest.filter(|&nearest| !overlaps(nearest)).map(|(node, _)| node)
     }
 }
@@ -177,7 +177,7 @@ impl<'a> Authors<'a> {
                 return (!is_truncated).then_some(record);
             }
             let stream = &self.streams[part_index][record.origin];
-            let is_banner = parsed_line.alias.as_ref().is_some_and(|alias| alias.is_banner)
+            let is_startup = parsed_line.alias.as_ref().is_some_and(|alias| alias.is_banner)
                 || matches!(
                     parsed_line.event_kind,
                     EventKind::Start | EventKind::Note(Note::NewServer | Note::Timeout { .. })
@@ -191,7 +191,7 @@ impl<'a> Authors<'a> {
                 _ => false,
             };
             let source = self.sources.name(record.origin, &part.file);
-            parsed_line.node = match stream.author(record.line, is_banner).or_else(|| self.only_node(source)) {
+            parsed_line.node = match stream.author(record.line, is_startup).or_else(|| self.only_node(source)) {
                 Some(node) => node.clone(),
                 None if implies_raft_node || stream.is_raft && stream.spans.is_empty() => {
                     // The node is named after its source, but its peers know it by an address. Lists of voters, and

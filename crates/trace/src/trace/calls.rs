@@ -76,14 +76,14 @@ const TEARDOWN_US: u64 = 250_000;
 
 /// The events that send a request with an id, in order.
 fn requests<'a>(events: &'a [Event], tags: &'a [(u32, CallTag)]) -> impl Iterator<Item = NumberedRequest> + 'a {
-    let (mut tags, mut ordinal, mut follows_stop) = (tags.iter().peekable(), 0, false);
+    let (mut tags, mut event_count, mut follows_stop) = (tags.iter().peekable(), 0, false);
     (0..).zip(events).filter_map(move |(position, event)| {
-        ordinal += u32::from(event.what != EventKind::State);
+        event_count += u32::from(event.what != EventKind::State);
         follows_stop |= event.what == EventKind::Stop;
         let (_, tag) = tags.next_if(|&&(tagged, _)| tagged == position)?;
         (stage(event)?.0 == CallStage::Request).then_some(NumberedRequest {
             id: tag.id,
-            event_count: ordinal,
+            event_count,
             line: event.line,
             follows_stop,
         })
@@ -186,7 +186,8 @@ impl Calls {
         let mut links = vec![CallLink::default(); length];
         for (position, target) in targets.iter().enumerate() {
             let Some(target) = target else { continue };
-            let previous = self.previous(position).and_then(|it| targets[it]).filter(|previous| previous < target);
+            let previous =
+                self.previous(position).and_then(|previous| targets[previous]).filter(|previous| previous < target);
             links[*target] = CallLink { previous: encode_position(previous), ..self.links[position] };
         }
         self.links = links;

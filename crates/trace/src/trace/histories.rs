@@ -81,10 +81,10 @@ fn is_start(event: &Event) -> bool {
 
 impl ResetFinder<'_> {
     /// Moves the offset of a start back over the lines that the process logs while it initializes.
-    fn with_preamble(&self, sequence: &[usize], mut offset: usize) -> usize {
+    fn preamble_start(&self, sequence: &[usize], mut offset: usize) -> usize {
         let start_us = self.events[sequence[offset]].at_us;
         while let Some(Event { what: event_kind, now: state, at_us, .. }) =
-            offset.checked_sub(1).map(|it| &self.events[sequence[it]])
+            offset.checked_sub(1).map(|earlier| &self.events[sequence[earlier]])
         {
             let is_configuration = *event_kind == EventKind::State && state.voters.is_some() && state.term.is_none();
             let is_within_a_second = start_us.abs_diff(*at_us) <= 1_000_000;
@@ -144,7 +144,7 @@ impl ResetFinder<'_> {
             }
             if let Some((reason, start)) = reason.zip(restart) {
                 let (node, at, offset) =
-                    (event.node, moment(&self.events[sequence[start]]), self.with_preamble(sequence, start));
+                    (event.node, moment(&self.events[sequence[start]]), self.preamble_start(sequence, start));
                 let old_term = highest_leader_term;
                 resets.push(Reset { node, offset, at, reason, old_term, next_leader: None, misses_entries: false });
                 (highest_term, highest_leader_term, restart, last_reset) = (0, 0, None, Some(resets.len() - 1));
@@ -192,19 +192,20 @@ impl ResetFinder<'_> {
         if repeats_term || self.format == Format::Hashicorp {
             return repeats_term;
         }
-        let nodes: ReplicaSet = group.iter().map(|it| it.node).collect();
-        let first_leader = group.iter().filter_map(|it| it.next_leader).min_by_key(|sighting| sighting.at);
+        let nodes: ReplicaSet = group.iter().map(|other| other.node).collect();
+        let first_leader = group.iter().filter_map(|other| other.next_leader).min_by_key(|sighting| sighting.at);
         let rejoins =
             first_leader.is_some_and(|sighting| has_lines(sighting.leader) && !nodes.contains(sighting.leader));
-        let reset_count = group.iter().filter(|it| first_leader.is_none_or(|leader| it.at <= leader.at)).count();
-        let authors = self.sequences.iter().filter(|sequence| !sequence.is_empty()).count();
+        let reset_count = group.iter().filter(|other| first_leader.is_none_or(|leader| other.at <= leader.at)).count();
+        let logging_node_count = self.sequences.iter().filter(|sequence| !sequence.is_empty()).count();
         // The cluster's size is the last one that the node stated before the reset. The limit only bounds the search.
         let before = self.sequences[reset.node.index()][..reset.offset].iter().rev().take(RESETS_MAX);
-        let voters = before.filter_map(|&it| self.events[it].now.voters).find(|voters| !voters.is_empty());
+        let voters = before.filter_map(|&earlier| self.events[earlier].now.voters).find(|voters| !voters.is_empty());
         let voters = voters.map_or(self.sequences.len(), |voters| voters.len() as usize);
         let is_deliberate = matches!(reset.reason, Restart::Snapshot | Restart::Reformatted);
-        let is_majority = reset_count > 1 && reset_count * 2 > voters || is_deliberate && reset_count == authors;
-        is_majority && !rejoins && !group.iter().any(|it| it.misses_entries)
+        let is_majority =
+            reset_count > 1 && reset_count * 2 > voters || is_deliberate && reset_count == logging_node_count;
+        is_majority && !rejoins && !group.iter().any(|other| other.misses_entries)
     }
 
     /// The offset at which a node without a reset of its own enters the history that `reset` starts, searching from the
@@ -279,7 +280,7 @@ pub(super) fn split(
             continue;
         }
         let start_offset = |(node, sequence): (usize, &Vec<usize>)| {
-            let own = group.iter().find(|it| it.node.index() == node).map(|it| it.offset);
+            let own = group.iter().find(|other| other.node.index() == node).map(|other| other.offset);
             own.or_else(|| finder.join_offset(sequence, offsets[node], &reset))
                 .filter(|&offset| offset >= offsets[node])
         };
@@ -287,25 +288,25 @@ pub(super) fn split(
         for (offset, start_offset) in offsets.iter_mut().zip(&start_offsets) {
             *offset = start_offset.unwrap_or(*offset);
         }
-        pending.retain(|it| start_offsets[it.node.index()] != Some(it.offset));
-        starts.push((group.iter().map(|it| it.reason).min(), start_offsets));
+        pending.retain(|other| start_offsets[other.node.index()] != Some(other.offset));
+        starts.push((group.iter().map(|other| other.reason).min(), start_offsets));
         since = reset.at;
     }
 
     // Distribute the events. The resets that are still pending have started no history.
-    let empty =
+    let empty_history =
         |restart| History { restart, sequences: vec![Vec::new(); sequences.len()], reformatted: ReplicaSet::default() };
-    let mut histories: Vec<_> = starts.iter().map(|&(restart, _)| empty(restart)).collect();
+    let mut histories: Vec<_> = starts.iter().map(|&(restart, _)| empty_history(restart)).collect();
     for (node, sequence) in sequences.iter().enumerate() {
         let boundaries: Vec<_> =
             starts.iter().enumerate().filter_map(|(history, (_, at))| Some((at[node]?, history))).collect();
-        let replaced =
+        let reformats =
             pending.iter().filter(|reset| reset.node.index() == node && reset.reason == Restart::Reformatted);
-        let replaced: Vec<_> = replaced.map(|reset| reset.offset).collect();
+        let reformats: Vec<_> = reformats.map(|reset| reset.offset).collect();
         for (offset, &position) in sequence.iter().enumerate() {
             let (_, number) = boundaries[boundaries.partition_point(|&(start, _)| start <= offset) - 1];
             let history = &mut histories[number];
-            if replaced.contains(&offset) {
+            if reformats.contains(&offset) {
                 let Event { line, at_us, node, .. } = events[position];
                 let state = ReportedState { voters: Some(ReplicaSet::default()), ..ReportedState::default() };
                 history.reformatted.insert(node);

@@ -209,13 +209,13 @@ impl InferredNode {
 
     /// Updates what was recorded about the node's log when this request arrived. It is needed if the line of the
     /// arrival also prints the log, which may have changed since the node's previous line.
-    pub(super) fn compare_again(&mut self, request: &Message) {
-        let (actual_content, end) = (self.lacks_previous(request), self.last_entry());
+    pub(super) fn update_log_on_arrival(&mut self, request: &Message) {
+        let (actual_content, last_entry) = (self.lacks_previous(request), self.last_entry());
         let from = request.from.0;
         match (request.kind, self.append_requests.get_mut(&from), self.vote_requests.get_mut(&from)) {
             _ if request.is_answer => {}
             (Kind::Append, Some((_, mismatch, _)), _) if request.entries.is_some() => *mismatch = actual_content,
-            (Kind::Vote, _, Some((_, own_last_entry))) => *own_last_entry = end,
+            (Kind::Vote, _, Some((_, own_last_entry))) => *own_last_entry = last_entry,
             _ => {}
         }
     }
@@ -244,20 +244,20 @@ impl InferredNode {
         };
         let end = prev + u64::from(count);
         let is_known = |(index, term): (u64, &u32)| self.log.get(&index) == Some(term);
-        let has_all =
+        let has_all_entries =
             self.prints_log && message.terms.len() == count as usize && (prev + 1..).zip(&message.terms).all(is_known);
         let is_stale = message.term.zip(self.term).is_some_and(|(theirs, own)| theirs < own);
         let changes_nothing =
-            is_stale || has_previous == Some(true) && has_all || self.last.is_some_and(|last| prev > last);
+            is_stale || has_previous == Some(true) && has_all_entries || self.last.is_some_and(|last| prev > last);
         self.pending_effects.may_truncate |= !changes_nothing;
         self.pending_effects.changes_nothing |= changes_nothing;
-        let before = self.match_bound;
+        let earlier_bound = self.match_bound;
         if !is_stale {
             // The entries count as accepted until the node rejects them.
             self.match_bound = self.match_bound.map(|match_bound| match_bound.max(end));
             self.has_heard_leader = true;
         }
-        self.append_requests.insert(message.from.0, (message.clone(), self.lacks_previous(message), before));
+        self.append_requests.insert(message.from.0, (message.clone(), self.lacks_previous(message), earlier_bound));
     }
 
     /// Appends the entries of a request that the node has accepted.
@@ -270,9 +270,9 @@ impl InferredNode {
         }
         let differs = |(index, term): (u64, &u32)| self.log.get(&index).is_some_and(|own| own != term);
         let has_conflict = (prev + 1..).zip(&message.terms).any(differs);
-        let knows_all = message.terms.len() == count as usize;
+        let knows_all_terms = message.terms.len() == count as usize;
         match self.last {
-            Some(last) if last > end && !has_conflict && knows_all => {}
+            Some(last) if last > end && !has_conflict && knows_all_terms => {}
             // Without the new entries' terms, it is unknown whether a conflict has removed the rest of the log.
             Some(last) if last > end && !has_conflict => self.last = None,
             _ if count > 0 => self.set_last(end),

@@ -28,8 +28,9 @@ pub(super) fn idle_nodes(trace: &Trace, calls: &Calls, activities: &[Activity]) 
     // An idle minority beside a working leader explains no failure.
     let is_minority = !hints.is_empty() && 2 * hints.len() < activities.len();
     // If the log ends without a leader, the last row of the election table has the event at which it was lost.
-    let outage = || listed_elections(trace, calls).pop().filter(|row| row.leader.is_none())?.cause_event;
-    let has_recent_leader = || outage().is_none_or(|from| calls.until_end_us(events, from) < IDLE_US / 2);
+    let outage_start =
+        || listed_elections(trace, calls).pop().filter(|election| election.leader.is_none())?.cause_event;
+    let has_recent_leader = || outage_start().is_none_or(|from| calls.until_end_us(events, from) < IDLE_US / 2);
     if is_minority && has_recent_leader() { Vec::new() } else { hints }
 }
 

@@ -104,11 +104,12 @@ fn merge_parts(
             .name_servers(&parts[0].title, &authors, |id| clusters.iter().find_map(|cluster| cluster.nodes.name(id)));
     }
 
-    let unused = parts.iter().map(|part| part.understood_count).sum::<usize>()
+    let unused_lines = parts.iter().map(|part| part.understood_count).sum::<usize>()
         - clusters.iter().map(|cluster| cluster.used_lines).sum::<usize>();
-    import.understood = import.understood.saturating_sub(unused);
+    import.understood = import.understood.saturating_sub(unused_lines);
     import.has_mixed_servers |= authors.has_mixed_stream();
-    let unattributed = (unused > 0).then(|| authors.unattributed()).flatten().into_iter().chain(import.unattributed);
+    let unattributed =
+        (unused_lines > 0).then(|| authors.unattributed()).flatten().into_iter().chain(import.unattributed);
     import.unattributed = unattributed.reduce(|(total, first), (count, line)| (total + count, first.min(line)));
     // Free the parsed lines before the sections take more memory.
     drop(authors);
@@ -267,7 +268,7 @@ fn extract_history(
 /// Whether a file seems to be cut off within the term of its last line, as in "at term 1" after "at term 12". The term
 /// then falls, and has fewer digits than the node's next term would have. `earlier` has the file's other events.
 fn has_truncated_term(event: &Event, earlier: &[Event]) -> bool {
-    let previous = earlier.iter().rev().filter(|it| it.node == event.node).find_map(|it| it.now.term);
+    let previous = earlier.iter().rev().filter(|other| other.node == event.node).find_map(|other| other.now.term);
     let is_cut = |(term, previous): (u32, u32)| {
         term < previous && term.checked_ilog10() < previous.saturating_add(1).checked_ilog10()
     };

@@ -130,7 +130,7 @@ pub(super) fn interleave(
     let mut queues: Vec<&[usize]> = sequences.iter().map(Vec::as_slice).collect();
     // The new position of each event that has been placed.
     let mut targets: Vec<Option<usize>> = vec![None; events.len()];
-    let (mut length, mut moved, mut now_us) = (0, 0, 0);
+    let (mut length, mut moved_count, mut now_us) = (0, 0, 0);
     let tolerance_us = if is_coarse { 1_000_000 } else { 0 };
     loop {
         // If every node waits for another, the lines contradict each other, and the earliest goes first.
@@ -139,7 +139,7 @@ pub(super) fn interleave(
         let next = pending.min_by_key(|queue| (waits(queue[0]), events[queue[0]].at_us, queue[0]));
         let Some(&position) = next.and_then(|queue| queue.split_off_first()) else { break };
         let event = &mut events[position];
-        moved += usize::from(event.at_us + tolerance_us < now_us && causes[position].is_some());
+        moved_count += usize::from(event.at_us + tolerance_us < now_us && causes[position].is_some());
         now_us = now_us.max(event.at_us);
         event.at_us = now_us;
         targets[position] = Some(length);
@@ -155,5 +155,5 @@ pub(super) fn interleave(
         }
     }
     events.truncate(length);
-    moved
+    moved_count
 }

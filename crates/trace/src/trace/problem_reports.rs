@@ -145,7 +145,7 @@ impl ProblemReports {
         &mut self,
         title: &str,
         authors: &Authors<'_>,
-        name: impl Fn(&str) -> Option<&'a String>,
+        display_name: impl Fn(&str) -> Option<&'a String>,
     ) {
         for (report, line_source) in &mut self.reports {
             // Several products may share a host and its journal. The titles of Vault's and Nomad's sections end with
@@ -154,9 +154,9 @@ impl ProblemReports {
                 ["Vault", "Nomad"].iter().all(|&text| title.ends_with(text) == (report.system == text));
             let Some(LineSource { file, origin }) = line_source.as_ref().filter(|_| is_same_product) else { continue };
             let [first, last] = report.lines.map(|line| authors.author_of_line(file, origin, line));
-            let Some(node) = name(first).filter(|_| first == last) else { continue };
+            let Some(node) = display_name(first).filter(|_| first == last) else { continue };
             report.node.clone_from(node);
-            if let Some(subject) = name(authors.servers.name(&report.subject, report.time)) {
+            if let Some(subject) = display_name(authors.servers.name(&report.subject, report.time)) {
                 report.subject.clone_from(subject);
             }
             *line_source = None;

@@ -66,15 +66,15 @@ fn logger_time(line: &str) -> Option<(u64, usize)> {
     let found = TIME.find(line)?;
     let mut digits = found.as_str().bytes().skip_while(|byte| !byte.is_ascii_digit());
     // Consumes `length` bytes of the timestamp, and returns the number that their digits form.
-    let mut number = |length| {
-        digits.by_ref().take(length).filter(u8::is_ascii_digit).fold(0, |sum, it| sum * 10 + u64::from(it - b'0'))
+    let mut take_number = |length| {
+        digits.by_ref().take(length).filter(u8::is_ascii_digit).fold(0, |sum, byte| sum * 10 + u64::from(byte - b'0'))
     };
     // From the year to the second: each field's width with its separator, and how many make the next larger unit.
     let seconds = [(5, 0), (3, 12), (3, 31), (3, 24), (3, 60), (3, 60)]
         .into_iter()
-        .fold(0, |sum, (length, base)| sum * base + number(length));
+        .fold(0, |sum, (length, base)| sum * base + take_number(length));
     let statement_start = if found.as_str().starts_with('"') { line.find('{').unwrap_or(0) } else { found.end() };
-    Some((seconds * 1000 + number(3), statement_start))
+    Some((seconds * 1000 + take_number(3), statement_start))
 }
 
 /// Whether the line is among the first that a server prints.
@@ -147,9 +147,9 @@ impl Process {
             self.release_undated(timestamp::of_line(text, statement_start), ready);
         }
         if let Some(last) = self.last.as_mut().filter(|_| self.phase != Phase::Starting) {
-            let longest_ms = self.pause.as_ref().map_or(0, |&(_, ms)| ms).clamp(PAUSE_MIN_MS, PAUSE_LONG_MS);
+            let threshold_ms = self.pause.as_ref().map_or(0, |&(_, ms)| ms).clamp(PAUSE_MIN_MS, PAUSE_LONG_MS);
             match ordinal_ms.checked_sub(last.ordinal_ms) {
-                Some(ms) if ms >= longest_ms => {
+                Some(ms) if ms >= threshold_ms => {
                     let (before_pause, pause_ms) = self.pause.get_or_insert_default();
                     std::mem::swap(before_pause, last);
                     *pause_ms = ms;

@@ -184,11 +184,11 @@ impl Replay {
         let (latest, next) = self.elections_around();
         // A node that still appears as leader is silent if its last line precedes the event that ended its leadership.
         // A second leader of the same term was not deposed: that is a violation, and stays visible.
-        let deposed = next.or(latest).map(|election| election.cause_event.unwrap_or(election.event));
+        let deposed_at = next.or(latest).map(|election| election.cause_event.unwrap_or(election.event));
         let shares_term =
             latest.is_some_and(|election| election.term == inferred_node.term && election.leader != Some(id));
         let is_deposed = inferred_node.role == Some(RoleKind::Leader) && !shares_term;
-        inferred_node.is_unreachable || is_deposed && self.latest(&self.own_events[id.index()]) < deposed
+        inferred_node.is_unreachable || is_deposed && self.latest(&self.own_events[id.index()]) < deposed_at
     }
 
     /// Whether the end of the node's log is known now. Most systems log it only during elections.
@@ -196,10 +196,10 @@ impl Replay {
     pub fn knows_log(&self, id: ReplicaId) -> bool {
         // Without replication lines, a stated end is outdated as soon as a leader can append. It therefore holds only
         // if it was stated in the current election, and only up to the moment of victory.
-        let stated = self.latest(&self.log_end_events[id.index()]);
+        let stated_at = self.latest(&self.log_end_events[id.index()]);
         let just_won = self.leadership().filter(|election| election.event + 1 == self.position);
         let since = self.outage().or(just_won).and_then(|election| election.cause_event);
-        let is_current = self.leadership() == just_won && stated >= since;
+        let is_current = self.leadership() == just_won && stated_at >= since;
         self.tracker.inferred_nodes()[id.index()].last.is_some() && (self.shows_replication || is_current)
     }
 
@@ -331,7 +331,7 @@ fn match_messages(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> V
     let (mut messages, mut waiting): (Vec<MessageInFlight>, BTreeMap<_, VecDeque<usize>>) =
         (Vec::new(), BTreeMap::new());
     // The kinds of message whose arrival each node logs, and the last open vote request between each pair of nodes.
-    let (mut logged, mut requests) = (BTreeSet::new(), BTreeMap::new());
+    let (mut logged_kinds, mut requests) = (BTreeSet::new(), BTreeMap::new());
     for (index, event) in events.iter().enumerate() {
         // A reaction to a vote request shows that it arrived.
         let reacts = matches!(
@@ -357,7 +357,7 @@ fn match_messages(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> V
                 messages.push(MessageInFlight { sent: index, arrives: None, message: message.clone() });
             }
             EventKind::Receive(message) => {
-                logged.insert((message.to, message.kind, message.is_answer));
+                logged_kinds.insert((message.to, message.kind, message.is_answer));
                 let by_id = |sent: usize| messages.binary_search_by_key(&sent, |in_flight| in_flight.sent).ok();
                 let sent = match calls.previous(index) {
                     Some(sent) => by_id(sent).filter(|&found| messages[found].message.is_answer == message.is_answer),
@@ -371,7 +371,7 @@ fn match_messages(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> V
         }
     }
     for MessageInFlight { sent, arrives, message } in &mut messages {
-        let may_be_lost = calls.is_recording() || logged.contains(&(message.to, message.kind, message.is_answer));
+        let may_be_lost = calls.is_recording() || logged_kinds.contains(&(message.to, message.kind, message.is_answer));
         if !logs_all_arrivals || !may_be_lost {
             // The arrival is unknown, so the animation ends two events after the message was sent.
             arrives.get_or_insert((*sent + 2).min(events.len() - 1));

@@ -62,7 +62,7 @@ pub(super) fn join(
         let restarts_clock =
             clock.is_elapsed() && backward_jumps().any(|pair| events[pair[1].event].what == EventKind::Start);
         let mut sorted = entries.clone();
-        sorted.sort_by_key(|entry| (time(entry.event), block_keys[entry.block], entry.block));
+        sorted.sort_by_key(|event| (time(event.event), block_keys[event.block], event.block));
         let sorted = without_duplicates(events, &sorted, tick_us);
         // Rotated files that were concatenated in the wrong order: time jumps far back, and sorting moves whole blocks.
         let is_rotation = backward_jumps().any(|pair| time(pair[0].event) - time(pair[1].event) > SECOND_US)
@@ -76,28 +76,28 @@ pub(super) fn join(
     }
 
     let mut sequence = Vec::with_capacity(entries.len());
-    for (index, entry) in entries.iter().enumerate() {
+    for (index, event) in entries.iter().enumerate() {
         let previous = entries[index.saturating_sub(1)];
-        let Event { line, at_us, node, .. } = events[entry.event];
-        if previous.file != entry.file || is_reordered && previous.block != entry.block {
+        let Event { line, at_us, node, .. } = events[event.event];
+        if previous.file != event.file || is_reordered && previous.block != event.block {
             // If each block has only a single timestamp, their times do not show that one continues the other.
             let is_instant = |block: usize| matches!(block_keys[block], (first_us, last_us, ..) if first_us == last_us);
             let is_continuous = format.is_known_system()
                 && at_us.abs_diff(events[previous.event].at_us) <= CONTINUOUS_US
-                && !(is_instant(previous.block) && is_instant(entry.block));
+                && !(is_instant(previous.block) && is_instant(event.block));
             if !is_continuous {
                 sequence.push(events.len());
                 let gap = EventKind::Note(Note::Gap);
                 events.push(Event { line, at_us, node, what: gap, now: ReportedState::default() });
             }
         }
-        sequence.push(entry.event);
+        sequence.push(event.event);
     }
     sequence
 }
 
 fn count_term_decreases(events: &[Event], entries: &[EventInBlock]) -> usize {
-    let terms = || entries.iter().filter_map(|entry| events[entry.event].now.term);
+    let terms = || entries.iter().filter_map(|event| events[event.event].now.term);
     terms().zip(terms().skip(1)).filter(|(one, next)| next < one).count()
 }
 

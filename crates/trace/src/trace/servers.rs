@@ -31,15 +31,15 @@ impl AddressClaim {
     /// rather than just a file.
     fn is_move(&self, previous: &Self, has_prefix: bool) -> bool {
         let port = |claim: &Self| claim.address.rsplit_once(':').map(|(_, port)| port.to_owned());
-        let lists = |claim: &Self| self.voters.as_ref().is_some_and(|voters| voters.contains(&claim.address));
+        let is_voter = |claim: &Self| self.voters.as_ref().is_some_and(|voters| voters.contains(&claim.address));
         // A host may run several servers, so the port must stay the same. A file may be the concatenated logs of
         // several, so there the stored voters must also list the old address and not the new one.
         let is_restart = self.is_follower
             && port(self) == port(previous)
             && self.at_us - previous.at_us >= SECOND_US
-            && (has_prefix || lists(previous) && !lists(self));
+            && (has_prefix || is_voter(previous) && !is_voter(self));
         let is_id_of =
-            |id: &Self, other: &Self| port(id).is_none() && port(other).is_some() && (has_prefix || lists(other));
+            |id: &Self, other: &Self| port(id).is_none() && port(other).is_some() && (has_prefix || is_voter(other));
         is_restart || is_id_of(previous, self) || is_id_of(self, previous)
     }
 }

@@ -16,8 +16,8 @@ pub(super) struct Sources {
 pub(super) fn key<'a>(origin: &'a str, file: &'a str) -> &'a str {
     let origin_or_file = if origin.is_empty() { file } else { origin };
     // In a host name such as `eu.logistics`, `.log` is not an extension.
-    let extension = |(_, suffix): &(&str, &str)| !suffix.starts_with(char::is_alphabetic);
-    origin_or_file.rsplit_once(".log").filter(extension).map_or(origin_or_file, |(stem, _)| stem)
+    let is_extension = |(_, suffix): &(&str, &str)| !suffix.starts_with(char::is_alphabetic);
+    origin_or_file.rsplit_once(".log").filter(is_extension).map_or(origin_or_file, |(stem, _)| stem)
 }
 
 /// Splits a line prefix into its words, or a path into its components.

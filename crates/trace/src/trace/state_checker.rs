@@ -194,7 +194,7 @@ impl StateChecker {
         if let EventKind::Receive(message) = &event.what
             && (event.now.last.is_some() || event.now.log.is_some())
         {
-            self.inferred_nodes[id.index()].compare_again(message);
+            self.inferred_nodes[id.index()].update_log_on_arrival(message);
         }
         // A line that only says "candidate" marks the start of a campaign, so the log has all votes that follow. A dump
         // of the whole state may come at any time, and proves no such thing.
@@ -306,8 +306,8 @@ impl StateChecker {
             inferred_node.term_adopted_from = None;
             return;
         };
-        let before = inferred_node.voted.filter(|&(in_term, _)| in_term == term).map(|(_, candidate)| candidate);
-        match (before, vote) {
+        let earlier_vote = inferred_node.voted.filter(|&(in_term, _)| in_term == term).map(|(_, candidate)| candidate);
+        match (earlier_vote, vote) {
             (Some(first), candidate) if inferred_node.has_just_restarted && candidate != Some(first) => {
                 self.fault_kinds.push(FaultKind::ForgotVote { term });
             }
@@ -327,8 +327,8 @@ impl StateChecker {
             inferred_node.leader = Some((term, leader));
         }
         let Some(role) = state.role else { return };
-        let before = inferred_node.role.replace(role);
-        if role == RoleKind::Candidate && before != Some(role) {
+        let previous_role = inferred_node.role.replace(role);
+        if role == RoleKind::Candidate && previous_role != Some(role) {
             inferred_node.term_adopted_from = None;
             // A candidate votes for itself.
             if state.term.is_some()
@@ -339,7 +339,7 @@ impl StateChecker {
                 self.fault_kinds.push(FaultKind::VotedTwice { term, first, second: id });
             }
         }
-        if role != RoleKind::Leader || before == Some(role) {
+        if role != RoleKind::Leader || previous_role == Some(role) {
             return;
         }
         // This is its last index when it was elected. Any entry of its own term was appended later.
@@ -407,9 +407,9 @@ impl StateChecker {
             inferred_node.acknowledged_index.max(index.min(inferred_node.last.unwrap_or(0)));
         let is_leader = inferred_node.role == Some(RoleKind::Leader);
         // A leader is responsible only for increases during its leadership, not for the index that it inherited.
-        let since = if is_leader { inferred_node.commit_as_leader.replace(index) } else { before };
+        let previous_commit = if is_leader { inferred_node.commit_as_leader.replace(index) } else { before };
         // Without a term, the line may belong to a different leadership.
-        let Some(before) = since.filter(|&before| before < index && state.term.is_some()) else { return };
+        let Some(before) = previous_commit.filter(|&before| before < index && state.term.is_some()) else { return };
         if is_leader {
             let is_old_term_entry =
                 inferred_node.last_when_elected.is_some_and(|last_when_elected| index <= last_when_elected);
@@ -422,10 +422,10 @@ impl StateChecker {
                 self.details.push((FaultKind::CommittedOldTerm { index }, detail()));
             }
             if let Some(voters) = voters {
-                let has = |node: ReplicaId| {
+                let stores_entry = |node: ReplicaId| {
                     node == id || inferred_node.match_indexes.get(&node.0).is_some_and(|&matched| matched >= index)
                 };
-                let (have, need) = (voters.iter().filter(|&node| has(node)).count(), voters.len() / 2 + 1);
+                let (have, need) = (voters.iter().filter(|&node| stores_entry(node)).count(), voters.len() / 2 + 1);
                 let have = u32::try_from(have).unwrap_or(u32::MAX);
                 if have < need && self.prints_responses && inferred_node.is_term_complete && !is_old_term_entry {
                     let fault_kind = FaultKind::CommittedWithoutMajority { index, have, need };
@@ -467,8 +467,8 @@ impl StateChecker {
                 if is_new && !inferred_node.is_after_gap {
                     inferred_node.term_adopted_from = Some((term, message.from));
                 }
-                let end = inferred_node.last_entry();
-                inferred_node.vote_requests.insert(message.from.0, (message.clone(), end));
+                let last_entry = inferred_node.last_entry();
+                inferred_node.vote_requests.insert(message.from.0, (message.clone(), last_entry));
             }
             (Kind::Vote, true) => {
                 inferred_node.prints_votes = true;
@@ -566,7 +566,7 @@ impl StateChecker {
         let candidate_entry = request.log_term.zip(request.index);
         let is_behind =
             candidate_entry.zip(inferred_node.last_entry()).map(|(candidate_entry, own)| candidate_entry < own);
-        let before = inferred_node.voted.filter(|&(in_term, _)| in_term == term).map(|(_, candidate)| candidate);
+        let earlier_vote = inferred_node.voted.filter(|&(in_term, _)| in_term == term).map(|(_, candidate)| candidate);
         let entry = |(term, index)| Entry { term, index };
         let compared = candidate_entry.map(entry).zip(inferred_node.last_entry().map(entry));
         let detail = compared.map_or(Detail::None, |(candidate, voter)| Detail::LastEntries { candidate, voter });
@@ -575,13 +575,13 @@ impl StateChecker {
             // vote for itself can be ruled out only if the trace shows candidates.
             let is_free = inferred_node.term_adopted_from == Some((term, to))
                 && inferred_node.term == Some(term)
-                && before.is_none();
+                && earlier_vote.is_none();
             if is_free && self.prints_candidates && is_behind == Some(false) {
                 self.report(FaultKind::KeptVote { term, to }, detail);
             }
             return;
         }
-        if let Some(first) = before.filter(|&first| first != to) {
+        if let Some(first) = earlier_vote.filter(|&first| first != to) {
             self.fault_kinds.push(FaultKind::VotedTwice { term, first, second: to });
         }
         // It may have decided before its log grew, and have printed its response later.

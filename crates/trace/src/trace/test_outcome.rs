@@ -130,10 +130,10 @@ impl OutcomeReader {
             r"|\s+(?<assertion>\w+\.go:\d+: .*)|(?<exit>exit status \d+$|signal: \w.*|FAIL\s+\S+\s+[\d.]+s$))",
         ));
         // The prefix of Go's `log` package: `2024/05/01 12:00:03 `.
-        static LOGGED: LazyRegex = LazyRegex::new(r"^\d{4}/\d\d/\d\d [\d:.]+ ");
+        static LOG_PREFIX: LazyRegex = LazyRegex::new(r"^\d{4}/\d\d/\d\d [\d:.]+ ");
         let last_log_message = self.last_log_message.take();
         let Some(captures) = FAILURE.is_match(line).then(|| FAILURE.captures(line)).flatten() else {
-            self.last_log_message = LOGGED.find(line).map(|time| line[time.end()..].to_owned());
+            self.last_log_message = LOG_PREFIX.find(line).map(|time| line[time.end()..].to_owned());
             return self.read_frame(line);
         };
         let text = |name| captures.name(name).map(|found| found.as_str());
@@ -198,11 +198,11 @@ impl OutcomeReader {
     fn record_failure_message(&mut self, ending: Ending, message: &str) -> bool {
         let keeps_first = matches!(ending, Ending::Timeout | Ending::Panic | Ending::Build);
         let replaces = |known: &Failure| known.ending < ending || known.ending == ending && !keeps_first;
-        let is_new = self.outcome.failure.as_ref().is_none_or(replaces);
-        if is_new {
+        let is_better = self.outcome.failure.as_ref().is_none_or(replaces);
+        if is_better {
             self.outcome.failure = Some(Failure { ending, message: shortened(message) });
         }
-        is_new
+        is_better
     }
 
     pub(super) fn finish(self) -> TestOutcome {

@@ -56,17 +56,18 @@ fn possible_print_mistake(events: &[Event], fault: &Fault) -> Option<PrintMistak
 /// explains.
 fn add_progress_hints(hints: &mut Vec<Hint>, trace: &Trace, calls: &Calls, activities: &[Activity]) {
     let (nodes, events) = (trace.names.len(), &trace.events);
-    let strict = rpc::strict_voters(nodes, events, calls);
+    let strict_voter_hints = rpc::strict_voters(nodes, events, calls);
     // A *strict voter* rejects a candidate whose log is up to date. If the two logs differ, its comparison is probably
     // wrong, which explains the lost elections. If they are equal, it has more likely kept an old vote.
-    let is_comparison = |hint: &Hint| matches!(hint.stall, Stall::StrictVoter { offered, own, .. } if offered != own);
-    let is_explained = !hints.is_empty() || strict.iter().any(is_comparison);
+    let blames_log_comparison =
+        |hint: &Hint| matches!(hint.stall, Stall::StrictVoter { offered, own, .. } if offered != own);
+    let is_explained = !hints.is_empty() || strict_voter_hints.iter().any(blames_log_comparison);
     hints.extend(rpc::progress_hints(nodes, events, calls, is_explained));
-    hints.extend(strict);
-    for idle in leaderless::idle_nodes(trace, calls, activities) {
-        let mut own = hints.iter().filter(|hint| hint.node == idle.node);
+    hints.extend(strict_voter_hints);
+    for idle_hint in leaderless::idle_nodes(trace, calls, activities) {
+        let mut own = hints.iter().filter(|hint| hint.node == idle_hint.node);
         if !own.any(|hint| matches!(hint.stall, Stall::NeverCampaigns { .. } | Stall::BlockedHandler(_))) {
-            hints.push(idle);
+            hints.push(idle_hint);
         }
     }
 }
@@ -75,7 +76,7 @@ impl Verdict {
     pub fn of(section: &Section) -> Self {
         let (trace, nodes) = (&section.trace, section.trace.names.len());
         let (events, calls) = (trace.events.as_slice(), section.calls.matching(&trace.events));
-        let (mut violations, mut total, mut proven) = (Vec::new(), 0, BTreeSet::new());
+        let (mut violations, mut total, mut found_in_state) = (Vec::new(), 0, BTreeSet::new());
 
         // First, check the printed state. These checks assume that a node prints each message at the moment at which it
         // acts on it, so they skip the messages of a recording. `stage` is `Some` for the events that carry a message.
@@ -89,7 +90,7 @@ impl Verdict {
                     .or(checker.inferred_nodes[event.node.index()].term);
                 let violation =
                     Violation { fault, term, detail: checker.detail(fault_kind), evidence: Vec::new(), suspect: None };
-                proven.insert((violation.code(), event.node, term));
+                found_in_state.insert((violation.code(), event.node, term));
                 total += 1;
                 if total <= FAULTS_MAX {
                     violations.push(Violation { evidence: evidence(events, &fault), ..violation });
@@ -98,8 +99,9 @@ impl Verdict {
         }
         let is_json_lines = trace.format == Format::Lines;
         // Only a user's own program can have faulty print statements, unlike a known system such as etcd.
-        let suspects = violations.iter().filter(|_| !trace.format.is_known_system());
-        let suspicions = suspects.filter_map(|violation| possible_print_mistake(events, &violation.fault)).collect();
+        let doubtful_violations = violations.iter().filter(|_| !trace.format.is_known_system());
+        let suspicions =
+            doubtful_violations.filter_map(|violation| possible_print_mistake(events, &violation.fault)).collect();
 
         let mut coverage = Coverage::from_checker(trace, &checker);
         let (mut is_complete, mut message_hints) = (false, Vec::new());
@@ -107,7 +109,7 @@ impl Verdict {
         // come from separate clusters, whose leaders must not be compared.
         if is_json_lines && (!calls.is_empty() || events.iter().all(|event| event.now.voters.is_none())) {
             let summary = rpc::check(nodes, events, calls, &mut |violation| {
-                if !proven.contains(&(violation.code(), violation.fault.node, violation.term)) {
+                if !found_in_state.contains(&(violation.code(), violation.fault.node, violation.term)) {
                     total += 1;
                     // Keep up to `FAULTS_MAX` from each pass, so that the earliest overall remain after sorting.
                     violations.extend((violations.len() < 2 * FAULTS_MAX).then_some(violation));
@@ -121,9 +123,9 @@ impl Verdict {
         // Third, look for hints: patterns that prove nothing, but may explain a failure.
         let has_times = is_json_lines && section.clock.is_some();
         let mut hints = if has_times { rpc::hints(nodes, events, calls) } else { Vec::new() };
-        let needs_ending = section.test.has_passed != Some(true) && calls.missing_from().is_none();
-        let activities = if needs_ending { activities(trace, calls) } else { Vec::new() };
-        if has_times && is_complete && needs_ending {
+        let reports_final_activity = section.test.has_passed != Some(true) && calls.missing_from().is_none();
+        let activities = if reports_final_activity { activities(trace, calls) } else { Vec::new() };
+        if has_times && is_complete && reports_final_activity {
             add_progress_hints(&mut hints, trace, calls, &activities);
         }
         hints.extend(leaderless::rejected_candidates(trace.format, &activities));

@@ -78,13 +78,14 @@ pub(crate) fn embedded_scenario(text: &str) -> Option<&str> {
 pub(crate) fn may_be_log(text: &str) -> bool {
     let mut lines =
         text.trim_start_matches('\u{feff}').split(['\n', '\r']).map(str::trim).filter(|line| !line.is_empty());
-    let Some(first) = lines.next() else { return false };
-    if !first.starts_with('{') {
-        return first.contains([' ', '{']) || lines.any(|line| line.contains([' ', '{']));
+    let Some(first_line) = lines.next() else { return false };
+    if !first_line.starts_with('{') {
+        return first_line.contains([' ', '{']) || lines.any(|line| line.contains([' ', '{']));
     }
     // Only a scenario has a `"format"`. A JSON log has a key that is typical of log records, or else a complete object
     // on its first line with more lines after it.
-    let keys = ["\"node\"", "'node'", "\"msg\"", "{\"log\":\"", "\"MESSAGE\"", "\"@message\"", "\"tag\""];
-    let is_closed = first.matches('{').count() == first.matches('}').count();
-    !first.contains("\"format\"") && (keys.iter().any(|key| first.contains(key)) || is_closed && lines.next().is_some())
+    let log_keys = ["\"node\"", "'node'", "\"msg\"", "{\"log\":\"", "\"MESSAGE\"", "\"@message\"", "\"tag\""];
+    let is_complete_object = first_line.matches('{').count() == first_line.matches('}').count();
+    !first_line.contains("\"format\"")
+        && (log_keys.iter().any(|key| first_line.contains(key)) || is_complete_object && lines.next().is_some())
 }

@@ -15,7 +15,7 @@ use web_sys::{Storage, Window};
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Browser;
 
-const PREFIX: &str = "raftwerk.";
+const KEY_PREFIX: &str = "raftwerk.";
 
 const fn key(slot: Slot) -> &'static str {
     match slot {
@@ -48,29 +48,29 @@ impl PageEnvironment for Browser {
         let Some(storage) = storage(Window::local_storage) else { return Vec::new() };
         let item = |key: JsValue| {
             let key = key.as_string()?;
-            Some((key.strip_prefix(PREFIX)?.to_owned(), storage.get_item(&key).ok()??))
+            Some((key.strip_prefix(KEY_PREFIX)?.to_owned(), storage.get_item(&key).ok()??))
         };
         js_sys::Object::keys(&storage).iter().filter_map(item).collect()
     }
 
     fn item(&self, key: &str) -> Option<String> {
-        storage(Window::local_storage)?.get_item(&format!("{PREFIX}{key}")).ok()?
+        storage(Window::local_storage)?.get_item(&format!("{KEY_PREFIX}{key}")).ok()?
     }
 
     fn set_item(&mut self, key: &str, value: Option<&str>) -> bool {
         // An embedded page stores nothing on purpose, so that is not reported as a failure.
         let Some(storage) = storage(Window::local_storage) else { return is_embedded() };
-        let key = format!("{PREFIX}{key}");
+        let key = format!("{KEY_PREFIX}{key}");
         value.map_or_else(|| storage.remove_item(&key), |value| storage.set_item(&key, value)).is_ok()
     }
 
     fn tab_item(&self, key: &str) -> Option<String> {
-        storage(Window::session_storage)?.get_item(&format!("{PREFIX}{key}")).ok()?
+        storage(Window::session_storage)?.get_item(&format!("{KEY_PREFIX}{key}")).ok()?
     }
 
     fn set_tab_item(&mut self, key: &str, value: &str) {
         if let Some(storage) = storage(Window::session_storage) {
-            let _ = storage.set_item(&format!("{PREFIX}{key}"), value);
+            let _ = storage.set_item(&format!("{KEY_PREFIX}{key}"), value);
         }
     }
 
@@ -209,8 +209,8 @@ pub fn focus(element: &web_sys::Element) {
 
 /// Moves the focus to the first element that matches a selector and can take it.
 pub fn focus_first(selector: &str) {
-    let Ok(all) = document().query_selector_all(selector) else { return };
-    for element in (0..all.length()).filter_map(|index| all.get(index)) {
+    let Ok(matches) = document().query_selector_all(selector) else { return };
+    for element in (0..matches.length()).filter_map(|index| matches.get(index)) {
         focus(element.unchecked_ref());
         if document().active_element().as_deref() == Some(&element) {
             return;

@@ -123,8 +123,8 @@ pub fn Button(props: &ButtonProps) -> Html {
         ButtonSize::Large => "large",
     };
     let (is_link, is_in_menu) = (props.href.is_some(), props.kind == ButtonKind::MenuItem);
-    let is_idle = props.onclick.is_none() && props.pressed.is_none() && !is_link && !props.submit;
-    let state = |is_on: bool| if is_on { "true" } else { "false" };
+    let has_no_action = props.onclick.is_none() && props.pressed.is_none() && !is_link && !props.submit;
+    let aria_bool = |is_on: bool| if is_on { "true" } else { "false" };
     let mut element = html! {
         <@{if is_link { "a" } else { "button" }}
             ref={&props.node_ref}
@@ -136,12 +136,12 @@ pub fn Button(props: &ButtonProps) -> Html {
             title={&props.title}
             tabindex={props.tabindex}
             disabled={props.disabled}
-            aria-disabled={(props.unavailable || is_idle).then_some("true")}
+            aria-disabled={(props.unavailable || has_no_action).then_some("true")}
             aria-label={&props.label}
             aria-current={props.current}
-            aria-expanded={props.expanded.map(state)}
-            aria-pressed={props.pressed.filter(|_| !is_in_menu).map(state)}
-            aria-checked={props.pressed.filter(|_| is_in_menu).map(state)}
+            aria-expanded={props.expanded.map(aria_bool)}
+            aria-pressed={props.pressed.filter(|_| !is_in_menu).map(aria_bool)}
+            aria-checked={props.pressed.filter(|_| is_in_menu).map(aria_bool)}
             onclick={props.onclick.clone()}
             onmousedown={props.onmousedown.clone()}
         >

@@ -18,8 +18,8 @@ pub fn option(text: String, is_on: bool, onclick: Callback<MouseEvent>) -> Html 
 
 /// Moves the focus to the next or the previous entry that the styles do not hide.
 fn move_focus(menu: &NodeRef, is_next: bool) {
-    let Some(all) = menu.cast::<Element>().and_then(|menu| menu.query_selector_all("button").ok()) else { return };
-    let entries = (0..all.length()).filter_map(|index| all.get(index)?.dyn_into::<HtmlElement>().ok());
+    let Some(buttons) = menu.cast::<Element>().and_then(|menu| menu.query_selector_all("button").ok()) else { return };
+    let entries = (0..buttons.length()).filter_map(|index| buttons.get(index)?.dyn_into::<HtmlElement>().ok());
     let mut entries: Vec<_> = entries.filter(|entry| entry.offset_width() > 0).collect();
     if !is_next {
         entries.reverse();
@@ -52,7 +52,7 @@ pub fn Dropdown(DropdownProps { class, kind, caption, title, children }: &Dropdo
         move |&is_shown| {
             // A menu that has just opened gives the focus to its first entry.
             move_focus(&menu, true);
-            let close_outside = |name| {
+            let close_on_outside_event = |name| {
                 let (is_open, root) = (is_open.clone(), root.clone());
                 EventListener::new(&gloo_utils::document(), name, move |event| {
                     let target = event.target().and_then(|target| target.dyn_into::<Node>().ok());
@@ -61,7 +61,7 @@ pub fn Dropdown(DropdownProps { class, kind, caption, title, children }: &Dropdo
                     }
                 })
             };
-            let listeners = is_shown.then(|| ["pointerdown", "focusin"].map(close_outside));
+            let listeners = is_shown.then(|| ["pointerdown", "focusin"].map(close_on_outside_event));
             move || drop(listeners)
         }
     });

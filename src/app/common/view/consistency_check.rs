@@ -48,13 +48,13 @@ impl ConsistencyCheck {
         let peer = asker.peers().and_then(|peers| peers.into_iter().find(|peer| peer.id == self.checker));
         let is_unconfirmed = peer.is_some_and(|peer| peer.matched.unwrap_or(0) <= self.offset);
         let (asker_term, checker_term) = self.terms;
-        let is_earlier = asker_term < asker.status().epoch;
+        let is_earlier_term = asker_term < asker.status().epoch;
         if self.passes() {
             // The leader is about to learn where the logs agree, among the entries of earlier terms.
-            is_unconfirmed && is_earlier
+            is_unconfirmed && is_earlier_term
         } else {
             // A missing entry of the current term may still be on its way, so it counts only once it is rejected.
-            self.is_answered || is_earlier || checker_term.is_some()
+            self.is_answered || is_earlier_term || checker_term.is_some()
         }
     }
 }

@@ -70,14 +70,14 @@ impl Milestone {
             MarkKind::Committed { .. } => Some((2, Self::Commit)),
             MarkKind::Became { .. } | MarkKind::Stopped | MarkKind::Fault => None,
         });
-        let has_loss = session.last_step().iter().any(|event| match event.what {
+        let has_lost_entries = session.last_step().iter().any(|event| match event.what {
             TraceEventKind::Note(note) => note.summary().theme == NoteCategory::TRUNCATION,
             _ => false,
         });
         ranked
             .min_by_key(|&(rank, _)| rank)
             .map(|(_, milestone)| milestone)
-            .or(has_loss.then_some(Self::Loss))
+            .or(has_lost_entries.then_some(Self::Loss))
             .or_else(|| defeat(before, session.sim()).map(Self::Defeat))
     }
 

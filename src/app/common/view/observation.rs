@@ -47,15 +47,15 @@ pub fn is_event_of(trace: &[TraceEvent], node: ReplicaId) -> bool {
 
 /// The position after the node's previous event, or 0 if it has none. The search goes backwards in chunks of steps.
 pub fn previous_event(session: &Session, node: ReplicaId) -> u64 {
-    let (mut last, mut found) = (session.begun().saturating_sub(1), 0);
-    while last > 0 && found == 0 {
-        let before = last.saturating_sub(SEARCH_STEPS);
-        session.visit(before + 1, last, &mut |step, trace| {
+    let (mut chunk_end, mut found) = (session.begun().saturating_sub(1), 0);
+    while chunk_end > 0 && found == 0 {
+        let chunk_start = chunk_end.saturating_sub(SEARCH_STEPS);
+        session.visit(chunk_start + 1, chunk_end, &mut |step, trace| {
             if is_event_of(trace, node) {
                 found = step;
             }
         });
-        last = before;
+        chunk_end = chunk_start;
     }
     found
 }

@@ -40,7 +40,7 @@ pub(crate) struct MessageNamer {
     /// The number of the first entry of a log: 1 in Raft, and 0 in KRaft.
     first_number: u64,
     /// The key of each client's read or increment, by client and request number.
-    keys: BTreeMap<(ReplicaId, u32), u16>,
+    request_keys: BTreeMap<(ReplicaId, u32), u16>,
     /// Whether nodes go by their numbers. Only then does a redirect name the leader, since a custom name is too long.
     has_numbered_nodes: bool,
 }
@@ -119,14 +119,14 @@ impl MessageNamer {
                 }
             }
         }
-        let mut keys = BTreeMap::new();
+        let mut request_keys = BTreeMap::new();
         for (client, state) in (0..).map(client_id).zip(session.sim().clients()) {
             let recent = state.requests().rev().take(RECENT_REQUESTS);
             let reads =
                 recent.filter(|request| matches!(request.want, ClientOperation::Read | ClientOperation::Add { .. }));
-            keys.extend(reads.map(|request| ((client, request.number), request.key)));
+            request_keys.extend(reads.map(|request| ((client, request.number), request.key)));
         }
-        Self { reply_names, keys, ..Self::without_history(session) }
+        Self { reply_names, request_keys, ..Self::without_history(session) }
     }
 
     /// A namer that does not look up requests. It cannot tell the reply to a PreVote from that to a RequestVote.
@@ -136,7 +136,7 @@ impl MessageNamer {
             term_prefix: wording::term_prefix(terminology),
             reply_names: BTreeMap::new(),
             first_number: terminology.first,
-            keys: BTreeMap::new(),
+            request_keys: BTreeMap::new(),
             has_numbered_nodes: session.names().is_empty(),
         }
     }
@@ -201,7 +201,7 @@ impl MessageNamer {
                     rpc.outcome = Some(label!("rpc-redirect", node = leader.0 + 1));
                 }
                 ReplyStatus::Declined { .. } => rpc.outcome = Some(label!("rpc-not-leader")),
-                ReplyStatus::Answered { value, .. } if let Some(&key) = self.keys.get(&(to, reply.number)) => {
+                ReplyStatus::Answered { value, .. } if let Some(&key) = self.request_keys.get(&(to, reply.number)) => {
                     let result = value.map_or_else(|| label!("rpc-no-value"), |value| language().write(key, value));
                     rpc.outcome = Some(format!("✓ {result}"));
                 }

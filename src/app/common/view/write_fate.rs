@@ -45,13 +45,13 @@ pub fn may_commit_elsewhere(sim: &Sim, divergence: u64, payload: Payload) -> boo
             |offset| log.get(offset).is_none_or(|entry| entry.payload == payload && !is_superseded(sim, offset, entry));
         log.end_offset() > divergence + ENTRIES_MAX || (divergence..log.end_offset()).any(is_copy)
     };
-    let is_in_flight = || sim.flights().any(|(key, _)| client_number(key.from).is_some());
+    let has_request_in_flight = || sim.flights().any(|(key, _)| client_number(key.from).is_some());
     let mut requests = sim.clients().iter().flat_map(|client| client.requests());
     sim.ids().filter_map(|id| stored_log(sim, id)).any(has_copy)
         // A client that has given up (`Unknown`) does not retry, but its request may still be in flight.
         || requests.any(|request| {
             payload == Payload::Set { key: request.key, value: request.value }
-                && (request.outcome != Outcome::Unknown || is_in_flight())
+                && (request.outcome != Outcome::Unknown || has_request_in_flight())
         })
 }
 
@@ -108,7 +108,7 @@ impl FollowedWrite {
         writes
     }
 
-    fn note_entries(&mut self, uncommitted: &[(u64, Entry)]) {
+    fn remember_entries(&mut self, uncommitted: &[(u64, Entry)]) {
         for found in uncommitted.iter().filter(|(_, entry)| entry.payload == self.payload) {
             if !self.entries.contains(found) {
                 self.entries.push(*found);
@@ -166,7 +166,7 @@ impl WriteFates {
             }
             let uncommitted: Vec<_> = uncommitted_entries(sim).collect();
             writes.retain_mut(|write| {
-                write.note_entries(&uncommitted);
+                write.remember_entries(&uncommitted);
                 let fate = write.find_commit(sim, committed).or_else(|| write.detect_loss(sim, divergence));
                 found.fates.extend(fate);
                 fate.is_none()

@@ -103,11 +103,11 @@ pub fn panel(
     let disk = states[0].disk;
     let send = on_disk.reform(move |operation| (node, operation));
     let terminology = wording::words(session);
-    let entry = |offset| {
+    let entry_option = |offset| {
         Some((format!("{} {}", capital(terminology.entry), terminology.number(offset)), u32::try_from(offset).ok()?))
     };
     let entries: Vec<_> =
-        node.map(|id| damageable_offsets(sim, id, now_us)).unwrap_or_default().rev().filter_map(entry).collect();
+        node.map(|id| damageable_offsets(sim, id, now_us)).unwrap_or_default().rev().filter_map(entry_option).collect();
     html! {
         <section aria-label={label!("disks")}>
             { close_panel_button(on_effect) }

@@ -35,13 +35,13 @@ impl Bulk {
             Self::Deliver(scope) | Self::Drop(scope) => scope,
             Self::DeliverUntilIdle => Scope::All,
         };
-        let command = |event: EventName, is_waiting: bool| {
+        let command = |event: EventName, is_blocked: bool| {
             let EventName::Delivery { from, to, number, is_copy } = event else { return None };
             let is_in_scope = [Scope::All, Scope::From(from), Scope::To(to)].contains(&scope);
             match self {
                 _ if !is_in_scope => None,
                 Self::Drop(_) => Some(Command::Drop { from, to, number, is_copy }),
-                _ => (!is_waiting).then_some(Command::RunNow { event }),
+                _ => (!is_blocked).then_some(Command::RunNow { event }),
             }
         };
         // A message is never due while it is held or its receiver is paused. It can then only be dropped.

@@ -27,11 +27,11 @@ struct JointChangeProps {
 fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps) -> Html {
     let form = use_form();
     // Returns whether a node's box is checked, and the callback that changes that.
-    let field = |id: ReplicaId| form.field(&format!("voter {id}"), voters.contains(id));
-    let new_voters: ReplicaSet = nodes.iter().map(|&(id, _)| id).filter(|&id| field(id).0).collect();
+    let voter_field = |id: ReplicaId| form.field(&format!("voter {id}"), voters.contains(id));
+    let new_voters: ReplicaSet = nodes.iter().map(|&(id, _)| id).filter(|&id| voter_field(id).0).collect();
     let checkbox = |(id, name): &(ReplicaId, String)| {
-        let (checked, set) = field(*id);
-        let onchange = set.reform(move |_| !checked);
+        let (checked, set_checked) = voter_field(*id);
+        let onchange = set_checked.reform(move |_| !checked);
         html! {
             <label>
                 <input type="checkbox" {checked} {onchange} />

@@ -1,5 +1,5 @@
 //! The logic behind the forecasts in *Analysis*. [`ShowMe`] plays an example of a forecast in a new branch.
-//! [`Sampling`] has the web worker play random continuations of an election, whose [`Shares`] say how often each
+//! [`OutcomeSampling`] has the web worker play random continuations of an election, whose [`Shares`] say how often each
 //! outcome occurs.
 
 use crate::app::common::model::environment::PageEnvironment;
@@ -12,7 +12,7 @@ use crate::text::{Failure, Notice};
 use crate::tr;
 
 /// The worker has to replay the run, so a longer one gets no shares.
-const POSITION_MAX: u64 = 200_000;
+const EVENTS_MAX: u64 = 200_000;
 
 /// What a *Show me* button plays: one outcome of the election, or the proof of a forecast such as "this entry can be
 /// overwritten".
@@ -46,7 +46,7 @@ impl ShowMe {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Sampling {
+pub struct OutcomeSampling {
     /// The state and the time for which the worker was last asked.
     moment: Option<(u64, u64)>,
     shares: Option<Shares>,
@@ -59,7 +59,7 @@ fn moment(session: &Session) -> (u64, u64) {
     (session.digests().state, session.playhead_us())
 }
 
-impl Sampling {
+impl OutcomeSampling {
     /// The shares of the present moment, once they have arrived.
     pub fn shares(&self, session: &Session) -> Option<&Shares> {
         self.shares.as_ref().filter(|_| Some(moment(session)) == self.moment)
@@ -75,7 +75,7 @@ impl Sampling {
 
     /// Asks the worker for the shares of a new moment. `session` is `None` while they are not wanted.
     pub fn request(&mut self, session: Option<&Session>, environment: &mut dyn PageEnvironment) {
-        match session.filter(|session| !self.is_blocked && session.position() <= POSITION_MAX) {
+        match session.filter(|session| !self.is_blocked && session.position() <= EVENTS_MAX) {
             Some(session) if Some(moment(session)) != self.moment => {
                 // `hunt` posts a task to the web worker.
                 environment.hunt(&Task::new(&session.run(), Job::Shares).to_json());

@@ -77,7 +77,8 @@ pub fn arrow_shape(route: &Route, is_lost: bool, rem: f64) -> Html {
 fn lifeline(line: &Lifeline, diagram: &Diagram<'_>, is_active: bool) -> Html {
     let y = diagram.y(line.id);
     let ends = line.phases.iter().skip(1).map(|&(step, _)| diagram.x(step)).chain([diagram.size.0]);
-    let phases = line.phases.iter().zip(ends).map(|(&(step, it), end)| lifeline_segment(it, (diagram.x(step), y), end));
+    let phases =
+        line.phases.iter().zip(ends).map(|(&(step, phase), end)| lifeline_segment(phase, (diagram.x(step), y), end));
     html! {
         <>
             { for phases }
@@ -94,7 +95,7 @@ fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
         End::InFlight => (None, label!("sequence-in-flight", message = description)),
     };
     let select = Effect::View(ViewMsg::Choose(Some(Selected::Message((from, to, number, false)))));
-    let msg = step.map_or(select, |step| Effect::Playback(TimeMsg::GoToStep(step)));
+    let effect = step.map_or(select, |step| Effect::Playback(TimeMsg::GoToStep(step)));
     let class = classes!(
         "call",
         term_class(message.term),
@@ -108,7 +109,7 @@ fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
             tabindex={if step.is_some() { "0" } else { "-1" }}
             aria-label={name}
             aria-current={(step == Some(position)).then_some("true")}
-            onclick={click_handler(msg, &props.on_effect)}
+            onclick={click_handler(effect, &props.on_effect)}
         >
             <path class="message-target" d={route.path(1.0)} />
             { arrow_shape(route, matches!(message.end, End::Lost(_)), props.rem) }
@@ -149,11 +150,18 @@ fn activity_shapes(activity: &Activity, diagram: &mut Diagram<'_>, position: u64
     for span in current.into_iter().chain(other) {
         let start = span.start.map_or(diagram.left, |step| diagram.x(step));
         let end = span.end.map_or(diagram.size.0 - 1.0, |step| diagram.x(step));
-        let (y, half) = (diagram.y(span.node), if span.is_blocking { 0.7 * font_size } else { 0.3 * font_size });
+        let (y, half_height) = (diagram.y(span.node), if span.is_blocking { 0.7 * font_size } else { 0.3 * font_size });
         let bar = |class: &'static str, from: f64, to: f64| {
             html! {
                 if from < to {
-                    <rect {class} x={px(from)} y={px(y - half)} width={px(to - from)} height={px(2.0 * half)} rx="3" />
+                    <rect
+                        {class}
+                        x={px(from)}
+                        y={px(y - half_height)}
+                        width={px(to - from)}
+                        height={px(2.0 * half_height)}
+                        rx="3"
+                    />
                 }
             }
         };
@@ -197,8 +205,8 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
     });
     let arrows = || sequence.messages.iter().zip(&diagram.arrows);
     let labels = |is_in_flight: bool| {
-        let all = arrows().filter(move |(message, _)| (message.end == End::InFlight) == is_in_flight);
-        all.filter_map(|(_, (_, label))| label.as_ref()).map(text)
+        let matching = arrows().filter(move |(message, _)| (message.end == End::InFlight) == is_in_flight);
+        matching.filter_map(|(_, (_, label))| label.as_ref()).map(text)
     };
     let circle = |(number, marker)| marker_circle(number, marker, &diagram, &props.on_effect);
     html! {
@@ -235,7 +243,8 @@ pub fn diagram_controls(run: RunContext<'_>, sequence: &Sequence, length: u64, o
             </Button>
         }
     };
-    let zoom = |is_more: bool| click_handler(Effect::Protocol(ProtocolMsg::Zoom(is_more)), on_effect);
+    let zoom =
+        |shows_more_events: bool| click_handler(Effect::Protocol(ProtocolMsg::Zoom(shows_more_events)), on_effect);
     let seek = on_effect.reform(|event| Effect::Playback(TimeMsg::GoToStep(input_value(&event).parse().unwrap_or(0))));
     // Shows or hides one kind of message. A kind that the protocol lacks has an empty name.
     let filter_button = |(kind, name): (usize, &str)| {

@@ -24,17 +24,17 @@ pub struct Line {
 /// omitted. If the run has changed rules, a notice comes first, as step 0.
 #[must_use]
 pub fn lines(session: &Session, first: u64, last: u64) -> Vec<Line> {
-    let mut all = Vec::new();
+    let mut lines = Vec::new();
     let (_, rules_notice) = wording::changed_rules_notice(session);
     if !rules_notice.is_empty() {
-        all.push(Line { step: 0, at_us: 0, text: rules_notice, reference: "" });
+        lines.push(Line { step: 0, at_us: 0, text: rules_notice, reference: "" });
     }
     session.visit_traces(first, last, &mut |step, trace| {
         let sentence = wording::describe(session, trace, false);
         let at_us = trace.at_us().unwrap_or(0);
-        all.push(Line { step, at_us, text: wording::plain(session, &sentence), reference: sentence.reference });
+        lines.push(Line { step, at_us, text: wording::plain(session, &sentence), reference: sentence.reference });
     });
-    all
+    lines
 }
 
 /// Formats lines as plain text, each with its time, position and sentence.
@@ -67,16 +67,17 @@ pub fn as_json_lines(lines: &[Line]) -> String {
 /// Escapes text for a Mermaid diagram. Characters that could be syntax are written as numeric entities.
 fn mermaid_text(text: &str) -> String {
     let mut out = String::new();
-    for letter in text.chars() {
-        let is_plain = letter.is_alphanumeric() || matches!(letter, ' ' | '.' | ',' | '’' | '…' | '→' | '/' | '§');
+    for character in text.chars() {
+        let is_plain =
+            character.is_alphanumeric() || matches!(character, ' ' | '.' | ',' | '’' | '…' | '→' | '/' | '§');
         if is_plain {
-            out.push(letter);
+            out.push(character);
         } else {
-            let _ = write!(out, "#{};", u32::from(letter));
+            let _ = write!(out, "#{};", u32::from(character));
         }
     }
     // The word `end` would close a block of the diagram, so its first letter is escaped too.
-    if out.split(|letter: char| !letter.is_alphanumeric()).any(|word| word.eq_ignore_ascii_case("end")) {
+    if out.split(|character: char| !character.is_alphanumeric()).any(|word| word.eq_ignore_ascii_case("end")) {
         out = out.replace("end", "#101;nd").replace("End", "#69;nd").replace("END", "#69;ND");
     }
     out

@@ -103,9 +103,9 @@ impl WhyState {
 
     /// Drops the explanation if the run has changed or the user has left the panel. It survives a visit to the *Share*
     /// panel, so that the shared link can include the question.
-    pub fn close_if_outdated(&mut self, session: &Session, panel: Overlay) {
+    pub fn close_if_outdated(&mut self, session: &Session, overlay: Overlay) {
         self.explanation.take_if(|explanation| {
-            !matches!(panel, Overlay::Why | Overlay::Share) || explanation.run_version != run_version(session)
+            !matches!(overlay, Overlay::Why | Overlay::Share) || explanation.run_version != run_version(session)
         });
     }
 

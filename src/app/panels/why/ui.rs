@@ -88,7 +88,7 @@ pub fn panel(
     on_why: &Callback<WhyMsg>,
 ) -> Html {
     let (inquiry, chain) = (&*explanation.inquiry, &explanation.investigation.chain);
-    let replay = |(index, causes): (usize, String)| {
+    let replay_button = |(index, causes): (usize, String)| {
         html! {
             <Button kind={ButtonKind::primary_if(index == 0)} onclick={click_handler(WhyMsg::Replay(index), on_why)}>
                 { label!("why-replay", causes = causes) }
@@ -96,7 +96,7 @@ pub fn panel(
         }
     };
     // A remedy is a set of causes without which the outcome does not occur. Each gets a button.
-    let replays = chain
+    let remedy_names = chain
         .blame
         .iter()
         .flat_map(|blame| blame.remedies().into_iter().map(|causes| cause_names(session, blame, causes)));
@@ -126,7 +126,7 @@ pub fn panel(
                 }
             </div>
             <p class="do">
-                { for replays.enumerate().map(replay) }
+                { for remedy_names.enumerate().map(replay_button) }
                 <Button onclick={on_effect.reform(|_| Effect::Show(Overlay::None))}>{ label!("panel-close") }</Button>
             </p>
             <ul class="questions" aria-label={label!("why-others")}>
@@ -147,7 +147,8 @@ pub fn diagram_view(
 ) -> Html {
     let (causes, markers) =
         diagram(explanation.inquiry.session(), &explanation.investigation.chain, session.position());
-    let count = label!("why-count", count = causes.events.len(), total = explanation.inquiry.session().position());
+    let count_label =
+        label!("why-count", count = causes.events.len(), total = explanation.inquiry.session().position());
     let (content, markers) = if explanation.shows_all_events {
         (sequence(session, run.protocol_view.event_count(size.0 / rem), run.view_state.hidden), Vec::new())
     } else {
@@ -161,7 +162,7 @@ pub fn diagram_view(
                 <p>
                     <b>{ label!("why-diagram") }</b>
                     { " " }
-                    <span class="hint">{ count }</span>
+                    <span class="hint">{ count_label }</span>
                 </p>
                 { switch(label!("why-diagram"), options, on_why) }
             </div>

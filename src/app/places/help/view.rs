@@ -35,10 +35,14 @@ pub(crate) fn all_terms(language: &dyn Language) -> Vec<Term> {
     // paper's wording defines the terms that both protocols use.
     terminologies.sort_by_key(|terminology| !terminology.pulls);
     // `art` returns the name and the definition of a term of art.
-    let linked =
+    let linked_terms =
         terminologies.into_iter().flat_map(|terminology| LINKED_TERMS.map(|term| language.art(terminology, term)));
-    let further = language.further_terms().into_iter().map(|(name, meaning)| (name, meaning.to_owned()));
-    linked.chain(further).enumerate().map(|(number, (name, meaning))| Term { number, name, meaning }).collect()
+    let further_terms = language.further_terms().into_iter().map(|(name, meaning)| (name, meaning.to_owned()));
+    linked_terms
+        .chain(further_terms)
+        .enumerate()
+        .map(|(number, (name, meaning))| Term { number, name, meaning })
+        .collect()
 }
 
 /// Each term once, in alphabetical order.

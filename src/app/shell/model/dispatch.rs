@@ -181,17 +181,17 @@ impl Page {
 
     /// Resets the forms of a panel that was closed. A panel that is only covered keeps them.
     fn sync_panel_forms(&mut self, environment: &mut dyn PageEnvironment) {
-        let panel = self.look.run_panel();
-        if std::mem::replace(&mut self.panels.panel, panel) != panel {
+        let overlay = self.look.run_panel();
+        if std::mem::replace(&mut self.panels.overlay, overlay) != overlay {
             self.panels.fields = Fields::default();
             // Opening *Share* dismisses the notice that an action has created a new branch.
-            self.notice.take_if(|notice| panel == Overlay::Share && matches!(notice, Notice::OtherFuture(_)));
+            self.notice.take_if(|notice| overlay == Overlay::Share && matches!(notice, Notice::OtherFuture(_)));
             // "Your previous run is saved" would cover the form's *Start* button.
-            self.notice.take_if(|notice| panel == Overlay::NewCluster && *notice == Notice::Replaced);
-            if !matches!(panel, Overlay::NewCluster | Overlay::STATE_EDITOR | Overlay::Share) {
+            self.notice.take_if(|notice| overlay == Overlay::NewCluster && *notice == Notice::Replaced);
+            if !matches!(overlay, Overlay::NewCluster | Overlay::STATE_EDITOR | Overlay::Share) {
                 self.panels.new_cluster = NewCluster::default();
             }
-            if panel == Overlay::NewCluster && self.panels.new_cluster.chosen.is_none() {
+            if overlay == Overlay::NewCluster && self.panels.new_cluster.chosen.is_none() {
                 self.panels.new_cluster.propose(self.context().run_at_start(), environment.random_seed());
             }
         }

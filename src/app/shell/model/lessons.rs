@@ -37,9 +37,9 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, environment: &
         let chosen_nodes = majorities.and(course.majorities()).map(|(group, majorities)| majorities.nodes(group));
         let has_entered_follow_up =
             resumed.is_some_and(|progress| progress.is_at_follow_up) && course.enter_follow_up();
-        let Resumption { attempt, answer } = page.lesson_tracker.resume(course, resumed, environment);
+        let Resumption { attempt, response } = page.lesson_tracker.resume(course, resumed, environment);
         let is_run_outdated = page.lesson_tracker.assign_challenge(course, environment);
-        match (attempt, answer) {
+        match (attempt, response) {
             // The student has answered or given up, so show the answer. `Did` means a solved task, which the next arm
             // restores from its run, unless the task was only to choose nodes.
             (_, Some(response)) if response != StudentResponse::Did || chosen_nodes.is_some() => {
@@ -51,7 +51,7 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, environment: &
             }
             // The student was working on a task, or has solved it.
             (Some(attempt), _) => {
-                if answer.is_some() {
+                if response.is_some() {
                     course.mark_solved();
                 }
                 page.control().continue_attempt(attempt);

@@ -169,7 +169,7 @@ impl Page {
 
     /// Takes the open panel, the comparison and the other state that belongs to the run on the stage.
     fn take_stage_state(&mut self, session: Option<Session>) -> SetAside {
-        let panels = PanelState { panel: self.look.run_panel(), ..std::mem::take(&mut self.panels) };
+        let panels = PanelState { overlay: self.look.run_panel(), ..std::mem::take(&mut self.panels) };
         let fragment = self.navigation.fragment.clone();
         SetAside {
             session,
@@ -188,7 +188,7 @@ impl Page {
         environment: &mut dyn PageEnvironment,
     ) {
         environment.set_fragment(&fragment);
-        self.look.show(panels.panel);
+        self.look.show(panels.overlay);
         self.look.requested_ending = ending;
         self.look.viewpoint = viewpoint.or(self.look.viewpoint);
         (self.panels, self.beside, self.later_us) = (panels, compared_run.or(self.beside.take()), scheduled_us);

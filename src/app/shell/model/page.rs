@@ -8,7 +8,7 @@ use crate::app::common::model::preferences::{self, Choices};
 use crate::app::common::view::wording::language;
 use crate::app::panels::documents::model::state::Documents;
 use crate::app::panels::executor::model::ModeComparison;
-use crate::app::panels::outcomes::model::Sampling;
+use crate::app::panels::outcomes::model::OutcomeSampling;
 use crate::app::panels::share::model::video::Recording;
 use crate::app::panels::state_editor::model::form::Editor;
 use crate::app::panels::state_editor::model::state::StateEditor;
@@ -74,7 +74,7 @@ pub struct Page {
     pub(crate) lesson_tracker: LessonTracker,
     pub(crate) navigation: Navigation,
     pub(crate) table_plan: TablePlan,
-    pub(crate) outcome_sampling: Sampling,
+    pub(crate) outcome_sampling: OutcomeSampling,
     pub(crate) panels: PanelState,
     pub(crate) recording: Recording,
     pub(crate) state_editor: StateEditor,
@@ -109,7 +109,7 @@ impl Page {
             lesson_tracker: LessonTracker::default(),
             navigation: Navigation::default(),
             table_plan: TablePlan::default(),
-            outcome_sampling: Sampling::default(),
+            outcome_sampling: OutcomeSampling::default(),
             panels: PanelState::default(),
             recording: Recording::default(),
             state_editor: StateEditor::restore(environment),

@@ -34,7 +34,7 @@ pub enum NavigationMsg {
 #[derive(Clone, Debug, Default)]
 pub struct PanelState {
     /// The panel to which the fields belong.
-    pub panel: Overlay,
+    pub overlay: Overlay,
     pub fields: Fields,
     pub new_cluster: NewCluster,
     pub why: WhyState,

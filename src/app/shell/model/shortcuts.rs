@@ -75,8 +75,8 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
 /// What Page Up, Page Down, a digit or Escape does, apart from the special cases in [`key_message`]. The page keys,
 /// which a presenter's clicker sends, move by a chapter if there are chapters, and otherwise by a step.
 #[must_use]
-pub fn shortcut(page: &Page, key: Shortcut) -> Option<PageMsg> {
-    Some(match key {
+pub fn shortcut(page: &Page, shortcut: Shortcut) -> Option<PageMsg> {
+    Some(match shortcut {
         Shortcut::Page(_) | Shortcut::Digit(_) if is_covered(page) => return None,
         Shortcut::Page(is_next) if page.context().scenario_chapter().is_some() => {
             Effect::Playback(page.context().adjacent_chapter_msg(is_next)?).into()

@@ -26,9 +26,9 @@ pub struct Callbacks {
     pub page: Callback<PageMsg>,
     pub effect: Callback<Effect>,
     /// The commands of the playback controls.
-    pub time: Callback<TimeMsg>,
+    pub playback: Callback<TimeMsg>,
     /// Clicks, drags and hovering in the cluster view.
-    pub press: Callback<ClusterInput>,
+    pub cluster_input: Callback<ClusterInput>,
     /// A glossary term in a text was selected, or the pointer is over the name of a node.
     pub sentence: Callback<SentenceMsg>,
     pub narration: Callback<NarrationRequest>,
@@ -45,8 +45,8 @@ impl Callbacks {
         let choose_variant =
             |variant: Variant| WhatIfMsg::Choose(RuleChange { name: variant.name(), ..RuleChange::default() });
         Self {
-            time: effect.reform(Effect::Playback),
-            press: root.reform(RootMsg::Press),
+            playback: effect.reform(Effect::Playback),
+            cluster_input: root.reform(RootMsg::Cluster),
             sentence: root.reform(RootMsg::Sentence),
             narration: page.reform(|request| match request {
                 NarrationRequest::Why => PageMsg::Why(WhyMsg::Open),
@@ -58,7 +58,7 @@ impl Callbacks {
                 show_me: page.reform(PageMsg::ShowMe),
                 shrink: page.reform(|()| PageMsg::FindViolation(HuntMsg::Small)),
                 variant: page.reform(PageMsg::WhatIf).reform(choose_variant),
-                hover_message: root.reform(|message| RootMsg::Press(ClusterInput::Hover(message))),
+                hover_message: root.reform(|message| RootMsg::Cluster(ClusterInput::Hover(message))),
             },
             root,
             app,

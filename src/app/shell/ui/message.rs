@@ -15,7 +15,7 @@ pub enum RootMsg {
     /// A key activates an SVG button, which browsers do not do themselves.
     Activate(web_sys::Element),
     /// A click, a drag or hovering in the cluster view.
-    Press(ClusterInput),
+    Cluster(ClusterInput),
     Sentence(SentenceMsg),
     Header(HeaderMsg),
     /// The button in the current notice was selected.

@@ -185,7 +185,7 @@ pub fn sidebar(
     let quotation = page.callout.as_ref().map(Callout::quotation);
     // The inspector gives the same reason in its own text.
     let inline_callout =
-        page.callout.as_ref().filter(|_| !has_bubble && inspection.is_none_or(|card| !card.is_selected));
+        page.callout.as_ref().filter(|_| !has_bubble && inspection.is_none_or(|inspection| !inspection.is_selected));
     html! {
         <>
             <>{ drawer }</>

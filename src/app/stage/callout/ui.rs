@@ -15,7 +15,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The radius of a halo, as a multiple of that of the election timer.
-const HALO: f64 = 1.08;
+const HALO_SCALE: f64 = 1.08;
 
 /// The positions of the nodes that the speaker counted towards a majority.
 fn counted_positions<'a>(
@@ -43,13 +43,21 @@ fn tail(&Bubble { tail: [root, tip], font_size, .. }: &Bubble) -> Html {
 fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout: &SceneLayout) -> Html {
     let halo = |position: &NodePosition| {
         html! {
-            <circle class="counted-halo" transform={translation(position.at)} r={px(HALO * position.measures.outer)} />
+            <circle
+                class="counted-halo"
+                transform={translation(position.at)}
+                r={px(HALO_SCALE * position.measures.outer)}
+            />
         }
     };
     let speaker = scene.nodes.iter().zip(&layout.spots).find(|(node, _)| node.id == callout.node);
     let ring = speaker.map(|(_, position)| {
         html! {
-            <circle class="callout-node" transform={translation(position.at)} r={px(HALO * position.measures.outer)} />
+            <circle
+                class="callout-node"
+                transform={translation(position.at)}
+                r={px(HALO_SCALE * position.measures.outer)}
+            />
         }
     });
     html! { <g>{ for counted_positions(callout, scene, layout).map(halo) }{ ring }{ bubble.map(tail) }</g> }
@@ -57,7 +65,7 @@ fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout:
 
 /// The bubble's rounded box, with the lines of text centred in it.
 fn body(Bubble { rect, font_size, heading, reason, .. }: &Bubble) -> Html {
-    let (half_width, half_height) = rect.half;
+    let (half_width, half_height) = rect.half_size;
     let middle = float(heading.len() + reason.len() - 1) / 2.0;
     let line = |(index, text): (usize, &String)| {
         // SVG places text by its baseline, which is about 0.35 em below the middle of a line.

@@ -35,7 +35,7 @@ fn choice_button(choice: &Choice, can_answer: bool, on_effect: &Callback<Effect>
     }
 }
 
-fn show_action(content::Button { style, text, effect }: &content::Button, on_effect: &Callback<Effect>) -> Html {
+fn action_button(content::Button { style, text, effect }: &content::Button, on_effect: &Callback<Effect>) -> Html {
     let (kind, size, class) = match style {
         ButtonStyle::Primary => (ButtonKind::Primary, ButtonSize::Medium, ""),
         ButtonStyle::Secondary => (ButtonKind::Secondary, ButtonSize::Small, ""),
@@ -96,7 +96,7 @@ pub fn show_card(
     let sentence = |text| render_sentence(text, context.session.names(), context.on_sentence);
     // Yew matches elements without keys from the end, which would move the focus when a button is added.
     let keyed_button = |(index, button): (usize, &&content::Button)| {
-        html! { <key={index}>{ show_action(button, context.on_effect) }</> }
+        html! { <key={index}>{ action_button(button, context.on_effect) }</> }
     };
     let feedback_class = card.verdict.map(|verdict| match verdict {
         Verdict::Correct => "card feedback correct",
@@ -229,7 +229,7 @@ pub fn show_card(
                     </Button>
                 }
                 if let Some(previous) = previous.first() {
-                    { show_action(previous, context.on_effect) }
+                    { action_button(previous, context.on_effect) }
                 }
                 if card.is_walkthrough && card.progress.is_some_and(|(_, count)| count > 1) {
                     <Button

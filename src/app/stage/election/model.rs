@@ -18,8 +18,8 @@ use crate::sim::{Action, Command, FlightName, Placed, Sim};
 pub fn is_by_hand(run: &Run) -> bool {
     let mut settings = run.at_start(run.seed).into_new_run();
     settings.title.clear();
-    let is_manual_event = |(step, placed): (u64, &Placed<Action>)| {
-        (placed.step, placed.at_us) == (step, 0) && matches!(placed.command, Action::Command(Command::RunNow { .. }))
+    let is_manual_event = |(step, action): (u64, &Placed<Action>)| {
+        (action.step, action.at_us) == (step, 0) && matches!(action.command, Action::Command(Command::RunNow { .. }))
     };
     settings == Run::newcomer().into_new_run()
         && (0..).zip(&run.commands).all(is_manual_event)

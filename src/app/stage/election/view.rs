@@ -26,11 +26,11 @@ pub fn election_scene(session: &Session) -> Scene {
     let mut scene = SceneSimplifier::new(session, vocabulary(session), None).simplify(scene(session));
     // The simplifier removes the name by which a message is selected, so restore it. `false` means that it is not a
     // duplicate.
-    let selectable = |flight: &Rc<Flight>| {
+    let make_selectable = |flight: &Rc<Flight>| {
         Rc::new(Flight { name: Some((flight.from, flight.to, flight.number, false)), ..Flight::clone(flight) })
     };
     let is_vote = |flight: &&Rc<Flight>| flight.kind == Traffic::Votes as usize;
-    scene.flights = scene.flights.iter().filter(is_vote).map(selectable).collect();
+    scene.flights = scene.flights.iter().filter(is_vote).map(make_selectable).collect();
     scene.client = None;
     scene
 }

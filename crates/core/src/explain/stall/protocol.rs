@@ -14,17 +14,17 @@ use crate::sim::{MarkKind, Sim, client_id};
 /// Detects a client that never reaches the leader. It follows the client's attempts from `first`: to the leader that a
 /// node names, or else to the next node.
 fn misdirected_client(sim: &Sim, client: u8, first: ReplicaId, leader: ReplicaId) -> Option<Cause> {
-    let hint = |id| {
+    let leader_hint = |id| {
         let endpoint = client_id(client);
         let answers = is_running(sim, id) && link_repair(sim, endpoint, id).is_none();
         sim.status(id)?.leader.filter(|&to| answers && to != id)
     };
-    let next = |&id: &ReplicaId| Some(hint(id).unwrap_or(ReplicaId((id.0 + 1) % sim.replicas())));
+    let next_attempt = |&id: &ReplicaId| Some(leader_hint(id).unwrap_or(ReplicaId((id.0 + 1) % sim.replicas())));
     // The route must repeat a node within one attempt per node. Its second half therefore consists of the loop in which
     // the client ends up.
-    let count = usize::from(sim.replicas());
-    let route: Vec<_> = std::iter::successors(Some(first), next).take(2 * count).collect();
-    let (by, to) = route[count..].iter().find_map(|&by| Some((by, hint(by)?)))?;
+    let node_count = usize::from(sim.replicas());
+    let route: Vec<_> = std::iter::successors(Some(first), next_attempt).take(2 * node_count).collect();
+    let (by, to) = route[node_count..].iter().find_map(|&by| Some((by, leader_hint(by)?)))?;
     (!route.contains(&leader)).then_some(Cause::MisdirectedClient { client, by, to })
 }
 
@@ -86,21 +86,21 @@ fn candidate_cause(sim: &Sim, now_us: u64) -> Option<Cause> {
 
 /// A node that keeps starting elections because no leader's messages reach it.
 fn disruption_cause(sim: &Sim, past: Past<'_>) -> Option<Cause> {
-    let window = past.window(sim);
-    let elections = |node| {
+    let recent_marks = past.window(sim);
+    let candidacy_count = |node| {
         let is_candidacy = |kind| matches!(kind, MarkKind::Became { role: RoleKind::Candidate, .. });
-        window.iter().filter(|mark| mark.replica == node && is_candidacy(mark.what)).count()
+        recent_marks.iter().filter(|mark| mark.replica == node && is_candidacy(mark.what)).count()
     };
-    let candidates = running_nodes_where(sim, |id| elections(id) > 0)?;
+    let candidates = running_nodes_where(sim, |id| candidacy_count(id) > 0)?;
     let is_removed = |id| sim.replica(id).is_some_and(Replica::may_campaign) && !sim.voters().contains(id);
-    if let Some(node) = candidates.iter().find(|&id| is_removed(id) && elections(id) > 1)
-        && window.iter().any(is_election)
+    if let Some(node) = candidates.iter().find(|&id| is_removed(id) && candidacy_count(id) > 1)
+        && recent_marks.iter().any(is_election)
     {
         return Some(Cause::RemovedNode(node));
     }
     let has_pre_vote = sim.settings().protocol.has_pre_vote();
     // Looks for a recent leader whose messages cannot reach some candidate, while that candidate still reaches a voter.
-    window.iter().rev().filter(|mark| is_election(mark)).find_map(|mark| {
+    recent_marks.iter().rev().filter(|mark| is_election(mark)).find_map(|mark| {
         let leader = mark.replica;
         let can_disrupt = |node| links(sim).any(|(from, to)| from == node && link_repair(sim, from, to).is_none());
         candidates.iter().filter(|&node| node != leader && can_disrupt(node)).find_map(|node| {

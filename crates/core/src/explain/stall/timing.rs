@@ -76,8 +76,9 @@ fn rate_slow_work(sim: &Sim, now_us: u64, symptom: Symptom) -> RatedCause {
     // The delay that even the fastest majority has. The reason for that delay is the one to report.
     let needed_us = Some(majority_cost(sim, &|id, peer| delay(id).max(delay(peer)))).filter(|&us| us > 0)?;
     let (_, slowness) = delays.iter().flatten().copied().find(|&(us, _)| us == needed_us)?;
-    let slow =
-        SlowNodes::find(sim, |id| delay_and_reason(id).map(|(_, slowness)| slowness).filter(|&it| it == slowness))?;
+    let slow = SlowNodes::find(sim, |id| {
+        delay_and_reason(id).map(|(_, slowness)| slowness).filter(|&other| other == slowness)
+    })?;
     // A request waits for its sender's sync, and the response for the receiver's.
     let waits_per_round_trip = if slowness == Slowness::Duration(WorkKind::Sync) { 2 } else { 1 };
     let timeout_ms = sim.settings().protocol.timing().shortest_timeout_ms;
@@ -93,9 +94,12 @@ fn round_trip_ms(sim: &Sim) -> u64 {
 fn rate_latency(sim: &Sim, symptom: Symptom) -> RatedCause {
     let (round_trip, timeout) = (round_trip_ms(sim), sim.settings().protocol.timing().shortest_timeout_ms);
     // A KRaft follower abandons a Fetch that times out. A Raft leader accepts a response however late it is.
-    let only_waits = symptom == Symptom::NoCommits && sim.settings().protocol.family() == Family::PAPER;
-    let cause =
-        if only_waits { Cause::SlowAcknowledgements { round_trip } } else { Cause::Latency { round_trip, timeout } };
+    let accepts_late_responses = symptom == Symptom::NoCommits && sim.settings().protocol.family() == Family::PAPER;
+    let cause = if accepts_late_responses {
+        Cause::SlowAcknowledgements { round_trip }
+    } else {
+        Cause::Latency { round_trip, timeout }
+    };
     let needed_us = || link_cost(sim, symptom, &|from, to| sim.link(from, to).latency_max_us.into());
     (round_trip >= timeout.into()).then(|| (severity(needed_us(), timeout), cause))
 }
@@ -104,22 +108,23 @@ fn rate_latency(sim: &Sim, symptom: Symptom) -> RatedCause {
 fn rate_idle_interval(sim: &Sim, symptom: Symptom) -> RatedCause {
     let Timing { idle_interval_ms: interval, idle_timeout_ms: timeout, .. } = sim.settings().protocol.timing();
     let rating = if symptom == Symptom::NoLeader { 0 } else { severity(u64::from(interval) * 1_000, timeout) };
-    let (round_trip, shortest) = (round_trip_ms(sim), sim.settings().protocol.timing().shortest_timeout_ms);
+    let (round_trip, shortest_timeout_ms) = (round_trip_ms(sim), sim.settings().protocol.timing().shortest_timeout_ms);
     // The interval is too long by itself, or together with a round trip. A round trip that is too long by itself is
     // left to `rate_latency`.
-    let applies =
-        interval >= timeout || round_trip < shortest.into() && u64::from(interval) + round_trip >= timeout.into();
+    let applies = interval >= timeout
+        || round_trip < shortest_timeout_ms.into() && u64::from(interval) + round_trip >= timeout.into();
     applies.then_some((rating, Cause::IdleInterval { interval, timeout }))
 }
 
 /// Message loss of at least [`LOSS_MIN_PPM`]. The losses of both directions add up, so 50 % each way is critical.
 fn rate_loss(sim: &Sim, symptom: Symptom) -> RatedCause {
-    let clients = || (0..).zip(sim.clients()).flat_map(|(client, _)| sim.ids().map(move |id| (client_id(client), id)));
+    let client_links =
+        || (0..).zip(sim.clients()).flat_map(|(client, _)| sim.ids().map(move |id| (client_id(client), id)));
     let loss = |(from, to)| sim.link(from, to).loss_ppm;
-    let highest = links(sim).chain(clients()).map(loss).max().filter(|&it| it >= LOSS_MIN_PPM)?;
-    let of_clients = clients().filter(|_| symptom == Symptom::NoCommits).map(loss).max().unwrap_or(0);
-    let needed = link_cost(sim, symptom, &|from, to| loss((from, to)).into()).max(of_clients.into());
-    Some((needed * CRITICAL / u64::from(PPM), Cause::Loss { percent: highest.div_ceil(PPM / 100) }))
+    let highest_ppm = links(sim).chain(client_links()).map(loss).max().filter(|&loss_ppm| loss_ppm >= LOSS_MIN_PPM)?;
+    let client_loss_ppm = client_links().filter(|_| symptom == Symptom::NoCommits).map(loss).max().unwrap_or(0);
+    let relevant_loss_ppm = link_cost(sim, symptom, &|from, to| loss((from, to)).into()).max(client_loss_ppm.into());
+    Some((relevant_loss_ppm * CRITICAL / u64::from(PPM), Cause::Loss { percent: highest_ppm.div_ceil(PPM / 100) }))
 }
 
 /// Clocks that are more than 20 % off. A fast clock shortens a timeout, and a slow one lengthens the interval between

@@ -169,11 +169,11 @@ impl Attempt {
         // The attempt reopens if the student undoes an action, or rewinds to before both the failure and its obstacle.
         // If they ran out of actions, rewinding must also give one back.
         self.failure.take_if(|failure| {
-            let is_earlier = position < failure.position
+            let is_rewound = position < failure.position
                 && failure.obstacle_position.is_none_or(|obstacle_position| position < obstacle_position);
             let is_still_stuck =
                 failure.outcome == Outcome::OutOfActions && self.challenge.actions_left(session) == Some(0);
-            action_count < failure.action_count || is_earlier && !is_still_stuck
+            action_count < failure.action_count || is_rewound && !is_still_stuck
         });
         if self.failure.is_some() {
             return None;

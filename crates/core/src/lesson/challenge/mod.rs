@@ -148,8 +148,9 @@ impl Challenge {
 
     /// The setting that a run uses.
     pub(crate) fn setting_of(&self, run: &Run) -> Option<usize> {
-        (0..self.runs.len())
-            .find(|&setting| self.split_off_solution(setting).is_some_and(|(it, _)| it.protocol == run.protocol))
+        (0..self.runs.len()).find(|&setting| {
+            self.split_off_solution(setting).is_some_and(|(setting_run, _)| setting_run.protocol == run.protocol)
+        })
     }
 
     /// Whether the manual actions of a run solve the challenge. They are replayed on the challenge's own cluster, so

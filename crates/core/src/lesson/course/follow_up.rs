@@ -52,21 +52,20 @@ impl Course {
     /// Moves to the current chapter's follow-up. Returns false if none is ahead.
     #[doc(hidden)]
     pub fn enter_follow_up(&mut self) -> bool {
-        let is_ahead = self.current_step().follow_up.is_some();
-        if is_ahead {
+        let has_follow_up = self.current_step().follow_up.is_some();
+        if has_follow_up {
             (self.is_at_follow_up, self.stage) = (true, Stage::Told);
             self.ordering = Ordering::default();
         }
-        is_ahead
+        has_follow_up
     }
 
     /// The chapter's index, the text and the student's response for each follow-up.
     #[doc(hidden)]
     pub fn follow_ups(&self) -> impl Iterator<Item = (usize, &ChapterWording, Option<StudentResponse>)> {
-        self.steps
-            .iter()
-            .enumerate()
-            .filter_map(|(index, step)| step.follow_up.as_ref().map(|it| (index, &it.wording, it.response)))
+        self.steps.iter().enumerate().filter_map(|(index, step)| {
+            step.follow_up.as_ref().map(|follow_up| (index, &follow_up.wording, follow_up.response))
+        })
     }
 
     /// The chapters' own questions and their follow-ups, in the order in which they are asked.

@@ -33,7 +33,7 @@ pub fn has_lost_direct_write(session: &Session, since: u64) -> bool {
         sim.ids().filter_map(|id| sim.log(id).or_else(|| sim.disk_log(id))).all(|log| {
             // An entry before the start of the log is in a snapshot, which holds what was committed at that offset.
             let stored = if offset < log.start().end_offset { sim.ever_committed(offset) } else { log.get(offset) };
-            stored.is_none_or(|it| it.epoch != entry.epoch)
+            stored.is_none_or(|stored_entry| stored_entry.epoch != entry.epoch)
         })
     })
 }

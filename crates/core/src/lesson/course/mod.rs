@@ -420,8 +420,8 @@ impl Course {
     pub fn guess(&mut self, response: StudentResponse) {
         // In an ordering question, a choice only places the next statement. A class can change its answer until it is
         // revealed.
-        let is_placed = matches!(response, StudentResponse::Choice(choice) if self.place_next(choice));
-        if !is_placed && self.is_open() || self.waits_for_class() {
+        let is_ordering_choice = matches!(response, StudentResponse::Choice(choice) if self.place_next(choice));
+        if !is_ordering_choice && self.is_open() || self.waits_for_class() {
             self.stage = Stage::Guessed(response);
             self.current_step_mut().response = Some(response);
         }

@@ -93,7 +93,7 @@ fn included_steps(reference: &walkthrough::Step, units: &[Unit]) -> Vec<Step> {
     if let Some(step) = steps.last_mut() {
         // The button's label announces a chapter that is not included.
         step.wording.button.clear();
-        step.follow_up.iter_mut().for_each(|it| it.wording.button.clear());
+        step.follow_up.iter_mut().for_each(|follow_up| follow_up.wording.button.clear());
     }
     steps.extend((last > count).then(|| placeholder(Some(first.max(count + 1)))));
     steps.into_iter().map(|step| Step { title: Some(unit.wording.title.clone()), ..step }).collect()

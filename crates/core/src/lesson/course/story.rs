@@ -128,7 +128,7 @@ impl Course {
             // The student has not chosen yet.
             Stage::Told => None,
             Stage::Guessed(StudentResponse::Choice(index)) | Stage::Shown(StudentResponse::Choice(index)) => {
-                Some(index).filter(|&it| it < chapter.trials().len())
+                Some(index).filter(|&choice| choice < chapter.trials().len())
             }
             // The student has asked to be shown the answer.
             Stage::Guessed(_) | Stage::Shown(_) => chapter.correct_trial(),

@@ -158,7 +158,10 @@ impl Story {
             (serde_json::from_str(chapters).ok()?, serde_json::from_str(text).ok()?);
         let has_text = |chapter: &Chapter| {
             chapter.part < text.parts.len()
-                && text.chapters.get(&chapter.id).is_some_and(|it| it.trials.len() == chapter.trials().len())
+                && text
+                    .chapters
+                    .get(&chapter.id)
+                    .is_some_and(|chapter_text| chapter_text.trials.len() == chapter.trials().len())
         };
         (!chapters.is_empty() && chapters.iter().all(has_text)).then_some(Self { name, chapters, text })
     }

@@ -86,17 +86,17 @@ pub(super) fn latest_term(sim: &Sim) -> u32 {
 pub fn is_saved(sim: &Sim, value: u64) -> bool {
     // Two leaders can commit different values, and the cluster's committed log has only the first.
     let mut saved = values_in(sim.committed_log()).chain(leaders(sim).flat_map(|(id, _)| committed_values(sim, id)));
-    saved.any(|it| it == value)
+    saved.any(|other| other == value)
 }
 
 /// The offset of a value in the first log that has it.
 #[must_use]
 pub fn offset_of(sim: &Sim, value: u64) -> Option<usize> {
-    sim.ids().find_map(|id| values(sim, id).position(|it| it == value))
+    sim.ids().find_map(|id| values(sim, id).position(|other| other == value))
 }
 
 fn status(sim: &Sim, value: u64) -> Status {
-    let stores_value = |id| values(sim, id).any(|it| it == value);
+    let stores_value = |id| values(sim, id).any(|other| other == value);
     if !is_saved(sim, value) {
         return if leaders(sim).any(|(id, _)| stores_value(id)) { Status::Waiting } else { Status::Unanswered };
     }
@@ -107,8 +107,8 @@ fn status(sim: &Sim, value: u64) -> Status {
         leaders(sim).find(|&(id, term)| !stores_value(id) && (term == latest_term(sim) || has_committed_there(id)));
     let replaced_status = || sim.ids().find(|&id| !stores_value(id) && has_committed_there(id)).map(Status::ReplacedOn);
     let is_available = sim.ids().any(|id| sim.replica(id).is_some() && stores_value(id));
-    let otherwise = if is_available { Status::Saved } else { Status::Unavailable };
-    leader_without_value.map(|(id, _)| Status::MissingOn(id)).or_else(replaced_status).unwrap_or(otherwise)
+    let availability = if is_available { Status::Saved } else { Status::Unavailable };
+    leader_without_value.map(|(id, _)| Status::MissingOn(id)).or_else(replaced_status).unwrap_or(availability)
 }
 
 /// All known bids of a run, including those after the current position.

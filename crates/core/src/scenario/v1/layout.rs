@@ -239,16 +239,16 @@ fn once_each<'de, D: Deserializer<'de>>(source: D) -> Result<Vec<Section>, D::Er
         }
 
         fn visit_seq<A: SeqAccess<'de>>(self, mut source: A) -> Result<Vec<Section>, A::Error> {
-            let (mut all, mut seen) = (Vec::new(), 0u32);
+            let (mut sections, mut seen) = (Vec::new(), 0u32);
             while let Some(section) = source.next_element::<Section>()? {
                 let bit = 1 << section.number();
                 if seen & bit != 0 {
                     return Err(A::Error::custom("a section appears twice"));
                 }
                 seen |= bit;
-                all.push(section);
+                sections.push(section);
             }
-            Ok(all)
+            Ok(sections)
         }
     }
 
@@ -274,9 +274,9 @@ fn deltas(numbers: impl Iterator<Item = u64>) -> Vec<u64> {
 }
 
 /// The running sums, which reverse the delta encoding.
-fn running_sums(steps: &[u64]) -> impl Iterator<Item = u64> {
-    steps.iter().scan(0u64, |sum, step| {
-        *sum = sum.wrapping_add(*step);
+fn running_sums(differences: &[u64]) -> impl Iterator<Item = u64> {
+    differences.iter().scan(0u64, |sum, difference| {
+        *sum = sum.wrapping_add(*difference);
         Some(*sum)
     })
 }
@@ -338,8 +338,8 @@ fn commands_in(columns: Commands) -> Option<Vec<wire::Placed>> {
     });
     let placed: Vec<wire::Placed> = placed.collect();
     // Every index must refer to a command.
-    let is_used = within.next().is_none() && planned.next().is_none() && unchecked.next().is_none();
-    is_used.then_some(placed)
+    let are_all_indexes_used = within.next().is_none() && planned.next().is_none() && unchecked.next().is_none();
+    are_all_indexes_used.then_some(placed)
 }
 
 fn into_layout(scenario: wire::Scenario) -> Layout {
@@ -457,7 +457,7 @@ fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
             }
             Section::Disk(options) => options.into_iter().for_each(|option| option.set(&mut scenario.disk)),
             Section::ReserveNodes(count) => scenario.reserve_nodes = count,
-            Section::Right(all) => correct_choices = all,
+            Section::Right(choices) => correct_choices = choices,
             Section::Moment { position, tasks, playhead_us, digest } => {
                 let (position, playhead_us) = (Big(position), Big(playhead_us));
                 scenario.view = wire::View { position, tasks, playhead_us, digest };

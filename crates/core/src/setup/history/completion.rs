@@ -49,9 +49,9 @@ pub(super) fn refutation(typed: &State) -> Option<Finding> {
         return None;
     }
     let mut state = without_default_votes(typed);
-    let leaders = state.nodes_where(|node| node.role == Role::Leader && !node.has_term);
+    let leaders_without_term = state.nodes_where(|node| node.role == Role::Leader && !node.has_term);
     // High enough for each of these leaders to have a new term of its own below it.
-    let term_bound = highest_term(&state) + leaders.len() + 1;
+    let term_bound = highest_term(&state) + leaders_without_term.len() + 1;
     for node in state.nodes.iter_mut().filter(|node| !node.has_term) {
         node.term = term_bound;
         if !is_leader_or_candidate(node) {
@@ -60,8 +60,8 @@ pub(super) fn refutation(typed: &State) -> Option<Finding> {
     }
     // First demote these leaders. A violation that remains does not depend on their terms.
     let mut without_leaders = state.clone();
-    leaders.iter().for_each(|id| without_leaders.nodes[id.index()].role = Role::Candidate);
-    if !leaders.is_empty() {
+    leaders_without_term.iter().for_each(|id| without_leaders.nodes[id.index()].role = Role::Candidate);
+    if !leaders_without_term.is_empty() {
         // matchIndex belongs to the leader with the highest term, and it is unknown which one that is.
         without_leaders.nodes.iter_mut().for_each(|node| node.match_index = None);
     }
@@ -69,11 +69,15 @@ pub(super) fn refutation(typed: &State) -> Option<Finding> {
         return Some(finding);
     }
     let term_count = |id: ReplicaId| term_bound - lowest_term(&typed.nodes[id.index()]);
-    let count = leaders.iter().map(term_count).try_fold(1, u32::checked_mul).filter(|&it| it <= COMBINATIONS_MAX)?;
+    let count = leaders_without_term
+        .iter()
+        .map(term_count)
+        .try_fold(1, u32::checked_mul)
+        .filter(|&count| count <= COMBINATIONS_MAX)?;
     let mut finding = None;
     // Each combination is a mixed-radix number with one digit per leader. All of them must fail a check.
     for mut combination in 0..count {
-        for id in leaders.iter() {
+        for id in leaders_without_term.iter() {
             state.nodes[id.index()].term = lowest_term(&typed.nodes[id.index()]) + combination % term_count(id);
             combination /= term_count(id);
         }

@@ -32,8 +32,8 @@ pub(super) struct Goal<'a> {
 impl<'a> Goal<'a> {
     /// With `requires_defaults`, an empty vote or commit index must end at its default. Otherwise it matches any value.
     /// The node's `has_` flags say which cells the user has filled in.
-    fn new(node: &'a Node, has_defaults: bool) -> Self {
-        let is_vote_fixed = has_defaults || node.has_vote || matches!(node.role, Role::Leader | Role::Candidate);
+    fn new(node: &'a Node, requires_defaults: bool) -> Self {
+        let is_vote_fixed = requires_defaults || node.has_vote || matches!(node.role, Role::Leader | Role::Candidate);
         Self {
             id: node.id,
             role: node.role,
@@ -42,14 +42,14 @@ impl<'a> Goal<'a> {
             log: &node.log,
             term: node.term,
             vote: if is_vote_fixed { node.vote.map_or(Vote::None, Vote::For) } else { Vote::Any },
-            commit_index: (node.role != Role::Crashed && (has_defaults || node.has_commit))
+            commit_index: (node.role != Role::Crashed && (requires_defaults || node.has_commit))
                 .then_some(node.commit_index),
         }
     }
 
     /// The entries up to and including a term.
     pub fn entries_through(&self, term: u32) -> &'a [u32] {
-        &self.log[..self.log.partition_point(|&it| it <= term)]
+        &self.log[..self.log.partition_point(|&entry_term| entry_term <= term)]
     }
 
     /// The commit index that the node must not exceed while it leads `term`, if there is such a limit.

@@ -114,7 +114,8 @@ pub fn find(table: &Table, report_progress: &mut dyn FnMut(u32)) -> Answer {
     let divisor = 2 * u32::try_from(defaults.len()).unwrap_or(1);
     let found = defaults.iter().find_map(|goals| search.try_goals(goals, ATTEMPTS_MAX / divisor, STATES_MAX / divisor));
     let found = found.or_else(|| {
-        completions(&state).find_map(|it| search.try_goals(&open_goals(&it), COMPLETION_ATTEMPTS, COMPLETION_STATES))
+        completions(&state)
+            .find_map(|completion| search.try_goals(&open_goals(&completion), COMPLETION_ATTEMPTS, COMPLETION_STATES))
     });
     found.map_or(Answer::NotFound, |history| Answer::Found(Box::new(history)))
 }

@@ -114,7 +114,9 @@ impl<'a> Planner<'a> {
         let required_leader = goals.iter().find(|goal| (goal.role, goal.term) == (Role::Leader, term));
         let mut leaders: Vec<&Goal<'_>> = goals
             .iter()
-            .filter(|goal| required_leader.is_none_or(|it| it.id == goal.id) && self.can_lead(goal, &plan, leader_log))
+            .filter(|goal| {
+                required_leader.is_none_or(|required| required.id == goal.id) && self.can_lead(goal, &plan, leader_log)
+            })
             .collect();
         // Try the likeliest leader first: the node that ends with the most entries of this term, and then the one with
         // the highest commit index.
@@ -197,8 +199,8 @@ impl<'a> Planner<'a> {
     fn finish_term(&mut self, term_plan: &TermPlan<'a>) -> bool {
         // Each entry of the table that exists by now must be on a node that can still pass it on.
         let is_held = |goal: &Goal<'_>| {
-            let mut holders = self.goals.iter().filter(|it| it.id == goal.id || it.term > term_plan.term);
-            holders.any(|it| term_plan.logs[it.id.index()].starts_with(goal.entries_through(term_plan.term)))
+            let mut holders = self.goals.iter().filter(|holder| holder.id == goal.id || holder.term > term_plan.term);
+            holders.any(|holder| term_plan.logs[holder.id.index()].starts_with(goal.entries_through(term_plan.term)))
         };
         if !self.goals.iter().all(is_held) {
             return false;

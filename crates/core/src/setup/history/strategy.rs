@@ -120,7 +120,7 @@ impl PlanPlayer<'_> {
 
     /// Runs until no message is in flight. `may_deliver` selects messages by sender and receiver, and the rest are
     /// dropped. Timers that become due are postponed.
-    fn settle(&mut self, term_plan: &TermPlan<'_>, is_open: &dyn Fn(ReplicaId, ReplicaId) -> bool) -> Option<()> {
+    fn settle(&mut self, term_plan: &TermPlan<'_>, may_deliver: &dyn Fn(ReplicaId, ReplicaId) -> bool) -> Option<()> {
         while self.sim().flights().any(|(_, flight)| flight.held.is_none())
             && BUDGET.allows_more_after(self.sim().steps())
         {
@@ -130,15 +130,15 @@ impl PlanPlayer<'_> {
                     self.dry_run.step();
                     continue;
                 };
-                let ms = match timer.kind {
+                let delay_ms = match timer.kind {
                     TimerKind::Heartbeat => self.protocol.timing().idle_interval_ms,
                     _ => u32::try_from(self.protocol.longest_timeout_us() / 1_000).ok()?,
                 };
-                self.act(Command::PushBack { event, by_us: ms.saturating_mul(1_000) })?;
+                self.act(Command::PushBack { event, by_us: delay_ms.saturating_mul(1_000) })?;
                 continue;
             };
             let mut after = self.sim().clone();
-            let is_wanted = is_open(from, to) && after.step() && self.stays_within_plan(term_plan, &after, to);
+            let is_wanted = may_deliver(from, to) && after.step() && self.stays_within_plan(term_plan, &after, to);
             let new_commit = commit_index(&after, to);
             // An acknowledgement that lets the leader commit too far is dropped. If a goal needs exactly the resulting
             // commit index, one such acknowledgement is held for later instead.
@@ -163,11 +163,11 @@ impl PlanPlayer<'_> {
     }
 
     /// Lets a node time out until it is a candidate in a term. Only the requests of that term stay in flight.
-    fn campaign(&mut self, term_plan: &TermPlan<'_>, id: ReplicaId, target: u32) -> Option<()> {
+    fn campaign(&mut self, term_plan: &TermPlan<'_>, id: ReplicaId, target_term: u32) -> Option<()> {
         if self.status(id).role == RoleKind::Leader {
             self.restart(id)?;
         }
-        while self.status(id).epoch < target {
+        while self.status(id).epoch < target_term {
             self.settle(term_plan, &|_, _| false)?;
             self.act(Command::RunNow { event: self.sim().campaign(id)? })?;
         }
@@ -176,7 +176,9 @@ impl PlanPlayer<'_> {
 
     /// Lets the leader commit up to an index, if it has a held acknowledgement for it.
     fn allow_commit(&mut self, term_plan: &TermPlan<'_>, leader: ReplicaId, index: usize) -> Option<()> {
-        let Some(position) = self.held_acks.iter().position(|&(it, _)| it == index) else { return Some(()) };
+        let Some(position) = self.held_acks.iter().position(|&(ack_index, _)| ack_index == index) else {
+            return Some(());
+        };
         let (_, (from, to, number, is_copy)) = self.held_acks.remove(position);
         self.commit_limit = self.commit_limit.max(index);
         self.act(Command::SetHeld { from, to, number, is_copy, is_held: false })?;
@@ -228,22 +230,23 @@ impl PlanPlayer<'_> {
             for index in 1..=length.min(leader_limit) {
                 // A follower that still needs entries would receive this index with them, although its goal is lower.
                 let is_too_high = |goal: &Goal<'_>| {
-                    shared_length(goal) > length && goal.commit_index.is_some_and(|it| (1..index).contains(&it))
+                    shared_length(goal) > length
+                        && goal.commit_index.is_some_and(|goal_index| (1..index).contains(&goal_index))
                 };
                 // A follower must learn this index now if it is its goal, and it has all its entries.
-                let learns = |goal: &&Goal<'_>| {
+                let must_learn_index = |goal: &&Goal<'_>| {
                     goal.commit_index == Some(index) && (index..=length).contains(&shared_length(goal))
                 };
                 if followers().any(is_too_high) {
                     break;
                 }
-                if followers().filter(learns).any(|goal| commit_index(self.sim(), goal.id) < index)
+                if followers().filter(must_learn_index).any(|goal| commit_index(self.sim(), goal.id) < index)
                     || length == leader_log.len() && leader_goal.commit_index == Some(index)
                 {
                     self.allow_commit(term_plan, leader, index)?;
                     self.send_heartbeats_until(term_plan, leader, &|sim| {
                         commit_index(sim, leader) < index
-                            || followers().filter(learns).all(|goal| commit_index(sim, goal.id) >= index)
+                            || followers().filter(must_learn_index).all(|goal| commit_index(sim, goal.id) >= index)
                     })?;
                 }
             }
@@ -257,8 +260,8 @@ impl PlanPlayer<'_> {
     /// Advances a node to its final term if it has received no message from that term.
     fn catch_up(&mut self, term_plan: &TermPlan<'_>, goal: &Goal<'_>) -> Option<()> {
         let (id, status) = (goal.id, self.status(goal.id));
-        let informed = self.sim().ids().find(|&other| self.status(other).epoch == term_plan.term);
-        match informed {
+        let node_in_term = self.sim().ids().find(|&other| self.status(other).epoch == term_plan.term);
+        match node_in_term {
             // A request of an earlier term is answered with the current one.
             Some(other) if status.role == RoleKind::Leader || status.epoch + 1 < term_plan.term => {
                 if status.role == RoleKind::Leader {
@@ -281,7 +284,7 @@ impl PlanPlayer<'_> {
     /// before `from_term` are left alone.
     fn reset_commits(&mut self, from_term: u32) -> Option<()> {
         for goal in self.goals.iter().filter(|goal| goal.term >= from_term) {
-            if goal.commit_index.is_some_and(|it| it < commit_index(self.sim(), goal.id)) {
+            if goal.commit_index.is_some_and(|goal_index| goal_index < commit_index(self.sim(), goal.id)) {
                 self.restart(goal.id)?;
             }
         }
@@ -291,29 +294,29 @@ impl PlanPlayer<'_> {
     /// Plays the elections and the replication of one term. Returns its summary, or an empty list if nothing happens in
     /// it. With `commits_eagerly`, the leader commits as soon as it can; otherwise only where a goal requires it.
     fn play_term(&mut self, term_plan: &TermPlan<'_>, commits_eagerly: bool) -> Option<Vec<TermSummary>> {
-        let (goals, number, event) = (self.goals, term_plan.term, self.sim().steps());
-        let goals_in_term = || goals.iter().filter(|goal| goal.term == number);
+        let (goals, term, event) = (self.goals, term_plan.term, self.sim().steps());
+        let goals_in_term = || goals.iter().filter(|goal| goal.term == term);
         if term_plan.leader.is_none() && goals_in_term().next().is_none() {
             return Some(Vec::new());
         }
-        let logs: Vec<Vec<u32>> = self.sim().ids().map(|id| log_terms(self.sim(), id)).collect();
-        self.reset_commits(number)?;
+        let logs_before: Vec<Vec<u32>> = self.sim().ids().map(|id| log_terms(self.sim(), id)).collect();
+        self.reset_commits(term)?;
         let mut candidates = term_plan.candidates;
         // Even a term without a leader needs a candidate to begin it.
         if term_plan.leader.is_none() && candidates.is_empty() {
-            candidates.insert(goals.iter().find(|goal| goal.may_vote(number, goal.id))?.id);
+            candidates.insert(goals.iter().find(|goal| goal.may_vote(term, goal.id))?.id);
         }
         // The losing candidates go first. They reach only nodes that end in this term, and leave the unconstrained
         // votes to the leader.
         for rival in candidates.iter().filter(|&id| Some(id) != term_plan.leader) {
-            self.campaign(term_plan, rival, number)?;
+            self.campaign(term_plan, rival, term)?;
             let is_asked =
-                |goal: &Goal<'_>| goal.term == number && (goal.vote != Vote::Any || term_plan.leader.is_none());
+                |goal: &Goal<'_>| goal.term == term && (goal.vote != Vote::Any || term_plan.leader.is_none());
             self.settle(term_plan, &|from, to| from == rival && is_asked(&goals[to.index()]))?;
         }
         let mut summary = TermSummary {
             event,
-            term: number,
+            term,
             leader: term_plan.leader,
             voters: candidates,
             appended: 0,
@@ -321,19 +324,22 @@ impl PlanPlayer<'_> {
         };
         if let Some(leader) = term_plan.leader {
             let leader_goal = &goals[leader.index()];
-            let limit = leader_goal.commit_limit_as_leader(number);
+            let limit = leader_goal.commit_limit_as_leader(term);
             self.commit_limit = if commits_eagerly { limit.unwrap_or(usize::MAX) } else { 0 };
-            self.campaign(term_plan, leader, number)?;
+            self.campaign(term_plan, leader, term)?;
             self.exchange(term_plan, leader)?;
             self.replicate(term_plan, leader)?;
-            let has_voted = |&id: &ReplicaId| (self.status(id).epoch, self.status(id).voted) == (number, Some(leader));
+            let has_voted = |&id: &ReplicaId| (self.status(id).epoch, self.status(id).voted) == (term, Some(leader));
             summary.voters = self.sim().ids().filter(has_voted).collect();
-            summary.appended = term_plan.logs[leader.index()].len() - logs[leader.index()].len();
-            summary.receivers =
-                self.sim().ids().filter(|&id| id != leader && logs[id.index()] != term_plan.logs[id.index()]).collect();
+            summary.appended = term_plan.logs[leader.index()].len() - logs_before[leader.index()].len();
+            summary.receivers = self
+                .sim()
+                .ids()
+                .filter(|&id| id != leader && logs_before[id.index()] != term_plan.logs[id.index()])
+                .collect();
         }
         for goal in goals_in_term() {
-            if self.status(goal.id).epoch < number {
+            if self.status(goal.id).epoch < term {
                 self.catch_up(term_plan, goal)?;
             }
         }

@@ -135,8 +135,8 @@ pub(super) struct Questions<'a> {
 impl Questions<'_> {
     /// Records a question. Returns the option that the user chose last, or else the proposed one.
     pub fn ask(&mut self, options: &[Choice], proposed: Choice) -> Choice {
-        let option = |answer: &Answer| options.iter().copied().find(|&choice| *answer == Answer::Choose(choice));
-        let chosen = self.answers.iter().rev().find_map(option).unwrap_or(proposed);
+        let chosen_option = |answer: &Answer| options.iter().copied().find(|&choice| *answer == Answer::Choose(choice));
+        let chosen = self.answers.iter().rev().find_map(chosen_option).unwrap_or(proposed);
         if !self.asked.iter().any(|question| question.options == options) {
             self.asked.push(Question { options: options.to_vec(), chosen });
         }

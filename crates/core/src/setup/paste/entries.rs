@@ -41,18 +41,22 @@ impl Notation {
             // The rest of the loop concerns only an opening bracket that contains numbers, and no bracket of its own
             // kind.
             let (end, inner) = (end_of(tokens, at), &tokens[at + 1..end_of(tokens, at)]);
-            let numbers = inner.iter().filter(|it| it.is_number()).count();
-            if numbers == 0 || inner.iter().any(|it| it.kind == token.kind) {
+            let number_count = inner.iter().filter(|other| other.is_number()).count();
+            if number_count == 0 || inner.iter().any(|other| other.kind == token.kind) {
                 continue;
             }
-            let is_gap =
-                |it: &&Token<'_>| it.is_separator() && (it.depth > 0 || !it.is_symbol("\n")) || it.is(Word::Log);
+            let is_gap = |other: &&Token<'_>| {
+                other.is_separator() && (other.depth > 0 || !other.is_symbol("\n")) || other.is(Word::Log)
+            };
             // The start of the next item, after a short gap such as `, ` or `, Entry`.
             let next = end + tokens[end..].iter().take(3).take_while(is_gap).count();
             // `[1, 1, 2]` is a whole log. A bracket encloses an entry if it repeats or is nested, as in `[(1, 1)]`.
-            if numbers != 2 && token.is_symbol("[") && inner.iter().all(|it| it.word().is_none() && it.span == 1) {
+            if number_count != 2
+                && token.is_symbol("[")
+                && inner.iter().all(|other| other.word().is_none() && other.span == 1)
+            {
                 list_brackets.push(token.kind);
-            } else if tokens.get(next).is_some_and(|it| it.kind == token.kind)
+            } else if tokens.get(next).is_some_and(|other| other.kind == token.kind)
                 && tokens[next..end_of(tokens, next)].iter().any(Token::is_number)
                 || token.depth > 0 && token.is_symbol("(<")
             {
@@ -68,8 +72,8 @@ impl Notation {
     /// with its content. Each separator is a phrase of its own.
     fn phrases(self, tokens: Tokens<'_>) -> Vec<Tokens<'_>> {
         let is_break = |at: usize| {
-            let is_inside = self.has_comma_pairs && tokens[at].is_symbol(",") && adjacent_at(tokens, at + 1);
-            tokens[at].is_separator() && !is_inside || tokens[at].is_symbol("…")
+            let is_inside_pair = self.has_comma_pairs && tokens[at].is_symbol(",") && adjacent_at(tokens, at + 1);
+            tokens[at].is_separator() && !is_inside_pair || tokens[at].is_symbol("…")
         };
         let joins_previous = |at: usize| {
             let (previous, token) = (&tokens[at - 1], &tokens[at]);
@@ -81,10 +85,10 @@ impl Notation {
                 || previous.is_symbol(":") && at > 1 && (is_unmarked_value(&tokens[at - 2]) || !token.is_unmarked())
                 || previous.is(Word::Term) && !token.is_unmarked();
             // In `term 2:1 1`, the log after the colon is not part of the variable before it.
-            let follows_key = previous.is_symbol(":=") && at > 1 && tokens[at - 2].meaning().is_variable();
+            let follows_variable = previous.is_symbol(":=") && at > 1 && tokens[at - 2].meaning().is_variable();
             !is_break(at)
                 && !is_break(at - 1)
-                && !follows_key
+                && !follows_variable
                 && (token.spaces_before == 0 && !starts_next_bracket || is_linked)
         };
         let starts: Vec<usize> =
@@ -96,13 +100,14 @@ impl Notation {
     /// outside brackets, such as the 1 in `1 (lags by 2)`.
     fn mark_sequence(self, tokens: Tokens<'_>) {
         let phrases = self.phrases(tokens);
-        let phrases_with_values = || phrases.iter().filter(|it| it.iter().any(is_unmarked_value));
-        let has_bare = phrases_with_values().any(|it| is_unmarked_value(&it[0]) || it[0].is_symbol("["));
-        let is_single = phrases_with_values().count() == 1;
+        let phrases_with_values = || phrases.iter().filter(|other| other.iter().any(is_unmarked_value));
+        let has_bare_values_or_list =
+            phrases_with_values().any(|other| is_unmarked_value(&other[0]) || other[0].is_symbol("["));
+        let is_only_phrase = phrases_with_values().count() == 1;
         let last_value_id = tokens.iter().rfind(|token| is_unmarked_value(token)).map(|token| token.id);
         let mut has_entries = false;
         for (at, phrase) in phrases.iter().enumerate() {
-            let next = phrases.get(at + 1).map(|it| &it[0]);
+            let next = phrases.get(at + 1).map(|other| &other[0]);
             let is_bare = top_level(phrase).any(|at| is_unmarked_value(&phrase[at]));
             // Only an opening bracket spans more than one token.
             let bracket = top_level(phrase).filter(|&at| phrase[at].span > 1 && !is_bare).last();
@@ -131,7 +136,9 @@ impl Notation {
                     count.mark(Meaning::Length);
                 }
                 // Where the entries are not in parentheses, those hold a remark, as in `1 1 (lags by 2)`.
-                _ if has_bare && phrase[0].is_symbol("(") && !is_bare => mark_unmarked(phrase, Meaning::Unused),
+                _ if has_bare_values_or_list && phrase[0].is_symbol("(") && !is_bare => {
+                    mark_unmarked(phrase, Meaning::Unused)
+                }
                 // A bracket that holds a list of entries, such as `[1, 1, 2]`.
                 _ if let Some(at) = bracket
                     && let inner = &phrase[at + 1..(at + phrase[at].span - 1).min(phrase.len())]
@@ -140,7 +147,7 @@ impl Notation {
                     self.mark_sequence(inner);
                 }
                 // The whole log is one phrase, such as `1-1-2`.
-                _ if is_single
+                _ if is_only_phrase
                     && has_values
                     && phrase.iter().all(|token| is_unmarked_value(token) || token.is_symbol("-/")) =>
                 {

@@ -24,11 +24,11 @@ fn is_qualified(tokens: Tokens<'_>, at: usize) -> bool {
 /// The number of tokens in a list of evenly separated numbers at the start: 3 for `1 1 2`, and 5 for `1, 1, 2`.
 fn list_length(tokens: Tokens<'_>) -> usize {
     let step = if tokens.get(1).is_some_and(Token::is_separator) { 2 } else { 1 };
-    let is_next = |&at: &usize| {
+    let continues_list = |&at: &usize| {
         (number_at(tokens, at) || symbol_at(tokens, at, "…"))
             && (at == 0 || step == 1 || tokens[at - 1].kind == tokens[1].kind)
     };
-    let length = (0..).step_by(step).take_while(is_next).last().map_or(0, |at| at + 1);
+    let length = (0..).step_by(step).take_while(continues_list).last().map_or(0, |at| at + 1);
     // If the separator changes, as in `3, 1 1 2`, the first number stands alone.
     if number_at(tokens, length) { 1 } else { length }
 }
@@ -111,7 +111,7 @@ pub fn mark(tokens: Tokens<'_>) {
         let (Some(word), rest, starts_line) = (token.word(), &tokens[at..], Some(at) == first) else { continue };
         let is_assigned = symbol_at(rest, 1, ":=");
         // `t=2` and `(i 3)` abbreviate "term" and "index". In `entry 3:` and `entries 1-3`, the numbers are indexes.
-        let key = match word {
+        let value_meaning = match word {
             Word::Letter('t') if is_assigned || token.depth > 0 => Word::Term.value_meaning(),
             Word::Letter('i') if is_assigned || token.depth > 0 => Word::Index.value_meaning(),
             Word::Log if token.text.to_lowercase().starts_with("entr") && symbol_at(rest, 2, ":-") => {
@@ -120,7 +120,7 @@ pub fn mark(tokens: Tokens<'_>) {
             _ => word.value_meaning(),
         };
         match word {
-            _ if let Some(meaning) = key => {
+            _ if let Some(meaning) = value_meaning => {
                 let is_irrelevant = !is_assigned && is_qualified(tokens, at);
                 let meaning = if is_irrelevant { Meaning::Unused } else { meaning };
                 mark_value(rest, meaning, starts_line && token.depth == 0);
@@ -129,7 +129,7 @@ pub fn mark(tokens: Tokens<'_>) {
                 // In "follower, now leader", only the last role counts. A phrase such as "leader election" gives no
                 // role.
                 let is_former_role =
-                    role != Role::Crashed && last_role.is_some_and(|it| it > at && !is_qualified(tokens, it));
+                    role != Role::Crashed && last_role.is_some_and(|last| last > at && !is_qualified(tokens, last));
                 if !(is_former_role || is_qualified(tokens, at) || word_at(rest, 1) == Some(Word::Other)) {
                     token.mark(Meaning::Role);
                 }

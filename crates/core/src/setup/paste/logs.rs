@@ -34,7 +34,7 @@ impl EntrySpan<'_> {
 /// in order if each entry has one or they are listed first, and otherwise by distance. Leftover numbers are marked as
 /// unused.
 fn paired_values(node: &Node<'_>, meaning: Meaning) -> Vec<Option<u64>> {
-    let (values, entries) = (node.values_meaning(meaning), &node.entries);
+    let (values, entries) = (node.values_marked(meaning), &node.entries);
     let mut partners = vec![None; entries.len()];
     let is_list = |last: &&Token<'_>| values.len() > 1 && entries.first().is_some_and(|entry| last.id < entry.token.id);
     let is_in_order = values.len() == entries.len() || values.last().is_some_and(is_list);
@@ -57,25 +57,26 @@ fn paired_values(node: &Node<'_>, meaning: Meaning) -> Vec<Option<u64>> {
 /// The index of each entry, if the entries take the ruler's indexes one after the other.
 fn packed_indexes(node: &Node<'_>) -> Vec<Option<u64>> {
     let mut ruler = node.ruler.iter().peekable();
-    let mut index = |token: &Token<'_>| {
-        let has_ellipsis = ruler.next_if(|it| it.value().is_none()).is_some();
+    let mut take_index = |token: &Token<'_>| {
+        let has_ellipsis = ruler.next_if(|ruler_token| ruler_token.value().is_none()).is_some();
         if token.is_symbol("…") && !has_ellipsis {
             // The log skips entries where the ruler does not, so the rest of the ruler no longer applies.
             ruler.by_ref().for_each(drop);
         }
         if has_ellipsis && token.value().is_none() { None } else { ruler.next()?.value() }
     };
-    node.entries.iter().map(|entry| index(entry.token)).collect()
+    node.entries.iter().map(|entry| take_index(entry.token)).collect()
 }
 
 /// The index of each entry, if it takes the ruler's index directly above it. `None` if some entry is under none.
 fn aligned_indexes(node: &Node<'_>) -> Option<Vec<Option<u64>>> {
     let mut ruler = node.ruler.iter();
-    let mut above = |token: &Token<'_>| {
-        ruler
-            .find(|it| it.text_columns.start < token.text_columns.end && token.text_columns.start < it.text_columns.end)
+    let mut find_index_above = |token: &Token<'_>| {
+        ruler.find(|index| {
+            index.text_columns.start < token.text_columns.end && token.text_columns.start < index.text_columns.end
+        })
     };
-    node.entries.iter().map(|entry| above(entry.token).map(|index| index.value())).collect()
+    node.entries.iter().map(|entry| find_index_above(entry.token).map(|index| index.value())).collect()
 }
 
 /// A node's entries with their indexes, without trailing placeholders. `is_lined_up` says whether some log of the text
@@ -121,7 +122,8 @@ fn split_digits(mut digits: &str) -> Vec<String> {
 
 /// Repeats a word until the log has this length.
 fn extend_to(log: &mut Vec<String>, length: u64, word: &str) -> Result<(), PasteError> {
-    let length = usize::try_from(length).ok().filter(|&it| it <= ENTRIES_MAX).ok_or(PasteError::TooManyEntries)?;
+    let length =
+        usize::try_from(length).ok().filter(|&count| count <= ENTRIES_MAX).ok_or(PasteError::TooManyEntries)?;
     log.resize(length.max(log.len()), word.to_owned());
     Ok(())
 }
@@ -134,7 +136,7 @@ fn append_spans(
     notes: &mut Vec<Note>,
 ) -> Result<(), PasteError> {
     for (at, span @ EntrySpan { token, .. }) in spans.iter().enumerate() {
-        if token.is_symbol("…") && spans.get(at + 1).is_some_and(|it| it.index.is_some()) {
+        if token.is_symbol("…") && spans.get(at + 1).is_some_and(|next| next.index.is_some()) {
             continue;
         }
         let mut word = match token.value() {
@@ -166,8 +168,8 @@ fn append_spans(
 
 /// The length and the last term of a log whose entries are not listed.
 fn summary(node: &Node<'_>) -> Option<(u64, u64)> {
-    let value = |meaning| node.values_meaning(meaning).first()?.value();
-    let (term, indexes) = (value(Meaning::LastTerm), node.values_meaning(Meaning::Index));
+    let value = |meaning| node.values_marked(meaning).first()?.value();
+    let (term, indexes) = (value(Meaning::LastTerm), node.values_marked(Meaning::Index));
     let last_index = indexes.last().and_then(|token| token.value()).map(|last| last.max(indexes.len() as u64));
     // If only the last term is given, the log has one entry, or none for term 0.
     let length = value(Meaning::Length).or(last_index).or(term.map(|term| term.min(1)))?;
@@ -217,7 +219,7 @@ pub fn log_cells(
         let last_term = *terms.last().unwrap_or(&0);
         // A stated length or last term that contradicts the log is shown as unused.
         for (meaning, actual) in [(Meaning::Length, log.len() as u64), (Meaning::LastTerm, last_term)] {
-            for token in node.values_meaning(meaning).iter().filter(|token| token.value() != Some(actual)) {
+            for token in node.values_marked(meaning).iter().filter(|token| token.value() != Some(actual)) {
                 token.mark(Meaning::Unused);
             }
         }

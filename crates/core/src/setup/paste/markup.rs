@@ -28,11 +28,11 @@ fn quotes_only_cells(text: &str) -> bool {
     let text = format!("\n{text}\n");
     let pieces: Vec<&str> = text.split('"').collect();
     // The pieces alternate: even ones are outside the quotation marks, and odd ones inside.
-    let is_right = |(at, piece): (usize, &&str)| match at % 2 {
+    let fits_cell_quoting = |(at, piece): (usize, &&str)| match at % 2 {
         0 => piece.starts_with(DELIMITERS) && piece.ends_with(DELIMITERS),
         _ => piece.contains(char::is_alphanumeric) && !piece.contains('\n'),
     };
-    pieces.iter().enumerate().all(is_right)
+    pieces.iter().enumerate().all(fits_cell_quoting)
 }
 
 pub fn strip(text: &str) -> String {
@@ -211,7 +211,7 @@ fn latex_command(name: &str) -> Option<(&'static str, usize)> {
 /// and 200 for `}`, so that unclosed brackets cannot make it slow.
 fn skip_argument(text: &str) -> &str {
     let start =
-        text.strip_prefix('[').and_then(|rest| rest.get(rest.bytes().take(20).position(|it| it == b']')? + 1..));
+        text.strip_prefix('[').and_then(|rest| rest.get(rest.bytes().take(20).position(|byte| byte == b']')? + 1..));
     let start = start.unwrap_or(text);
     let mut depth = 0;
     for (at, byte) in start.bytes().enumerate().take(200).take_while(|&(_, byte)| byte != b'\n') {

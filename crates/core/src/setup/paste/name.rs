@@ -124,8 +124,8 @@ fn name_in_label(label: Tokens<'_>) -> Tokens<'_> {
         } else {
             // Without an identifier, take the words before a role: "Alice" in "Alice is leader".
             let label = &label[label.iter().take_while(is_padding).count()..];
-            let is_extra = |token: &Token<'_>| token.is_role() || token.is(Word::Negation);
-            &label[..label.iter().position(is_extra).filter(|&at| at > 0).unwrap_or(label.len())]
+            let describes_role = |token: &Token<'_>| token.is_role() || token.is(Word::Negation);
+            &label[..label.iter().position(describes_role).filter(|&at| at > 0).unwrap_or(label.len())]
         };
     &name[..name.len() - name.iter().rev().take_while(is_padding).count()]
 }
@@ -139,15 +139,15 @@ pub fn mark(line: Tokens<'_>, is_numbered: bool) -> Label {
     let is_bullet = |token: &&Token<'_>| token.is_punctuation() && !token.is_symbol("_") || token.is_symbol("*!");
     let mut start = line.iter().take_while(is_bullet).count();
     // Skip a list number such as `1.`, or the role in "Leader: S1". Either is two tokens, and a tab may follow.
-    let second = start + 2 + usize::from(symbol_at(line, start + 2, "\t"));
-    let is_name = matches!(word_at(line, second), Some(Word::Identifier(_) | Word::Node));
-    if number_at(line, start) && symbol_at(line, start + 1, ".)、") && word_at(line, second).is_some() {
-        if continues_label(&line[second..], 0, false) {
+    let after_prefix = start + 2 + usize::from(symbol_at(line, start + 2, "\t"));
+    let is_name = matches!(word_at(line, after_prefix), Some(Word::Identifier(_) | Word::Node));
+    if number_at(line, start) && symbol_at(line, start + 1, ".)、") && word_at(line, after_prefix).is_some() {
+        if continues_label(&line[after_prefix..], 0, false) {
             line[start].mark(Meaning::Label);
-            start = second;
+            start = after_prefix;
         }
     } else if is_name && line[start].is_role() && line[start + 1].is_symbol(":") {
-        start = second;
+        start = after_prefix;
     }
     let tokens = &line[start..];
     let mut length =
@@ -177,12 +177,12 @@ pub fn mark(line: Tokens<'_>, is_numbered: bool) -> Label {
     // Include a closing mark, as in `(a)` or `a.`.
     let label_end = length + usize::from(symbol_at(tokens, length, ")]>."));
     let colon = colon_position(tokens, label_end);
-    let is_typical =
+    let is_identifying =
         |token: &Token<'_>| !matches!(token.word(), Some(Word::Other | Word::Node | Word::Id | Word::Filler));
     let kind = match label[0].word() {
         Some(Word::Caption) => LabelKind::Caption,
         Some(Word::Identifier(_)) if colon.is_some() => LabelKind::Node,
-        _ if has_word(label, Word::Other) || !name.iter().any(is_typical) => LabelKind::Words,
+        _ if has_word(label, Word::Other) || !name.iter().any(is_identifying) => LabelKind::Words,
         _ => LabelKind::Node,
     };
     name.iter().filter(|token| token.is_unmarked() && token.span == 1).for_each(|token| token.mark(Meaning::Name));

@@ -34,7 +34,7 @@ pub struct Node<'a> {
 }
 
 impl<'a> Node<'a> {
-    pub fn values_meaning(&self, meaning: Meaning) -> Vec<&'a Token<'a>> {
+    pub fn values_marked(&self, meaning: Meaning) -> Vec<&'a Token<'a>> {
         self.values.iter().copied().filter(|token| token.means(meaning)).collect()
     }
 
@@ -42,7 +42,7 @@ impl<'a> Node<'a> {
         self.values.iter().any(|token| token.means(meaning))
     }
 
-    fn has_only_name(&self) -> bool {
+    fn has_no_data(&self) -> bool {
         self.entries.is_empty() && self.values.is_empty()
     }
 
@@ -89,14 +89,14 @@ fn mentions<'a>(record: &Record<'a>) -> Vec<Node<'a>> {
         let ellipsis = index.filter(|token| token.is_symbol("…") && field.tokens.is_empty());
         node.entries.extend(ellipsis.map(|token| Entry { token, heading: None }));
     }
-    if !node.name.is_empty() || !node.has_only_name() {
+    if !node.name.is_empty() || !node.has_no_data() {
         nodes.push(node);
     }
     nodes
 }
 
 /// The mentions in all records, each with the nearest [ruler](Node::ruler) above it.
-fn with_rulers<'a>(records: &[Record<'a>]) -> Vec<Node<'a>> {
+fn mentions_with_rulers<'a>(records: &[Record<'a>]) -> Vec<Node<'a>> {
     let (mut nodes, mut ruler) = (Vec::<Node<'a>>::new(), Rc::<Vec<_>>::default());
     for node in records.iter().flat_map(mentions) {
         let is_ruler = node.name.is_empty()
@@ -108,7 +108,7 @@ fn with_rulers<'a>(records: &[Record<'a>]) -> Vec<Node<'a>> {
         } else if is_ruler && node.values.len() > 1 {
             // If there was no ruler before, this one also numbers the logs above it.
             if std::mem::replace(&mut ruler, Rc::new(node.values)).is_empty() {
-                nodes.iter_mut().for_each(|it| it.ruler = ruler.clone());
+                nodes.iter_mut().for_each(|earlier| earlier.ruler = ruler.clone());
             }
         } else {
             nodes.push(Node { ruler: ruler.clone(), ..node });
@@ -134,7 +134,7 @@ fn join_unnamed<'a>(mut mentions: Vec<Node<'a>>, questions: &mut Questions<'_>) 
             }
             // A line such as `index 2, term 1` cannot be the start of a log.
             let is_later_entry = node.entries.len() == 1
-                && node.values_meaning(Meaning::Index).iter().any(|token| token.value() > Some(1));
+                && node.values_marked(Meaning::Index).iter().any(|token| token.value() > Some(1));
             let is_new_node = above.name.is_empty() && !is_later_entry || node.has_value(Meaning::Role);
             let proposed = if is_new_node { Choice::UnnamedAreNodes } else { Choice::UnnamedContinue };
             questions.ask(&[Choice::UnnamedContinue, Choice::UnnamedAreNodes], proposed) == Choice::UnnamedContinue
@@ -156,8 +156,8 @@ fn join_repeats<'a>(unmerged: Vec<Node<'a>>, questions: &mut Questions<'_>) -> R
     for node in unmerged {
         let name = joined_text(&node.name).to_lowercase();
         // Several nodes can be called "Follower" or "old leader", or have no name.
-        let is_unique = !node.name.iter().all(|token| token.is_role() || token.is(Word::Negation));
-        match by_name.iter_mut().find(|(other, _)| is_unique && *other == name) {
+        let identifies_one_node = !node.name.iter().all(|token| token.is_role() || token.is(Word::Negation));
+        match by_name.iter_mut().find(|(other, _)| identifies_one_node && *other == name) {
             Some((_, same_name)) => match same_name.last_mut() {
                 Some(last) if has_only_variables(last) || has_only_variables(&node) => last.merge(node),
                 _ => same_name.push(node),
@@ -170,9 +170,9 @@ fn join_repeats<'a>(unmerged: Vec<Node<'a>>, questions: &mut Questions<'_>) -> R
     }
     let state_count = by_name.iter().map(|(_, same_name)| same_name.len()).max().ok_or(PasteError::NoLogs)?;
     let mentions = || by_name.iter().flat_map(|(_, same_name)| same_name);
-    let is_by_entry = mentions().all(|node| node.entries.len() < 2 && !node.has_value(Meaning::Length));
+    let has_one_entry_per_line = mentions().all(|node| node.entries.len() < 2 && !node.has_value(Meaning::Length));
     let repeated_names = by_name.iter().filter(|(_, same_name)| same_name.len() > 1).count();
-    let proposed = if is_by_entry && (by_name.len() > 1 || mentions().any(|node| !node.values.is_empty())) {
+    let proposed = if has_one_entry_per_line && (by_name.len() > 1 || mentions().any(|node| !node.values.is_empty())) {
         Choice::RepeatsContinue
     } else if repeated_names > 1 {
         Choice::State(1)
@@ -199,12 +199,12 @@ fn join_repeats<'a>(unmerged: Vec<Node<'a>>, questions: &mut Questions<'_>) -> R
 
 /// The nodes that the text describes. It fails if there are too many, or if nothing looks like a log.
 pub fn collect<'a>(records: &[Record<'a>], questions: &mut Questions<'_>) -> Result<Vec<Node<'a>>, PasteError> {
-    let nodes = join_repeats(join_unnamed(with_rulers(records), questions), questions)?;
+    let nodes = join_repeats(join_unnamed(mentions_with_rulers(records), questions), questions)?;
     // A name alone is an empty log only in a table, or with a colon as in `S1:`.
     let is_empty_log = |record: &Record<'_>| {
         record.has(Meaning::Name) && record.as_line().is_none_or(|line| line[line.len() - 1].is_symbol(":"))
     };
-    if nodes.iter().all(Node::has_only_name) && !records.iter().any(is_empty_log) {
+    if nodes.iter().all(Node::has_no_data) && !records.iter().any(is_empty_log) {
         return Err(PasteError::NoLogs);
     }
     if nodes.len() > REPLICAS_MAX.into() { Err(PasteError::TooManyNodes) } else { Ok(nodes) }

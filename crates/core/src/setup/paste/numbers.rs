@@ -18,10 +18,13 @@ fn keyed_terms<'a>(all_tokens: Tokens<'a>, block: &[Record<'a>]) -> (Vec<&'a Tok
     let log_key = tokens
         .iter()
         .find(|token| token.is(Word::Log) && token.means(Meaning::Label) && symbol_at(all_tokens, token.id + 1, ":="));
-    let is_candidate = |token: &&Token<'_>| {
+    let may_be_entry = |token: &&Token<'_>| {
         // The key and the token before it, nearest first. Six tokens leave room for punctuation and words such as "in".
-        let mut before =
-            all_tokens[..token.id].iter().rev().take(6).filter(|it| !it.is_symbol(":=,") && !it.is(Word::Filler));
+        let mut before = all_tokens[..token.id]
+            .iter()
+            .rev()
+            .take(6)
+            .filter(|earlier| !earlier.is_symbol(":=,") && !earlier.is(Word::Filler));
         let is_in_log = |log_key: &&Token<'_>| {
             log_key.id < token.id && (token.depth > log_key.depth || !symbol_at(all_tokens, log_key.id + 2, "["))
         };
@@ -34,7 +37,7 @@ fn keyed_terms<'a>(all_tokens: Tokens<'a>, block: &[Record<'a>]) -> (Vec<&'a Tok
     };
     let has = |meaning| tokens.iter().any(|token| token.means(meaning));
     let terms: Vec<_> =
-        if has(Meaning::Entry) { Vec::new() } else { tokens.iter().copied().filter(is_candidate).collect() };
+        if has(Meaning::Entry) { Vec::new() } else { tokens.iter().copied().filter(may_be_entry).collect() };
     let describes_entries = log_key.is_some() || has(Meaning::Index) || has(Meaning::Command);
     let is_clear = terms.len() > 1 || !terms.is_empty() && describes_entries;
     (terms, is_clear)
@@ -68,13 +71,14 @@ fn resolve_pairs(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Que
         return mark(&second, Meaning::Entry);
     }
     // How much numbers resemble indexes: whether they increase, are consecutive, and start at 0 or 1.
-    let fit = |log: &Vec<&Token<'_>>| {
+    let rate_as_indexes = |log: &Vec<&Token<'_>>| {
         let values = || log.iter().filter_map(|token| token.value());
         let is_consecutive = values().is_sorted_by(|one, next| one + 1 == *next);
         (values().is_sorted_by(|one, next| one < next), is_consecutive, values().next().is_none_or(|start| start < 2))
     };
     // The log that fits worst decides.
-    let [first_fit, second_fit] = [&first, &second].map(|logs| logs.iter().map(fit).min().unwrap_or_default());
+    let [first_fit, second_fit] =
+        [&first, &second].map(|logs| logs.iter().map(rate_as_indexes).min().unwrap_or_default());
     let legend = tokens.windows(3).find_map(|triple| match (triple[0].word()?, triple[2].word()?) {
         _ if !triple[1].is_symbol(",.:/@、") => None,
         (Word::Index, Word::Term) => Some(Choice::IndexFirst),
@@ -82,7 +86,7 @@ fn resolve_pairs(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Que
         _ => None,
     });
     let mixes_pairs_and_terms = logs.iter().zip(&first).any(|(log, pairs)| {
-        let entry_count = log.tokens_meaning(Meaning::Entry).iter().filter(|token| token.is_number()).count();
+        let entry_count = log.tokens_marked(Meaning::Entry).iter().filter(|token| token.is_number()).count();
         !pairs.is_empty() && pairs.len() < entry_count
     });
     let ((first_increases, ..), (second_increases, ..)) = (first_fit, second_fit);
@@ -106,8 +110,8 @@ fn resolve_sections(tokens: Tokens<'_>, logs: &[Vec<&Token<'_>>]) {
         let is_break = |token: &Token<'_>| token.is_symbol("\t|;&→[]/") || token.spaces_before > 2;
         !tokens[one.id + 1..=next.id].iter().any(is_break)
     };
-    let is_line = |log: &&Vec<&Token<'_>>| log.iter().all(|token| token.table_column.get().is_none());
-    let sections = || logs.iter().filter(is_line).flat_map(|log| log.chunk_by(is_joined).enumerate());
+    let is_outside_table = |log: &&Vec<&Token<'_>>| log.iter().all(|token| token.table_column.get().is_none());
+    let sections = || logs.iter().filter(is_outside_table).flat_map(|log| log.chunk_by(is_joined).enumerate());
     let Some((log_section, _)) = sections().filter(|(_, section)| section.len() > 1).min_by_key(|&(at, _)| at) else {
         return;
     };
@@ -127,17 +131,17 @@ pub fn resolve(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Quest
     resolve_terms(tokens, records);
     resolve_pairs(tokens, records, questions);
     let logs: Vec<_> =
-        records.iter().map(|record| record.tokens_meaning(Meaning::Entry)).filter(|it| !it.is_empty()).collect();
-    let longest = logs.iter().map(Vec::len).max().unwrap_or(0);
+        records.iter().map(|record| record.tokens_marked(Meaning::Entry)).filter(|log| !log.is_empty()).collect();
+    let longest_log_length = logs.iter().map(Vec::len).max().unwrap_or(0);
     let numbers = || logs.iter().flatten().filter(|token| token.is_number());
     let has_indexes = records.iter().any(|record| record.has(Meaning::Index) && record.has(Meaning::Entry));
-    let is_key =
+    let is_own_index =
         |(index, token): (u64, &&Token<'_>)| token.value() == Some(index) && symbol_at(tokens, token.id + 1, ":");
-    if !has_indexes && longest > 2 && logs.iter().all(|log| (1..).zip(log).all(is_key)) {
+    if !has_indexes && longest_log_length > 2 && logs.iter().all(|log| (1..).zip(log).all(is_own_index)) {
         // In `1:x=3 2:y=7 3:z=1`, the numbers before the colons are indexes.
         numbers().for_each(|token| token.mark(Meaning::Index));
     } else if !has_indexes
-        && longest == 1
+        && longest_log_length == 1
         && numbers().any(|token| token.text.len() > 1 && token.text.as_bytes().is_sorted())
     {
         // Each log is a single number such as `1123`, so its terms have probably lost their spaces.

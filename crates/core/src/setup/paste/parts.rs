@@ -52,10 +52,10 @@ impl Part {
 /// The word or mark that introduces an unused value, such as "ct" in `ct=3`.
 fn preceding_key<'a>(tokens: Tokens<'a>, token: &Token<'a>) -> &'a str {
     // Skip at most two `:` or `=` signs.
-    let previous = tokens[..token.id].iter().rev().take(3).find(|it| !it.is_symbol(":="));
+    let previous = tokens[..token.id].iter().rev().take(3).find(|earlier| !earlier.is_symbol(":="));
     previous
-        .filter(|it| !it.means(Meaning::Name) && !it.is_separator() && it.value().is_none())
-        .map_or("", |it| it.text)
+        .filter(|earlier| !earlier.means(Meaning::Name) && !earlier.is_separator() && earlier.value().is_none())
+        .map_or("", |earlier| earlier.text)
 }
 
 /// Lists the parts, and groups them by their proposed meaning and their surroundings.
@@ -64,13 +64,14 @@ pub(super) fn collect(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
     let mut owners = vec![(None, false, false); tokens.len()];
     for (at, record) in records.iter().enumerate() {
         // Whether the record looks like `S1: 1 1`. Its parts are not grouped with those of a title or a numbered line.
-        let is_named = record.tokens_meaning(Meaning::Name).iter().any(|token| token.word().is_some())
+        let is_named = record.tokens_marked(Meaning::Name).iter().any(|token| token.word().is_some())
             && record
                 .tokens()
                 .any(|token| !token.means(Meaning::Name) && (token.value().is_some() || token.is_symbol(":")));
         for field in &record.fields {
-            let is_cell = field.heading == Heading::Entry || field.heading == Heading::Log && field.title.is_empty();
-            field.tokens.iter().for_each(|token| owners[token.id] = (Some(at), is_named, is_cell));
+            let is_entry_cell =
+                field.heading == Heading::Entry || field.heading == Heading::Log && field.title.is_empty();
+            field.tokens.iter().for_each(|token| owners[token.id] = (Some(at), is_named, is_entry_cell));
         }
     }
     let (mut parts, mut groups) = (Vec::<Part>::new(), BTreeMap::new());
@@ -78,11 +79,11 @@ pub(super) fn collect(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
     let is_placeholder =
         |token: &Token<'_>| token.means(Meaning::Entry) || token.is_blank() && token.meaning().is_variable();
     for token in tokens.iter().filter(|token| !token.is_punctuation() || is_placeholder(token)) {
-        let ((record, is_named, is_cell), meaning) = (owners[token.id], token.meaning());
+        let ((record, is_named, is_entry_cell), meaning) = (owners[token.id], token.meaning());
         let is_number = token.is_number() || token.is(Word::PrefixedTerm);
         let previous = parts.last().filter(|part| part.line() == token.line);
         let place = (token.line, previous.map_or(0, |&Part { place: (_, position), .. }| position + 1));
-        let follows_sign = tokens[..token.id].last().is_some_and(|it| it.is_symbol(":="));
+        let follows_sign = tokens[..token.id].last().is_some_and(|earlier| earlier.is_symbol(":="));
         // Unused values are grouped by their key, so that correcting `ct=3` changes every `ct` but no `ci`. An empty
         // string means no key.
         last_key = match preceding_key(tokens, token) {
@@ -96,10 +97,10 @@ pub(super) fn collect(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
             _ => "",
         };
         // The cells of a log are similar across columns, and so are the headings.
-        let field = if is_cell || record.is_none() { 0 } else { token.field.get() };
+        let field = if is_entry_cell || record.is_none() { 0 } else { token.field.get() };
         let follows_name = previous.is_some_and(|part| part.meaning == Meaning::Name) && meaning == Meaning::Name;
         // Parts are similar if they agree in these traits, and in their field, place in a tuple, meaning and key.
-        let class = (is_number && !follows_name, token.is_role() && meaning != Meaning::Name, is_named && field == 0);
+        let traits = (is_number && !follows_name, token.is_role() && meaning != Meaning::Name, is_named && field == 0);
         let next_group = groups.len();
         parts.push(Part {
             bytes: token.start..token.start + token.text.len(),
@@ -113,7 +114,7 @@ pub(super) fn collect(tokens: Tokens<'_>, records: &[Record<'_>]) -> Vec<Part> {
             token: token.id,
             record,
             field: token.field.get(),
-            group: *groups.entry((field, token.tuple_slot.get(), class, meaning, last_key)).or_insert(next_group),
+            group: *groups.entry((field, token.tuple_slot.get(), traits, meaning, last_key)).or_insert(next_group),
         });
     }
     parts
@@ -169,8 +170,12 @@ pub fn fitting_scope(parts: &[Part], selected: usize, scope: Scope, meaning: Mea
     let is_last = has_sibling(&parts[..selected]) && !has_sibling(&parts[selected + 1..]);
     let narrow = if is_last { Scope::FromEnd } else { Scope::FromStart };
     // For example, marking the 3 in `S1: 3 1 1` as the current term changes only the first number of each line.
-    let is_single = scope == Scope::Similar && (meaning.is_variable() || meaning == Meaning::Name);
-    if is_single && targets(parts, selected, narrow) != targets(parts, selected, scope) { narrow } else { scope }
+    let needs_one_per_node = scope == Scope::Similar && (meaning.is_variable() || meaning == Meaning::Name);
+    if needs_one_per_node && targets(parts, selected, narrow) != targets(parts, selected, scope) {
+        narrow
+    } else {
+        scope
+    }
 }
 
 /// Gives the tokens the meanings that the user chose.

@@ -50,14 +50,16 @@ fn is_plain_log(tokens: Tokens<'_>) -> bool {
             !symbol_at(inner, 0, "[") && is_plain_log(inner)
         }
         [first, rest @ ..] => {
-            let is_next = |token: &Token<'_>| is_term(token) && token.kind == first.kind;
-            let is_listed = |pair: Tokens<'_>| {
+            let is_similar_term = |token: &Token<'_>| is_term(token) && token.kind == first.kind;
+            let is_comma_and_term = |pair: Tokens<'_>| {
                 pair[0].is_symbol(",、")
-                    && pair.get(1).is_some_and(|token| is_next(token) && token.spaces_before == rest[1].spaces_before)
+                    && pair
+                        .get(1)
+                        .is_some_and(|token| is_similar_term(token) && token.spaces_before == rest[1].spaces_before)
             };
             is_term(first)
-                && (rest.iter().all(|token| is_next(token) && token.spaces_before == 1)
-                    || rest.chunks(2).all(is_listed))
+                && (rest.iter().all(|token| is_similar_term(token) && token.spaces_before == 1)
+                    || rest.chunks(2).all(is_comma_and_term))
         }
     }
 }
@@ -82,7 +84,7 @@ fn is_plain_value(tokens: Tokens<'_>) -> bool {
 
 /// Whether the tokens are only roles and variables, as in `(leader, term 2)`. The word "term" is clear only beside the
 /// name.
-fn are_facts(mut tokens: Tokens<'_>, is_beside_name: bool) -> bool {
+fn are_roles_and_variables(mut tokens: Tokens<'_>, is_beside_name: bool) -> bool {
     while let [first, rest @ ..] = tokens {
         let start = usize::from(symbol_at(rest, 0, ":="));
         tokens = if first.is_symbol("(),") || first.is_role() && first.means(Meaning::Role) {
@@ -107,10 +109,10 @@ fn is_plain_line(line: Tokens<'_>) -> bool {
     // The log ends after its last entry or its closing bracket.
     let (log, facts) = body.split_at(last.map_or(0, |at| end_of(body, 0).max(at + 1)));
     is_plain_name(name)
-        && are_facts(remark, true)
+        && are_roles_and_variables(remark, true)
         && colon.is_symbol(":=")
         && is_plain_log(log)
-        && are_facts(facts, false)
+        && are_roles_and_variables(facts, false)
         && (facts.is_empty() || !log.is_empty())
 }
 
@@ -141,11 +143,11 @@ fn is_plain_cell(&Field { tokens, heading, title }: &Field<'_>, has_log_column: 
 fn is_plain_row(record: &Record<'_>) -> bool {
     let count =
         |heading| record.fields.iter().filter(|field| field.heading == heading && !field.title.is_empty()).count();
-    let logs = count(Heading::Log);
+    let log_columns = count(Heading::Log);
     record.has(Meaning::Name)
         // The columns of single entries together count as one log.
-        && logs + count(Heading::Entry).min(1) == 1
-        && record.fields.iter().all(|field| is_plain_cell(field, logs == 1))
+        && log_columns + count(Heading::Entry).min(1) == 1
+        && record.fields.iter().all(|field| is_plain_cell(field, log_columns == 1))
 }
 
 /// Whether no log is indented against the others. An indented one may start at a later index.
@@ -168,11 +170,11 @@ fn are_evenly_spaced(tokens: Tokens<'_>, records: &[Record<'_>]) -> bool {
     let neighbours = || starts.iter().zip(starts.iter().skip(1));
     let column = |token: &Token<'_>| token.table_column.get().unwrap_or(0);
     let distances = neighbours().map(|(one, next)| (one.line.abs_diff(next.line), column(one).abs_diff(column(next))));
-    let has_rule = neighbours().any(|(one, next)| {
+    let has_dividing_line = neighbours().any(|(one, next)| {
         let mut between = tokens[one.id..].iter().take_while(|token| token.line < next.line);
         between.any(|token| token.line > one.line && !token.is_symbol("\n"))
     });
-    distances.is_sorted_by(|one, next| one == next) && !has_rule
+    distances.is_sorted_by(|one, next| one == next) && !has_dividing_line
 }
 
 /// Whether a leader's row has a nextIndex or matchIndex. Such a value must belong to some other node.
@@ -189,22 +191,22 @@ pub fn is_plain(tokens: Tokens<'_>, records: &[Record<'_>], rows: &[Row], questi
         |log: &Vec<u32>| [0].iter().chain(log).zip(log).all(|(one, next)| next - one <= TERM_STEP_MAX);
     // One number per node could be its term or its length, and two could be its last term and index.
     let may_be_summary = logs.len() > 1
-        && [1, 2].iter().any(|&length| logs.iter().all(|it| it.len() == length || it.is_empty()))
+        && [1, 2].iter().any(|&length| logs.iter().all(|log| log.len() == length || log.is_empty()))
         && logs.iter().flatten().any(|&term| term > 1);
-    let may_be_indexes =
-        logs.iter().any(|it| it.len() > 2) && logs.iter().all(|log| (1..).zip(log).all(|(index, &term)| index == term));
+    let may_be_indexes = logs.iter().any(|log| log.len() > 2)
+        && logs.iter().all(|log| (1..).zip(log).all(|(index, &term)| index == term));
     // A name of another kind, such as "P1" below "S1" and "S2", may be a heading.
-    let names = records.iter().filter_map(|record| record.tokens_meaning(Meaning::Name).first()?.word());
+    let names = records.iter().filter_map(|record| record.tokens_marked(Meaning::Name).first()?.word());
     let kinds = names.filter(|word| !matches!(word, Word::Role(_)));
     let are_names_alike =
         kinds.is_sorted_by(|one, next| one == next || matches!((one, next), (Word::Letter(_), Word::Letter(_))));
     let titles = records.iter().take(1).flat_map(|record| &record.fields).flat_map(|field| field.title);
-    let checked = records.iter().flat_map(Record::tokens).chain(titles).filter(|token| !token.is_punctuation());
+    let record_tokens = records.iter().flat_map(Record::tokens).chain(titles).filter(|token| !token.is_punctuation());
     let has_delimiters = tokens.iter().any(|token| token.is_symbol("\t|,;") && token.table_column.get().is_none());
     let lines = || records.iter().filter_map(|record| record.tokens().next()).map(|token| token.line);
     let is_list = records.iter().all(|record| record.as_line().is_some_and(is_plain_line))
         && lines().is_sorted_by(|one, next| one < next);
-    let uses_every_token = checked.filter(|token| token.meaning() != Meaning::Unused).count()
+    let uses_every_token = record_tokens.filter(|token| token.meaning() != Meaning::Unused).count()
         == tokens.iter().filter(|token| !token.is_punctuation()).count();
     (is_list || has_delimiters && records.iter().all(is_plain_row))
         && uses_every_token

@@ -110,26 +110,28 @@ fn mark_rulers(records: &[Record<'_>], labels: &mut [Label]) {
         |kind| records.iter().zip(&*labels).any(|(record, label)| label.kind == kind && record.has(Meaning::Entry));
     // Whether some log has a clear name such as `S1`, and whether some log is named by ordinary words, such as "Alice".
     let (has_nodes, has_words) = (has_names(LabelKind::Node), has_names(LabelKind::Words));
-    let (mut is_above_logs, mut follows_title) = (true, false);
+    let (mut is_above_logs, mut is_in_vertical_ruler) = (true, false);
     for (record, label) in records.iter().zip(labels) {
         let Some(line) = record.as_line() else { break };
         let values: Vec<u64> = line.iter().filter(|token| token.is_number()).filter_map(Token::value).collect();
         let is_consecutive = values.len() > 1 && values.is_sorted_by(|one, next| one + 1 == *next);
         // `i 1 2 3` and `Server 1 2 3` look like named logs, but are rulers if no other line starts in that way.
-        let is_title = line[0].is(Word::Letter('i')) || line[0].is(Word::Node) && !label.has_colon && values.len() > 2;
-        let is_unique = || {
-            records.iter().filter(|it| it.tokens().next().is_some_and(|token| token.kind == line[0].kind)).count() == 1
+        let starts_like_heading =
+            line[0].is(Word::Letter('i')) || line[0].is(Word::Node) && !label.has_colon && values.len() > 2;
+        let has_unique_start = || {
+            records.iter().filter(|other| other.tokens().next().is_some_and(|token| token.kind == line[0].kind)).count()
+                == 1
         };
-        let is_titled = has_word(line, Word::Index) && !has_word(line, Word::Term) && !record.has(Meaning::Index);
+        let has_index_word = has_word(line, Word::Index) && !has_word(line, Word::Term) && !record.has(Meaning::Index);
         let is_ruler = match label.kind {
-            LabelKind::Absent if is_titled || follows_title && line.len() == 1 => true,
+            LabelKind::Absent if has_index_word || is_in_vertical_ruler && line.len() == 1 => true,
             _ if !is_above_logs || !is_consecutive || record.has(Meaning::Role) => false,
             LabelKind::Absent => has_nodes || has_words,
             LabelKind::Words => has_nodes,
-            _ => is_title && label.kind == LabelKind::Node && records.len() > 1 && is_unique(),
+            _ => starts_like_heading && label.kind == LabelKind::Node && records.len() > 1 && has_unique_start(),
         };
         // A ruler can be copied with one token per line: "index", `1`, `2` and so on.
-        follows_title = is_ruler && is_above_logs && line.len() == 1;
+        is_in_vertical_ruler = is_ruler && is_above_logs && line.len() == 1;
         if is_ruler {
             for token in line.iter().filter(|token| !token.is_punctuation()) {
                 token.mark(if token.word().is_some() { Meaning::Label } else { Meaning::Index });
@@ -137,8 +139,8 @@ fn mark_rulers(records: &[Record<'_>], labels: &mut [Label]) {
             label.kind = LabelKind::Absent;
         }
         // The area above the logs ends at the first clear name, or after the first line of consecutive numbers.
-        is_above_logs &=
-            follows_title || label.kind != LabelKind::Node && (!is_consecutive || label.kind == LabelKind::Caption);
+        is_above_logs &= is_in_vertical_ruler
+            || label.kind != LabelKind::Node && (!is_consecutive || label.kind == LabelKind::Caption);
     }
 }
 
@@ -164,7 +166,7 @@ fn discard_text(records: &[Record<'_>], labels: &[Label]) {
             }
             continue;
         };
-        let entry_count = record.tokens_meaning(Meaning::Entry).len();
+        let entry_count = record.tokens_marked(Meaning::Entry).len();
         let is_unknown_word = |&at: &usize| line[at].is_unmarked() && line[at].is(Word::Other);
         let unknown_words = top_level(line).filter(is_unknown_word).count();
         let is_sentence = unknown_words > 0
@@ -179,12 +181,12 @@ fn discard_text(records: &[Record<'_>], labels: &[Label]) {
             // Beside clear names, numbers that decrease are more likely a date.
             LabelKind::Words if entry_count > 1 => {
                 node_count < 2
-                    || record.tokens_meaning(Meaning::Entry).iter().filter_map(|token| token.value()).is_sorted()
+                    || record.tokens_marked(Meaning::Entry).iter().filter_map(|token| token.value()).is_sorted()
             }
             // After `Alice: 1 1`, `Bob:` is a node too.
             LabelKind::Words if follows_log_named_by_words && label.has_colon => true,
             // Beside clear names, or with more than two words, it is a title.
-            LabelKind::Words if node_count > 1 || record.tokens_meaning(Meaning::Name).len() > 2 => false,
+            LabelKind::Words if node_count > 1 || record.tokens_marked(Meaning::Name).len() > 2 => false,
             LabelKind::Words => has_content(at) || word_blocks > 1 && heads_block(at),
             LabelKind::Absent if is_sentence && !is_in_block => false,
             LabelKind::Absent => {

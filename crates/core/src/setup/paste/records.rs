@@ -34,7 +34,7 @@ impl<'a> Record<'a> {
         self.fields.iter().flat_map(|field| field.tokens)
     }
 
-    pub fn tokens_meaning(&self, meaning: Meaning) -> Vec<&'a Token<'a>> {
+    pub fn tokens_marked(&self, meaning: Meaning) -> Vec<&'a Token<'a>> {
         self.tokens().filter(|token| token.means(meaning)).collect()
     }
 
@@ -69,12 +69,12 @@ fn is_next_name(line: Tokens<'_>, at: usize, current_name: &Token<'_>) -> bool {
     }
     // Find the end of the name. It can have a second token and a remark, as in `Server 2 (leader)`.
     let has_suffix =
-        (token.is(Word::Node) || token.is_role()) && line.get(at + 1).is_some_and(|it| !it.is_punctuation());
+        (token.is(Word::Node) || token.is_role()) && line.get(at + 1).is_some_and(|next| !next.is_punctuation());
     let end = at + 1 + usize::from(has_suffix);
     let end = if symbol_at(line, end, "(") && !number_at(line, end + 1) { end_of(line, end) } else { end };
     let has_colon = symbol_at(line, end, ":") || symbol_at(line, end, "=") && symbol_at(line, end + 1, "[(<{");
     // Whether a log starts soon after the name. Four tokens leave room for something like `log = [1`.
-    let has_value = || line[end..].iter().take(4).any(|it| it.is_number() || it.is(Word::Empty));
+    let has_value = || line[end..].iter().take(4).any(|next| next.is_number() || next.is(Word::Empty));
     match (token.word(), current_name.word()) {
         (Some(Word::Identifier(_) | Word::Node), _) => has_colon || token.kind == current_name.kind && has_value(),
         // In `S1, term 2, leader: 1 1`, the role still describes S1.

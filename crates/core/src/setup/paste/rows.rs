@@ -15,7 +15,7 @@ use crate::setup::table::{Column, Role, Row};
 /// Chooses a node's role among those that the text mentions, and marks the others as unused. A crash overrides any
 /// other role. Otherwise the last one counts, or else the one in a name such as "Leader".
 fn resolve_role(node: &Node<'_>) -> Option<Role> {
-    let (marked, role_of) = (node.values_meaning(Meaning::Role), |token: &&Token<'_>| token.word()?.role());
+    let (marked, role_of) = (node.values_marked(Meaning::Role), |token: &&Token<'_>| token.word()?.role());
     let in_name = node.name.first().filter(|token| token.is_role()).and_then(role_of);
     let crashed = marked.iter().filter_map(role_of).find(|role| *role == Role::Crashed);
     let role = crashed.or(marked.iter().rev().find_map(role_of)).or(in_name);
@@ -27,8 +27,8 @@ fn resolve_role(node: &Node<'_>) -> Option<Role> {
 
 /// A name without what precedes its last word or number: `2` for "Server 2" and "S2".
 fn suffix(name: &str) -> &str {
-    let digits = name.trim_end_matches(|character: char| character.is_ascii_digit()).len();
-    if digits < name.len() { &name[digits..] } else { name.rsplit(' ').next().unwrap_or(name) }
+    let digits_start = name.trim_end_matches(|character: char| character.is_ascii_digit()).len();
+    if digits_start < name.len() { &name[digits_start..] } else { name.rsplit(' ').next().unwrap_or(name) }
 }
 
 /// The row of the node that a vote names. Without an exact match, "Server 2" or `2` also finds `S2`, provided that only
@@ -68,7 +68,7 @@ fn cell_text(tokens: &[&Token<'_>], column: Column, first_index: u64) -> String 
 /// The names for the table, where a name cannot be a number or be used twice. An empty name gives the node its default
 /// name.
 fn table_names(names: &[String]) -> Vec<String> {
-    let is_number = |name: &str| !name.is_empty() && name.bytes().all(|it| it.is_ascii_digit());
+    let is_number = |name: &str| !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_digit());
     let is_row_number = (1..).zip(names).all(|(row, name)| !is_number(name) || *name == format!("{row}"));
     let name = |(row, name): (usize, &String)| match is_number(name) {
         _ if names[..row].contains(name) => String::new(),
@@ -96,7 +96,7 @@ fn expand_names(tokens: &[&Token<'_>]) -> Vec<String> {
             && let Some((first, last)) = tokens[at - 2].value().zip(token.value())
         {
             let stem = token.text.trim_end_matches(|character: char| character.is_ascii_digit());
-            names.extend((first + 1..last).take(REPLICAS_MAX.into()).map(|it| format!("{stem}{it}")));
+            names.extend((first + 1..last).take(REPLICAS_MAX.into()).map(|number| format!("{stem}{number}")));
         }
         names.push(token.text.to_owned());
     }

@@ -35,7 +35,7 @@ fn split_at_spaces(line: Tokens<'_>, is_header: bool) -> Cells<'_> {
     let joins_previous = |at: usize| {
         let (previous, token) = (&line[at - 1], &line[at]);
         token.spaces_before == 0 && !previous.is_symbol(":")
-            || token.is_symbol(":(") && line.get(at + 1).is_none_or(|it| it.value().is_none() && !it.is_blank())
+            || token.is_symbol(":(") && line.get(at + 1).is_none_or(|next| next.value().is_none() && !next.is_blank())
             || symbol_at(line, at + 1, "←")
             || has_names && previous.is(Word::Node)
             || has_long_titles && token.spaces_before == 1 && (previous.is(Word::Other) || token.is(Word::Other))
@@ -46,7 +46,7 @@ fn split_at_spaces(line: Tokens<'_>, is_header: bool) -> Cells<'_> {
 
 /// The tokens of a line from the first of these cells through the last.
 fn joined<'a>(line: Tokens<'a>, cells: &[Tokens<'a>]) -> Tokens<'a> {
-    let ends = cells.iter().find_map(|it| it.first()).zip(cells.iter().rev().find_map(|it| it.last()));
+    let ends = cells.iter().find_map(|cell| cell.first()).zip(cells.iter().rev().find_map(|cell| cell.last()));
     ends.map_or(&[], |(first, last)| &line[first.id - line[0].id..=last.id - line[0].id])
 }
 
@@ -62,22 +62,22 @@ impl<'a> Header<'a> {
     fn new(line: Tokens<'a>) -> Self {
         let delimiter = DELIMITERS.into_iter().find(|&character| split(line, character).len() > 1);
         let mut titles = delimiter.map_or_else(|| split_at_spaces(line, true), |character| split(line, character));
-        while titles.pop_if(|it| it.is_empty()).is_some() {}
-        Self { delimiter, headings: titles.iter().map(|it| Heading::classify(it)).collect(), titles }
+        while titles.pop_if(|title| title.is_empty()).is_some() {}
+        Self { delimiter, headings: titles.iter().map(|title| Heading::classify(title)).collect(), titles }
     }
 
     fn count(&self, heading: Heading) -> usize {
-        self.headings.iter().filter(|it| **it == heading).count()
+        self.headings.iter().filter(|other| **other == heading).count()
     }
 
     fn position(&self, heading: Heading) -> Option<usize> {
-        self.headings.iter().position(|it| *it == heading)
+        self.headings.iter().position(|other| *other == heading)
     }
 
     /// Splits a line into cells in the same way as the header. `None` if the line is not a row of this table.
     fn cells(&self, line: Tokens<'a>) -> Option<Cells<'a>> {
         let mut cells = self.delimiter.map_or_else(|| split_at_spaces(line, false), |character| split(line, character));
-        let first = *cells.iter().find(|it| !it.is_empty())?;
+        let first = *cells.iter().find(|cell| !cell.is_empty())?;
         let words = if self.delimiter.is_some() { first } else { line };
         // A caption or a sentence, such as "Figure 7" or "S1 is the leader".
         let is_text = first[0].is(Word::Caption)
@@ -96,9 +96,10 @@ impl<'a> Header<'a> {
     /// Whether the rows or the columns are nodes, judging by the header's own `line` and the `next` one. `None` if they
     /// do not look like the start of a table.
     fn direction(&self, line: Tokens<'a>, next: Tokens<'a>) -> Option<Choice> {
-        let (row, corner) = (self.cells(next)?, self.headings.iter().position(|heading| *heading != Heading::Blank)?);
-        let start = row.iter().position(|it| !it.is_empty())?;
-        let (first, below) = (self.headings[corner], Heading::classify(row[start]));
+        let (row, first_title_at) =
+            (self.cells(next)?, self.headings.iter().position(|heading| *heading != Heading::Blank)?);
+        let first_cell_at = row.iter().position(|cell| !cell.is_empty())?;
+        let (first_heading, first_cell_kind) = (self.headings[first_title_at], Heading::classify(row[first_cell_at]));
         let keywords = self.headings.iter().filter(|heading| heading.is_keyword()).count();
         let [nodes, unknown, entries] =
             [Heading::Node, Heading::Unknown, Heading::Entry].map(|heading| self.count(heading));
@@ -107,34 +108,37 @@ impl<'a> Header<'a> {
             || is_padded(line);
         let is_sentence =
             line.iter().any(|token| token.is_symbol(":.?") || token.is(Word::Filler) || token.is(Word::Caption));
-        let has_blank_corner = start < corner;
+        let has_blank_corner = first_cell_at < first_title_at;
         let titles_min = if has_blank_corner { 1 } else { 2 };
         if self.count(Heading::Data) > 0 || keywords + nodes + unknown + entries < titles_min {
             return None;
         }
         // The next line is the header, and this one groups its columns.
-        if below == Heading::Name && first != Heading::Name {
+        if first_cell_kind == Heading::Name && first_heading != Heading::Name {
             return None;
         }
         // A header of indexes, such as `Server | 1 | 2 | 3`. Its corner distinguishes it from a log.
         if entries > 0 {
-            let indexes = self.titles.iter().filter_map(|it| it.iter().find_map(Token::value));
-            let has_corner = matches!(first, Heading::Name | Heading::Index) && below != first
+            let indexes = self.titles.iter().filter_map(|cell| cell.iter().find_map(Token::value));
+            let has_corner = matches!(first_heading, Heading::Name | Heading::Index)
+                && first_cell_kind != first_heading
                 || has_blank_corner
-                || (first.is_keyword() || keywords > 0) && below == Heading::Node;
+                || (first_heading.is_keyword() || keywords > 0) && first_cell_kind == Heading::Node;
             let is_header = nodes == 0
                 && has_corner
                 && indexes.is_sorted_by(|one, next| one < next)
-                && (self.delimiter.is_some() || keywords > 1 && entries > 1 && !is_sentence && first != Heading::Entry);
+                && (self.delimiter.is_some()
+                    || keywords > 1 && entries > 1 && !is_sentence && first_heading != Heading::Entry);
             return is_header.then_some(Choice::RowsAreNodes);
         }
         // A header of names, such as `S1 | S2 | S3` or `Index | Alice | Bob`.
-        let has_plain_names = is_grid && keywords == self.count(Heading::Index) && below != Heading::Unknown;
-        if below != Heading::Node && (nodes > unknown.max(1) && (is_grid || !is_sentence) || has_plain_names) {
+        let has_plain_names = is_grid && keywords == self.count(Heading::Index) && first_cell_kind != Heading::Unknown;
+        if first_cell_kind != Heading::Node && (nodes > unknown.max(1) && (is_grid || !is_sentence) || has_plain_names)
+        {
             return Some(Choice::ColumnsAreNodes);
         }
         // A header of keywords, such as `Server | Term | Log`. Colons suggest a sentence above lines like `S1: 1 1`.
-        let is_header = first != Heading::Node
+        let is_header = first_heading != Heading::Node
             && (keywords > 2 || !symbol_at(next, row[0].len().saturating_sub(1), ":"))
             && (is_grid && !symbol_at(line, line.len() - 1, ":.") || keywords > unknown.max(1) && !is_sentence);
         is_header.then_some(Choice::RowsAreNodes)
@@ -148,14 +152,18 @@ impl<'a> Header<'a> {
             && self.count(Heading::Entry) == 0
             && second.count(Heading::Entry) > 1
             && second.position(Heading::Entry) > self.position(Heading::Name).or(Some(0))
-            && second.titles.iter().filter_map(|it| it.first()?.value()).is_sorted_by(|one, next| one + 1 == *next)
+            && second
+                .titles
+                .iter()
+                .filter_map(|title| title.first()?.value())
+                .is_sorted_by(|one, next| one + 1 == *next)
             && second.headings.iter().all(fits_header);
         if is_header {
             self.titles.resize(self.titles.len().max(second.titles.len()), &[]);
             for (title, lower) in self.titles.iter_mut().zip(&second.titles).filter(|(_, lower)| !lower.is_empty()) {
                 mark_unmarked(std::mem::replace(title, lower), Meaning::Label);
             }
-            self.headings = self.titles.iter().map(|it| Heading::classify(it)).collect();
+            self.headings = self.titles.iter().map(|title| Heading::classify(title)).collect();
         }
         is_header
     }
@@ -180,7 +188,7 @@ impl<'a> Header<'a> {
             let named = row.iter().zip(&self.headings).position(|(cell, heading)| {
                 *heading == Heading::Unknown && Heading::classify(cell) == Heading::Node && !cell[0].is_role()
             });
-            let at = named.or(row.iter().position(|it| !it.is_empty())).unwrap_or(0).min(self.titles.len() - 1);
+            let at = named.or(row.iter().position(|cell| !cell.is_empty())).unwrap_or(0).min(self.titles.len() - 1);
             let is_corner = self.count(Heading::Entry) > 0 && row.len() <= self.titles.len();
             match self.headings[at] {
                 Heading::Blank | Heading::Unknown => self.headings[at] = Heading::Name,
@@ -194,11 +202,11 @@ impl<'a> Header<'a> {
         // The rest finds the log. With "Index" and "Term", each row is one entry. Otherwise, columns with lists such as
         // `1 1 2` are preferred.
         let has_log = has_entries || self.count(Heading::Value(Meaning::Length)) > 0;
-        let is_by_entry = self.count(Heading::Index) > 0 && self.count(Heading::Term) > 0;
+        let has_row_per_entry = self.count(Heading::Index) > 0 && self.count(Heading::Term) > 0;
         let has_unknown = self.count(Heading::Unknown) + self.count(Heading::Node) > 0;
         let is_list = |cell: &Tokens<'_>| cell.iter().filter(|token| token.value().is_some()).count() > 1;
         let has_lists = rows.iter().flatten().any(is_list);
-        let is_wider = rows.iter().any(|row| row.iter().skip(self.titles.len()).any(|it| !it.is_empty()));
+        let is_wider = rows.iter().any(|row| row.iter().skip(self.titles.len()).any(|cell| !cell.is_empty()));
         let last_name = self.headings.iter().rposition(|heading| *heading == Heading::Name);
         for at in 0..self.headings.len() {
             let fits_log = !has_log && (!has_lists || rows.iter().any(|row| row.get(at).is_some_and(is_list)));
@@ -208,11 +216,11 @@ impl<'a> Header<'a> {
                 Heading::Name if Some(at) != last_name => Heading::Unknown,
                 // "Entries" above single numbers counts the entries.
                 Heading::Log if may_count && !(has_lists || is_wider || is_merged) => Heading::Value(Meaning::Length),
-                Heading::Term if is_by_entry && !has_log => Heading::Log,
-                Heading::Term | Heading::Index if fits_log && !is_by_entry && (has_lists || !has_unknown) => {
+                Heading::Term if has_row_per_entry && !has_log => Heading::Log,
+                Heading::Term | Heading::Index if fits_log && !has_row_per_entry && (has_lists || !has_unknown) => {
                     Heading::Log
                 }
-                Heading::Unknown | Heading::Node | Heading::Data if fits_log && !is_by_entry => Heading::Log,
+                Heading::Unknown | Heading::Node | Heading::Data if fits_log && !has_row_per_entry => Heading::Log,
                 // A merged cell is copied as its text and empty cells.
                 Heading::Blank if at > 0 && self.headings[at - 1] == Heading::Log => Heading::Log,
                 Heading::Data => Heading::Unknown,
@@ -242,7 +250,7 @@ impl<'a> Header<'a> {
     /// difference. `None` if the line is not a row.
     fn fit_to_headings(&self, line: Tokens<'a>, questions: &mut Questions<'_>) -> Option<Cells<'a>> {
         let (mut cells, width) = (self.cells(line)?, self.titles.len());
-        while cells.len() > width && cells.pop_if(|it| it.is_empty()).is_some() {}
+        while cells.len() > width && cells.pop_if(|cell| cell.is_empty()).is_some() {}
         let is_spaced = self.delimiter.is_none();
         let may_be_aligned = is_spaced && line.iter().any(|token| token.spaces_before > 1);
         let aligned = if may_be_aligned { self.aligned_cells(line, &cells) } else { None };
@@ -257,7 +265,7 @@ impl<'a> Header<'a> {
             }
         }
         cells.resize(cells.len().max(width), &[]);
-        let differs = |other: &Cells<'_>| !other.iter().map(|it| it.len()).eq(cells.iter().map(|it| it.len()));
+        let differs = |other: &Cells<'_>| !other.iter().map(|cell| cell.len()).eq(cells.iter().map(|cell| cell.len()));
         let cells = aligned.filter(|aligned| differs(aligned) && questions.ask_if_aligned()).unwrap_or(cells);
         number_columns(&cells);
         Some(cells)
@@ -307,8 +315,8 @@ impl<'a> Header<'a> {
         questions: &mut Questions<'_>,
         records: &mut Vec<Record<'a>>,
     ) {
-        let first = lines.iter().find_map(|line| self.cells(line)).unwrap_or_default();
-        let start = first.iter().position(|it| !it.is_empty()).unwrap_or(0).min(self.titles.len() - 1);
+        let first_row = lines.iter().find_map(|line| self.cells(line)).unwrap_or_default();
+        let start = first_row.iter().position(|cell| !cell.is_empty()).unwrap_or(0).min(self.titles.len() - 1);
         let has_names = self.count(Heading::Node) > 1;
         // The column that labels the rows, if there is one.
         let mut corner = self.position(Heading::Index).or(match self.headings[start] {
@@ -317,7 +325,7 @@ impl<'a> Header<'a> {
             _ => Some(start),
         });
         // If the first row is wider than the header, the header has lost its corner.
-        if corner.is_none() && first.iter().rposition(|it| !it.is_empty()) >= Some(self.titles.len()) {
+        if corner.is_none() && first_row.iter().rposition(|cell| !cell.is_empty()) >= Some(self.titles.len()) {
             self.add_corner(Heading::Index);
             corner = Some(0);
         }
@@ -325,10 +333,10 @@ impl<'a> Header<'a> {
         // A header that holds values instead of names is the first entry of each log.
         let is_unnamed = corner.is_none() && self.count(Heading::Entry) + self.count(Heading::Data) > 0;
         let mut rows = vec![(if is_unnamed { Heading::Log } else { Heading::Name }, self.titles.clone())];
-        let mut rest = Vec::new();
+        let mut non_table_records = Vec::new();
         for line in lines {
             let Some(mut cells) = self.fit_to_headings(line, questions) else {
-                push_line_records(line, false, &mut rest);
+                push_line_records(line, false, &mut non_table_records);
                 continue;
             };
             let (heading, above) = &rows[rows.len() - 1];
@@ -336,7 +344,10 @@ impl<'a> Header<'a> {
             // values go to the other columns.
             if self.delimiter.is_none() && heading.holds_entries() && line.iter().all(|token| token.spaces_before < 2) {
                 let mut values = cells.into_iter();
-                cells = above.iter().map(|it| if it.is_empty() { it } else { values.next().unwrap_or(&[]) }).collect();
+                cells = above
+                    .iter()
+                    .map(|cell| if cell.is_empty() { cell } else { values.next().unwrap_or(&[]) })
+                    .collect();
                 number_columns(&cells);
             }
             rows.push((corner.map_or(Heading::Log, |at| Heading::classify(cells[at])), cells));
@@ -354,7 +365,7 @@ impl<'a> Header<'a> {
             }
             records.push(record);
         }
-        records.append(&mut rest);
+        records.append(&mut non_table_records);
     }
 }
 

@@ -173,13 +173,14 @@ fn length_while(text: &str, test: impl Fn(char) -> bool) -> usize {
 
 /// Chinese has no spaces, so a word is the longest keyword, or else everything up to the next keyword.
 fn chinese_word(text: &str) -> (Word, usize) {
-    let longest = |text: &str| {
+    let longest_keyword = |text: &str| {
         // The longest Chinese keyword has five characters, and all of these characters have the same length in UTF-8.
         let letters = text.chars().take(5).take_while(|&character| is_chinese(character)).count();
         (1..=letters).rev().map(|count| count * '字'.len_utf8()).find_map(|end| Some((keyword(&text[..end])?, end)))
     };
-    longest(text).unwrap_or_else(|| {
-        let end = text.char_indices().find(|&(at, letter)| !is_chinese(letter) || longest(&text[at..]).is_some());
+    longest_keyword(text).unwrap_or_else(|| {
+        let end =
+            text.char_indices().find(|&(at, letter)| !is_chinese(letter) || longest_keyword(&text[at..]).is_some());
         (Word::Other, end.map_or(text.len(), |(at, _)| at))
     })
 }
@@ -188,25 +189,26 @@ fn chinese_word(text: &str) -> (Word, usize) {
 /// Digits after it are a token of their own.
 fn word(text: &str) -> (Word, usize) {
     let is_letter = |letter: char| letter.is_alphabetic() && !is_chinese(letter);
-    let is_part = |letter: char| letter.is_alphanumeric() && !is_chinese(letter) || letter == '_';
+    let is_word_character = |letter: char| letter.is_alphanumeric() && !is_chinese(letter) || letter == '_';
     let next_part = |&end: &usize| {
         let length = length_while(text[end..].strip_prefix([' ', '-', '_'])?, is_letter);
         (length > 1).then_some(end + 1 + length)
     };
-    let first = length_while(text, is_letter);
+    let letters_end = length_while(text, is_letter);
     // A keyword has up to three parts, as in "last log index", and none is a single letter.
-    let ends: Vec<usize> = std::iter::successors(Some(first), next_part).take(if first > 1 { 3 } else { 1 }).collect();
+    let ends: Vec<usize> =
+        std::iter::successors(Some(letters_end), next_part).take(if letters_end > 1 { 3 } else { 1 }).collect();
     let known = ends.into_iter().rev().find_map(|end| Some((keyword(&text[..end])?, end)));
     known.unwrap_or_else(|| {
         // "T1I2" is a term and an index.
-        let half = first + length_while(&text[first..], |character| character.is_ascii_digit());
-        if let word @ (Word::PrefixedTerm | Word::PrefixedIndex) = by_shape(&text[..half]) {
-            return (word, half);
+        let digits_end = letters_end + length_while(&text[letters_end..], |character| character.is_ascii_digit());
+        if let word @ (Word::PrefixedTerm | Word::PrefixedIndex) = by_shape(&text[..digits_end]) {
+            return (word, digits_end);
         }
-        let mut end = length_while(text, is_part);
+        let mut end = length_while(text, is_word_character);
         // "kafka-0" is a name, but "T1-T2" is two entries.
-        if end == first && text[end..].strip_prefix('-').is_some_and(|rest| rest.starts_with(is_part)) {
-            end += 1 + length_while(&text[end + 1..], is_part);
+        if end == letters_end && text[end..].strip_prefix('-').is_some_and(|rest| rest.starts_with(is_word_character)) {
+            end += 1 + length_while(&text[end + 1..], is_word_character);
         }
         (by_shape(&text[..end]), end)
     })
@@ -225,8 +227,8 @@ fn next_token(before: &str, text: &str, first: char) -> (Kind, usize) {
             (Kind::Word(Word::Invalid), 1 + digits)
         }
         '?' if !before.ends_with(char::is_alphanumeric) => (Kind::Word(Word::Invalid), 1),
-        _ if text.get(..3).is_some_and(|it| it.eq_ignore_ascii_case("n/a")) => (Kind::Word(Word::Invalid), 3),
-        _ if let Some(empty) = ["[]", "[ ]", "()", "{}", "<>"].iter().find(|it| text.starts_with(**it)) => {
+        _ if text.get(..3).is_some_and(|prefix| prefix.eq_ignore_ascii_case("n/a")) => (Kind::Word(Word::Invalid), 3),
+        _ if let Some(empty) = ["[]", "[ ]", "()", "{}", "<>"].iter().find(|prefix| text.starts_with(**prefix)) => {
             (Kind::Word(Word::Empty), empty.len())
         }
         _ if first.is_alphanumeric() => {

@@ -18,7 +18,7 @@ fn cluster(seed: u64) -> Script {
     Script::new(3, seed, Timeouts::Forced).configure(|raft| raft.off.set_pipelining(true))
 }
 
-const fn node_2_has(count: u64) -> Condition {
+const fn node_2_has_entries(count: u64) -> Condition {
     Condition::Entries { node: 2, count }
 }
 
@@ -42,7 +42,7 @@ fn overtake(script: &mut Script) -> Result<(Chapter, FlightName), String> {
         script.nodes().all(|node| script.log(node).len() == 3) && script.commit_index(1) == 3,
         "all three are committed",
     )?;
-    let chapter = Chapter::choices(&[2, 1].map(node_2_has))
+    let chapter = Chapter::choices(&[2, 1].map(node_2_has_entries))
         .on_screen("log nextIndex")
         .opening_beats(&[delayed.marking(&[1]), delayed.marking_entry(&[1], 2), overtaking.marking_entry(&[1], 3)])
         .answer_beats(&[rejection]);
@@ -64,7 +64,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let (chapter_1, request) = overtake(&mut script)?;
     let [before, released, arrived] = deliver_late(&mut script, request)?;
     claim(script.log(2).len() == 3, "node 2 keeps its entries")?;
-    let chapter_2 = Chapter::choices(&[3, 2, 1].map(node_2_has))
+    let chapter_2 = Chapter::choices(&[3, 2, 1].map(node_2_has_entries))
         .on_screen("log")
         .opening_beats(&[before.marking_entry(&[1, 2, 3], 3), released])
         .answer_beats(&[arrived.marking_entry(&[2], 3)]);
@@ -73,7 +73,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let (_, request) = overtake(&mut truncating)?;
     let [before, released, _] = deliver_late(&mut truncating, request)?;
     let truncation = truncating.decision_after(released.position, 2, Truncate, RuleName::Conflict)?;
-    let chapter_3 = Chapter::choices(&[3, 2].map(node_2_has))
+    let chapter_3 = Chapter::choices(&[3, 2].map(node_2_has_entries))
         .in_run(1)
         .on_screen("log matchIndex")
         .opening_beats(&[before.marking(&[2]), released])

@@ -51,9 +51,12 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.await_all_messages();
     script.heal();
     let before = script.bookmark_position();
-    let holders =
+    let count_holders =
         |script: &Script, count: usize| script.nodes().filter(|&node| script.log(node).len() >= count).count();
-    claim([1, 2, 3].map(|count| holders(&script, count)) == [5, 3, 1], "one everywhere, one on three, one alone")?;
+    claim(
+        [1, 2, 3].map(|count| count_holders(&script, count)) == [5, 3, 1],
+        "one everywhere, one on three, one alone",
+    )?;
     claim(script.commit_index(1) == 2, "two are done")?;
     script.crash(1);
     script.await_timeout(4)?;

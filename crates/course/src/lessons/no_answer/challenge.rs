@@ -15,8 +15,8 @@ fn vary_request(spec: &mut ChallengeSpec, case: usize) {
         1 => (330, &[DropMessage(1, CLIENT)]),
         _ => (130, &[WaitMs(200), DropMessage(1, CLIENT)]),
     };
-    let count = case.div_ceil(2);
-    let earlier = [ClientWrite(1), WaitMs(2_000)].repeat(count);
+    let earlier_additions = case.div_ceil(2);
+    let earlier = [ClientWrite(1), WaitMs(2_000)].repeat(earlier_additions);
     spec.clusters[0].links = latency(100, 100);
     spec.setup = concat_steps(&[
         &[ForceTimeout(1), WaitMs(1_000), AddClient(Writes::Add, 1_500)],
@@ -24,7 +24,7 @@ fn vary_request(spec: &mut ChallengeSpec, case: usize) {
         &[ClientWrite(1), WaitMs(age_ms)],
     ]);
     // Each earlier addition counts once, and the last one twice.
-    spec.goal = vec![Is(Value { node: 1, x: count as u64 + 2 })];
+    spec.goal = vec![Is(Value { node: 1, x: earlier_additions as u64 + 2 })];
     spec.solution = solution;
 }
 

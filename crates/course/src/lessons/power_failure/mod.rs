@@ -13,7 +13,7 @@ use crate::prelude::*;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::spec).minutes(5);
 
-const ALL: &[u8] = &[1, 2, 3];
+const ALL_NODES: &[u8] = &[1, 2, 3];
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut script = Script::after_setup(production_raft(|_| ()), seed, challenge::RARE_SYNCS)?;
@@ -24,7 +24,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let applied = script.beat_now();
     claim(script.nodes().all(|node| script.value_of_x(node) == Some(7)), "every node has applied x = 7")?;
     script.nodes().for_each(|node| script.crash(node));
-    let crashed = script.beat_now().marking(ALL);
+    let crashed = script.beat_now().marking(ALL_NODES);
     script.wait_ms(300);
     script.nodes().for_each(|node| script.restart(node));
     let restarted = script.beat_now();
@@ -32,17 +32,17 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Two wrong explanations. Neither condition holds, which makes the text's third choice the correct one.
     let (one_replica, two_leaders) = (Condition::Copies { offset: 1, count: 1 }, Condition::Leaders(2));
     let chapters = vec![
-        Chapter::text().on_screen("log").opening_beats(&[idle.clone(), idle.marking(ALL)]),
+        Chapter::text().on_screen("log").opening_beats(&[idle.clone(), idle.marking(ALL_NODES)]),
         Chapter::choices(&[Condition::Value { node: ANY_NODE, x: 7 }])
             .on_screen("log machine")
-            .opening_beats(&[applied.marking_entry(ALL, 2), applied.clone()])
-            .answer_beats(&[crashed, restarted.marking_entry(ALL, 2)]),
+            .opening_beats(&[applied.marking_entry(ALL_NODES, 2), applied.clone()])
+            .answer_beats(&[crashed, restarted.marking_entry(ALL_NODES, 2)]),
         Chapter::choices(&[one_replica, two_leaders])
             .on_screen("log")
-            .opening_beats(&[applied.marking(ALL)])
-            .answer_beats(&[applied.marking_entry(ALL, 2)])
+            .opening_beats(&[applied.marking(ALL_NODES)])
+            .answer_beats(&[applied.marking_entry(ALL_NODES, 2)])
             .use_as_thumbnail(),
-        Chapter::text().on_screen("log").opening_beats(&[restarted.marking(ALL)]),
+        Chapter::text().on_screen("log").opening_beats(&[restarted.marking(ALL_NODES)]),
     ];
     PlayedLesson::expect_safe(&[&script], chapters)
 }

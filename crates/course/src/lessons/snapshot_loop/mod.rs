@@ -21,7 +21,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let sent = script.beat_now().marking(&[3]);
     script.run_until("an installed snapshot", |script| script.last_applied(3) > 1)?;
     let installed = script.decision_after(sent.position, 3, InstallSnapshot, RuleName::InstallSnapshot)?;
-    let needed = script.last_applied(3) + 1;
+    let needed_index = script.last_applied(3) + 1;
     script.run_until("another InstallSnapshot", is_sending)?;
     let resent = script.beat_now();
     claim(script.leaders() == [1] && script.last_applied(3) + 4 < script.commit_index(1), "node 3 is still behind")?;
@@ -37,7 +37,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::choices(&[lost_messages, new_leader])
             .on_screen("snapshot log")
             .opening_beats(&[installed.marking(&[3])])
-            .answer_beats(&[resent.marking_entry(&[1, 3], needed)])
+            .answer_beats(&[resent.marking_entry(&[1, 3], needed_index)])
             .use_as_thumbnail(),
         Chapter::text().on_screen("snapshot log").opening_beats(&[resent.marking(&[1])]),
     ];

@@ -61,11 +61,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.await_all_messages();
     script.write(1, 6);
     let written = script.beat_now();
-    let follows =
+    let follows_snapshot =
         matches!(script.message(1, 3), Some(ClassicMessage::AppendEntries { prev_index: 5, prev_term: 1, .. }));
     script.await_delivery(1, 3)?;
     let resumed = script.decision_after(written.position, 3, Append, RuleName::Consistency)?;
-    claim(follows && script.log(3) == [1], "node 3 accepts the entry that follows the snapshot")?;
+    claim(follows_snapshot && script.log(3) == [1], "node 3 accepts the entry that follows the snapshot")?;
 
     let mut second_run = lagging(seed)?;
     second_run.take_snapshot(2);

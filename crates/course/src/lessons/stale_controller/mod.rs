@@ -19,8 +19,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.wait_ms(8_000);
     let won = script.decision_after(blocked.position, ANY_NODE, Win, RuleName::MajorityVotes)?;
     let stale = script.beat_now();
-    let follows = script.session.sim().status(id(4)).and_then(|status| status.leader);
-    claim(script.leaders().len() == 2 && follows == Some(id(1)), "the broker follows the deposed leader")?;
+    let leader_of_broker = script.session.sim().status(id(4)).and_then(|status| status.leader);
+    claim(script.leaders().len() == 2 && leader_of_broker == Some(id(1)), "the broker follows the deposed leader")?;
     script.run_until("the broker's next Fetch", |script| !script.in_flight(4, 1).is_empty())?;
     let fetch = script.beat_now().marking(&[4]);
     script.run_until("its response", |script| !script.in_flight(1, 4).is_empty())?;

@@ -51,11 +51,11 @@ fn livelock(script: &mut Script) -> Result<Chapter, String> {
     script.run_until("its second term", |script| script.term(candidate) == 2)?;
     claim(script.votes(candidate) == [candidate], "it times out again")?;
     let second_timeout = script.beat_now().marking(&[candidate]);
-    let is_response = |event: &TraceEvent| {
+    let is_granted_vote = |event: &TraceEvent| {
         event.replica == id(candidate)
             && matches!(event.what, TraceEventKind::Delivered { summary, .. } if summary.verdict == Verdict::Granted)
     };
-    script.run_until("a vote", |script| script.session.last_step().iter().any(is_response))?;
+    script.run_until("a vote", |script| script.session.last_step().iter().any(is_granted_vote))?;
     let late_vote = script.beat_now().marking(&[candidate]);
     script.wait_ms(10_000);
     claim(script.session.holds(Condition::Elected(0), RUN_START), "no leader is ever elected")?;

@@ -86,8 +86,8 @@ impl Progress {
         self.is_streaming && options.has_pipelining()
     }
 
-    /// Records that a request with `count` entries is being sent. While the leader is streaming, nextIndex advances past
-    /// them.
+    /// Records that a request with `count` entries is being sent. While the leader is streaming, nextIndex advances
+    /// past them.
     pub(super) fn mark_in_flight(&mut self, follower: ReplicaId, count: u64, options: RuleOptions) {
         if self.is_pipelined(options) {
             let next_index = self.next + count;
@@ -96,14 +96,15 @@ impl Progress {
             }
             self.next = next_index;
         } else {
-            // Without pipelining, the leader waits only for a request with entries, so that a heartbeat in flight does not
-            // delay a new entry. With pipelining, this request is a probe, and the leader waits even if it is empty.
+            // Without pipelining, the leader waits only for a request with entries, so that a heartbeat in flight does
+            // not delay a new entry. With pipelining, this request is a probe, and the leader waits even if it is
+            // empty.
             self.is_waiting = count > 0 || options.has_pipelining();
         }
     }
 
-    /// Raises matchIndex and nextIndex after the follower has acknowledged the entries up to `index` (§5.3). `last_index`
-    /// and `log_start_index` are those of the leader's log.
+    /// Raises matchIndex and nextIndex after the follower has acknowledged the entries up to `index` (§5.3).
+    /// `last_index` and `log_start_index` are those of the leader's log.
     pub(super) fn record_success(
         &mut self,
         follower: ReplicaId,
@@ -152,8 +153,8 @@ impl Progress {
         // Without pipelining, the leader is waiting for the entry at nextIndex to be acknowledged. A response that
         // acknowledges less, such as that to an earlier heartbeat, does not end the wait.
         let ends_wait = options.has_pipelining() || match_index >= self.next;
-        // The transfer must continue if the follower is still behind the snapshot, and the entries that it needs next have
-        // been compacted.
+        // The transfer must continue if the follower is still behind the snapshot, and the entries that it needs next
+        // have been compacted.
         let needs_snapshot = self.sending.as_ref().is_some_and(|transfer| {
             match_index < transfer.snapshot.last_included().index && match_index < log_start_index
         });
@@ -184,8 +185,8 @@ impl Progress {
                 return Update::NothingNew;
             }
         } else if is_acknowledged {
-            // The follower had acknowledged this index before the request was sent, so it has lost entries. The leader no
-            // longer knows how much of its log matches.
+            // The follower had acknowledged this index before the request was sent, so it has lost entries. The leader
+            // no longer knows how much of its log matches.
             applied!(
                 rulebook::LOST_ENTRIES,
                 ["follower" = follower],
@@ -194,8 +195,8 @@ impl Progress {
             self.matched = 0;
             hinted_index.min(prev_log_index.saturating_sub(1))
         } else {
-            // The follower has acknowledged this index, and the rejection may be older than that acknowledgement, so the
-            // leader does not lower nextIndex. With pipelining, the response still ends the wait for a probe.
+            // The follower has acknowledged this index, and the rejection may be older than that acknowledgement, so
+            // the leader does not lower nextIndex. With pipelining, the response still ends the wait for a probe.
             self.is_waiting &= !options.has_pipelining();
             return Update::Contradicted(match_index);
         };

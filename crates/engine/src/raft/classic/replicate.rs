@@ -214,8 +214,8 @@ impl ClassicReplica {
         commits
     }
 
-    /// The prevLogIndex that a follower's hint suggests for the next attempt. [`Progress::record_rejection`] keeps it between
-    /// matchIndex and the rejected index.
+    /// The prevLogIndex that a follower's hint suggests for the next attempt. [`Progress::record_rejection`] keeps it
+    /// between matchIndex and the rejected index.
     fn hinted_prev_index(&self, hint: EntryId, backtracking: Backtracking) -> u64 {
         match backtracking {
             _ if self.options.has_variant(Variant::NextIndexFromStart) => 0,

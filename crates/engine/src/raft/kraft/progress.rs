@@ -111,8 +111,8 @@ impl KRaftReplica {
     fn progress_of_other_disk(&mut self, id: ReplicaId, directory: u16) -> Option<&mut Follower> {
         let empty = Follower { directory, ..Follower::default() };
         if self.behaviour < Behaviour::V4 {
-            // In runs saved by older releases, the leader keeps one progress per node. A Fetch from another disk, such as
-            // a replacement, starts that progress again.
+            // In runs saved by older releases, the leader keeps one progress per node. A Fetch from another disk, such
+            // as a replacement, starts that progress again.
             *self.primary_progress(id)? = empty;
         } else if self.is_voter_key(id, directory) {
             // This is the voter's first Fetch, or the voter set lists no disks, so that any disk counts as the voter.

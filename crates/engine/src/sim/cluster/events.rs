@@ -144,7 +144,8 @@ impl Sim {
             name: delivery_name(key),
         }));
         // Usually tasks take no time, and all overdue events are sorted as if they were due now. If tasks or disk syncs
-        // do take time, events are sorted by their original due times, so that those which have waited keep their order.
+        // do take time, events are sorted by their original due times, so that those which have waited keep their
+        // order.
         let earliest_us = if self.is_timed() { 0 } else { self.now_us() };
         events.sort_by_key(|event| {
             // The classes are those in the module documentation, counted from 0. The other values break ties.

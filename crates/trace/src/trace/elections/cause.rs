@@ -36,37 +36,40 @@ pub(super) fn explain(
 ) -> Option<Explanation> {
     let event = victory.map_or(trace_index.events.len().checked_sub(1)?, |victory| victory.event);
     // A quiet follower does not log whether it finds a leader, so at the end of the log it may well have one.
-    let is_settled = |node: ReplicaId| victory.is_none() && evidence.quiet_followers.contains(node);
+    let may_have_leader = |node: ReplicaId| victory.is_none() && evidence.quiet_followers.contains(node);
     // The followers whose signs count. One that has restarted times out whatever became of the leader.
     let followers = || {
         let all = (0..).map(ReplicaId).zip(&evidence.followers);
-        all.filter(|&(node, it)| !is_settled(node) && (!it.has_restarted || evidence.leader.is_none()))
-            .map(|(_, it)| it)
+        all.filter(|&(node, follower)| !may_have_leader(node) && (!follower.has_restarted || evidence.leader.is_none()))
+            .map(|(_, follower)| follower)
     };
     let first_signs: BTreeSet<usize> = followers().filter_map(FollowerEvidence::first_sign).collect();
     let step_down = evidence.step_down.filter(|&(_, cause)| cause != Cause::Restart).map(|(position, _)| position);
     // The sign with which enough followers had left to cost the leader its majority.
-    let by_majority = first_signs.iter().nth(evidence.electorate.blocking_size.saturating_sub(1)).copied();
+    let majority_lost_at = first_signs.iter().nth(evidence.electorate.blocking_size.saturating_sub(1)).copied();
     // By this event the leadership was over. A follower that gave up long before was merely isolated.
-    let ended_by = by_majority.into_iter().chain(step_down).min().or(first_signs.last().copied()).unwrap_or(event);
+    let ended_by = majority_lost_at.into_iter().chain(step_down).min().or(first_signs.last().copied()).unwrap_or(event);
     // Without a previous leader, no sign is too old.
     let ended_by = if evidence.leader.is_none() { 0 } else { ended_by };
-    let transfer =
-        transfer(trace_index, evidence, victory).filter(|&position| trace_index.is_same_incident(position, ended_by));
+    let transfer = transfer_start(trace_index, evidence, victory)
+        .filter(|&position| trace_index.is_same_incident(position, ended_by));
     // A leader that steps down while a majority still follows it was the leader until then.
     let resigned_at = evidence
         .step_down
         .filter(|(_, cause)| matches!(cause, Cause::Shutdown | Cause::HigherTerm(_)))
         .map(|(at, _)| at);
-    let resigned_at =
-        resigned_at.into_iter().chain(transfer).min().filter(|&it| by_majority.is_none_or(|lost| it < lost));
+    let resigned_at = resigned_at
+        .into_iter()
+        .chain(transfer)
+        .min()
+        .filter(|&position| majority_lost_at.is_none_or(|lost| position < lost));
     let is_recent = |sign: usize| trace_index.is_same_incident(sign, ended_by) && Some(sign) >= resigned_at;
-    let recent = || followers().filter(|it| it.first_sign().is_some_and(is_recent));
-    let gave_up_at = recent().filter_map(|it| it.gave_up_at).min();
+    let recent_followers = || followers().filter(|follower| follower.first_sign().is_some_and(is_recent));
+    let gave_up_at = recent_followers().filter_map(|follower| follower.gave_up_at).min();
 
     // Whether the leader is clearly out of office, and cannot have quietly followed a successor after being deposed.
     let has_left = evidence.step_down.is_some_and(|(_, cause)| {
-        matches!(cause, Cause::Shutdown | Cause::QuorumLost) || !evidence.leader.is_some_and(is_settled)
+        matches!(cause, Cause::Shutdown | Cause::QuorumLost) || !evidence.leader.is_some_and(may_have_leader)
     });
     // If the leader has not clearly left by the end of the log, enough followers must have given up on it.
     if victory.is_none() && !has_left {
@@ -75,22 +78,26 @@ pub(super) fn explain(
         // The leader's own log is missing, and every node that has one has lost the leader.
         let is_unanimous = follower_ids == trace_index.authors && first_signs.len() >= follower_ids.len() as usize;
         let are_enough =
-            evidence.leader.is_none() || is_unanimous || by_majority.is_some() || evidence.step_down.is_some();
+            evidence.leader.is_none() || is_unanimous || majority_lost_at.is_some() || evidence.step_down.is_some();
         if gave_up_at.is_none() || !are_enough {
             return None;
         }
     }
-    let timeout = if recent().any(|it| it.timeouts > 0) { Cause::Timeout } else { Cause::Unknown };
+    let timeout =
+        if recent_followers().any(|follower| follower.timeouts > 0) { Cause::Timeout } else { Cause::Unknown };
     let restart = cluster_restart(trace_index, evidence, event);
-    let candidates = [
+    let signs = [
         transfer.map(|position| (position, Cause::Transfer)),
-        recent().filter_map(|it| it.disconnected_at).min().map(|position| (position, Cause::Unreachable)),
+        recent_followers()
+            .filter_map(|follower| follower.disconnected_at)
+            .min()
+            .map(|position| (position, Cause::Unreachable)),
         gave_up_at.map(|position| (position, timeout)),
         evidence.step_down,
         restart.map(|(position, _)| (position, Cause::Restart)),
         evidence.forced_new_cluster.map(|position| (position, Cause::Restart)),
     ];
-    let first = candidates.into_iter().flatten().min_by_key(|&(position, _)| position);
+    let first = signs.into_iter().flatten().min_by_key(|&(position, _)| position);
     let is_startup = evidence.leader.is_none() && evidence.has_startup && evidence.forced_new_cluster.is_none();
     // The earliest sign gives the cause, but the leader's own reason for stepping down may make it more precise.
     let cause = match (first.map(|(_, cause)| cause), evidence.step_down.map(|(_, cause)| cause)) {
@@ -100,7 +107,9 @@ pub(super) fn explain(
         // hashicorp/raft does not log the request with a higher term that deposes a leader.
         (Some(Cause::Unknown), Some(Cause::Unknown)) if trace_index.format == Format::Hashicorp => Cause::SteppedDown,
         // The only timeouts may be those of nodes that had restarted.
-        (None | Some(Cause::Unknown), None) if evidence.followers.iter().any(|it| it.timeouts > 0) => Cause::Timeout,
+        (None | Some(Cause::Unknown), None) if evidence.followers.iter().any(|follower| follower.timeouts > 0) => {
+            Cause::Timeout
+        }
         (cause, _) => cause.unwrap_or(Cause::Unknown),
     };
     let forced = evidence.forced_new_cluster.map(|position| Cause::ForcedNewCluster(trace_index.events[position].node));
@@ -113,15 +122,16 @@ pub(super) fn explain(
             gave_up_at.is_some_and(|gave_up_at| trace_index.elapsed_us(position, gave_up_at) > TIMEOUT_MAX_US);
         cause == Cause::Shutdown && cluster_cause.is_none() && is_late
     };
-    let first = if first.as_ref().is_some_and(is_misdated) { gave_up_at.map(|it| (it, timeout)) } else { first };
+    let first =
+        if first.as_ref().is_some_and(is_misdated) { gave_up_at.map(|position| (position, timeout)) } else { first };
     // The first election of a new cluster ends no outage.
     let has_duration = victory.is_none() || !is_startup;
     // Unreachable voters are reported only if elections failed repeatedly. At the end of a Kafka log, one attempt is
     // enough.
-    let is_stuck = |it: &FollowerEvidence| {
-        it.rounds() > 1 || it.rounds() > 0 && trace_index.format == Format::Kafka && victory.is_none()
+    let is_stuck = |follower: &FollowerEvidence| {
+        follower.rounds() > 1 || follower.rounds() > 0 && trace_index.format == Format::Kafka && victory.is_none()
     };
-    let is_stuck = evidence.leader_timeouts > 1 || recent().any(is_stuck);
+    let is_stuck = evidence.leader_timeouts > 1 || recent_followers().any(is_stuck);
     Some(Explanation {
         event,
         cause: cluster_cause.unwrap_or(cause),
@@ -133,7 +143,11 @@ pub(super) fn explain(
 }
 
 /// The first event of a transfer, if it led to this victory.
-fn transfer(trace_index: &TraceIndex<'_>, evidence: &ElectionEvidence, victory: Option<Victory>) -> Option<usize> {
+fn transfer_start(
+    trace_index: &TraceIndex<'_>,
+    evidence: &ElectionEvidence,
+    victory: Option<Victory>,
+) -> Option<usize> {
     let Some(victory) = victory else {
         // Without the successor's log, only the old leader can tell.
         let is_replaced = matches!(evidence.step_down, Some((_, Cause::HigherTerm(_) | Cause::Unknown)));
@@ -172,15 +186,15 @@ fn cluster_restart(
     };
     // A Kafka node resumes following its stored leader, so only a prompt timeout shows that it did not find it.
     let timeout_max_us = if trace_index.format == Format::Kafka { INCIDENT_US } else { TIMEOUT_MAX_US };
-    let last_in_office = shutdown.or(evidence.pause);
+    let last_in_office = shutdown.or(evidence.last_before_restart);
     // The node's restart, if it is part of this outage: a follower must have started after the leader's last line in
     // office, and have given up on it soon afterwards.
     let start = |node: ReplicaId| {
         let follower = &evidence.followers[node.index()];
-        let noticed = follower.gave_up_at.filter(|&it| Some(it) > follower.started_at).unwrap_or(end);
-        let found_none =
+        let noticed = follower.gave_up_at.filter(|&position| Some(position) > follower.started_at).unwrap_or(end);
+        let found_no_leader =
             |&start: &usize| Some(start) > last_in_office && trace_index.elapsed_us(start, noticed) <= timeout_max_us;
-        if node == leader { evidence.leader_started_at } else { follower.started_at.filter(found_none) }
+        if node == leader { evidence.leader_started_at } else { follower.started_at.filter(found_no_leader) }
     };
     let voters = evidence.electorate.voters;
     let restarted: ReplicaSet = voters.iter().filter(|&node| start(node).is_some()).collect();

@@ -72,7 +72,7 @@ pub(super) struct ElectionEvidence {
     /// The first line in which the leader steps down.
     pub step_down: Option<(usize, Cause)>,
     /// The leader's last line before it restarted, if it was still in office.
-    pub pause: Option<usize>,
+    pub last_before_restart: Option<usize>,
     /// The leader's first restart in this period.
     pub leader_started_at: Option<usize>,
     /// Whether the leader could not reach a majority when it gave up.
@@ -184,8 +184,8 @@ impl<'a> EvidenceCollector<'a> {
         let winner = victory.map(|victory| &self.peers[victory.leader.index()]);
         let largest_configuration = || self.peers.iter().map(|peers| peers.voters).max_by_key(|voters| voters.len());
         let stated_at_victory = victory.and_then(|victory| events[victory.event].now.voters);
-        let own = stated_at_victory.into_iter().chain(winner.map(|peers| peers.voters));
-        let logged_voters = own.chain(largest_configuration()).find(|voters| !voters.is_empty());
+        let winner_voters = stated_at_victory.into_iter().chain(winner.map(|peers| peers.voters));
+        let logged_voters = winner_voters.chain(largest_configuration()).find(|voters| !voters.is_empty());
         // hashicorp/raft logs its configuration only at startup, so it may be outdated.
         match logged_voters.filter(|_| format != Format::Hashicorp) {
             Some(voters) => Electorate { voters, blocking_size: blocking_size(voters) },
@@ -279,7 +279,7 @@ impl<'a> EvidenceCollector<'a> {
         let follower = evidence.followers[event.node.index()];
         // Whether the known leader has stepped down, and this node has already seen that leadership end. Any leader
         // that the node has had since then must be a new one.
-        let has_outlived = evidence.step_down.is_some_and(|(_, cause)| {
+        let saw_leadership_end = evidence.step_down.is_some_and(|(_, cause)| {
             evidence.leader == Some(event.node) || follower.gave_up_at.is_some() && cause != Cause::Shutdown
         });
         // A quiet follower starts a campaign without a timeout only if a leader tells it to.
@@ -296,17 +296,19 @@ impl<'a> EvidenceCollector<'a> {
         };
         let is_later_term = evidence.term().is_some() && event.now.term > evidence.term();
         // The leader that the line names, if any, and whether it shows a later leadership than the known one.
-        let (named, is_another) = match event.what {
-            _ if is_prompted => (None, has_outlived || follower.gave_up_at.is_some() && evidence.transfer.is_none()),
+        let (named_leader, is_later_leadership) = match event.what {
+            _ if is_prompted => {
+                (None, saw_leadership_end || follower.gave_up_at.is_some() && evidence.transfer.is_none())
+            }
             EventKind::Note(Note::Timeout { leader: Some(leader) }) if leader != event.node => {
                 let others_noticed = || evidence.followers.iter().filter_map(FollowerEvidence::first_sign);
                 // A follower that never heard of the current leader still names the one before.
                 let is_lagging = Some(leader) == self.predecessor
                     && follower.last_event.is_none()
                     && others_noticed().any(|sign| trace_index.is_same_incident(sign, position));
-                (Some(leader), has_outlived || evidence.leader.is_some_and(|node| node != leader) && !is_lagging)
+                (Some(leader), saw_leadership_end || evidence.leader.is_some_and(|node| node != leader) && !is_lagging)
             }
-            EventKind::Note(Note::Timeout { leader: Some(_) } | Note::Follows) => (None, has_outlived),
+            EventKind::Note(Note::Timeout { leader: Some(_) } | Note::Follows) => (None, saw_leadership_end),
             EventKind::Note(Note::LostLeader(leader)) => (Some(leader), leader == event.node && is_successor(leader)),
             EventKind::Note(Note::TimeoutNow(leader)) => (Some(leader), is_later_term),
             EventKind::Note(Note::Transfer | Note::Transferred | Note::QuorumLost | Note::NewerTerm(_)) => {
@@ -320,13 +322,13 @@ impl<'a> EvidenceCollector<'a> {
             }
             _ => return,
         };
-        if is_another && self.may_have_unlisted_leader(evidence, named, position, next) {
+        if is_later_leadership && self.may_have_unlisted_leader(evidence, named_leader, position, next) {
             let first_signs = evidence.followers.iter().filter_map(FollowerEvidence::first_sign);
             let end = first_signs.chain(evidence.step_down.map(|(at, _)| at)).min().unwrap_or(position);
             let listed_end = evidence.listed_end.or(Some(end));
             let transfer = is_prompted.then_some(position);
             *evidence = ElectionEvidence {
-                leader: named,
+                leader: named_leader,
                 is_after_unlisted: true,
                 listed_end,
                 transfer,
@@ -344,9 +346,9 @@ impl<'a> EvidenceCollector<'a> {
                     ..self.empty_evidence(position)
                 };
             }
-            (evidence.leader, evidence.has_startup) = (named, false);
+            (evidence.leader, evidence.has_startup) = (named_leader, false);
         } else {
-            evidence.leader = evidence.leader.or(named);
+            evidence.leader = evidence.leader.or(named_leader);
         }
     }
 
@@ -355,7 +357,7 @@ impl<'a> EvidenceCollector<'a> {
     fn may_have_unlisted_leader(
         &self,
         evidence: &ElectionEvidence,
-        named: Option<ReplicaId>,
+        named_leader: Option<ReplicaId>,
         position: usize,
         next: Option<Victory>,
     ) -> bool {
@@ -365,7 +367,7 @@ impl<'a> EvidenceCollector<'a> {
         // A node's own log would show its election.
         let is_covered = |node: ReplicaId| self.trace_index.covers(node, left, position);
         let electorate = self.electorate(evidence.elected);
-        let is_excluded = match named {
+        let is_excluded = match named_leader {
             Some(node) => is_covered(node),
             None => electorate.is_fully_named() && electorate.voters.iter().all(is_covered),
         };
@@ -415,7 +417,9 @@ impl<'a> EvidenceCollector<'a> {
     fn is_in_own_term(&self, evidence: &ElectionEvidence, position: usize) -> bool {
         let Event { node, now: state, .. } = &self.trace_index.events[position];
         let later = self.trace_index.events_from(*node, position).take(CAMPAIGN_EVENTS).map(|(_, event)| &event.now);
-        let last_term = || later.take_while(|it| it.leader.is_none()).find_map(|it| it.last_term);
+        let last_term = || {
+            later.take_while(|later_state| later_state.leader.is_none()).find_map(|later_state| later_state.last_term)
+        };
         state.term.is_some() && state.term == evidence.term().or_else(last_term)
     }
 
@@ -423,11 +427,12 @@ impl<'a> EvidenceCollector<'a> {
     /// `lost leader` shows that the node was the leader until then.
     fn higher_term_before(&self, position: usize) -> Option<(usize, Cause)> {
         let (trace_index, lost) = (self.trace_index, &self.trace_index.events[position]);
-        let recent = (0..position).rev().take_while(|&it| trace_index.is_same_incident(it, position));
-        let mut own = recent.filter(|&it| trace_index.events[it].node == lost.node);
-        let first = own.find(|&it| trace_index.events[it].now.term.is_some_and(|term| Some(term) != lost.now.term))?;
+        let recent = (0..position).rev().take_while(|&earlier| trace_index.is_same_incident(earlier, position));
+        let mut own = recent.filter(|&earlier| trace_index.events[earlier].node == lost.node);
+        let first =
+            own.find(|&earlier| trace_index.events[earlier].now.term.is_some_and(|term| Some(term) != lost.now.term))?;
         let EventKind::Note(Note::HigherTerm { from, term }) = trace_index.events[first].what else { return None };
-        let has_won = (first..position).any(|it| trace_index.events[it].now.role == Some(RoleKind::Leader));
+        let has_won = (first..position).any(|earlier| trace_index.events[earlier].now.role == Some(RoleKind::Leader));
         (Some(term) == lost.now.term && !has_won).then_some((first, Cause::HigherTerm(from)))
     }
 
@@ -451,8 +456,9 @@ impl<'a> EvidenceCollector<'a> {
             }
             EventKind::Note(Note::TransferFailed) => (evidence.transfer, evidence.is_transferred) = (None, false),
             EventKind::Note(Note::Pause { .. }) if is_in_office && !evidence.was_cut_off => {
-                evidence.pause =
-                    evidence.pause.or(Some(position).filter(|_| self.trace_index.starts_next(event.node, position)));
+                evidence.last_before_restart = evidence
+                    .last_before_restart
+                    .or(Some(position).filter(|_| self.trace_index.starts_next(event.node, position)));
             }
             // Without a later term, only the lack of a quorum makes a leader step down.
             EventKind::Note(Note::LostLeader(lost))
@@ -485,7 +491,7 @@ impl<'a> EvidenceCollector<'a> {
         // Some systems do not log that they find a leader. A running node that stopped timing out must have found one.
         let was_quiet = !trace_index.names_leaders
             && follower.last_event.is_some_and(|last| trace_index.elapsed_us(last, position) > TIMEOUT_MAX_US)
-            && follower.shut_down_at.is_none_or(|it| Some(it) < follower.started_at)
+            && follower.shut_down_at.is_none_or(|earlier| Some(earlier) < follower.started_at)
             && !trace_index.starts_next(*node, position);
         if was_quiet || matches!(event_kind, EventKind::Note(Note::Timeout { leader: Some(_) } | Note::Follows)) {
             (*follower, evidence.missing_quorum) = (FollowerEvidence::default(), None);
@@ -509,7 +515,7 @@ impl<'a> EvidenceCollector<'a> {
             EventKind::Stop | EventKind::Note(Note::ShuttingDown) => {
                 // Keeps the first shutdown line since its last start.
                 follower.shut_down_at =
-                    follower.shut_down_at.filter(|&it| Some(it) > follower.started_at).or(Some(position));
+                    follower.shut_down_at.filter(|&earlier| Some(earlier) > follower.started_at).or(Some(position));
                 false
             }
             EventKind::Note(Note::Timeout { .. }) => {
@@ -533,15 +539,17 @@ impl<'a> EvidenceCollector<'a> {
         } else if state.leader.is_some_and(is_leader) && (state.term.is_none() || state.term == term) {
             // After a failed pre-vote, a Kafka node returns to its last leader, even to one that is down.
             peers.before_return =
-                Some(*follower).filter(|it| trace_index.format == Format::Kafka && it.gave_up_at.is_some());
+                Some(*follower).filter(|signs| trace_index.format == Format::Kafka && signs.gave_up_at.is_some());
             *follower = FollowerEvidence::default();
             evidence.missing_quorum = evidence.missing_quorum.filter(|_| peers.before_return.is_some());
         }
         if is_start(event) {
             follower.has_restarted |= follower.first_sign().is_none() && state.leader.is_none();
             follower.was_stuck |= follower.rounds() > 1 && follower.started_at.is_none();
-            follower.started_at =
-                follower.started_at.filter(|&it| trace_index.is_same_incident(it, position)).or(Some(position));
+            follower.started_at = follower
+                .started_at
+                .filter(|&earlier| trace_index.is_same_incident(earlier, position))
+                .or(Some(position));
         }
         // Once its elections keep failing, the peers that it cannot reach may be the reason.
         let is_failure =

@@ -26,12 +26,12 @@ pub(super) fn leadership_end(
         messages.any(|(stage, message)| stage == CallStage::HandlerStart && message.kind == Kind::Append);
     // Two signs for each node that it has left the leader, each an event with a cause: since when the leader has not
     // reached it, and since when it has a later term.
-    let mut nodes = vec![[None; 2]; trace.names.len()];
+    let mut signs_by_node = vec![[None; 2]; trace.names.len()];
     // The first of the leader's own events that ends its leadership, with the cause.
     let mut own_end = None;
     for (position, event) in events.iter().enumerate() {
         let (is_leader, is_in_office) = (event.node == leader, position >= elected);
-        let [unreached, in_later_term] = &mut nodes[event.node.index()];
+        let [unreached, in_later_term] = &mut signs_by_node[event.node.index()];
         match (&event.what, stage(event).filter(|(_, message)| message.kind != Kind::PreVote)) {
             (EventKind::Stop, _) if is_leader && is_in_office => {
                 // A stop in the last line is only the test's cleanup.
@@ -64,17 +64,18 @@ pub(super) fn leadership_end(
                 // The receiver counts as unreached until a request arrives, unless this one may still be on its way
                 // when the log ends. `is_cut` means that the test has disabled the link.
                 if calls.is_cut(position) || calls.until_end_us(events, position) >= LOST_US {
-                    let [unreached, _] = &mut nodes[request.to.index()];
+                    let [unreached, _] = &mut signs_by_node[request.to.index()];
                     unreached.get_or_insert((position, Cause::QuorumLost));
                 }
             }
             _ => {}
         }
     }
-    let mut lost: Vec<_> = nodes.iter().filter_map(|signs| signs.iter().flatten().min_by_key(|(at, _)| *at)).collect();
-    lost.sort_by_key(|(at, _)| *at);
+    let mut departures: Vec<_> =
+        signs_by_node.iter().filter_map(|signs| signs.iter().flatten().min_by_key(|(at, _)| *at)).collect();
+    departures.sort_by_key(|(at, _)| *at);
     // The leader loses its majority when half of the nodes, rounded up, have left: the third of five, for example.
-    let by_followers = lost.get(nodes.len().div_ceil(2) - 1).map(|&&sign| sign);
+    let majority_loss = departures.get(signs_by_node.len().div_ceil(2) - 1).map(|&&sign| sign);
     // A tester that stops all nodes may begin with the followers. If the leader's own end follows without a message in
     // between, that end is the cause.
     let stops_too = |event: usize| {
@@ -82,7 +83,7 @@ pub(super) fn leadership_end(
             events.get(event..=stop).is_some_and(|between| between.iter().all(|event| stage(event).is_none()))
         })
     };
-    let by_followers = by_followers.filter(|&(at, _)| !stops_too(at));
-    let (position, cause) = own_end.into_iter().chain(by_followers).min_by_key(|&(at, _)| at)?;
+    let majority_loss = majority_loss.filter(|&(at, _)| !stops_too(at));
+    let (position, cause) = own_end.into_iter().chain(majority_loss).min_by_key(|&(at, _)| at)?;
     Some((position.max(elected), cause))
 }

@@ -76,20 +76,21 @@ fn row(trace: &Trace, previous: Option<&Election>, (leader, term): (ReplicaId, u
     let (events, term) = (&trace.events, Some(term));
     let window = previous.map_or(0, |election| election.event)..event;
     let find = |filter: &dyn Fn(&Event) -> bool| window.clone().find(|&position| filter(&events[position]));
-    let row = Election { leader: Some(leader), term, ..unexplained(event) };
+    let election = Election { leader: Some(leader), term, ..unexplained(event) };
     let Some((old_leader, old_term)) = previous.and_then(|election| election.leader.zip(election.term)) else {
         let has_start = find(&|event| event.what == EventKind::Start).is_some();
-        return Election { cause: if has_start { Cause::Startup } else { Cause::Unknown }, ..row };
+        return Election { cause: if has_start { Cause::Startup } else { Cause::Unknown }, ..election };
     };
     // A leader of the same or an earlier term does not succeed the previous row's, so there is no outage to explain.
     if term.is_some_and(|term| term <= old_term) {
-        return row;
+        return election;
     }
     let stop = find(&|event| event.node == old_leader && event.what == EventKind::Stop);
     // The winner's first vote request in the term that it won, and its first in any term after the old leader's.
     let campaign = find(&|event| event.node == leader && request_term(event, RoleKind::Candidate) == term);
     let detection = find(&|event| event.node == leader && request_term(event, RoleKind::Candidate) > Some(old_term));
-    let first = [stop.map(|it| (it, Cause::Shutdown)), detection.map(|it| (it, Cause::Timeout))];
+    let first =
+        [stop.map(|position| (position, Cause::Shutdown)), detection.map(|position| (position, Cause::Timeout))];
     let first = first.into_iter().flatten().min_by_key(|&(position, _)| position);
     // The winner is elected after its first vote request, and before its first request as leader. These give the lower
     // bound (`shortest`) and the upper bound (`longest`) of the time without a leader.
@@ -102,7 +103,7 @@ fn row(trace: &Trace, previous: Option<&Election>, (leader, term): (ReplicaId, u
         detection_event: detection,
         shortest: shortest.map(|(from, to)| Interval { from, to }),
         longest: Some(Interval { from, to: event }),
-        ..row
+        ..election
     }
 }
 
@@ -110,10 +111,14 @@ fn row(trace: &Trace, previous: Option<&Election>, (leader, term): (ReplicaId, u
 fn last_row(trace: &Trace, calls: &Calls, latest: Option<&Election>) -> Option<Election> {
     let (events, end) = (&trace.events, trace.events.len().checked_sub(1)?);
     let campaign = |from: usize| {
-        (from..=end).find(|&it| request_term(&events[it], RoleKind::Candidate) > latest.and_then(|row| row.term))
+        (from..=end).find(|&position| {
+            request_term(&events[position], RoleKind::Candidate) > latest.and_then(|election| election.term)
+        })
     };
     let (from, cause) = match latest {
-        Some(row) => leadership_end::leadership_end(trace, calls, row.leader?, row.term?, row.event)?,
+        Some(election) => {
+            leadership_end::leadership_end(trace, calls, election.leader?, election.term?, election.event)?
+        }
         None => {
             // No leader was seen. That proves an outage only in a recording of all RPCs, because a program that logs
             // for itself may print its votes but not its appends.
@@ -125,7 +130,7 @@ fn last_row(trace: &Trace, calls: &Calls, latest: Option<&Election>) -> Option<E
         }
     };
     Some(Election {
-        previous: latest.and_then(|row| row.leader),
+        previous: latest.and_then(|election| election.leader),
         cause,
         cause_event: Some(from),
         detection_event: campaign(from),
@@ -141,6 +146,6 @@ pub(super) fn elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
             rows.push(row(trace, rows.last(), (event.node, term), position));
         }
     }
-    rows.extend(last_row(trace, calls, rows.iter().max_by_key(|row| row.term)));
+    rows.extend(last_row(trace, calls, rows.iter().max_by_key(|election| election.term)));
     rows
 }

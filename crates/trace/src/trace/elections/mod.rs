@@ -49,7 +49,7 @@ fn row(
     let shortest = outage.shortest();
     // `shortest` is the part of the outage that the log proves. It may begin before the first sign.
     let cause_event = explanation.first_sign.into_iter().chain(shortest.map(|interval| interval.from)).min();
-    let row = Election {
+    let election = Election {
         leader: victory.map(|victory| victory.leader),
         term: victory.and_then(|victory| victory.term),
         event: explanation.event,
@@ -67,12 +67,12 @@ fn row(
         unknown_from: None,
         is_sign_stale: cause_event.is_some_and(|sign| outage.is_stale(sign)),
     };
-    if !row.is_sign_stale || !row.may_follow_unlisted || row.cause.is_cluster_wide() {
-        return row;
+    if !election.is_sign_stale || !election.may_follow_unlisted || election.cause.is_cluster_wide() {
+        return election;
     }
     // An unlisted leader may have been in office since the signs, so they explain only how the previous row's
     // leadership ended. This election is explained from the start of the search that directly led to it.
-    let campaign = row.on_one_node.map(|interval| interval.from);
+    let campaign = election.on_one_node.map(|interval| interval.from);
     let is_timeout = |&event: &usize| matches!(trace_index.events[event].what, EventKind::Note(Note::Timeout { .. }));
     Election {
         previous: None,
@@ -82,7 +82,7 @@ fn row(
         missing_quorum: None,
         since_step_down: None,
         is_sign_stale: campaign.is_some_and(|sign| outage.is_stale(sign)),
-        ..row
+        ..election
     }
 }
 
@@ -90,7 +90,7 @@ fn row(
 /// lines may contain an election.
 pub fn listed_elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
     let mut rows = rows(trace, calls);
-    rows.pop_if(|row| row.leader.is_none() && calls.missing_from().is_some());
+    rows.pop_if(|election| election.leader.is_none() && calls.missing_from().is_some());
     rows
 }
 
@@ -111,23 +111,26 @@ fn rows(trace: &Trace, calls: &Calls) -> Vec<Election> {
     for victory in victories(trace, &trace_index).into_iter().map(Some).chain([None]) {
         let evidence = collector.collect(previous, victory);
         let explanation = cause::explain(&trace_index, &evidence, victory);
-        let row = explanation.map(|explanation| row(&trace_index, &evidence, &explanation, victory)).or_else(|| {
-            let (explanation, wait) = waiting::explain(trace, &evidence)?;
-            Some(Election { on_one_node: Some(wait), ..row(&trace_index, &evidence, &explanation, None) })
-        });
+        let election =
+            explanation.map(|explanation| row(&trace_index, &evidence, &explanation, victory)).or_else(|| {
+                let (explanation, wait) = waiting::explain(trace, &evidence)?;
+                Some(Election { on_one_node: Some(wait), ..row(&trace_index, &evidence, &explanation, None) })
+            });
         // The previous row's leader normally stays in office until this row's cause. Otherwise, its row records the
         // event from which it is unknown who led.
         if let Some(last) = rows.last_mut() {
-            last.unknown_from = match row {
+            last.unknown_from = match election {
                 _ if evidence.is_after_unlisted => evidence.listed_end,
                 // The leader's last line before it restarted.
-                Some(Election { cause: Cause::ClusterRestart(_), .. }) => evidence.pause,
-                Some(row) if row.may_follow_unlisted => explanation.and_then(|explanation| explanation.first_sign),
+                Some(Election { cause: Cause::ClusterRestart(_), .. }) => evidence.last_before_restart,
+                Some(election) if election.may_follow_unlisted => {
+                    explanation.and_then(|explanation| explanation.first_sign)
+                }
                 Some(_) => None,
                 None => evidence.step_down.map(|(event, _)| event),
             };
         }
-        rows.extend(row);
+        rows.extend(election);
         previous = victory;
     }
     rows

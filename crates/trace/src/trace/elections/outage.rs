@@ -234,18 +234,18 @@ impl<'a> Outage<'a> {
     pub(super) fn is_stale(&self, sign: usize) -> bool {
         let (trace_index, end) = (self.trace_index, self.explanation.event);
         // Goes back from the last searches through those that they continue, to the start of the unbroken chain.
-        let mut search = self.absences.iter().filter_map(|absence| absence.searching_since).min().unwrap_or(end);
+        let mut search_start = self.absences.iter().filter_map(|absence| absence.searching_since).min().unwrap_or(end);
         let earlier = || self.absences.iter().filter_map(|absence| absence.previous_search);
         while let Some(interval) =
-            earlier().find(|interval| interval.from < search && continues(trace_index, *interval, search))
+            earlier().find(|interval| interval.from < search_start && continues(trace_index, *interval, search_start))
         {
-            search = interval.from;
+            search_start = interval.from;
         }
         let falls_silent =
             || (sign..end).any(|position| trace_index.elapsed_us(position, position + 1) > TIMEOUT_MAX_US);
         !self.is_next_term()
             && !self.would_log_any_leader(sign, end)
-            && (!trace_index.is_same_incident(sign, search) || falls_silent())
+            && (!trace_index.is_same_incident(sign, search_start) || falls_silent())
     }
 
     /// The lower bound: an interval in which the cluster certainly had no leader.
@@ -314,7 +314,7 @@ impl<'a> Outage<'a> {
     /// A running leader of etcd or hashicorp/raft would have logged the loss too. Kafka's leader does not.
     fn leader_crashed(&self) -> Option<usize> {
         let trace_index = self.trace_index;
-        let pause = self.evidence.pause.filter(|_| trace_index.format != Format::Kafka)?;
+        let pause = self.evidence.last_before_restart.filter(|_| trace_index.format != Format::Kafka)?;
         let EventKind::Note(Note::Pause { ms }) = trace_index.events[pause].what else { return None };
         let is_during = |node: ReplicaId, lost: usize| {
             pause < lost && trace_index.elapsed_us(pause, lost) / 1000 < ms && trace_index.covers(node, pause, lost)
@@ -346,11 +346,10 @@ impl<'a> Outage<'a> {
         if evidence.leader_started_at.is_some_and(|start| trace_index.elapsed_us(position, start) == 0) {
             return None;
         }
-        let down = evidence
-            .followers
-            .iter()
-            .filter_map(|it| it.shut_down_at.filter(|_| it.started_at.is_none_or(|up| up > position)));
-        down.filter(|&earlier| trace_index.is_same_incident(earlier, position)).chain([position]).min()
+        let shutdowns = evidence.followers.iter().filter_map(|follower| {
+            follower.shut_down_at.filter(|_| follower.started_at.is_none_or(|up| up > position))
+        });
+        shutdowns.filter(|&earlier| trace_index.is_same_incident(earlier, position)).chain([position]).min()
     }
 
     /// The last line before `end` that shows the old leader in office.
@@ -370,7 +369,7 @@ impl<'a> Outage<'a> {
             let is_victory =
                 position == elected.event && *node == elected.leader && state.role == Some(RoleKind::Leader);
             let is_followed = is_contact && state.leader == Some(elected.leader);
-            evidence.pause == Some(position) || is_same_term && (is_victory || is_followed)
+            evidence.last_before_restart == Some(position) || is_same_term && (is_victory || is_followed)
         };
         (elected.event..end).rev().find(shows_leader)
     }

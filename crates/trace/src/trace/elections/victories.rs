@@ -21,7 +21,7 @@ pub(super) struct Victory {
 
 /// The first event that shows each leadership, in the leader's own log or in a follower's.
 pub(super) fn victories(trace: &Trace, trace_index: &TraceIndex<'_>) -> Vec<Victory> {
-    let logs_roles: ReplicaSet =
+    let nodes_logging_roles: ReplicaSet =
         trace.events.iter().filter(|event| event.now.role.is_some()).map(|event| event.node).collect();
     // `seen` has the term and leader of each victory so far. `leading` has the nodes whose last logged role is leader.
     let (mut victories, mut seen, mut leading) = (Vec::<Victory>::new(), BTreeSet::new(), ReplicaSet::default());
@@ -37,7 +37,7 @@ pub(super) fn victories(trace: &Trace, trace_index: &TraceIndex<'_>) -> Vec<Vict
         // A follower's line can name the leader, unless its term is outdated. A user's own program may print a new term
         // beside the old leader, so there, and in a line without a term, the leader's own lines are preferred.
         let is_reliable = |leader: &ReplicaId| {
-            (trace.format.is_known_system() && state.term.is_some() || !logs_roles.contains(*leader))
+            (trace.format.is_known_system() && state.term.is_some() || !nodes_logging_roles.contains(*leader))
                 && (state.term.is_none() || state.term >= highest_term)
         };
         // A server that joins the cluster again is told of the current leader.
@@ -57,7 +57,7 @@ pub(super) fn victories(trace: &Trace, trace_index: &TraceIndex<'_>) -> Vec<Vict
                             || !informed.contains(&(victory.event, *node)))
                 });
             // If the leader's own log covers this moment, the victory is taken from there.
-            let is_logged = logs_roles.contains(leader) && trace_index.covers(leader, event, event);
+            let is_logged = nodes_logging_roles.contains(leader) && trace_index.covers(leader, event, event);
             if !is_known && !is_logged {
                 victories.push(Victory { leader, term: None, event, is_exact: false, follows_unlisted: false });
             }
@@ -65,11 +65,11 @@ pub(super) fn victories(trace: &Trace, trace_index: &TraceIndex<'_>) -> Vec<Vict
             continue;
         }
         // A leader of an earlier term appears too late for a row, so its successor is marked instead.
-        if let Some(named) = state.term.zip(state.leader)
+        if let Some(leadership) = state.term.zip(state.leader)
             && trace.format.is_known_system()
             && *event_kind != EventKind::Start
             && state.term < highest_term
-            && !seen.contains(&named)
+            && !seen.contains(&leadership)
         {
             let later = victories
                 .iter_mut()

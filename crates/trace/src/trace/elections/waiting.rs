@@ -16,16 +16,17 @@ pub(super) fn explain(trace: &Trace, evidence: &ElectionEvidence) -> Option<(Exp
     let node_activities = trace.format.is_known_system().then(|| activities(trace, &Calls::default()))?;
     let nodes = || (0..).map(ReplicaId).zip(&node_activities).filter(|(_, activity)| activity.has_lines);
     // A node's repeated reports that it has no leader. A single report is normal in any election or start.
-    let wait = |activity: &Activity| {
+    let leaderless_reports = |activity: &Activity| {
         activity.leaderless.filter(|repetitions| repetitions.count > 1 && repetitions.events[0] >= evidence.start)
     };
-    let waiting: ReplicaSet = nodes().filter(|(_, activity)| wait(activity).is_some()).map(|(node, _)| node).collect();
+    let waiting: ReplicaSet =
+        nodes().filter(|(_, activity)| leaderless_reports(activity).is_some()).map(|(node, _)| node).collect();
     // There is no leader if all running servers wait, or so many voters that the others are no majority.
     let is_unanimous = nodes().all(|(node, activity)| waiting.contains(node) || activity.stopped.is_some());
     let is_blocking =
         waiting.intersection(evidence.electorate.voters).len() as usize >= evidence.electorate.blocking_size;
     let [from, to] = nodes()
-        .filter_map(|(_, activity)| Some(wait(activity)?.events))
+        .filter_map(|(_, activity)| Some(leaderless_reports(activity)?.events))
         .min()
         .filter(|_| is_unanimous || is_blocking)?;
     let cause = |node: ReplicaId| match node_activities[node.index()].aborted.map(|event| &trace.events[event].what) {

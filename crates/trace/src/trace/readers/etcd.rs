@@ -99,11 +99,11 @@ const STATEMENTS: &[Statement] = &[
 ];
 
 /// The ID of the member that wrote a line: empty if the line does not say, and `None` if it is not from etcd.
-fn node<'a>(matched: &StatementMatch<'a>) -> Option<&'a str> {
-    match matched.text("node") {
+fn node<'a>(found: &StatementMatch<'a>) -> Option<&'a str> {
+    match found.text("node") {
         // Ports of the library print the same messages without an ID, so `<node>` captures the log level instead.
         Some("INFO" | "WARN" | "DEBUG" | "info" | "-") => None,
-        node => Some(node.or_else(|| field(matched.line, "local-member-id")).unwrap_or_default()),
+        node => Some(node.or_else(|| field(found.line, "local-member-id")).unwrap_or_default()),
     }
 }
 
@@ -116,16 +116,16 @@ fn group(line: &str) -> Option<String> {
 }
 
 /// This node's vote response to `<peer>`. The capture `pre` marks a pre-vote, and `no` a rejection.
-fn vote(matched: &StatementMatch<'_>) -> Option<Message<String>> {
-    Some(matched.vote(matched.get("peer")?, matched.text("pre").is_some(), matched.text("no").is_none()))
+fn vote(found: &StatementMatch<'_>) -> Option<Message<String>> {
+    Some(found.vote(found.get("peer")?, found.text("pre").is_some(), found.text("no").is_none()))
 }
 
 /// Parses "peer became active" and "peer became inactive".
-fn connection(matched: &StatementMatch<'_>) -> Option<ParsedLine> {
+fn connection(found: &StatementMatch<'_>) -> Option<ParsedLine> {
     // These errors mean that this node closed the connection, or was itself removed.
-    if ["context canceled", "permanently removed"].iter().any(|error| matched.rest().contains(error)) {
+    if ["context canceled", "permanently removed"].iter().any(|error| found.rest().contains(error)) {
         return None;
     }
-    let peer = matched.get("peer").or_else(|| matched.field("peer-id"))?;
-    matched.note(if matched.text("down").is_some() { Note::Unreachable(peer) } else { Note::Reachable(peer) })
+    let peer = found.get("peer").or_else(|| found.field("peer-id"))?;
+    found.note(if found.text("down").is_some() { Note::Unreachable(peer) } else { Note::Reachable(peer) })
 }

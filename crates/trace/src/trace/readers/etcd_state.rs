@@ -111,15 +111,15 @@ fn message(msg: Msg) -> Option<Message<String>> {
     };
     // A stale leader receives a response with the new term and index 0, which is neither a success nor a rejection.
     let has_no_result = kind == Kind::Append && msg.index == 0 && !msg.reject;
-    let is_request = !is_answer && kind != Kind::Heartbeat;
+    let names_entry = !is_answer && kind != Kind::Heartbeat;
     Some(Message {
         kind,
         is_answer,
         from: msg.from,
         to: msg.to,
         term: Some(msg.term),
-        index: (is_request || kind == Kind::Append).then_some(msg.index),
-        log_term: is_request.then_some(msg.log_term),
+        index: (names_entry || kind == Kind::Append).then_some(msg.index),
+        log_term: names_entry.then_some(msg.log_term),
         entries: (kind == Kind::Append && !is_answer).then_some(msg.entries),
         terms: Vec::new(),
         commit: (!is_answer && kind != Kind::Vote).then_some(msg.commit),

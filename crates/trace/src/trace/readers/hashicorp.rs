@@ -89,11 +89,11 @@ const STATEMENTS: &[Statement] = &[
 
 /// The address of the server that wrote a line, as in `Node at 10.0.0.1:8300 [Leader]`. It is empty if the line does
 /// not say, and `None` if the line is from another program.
-fn node<'a>(matched: &StatementMatch<'a>) -> Option<&'a str> {
+fn node<'a>(found: &StatementMatch<'a>) -> Option<&'a str> {
     static NODE: LazyRegex = LazyRegex::new(r"Node at (\S+) \[");
-    let address = NODE.first_group(matched.line);
+    let address = NODE.first_group(found.line);
     // Other programs also print "entering leader state".
-    if matched.text("role").is_some() && address.is_none() && !matched.line.contains("\"@message\"") {
+    if found.text("role").is_some() && address.is_none() && !found.line.contains("\"@message\"") {
         return None;
     }
     // A wildcard address is the same on every node.
@@ -111,26 +111,26 @@ fn group(line: &str) -> Option<String> {
 }
 
 /// The address in `{Voter id address}`, or in the same structure as JSON.
-fn server(matched: &StatementMatch<'_>) -> Option<String> {
+fn server(found: &StatementMatch<'_>) -> Option<String> {
     static SERVER: LazyRegex = LazyRegex::new(r#"\{(?:Voter|Nonvoter|Staging) \S+ ([^\s}]+)\}|"Address": ?"([^"]+)""#);
-    SERVER.first_group(matched.line).map(str::to_owned)
+    SERVER.first_group(found.line).map(str::to_owned)
 }
 
 /// The value of the first of these fields that the line has. Their names differ between versions.
-fn address(matched: &StatementMatch<'_>, keys: &[&str]) -> Option<String> {
-    keys.iter().find_map(|key| field(matched.rest(), key)).map(str::to_owned)
+fn address(found: &StatementMatch<'_>, keys: &[&str]) -> Option<String> {
+    keys.iter().find_map(|key| field(found.rest(), key)).map(str::to_owned)
 }
 
-fn pre_vote_result(matched: &StatementMatch<'_>) -> Option<ParsedLine> {
-    let tally = Note::PreVoteTally(matched.field("tally")?);
-    Some(ParsedLine { quorum: matched.field("votesNeeded"), ..matched.note(tally)? })
+fn pre_vote_result(found: &StatementMatch<'_>) -> Option<ParsedLine> {
+    let tally = Note::PreVoteTally(found.field("tally")?);
+    Some(ParsedLine { quorum: found.field("votesNeeded"), ..found.note(tally)? })
 }
 
 /// Parses the "initial configuration" that a starting server logs. Index 0 means that it has no data.
-fn start(matched: &StatementMatch<'_>) -> Option<ParsedLine> {
+fn start(found: &StatementMatch<'_>) -> Option<ParsedLine> {
     static VOTER: LazyRegex = LazyRegex::new(r"Suffrage:Voter ID:\S+ Address:([^\s}]+)\}");
-    let voters = VOTER.captures_iter(matched.line).map(|voter| voter[1].to_owned()).collect();
+    let voters = VOTER.captures_iter(found.line).map(|voter| voter[1].to_owned()).collect();
     let event_kind =
-        if matched.field::<u64>("index")? == 0 { EventKind::Note(Note::NewServer) } else { EventKind::Start };
-    Some(ParsedLine { event_kind, voters: Some(voters), ..matched.state() })
+        if found.field::<u64>("index")? == 0 { EventKind::Note(Note::NewServer) } else { EventKind::Start };
+    Some(ParsedLine { event_kind, voters: Some(voters), ..found.state() })
 }

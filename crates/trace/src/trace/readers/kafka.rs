@@ -44,15 +44,15 @@ const STATEMENTS: &[Statement] = &[
 ];
 
 /// The id of the node that wrote a line, from its prefix: `[RaftManager id=1]` or `[QuorumController id=1]`.
-fn node<'a>(matched: &StatementMatch<'a>) -> Option<&'a str> {
+fn node<'a>(found: &StatementMatch<'a>) -> Option<&'a str> {
     static NODE: LazyRegex = LazyRegex::new(r"\[RaftManager (?:id|nodeId)=(\d+)\]");
     static CONTROLLER: LazyRegex = LazyRegex::new(r"\[(?:QuorumController id=|Controller (?:id=)?)(\d+)\]");
-    let prefix = if matched.text("controller").is_some() { &CONTROLLER } else { &NODE };
-    prefix.first_group(matched.line)
+    let prefix = if found.text("controller").is_some() { &CONTROLLER } else { &NODE };
+    prefix.first_group(found.line)
 }
 
-fn announcement(matched: &StatementMatch<'_>, role: RoleKind) -> Option<ParsedLine> {
-    Some(ParsedLine { role: Some(role), ..matched.note(Note::Announced)? })
+fn announcement(found: &StatementMatch<'_>, role: RoleKind) -> Option<ParsedLine> {
+    Some(ParsedLine { role: Some(role), ..found.note(Note::Announced)? })
 }
 
 /// Reads the voters from a list, `voters=[1, 2, 3]`, or from the keys of a map, `{1=GRANTED, 2=UNRECORDED}`.
@@ -67,13 +67,13 @@ fn voters(state: &str) -> Option<Vec<String>> {
 
 /// Parses a change of state, such as `CandidateState(localId=1, epoch=5, ...) from FollowerState(...)`. A node that has
 /// just started comes `from null`.
-fn transition(matched: &StatementMatch<'_>) -> Option<ParsedLine> {
+fn transition(found: &StatementMatch<'_>) -> Option<ParsedLine> {
     static EPOCH: LazyRegex = LazyRegex::new(r"\bepoch=(\d+)[,)]");
     static VOTE: LazyRegex = LazyRegex::new(r"\bvoted(?:Id|Key=(?:Optional\[)?ReplicaKey\(id)=(\d+)[,)]");
     static LEADER: LazyRegex = LazyRegex::new(r"\bleader(?:Id)?=(?:OptionalInt\[)?(\d+)[,)\]]");
     static COMMIT: LazyRegex = LazyRegex::new(r"highWatermark=Optional\[LogOffsetMetadata\(offset=(\d+),");
-    let (state, before) = matched.rest().split_once(" from ").unwrap_or((matched.rest(), ""));
-    let role = match matched.text("state")?.trim_end_matches("State") {
+    let (state, before) = found.rest().split_once(" from ").unwrap_or((found.rest(), ""));
+    let role = match found.text("state")?.trim_end_matches("State") {
         "Unattached" | "Voted" => RoleKind::Unattached,
         "Prospective" => RoleKind::Prospective,
         "Candidate" => RoleKind::Candidate,
@@ -82,7 +82,7 @@ fn transition(matched: &StatementMatch<'_>) -> Option<ParsedLine> {
         "Resigned" => RoleKind::Resigned,
         _ => return None,
     };
-    let parsed_line = matched.state();
+    let parsed_line = found.state();
     let votes_for_itself = matches!(role, RoleKind::Candidate | RoleKind::Leader);
     let vote = if votes_for_itself { Some(&*parsed_line.node) } else { VOTE.first_group(state) };
     let has_led = ["Leader", "Resigned"].iter().any(|state| before.starts_with(state));
@@ -104,14 +104,14 @@ fn transition(matched: &StatementMatch<'_>) -> Option<ParsedLine> {
 }
 
 /// Parses the decision on a vote request, such as `VoteRequestData(...) with epoch 5 is granted`.
-fn vote(matched: &StatementMatch<'_>) -> Option<ParsedLine> {
+fn vote(found: &StatementMatch<'_>) -> Option<ParsedLine> {
     static RESULT: LazyRegex = LazyRegex::new(r" with epoch \d+ is (granted|rejected)");
-    let candidate = matched.field("replicaId").or_else(|| matched.field("candidateId"))?;
-    let is_granted = RESULT.first_group(matched.rest())? == "granted";
-    matched.event(EventKind::Send(Message {
-        term: matched.field("replicaEpoch").or_else(|| matched.field("candidateEpoch")),
-        index: matched.field("lastOffset"),
-        log_term: matched.field("lastOffsetEpoch"),
-        ..matched.vote(candidate, matched.field("preVote").unwrap_or(false), is_granted)
+    let candidate = found.field("replicaId").or_else(|| found.field("candidateId"))?;
+    let is_granted = RESULT.first_group(found.rest())? == "granted";
+    found.event(EventKind::Send(Message {
+        term: found.field("replicaEpoch").or_else(|| found.field("candidateEpoch")),
+        index: found.field("lastOffset"),
+        log_term: found.field("lastOffsetEpoch"),
+        ..found.vote(candidate, found.field("preVote").unwrap_or(false), is_granted)
     }))
 }

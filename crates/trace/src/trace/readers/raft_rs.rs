@@ -64,9 +64,9 @@ const STATEMENTS: &[Statement] = &[
 
 /// The node that wrote a line. A line that is cut off within a `[key=value]` field is ignored, since a number in it may
 /// be incomplete.
-fn node<'a>(matched: &StatementMatch<'a>) -> Option<&'a str> {
-    let is_truncated = matched.line.contains("[raft_id=") && matched.line.rfind('[') > matched.line.rfind(']');
-    field(matched.line, "raft_id").filter(|_| !is_truncated)
+fn node<'a>(found: &StatementMatch<'a>) -> Option<&'a str> {
+    let is_truncated = found.line.contains("[raft_id=") && found.line.rfind('[') > found.line.rfind(']');
+    field(found.line, "raft_id").filter(|_| !is_truncated)
 }
 
 fn group(line: &str) -> Option<String> {
@@ -74,14 +74,14 @@ fn group(line: &str) -> Option<String> {
 }
 
 /// The node's state, with the field `term`, which must not be confused with `last term`.
-fn state(matched: &StatementMatch<'_>) -> ParsedLine {
+fn state(found: &StatementMatch<'_>) -> ParsedLine {
     // `[term=5`, `, term: 5`, `"term":5` or ` term=5`. The `[^t]` excludes `last term=5`.
     static TERM: LazyRegex = LazyRegex::new(r#"(?:\[term=|, term: |"term":"?|[^t] term=)(\d+)"#);
-    ParsedLine { term: TERM.first_group(matched.line).and_then(|term| term.parse().ok()), ..matched.state() }
+    ParsedLine { term: TERM.first_group(found.line).and_then(|term| term.parse().ok()), ..found.state() }
 }
 
 /// Votes and pre-votes have the same wording, so a line without the message type is ambiguous.
-fn is_pre_vote(matched: &StatementMatch<'_>) -> Option<bool> {
-    let is_pre_vote = matched.line.contains("MsgRequestPreVote");
-    (is_pre_vote || matched.line.contains("MsgRequestVote")).then_some(is_pre_vote)
+fn is_pre_vote(found: &StatementMatch<'_>) -> Option<bool> {
+    let is_pre_vote = found.line.contains("MsgRequestPreVote");
+    (is_pre_vote || found.line.contains("MsgRequestVote")).then_some(is_pre_vote)
 }

@@ -44,7 +44,7 @@ impl Catalogue {
     pub(super) fn new(grammars: &[&'static LogGrammar]) -> Self {
         let entries: Vec<_> = grammars
             .iter()
-            .flat_map(|&grammar| grammar.statements.iter().map(move |it| (grammar, it, OnceLock::new())))
+            .flat_map(|&grammar| grammar.statements.iter().map(move |statement| (grammar, statement, OnceLock::new())))
             .collect();
         let set = RegexSet::new(entries.iter().map(|(_, (source, _), _)| expand(source)));
         Self { set: set.expect("built-in statements are valid"), entries }
@@ -58,9 +58,9 @@ impl Catalogue {
         self.set.matches(line).into_iter().find_map(|index| {
             let (grammar, (_, read), regex) = &self.entries[index];
             let regex = regex.get_or_init(|| Regex::new(&self.set.patterns()[index]).expect("it compiled in the set"));
-            let mut matched = StatementMatch { line, node: "", captures: regex.captures(line)? };
-            matched.node = (grammar.node)(&matched)?;
-            Some((*grammar, matched.captures.get(0)?.start(), read(&matched)?))
+            let mut found = StatementMatch { line, node: "", captures: regex.captures(line)? };
+            found.node = (grammar.node)(&found)?;
+            Some((*grammar, found.captures.get(0)?.start(), read(&found)?))
         })
     }
 }

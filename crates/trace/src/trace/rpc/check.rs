@@ -234,7 +234,7 @@ impl Checker<'_> {
 
     /// The node's last restart, if it followed this event.
     fn restart_since(&self, event: Option<usize>) -> Option<usize> {
-        self.node().restart.map(|(restart, _)| restart).filter(|&restart| event.is_some_and(|it| it < restart))
+        self.node().restart.map(|(restart, _)| restart).filter(|&restart| event.is_some_and(|since| since < restart))
     }
 
     fn request_of(&self, response: Option<usize>) -> Option<usize> {
@@ -268,7 +268,7 @@ impl Checker<'_> {
         // If neither a restart nor a truncation explains the loss, the vote request probably has wrong fields.
         let is_misstated = matches!(detail, Detail::Advertised { .. }) && restart.or(truncation).is_none();
         let responses = [extended, success, truncation];
-        let evidence = [&responses[..], &responses.map(|it| self.request_of(it)), &[restart, handler_start]].concat();
+        let evidence = [&responses[..], &responses.map(|end| self.request_of(end)), &[restart, handler_start]].concat();
         self.report_with_suspect(term, fault_kind, detail, is_misstated.then_some(Suspect::RequestFields), &evidence);
         let id = self.id();
         self.observer.nodes[id.index()].log.forget_from(0);
@@ -345,7 +345,7 @@ impl Checker<'_> {
                 // before. If its responses state no term, `min_term` does not show that, but an earlier response in
                 // this term does.
                 let earlier =
-                    self.responses.get(&(self.id(), term)).filter(|&&it| it < handler_start && !states_term).copied();
+                    self.responses.get(&(self.id(), term)).filter(|&&end| end < handler_start && !states_term).copied();
                 let has_adopted =
                     handler.min_term.term == term || earlier.is_some() && self.restart_since(earlier).is_none();
                 let may_be_current = has_adopted && node.min_term.term <= term && response.term <= Some(term);
@@ -423,9 +423,9 @@ impl Checker<'_> {
 
     /// Checks that a new leader has received the votes of a majority, unless unknown responses could complete it.
     fn check_majority(&mut self, request: &Message, term: u32) {
-        let (id, none) = (request.from, Candidacy::default());
-        let Candidacy { campaign, grants, undecided, .. } = self.candidacies.get(&(id, term)).unwrap_or(&none);
-        let voters: ReplicaSet = grants.iter().filter_map(|&it| self.events[it].what.peer().copied()).collect();
+        let (id, no_candidacy) = (request.from, Candidacy::default());
+        let Candidacy { campaign, grants, undecided, .. } = self.candidacies.get(&(id, term)).unwrap_or(&no_candidacy);
+        let voters: ReplicaSet = grants.iter().filter_map(|&grant| self.events[grant].what.peer().copied()).collect();
         let (have, need) = (voters.len() + 1, self.majority());
         if have < need && voters.union(*undecided).len() + 1 >= need {
             return;
@@ -437,9 +437,11 @@ impl Checker<'_> {
         let (deposed, adoption) = self.term_adoption(id, term).unzip();
         // It may have counted votes from its earlier elections that arrived during this one.
         let earlier = self.candidacies.range((id, 0)..(id, term)).flat_map(|(_, candidacy)| &candidacy.grants);
-        let late: Vec<_> = earlier.filter(|&&grant| campaign.or(adoption).is_some_and(|since| grant > since)).collect();
-        let suspect = deposed.or((!late.is_empty()).then_some(Suspect::EarlierGrants));
-        let evidence: Vec<_> = grants.iter().chain(late).map(|&it| Some(it)).chain([*campaign, adoption]).collect();
+        let late_grants: Vec<_> =
+            earlier.filter(|&&grant| campaign.or(adoption).is_some_and(|since| grant > since)).collect();
+        let suspect = deposed.or((!late_grants.is_empty()).then_some(Suspect::EarlierGrants));
+        let evidence: Vec<_> =
+            grants.iter().chain(late_grants).map(|&grant| Some(grant)).chain([*campaign, adoption]).collect();
         let fault_kind = FaultKind::LedWithoutMajority { term, have, need };
         self.report_with_suspect(term, fault_kind, Detail::Request(request.kind), suspect, &evidence);
     }

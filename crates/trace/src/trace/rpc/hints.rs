@@ -120,8 +120,8 @@ pub(in crate::trace) fn hints(nodes: usize, events: &[Event], calls: &Calls) -> 
     let refusals = detectors.iter().filter_map(|detector| detector.rejected_appends).filter_map(|streak| {
         let Streak { term, peer: leader, count, index, .. } = streak;
         // Rejections explain a stall only if they continue into the last second of the log.
-        let lasts = streak.reaches(events, REJECTIONS_MIN) && events[streak.last].at_us + SECOND_US >= end_us;
-        lasts.then(|| hint(streak, Stall::Refusals { term, leader, count, previous_index: index }))
+        let lasts_to_end = streak.reaches(events, REJECTIONS_MIN) && events[streak.last].at_us + SECOND_US >= end_us;
+        lasts_to_end.then(|| hint(streak, Stall::Refusals { term, leader, count, previous_index: index }))
     });
     let passive = detectors.iter().filter_map(|detector| detector.longest_rejected_votes).filter(|_| shows_campaigns);
     refusals.chain(passive.map(|streak| hint(streak, Stall::NeverCampaigns { terms: streak.count }))).collect()

@@ -72,7 +72,7 @@ pub(super) struct ObservedNode {
     /// The unfinished handlers, by the event that started them.
     pub handlers: BTreeMap<usize, Handler>,
     /// How many append and snapshot handlers have ever started, and how many of them have not finished.
-    log_writers: u64,
+    started_writers: u64,
     open_writers: u64,
     /// Its last successful response to an append request.
     pub last_success: Option<usize>,
@@ -124,7 +124,7 @@ impl ObservedNode {
             leader_term: 0,
             allowed_commit: 0,
             handlers: BTreeMap::new(),
-            log_writers: 0,
+            started_writers: 0,
             open_writers: 0,
             last_success: None,
             shortest_append: None,
@@ -150,7 +150,7 @@ impl ObservedNode {
 
     /// Whether no other handler that can change the log has overlapped this one.
     pub(super) fn is_only_log_writer(&self, handler: &Handler) -> bool {
-        handler.writers_if_alone == Some(self.log_writers)
+        handler.writers_if_alone == Some(self.started_writers)
     }
 
     /// Whether its log cannot have changed since it started its election for a term.
@@ -205,13 +205,13 @@ impl ObservedNode {
     /// Keeps only what must survive a crash. Each unfinished handler may or may not have changed the log.
     pub(super) fn crash(&mut self, events: &[Event]) {
         let requests = std::mem::take(&mut self.handlers).into_keys().filter_map(|start| stage(&events[start]));
-        let mut finished = 0;
+        let mut tracked_writers = 0;
         for (_, request) in requests.filter(|(_, request)| writes_log(request)) {
             self.record_possible_write(request);
-            finished += 1;
+            tracked_writers += 1;
         }
         // Some writers are not in `handlers`, so their requests are unknown.
-        if std::mem::take(&mut self.open_writers) > finished {
+        if std::mem::take(&mut self.open_writers) > tracked_writers {
             self.record_unknown_log_change(self.leader_term);
         }
         self.log.crash();
@@ -256,14 +256,14 @@ impl ObservedNode {
     pub(super) fn start_handler(&mut self, request: &Message, event: usize) {
         let is_alone = self.open_writers == 0;
         if writes_log(request) {
-            (self.log_writers, self.open_writers) = (self.log_writers + 1, self.open_writers + 1);
+            (self.started_writers, self.open_writers) = (self.started_writers + 1, self.open_writers + 1);
         }
         let handler = Handler {
             min_term: self.min_term,
             allowed_commit: self.allowed_commit,
             last_entry: self.log.last(),
             extended_by: self.log.extended_by,
-            writers_if_alone: is_alone.then_some(self.log_writers),
+            writers_if_alone: is_alone.then_some(self.started_writers),
         };
         if self.handlers.len() < HANDLERS_MAX {
             self.handlers.insert(event, handler);
@@ -285,7 +285,7 @@ impl ObservedNode {
     /// A request to it was lost, or the lines of its handler are missing.
     pub(super) fn record_possible_handling(&mut self, request: &Message) {
         if writes_log(request) && request.term >= Some(self.durable_term.term) {
-            self.log_writers += 1;
+            self.started_writers += 1;
             self.record_leader_request(request);
             self.record_possible_write(request);
         }
@@ -333,11 +333,12 @@ impl ObservedNode {
             (Kind::Append, Some(false), _) => {
                 // Some implementations delete conflicting entries when they reject the request. The log is therefore
                 // forgotten from the request's previous entry on, or after that entry if it certainly matched.
-                let is_kept = is_only_writer && Entry::named_by(request).is_some_and(|previous| self.log.has(previous));
+                let keeps_previous =
+                    is_only_writer && Entry::named_by(request).is_some_and(|previous| self.log.has(previous));
                 let has_conflict =
                     AppendSlice::of(request).is_none_or(|slice| self.log.conflict(slice) != Conflict::None);
-                if !is_kept || has_conflict {
-                    self.log.forget_from(request.index.unwrap_or(0) + u64::from(is_kept));
+                if !keeps_previous || has_conflict {
+                    self.log.forget_from(request.index.unwrap_or(0) + u64::from(keeps_previous));
                 }
             }
             (Kind::Append, Some(true), _) => self.record_unknown_log_change(term),

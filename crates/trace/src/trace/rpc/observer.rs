@@ -109,8 +109,8 @@ impl Observer {
 
     /// Assumes that the requests still in flight at `end` may have been handled in lines that are missing.
     fn allow_unseen_handlers(&mut self, events: &[Event], calls: &Calls, end: usize) {
-        let recent = (0..=end).rev().take_while(|&it| events[it].at_us + IN_FLIGHT_US >= events[end].at_us);
-        for position in recent.filter(|&it| !calls.is_continued(it) && !calls.is_cut(it)) {
+        let recent = (0..=end).rev().take_while(|&event| events[event].at_us + IN_FLIGHT_US >= events[end].at_us);
+        for position in recent.filter(|&event| !calls.is_continued(event) && !calls.is_cut(event)) {
             if let Some((CallStage::Request, request)) = stage(&events[position]) {
                 self.nodes[request.to.index()].record_possible_handling(request);
             }

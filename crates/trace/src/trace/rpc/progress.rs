@@ -151,17 +151,17 @@ impl ProgressMonitor<'_> {
         let Some((_, request)) = self.calls.request(self.events, position) else { return };
         let is_own = |leader: &&mut Leader| leader.node == request.from && Some(leader.term) == request.term;
         let Some(leader) = self.leader.as_mut().filter(is_own) else { return };
-        let first_line = std::iter::successors(Some(position), |&line| self.calls.previous(line)).last();
+        let request_event = std::iter::successors(Some(position), |&line| self.calls.previous(line)).last();
         let follower = &mut leader.followers[response.from.index()];
         if let Some((sent, is_answered)) = &mut follower.request {
-            *is_answered |= first_line == Some(*sent);
+            *is_answered |= request_event == Some(*sent);
         }
         // Only an entry of the leader's own term can be committed by counting replicas (§5.4.2).
-        let is_new = response.ok == Some(true) && request.terms.last() == Some(&leader.term);
-        let Some(previous) = request.index.filter(|_| is_new) else { return };
+        let stores_own_term_entry = response.ok == Some(true) && request.terms.last() == Some(&leader.term);
+        let Some(previous) = request.index.filter(|_| stores_own_term_entry) else { return };
         follower.acknowledged = follower.acknowledged.max(previous + request.terms.len() as u64);
         if leader.committable.is_none() {
-            let mut indexes: Vec<u64> = leader.followers.iter().map(|it| it.acknowledged).collect();
+            let mut indexes: Vec<u64> = leader.followers.iter().map(|peer| peer.acknowledged).collect();
             indexes.sort();
             // With the leader, n / 2 followers are a majority: of five nodes, take the second highest index.
             let index = indexes[indexes.len() - (indexes.len() / 2).max(1)];
@@ -207,7 +207,7 @@ impl ProgressMonitor<'_> {
     fn no_leader_hint(&self, series: Option<ElectionSeries>, has_won: bool) -> Option<Hint> {
         let (terms_min, duration_us) = if has_won { WON_MIN } else { ANSWERED_MIN };
         let ElectionSeries { events, terms, .. } =
-            series.filter(|it| it.terms >= terms_min && elapsed_us(self.events, it.events) >= duration_us)?;
+            series.filter(|run| run.terms >= terms_min && elapsed_us(self.events, run.events) >= duration_us)?;
         Some(Hint { node: self.events[events[1]].node, events, stall: Stall::NoLeader { terms, has_won } })
     }
 }

@@ -22,7 +22,7 @@ pub(super) struct TermUpperBound {
 impl TermUpperBound {
     pub(super) fn for_each_node(nodes: usize, events: &[Event], calls: &Calls) -> Vec<Self> {
         let (mut bounds, mut has_run) = (vec![Self::default(); nodes], vec![false; nodes]);
-        let highest = events.iter().filter_map(stage).filter_map(|(_, message)| message.term).max().unwrap_or(0);
+        let highest_term = events.iter().filter_map(stage).filter_map(|(_, message)| message.term).max().unwrap_or(0);
         for (position, event) in events.iter().enumerate() {
             let bound = &mut bounds[event.node.index()];
             let is_restart = has_run[event.node.index()] && event.what == EventKind::Start;
@@ -35,7 +35,7 @@ impl TermUpperBound {
                 }
                 Some((CallStage::Response, response)) => {
                     bound.highest_call_term =
-                        bound.highest_call_term.max(response.term.filter(|&term| term > 0).unwrap_or(highest));
+                        bound.highest_call_term.max(response.term.filter(|&term| term > 0).unwrap_or(highest_term));
                 }
                 Some((CallStage::HandlerEnd, Message { kind, ok: Some(true), .. })) if *kind != Kind::PreVote => {
                     if let Some((start, &Message { term: Some(term), .. })) = calls.request(events, position) {

@@ -54,18 +54,19 @@ impl Record {
 
 /// Reads a line as a header, and returns the delimiter and the column names. It counts as a header only if one column
 /// is for the message and another for its host or time, as in `@timestamp,host.name,message`.
-fn header(line: &str, delimiter: char) -> Option<(char, Vec<String>)> {
+fn parse_header(line: &str, delimiter: char) -> Option<(char, Vec<String>)> {
     let name = |cell: &String| match cell.trim().to_ascii_lowercase().replace(' ', "_") {
         // `extract_line` would mistake a record with a `node` field for Raftwerk's own JSON-lines format.
         name if name == "node" => "node_name".to_owned(),
         name => name,
     };
     let names: Vec<_> = Record::default().add(line, delimiter)?.iter().map(name).collect();
-    let has = |fields: &[&str]| {
+    let has_column = |fields: &[&str]| {
         names.iter().any(|name| fields.iter().any(|field| name == field || name.ends_with(&format!(".{field}"))))
     };
-    let has_message = has(&MESSAGE_FIELDS) || has(&["log", "msg", "@message"]);
-    let is_header = has_message && (has(&HOST_FIELDS) || has(&TIME_FIELDS)) && !line.starts_with(['{', '[']);
+    let has_message = has_column(&MESSAGE_FIELDS) || has_column(&["log", "msg", "@message"]);
+    let is_header =
+        has_message && (has_column(&HOST_FIELDS) || has_column(&TIME_FIELDS)) && !line.starts_with(['{', '[']);
     is_header.then_some((delimiter, names))
 }
 
@@ -75,7 +76,7 @@ impl CsvReader {
         let Some((delimiter, names)) = &self.header else {
             self.lines_before_header += 1;
             if self.lines_before_header <= HEADER_LINES && line.len() <= HEADER_BYTES {
-                self.header = [',', ';', '\t', '|'].into_iter().find_map(|delimiter| header(line, delimiter));
+                self.header = [',', ';', '\t', '|'].into_iter().find_map(|delimiter| parse_header(line, delimiter));
             }
             return None;
         };

@@ -17,7 +17,7 @@ pub(super) struct DocumentReader {
 
 /// Splits a complete document into lines. It is either the export of a search tool, or pretty-printed events of
 /// Raftwerk's own JSON-lines format, which are recognised by their `node` field.
-fn records(text: &str) -> Option<Unwrapped<'static>> {
+fn split_into_records(text: &str) -> Option<Unwrapped<'static>> {
     unwrap_export(text).or_else(|| {
         let events = match serde_json::from_str(text).ok()? {
             Value::Array(events) => events,
@@ -40,15 +40,19 @@ impl DocumentReader {
         self.lines.push(line.to_owned());
         self.bytes += line.len() + 1;
         let is_last = matches!(line.trim_end(), "]" | "}");
-        if let Some(records) = is_last.then(|| records(&self.lines.concat())).flatten()
+        if let Some(records) = is_last.then(|| split_into_records(&self.lines.concat())).flatten()
             && !matches!(records, Unwrapped::Invalid(_))
         {
             *self = Self::default();
             return Some(records);
         }
         // An array with one record per line needs no collecting.
-        let is_record = self.lines.len() == 2 && line.trim_start().starts_with("{\"");
-        Some(if is_last || is_record || self.bytes > BYTES_MAX { self.flush_as_lines() } else { Unwrapped::Incomplete })
+        let has_record_per_line = self.lines.len() == 2 && line.trim_start().starts_with("{\"");
+        Some(if is_last || has_record_per_line || self.bytes > BYTES_MAX {
+            self.flush_as_lines()
+        } else {
+            Unwrapped::Incomplete
+        })
     }
 
     /// Gives up on reading the buffer as one document, and returns its lines, each unwrapped on its own.

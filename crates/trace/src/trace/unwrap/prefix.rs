@@ -3,18 +3,19 @@
 use crate::trace::lazy_regex::LazyRegex;
 
 /// Log levels, and other words that can stand where a host name would.
-const LEVELS: [&str; 11] =
+const NON_HOST_WORDS: [&str; 11] =
     ["trace", "debug", "info", "notice", "warn", "warning", "error", "fatal", "utc", "stdout", "stderr"];
 
 /// Whether a word can name a host, unlike a log level or a time. A number with three dots is an IPv4 address.
 fn is_name(word: &str) -> bool {
     let is_number = || word.bytes().all(|byte| byte.is_ascii_digit() || b".:-/TZ".contains(&byte));
-    !LEVELS.iter().any(|level| word.eq_ignore_ascii_case(level)) && (!is_number() || word.matches('.').count() == 3)
+    !NON_HOST_WORDS.iter().any(|level| word.eq_ignore_ascii_case(level))
+        && (!is_number() || word.matches('.').count() == 3)
 }
 
 /// The pod, container, host or file that the line's prefix names; empty if there is none. It may have several words.
 pub(in crate::trace) fn origin(line: &str) -> &str {
-    static KNOWN: LazyRegex = LazyRegex::new(
+    static KNOWN_PREFIX: LazyRegex = LazyRegex::new(
         r"(?x)^(?:
             \[pod/([^/\]]+)                                              # kubectl logs --prefix
           | (?:\S+Z\s)?[\w.-]+\.(?:0|\w{25})\.\w+@([\w.-]+)\s+\|         # docker service logs, global mode
@@ -30,7 +31,7 @@ pub(in crate::trace) fn origin(line: &str) -> &str {
     );
     // stern, pdsh and others print up to three words, as in `etcd-0 etcd {"level":...`. The pattern's second line lists
     // how the program's own line can start: with JSON, a date or a startup banner.
-    static WORDS: LazyRegex = LazyRegex::new(
+    static LEADING_WORDS: LazyRegex = LazyRegex::new(
         r#"(?x)^\[?(\w[\w./@-]*(?:[\s:\]\[]{1,3}\w[\w./@-]*){0,2}?)\]?:?\s+
             (?: \{" | (?:\[|raft)?\d{4}[-/]\d\d[-/] | \d\d-\d\d\s\d\d: | ==> | Node\sname: )"#,
     );
@@ -42,5 +43,5 @@ pub(in crate::trace) fn origin(line: &str) -> &str {
     let find = |prefix: &LazyRegex| prefix.is_match(line).then(|| prefix.first_group(line)).flatten();
     // etcd's Raft library joins its name to the date, as in `raft2024/05/01`.
     let are_names = |words: &&str| !words.starts_with("raft2") && words.split([' ', '\t']).all(is_name);
-    find(&KNOWN).or_else(|| find(&WORDS)).filter(are_names).unwrap_or_default()
+    find(&KNOWN_PREFIX).or_else(|| find(&LEADING_WORDS)).filter(are_names).unwrap_or_default()
 }

@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// `on_shrink` starts a search for a shorter run with the same violation.
 pub fn properties(session: &Session, on_effect: &Callback<Effect>, on_shrink: &Callback<()>) -> Html {
     let (terminology, violations) = (wording::words(session), session.sim().violations());
-    let seek = |text: String, step: u64| {
+    let seek_button = |text: String, step: u64| {
         let onclick = on_effect.reform(move |_| Effect::Playback(TimeMsg::GoToStep(step)));
         html! { <Button {onclick}>{ text }</Button> }
     };
@@ -28,8 +28,8 @@ pub fn properties(session: &Session, on_effect: &Callback<Effect>, on_shrink: &C
                     if let Some(violation) = violation {
                         <p class="alarm">{ wording::plain(session, &wording::violation(session, violation)) }</p>
                         <p class="do">
-                            { seek(label!("panel-go-to-preceding-event"), violation.step.saturating_sub(1)) }
-                            { seek(label!("page-go-there"), violation.step) }
+                            { seek_button(label!("panel-go-to-preceding-event"), violation.step.saturating_sub(1)) }
+                            { seek_button(label!("page-go-there"), violation.step) }
                         </p>
                     }
                 </dd>

@@ -163,7 +163,7 @@ impl<D: Document> Draft<D> {
     /// Replaces the content as one undo step, which a keystroke may share with those before it.
     pub fn edit(&mut self, content: D, keystroke: Option<Keystroke>, environment: &mut dyn PageEnvironment) {
         if keystroke.is_none() {
-            self.note_deletion(&content, environment);
+            self.keep_if_deleted(&content, environment);
         }
         self.state.history.record(content.write(), keystroke, environment.date_ms().unwrap_or(0.0));
         self.content = content;
@@ -186,7 +186,7 @@ impl<D: Document> Draft<D> {
         self.end_typing();
         let Some(content) = self.state.history.peek(direction).and_then(|text| D::read(&text)) else { return };
         if direction == Direction::Redo {
-            self.note_deletion(&content, environment);
+            self.keep_if_deleted(&content, environment);
         }
         self.state.history.undo_or_redo(direction);
         self.content = content;
@@ -195,7 +195,7 @@ impl<D: Document> Draft<D> {
 
     /// If `next` makes the draft blank, its entry will be removed. This adds the current content to the tab's deleted
     /// drafts, from which the user can restore it.
-    fn note_deletion(&self, next: &D, environment: &mut dyn PageEnvironment) {
+    fn keep_if_deleted(&self, next: &D, environment: &mut dyn PageEnvironment) {
         if next.is_blank() && !self.content.is_blank() {
             Self::KEYS.set_deleted(self.state.history.present(), true, environment);
         }

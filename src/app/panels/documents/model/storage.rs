@@ -44,9 +44,9 @@ impl StorageKeys {
     pub fn drafts(self, environment: &dyn PageEnvironment) -> Vec<(u64, String)> {
         let prefix = format!("{}.1.", self.0);
         let draft = |(key, text): (String, String)| Some((key.strip_prefix(&prefix)?.parse().ok()?, text));
-        let mut all: Vec<(u64, String)> = environment.items().into_iter().filter_map(draft).collect();
-        all.sort_by_key(|(id, _)| std::cmp::Reverse(*id));
-        all
+        let mut drafts: Vec<(u64, String)> = environment.items().into_iter().filter_map(draft).collect();
+        drafts.sort_by_key(|(id, _)| std::cmp::Reverse(*id));
+        drafts
     }
 
     /// Ids follow the clock, so that a new draft does not get the id of a deleted one that another tab still shows.
@@ -64,8 +64,9 @@ impl StorageKeys {
     /// Adds a draft to the deleted ones, or takes it out.
     pub fn set_deleted(self, text: &str, is_deleted: bool, environment: &mut dyn PageEnvironment) {
         let others = self.deleted(environment).into_iter().filter(|other| other != text);
-        let mut all: Vec<_> = is_deleted.then(|| text.to_owned()).into_iter().chain(others).take(DELETED_MAX).collect();
+        let mut deleted: Vec<_> =
+            is_deleted.then(|| text.to_owned()).into_iter().chain(others).take(DELETED_MAX).collect();
         // If the list does not fit, drop the oldest drafts until it does.
-        while !set_tab_item(&self.deleted_key(), &all.join("\n"), environment) && all.pop().is_some() {}
+        while !set_tab_item(&self.deleted_key(), &deleted.join("\n"), environment) && deleted.pop().is_some() {}
     }
 }

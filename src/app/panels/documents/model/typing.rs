@@ -23,11 +23,11 @@ pub(crate) struct Keystroke {
 
 /// Compares two texts. Returns the length of their common prefix in bytes, the text removed, and the text inserted.
 pub(crate) fn difference<'a>(before: &'a str, after: &'a str) -> (usize, &'a str, &'a str) {
-    let common = |(one, other): (char, char)| (one == other).then(|| one.len_utf8());
-    let start: usize = before.chars().zip(after.chars()).map_while(common).sum();
-    let (before, after) = (&before[start..], &after[start..]);
-    let end: usize = before.chars().rev().zip(after.chars().rev()).map_while(common).sum();
-    (start, &before[..before.len() - end], &after[..after.len() - end])
+    let len_if_equal = |(one, other): (char, char)| (one == other).then(|| one.len_utf8());
+    let prefix_len: usize = before.chars().zip(after.chars()).map_while(len_if_equal).sum();
+    let (before, after) = (&before[prefix_len..], &after[prefix_len..]);
+    let suffix_len: usize = before.chars().rev().zip(after.chars().rev()).map_while(len_if_equal).sum();
+    (prefix_len, &before[..before.len() - suffix_len], &after[..after.len() - suffix_len])
 }
 
 impl Keystroke {

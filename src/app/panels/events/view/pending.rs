@@ -51,7 +51,9 @@ pub fn event_text(session: &Session, sim: &Sim, name: &EventName, summary: Optio
         }
         // In this mode a timer has no task of its own. It is described as a poll that finds it and no messages.
         EventName::Timer { replica, timer, .. }
-            if sim.raft_client(replica).is_some_and(|client| client.settings().form == ExecutorMode::OnePoll) =>
+            if sim
+                .raft_client(replica)
+                .is_some_and(|raft_client| raft_client.settings().form == ExecutorMode::OnePoll) =>
         {
             language().pending_task(replica, language().poll_finds(&[timer], 0))
         }
@@ -75,22 +77,24 @@ pub struct QueuedTask {
 /// The tasks that are queued on a replica's executor, in order; empty if the replica is down.
 #[must_use]
 pub fn tasks(sim: &Sim, replica: ReplicaId) -> Vec<QueuedTask> {
-    let Some(client) = sim.raft_client(replica) else {
+    let Some(raft_client) = sim.raft_client(replica) else {
         return Vec::new();
     };
     let describe_task = |kind: TaskKind, due_us: u64| match kind {
         // A poll is described by what it will find: the armed timers that have expired by then, and the queued
         // messages.
         TaskKind::Poll => {
-            let mut expired: Vec<_> =
-                client.waking().filter(|(_, deadline)| client.clock().global_us(deadline.at_us) <= due_us).collect();
+            let mut expired: Vec<_> = raft_client
+                .waking()
+                .filter(|(_, deadline)| raft_client.clock().global_us(deadline.at_us) <= due_us)
+                .collect();
             expired.sort_by_key(|(timer, deadline)| (deadline.at_us, timer.kind as u64, timer.peer));
             let timers: Vec<Timer> = expired.into_iter().map(|(timer, _)| timer).collect();
-            language().poll_finds(&timers, client.inbox_len())
+            language().poll_finds(&timers, raft_client.inbox_len())
         }
         other => language().task(other),
     };
-    let queue = client.queue().into_iter();
+    let queue = raft_client.queue().into_iter();
     queue.map(|(due_us, number, kind)| QueuedTask { number, due_us, says: describe_task(kind, due_us) }).collect()
 }
 

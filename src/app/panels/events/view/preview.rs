@@ -103,7 +103,7 @@ impl NodeChange<'_> {
     /// The most important decision or change of state, apart from a lost role.
     fn decision(&self, node: Sentence) -> Option<Sentence> {
         let Self { phrases, old, new, .. } = *self;
-        let has_grown = new.end_offset > old.end_offset;
+        let has_appended = new.end_offset > old.end_offset;
         let new_role = self.notes().filter_map(|note| note.role_change()).next_back().map(|change| change.to);
         Some(match new_role {
             Some(RoleKind::Leader) => tr!("preview-leader", node = node),
@@ -114,7 +114,7 @@ impl NodeChange<'_> {
             // A leader's commit is news to the cluster. A follower's is mentioned only if it appended nothing.
             _ if let Some(end @ 1..) = new.committed
                 && new.committed > old.committed
-                && (new.role == RoleKind::Leader || !has_grown) =>
+                && (new.role == RoleKind::Leader || !has_appended) =>
             {
                 tr!("preview-commits", node = node, entry = phrases.entry(end - 1))
             }
@@ -123,7 +123,7 @@ impl NodeChange<'_> {
             }
             Some(RoleKind::Prospective) => tr!("preview-prospective", node = node),
             _ if let Some(count) = self.vote_receipt(node.clone()) => count,
-            _ if has_grown => tr!("preview-appends", node = node, entry = phrases.entry(new.end_offset - 1)),
+            _ if has_appended => tr!("preview-appends", node = node, entry = phrases.entry(new.end_offset - 1)),
             _ if self.sent_verdicts().any(|verdict| verdict == Verdict::Refused) => tr!("preview-rejects", node = node),
             _ if let Some(leader) = new.leader.filter(|&id| id != self.id && old.leader != Some(id)) => {
                 tr!("preview-follows", node = node, leader = language().who(leader))

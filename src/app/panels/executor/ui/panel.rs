@@ -99,8 +99,12 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
     let shows_all_nodes = !compares_designs && fits(picture.nodes.len(), size);
     let selected = selection.filter(|&node| node < picture.nodes.len());
     // A node that is shown alone has one lane for each design that is being compared.
-    let lanes = if shows_all_nodes { &picture.nodes } else { &picture.details[selected.unwrap_or(picture.followed)] };
-    let follow_option = label!("executor-follow", node = picture.nodes[picture.followed].name.clone());
+    let lanes = if shows_all_nodes {
+        &picture.nodes
+    } else {
+        &picture.single_node_lanes[selected.unwrap_or(picture.followed_node)]
+    };
+    let follow_option = label!("executor-follow", node = picture.nodes[picture.followed_node].name.clone());
     let options: Rc<[String]> =
         [follow_option].into_iter().chain(picture.nodes.iter().map(|lane| lane.name.clone())).collect();
     let on_change = Callback::from(move |option: usize| selection.set(option.checked_sub(1)));

@@ -73,18 +73,18 @@ pub struct Layout<'a> {
     has_buttons: bool,
 }
 
-fn float(count: usize) -> f64 {
+fn count_to_f64(count: usize) -> f64 {
     f64::from(u8::try_from(count).unwrap_or(u8::MAX))
 }
 
 fn label_width(text: &str) -> f64 {
     // The estimate is in em. Add 2% as a margin, and take off 0.25 em for each space, which is narrower than a letter.
-    FONT_SIZE * (1.02 * text_width(text) - 0.25 * float(text.matches(' ').count()))
+    FONT_SIZE * (1.02 * text_width(text) - 0.25 * count_to_f64(text.matches(' ').count()))
 }
 
 /// Whether a picture of this size has room for a lane for each node.
 pub fn fits(nodes: usize, (width, height): Point) -> bool {
-    width >= WIDTH_MIN && float(nodes) * LANE_HEIGHT_MIN + AXIS_HEIGHT <= height
+    width >= WIDTH_MIN && count_to_f64(nodes) * LANE_HEIGHT_MIN + AXIS_HEIGHT <= height
 }
 
 /// The unit of a picture on a slide, in pixels. It is smaller than the slide's rem if the lanes need that.
@@ -94,8 +94,8 @@ pub fn slide_unit(width_px: f64, rem: f64) -> f64 {
 
 impl<'a> Layout<'a> {
     fn empty(lanes: &'a [Lane], size: Point, left: f64, has_buttons: bool) -> Self {
-        let lane_height = (size.1 - AXIS_HEIGHT) / float(lanes.len());
-        let lane_ys = (0..lanes.len()).map(|index| (float(index) + 0.5) * lane_height).collect();
+        let lane_height = (size.1 - AXIS_HEIGHT) / count_to_f64(lanes.len());
+        let lane_ys = (0..lanes.len()).map(|index| (count_to_f64(index) + 0.5) * lane_height).collect();
         let omitted = vec![0; lanes.len()];
         let layout = Self {
             lanes,
@@ -118,15 +118,16 @@ impl<'a> Layout<'a> {
     /// The x of the clock. It moves left if the longest queue needs the space, and right to keep a highlighted card in
     /// view.
     fn clock_position(&self) -> f64 {
-        let queue = |lane: usize| self.lanes[lane].waiting().map(|card| self.card_width(lane, card) + GAP).sum::<f64>();
-        let longest = (0..self.lanes.len()).map(queue).fold(0.0, f64::max);
+        let queue_width =
+            |lane: usize| self.lanes[lane].waiting().map(|card| self.card_width(lane, card) + GAP).sum::<f64>();
+        let widest_queue = (0..self.lanes.len()).map(queue_width).fold(0.0, f64::max);
         let at_share = |share: f64| self.left + share * (self.width() - self.left);
-        let since_marked = |lane: usize| {
+        let width_from_marked_card = |lane: usize| {
             let cards = self.lanes[lane].past.iter().skip_while(|card| !card.is_marked);
             cards.map(|card| self.card_width(lane, card) + GAP).sum::<f64>()
         };
-        let needed = self.left + (0..self.lanes.len()).map(since_marked).fold(0.0, f64::max) + GAP;
-        (self.width() - longest - GAP).min(at_share(PAST_SHARE)).max(at_share(PAST_SHARE_MIN)).max(needed)
+        let clock_x_min = self.left + (0..self.lanes.len()).map(width_from_marked_card).fold(0.0, f64::max) + GAP;
+        (self.width() - widest_queue - GAP).min(at_share(PAST_SHARE)).max(at_share(PAST_SHARE_MIN)).max(clock_x_min)
     }
 
     /// The lanes of all nodes, with the arrows between them.
@@ -151,7 +152,7 @@ impl<'a> Layout<'a> {
     /// The lanes of one node, one for each design that is compared. Each has a heading, and short arrows that name the
     /// node at their other end.
     pub fn of_single_node(lanes: &'a [Lane], (width, height): Point, has_buttons: bool) -> Self {
-        let height = height.max(float(lanes.len()) * DETAIL_HEIGHT_MIN + AXIS_HEIGHT);
+        let height = height.max(count_to_f64(lanes.len()) * DETAIL_HEIGHT_MIN + AXIS_HEIGHT);
         let mut layout = Self::empty(lanes, (width, height), 0.0, has_buttons);
         for lane in 0..lanes.len() {
             // Make room for the heading above the lane.
@@ -244,10 +245,10 @@ impl<'a> Layout<'a> {
             (vec![self.clock_x + GAP; lanes.len()], self.clock_x, Vec::new());
         for (index, &(_, lane, item)) in items.iter().enumerate() {
             let rest = items.iter().zip(&widths).skip(index).filter(|((_, other, _), _)| *other == lane);
-            let (width, needed) = (widths[index], rest.map(|(_, width)| width + GAP).sum::<f64>());
+            let (width, remaining_width) = (widths[index], rest.map(|(_, width)| width + GAP).sum::<f64>());
             // A crowded lane gives up its alignment with the others before it omits a card.
-            let start = (previous_x + CARD_STAGGER - width / 2.0).min(self.width() - needed).max(starts[lane]);
-            let is_crowded = start + needed > self.width() + GAP && start + width > self.width() - COUNT_WIDTH;
+            let start = (previous_x + CARD_STAGGER - width / 2.0).min(self.width() - remaining_width).max(starts[lane]);
+            let is_crowded = start + remaining_width > self.width() + GAP && start + width > self.width() - COUNT_WIDTH;
             let centre = (start + width / 2.0, self.lane_ys[lane]);
             match item {
                 Ok(_) if is_crowded || self.omitted[lane] > 0 => {
@@ -263,7 +264,7 @@ impl<'a> Layout<'a> {
     }
 
     /// The centre of the card whose task sent a message, if that card is in view.
-    fn sender(&self, id: MessageId) -> Option<Point> {
+    fn sending_card_centre(&self, id: MessageId) -> Option<Point> {
         self.cards.iter().find(|card| card.card.sent.iter().any(|sent| sent.id == id)).map(|card| card.centre)
     }
 
@@ -295,16 +296,16 @@ impl<'a> Layout<'a> {
         // The arrow stops at the edge of the row of cards if it ends at a card, or could cross a waiting one.
         let mut lane_cards = self.cards.iter().filter(|placed| placed.lane == message.receiver().index());
         let is_behind_card = lane_cards.any(|placed| placed.card.number.is_some() && placed.centre.0 < end.0);
-        let distance = if card.is_some() || is_behind_card { CARD_HEIGHT / 2.0 } else { 0.0 };
+        let end_gap = if card.is_some() || is_behind_card { CARD_HEIGHT / 2.0 } else { 0.0 };
         // If the task that sent it is out of view, it comes from the start of the sender's lane.
         let lane_start = || Some((self.left + GAP, *self.lane_ys.get(message.sender().index())?));
-        let Some(sender) = self.sender(message.id).or_else(lane_start) else {
-            return self.add_short_arrow(message, (end.0, end.1 - distance));
+        let Some(sender) = self.sending_card_centre(message.id).or_else(lane_start) else {
+            return self.add_short_arrow(message, (end.0, end.1 - end_gap));
         };
         let direction = (end.1 - sender.1).signum();
-        let (from, to) = ((sender.0, sender.1 + direction * CARD_HEIGHT / 2.0), (end.0, end.1 - direction * distance));
+        let (from, to) = ((sender.0, sender.1 + direction * CARD_HEIGHT / 2.0), (end.0, end.1 - direction * end_gap));
         // The label is placed in the gap beside the receiver's lane, unless the card has the message's name.
-        let lane_height = (self.size.1 - AXIS_HEIGHT) / float(self.lane_ys.len());
+        let lane_height = (self.size.1 - AXIS_HEIGHT) / count_to_f64(self.lane_ys.len());
         // Try the point at which the arrow crosses the middle of that gap, then one line of text lower or higher.
         let candidates = [0.0, 1.125, -1.125]
             .into_iter()

@@ -85,7 +85,7 @@ fn mirror_step(sim: &mut Sim, step: StepTrace<'_>, task_limit: u32, trace: &mut 
         mirror_event(sim, cause, task_limit, trace);
     } else if let Some(end_of_work) = step.extended.first().map(|event| (event.at_us, event.replica)) {
         while let Some(next) =
-            sim.next_event().map(|event| (event.at_us, event.replica)).filter(|&it| it <= end_of_work)
+            sim.next_event().map(|event| (event.at_us, event.replica)).filter(|&next| next <= end_of_work)
         {
             sim.step();
             trace.extend_from_slice(sim.last_step());
@@ -120,18 +120,18 @@ impl Mirror {
         if session.begun() > EVENTS_MAX {
             return None;
         }
-        let start = session.begun().saturating_sub(1);
+        let previous_step = session.begun().saturating_sub(1);
         let digests = |step: u64| session.after_step(step).map(|sim| sim.digests());
         let (synced_step, synced_digests) = self.synced_to;
-        if synced_step > start || digests(synced_step) != synced_digests {
+        if synced_step > previous_step || digests(synced_step) != synced_digests {
             *self = Self::new(session);
         }
         let mut trace = Vec::new();
-        session.visit_traces(self.synced_to.0 + 1, start, &mut |_, original| {
+        session.visit_traces(self.synced_to.0 + 1, previous_step, &mut |_, original| {
             mirror_step(&mut self.sim, original, 0, &mut trace);
             trace.clear();
         });
-        self.synced_to = (start, digests(start));
+        self.synced_to = (previous_step, digests(previous_step));
 
         // The current event runs on a copy, and only as far as it has in the original.
         let (mut other, own) = (self.sim.clone(), session.sim());

@@ -37,11 +37,11 @@ pub struct Picture {
     pub nodes: Vec<Lane>,
     /// For each node, the lanes to draw if it is shown alone: three when designs are compared, and otherwise one. Of
     /// the tasks that have run, they include only those of one event.
-    pub details: Vec<Vec<Lane>>,
+    pub single_node_lanes: Vec<Vec<Lane>>,
     /// The messages in flight, each with its arrival time, earliest first.
     pub flights: Vec<(u64, Message)>,
     /// The index of the node to follow where not all lanes fit.
-    pub followed: usize,
+    pub followed_node: usize,
     /// Set if the two compared modes have diverged, or cannot be compared.
     pub warning: Option<String>,
 }
@@ -73,15 +73,15 @@ fn followed_node(snapshot: &ExecutorSnapshot, focus: Focus) -> usize {
 /// Marks the card that a lesson's sentence names.
 fn mark_card(session: &Session, lane: &mut Lane, task: TaskMark) {
     let is_of_kind = |kind| move |card: &&mut Card| card.name == task_name(session, kind, &[]);
-    let timer = |kind| is_of_kind(TaskKind::Timer(Timer::new(kind)));
+    let is_timer = |kind| is_of_kind(TaskKind::Timer(Timer::new(kind)));
     let (mut latest_first, mut waiting) = (lane.past.iter_mut().rev(), lane.future.iter_mut());
     let card = match task {
         TaskMark::WaitingPoll => waiting.next(),
         TaskMark::Message => latest_first.find(|card| card.received.is_some()),
         TaskMark::PollState => latest_first.find(is_of_kind(TaskKind::PollState)),
         TaskMark::PollListeners => latest_first.find(is_of_kind(TaskKind::PollListeners)),
-        TaskMark::FetchTimeout => waiting.chain(latest_first).find(timer(TimerKind::Fetch)),
-        TaskMark::ShutdownTimeout => latest_first.chain(waiting).find(timer(TimerKind::Shutdown)),
+        TaskMark::FetchTimeout => waiting.chain(latest_first).find(is_timer(TimerKind::Fetch)),
+        TaskMark::ShutdownTimeout => latest_first.chain(waiting).find(is_timer(TimerKind::Shutdown)),
     };
     if let Some(card) = card {
         card.is_marked = true;
@@ -95,7 +95,7 @@ fn design_lanes(session: &Session, snapshots: &[ExecutorSnapshot], index: usize)
         .iter()
         .filter_map(|&mode| snapshots.iter().find(|snapshot| snapshot.mode == mode))
     {
-        let (node, is_own) = (&snapshot.nodes[index], snapshot.mode == snapshots[0].mode);
+        let (node, is_runs_mode) = (&snapshot.nodes[index], snapshot.mode == snapshots[0].mode);
         let lane = LaneReader::new(session, snapshot).lane(node, &[&snapshot.trace]);
         if snapshot.mode == ExecutorMode::OnePoll {
             lanes.push(Lane {
@@ -106,7 +106,12 @@ fn design_lanes(session: &Session, snapshots: &[ExecutorSnapshot], index: usize)
         }
         let subtitle = label!("executor-count", count = node.queues.count);
         // A task is cancelled by its number, and the run knows only the numbers of its own mode.
-        lanes.push(Lane { name: design_name(snapshot.mode), subtitle, can_cancel: lane.can_cancel && is_own, ..lane });
+        lanes.push(Lane {
+            name: design_name(snapshot.mode),
+            subtitle,
+            can_cancel: lane.can_cancel && is_runs_mode,
+            ..lane
+        });
     }
     lanes
 }
@@ -127,12 +132,12 @@ impl Picture {
             }
             lane
         };
-        let detail = |(index, node): (usize, &NodeExecutor)| {
+        let lanes_when_alone = |(index, node): (usize, &NodeExecutor)| {
             if subject == Subject::Designs {
                 return design_lanes(session, snapshots, index);
             }
-            let last = traces.iter().rev().find(|trace| trace.iter().any(|event| event.replica == node.id));
-            vec![lane(node, last.copied().as_slice())]
+            let last_own_trace = traces.iter().rev().find(|trace| trace.iter().any(|event| event.replica == node.id));
+            vec![lane(node, last_own_trace.copied().as_slice())]
         };
         Self {
             subject,
@@ -144,9 +149,9 @@ impl Picture {
             now_us: own_snapshot.now_us,
             next_us: Some(session.next_due_us()).filter(|&at_us| at_us != NEVER),
             nodes: own_snapshot.nodes.iter().map(|node| lane(node, &traces)).collect(),
-            details: own_snapshot.nodes.iter().enumerate().map(detail).collect(),
+            single_node_lanes: own_snapshot.nodes.iter().enumerate().map(lanes_when_alone).collect(),
             flights: reader.flights(),
-            followed: followed_node(own_snapshot, focus),
+            followed_node: followed_node(own_snapshot, focus),
             warning: None,
         }
     }

@@ -33,8 +33,8 @@ pub fn polling_thread_lane(poll_lane: &Lane) -> Lane {
         }
     }
     // A thread has no queue of tasks. Its future is a single wait, which ends when the last queued poll is due.
-    let wait =
+    let wait_card =
         |card: &Card| Card::new(label!("executor-phase-wait"), card.detail.clone(), TaskState::Scheduled, card.order);
-    let future = poll_lane.waiting().next_back().map(wait).into_iter().collect();
+    let future = poll_lane.waiting().next_back().map(wait_card).into_iter().collect();
     Lane { past, future, can_cancel: false, ..poll_lane.clone() }
 }

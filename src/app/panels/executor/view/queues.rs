@@ -124,18 +124,20 @@ impl QueueReader<'_> {
     }
 
     fn stopped_queues(&self, id: ReplicaId) -> Option<Queues> {
-        let (history, mut ran) = (self.sim.stopped_executor(id)?, self.tasks_run(id));
+        let (stopped_executor, mut ran) = (self.sim.stopped_executor(id)?, self.tasks_run(id));
         if ran.is_empty() {
             // The node stopped in an earlier event. Its last task is shown, with 0 in place of a deadline.
-            ran.extend(history.last.map(|task| self.task((0, task.number, task.kind))));
+            ran.extend(stopped_executor.last.map(|task| self.task((0, task.number, task.kind))));
         }
         // A shutdown cancels its timers before the executor stops, so they have neither run nor been dropped.
-        let is_unlisted = |&(_, number, kind): &(u64, u64, TaskKind)| {
-            ran.iter().all(|task| task.number != number) && history.dropped.iter().all(|&(.., dropped)| dropped != kind)
+        let was_cancelled_earlier = |&(_, number, kind): &(u64, u64, TaskKind)| {
+            ran.iter().all(|task| task.number != number)
+                && stopped_executor.dropped.iter().all(|&(.., dropped)| dropped != kind)
         };
-        let unlisted = self.queued_before(id).filter(is_unlisted);
-        let cancelled = unlisted.chain(history.dropped.iter().copied()).map(|task| self.task(task)).collect();
-        Some(Queues { ran, cancelled, count: history.count, idle: history.idle, ..Queues::default() })
+        let cancelled_earlier = self.queued_before(id).filter(was_cancelled_earlier);
+        let cancelled =
+            cancelled_earlier.chain(stopped_executor.dropped.iter().copied()).map(|task| self.task(task)).collect();
+        Some(Queues { ran, cancelled, count: stopped_executor.count, idle: stopped_executor.idle, ..Queues::default() })
     }
 
     fn node(&self, id: ReplicaId) -> NodeExecutor {

@@ -54,7 +54,7 @@ fn random_runs(check: impl Fn(&Session, &Picture, &str)) {
 #[test]
 fn the_lanes_equal_the_queues_of_the_executors() {
     random_runs(|session, picture, context| {
-        for lane in picture.nodes.iter().chain(picture.details.iter().flatten()) {
+        for lane in picture.nodes.iter().chain(picture.single_node_lanes.iter().flatten()) {
             let queue = session.sim().raft_client(lane.id).map(|client| client.queue()).unwrap_or_default();
             let queued: Vec<_> = queue.iter().map(|it| (it.0, it.1, it.0 <= session.playhead_us())).collect();
             let shown =
@@ -105,7 +105,7 @@ fn a_message_becomes_a_task_that_replaces_the_election_timeout() {
     let mut session = cluster(Family::PAPER, ExecutorMode::SeparateEvents, 0);
     let follower = replicate(&mut session);
     let picture = picture(&session, Subject::Executors);
-    assert_eq!(picture.followed, follower);
+    assert_eq!(picture.followed_node, follower);
     let layout = Layout::of_cluster(&picture.nodes, &picture.flights, STAGE, false);
     let cards = || layout.cards.iter().filter(|card| card.lane == follower);
     let task = cards().find(|card| card.card.name == "AppendEntries").unwrap();
@@ -136,7 +136,7 @@ fn the_comparison_shows_one_message_under_all_three_designs() {
     for mode in [ExecutorMode::OnePoll, ExecutorMode::SeparateEvents] {
         let mut session = cluster(Family::PAPER, mode, 0);
         let follower = replicate(&mut session);
-        let lanes = picture(&session, Subject::Designs).details.remove(follower);
+        let lanes = picture(&session, Subject::Designs).single_node_lanes.remove(follower);
         let receiver = |cards: &[Card]| cards.iter().find(|card| card.received.is_some()).unwrap().name.clone();
         let receivers: Vec<_> = lanes.iter().map(|lane| receiver(&lane.past)).collect();
         assert_eq!(receivers, ["handle message", "poll", "AppendEntries"]);
@@ -160,7 +160,7 @@ fn any_waiting_task_can_fail_and_its_link_shows_the_stopped_driver() {
             let reopened = Session::from_run(Run::from_link(&session.run().to_link()).unwrap().unwrap()).unwrap();
             assert!(reopened.sim().fault(lane.id).is_some() && reopened.sim().replica(lane.id).is_none(), "{context}");
             let after = picture(&reopened, Subject::Executors);
-            let failed = &after.nodes[after.followed];
+            let failed = &after.nodes[after.followed_node];
             assert_eq!((failed.id, failed.past.last().unwrap().state), (lane.id, TaskState::Failed), "{context}");
             assert_eq!(failed.waiting().count(), 0, "{context}");
             count.set(count.get() + 1);
@@ -187,10 +187,10 @@ fn every_card_that_a_lesson_names_is_in_the_picture() {
                     let context = format!("{}, seed {}: {beat:?}", unit.lesson.name, variant.seed);
                     assert_eq!(layout.cards.iter().filter(|placed| placed.card.is_marked).count(), 1, "{context}");
                     assert!(
-                        picture.details[picture.followed][0]
+                        picture.single_node_lanes[picture.followed_node][0]
                             .past
                             .iter()
-                            .chain(&picture.details[picture.followed][0].future)
+                            .chain(&picture.single_node_lanes[picture.followed_node][0].future)
                             .any(|card| card.is_marked),
                         "{context}"
                     );

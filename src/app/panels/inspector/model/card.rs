@@ -57,12 +57,12 @@ pub struct Inspection {
 }
 
 /// The messages in flight, in the order in which they are due.
-fn messages(sim: &Sim) -> Vec<FlightName> {
+fn messages_in_flight(sim: &Sim) -> Vec<FlightName> {
     sim.pending().into_iter().filter_map(|event| message_of(event.name)).collect()
 }
 
 fn pager(sim: &Sim, name: FlightName) -> Option<Pager> {
-    let in_flight = messages(sim);
+    let in_flight = messages_in_flight(sim);
     let (index, count) = (in_flight.iter().position(|&other| other == name)?, in_flight.len());
     (count > 1).then(|| Pager {
         number: index + 1,
@@ -74,26 +74,26 @@ fn pager(sim: &Sim, name: FlightName) -> Option<Pager> {
 
 /// Selects the response to a delivered message, or else another message, so that Enter steps through an exchange.
 fn next_message_offer(sim: &Sim, event: &EventView) -> Option<Offer> {
-    let (in_flight, sender) = (messages(sim), message_of(event.name).map(|(from, ..)| from));
+    let (in_flight, sender) = (messages_in_flight(sim), message_of(event.name).map(|(from, ..)| from));
     let summary = |name: FlightName| find_flight(sim, name).map(|flight| flight.message.summary());
     let is_response = |name @ (_, to, ..): FlightName| {
         event.reaction.as_ref().is_some_and(|reaction| reaction.sent.contains(&name))
             && Some(to) == sender
             && summary(name).is_some_and(|message| message.verdict != Verdict::REQUEST)
     };
-    let is_routine = |name| summary(name).is_some_and(|message| message.traffic() == Traffic::HEARTBEATS);
+    let is_heartbeat = |name| summary(name).is_some_and(|message| message.traffic() == Traffic::HEARTBEATS);
     let is_obsolete = |name @ (from, to, ..): FlightName| {
         let [sender, receiver] = [from, to].map(|id| sim.ids().find(|&node| node == id).and_then(|id| sim.status(id)));
         summary(name).is_some_and(|message| {
-            let has_moved_on = message.kind.rpc() == Some("PreVote")
+            let is_pre_vote_over = message.kind.rpc() == Some("PreVote")
                 && sender.is_some_and(|status| status.role != RoleKind::Prospective);
-            has_moved_on
+            is_pre_vote_over
                 || message.kind.has_term()
                     && [sender, receiver].into_iter().flatten().any(|status| status.epoch > message.epoch)
         })
     };
     // `false` sorts first: the response is preferred, then a message that still matters, then one that is no heartbeat.
-    let next = in_flight.into_iter().min_by_key(|&name| (!is_response(name), is_obsolete(name), is_routine(name)))?;
+    let next = in_flight.into_iter().min_by_key(|&name| (!is_response(name), is_obsolete(name), is_heartbeat(name)))?;
     let text = if is_response(next) { label!("inspector-show-response") } else { label!("inspector-next-message") };
     Some(Offer::new(text, Effect::Inspect(next.into())))
 }
@@ -107,20 +107,21 @@ fn holds_or_duplicates(offer: &Offer) -> bool {
 
 fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspection {
     let (sim, name) = (session.sim(), event.name);
-    let mut card = Inspection { title: event.title.clone(), ..Inspection::default() };
-    match (event.when, message_of(name)) {
+    let mut inspection = Inspection { title: event.title.clone(), ..Inspection::default() };
+    match (event.event_status, message_of(name)) {
         (EventStatus::Past(number) | EventStatus::Dropped(number), _) => {
-            card.primary = next_message_offer(sim, &event);
+            inspection.primary = next_message_offer(sim, &event);
             // *Rewind* goes to just before the event, where the user can decide differently.
-            card.actions.push(Offer::new(label!("inspector-change"), Effect::InspectAt(number - 1, name)));
+            inspection.actions.push(Offer::new(label!("inspector-change"), Effect::InspectAt(number - 1, name)));
         }
         (EventStatus::Pending, Some(message @ (_, receiver, ..))) => {
             // Outside a challenge, holding and duplicating are under *More*.
             let is_shown = |offer: &Offer| run.challenge_attempt().is_some() || !holds_or_duplicates(offer);
             let mut offers = run.actions_on(Selected::Message(message)).into_iter().filter(is_shown);
-            (card.primary, card.actions, card.pager) = (offers.next(), offers.collect(), pager(sim, message));
+            (inspection.primary, inspection.actions, inspection.pager) =
+                (offers.next(), offers.collect(), pager(sim, message));
             if sim.is_paused(receiver) {
-                (card.primary, card.text) = (None, tr!("inspector-receiver-paused"));
+                (inspection.primary, inspection.text) = (None, tr!("inspector-receiver-paused"));
             }
         }
         (EventStatus::Pending, None) => {
@@ -129,14 +130,14 @@ fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspe
                 run.allows(&commands).then(|| Offer::new(label!(id), Effect::perform(commands)))
             };
             let mut offers = timer_actions(name).into_iter().filter_map(offer);
-            (card.primary, card.actions) = (offers.next(), offers.collect());
+            (inspection.primary, inspection.actions) = (offers.next(), offers.collect());
         }
     }
     let is_protocol_view = run.view_state.is_close;
     if is_protocol_view || matches!(run.view_state.overlay(), Overlay::Details(_)) {
-        card.rules = event.reaction.iter().flat_map(|reaction| reaction.rules.clone()).collect();
+        inspection.rules = event.reaction.iter().flat_map(|reaction| reaction.rules.clone()).collect();
     }
-    Inspection { event: Some(event), ..card }
+    Inspection { event: Some(event), ..inspection }
 }
 
 pub fn node_view_offer(node: ReplicaId) -> Offer {
@@ -152,7 +153,7 @@ fn election_timer_offer(run: RunContext<'_>, sim: &Sim, subject: Selected) -> Op
 }
 
 /// Whether an offer of the card makes a button with these commands redundant.
-fn covers(offer: &Offer, commands: &[Command]) -> bool {
+fn offers_same_command(offer: &Offer, commands: &[Command]) -> bool {
     let Effect::Perform(actions) = &offer.effect else { return false };
     let ([action], &[command]) = (actions.as_slice(), commands) else { return false };
     action.as_command() == Some(command)
@@ -170,7 +171,8 @@ impl Inspection {
         };
         details.acts.retain(|button| {
             let ButtonAction::Do(commands) = &button.does else { return true };
-            run.allows(commands) && !self.primary.iter().chain(&self.actions).any(|offer| covers(offer, commands))
+            run.allows(commands)
+                && !self.primary.iter().chain(&self.actions).any(|offer| offers_same_command(offer, commands))
         });
         // These are the actions that take a number, such as a delay. 0 stands in for the value yet to be typed.
         details.numbers.retain(|purpose| run.allows(&[purpose.command(0)]));
@@ -183,14 +185,14 @@ impl Inspection {
 
     fn of_selection(run: RunContext<'_>, session: &Session) -> Option<Self> {
         let event = run.view_state.event().and_then(|name| event_view(session, name, run.has_open_question()));
-        let card = event.map(|event| event_card(run, session, event));
-        let Some(subject) = run.view_state.subject() else { return card };
-        let Some(details) = details(session, subject) else { return card };
+        let inspection = event.map(|event| event_card(run, session, event));
+        let Some(subject) = run.view_state.subject() else { return inspection };
+        let Some(details) = details(session, subject) else { return inspection };
         // The card of an entry says whether it is committed and can survive, which could answer a lesson's question.
         if matches!(subject, Selected::Entry(_) | Selected::EntryOn(..)) && run.withheld() != Withheld::Nothing {
             return Some(Self { title: details.title, text: tr!("lessons-hidden-until-answer"), ..Self::default() });
         }
-        let card = card.unwrap_or_else(|| Self {
+        let inspection = inspection.unwrap_or_else(|| Self {
             title: if subject == Selected::PARTITION { label!("toolbar-partition") } else { details.title.clone() },
             text: details.reason.clone(),
             actions: run.actions_on(subject),
@@ -201,25 +203,25 @@ impl Inspection {
             },
             ..Self::default()
         });
-        Some(card.with_details(run, subject, details))
+        Some(inspection.with_details(run, subject, details))
     }
 
     /// The card of the selection. If nothing is selected, it lists the rules that `last_event` applied, if that is
     /// given.
-    pub fn of(run: RunContext<'_>, last: Option<&Transition>) -> Option<Self> {
+    pub fn of(run: RunContext<'_>, last_event: Option<&Transition>) -> Option<Self> {
         let session = run.session.filter(|_| !run.view_state.is_setting_up())?;
-        if let Some(card) = Self::of_selection(run, session) {
-            return Some(Self { is_selected: true, ..card });
+        if let Some(inspection) = Self::of_selection(run, session) {
+            return Some(Self { is_selected: true, ..inspection });
         }
-        let last = last.filter(|last| !last.checks.is_empty())?;
-        let title = label!("rules-by", node = wording::node(session, last.node?), event = session.begun());
-        Some(Self { title, rules: applied_rules(session, &last.checks), ..Self::default() })
+        let last_event = last_event.filter(|last_event| !last_event.checks.is_empty())?;
+        let title = label!("rules-by", node = wording::node(session, last_event.node?), event = session.begun());
+        Some(Self { title, rules: applied_rules(session, &last_event.checks), ..Self::default() })
     }
 
     /// The cell to highlight in the node table, if the receiver's term or vote decides how it handles the selected
     /// message. Returns the receiver, and the names that this variable has in the protocols.
     pub fn deciding_variable(&self) -> Option<(ReplicaId, &'static [&'static str])> {
-        let event = self.event.as_ref().filter(|event| event.when == EventStatus::Pending)?;
+        let event = self.event.as_ref().filter(|event| event.event_status == EventStatus::Pending)?;
         let keys: &[&str] = match event.rows.iter().find(|row| row.is_deciding)?.topic {
             Topic::Term => &TERM_KEYS,
             Topic::Vote => &VOTE_KEYS,

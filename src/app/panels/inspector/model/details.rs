@@ -82,8 +82,12 @@ impl Purpose {
     #[must_use]
     pub const fn command(self, number: u32) -> Command {
         match self {
-            Self::Delay((from, to, n, is_copy)) => Command::Delay { from, to, number: n, is_copy, by_us: number },
-            Self::Again(from, to, n) => Command::Duplicate { from, to, number: n, after_us: number },
+            Self::Delay((from, to, message_number, is_copy)) => {
+                Command::Delay { from, to, number: message_number, is_copy, by_us: number }
+            }
+            Self::Again(from, to, message_number) => {
+                Command::Duplicate { from, to, number: message_number, after_us: number }
+            }
             Self::Clock(replica) => Command::SetClock { replica, rate_ppm: number },
             Self::Steadily(client) => Command::SetRate { client, every_us: number },
             Self::STAGGER_TIMEOUTS => Command::SpaceTimers { apart_us: number },
@@ -263,8 +267,8 @@ fn task_list(session: &Session, id: ReplicaId) -> Option<List> {
         Some(button(text, Command::RunNow { event }))
     };
     let buttons = tasks(sim, id).into_iter().filter_map(task).collect();
-    let all: Vec<String> = notes.collect();
-    Some(List { heading: constant(language().code(), "details-executor"), note: all.join(" "), buttons })
+    let note_texts: Vec<String> = notes.collect();
+    Some(List { heading: constant(language().code(), "details-executor"), note: note_texts.join(" "), buttons })
 }
 
 /// How many of the events that led to a message are listed.
@@ -276,11 +280,11 @@ fn message_details(session: &Session, name: FlightName) -> Option<Details> {
     let (from, to, number, _) = name;
     let view = fields::message(session, &name.into())?;
     let causal_chain = Thread::of(session, (from, to, number));
-    let cause = |&step: &u64| {
+    let cause_button = |&step: &u64| {
         let text = wording::plain(session, &wording::describe(session, session.trace_at(step)?, false));
         Some(Button { text, does: ButtonAction::Time(TimeMsg::GoToStep(step)) })
     };
-    let causes = causal_chain.cause_steps.iter().take(CAUSES_MAX).filter_map(cause).collect();
+    let causes = causal_chain.cause_steps.iter().take(CAUSES_MAX).filter_map(cause_button).collect();
     let in_flight_description = describe(session, Selected::Message(name));
     let (mut buttons, mut numbers) = (Vec::new(), Vec::new());
     if in_flight_description.is_some() {
@@ -339,7 +343,7 @@ fn link_details(session: &Session, from: ReplicaId, to: ReplicaId) -> Details {
     }
 }
 
-fn field((name, value): (&'static str, String)) -> Row {
+fn field_row((name, value): (&'static str, String)) -> Row {
     Row { name, value, is_changed: false }
 }
 
@@ -352,10 +356,9 @@ fn client_details(session: &Session, client: u8) -> Option<Details> {
     let state = sim.clients().get(usize::from(client));
     let request = |request: &crate::sim::ClientRequest| {
         // What became of each log entry that was appended for the request. The client may believe otherwise.
-        let actual_outcomes = request
-            .taken
-            .iter()
-            .map(|&taken| language().truth(terminology, fate(sim, client, request.number, taken), taken.offset));
+        let actual_outcomes = request.taken.iter().map(|&appended_at| {
+            language().truth(terminology, fate(sim, client, request.number, appended_at), appended_at.offset)
+        });
         let actual_outcomes: Vec<String> = actual_outcomes.collect();
         vec![
             request_name(request.want, request.key, request.value),
@@ -382,7 +385,12 @@ fn client_details(session: &Session, client: u8) -> Option<Details> {
     Some(Details {
         title: capital(&wording::plain(session, &language().who(client_id(client)))),
         reason: description.reason,
-        rows: state.map(|state| language().client_fields(state)).unwrap_or_default().into_iter().map(field).collect(),
+        rows: state
+            .map(|state| language().client_fields(state))
+            .unwrap_or_default()
+            .into_iter()
+            .map(field_row)
+            .collect(),
         tables: (!table.rows.is_empty()).then_some(table).into_iter().collect(),
         acts: write.into_iter().chain(stop).collect(),
         numbers: state.map(|_| Purpose::Steadily(client)).into_iter().collect(),

@@ -19,7 +19,7 @@ use crate::label;
 use crate::sim::FlightName;
 use yew::prelude::*;
 
-fn show_offer(offer: &Offer, kind: ButtonKind, size: ButtonSize, on_effect: &Callback<Effect>) -> Html {
+fn offer_button(offer: &Offer, kind: ButtonKind, size: ButtonSize, on_effect: &Callback<Effect>) -> Html {
     let key = offer.key.map(String::from);
     html! {
         <Button
@@ -59,22 +59,24 @@ fn pager(pager: Pager, on_effect: &Callback<Effect>) -> Html {
 
 /// Letters select the actions, and A toggles *More*. While that is folded, the up and down arrows go through the
 /// messages in flight.
-fn on_key_down(card: &Inspection, on_effect: &Callback<Effect>) -> Callback<KeyboardEvent> {
-    let letters = card
+fn on_key_down(inspection: &Inspection, on_effect: &Callback<Effect>) -> Callback<KeyboardEvent> {
+    let letters = inspection
         .primary
         .iter()
-        .chain(&card.actions)
+        .chain(&inspection.actions)
         .filter_map(|offer| Some((offer.key?.to_string(), offer.effect.clone())));
-    let arrow_keys = card.pager.iter().flat_map(|pager| [("ArrowUp", pager.previous), ("ArrowDown", pager.next)]);
-    let arrow_keys =
-        arrow_keys.filter(|_| card.details.is_none()).map(|(key, name)| (key.to_owned(), Effect::Inspect(name.into())));
+    let arrow_keys = inspection.pager.iter().flat_map(|pager| [("ArrowUp", pager.previous), ("ArrowDown", pager.next)]);
+    let arrow_keys = arrow_keys
+        .filter(|_| inspection.details.is_none())
+        .map(|(key, name)| (key.to_owned(), Effect::Inspect(name.into())));
     let shortcuts: Vec<_> =
-        letters.chain(arrow_keys).chain(card.more.clone().map(|more| ("A".to_owned(), more))).collect();
+        letters.chain(arrow_keys).chain(inspection.more.clone().map(|more| ("A".to_owned(), more))).collect();
     let on_effect = on_effect.clone();
     Callback::from(move |event: KeyboardEvent| {
         let is_typing = event.target_dyn_into::<web_sys::HtmlInputElement>().is_some();
-        let is_plain = !(is_typing || event.ctrl_key() || event.meta_key() || event.alt_key());
-        if let Some((_, effect)) = shortcuts.iter().find(|(key, _)| is_plain && key.eq_ignore_ascii_case(&event.key()))
+        let can_be_shortcut = !(is_typing || event.ctrl_key() || event.meta_key() || event.alt_key());
+        if let Some((_, effect)) =
+            shortcuts.iter().find(|(key, _)| can_be_shortcut && key.eq_ignore_ascii_case(&event.key()))
         {
             event.prevent_default();
             on_effect.emit(effect.clone());
@@ -82,34 +84,49 @@ fn on_key_down(card: &Inspection, on_effect: &Callback<Effect>) -> Callback<Keyb
     })
 }
 
-pub fn inspector(card: &Inspection, &PanelContext { run, session, on_effect, on_sentence }: &PanelContext<'_>) -> Html {
+pub fn inspector(
+    inspection: &Inspection,
+    &PanelContext { run, session, on_effect, on_sentence }: &PanelContext<'_>,
+) -> Html {
     let disabled_rules = session.base().protocol.switched_off();
     let rule_item = |applied: &AppliedRule| {
         let is_disabled = applied.rule.switch.is_some_and(|setting| disabled_rules.contains(&setting));
         html! { <li>{ rule_statement(applied.rule, Some(applied), is_disabled) }</li> }
     };
-    let rule_items = card.rules.iter().map(rule_item);
-    let action_button = |offer| show_offer(offer, ButtonKind::Secondary, ButtonSize::Medium, on_effect);
-    let can_drag = card.primary.is_some()
-        && card.event.as_ref().is_some_and(|view| view.when == EventStatus::Pending && message_of(view.name).is_some());
+    let rule_items = inspection.rules.iter().map(rule_item);
+    let action_button = |offer| offer_button(offer, ButtonKind::Secondary, ButtonSize::Medium, on_effect);
+    let can_drag = inspection.primary.is_some()
+        && inspection
+            .event
+            .as_ref()
+            .is_some_and(|view| view.event_status == EventStatus::Pending && message_of(view.name).is_some());
     // While the user steps from message to message, the buttons stay in place.
-    let has_fixed_layout =
-        card.is_selected && card.event.is_some() && card.rules.is_empty() && card.details.is_none() && run.is_sandbox();
-    let class = classes!("inspector", card.is_selected.then_some("selected"), has_fixed_layout.then_some("steady"));
+    let has_fixed_layout = inspection.is_selected
+        && inspection.event.is_some()
+        && inspection.rules.is_empty()
+        && inspection.details.is_none()
+        && run.is_sandbox();
+    let class =
+        classes!("inspector", inspection.is_selected.then_some("selected"), has_fixed_layout.then_some("steady"));
     html! {
         <>
-            <section {class} tabindex="0" aria-labelledby="inspector-title" onkeydown={on_key_down(card, on_effect)}>
+            <section
+                {class}
+                tabindex="0"
+                aria-labelledby="inspector-title"
+                onkeydown={on_key_down(inspection, on_effect)}
+            >
                 <div class="inspector-bar">
-                    <h2 id="inspector-title" aria-live={card.is_selected.then_some("polite")}>
-                        { card.title.clone() }
+                    <h2 id="inspector-title" aria-live={inspection.is_selected.then_some("polite")}>
+                        { inspection.title.clone() }
                     </h2>
-                    if let Some(view) = &card.view {
-                        { show_offer(view, ButtonKind::Text, ButtonSize::Small, on_effect) }
+                    if let Some(view) = &inspection.view {
+                        { offer_button(view, ButtonKind::Text, ButtonSize::Small, on_effect) }
                     }
-                    if let Some(it) = card.pager {
-                        { pager(it, on_effect) }
+                    if let Some(position) = inspection.pager {
+                        { pager(position, on_effect) }
                     }
-                    if card.is_selected {
+                    if inspection.is_selected {
                         <Button
                             kind={ButtonKind::Quiet}
                             size={ButtonSize::Small}
@@ -120,30 +137,34 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, on_effect, on_
                         </Button>
                     }
                 </div>
-                { card.event.as_ref().map(comparison_table).unwrap_or_default() }
-                if card.is_selected {
+                { inspection.event.as_ref().map(comparison_table).unwrap_or_default() }
+                if inspection.is_selected {
                     <p class="effect" aria-live={if run.is_moving { "off" } else { "polite" }}>
-                        { card.event.as_ref().map(|event| reaction_text(event, session.names())).unwrap_or_default() }
-                        { render_sentence(&card.text, session.names(), on_sentence) }
+                        if let Some(event) = &inspection.event {
+                            { reaction_text(event, session.names()) }
+                        }
+                        { render_sentence(&inspection.text, session.names(), on_sentence) }
                         { " " }
-                        <cite>{ card.text.reference }</cite>
+                        <cite>
+                            { inspection.text.reference }
+                        </cite>
                         { " " }
-                        if let Some(timer) = &card.timer {
-                            { show_offer(timer, ButtonKind::Text, ButtonSize::Medium, on_effect) }
+                        if let Some(timer) = &inspection.timer {
+                            { offer_button(timer, ButtonKind::Text, ButtonSize::Medium, on_effect) }
                         }
                     </p>
                     <p class="buttons actions">
-                        if let Some(primary) = &card.primary {
-                            { show_offer(primary, ButtonKind::Primary, ButtonSize::Medium, on_effect) }
+                        if let Some(primary) = &inspection.primary {
+                            { offer_button(primary, ButtonKind::Primary, ButtonSize::Medium, on_effect) }
                         }
                         <>
-                            { for card.actions.iter().map(action_button) }
+                            { for inspection.actions.iter().map(action_button) }
                         </>
-                        if let Some(more) = &card.more {
+                        if let Some(more) = &inspection.more {
                             <Button
                                 kind={ButtonKind::Quiet}
                                 class="more"
-                                expanded={card.details.is_some()}
+                                expanded={inspection.details.is_some()}
                                 onclick={click_handler(more.clone(), on_effect)}
                             >
                                 { label!("toolbar-more") }
@@ -151,8 +172,8 @@ pub fn inspector(card: &Inspection, &PanelContext { run, session, on_effect, on_
                         }
                     </p>
                 }
-                { card.details.as_ref().map(|it| details(it, on_effect)).unwrap_or_default() }
-                if !card.rules.is_empty() {
+                { inspection.details.as_ref().map(|content| details(content, on_effect)).unwrap_or_default() }
+                if !inspection.rules.is_empty() {
                     <ol class="rule-list" aria-label={label!("rules-applied")}>{ for rule_items }</ol>
                 }
             </section>

@@ -30,7 +30,7 @@ pub fn command_field(purpose: Purpose, on_effect: &Callback<Effect>) -> Html {
     html! { <Number {label} {unit} {initial} {scale} {on_set} /> }
 }
 
-fn show_action(button: &details::Button, kind: ButtonKind, on_effect: &Callback<Effect>) -> Html {
+fn action_button(button: &details::Button, kind: ButtonKind, on_effect: &Callback<Effect>) -> Html {
     let effect = match button.does.clone() {
         ButtonAction::Do(commands) => Effect::perform(commands),
         ButtonAction::Time(msg) => Effect::Playback(msg),
@@ -69,14 +69,14 @@ pub fn details(details: &Details, on_effect: &Callback<Effect>) -> Html {
             </>
         }
     });
-    let buttons = |all: &[details::Button]| {
+    let buttons = |actions: &[details::Button]| {
         html! {
             <p class="buttons">
-                { for all.iter().map(|button| show_action(button, ButtonKind::Secondary, on_effect)) }
+                { for actions.iter().map(|button| action_button(button, ButtonKind::Secondary, on_effect)) }
             </p>
         }
     };
-    let list_item = |button| html! { <li>{ show_action(button, ButtonKind::Text, on_effect) }</li> };
+    let list_item = |button| html! { <li>{ action_button(button, ButtonKind::Text, on_effect) }</li> };
     html! {
         <div class="details">
             { buttons(&details.acts) }
@@ -92,8 +92,8 @@ pub fn details(details: &Details, on_effect: &Callback<Effect>) -> Html {
                 }
             }
             { for details.tables.iter().map(table) }
-            if let Some((from, to, current)) = details.conditions {
-                { link_conditions_form(Some((from, to)), &current, &on_effect.reform(Effect::perform)) }
+            if let Some((from, to, conditions)) = details.conditions {
+                { link_conditions_form(Some((from, to)), &conditions, &on_effect.reform(Effect::perform)) }
             }
             if !details.links.is_empty() {
                 <h3>{ label!("details-links") }</h3>

@@ -33,7 +33,7 @@ fn row(row: &Comparison) -> Html {
 
 pub fn comparison_table(event: &EventView) -> Html {
     let [message_heading, receiver_heading] = event.headings.clone();
-    let receiver_heading = if event.when == EventStatus::Pending {
+    let receiver_heading = if event.event_status == EventStatus::Pending {
         receiver_heading
     } else {
         label!("inspector-before", node = receiver_heading)
@@ -82,7 +82,7 @@ fn deciding_rule_text(applied: &AppliedRule) -> Html {
 
 /// Says whether the event has happened, what the node does in it and by which rule, and what changes at the node.
 pub fn reaction_text(event: &EventView, node_names: &[String]) -> Html {
-    let when = match (event.when, message_of(event.name)) {
+    let status_text = match (event.event_status, message_of(event.name)) {
         (EventStatus::Pending, _) if event.reaction.is_none() => return Html::default(),
         (EventStatus::Pending, Some(_)) => label!("inspector-if-delivered"),
         (EventStatus::Pending, None) => label!("inspector-if-run"),
@@ -92,14 +92,16 @@ pub fn reaction_text(event: &EventView, node_names: &[String]) -> Html {
     };
     html! {
         <>
-            <span class={classes!("when", (event.when != EventStatus::Pending).then_some("past"))}>{ when }</span>
+            <span class={classes!("when", (event.event_status != EventStatus::Pending).then_some("past"))}>
+                { status_text }
+            </span>
             { " " }
             if let Some(reaction) = &event.reaction {
                 <b>{ reaction.effect.plain(node_names) }</b>
                 { for reaction.deciding_rule.iter().map(deciding_rule_text) }
-                if let Some(departure) = &reaction.standard_behaviour {
+                if let Some(standard_behaviour) = &reaction.standard_behaviour {
                     { " " }
-                    <b>{ departure.clone() }</b>
+                    <b>{ standard_behaviour.clone() }</b>
                 }
                 if let Some(evidence) = &reaction.commit_evidence {
                     { " " }

@@ -115,12 +115,12 @@ struct Arrival<'a> {
     fields: Vec<(&'static str, Value)>,
 }
 
-fn row(topic: Topic, name: impl Into<String>, sent: String, own: Option<String>) -> Comparison {
+fn row(topic: Topic, name: impl Into<String>, sent: String, receiver_value: Option<String>) -> Comparison {
     Comparison {
         topic,
         name: name.into(),
         message_value: sent,
-        receiver_value: own.unwrap_or_default(),
+        receiver_value: receiver_value.unwrap_or_default(),
         passed: None,
         is_deciding: false,
     }
@@ -151,7 +151,10 @@ impl Arrival<'_> {
         // A KRaft log has its leader's epoch before the first record of that epoch is written.
         let position = self.position_text(end_offset).or_else(|| (term > 0).then(|| label!("inspector-empty-log")));
         let term = format!("{}\u{a0}{term}", wording::words(self.session).epoch);
-        position.map_or_else(|| label!("value-none"), |at| label!("inspector-entry", term = term, position = at))
+        position.map_or_else(
+            || label!("value-none"),
+            |position| label!("inspector-entry", term = term, position = position),
+        )
     }
 
     /// Names the entry that the message refers to, taking its term from an argument such as `prevLogTerm`.
@@ -173,7 +176,7 @@ impl Arrival<'_> {
 
     fn vote_row(&self) -> Comparison {
         let name = |id| wording::short_node_name(self.session, id);
-        let own = self.receiver_status().map(|status| match status.voted {
+        let receiver_value = self.receiver_status().map(|status| match status.voted {
             None => label!("inspector-no-vote"),
             Some(_) if status.epoch < self.summary.epoch => {
                 let term = wording::phrases(self.session).term(self.summary.epoch);
@@ -181,7 +184,7 @@ impl Arrival<'_> {
             }
             Some(id) => label!("node-voted-for", node = name(id)),
         });
-        row(Topic::Vote, label!("inspector-vote"), label!("inspector-vote-for", node = name(self.from)), own)
+        row(Topic::Vote, label!("inspector-vote"), label!("inspector-vote-for", node = name(self.from)), receiver_value)
     }
 
     /// How many votes the receiver has and needs, or its role if it is no longer collecting votes.
@@ -202,28 +205,31 @@ impl Arrival<'_> {
             [entry] if matches!(entry.payload, Payload::Set { .. } | Payload::NoOp) => {
                 language().short_payload(entry.payload)
             }
-            all => label!(
+            entries => label!(
                 "arrow-entries",
-                count = all.len(),
+                count = entries.len(),
                 entry_word = terminology.entry,
                 entries_word = terminology.entries
             ),
         };
-        let own = self.receiver_status().map(|status| {
-            self.position_text(status.end_offset)
-                .map_or_else(|| label!("inspector-empty-log"), |at| label!("inspector-log-end", position = at))
+        let receiver_value = self.receiver_status().map(|status| {
+            self.position_text(status.end_offset).map_or_else(
+                || label!("inspector-empty-log"),
+                |position| label!("inspector-log-end", position = position),
+            )
         });
-        row(Topic::Entries, terminology.entries, sent, own)
+        row(Topic::Entries, terminology.entries, sent, receiver_value)
     }
 
     /// The first carried entry whose term differs from that of the receiver's entry at its position.
     fn conflict_row(&self, records: &Records) -> Option<Comparison> {
-        let (log, word) = (self.sim.log(self.to)?, wording::words(self.session).epoch);
+        let (log, term_word) = (self.sim.log(self.to)?, wording::words(self.session).epoch);
         (records.base()..).zip(records.entries()).find_map(|(offset, sent)| {
-            let own = log.get(offset).filter(|own| own.epoch != sent.epoch)?;
-            let [sent, own] = [sent.epoch, own.epoch].map(|term| format!("{word}\u{a0}{term}"));
+            let receiver_value = log.get(offset).filter(|receiver_value| receiver_value.epoch != sent.epoch)?;
+            let [sent, receiver_value] =
+                [sent.epoch, receiver_value.epoch].map(|term| format!("{term_word}\u{a0}{term}"));
             let name = label!("inspector-at", position = self.position_text(offset + 1)?);
-            Some(row(Topic::Conflict, name, sent, Some(own)))
+            Some(row(Topic::Conflict, name, sent, Some(receiver_value)))
         })
     }
 
@@ -232,9 +238,14 @@ impl Arrival<'_> {
         match (name, sent) {
             (_, Value::Records(records)) => self.conflict_row(records.as_ref()?),
             ("fetchOffset", _) => {
-                let own =
+                let receiver_value =
                     self.receiver_status().map(|status| label!("inspector-end-offset", offset = status.end_offset));
-                Some(row(Topic::FetchOffset, label!("inspector-fetch-offset"), number(sent)?.to_string(), own))
+                Some(row(
+                    Topic::FetchOffset,
+                    label!("inspector-fetch-offset"),
+                    number(sent)?.to_string(),
+                    receiver_value,
+                ))
             }
             _ => None,
         }
@@ -247,7 +258,7 @@ impl Arrival<'_> {
         // entry.
         let (text, end_offset) = (value(self.session, sent.clone()), number(sent).unwrap_or(0));
         let peer = || self.sim.replica(self.to)?.peers()?.into_iter().find(|peer| peer.id == self.from);
-        let consistency = |id| {
+        let consistency_row = |id| {
             let name = label!(id, entry_word = terminology.entry);
             row(Topic::Consistency, name, self.message_entry_text(end_offset), self.receiver_entry_text(end_offset))
         };
@@ -256,21 +267,23 @@ impl Arrival<'_> {
                 row(Topic::Term, terminology.epoch, text, status.map(|status| status.epoch.to_string()))
             }
             ("lastLogIndex" | "lastOffset", _) => {
-                let own = self.sim.log(self.to).map(|log| self.entry_text(log.last_epoch().into(), log.end_offset()));
+                let receiver_value =
+                    self.sim.log(self.to).map(|log| self.entry_text(log.last_epoch().into(), log.end_offset()));
                 let name = label!("inspector-last-entry", entry_word = terminology.entry);
-                row(Topic::LastEntry, name, self.message_entry_text(end_offset), own)
+                row(Topic::LastEntry, name, self.message_entry_text(end_offset), receiver_value)
             }
-            ("prevLogIndex" | "fetchOffset", _) => consistency("inspector-previous-entry"),
+            ("prevLogIndex" | "fetchOffset", _) => consistency_row("inspector-previous-entry"),
             ("lastIncludedIndex", _) if self.summary.verdict == Verdict::REQUEST => {
-                consistency("inspector-snapshot-entry")
+                consistency_row("inspector-snapshot-entry")
             }
-            ("divergingEpoch", Value::EpochEnd(theirs)) => {
-                let own = self.sim.log(self.to).map(|log| Value::EpochEnd(log.end_offset_for_epoch(theirs.epoch)));
+            ("divergingEpoch", Value::EpochEnd(leader_end)) => {
+                let receiver_value =
+                    self.sim.log(self.to).map(|log| Value::EpochEnd(log.end_offset_for_epoch(leader_end.epoch)));
                 row(
                     Topic::Conflict,
                     label!("inspector-diverging-epoch"),
                     text,
-                    own.map(|end_offset| value(self.session, end_offset)),
+                    receiver_value.map(|end_offset| value(self.session, end_offset)),
                 )
             }
             (_, Value::Records(records)) => self.entries_row(records.as_ref()),
@@ -294,9 +307,9 @@ impl Arrival<'_> {
                 row(Topic::Progress, "matchIndex", text, peer().map(|peer| language().offset(peer.matched)))
             }
             ("of prevLogIndex", _) => {
-                let own =
+                let receiver_value =
                     peer().and_then(|peer| peer.next).map(|next| format!("nextIndex {}", terminology.number(next)));
-                row(Topic::Progress, label!("inspector-no-match"), self.position_text(end_offset)?, own)
+                row(Topic::Progress, label!("inspector-no-match"), self.position_text(end_offset)?, receiver_value)
             }
             ("leaderId", _) => row(
                 Topic::Leader,

@@ -49,7 +49,7 @@ pub struct Reaction {
 pub struct EventView {
     pub name: EventName,
     pub title: String,
-    pub when: EventStatus,
+    pub event_status: EventStatus,
     /// The headings of the message's column and of the receiver's.
     pub headings: [String; 2],
     pub rows: Vec<Comparison>,
@@ -59,12 +59,18 @@ pub struct EventView {
 
 impl EventView {
     /// The title and the rows, without a reaction. `sim` is the cluster before the event. A timeout has no rows.
-    fn new(session: &Session, sim: &Sim, name: EventName, when: EventStatus) -> Self {
+    fn new(session: &Session, sim: &Sim, name: EventName, event_status: EventStatus) -> Self {
         let text = |sentence: Sentence| wording::plain(session, &sentence);
-        let mut view =
-            Self { name, title: String::new(), when, headings: Default::default(), rows: Vec::new(), reaction: None };
+        let mut view = Self {
+            name,
+            title: String::new(),
+            event_status,
+            headings: Default::default(),
+            rows: Vec::new(),
+            reaction: None,
+        };
         let Some((message @ (from, to, number, _), flight)) =
-            message_of(name).and_then(|it| Some((it, find_flight(sim, it)?)))
+            message_of(name).and_then(|message| Some((message, find_flight(sim, message)?)))
         else {
             return Self { title: event_text(session, sim, &name, None), ..view };
         };
@@ -138,9 +144,9 @@ fn effect_sentence(session: &Session, Replay { before, after, .. }: &Replay, nam
         return wording::describe(session, StepTrace::new(&trace.events[leading_commands..], trace.extended), false);
     };
     // A preview starts with "3", but a sentence with "Node 3".
-    let bare_name = language().mark(id).parts;
-    if effect.parts.starts_with(&bare_name) {
-        effect.parts.splice(..bare_name.len(), language().who(id).parts);
+    let short_name = language().mark(id).parts;
+    if effect.parts.starts_with(&short_name) {
+        effect.parts.splice(..short_name.len(), language().who(id).parts);
     }
     tr!("inspector-effect", effect = effect).capital()
 }

@@ -75,8 +75,8 @@ pub fn replica_in(language: &dyn Language, session: &Session, sim: &Sim, id: Rep
     let mut rows = vec![
         row(state, language.condition(terminology, running.map(|_| status.role), sim.ended(id))),
         row(epoch, status.epoch.to_string()),
-        row(leader, value(language, session, Value::Node(status.leader))),
-        row(voted, value(language, session, Value::Node(status.voted))),
+        row(leader, value_text(language, session, Value::Node(status.leader))),
+        row(voted, value_text(language, session, Value::Node(status.voted))),
         row(end, status.end_offset.to_string()),
         row(committed, language.offset(status.committed)),
     ];
@@ -91,12 +91,14 @@ pub fn replica_in(language: &dyn Language, session: &Session, sim: &Sim, id: Rep
     let Some(running) = running else {
         return rows;
     };
-    running.fields(&mut |name, it| rows.push(row(language.protocol_field(name), value(language, session, it))));
+    running.fields(&mut |name, field_value| {
+        rows.push(row(language.protocol_field(name), value_text(language, session, field_value)))
+    });
     rows
 }
 
 /// A value, as plain text.
-fn value(language: &dyn Language, session: &Session, value: Value) -> String {
+fn value_text(language: &dyn Language, session: &Session, value: Value) -> String {
     wording::plain(session, &language.value(language.words_of(session.sim()), value))
 }
 
@@ -186,11 +188,14 @@ pub fn in_flight_in(language: &dyn Language, session: &Session, sim: &Sim, name:
     let mut rows = match &flight.message {
         NetworkMessage::Peer(message) => {
             let mut rows = Vec::new();
-            message.fields(from, &mut |name, it| {
-                rows.push(row(language.protocol_field(name), value(language, session, it)));
+            message.fields(from, &mut |name, field_value| {
+                rows.push(row(language.protocol_field(name), value_text(language, session, field_value)));
             });
             rows.extend(
-                summary.kind.sender_field().map(|name| row(name, value(language, session, Value::Node(Some(from))))),
+                summary
+                    .kind
+                    .sender_field()
+                    .map(|name| row(name, value_text(language, session, Value::Node(Some(from))))),
             );
             rows
         }

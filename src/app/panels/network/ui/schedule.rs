@@ -32,7 +32,7 @@ pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Call
         }
     };
     // The field displays seconds, initially 10, and reports microseconds.
-    let schedule = on_effect.reform(|us: u32| Effect::Schedule(Some(us.into())));
+    let on_time_entered = on_effect.reform(|us: u32| Effect::Schedule(Some(us.into())));
     html! {
         <>
             <h2>{ label!("panel-scheduled") }</h2>
@@ -41,7 +41,7 @@ pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Call
                 unit="s"
                 initial=10_000_000
                 scale=1_000_000
-                on_set={schedule}
+                on_set={on_time_entered}
             />
             <p class="note" role="status">
                 if let Some(at_us) = run.schedule_at_us {

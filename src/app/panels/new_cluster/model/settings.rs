@@ -395,9 +395,9 @@ impl Draft {
 
 fn parse_seed(text: &str) -> Result<u64, InputError> {
     let text = crate::scenario::number::ascii_number(text.trim());
-    let is_plain =
+    let is_canonical =
         !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit()) && (text == "0" || !text.starts_with('0'));
-    text.parse::<u64>().ok().filter(|_| is_plain).ok_or_else(|| {
+    text.parse::<u64>().ok().filter(|_| is_canonical).ok_or_else(|| {
         InputError::new(
             Code::Range,
             "seed",

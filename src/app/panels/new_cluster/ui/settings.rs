@@ -9,15 +9,15 @@ use yew::prelude::*;
 /// One input for each setting, with its validation error. `with_nodes` includes the numbers of nodes and non-voters.
 pub fn settings_fields(draft: &Draft, with_nodes: bool, on_change: &Callback<Draft>) -> Html {
     let field_row = |(index, field): (usize, &'static Field)| {
-        let (label, unit) = language().setting(field.path);
+        let (label, unit_or_hint) = language().setting(field.path);
         // The draft keeps every value as text: "true" or "false" for a checkbox, and the index of a selected option.
         let text = &draft.texts[index];
         let on_text = {
             let draft = draft.clone();
             on_change.reform(move |text: String| {
-                let mut next = draft.clone();
-                next.texts[index] = text;
-                next
+                let mut edited = draft.clone();
+                edited.texts[index] = text;
+                edited
             })
         };
         let error = draft.error.as_ref().filter(|error| error.path == field.path);
@@ -55,13 +55,13 @@ pub fn settings_fields(draft: &Draft, with_nodes: bool, on_change: &Callback<Dra
             <label class="number">
                 <span>
                     { label }
-                    if !is_number && !unit.is_empty() {
-                        <small>{ unit }</small>
+                    if !is_number && !unit_or_hint.is_empty() {
+                        <small>{ unit_or_hint }</small>
                     }
                 </span>
                 { input }
                 if is_number {
-                    <span class="unit">{ unit }</span>
+                    <span class="unit">{ unit_or_hint }</span>
                 }
                 if let Some(error) = error {
                     <span class="wrong" role="alert">{ language().wrong_input(error) }</span>

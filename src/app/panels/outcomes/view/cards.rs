@@ -48,7 +48,7 @@ fn outcome_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>, 
             title,
             reason: reasons.of_outcome(possibility, share),
             outcome: Some(possibility),
-            share: shares.map(|all| (share.map_or(0, |share| share.count), all.runs)),
+            share: shares.map(|shares| (share.map_or(0, |share| share.count), shares.runs)),
             ..Card::default()
         }
     };
@@ -77,8 +77,10 @@ fn excluded_node_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons
     let phrases = wording::phrases(session);
     let card = |&(id, obstacle): &(ReplicaId, Obstacle)| {
         // `outcomes.term` is the term of the election in progress, if there is one.
-        let same_obstacle =
-            outcomes.excluded.iter().filter(|&&(node, its)| node == id || outcomes.term.is_some() && its == obstacle);
+        let same_obstacle = outcomes
+            .excluded
+            .iter()
+            .filter(|&&(node, other_obstacle)| node == id || outcomes.term.is_some() && other_obstacle == obstacle);
         let nodes: ReplicaSet = same_obstacle.map(|&(node, _)| node).collect();
         // Only the first node of a group produces its card.
         nodes.iter().next().filter(|&first| first == id)?;
@@ -100,13 +102,13 @@ pub fn cards(session: &Session, outcomes: &Outcomes, shares: Option<&Shares>) ->
     let outcomes = &outcomes.with_samples(shares.unwrap_or(&Shares::default()));
     let (phrases, reasons) = (wording::phrases(session), Reasons::new(session, outcomes));
     let completeness = if outcomes.is_exhaustive { tr!("outcome-exhaustive") } else { tr!("outcome-not-exhaustive") };
-    let source = shares.map(|shares| tr!("outcome-shares", runs = shares.runs)).unwrap_or_default();
+    let sample_size = shares.map(|shares| tr!("outcome-shares", runs = shares.runs)).unwrap_or_default();
     let title =
         outcomes.term.map_or_else(|| tr!("outcome-next"), |term| tr!("outcome-term", term = phrases.term(term)));
     Cards {
         title: capitalised_text(session, title),
         cards: [outcome_cards(session, outcomes, &reasons, shares), excluded_node_cards(session, outcomes, &reasons)]
             .concat(),
-        note: capitalised_text(session, phrases.join([tr!("outcome-assumption"), completeness, source])),
+        note: capitalised_text(session, phrases.join([tr!("outcome-assumption"), completeness, sample_size])),
     }
 }

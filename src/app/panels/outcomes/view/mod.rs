@@ -60,15 +60,15 @@ pub struct EntryOutlook {
 #[must_use]
 pub fn elections(session: &Session) -> Vec<Forecast> {
     let forecast = |Candidacy { id, can_win, says }| {
-        let answer = prospect(session.sim(), session.playhead_us(), id).because;
+        let obstacle = prospect(session.sim(), session.playhead_us(), id).because;
         // `QuestionAnswer::Nothing` means that nothing keeps the node from winning.
-        let can_run = (session.sim().campaign(id).is_some() || answer == QuestionAnswer::Nothing)
+        let can_start_election = (session.sim().campaign(id).is_some() || obstacle == QuestionAnswer::Nothing)
             && !is_timer_cancelled(session.sim(), id)
-            && !matches!(answer, QuestionAnswer::IsPaused | QuestionAnswer::VotesAreGone { .. });
+            && !matches!(obstacle, QuestionAnswer::IsPaused | QuestionAnswer::VotesAreGone { .. });
         // The prediction assumes that no safety property has been violated. Otherwise a win counts only if it can be
         // played, and a lack of reachable voters only if no message, which could be an old vote, is on its way to the
         // node.
-        let is_unproven = || match answer {
+        let is_unproven = || match obstacle {
             QuestionAnswer::Nothing => can_win && session.demonstrate(Demonstration::Election(id)).is_none(),
             QuestionAnswer::TooFewInReach { .. } => session.sim().flights().any(|(key, _)| key.to == id),
             _ => false,
@@ -79,14 +79,14 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
         }
         // The prediction also ignores messages that wait for a busy disk or state machine.
         let has_work = session.sim().ids().any(|id| session.sim().has_unfinished_work(id));
-        if has_work && answer == QuestionAnswer::Nothing && is_unproven() {
+        if has_work && obstacle == QuestionAnswer::Nothing && is_unproven() {
             let subject = format!("? {}", wording::node(session, id));
             return Forecast { subject, reason: label!("outlook-unproven-during-work"), demonstration: None };
         }
         Forecast {
             subject: format!("{} {}", if can_win { '✓' } else { '✗' }, wording::node(session, id)),
             reason: wording::plain(session, &says),
-            demonstration: can_run.then_some(Demonstration::Election(id)),
+            demonstration: can_start_election.then_some(Demonstration::Election(id)),
         }
     };
     wording::who_can_win(session).into_iter().map(forecast).collect()
@@ -121,8 +121,9 @@ pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
             return Outlook::Safe;
         }
         let entry = holders.iter().find_map(|id| stored_log(sim, id)?.get(first)).unwrap_or(entry);
-        let rival = rivals.iter().filter(|(id, _)| !holders.contains(*id)).find(|(id, run)| {
-            run.get_or_init(|| session.takeover(*id, |_| false))
+        let rival = rivals.iter().filter(|(id, _)| !holders.contains(*id)).find(|(id, takeover)| {
+            takeover
+                .get_or_init(|| session.takeover(*id, |_| false))
                 .as_ref()
                 .is_some_and(|session| Session::is_overwritten(session.sim(), first, entry))
         });
@@ -168,14 +169,14 @@ pub fn entries(session: &Session) -> Vec<Forecast> {
                 (label!("outlook-conflicting"), tr!("outlook-conflicting-reason"), None)
             }
             Outlook::Superseded => (label!("outlook-superseded"), tr!("outlook-superseded-reason"), None),
-            Outlook::Overwritable(run @ Demonstration::Overwrite { by, .. }) => {
+            Outlook::Overwritable(overwrite @ Demonstration::Overwrite { by, .. }) => {
                 let node = language().who(by);
                 let reason = if sim.leader().is_some_and(|(leader, _)| leader == by) {
                     tr!("outlook-leader-lacks", node = node, count = count)
                 } else {
                     tr!("outlook-rival", node = node, count = count)
                 };
-                (label!("outlook-overwritable"), reason.capital(), Some(run))
+                (label!("outlook-overwritable"), reason.capital(), Some(overwrite))
             }
             _ => (label!("outlook-undetermined"), tr!("outlook-undetermined-reason"), None),
         };

@@ -6,19 +6,19 @@ use std::cmp::Reverse;
 /// "0%" and "100%" appear only if they are exact.
 pub(super) fn percentages(counts: &[u32]) -> Vec<String> {
     let total = counts.iter().sum::<u32>().max(1);
-    let mut whole: Vec<u32> = counts.iter().map(|count| count * 100 / total).collect();
-    let mut order: Vec<usize> = (0..counts.len()).filter(|&index| counts[index] > 0).collect();
-    order.sort_by_key(|&index| Reverse(counts[index] * 100 % total));
-    let missing_points = 100_u32.saturating_sub(whole.iter().sum());
-    for index in order.into_iter().take(missing_points as usize) {
-        whole[index] += 1;
+    let mut percents: Vec<u32> = counts.iter().map(|count| count * 100 / total).collect();
+    let mut by_remainder: Vec<usize> = (0..counts.len()).filter(|&index| counts[index] > 0).collect();
+    by_remainder.sort_by_key(|&index| Reverse(counts[index] * 100 % total));
+    let missing_points = 100_u32.saturating_sub(percents.iter().sum());
+    for index in by_remainder.into_iter().take(missing_points as usize) {
+        percents[index] += 1;
     }
     let text = |(percent, &count)| match percent {
         0 if count > 0 => "<1%".to_owned(),
         100 if count < total => ">99%".to_owned(),
         percent => format!("{percent}%"),
     };
-    whole.into_iter().zip(counts).map(text).collect()
+    percents.into_iter().zip(counts).map(text).collect()
 }
 
 #[test]

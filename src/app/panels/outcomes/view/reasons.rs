@@ -29,14 +29,14 @@ fn obstacle_sentence(phrases: Phrases<'_>, obstacle: Obstacle) -> Sentence {
 
 /// Says why nobody wins. `candidates` is `None` if they differ between the random runs.
 fn no_winner_sentence(phrases: Phrases<'_>, defeat: Defeat, candidates: Option<ReplicaSet>) -> Sentence {
-    let (named, general) = match defeat {
+    let (id_with_names, id_without_names) = match defeat {
         Defeat::Unreachable => ("outcome-unreachable", "outcome-any-unreachable"),
         Defeat::LogRejected => ("outcome-log-rejected", "outcome-any-log-rejected"),
         Defeat::LeaderActive => ("outcome-ignored", "outcome-any-ignored"),
         Defeat::SplitVote => ("outcome-votes-divided", "outcome-any-votes-divided"),
         Defeat::VotesMissing => return tr!("outcome-votes-late"),
     };
-    candidates.map_or_else(|| tr!(general), |nodes| phrases.about_nodes(named, nodes))
+    candidates.map_or_else(|| tr!(id_without_names), |nodes| phrases.about_nodes(id_with_names, nodes))
 }
 
 /// The nodes that are elected after a term without a winner, the most frequent first.

@@ -12,9 +12,9 @@ use serde_json::{Value, json};
 #[must_use]
 pub fn outcomes(session: &Session, runs: u32) -> Value {
     let shares = shares(session, runs);
-    let found = outcome::outcomes(session).with_samples(&shares);
-    let reasons = Reasons::new(session, &found);
-    let possible = found.possible.iter().map(|&possibility @ Possibility { outcome, nodes, example }| {
+    let forecast = outcome::outcomes(session).with_samples(&shares);
+    let reasons = Reasons::new(session, &forecast);
+    let possible = forecast.possible.iter().map(|&possibility @ Possibility { outcome, nodes, example }| {
         let (code, node, nodes, reason) = match outcome {
             Outcome::Winner(id) => ("wins", Some(id), nodes, None),
             Outcome::NoWinner(Defeat::SplitVote) => ("split_vote", None, nodes, None),
@@ -35,7 +35,7 @@ pub fn outcomes(session: &Session, runs: u32) -> Value {
         })
     });
     // A node that has won a random run is among the outcomes, so the count of the others is 0.
-    let excluded = found.excluded.iter().map(|&(id, obstacle)| {
+    let excluded = forecast.excluded.iter().map(|&(id, obstacle)| {
         let (code, args) = if let Obstacle::Now(answer) = obstacle {
             codes::code_and_args(&answer)
         } else {
@@ -45,10 +45,10 @@ pub fn outcomes(session: &Session, runs: u32) -> Value {
         json!({ "node": id, "code": code, "args": args, "text": text, "count": 0 })
     });
     json!({
-        "term": found.term,
+        "term": forecast.term,
         "outcomes": possible.collect::<Value>(),
         "excluded": excluded.collect::<Value>(),
-        "is_exhaustive": found.is_exhaustive,
+        "is_exhaustive": forecast.is_exhaustive,
         "runs": shares.runs,
         "no_election": shares.no_election,
     })

@@ -10,7 +10,7 @@ use crate::app::panels::executor::model::ModeComparison;
 use crate::app::panels::executor::view::picture::{Focus, Picture, Subject};
 use crate::app::panels::executor::view::queues::ExecutorSnapshot;
 use crate::app::panels::inspector::model::card::Inspection;
-use crate::app::panels::outcomes::model::Sampling;
+use crate::app::panels::outcomes::model::OutcomeSampling;
 use crate::app::panels::outcomes::view::cards::{Cards, cards};
 use crate::app::panels::outcomes::view::{Forecast, entries};
 use crate::app::panels::rules::view::states::{StateDiagram, state_diagram};
@@ -84,7 +84,7 @@ fn rules(session: &Session, last_event: Option<&Transition>, withheld: Withheld)
 fn executor_picture(
     run: RunContext<'_>,
     session: &Session,
-    (modes, warning): &(Vec<ExecutorSnapshot>, Option<String>),
+    (snapshots, warning): &(Vec<ExecutorSnapshot>, Option<String>),
     compares_modes: bool,
 ) -> Picture {
     // `references` has what the current text of a lesson refers to: nodes, a task, or Kafka's polling threads.
@@ -101,14 +101,14 @@ fn executor_picture(
         _ => references.nodes,
     };
     let focus = Focus { nodes, task: references.task };
-    Picture { warning: warning.clone(), ..Picture::new(session, modes, subject, focus) }
+    Picture { warning: warning.clone(), ..Picture::new(session, snapshots, subject, focus) }
 }
 
 impl Contents {
     pub fn of(
         run: RunContext<'_>,
         modes: &ModeComparison,
-        sampling: &Sampling,
+        sampling: &OutcomeSampling,
         is_visible: &dyn Fn(Pane) -> bool,
         widths: Widths,
     ) -> Self {
@@ -124,16 +124,17 @@ impl Contents {
         let before = last_event.as_ref().map(|last_event| &last_event.before);
         // The diagram normally includes later events that were already played. Those would reveal the answer to an open
         // question, or what a lesson has yet to narrate.
-        let is_asking = run.has_open_question();
+        let has_open_question = run.has_open_question();
         let diagram = || {
-            let past = (is_asking || run.lesson_player.unfinished_passage().is_some()).then(|| session.detached());
+            let without_future =
+                (has_open_question || run.lesson_player.unfinished_passage().is_some()).then(|| session.detached());
             let event_count = run.protocol_view.event_count(widths.diagram);
-            sequence(past.as_ref().unwrap_or(session), event_count, run.view_state.hidden)
+            sequence(without_future.as_ref().unwrap_or(session), event_count, run.view_state.hidden)
         };
         let sequence = is_visible(Pane::Sequence).then(|| Rc::new(diagram()));
         let next_rows = if is_playing { NEXT_ROWS_PLAYING } else { NEXT_ROWS_PAUSED };
         let next = is_visible(Pane::Next).then(|| Rc::new(next_events(session, next_rows)));
-        let shows_forecast = |pane| run.protocol_view.pane == pane && is_visible(pane) && !is_asking;
+        let shows_forecast = |pane| run.protocol_view.pane == pane && is_visible(pane) && !has_open_question;
         // The inspector can list the last event's rules. It shares a column with a chapter's text, so beside such a
         // text it does so only if the *Rules* tab is selected.
         let has_chapter_text =
@@ -145,7 +146,7 @@ impl Contents {
             inspection: Inspection::of(run, last_event.as_ref().filter(|_| lists_rules)).map(Rc::new),
             previews: next
                 .as_deref()
-                .filter(|_| !is_asking && !is_playing)
+                .filter(|_| !has_open_question && !is_playing)
                 .map(|(events, _)| previews(session, events))
                 .unwrap_or_default()
                 .into(),
@@ -192,7 +193,7 @@ pub fn run_table(
     let offsets: Vec<u64> = entry.into_iter().chain(run.referenced_offsets()).collect();
     // The entries that a node's speech bubble or a lesson's narration mentions get a frame.
     let framed_entries = (run.callout.is_some() || run.lesson_player.passage().is_some()).then(|| run.framed_entries());
-    let request = TableOptions {
+    let options = TableOptions {
         width_rem: space.width_rem,
         is_large: space.is_large,
         before,
@@ -207,5 +208,5 @@ pub fn run_table(
         framed: framed_entries.as_deref(),
         withheld: run.withheld(),
     };
-    node_table(session, &request)
+    node_table(session, &options)
 }

@@ -81,14 +81,14 @@ pub(crate) fn ignored_parameters(parameter: impl Fn(&str) -> Option<String>) -> 
 
 /// The parameters of the view that differ from their defaults, without the selection.
 pub fn view_parameters(run: RunContext<'_>) -> Vec<(&'static str, &'static str)> {
-    let all = [
+    let parameters = [
         Some(("view", "protocol")),
         PANE_NAMES.iter().find(|(pane, _)| *pane == run.protocol_view.pane).map(|&(_, name)| ("tab", name)),
         (run.view_state.tab == Tab::Events).then_some(("list", "history")),
         (run.protocol_view.spacing == Spacing::ByTime).then_some(("spacing", "time")),
     ];
     let is_protocol_view = run.view_state.is_close;
-    if is_protocol_view { all.into_iter().flatten().collect() } else { Vec::new() }
+    if is_protocol_view { parameters.into_iter().flatten().collect() } else { Vec::new() }
 }
 
 /// The current view as a walkthrough stores it: `simple`, `protocol`, or the name of a tab.

@@ -50,7 +50,7 @@ const ANALYSES: [(&str, Pane); 4] = [
     ("statistics-title", Pane::Statistics),
 ];
 
-fn tab_name(pane: Pane) -> &'static str {
+fn tab_label_id(pane: Pane) -> &'static str {
     TABS.iter().find(|(_, panes)| panes.contains(&pane)).map_or("table", |(name, _)| name)
 }
 
@@ -74,7 +74,7 @@ pub struct Panels<'a> {
     pub arrangement: Arrangement,
     pub contents: &'a Contents,
     /// The message whose arrow is under the pointer.
-    pub pointed: Option<FlightName>,
+    pub hovered_message: Option<FlightName>,
     /// The width and the height of the sequence diagram or the executor picture, in pixels.
     pub diagram: Point,
     /// The size of 1 rem in pixels.
@@ -82,7 +82,7 @@ pub struct Panels<'a> {
     pub is_slide: bool,
     /// Whether the table has a place of its own on this screen, and so needs no tab.
     pub has_table_room: bool,
-    pub on: &'a PanelCallbacks,
+    pub callbacks: &'a PanelCallbacks,
     pub on_effect: &'a Callback<Effect>,
 }
 
@@ -106,7 +106,7 @@ impl Panels<'_> {
                 </div>
             }
         };
-        let name = tab_name(pane);
+        let name = tab_label_id(pane);
         html! {
             <section class="panel dock" aria-label={label!(name)} data-tab={name}>
                 { bar }
@@ -135,7 +135,7 @@ impl Panels<'_> {
             <>
                 <section
                     class={classes!("panel", "tab-panel", is_maximised.then_some("maximised"))}
-                    aria-label={label!(tab_name(pane))}
+                    aria-label={label!(tab_label_id(pane))}
                 >
                     <div class="panel-bar">
                         { self.tabs(pane) }
@@ -179,13 +179,13 @@ impl Panels<'_> {
     fn table(self) -> Html {
         let Some(table) = &self.contents.table else { return Html::default() };
         let references = self.run.references().unwrap_or_default();
-        let inspected = self.contents.inspection.as_ref().and_then(|card| card.deciding_variable());
-        let compared = self.run.callout.into_iter().flat_map(|callout| callout.reason.variables.clone());
+        let deciding_cell = self.contents.inspection.as_ref().and_then(|inspection| inspection.deciding_variable());
+        let speech_bubble_cells = self.run.callout.into_iter().flat_map(|callout| callout.reason.variables.clone());
         let highlights = Highlights {
             nodes: references.nodes,
             variables: references.variables,
             offsets: self.run.referenced_offsets(),
-            cells: inspected.into_iter().chain(compared).collect(),
+            cells: deciding_cell.into_iter().chain(speech_bubble_cells).collect(),
         };
         let selectable: ReplicaSet = match self.run.session {
             Some(session) if self.controls.has_selectable_entries => session.sim().ids().collect(),
@@ -247,13 +247,13 @@ impl Panels<'_> {
         let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::short_node_name(session, id))).collect();
         let next = html! {
             <>
-                <BulkActions {nodes} send={self.on.bulk.clone()} />
+                <BulkActions {nodes} send={self.callbacks.bulk.clone()} />
                 <NextEvents
                     events={events.clone()}
                     previews={self.contents.previews.clone()}
                     selected={run.view_state.event()}
-                    pointed={self.pointed}
-                    on_point={self.on.hover_message.clone()}
+                    pointed={self.hovered_message}
+                    on_point={self.callbacks.hover_message.clone()}
                     on_effect={self.on_effect.clone()}
                 />
             </>
@@ -262,11 +262,11 @@ impl Panels<'_> {
     }
 
     fn analysis(self, pane: Pane) -> Option<Html> {
-        let Self { run, contents, on, on_effect, .. } = self;
+        let Self { run, contents, callbacks, on_effect, .. } = self;
         Some(match pane {
-            Pane::Election => outcomes::ui::outcomes(contents.outcomes.as_ref(), &on.show_me),
-            Pane::Entries => outcomes::ui::entries(run, contents.forecasts.as_deref(), &on.show_me),
-            Pane::Safety => analysis::ui::safety::properties(run.session?, on_effect, &on.shrink),
+            Pane::Election => outcomes::ui::outcomes(contents.outcomes.as_ref(), &callbacks.show_me),
+            Pane::Entries => outcomes::ui::entries(run, contents.forecasts.as_deref(), &callbacks.show_me),
+            Pane::Safety => analysis::ui::safety::properties(run.session?, on_effect, &callbacks.shrink),
             _ => analysis::ui::statistics::tables(run, run.session?, on_effect),
         })
     }
@@ -300,7 +300,7 @@ impl Panels<'_> {
                         found={run.protocol_view.found_rule}
                         on_effect={on_effect.clone()}
                         protocol={run.session.map(|session| session.base().protocol.clone())}
-                        on_variant={self.on.variant.clone()}
+                        on_variant={self.callbacks.variant.clone()}
                     />
                 </>
             },

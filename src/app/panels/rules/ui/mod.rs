@@ -65,7 +65,7 @@ pub fn rule_statement(rule: &ProtocolRule, applied: Option<&AppliedRule>, is_dis
     }
 }
 
-fn item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &RuleListProps) -> Html {
+fn rule_item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &RuleListProps) -> Html {
     let RuleListProps { rules, on_effect, found, .. } = props;
     let is_search_result = found.is_some_and(|(_, found)| found == rule);
     let class = classes!(applied.map(outcome).map(|(class, ..)| class), is_search_result.then_some("search-target"));
@@ -118,8 +118,8 @@ pub fn RuleList(props: &RuleListProps) -> Html {
     // often to follow, and scrolling it would force a layout each time.
     use_effect_with((!props.is_playing && props.found.is_none()).then(|| rules.caption.clone()), {
         let list = list.clone();
-        move |shown| {
-            if shown.is_some() {
+        move |caption_to_follow| {
+            if caption_to_follow.is_some() {
                 reveal(&list, "[aria-current]:has([open])");
             }
         }
@@ -133,7 +133,7 @@ pub fn RuleList(props: &RuleListProps) -> Html {
         html! {
             <>
                 <h2>{ label!(&format!("topic-{topic}")) }</h2>
-                <ul>{ for listed.map(|rule| item(rule, applied(rule), props)) }</ul>
+                <ul>{ for listed.map(|rule| rule_item(rule, applied(rule), props)) }</ul>
             </>
         }
     };

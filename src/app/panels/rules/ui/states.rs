@@ -16,8 +16,8 @@ const ARROWHEAD_LENGTH: f64 = 10.0;
 const ARROWHEAD_HALF_WIDTH: f64 = 5.0;
 
 /// The distance from the centre of a box to 4 SVG units beyond its edge, along the unit vector `(x, y)`.
-fn distance_to_edge((width, height): Point, (x, y): Point) -> f64 {
-    (width / x.abs()).min(height / y.abs()) + 4.0
+fn distance_to_edge((half_width, half_height): Point, (x, y): Point) -> f64 {
+    (half_width / x.abs()).min(half_height / y.abs()) + 4.0
 }
 
 /// The SVG paths of an arrow's line and head, between the centres of two states. An arrow to the same state is a loop.
@@ -32,27 +32,29 @@ fn arrow(from: Point, source_half_size: Point, to: Point) -> [String; 2] {
     }
     let length = distance(from, to);
     let direction @ (x, y) = ((to.0 - from.0) / length, (to.1 - from.1) / length);
-    let at = |along: f64, sideways: f64| point((from.0 + x * along - y * sideways, from.1 + y * along + x * sideways));
+    let point_at =
+        |along: f64, sideways: f64| point((from.0 + x * along - y * sideways, from.1 + y * along + x * sideways));
     let start = distance_to_edge(source_half_size, direction);
     let tip = length - distance_to_edge(HALF_BOX, direction);
     let head_base = tip - ARROWHEAD_LENGTH;
-    let [left, right] = [-ARROWHEAD_HALF_WIDTH, ARROWHEAD_HALF_WIDTH].map(|side| at(head_base, ARROW_OFFSET + side));
-    let line = format!("M{}L{}", at(start, ARROW_OFFSET), at(head_base, ARROW_OFFSET));
-    [line, format!("M{}L{left}L{right}z", at(tip, ARROW_OFFSET))]
+    let [left, right] =
+        [-ARROWHEAD_HALF_WIDTH, ARROWHEAD_HALF_WIDTH].map(|side| point_at(head_base, ARROW_OFFSET + side));
+    let line = format!("M{}L{}", point_at(start, ARROW_OFFSET), point_at(head_base, ARROW_OFFSET));
+    [line, format!("M{}L{left}L{right}z", point_at(tip, ARROW_OFFSET))]
 }
 
 fn state_box(State { name, centre, nodes, .. }: &State) -> Html {
-    let (width, height) = HALF_BOX;
+    let (half_width, half_height) = HALF_BOX;
     let class = classes!("state", (!nodes.is_empty()).then_some("occupied"));
     // More than four names fit into the box only without spaces.
     let separator = if nodes.len() > 4 { "" } else { " " };
     html! {
         <g {class} transform={translation(*centre)} role="img" aria-label={format!("{name}: {}", nodes.join(", "))}>
             <rect
-                x={(-width).to_string()}
-                y={(-height).to_string()}
-                width={(2.0 * width).to_string()}
-                height={(2.0 * height).to_string()}
+                x={(-half_width).to_string()}
+                y={(-half_height).to_string()}
+                width={(2.0 * half_width).to_string()}
+                height={(2.0 * half_height).to_string()}
                 rx="10"
             />
             <text y="-5">{ *name }</text>
@@ -87,7 +89,7 @@ pub fn diagram(content: &StateDiagram, lists_conditions: bool) -> Html {
     let centre_of = |role| states.iter().find(|state| state.role == role).map(|state| state.centre);
     let edge = |edge: &Edge| {
         let (from, source_half_size) =
-            edge.from.and_then(centre_of).map_or((ANY_STATE, HALF_LABEL), |at| (at, HALF_BOX));
+            edge.from.and_then(centre_of).map_or((ANY_STATE, HALF_LABEL), |centre| (centre, HALF_BOX));
         let [line, head] = arrow(from, source_half_size, centre_of(edge.to)?);
         Some(html! {
             <g class={classes!("edge", taken.contains(edge).then_some("taken"))}>

@@ -50,20 +50,20 @@ fn comparison_sign(left: &Value, right: &Value) -> &'static str {
 /// One row for each rule and outcome, in the order of first use.
 #[must_use]
 pub fn applied_rules(session: &Session, checks: &[Check]) -> Vec<AppliedRule> {
-    let operand = |(name, it): &(&str, Value)| {
+    let format_operand = |(name, operand_value): &(&str, Value)| {
         // Protocol identifiers such as `currentTerm` are not translated, but these two ordinary words are.
         let name = match *name {
             "own" => label!("operand-own"),
             "new" => label!("operand-new"),
             identifier => identifier.to_owned(),
         };
-        format!("{name} {}", value(session, it.clone()))
+        format!("{name} {}", value(session, operand_value.clone()))
     };
     // A check records its values in groups. A pair is shown as a comparison, and any other group as a list.
     let format_group = |group: &Vec<(&str, Value)>| {
         let separator =
             if let [(_, left), (_, right)] = group.as_slice() { comparison_sign(left, right) } else { ", " };
-        group.iter().map(operand).collect::<Vec<_>>().join(separator)
+        group.iter().map(format_operand).collect::<Vec<_>>().join(separator)
     };
     let mut rows: Vec<AppliedRule> = Vec::new();
     for &Check { rule, passed, ref values } in checks {

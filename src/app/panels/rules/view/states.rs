@@ -155,7 +155,7 @@ mod tests {
         })
     }
 
-    fn fault(number: u64) -> Command {
+    fn random_command(number: u64) -> Command {
         let replica = ReplicaId(u8::try_from(number / 7 % 3).unwrap());
         match number % 7 {
             0 => Command::Crash { replica, keep_unflushed: false },
@@ -180,14 +180,14 @@ mod tests {
                 for step in 0..1_500 {
                     // A Lehmer generator. Every 25th step tries a random command in place of the next event.
                     random = random * 75 % 65_537;
-                    if (step % 25 != 0 || session.act(fault(random)).is_err()) && !session.step() {
+                    if (step % 25 != 0 || session.act(random_command(random)).is_err()) && !session.step() {
                         continue;
                     }
                     let (diagram, sim) = (state_diagram(&session), session.sim());
                     let changes: Vec<_> = transitions(&session).collect();
                     assert_eq!(diagram.taken.len(), changes.len(), "{changes:?} {}", session.run().to_link());
-                    let placed: usize = diagram.states.iter().map(|state| state.nodes.len()).sum();
-                    assert_eq!(placed, sim.ids().filter_map(|id| sim.replica(id)).count());
+                    let nodes_in_states: usize = diagram.states.iter().map(|state| state.nodes.len()).sum();
+                    assert_eq!(nodes_in_states, sim.ids().filter_map(|id| sim.replica(id)).count());
                     seen.extend(diagram.taken);
                 }
             }

@@ -67,7 +67,7 @@ pub struct Sequence {
 }
 
 fn timer_or_command(session: &Session, trace: &[TraceEvent]) -> Option<(ReplicaId, String)> {
-    let (id, message) = match trace.first()?.what {
+    let (id, label_id) = match trace.first()?.what {
         TraceEventKind::Fired { event: EventName::Timer { replica, timer, .. } }
         | TraceEventKind::Command(Command::RunNow { event: EventName::Timer { replica, timer, .. } }) => {
             return Some((replica, wording::plain(session, &language().task(TaskKind::Timer(timer)))));
@@ -81,7 +81,7 @@ fn timer_or_command(session: &Session, trace: &[TraceEvent]) -> Option<(ReplicaI
         TraceEventKind::Command(Command::Resume { replica }) => (replica, "sequence-resume"),
         _ => return None,
     };
-    Some((id, label!(message)))
+    Some((id, label!(label_id)))
 }
 
 /// A lifeline for each node and client, with its roles and terms between the steps `first` and `last`.

@@ -54,7 +54,7 @@ pub struct Diagram<'a> {
 }
 
 #[expect(clippy::cast_precision_loss, reason = "pixel positions need few digits")]
-const fn float(number: u64) -> f64 {
+const fn to_f64(number: u64) -> f64 {
     number as f64
 }
 
@@ -62,16 +62,16 @@ const fn float(number: u64) -> f64 {
 /// apart.
 fn columns(sequence: &Sequence, spacing: Spacing, first_x: f64, width: f64, gap_max: f64) -> Vec<f64> {
     let (Some(start), Some(end)) = (sequence.events.first(), sequence.events.last()) else { return Vec::new() };
-    let gaps = float(sequence.events.len() as u64 - 1).max(1.0);
+    let gap_count = to_f64(sequence.events.len() as u64 - 1).max(1.0);
     let (gap, per_us) = match spacing {
         Spacing::ByTime if end.at_us > start.at_us => {
-            (0.15 * width / gaps, 0.85 * width / float(end.at_us - start.at_us))
+            (0.15 * width / gap_count, 0.85 * width / to_f64(end.at_us - start.at_us))
         }
-        _ => ((width / gaps).min(gap_max), 0.0),
+        _ => ((width / gap_count).min(gap_max), 0.0),
     };
     (0..)
         .zip(&sequence.events)
-        .map(|(index, event)| first_x + float(index) * gap + float(event.at_us - start.at_us) * per_us)
+        .map(|(index, event)| first_x + to_f64(index) * gap + to_f64(event.at_us - start.at_us) * per_us)
         .collect()
 }
 
@@ -93,7 +93,7 @@ impl<'a> Diagram<'a> {
         let font_size = if markers.is_empty() || width < 40.0 * rem { 0.75 * rem } else { 0.9 * rem };
         let ([left_margin, right_margin], gap_max) =
             if markers.is_empty() { ([2.6 * rem, 4.0 * rem], 6.5 * rem) } else { ([width / 12.0; 2], 14.0 * rem) };
-        let rows = float(sequence.lifelines.len() as u64).max(1.0);
+        let rows = to_f64(sequence.lifelines.len() as u64).max(1.0);
         // 1.5 rem of the height is reserved for the axis labels and the top margin.
         let row_height = ((height - 1.5 * rem) / rows).clamp(1.1 * rem, 8.0 * rem);
         // The nodes' names stand left of the lifelines. They get 1 to 8 font sizes, and a gap of 0.8.
@@ -133,7 +133,7 @@ impl<'a> Diagram<'a> {
         let next = events.partition_point(|event| event.at_us <= at_us);
         let Some(last) = next.checked_sub(1) else { return self.left };
         let Some(after) = events.get(next) else { return self.columns[last] };
-        let fraction = float(at_us - events[last].at_us) / float(after.at_us - events[last].at_us);
+        let fraction = to_f64(at_us - events[last].at_us) / to_f64(after.at_us - events[last].at_us);
         self.columns[last] + fraction * (self.columns[next] - self.columns[last])
     }
 
@@ -141,7 +141,7 @@ impl<'a> Diagram<'a> {
     pub fn y(&self, id: ReplicaId) -> f64 {
         let lifelines = &self.sequence.lifelines;
         let row = lifelines.iter().position(|lifeline| lifeline.id == id).unwrap_or(lifelines.len());
-        0.6 * self.font_size + (float(row as u64) + 0.5) * self.row_height
+        0.6 * self.font_size + (to_f64(row as u64) + 0.5) * self.row_height
     }
 
     fn in_flight_to(&self, receiver: ReplicaId) -> impl Iterator<Item = &Message> {
@@ -152,7 +152,7 @@ impl<'a> Diagram<'a> {
     /// The distance between the messages in flight to a node. They end right of all events, in the order they are due.
     fn in_flight_gap(&self, to: ReplicaId) -> f64 {
         let count = self.in_flight_to(to).count();
-        ((self.size.0 - 4.0 - self.x(LAST_STEP)) / float(count as u64)).min(10.0 * self.font_size)
+        ((self.size.0 - 4.0 - self.x(LAST_STEP)) / to_f64(count as u64)).min(10.0 * self.font_size)
     }
 
     /// Moves the end of an arrow to the edge of the marker that it points at, if there is one.
@@ -171,7 +171,7 @@ impl<'a> Diagram<'a> {
                 centre.0 += 2.0 * radius;
             }
             self.markers.push(centre);
-            self.occupied.push(Rect { centre, half: (radius, radius) });
+            self.occupied.push(Rect { centre, half_size: (radius, radius) });
         }
         let middle = self.size.1 / 2.0;
         for (marker, (x, y)) in
@@ -201,7 +201,7 @@ impl<'a> Diagram<'a> {
             }
             End::InFlight => {
                 let rank = self.in_flight_to(to).take_while(|&other| !std::ptr::eq(other, message)).count() + 1;
-                (self.x(LAST_STEP) + float(rank as u64) * self.in_flight_gap(to), self.y(to))
+                (self.x(LAST_STEP) + to_f64(rank as u64) * self.in_flight_gap(to), self.y(to))
             }
         };
         Route::straight(start, end)
@@ -215,16 +215,16 @@ impl<'a> Diagram<'a> {
             return straight;
         }
         let (sender, receiver, _) = message.id;
-        let is_other = |id| id != sender && id != receiver;
-        let marked = markers.iter().zip(&self.markers).filter(|(marker, _)| marker.node.is_none_or(is_other));
+        let is_uninvolved = |id| id != sender && id != receiver;
+        let marked = markers.iter().zip(&self.markers).filter(|(marker, _)| marker.node.is_none_or(is_uninvolved));
         // Each obstacle is a centre and a radius. The ends of other arrows are points.
         let mut obstacles: Vec<(Point, f64)> =
             marked.map(|(_, &centre)| (centre, MARKER_RADIUS * self.font_size)).collect();
         for other in &self.sequence.messages {
             let Route { from, to, .. } = self.straight_route(other);
             let (other_sender, other_receiver, _) = other.id;
-            obstacles.extend(is_other(other_sender).then_some((from, 0.0)));
-            obstacles.extend(is_other(other_receiver).then_some((to, 0.0)));
+            obstacles.extend(is_uninvolved(other_sender).then_some((from, 0.0)));
+            obstacles.extend(is_uninvolved(other_receiver).then_some((to, 0.0)));
         }
         let min_clearance = 0.6 * self.font_size;
         let clearance = |route: &Route| {
@@ -246,10 +246,15 @@ impl<'a> Diagram<'a> {
 
     /// Places a text at the first of the given positions that is free.
     pub(crate) fn place_text(&mut self, text: String, candidates: &[Point]) -> Option<Text> {
-        let half = (text_width(&text) * self.font_size / 2.0, 0.5 * self.font_size);
-        let inside = |&(x, y): &Point| Rect { centre: (x.min(self.size.0 - half.0).max(self.left + half.0), y), half };
-        let rect =
-            candidates.iter().map(inside).find(|rect| !self.occupied.iter().any(|other| other.overlaps(rect)))?;
+        let half_size = (text_width(&text) * self.font_size / 2.0, 0.5 * self.font_size);
+        let rect_within_diagram = |&(x, y): &Point| Rect {
+            centre: (x.min(self.size.0 - half_size.0).max(self.left + half_size.0), y),
+            half_size,
+        };
+        let rect = candidates
+            .iter()
+            .map(rect_within_diagram)
+            .find(|rect| !self.occupied.iter().any(|other| other.overlaps(rect)))?;
         self.occupied.push(rect);
         Some(Text { text, rect })
     }

@@ -12,8 +12,8 @@ pub fn mermaid_length(text: &str) -> usize {
 /// The latest end in `first..=last` for which `diagram_until(end)`, the diagram of the run up to there, is short
 /// enough. `None` if even the first is too long. The search doubles its step and then bisects, so its cost does not
 /// depend on `last`.
-pub fn last_fitting_end(first: u64, last: u64, mut diagram: impl FnMut(u64) -> String) -> Option<u64> {
-    let mut fits = |end| end <= last && mermaid_length(&diagram(end)) <= MERMAID_MAX;
+pub fn last_fitting_end(first: u64, last: u64, mut diagram_until: impl FnMut(u64) -> String) -> Option<u64> {
+    let mut fits = |end| end <= last && mermaid_length(&diagram_until(end)) <= MERMAID_MAX;
     let (mut end, mut step) = (fits(first).then_some(first)?, 1);
     while fits(end + step) {
         (end, step) = (end + step, step * 2);
@@ -33,13 +33,13 @@ mod tests {
 
     #[test]
     fn the_search_finds_the_last_end_that_fits() {
-        for (line, units) in [("x", 1), ("节", 1), ("😀", 2)] {
-            for width in [7, 100, 4_999, 25_000] {
-                let diagram = |end| line.repeat(width * usize::try_from(end).unwrap());
-                let expected = (MERMAID_MAX / (width * units)) as u64;
-                assert_eq!(last_fitting_end(1, u32::MAX.into(), diagram), Some(expected));
-                assert_eq!(last_fitting_end(0, 3, diagram), Some(expected.min(3)));
-                assert_eq!(last_fitting_end(expected + 1, u32::MAX.into(), diagram), None);
+        for (character, units) in [("x", 1), ("节", 1), ("😀", 2)] {
+            for characters_per_step in [7, 100, 4_999, 25_000] {
+                let diagram_until = |end| character.repeat(characters_per_step * usize::try_from(end).unwrap());
+                let expected = (MERMAID_MAX / (characters_per_step * units)) as u64;
+                assert_eq!(last_fitting_end(1, u32::MAX.into(), diagram_until), Some(expected));
+                assert_eq!(last_fitting_end(0, 3, diagram_until), Some(expected.min(3)));
+                assert_eq!(last_fitting_end(expected + 1, u32::MAX.into(), diagram_until), None);
             }
         }
     }

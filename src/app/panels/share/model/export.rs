@@ -24,25 +24,26 @@ pub fn range(session: &Session, from: &str, to: &str) -> Result<(Session, u64, u
         time_ms.map(|ms| u64::from(ms) * MICROS_PER_MILLI)
     };
     let (from_us, to_us) = (time_us(from_label, from)?, time_us(to_label, to)?);
-    let mut copy = session.clone();
+    let mut export_session = session.clone();
     // Goes to just before the start time, so that events at exactly that time are included.
     match from_us.checked_sub(1) {
         Some(before_us) => {
-            copy.seek_time(before_us);
-            if !advance(&mut copy, before_us) {
+            export_session.seek_time(before_us);
+            if !advance(&mut export_session, before_us) {
                 return Err(Failure::ExportTooFar);
             }
         }
-        None => copy.seek(0),
+        None => export_session.seek(0),
     }
-    let first = copy.position() + 1;
-    if !advance(&mut copy, to_us) {
+    let first = export_session.position() + 1;
+    if !advance(&mut export_session, to_us) {
         // The error suggests the latest end time that stays within the limit.
-        let fitting_ms = u32::try_from(copy.next_due_us().saturating_sub(1) / MICROS_PER_MILLI).unwrap_or(u32::MAX);
+        let fitting_ms =
+            u32::try_from(export_session.next_due_us().saturating_sub(1) / MICROS_PER_MILLI).unwrap_or(u32::MAX);
         return Err(Failure::ExportTooLong(format_number(fitting_ms, MILLIS_PER_SECOND)));
     }
-    let last = copy.position();
-    if last < first { Err(Failure::ExportEmpty) } else { Ok((copy, first, last)) }
+    let last = export_session.position();
+    if last < first { Err(Failure::ExportEmpty) } else { Ok((export_session, first, last)) }
 }
 
 /// Checks that Mermaid renders the diagram of a range.
@@ -53,13 +54,14 @@ pub(crate) fn check_diagram(diagram: &str, session: &Session, from: &str, to: &s
     if mermaid_length(diagram) <= MERMAID_MAX {
         return Ok(());
     }
-    let seconds = |ms| format_number(u32::try_from(ms).unwrap_or(u32::MAX), MILLIS_PER_SECOND);
-    let diagram_until =
-        |ms| range(session, from, &seconds(ms)).map(|(session, first, last)| mermaid(&session, first, last)).ok();
+    let format_seconds = |ms| format_number(u32::try_from(ms).unwrap_or(u32::MAX), MILLIS_PER_SECOND);
+    let diagram_until = |ms| {
+        range(session, from, &format_seconds(ms)).map(|(session, first, last)| mermaid(&session, first, last)).ok()
+    };
     // The field name is empty, because it would only appear in an error.
     let [from_ms, to_ms] = [from, to].map(|text| read("", text, MILLIS_PER_SECOND).map_or(0, u64::from));
     let end = last_fitting_end(from_ms, to_ms, |ms| diagram_until(ms).unwrap_or_default());
-    Err(Failure::DiagramTooLong(end.filter(|&ms| diagram_until(ms).is_some()).map(seconds)))
+    Err(Failure::DiagramTooLong(end.filter(|&ms| diagram_until(ms).is_some()).map(format_seconds)))
 }
 
 /// Runs the events up to a time. Returns false if there are too many.

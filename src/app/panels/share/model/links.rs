@@ -73,7 +73,7 @@ pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] 
         .collect();
     let [run, _] = links(session, address, &QuestionDraft::default());
     let mut result = format!("{} {run}", language().result(course.title(), variant, &given));
-    if let Some([hints, solutions]) = course.help().map(|help| help.counts()).filter(|&it| it != [0, 0]) {
+    if let Some([hints, solutions]) = course.help().map(|help| help.counts()).filter(|&counts| counts != [0, 0]) {
         result = format!("{result}\n{}", label!("challenge-help", hints = hints, solutions = solutions));
     }
     // Each missed question gets a line with a link to its chapter.

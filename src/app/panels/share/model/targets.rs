@@ -118,13 +118,13 @@ impl Shareable<'_> {
     fn targets(&self) -> Vec<Target> {
         use Target::{Attempt, Chapter, Goal, Lesson, Moment, Start, Step, Walkthrough};
         let lesson_player = self.run.lesson_player;
-        let is_played = self.walkthrough.is_some() && self.walkthrough == self.run.walkthrough();
+        let is_playing_walkthrough = self.walkthrough.is_some() && self.walkthrough == self.run.walkthrough();
         let is_later_step = lesson_player.course().is_some_and(|course| course.chapter_index() > 0);
         // A step is narrated in *beats*, and the beat parameter is set once the step has left its start.
-        let is_past_start = is_played && (is_later_step || lesson_player.beat_parameter().is_some());
+        let is_past_start = is_playing_walkthrough && (is_later_step || lesson_player.beat_parameter().is_some());
         let attempt = self.has_attempt.then_some(Attempt);
         let (step, walkthrough) = (is_past_start.then_some(Step), self.walkthrough.map(|_| Walkthrough));
-        let all = if self.is_walkthrough_on_screen {
+        let targets = if self.is_walkthrough_on_screen {
             [step, walkthrough, attempt.or(Some(Moment)), (!is_past_start).then_some(Start)]
         } else if lesson_player.lesson().is_some() {
             [Some(Chapter), Some(Lesson), attempt, walkthrough]
@@ -134,7 +134,7 @@ impl Shareable<'_> {
             let paused_lesson = lesson_player.latest().filter(|course| course.is_lesson());
             [Some(Moment), Some(Start), paused_lesson.map(|_| Chapter), walkthrough]
         };
-        all.into_iter().flatten().collect()
+        targets.into_iter().flatten().collect()
     }
 
     /// The URL parameters that restore the view of the chapter or the step on screen. Empty if the user has left the

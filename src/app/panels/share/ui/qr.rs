@@ -45,7 +45,7 @@ pub fn Qr(QrProps { link }: &QrProps) -> Html {
     let (is_open, dialog) = (use_state_eq(|| false), use_node_ref());
     // The dialog element exists only while it is open, and has to be made modal once it is rendered.
     use_effect_with((dialog.clone(), *is_open), |(dialog, _)| {
-        dialog.cast::<web_sys::HtmlDialogElement>().map(|it| it.show_modal());
+        dialog.cast::<web_sys::HtmlDialogElement>().map(|element| element.show_modal());
     });
     // A phone cannot open a `file:` link to this computer.
     if is_from_file(link) {

@@ -41,7 +41,7 @@ pub struct SingleFileProps {
 #[component]
 pub fn SingleFile(SingleFileProps { link }: &SingleFileProps) -> Html {
     let download = use_state_eq(|| Download::Idle);
-    let (target, state) = (link.clone(), download.clone());
+    let (link_to_save, state) = (link.clone(), download.clone());
     let onclick = move |_| {
         if *state == Download::Running {
             return;
@@ -49,8 +49,8 @@ pub fn SingleFile(SingleFileProps { link }: &SingleFileProps) -> Html {
         state.set(Download::Running);
         let name = format!("{}.html", file_name(&gloo_utils::document().title()));
         // A link is public if others can open it, unlike one to localhost or to a file.
-        let is_public = sharing_limitation(&target).is_none();
-        let saved = JsFuture::from(save_single_file(&name, &target, &title(&target), is_public));
+        let is_public = sharing_limitation(&link_to_save).is_none();
+        let saved = JsFuture::from(save_single_file(&name, &link_to_save, &title(&link_to_save), is_public));
         let state = state.clone();
         spawn_local(async move { state.set(if saved.await.is_ok() { Download::Idle } else { Download::Failed }) });
     };

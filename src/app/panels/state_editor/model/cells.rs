@@ -22,7 +22,7 @@ fn split_cells<'a>(text: &'a str, heading: &str) -> Vec<Vec<&'a str>> {
 #[must_use]
 pub fn is_cells(text: &str, column: Column, heading: &str) -> bool {
     let is_number = |word: &&str| word.starts_with(char::is_numeric);
-    let is_value = |cell: &str| {
+    let is_single_value = |cell: &str| {
         !cell.contains([':', '：', '=', '|', ',', '，', ';']) && cell.split_whitespace().filter(is_number).count() <= 1
     };
     let is_log = |cell: &str| cell.chars().all(|character| character.is_ascii_digit() || " ,_-[]".contains(character));
@@ -31,7 +31,7 @@ pub fn is_cells(text: &str, column: Column, heading: &str) -> bool {
         (Column::Log | Column::Name, [_, _, ..]) => false,
         // A line such as `S1 1 1 2` is a node with its log. Only a vote can begin with a name.
         (_, [first, _, ..]) if column != Column::Vote && first.starts_with(char::is_alphabetic) => false,
-        _ => cells.iter().all(|cell| is_value(cell)),
+        _ => cells.iter().all(|cell| is_single_value(cell)),
     };
     text.trim_end().contains(['\n', '\r', '\t']) && split_cells(text, heading).iter().all(fits)
 }
@@ -51,10 +51,10 @@ pub(super) fn fill(table: &Table, first_row: usize, columns: &[(Column, String)]
         return Err(label!("editor-cells-too-wide", count = width, limit = columns.len()));
     }
     let mut table = table.clone();
-    let starts_table = first_row == 0
+    let decides_size = first_row == 0
         && matches!(columns.first(), Some((Column::Name | Column::Log, _)))
         && table.rows.iter().all(|row| row.starts_like(&Row::default()));
-    table.rows.resize(height.max(if starts_table { 1 } else { table.rows.len() }), Row::default());
+    table.rows.resize(height.max(if decides_size { 1 } else { table.rows.len() }), Row::default());
     for (row, cells) in table.rows[first_row..].iter_mut().zip(lines) {
         for (index, (column, _)) in columns[..width].iter().enumerate() {
             row.set(*column, cells.get(index).copied().unwrap_or(""));

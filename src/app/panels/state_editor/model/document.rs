@@ -90,40 +90,40 @@ impl TableDocument {
     /// The form of the settings, with its error if it has one.
     pub fn settings_form(&self) -> Settings {
         let run = self.table.settings();
-        let mut form = Settings::of_run(&run);
-        if self.settings.len() == form.texts.len() {
-            form.texts.clone_from(&self.settings);
-            form.error = form.apply(&run).err();
+        let mut draft = Settings::of_run(&run);
+        if self.settings.len() == draft.texts.len() {
+            draft.texts.clone_from(&self.settings);
+            draft.error = draft.apply(&run).err();
         }
-        form
+        draft
     }
 
     /// Keeps the form as typed, and applies it if it is valid. Like the other setters, it returns the keystroke if the
     /// change was one, so that typing can be undone in one step.
-    pub fn set_settings(&mut self, form: Settings) -> Option<Keystroke> {
+    pub fn set_settings(&mut self, draft: Settings) -> Option<Keystroke> {
         let before = self.settings_form().texts;
-        let fields = before.iter().zip(&form.texts).enumerate();
+        let fields = before.iter().zip(&draft.texts).enumerate();
         let keystroke =
             Keystroke::among(fields.map(|(index, (old, new))| ((SETTINGS_FIELD_ROW, index), &**old, &**new)));
-        if let Ok(run) = form.apply(&self.table.settings()) {
+        if let Ok(run) = draft.apply(&self.table.settings()) {
             self.table.set_settings(&run);
         }
-        self.settings = form.texts;
+        self.settings = draft.texts;
         keystroke
     }
 
     pub fn set_table(&mut self, table: Table) -> Option<Keystroke> {
         self.origins.truncate(table.rows.len());
         let before = std::mem::replace(&mut self.table, table);
-        let count = self.table.rows.len();
+        let row_count = self.table.rows.len();
         // Every input as ((row, column), old text, new text). A row's link delays count as further columns.
         let fields = before.rows.iter().zip(&self.table.rows).enumerate().flat_map(|(index, (old, new))| {
             let cells = COLUMNS.into_iter().map(|column| (old.get(column), new.get(column)));
-            let delays =
-                (0..count).map(move |to| [old, new].map(|row| row.delays.get(&to).map_or("", String::as_str)).into());
+            let delays = (0..row_count)
+                .map(move |to| [old, new].map(|row| row.delays.get(&to).map_or("", String::as_str)).into());
             cells.chain(delays).enumerate().map(move |(column, (old, new))| ((index, column), old, new))
         });
-        Keystroke::among(fields).filter(|_| before.rows.len() == count)
+        Keystroke::among(fields).filter(|_| before.rows.len() == row_count)
     }
 
     pub fn was_filled_from(&self, parsed_rows: &[Row]) -> bool {

@@ -39,10 +39,11 @@ fn match_rows(old_rows: &[(Row, Row)], pasted_count: usize, table_count: usize, 
     let origins: Vec<&Row> = old_rows.iter().map(|(origin, _)| origin).collect();
     // `starts_like` holds if both rows give a node the same initial state.
     let is_same = |old: usize, new: usize| origins[old].starts_like(&parsed[new]);
-    let shorter = pasted_count.min(parsed.len());
-    let common_prefix = (0..shorter).take_while(|&at| is_same(at, at)).count();
-    let common_suffix =
-        (1..=shorter - common_prefix).take_while(|back| is_same(pasted_count - back, parsed.len() - back)).count();
+    let shorter_count = pasted_count.min(parsed.len());
+    let common_prefix = (0..shorter_count).take_while(|&at| is_same(at, at)).count();
+    let common_suffix = (1..=shorter_count - common_prefix)
+        .take_while(|from_end| is_same(pasted_count - from_end, parsed.len() - from_end))
+        .count();
     let name = |new: usize| Some(parsed[new].get(Column::Name)).filter(|name| !name.is_empty());
     // In order of preference: in the unchanged start or end of the text, same name, same content, any row left.
     let criteria: [&dyn Fn(usize, usize) -> bool; 4] = [

@@ -38,7 +38,7 @@ impl StateEditor {
         // An `Answer::Mark` gives a meaning to the token at a position, and optionally to others like it. A second one
         // for the same token replaces the first, which may have covered more tokens.
         answers.pop_if(|last| matches!((*last, answer), (Answer::Mark(old, ..), Answer::Mark(new, ..)) if old == new));
-        answers.retain(|response| *response != answer);
+        answers.retain(|earlier| *earlier != answer);
         answers.push(answer);
         self.parse_into_table(document.pasted.clone(), answers, environment);
     }
@@ -76,8 +76,8 @@ impl StateEditor {
 fn kept_answers(document: &TableDocument, text: &str) -> Vec<Answer> {
     let (start, removed, inserted) = difference(&document.pasted, text);
     // A keystroke changes at most two characters: it removes one and inserts one.
-    let is_typed = removed.chars().count() + inserted.chars().count() <= 2;
-    if text.trim().is_empty() || !is_typed && start < document.pasted.len() {
+    let is_keystroke = removed.chars().count() + inserted.chars().count() <= 2;
+    if text.trim().is_empty() || !is_keystroke && start < document.pasted.len() {
         return Vec::new();
     }
     let line_breaks = |text: &str| text.matches('\n').count();

@@ -108,7 +108,7 @@ impl StateEditor {
         match msg {
             EditorMsg::Set(table) => self.change_document(|document| document.set_table(table), environment),
             EditorMsg::Paste(text) => self.paste_logs(text, environment)?,
-            EditorMsg::Settings(form) => self.change_document(|document| document.set_settings(form), environment),
+            EditorMsg::Settings(draft) => self.change_document(|document| document.set_settings(draft), environment),
             EditorMsg::LoadMoment => {
                 self.switch_draft(Target::Content(TableDocument::at_moment(session)), environment)?
             }

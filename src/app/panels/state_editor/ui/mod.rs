@@ -80,8 +80,8 @@ impl Grid<'_> {
             &["leaderEpoch", "votedId", "highWatermark"]
         };
         let variables = [Column::Term, Column::Vote, Column::Commit, Column::Next, Column::Match];
-        let rest = [(Column::Timeout, label!("editor-timeout")), (Column::Side, label!("editor-side"))];
-        variables.into_iter().zip(names.iter().map(|&name| name.to_owned())).chain(rest).collect()
+        let other_columns = [(Column::Timeout, label!("editor-timeout")), (Column::Side, label!("editor-side"))];
+        variables.into_iter().zip(names.iter().map(|&name| name.to_owned())).chain(other_columns).collect()
     }
 
     /// The id of the element that describes a cell's finding.
@@ -91,12 +91,14 @@ impl Grid<'_> {
     }
 
     fn findings(&self, includes_cell: impl Fn(Cell) -> bool) -> Vec<Html> {
-        let all = self.editor.outcome.findings.iter().enumerate().filter(|(_, finding)| includes_cell(finding.cell));
-        all.map(|(index, it)| {
-            let text = finding(&it.problem, self.family).plain(&self.names);
-            html! { <p id={format!("finding-{index}")} class="wrong" role="alert">{ text }</p> }
-        })
-        .collect()
+        let matching =
+            self.editor.outcome.findings.iter().enumerate().filter(|(_, finding)| includes_cell(finding.cell));
+        matching
+            .map(|(index, reported)| {
+                let text = finding(&reported.problem, self.family).plain(&self.names);
+                html! { <p id={format!("finding-{index}")} class="wrong" role="alert">{ text }</p> }
+            })
+            .collect()
     }
 
     /// Takes the paste of a spreadsheet's cells. Any other paste is left to the field or to the table.
@@ -278,7 +280,8 @@ fn TableForm(props: &TableFormProps) -> Html {
         event.prevent_default();
         EditorMsg::Start
     });
-    let (is_pending, on_msg) = (paste_status.awaits_confirmation(), send.reform(StateEditorMsg::Document));
+    let (awaits_confirmation, on_document) =
+        (paste_status.awaits_confirmation(), send.reform(StateEditorMsg::Document));
     let can_start = outcome.run.is_some() && editor.settings.error.is_none();
     let start_label = if can_start && !outcome.findings.is_empty() {
         label!("editor-start-anyway")
@@ -286,7 +289,7 @@ fn TableForm(props: &TableFormProps) -> Html {
         label!("panel-start-from-here")
     };
     let search_label = label!(if matches!(search, HistorySearch::Running(_)) { "search-stop" } else { "history-find" });
-    let status_text = if is_pending {
+    let status_text = if awaits_confirmation {
         label!("paste-pending")
     } else if let HistorySearch::Running(attempts) = *search {
         label!("history-progress", attempts = attempts, limit = ATTEMPTS_MAX)
@@ -306,7 +309,7 @@ fn TableForm(props: &TableFormProps) -> Html {
                 paste_status={paste_status.clone()}
                 columns={grid.columns()}
                 on_text={on_edit.reform(EditorMsg::Paste)}
-                on_msg={on_msg.clone()}
+                on_msg={on_document.clone()}
             />
             { grid.node_table() }
             <div>{ for grid.findings(|cell| cell == Cell::All) }</div>
@@ -355,8 +358,8 @@ fn TableForm(props: &TableFormProps) -> Html {
                     <label class="button paste-confirm">
                         <input
                             type="checkbox"
-                            checked={!is_pending}
-                            onchange={on_msg.reform(move |_| DocumentMsg::Confirm(is_pending))}
+                            checked={!awaits_confirmation}
+                            onchange={on_document.reform(move |_| DocumentMsg::Confirm(awaits_confirmation))}
                         />
                         { label!("paste-confirm") }
                     </label>
@@ -369,11 +372,11 @@ fn TableForm(props: &TableFormProps) -> Html {
                     { start_label }
                 </Button>
                 if grid.family == Family::PAPER {
-                    <Button disabled={is_pending} onclick={send.reform(|_| StateEditorMsg::FindHistory)}>
+                    <Button disabled={awaits_confirmation} onclick={send.reform(|_| StateEditorMsg::FindHistory)}>
                         { search_label }
                     </Button>
                 }
-                if let Some(fragment) = editor.table.link().ok().filter(|_| !is_pending) {
+                if let Some(fragment) = editor.table.link().ok().filter(|_| !awaits_confirmation) {
                     <CopyButton
                         label={label!("editor-copy")}
                         text={format!("{}#{fragment}", browser::shared_address())}

@@ -96,8 +96,8 @@ impl PasteFieldProps {
 
     /// The latest correction, if it is about the token at `place`: a line, and an index within that line.
     fn last_correction_at(&self, place: (usize, usize)) -> Option<(Scope, Meaning)> {
-        let Answer::Mark(last, scope, meaning) = self.paste_status.last_answer? else { return None };
-        (last == place).then_some((scope, meaning))
+        let Answer::Mark(corrected_place, scope, meaning) = self.paste_status.last_answer? else { return None };
+        (corrected_place == place).then_some((scope, meaning))
     }
 
     /// The drop-down lists for the selected token's meaning and scope. `scope` is the one in effect, which can be
@@ -112,8 +112,8 @@ impl PasteFieldProps {
         let affected = targets(parts, index, scope);
         let corrected_meaning = self.last_correction_at(place).map(|(_, meaning)| meaning);
         // Correcting a heading changes the values below it instead, so the list shows the meaning of the first value.
-        let shown = if affected.contains(&index) { &index } else { affected.first().unwrap_or(&index) };
-        let current_meaning = corrected_meaning.unwrap_or(parts[*shown].meaning);
+        let shown_index = if affected.contains(&index) { &index } else { affected.first().unwrap_or(&index) };
+        let current_meaning = corrected_meaning.unwrap_or(parts[*shown_index].meaning);
         let mut meanings = meaning_labels(&self.columns);
         meanings.retain(|&(meaning, ..)| {
             meaning == current_meaning || affected.iter().any(|&index| parts[index].can_mean(meaning))
@@ -121,9 +121,11 @@ impl PasteFieldProps {
         // Besides the current scope, offer those that include the selected token, unless an earlier option covers
         // exactly the same tokens.
         let mut scopes: Vec<(Scope, Vec<usize>)> = Vec::new();
-        for (other, found) in Scope::ALL.map(|other| (other, targets(parts, index, other))) {
-            if other == scope || found.contains(&index) && scopes.iter().all(|(_, tokens)| *tokens != found) {
-                scopes.push((other, found));
+        for (other, covered_tokens) in Scope::ALL.map(|other| (other, targets(parts, index, other))) {
+            if other == scope
+                || covered_tokens.contains(&index) && scopes.iter().all(|(_, tokens)| *tokens != covered_tokens)
+            {
+                scopes.push((other, covered_tokens));
             }
         }
         let (selection, on_msg) = (selection.clone(), self.on_msg.clone());

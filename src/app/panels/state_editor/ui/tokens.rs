@@ -47,25 +47,25 @@ impl TokenView<'_> {
         let meaning = self.reading.parts[tokens[0].index].meaning;
         let (_, caption, description) =
             self.meanings.iter().find(|(other, ..)| *other == meaning).unwrap_or(&self.meanings[0]);
-        let kind = match meaning {
+        let classes = match meaning {
             Meaning::Unused | Meaning::Command => "paste-run paste-unused",
             Meaning::Label => "paste-run paste-label",
             Meaning::Entry | Meaning::Digits | Meaning::BareEntry => "paste-run paste-entry",
             _ => "paste-run",
         };
-        let token_button = |&Token { index: at, ref before, ref text, ref after }: &Token| {
-            let tabindex = if at == self.selected.unwrap_or(0) { "0" } else { "-1" };
+        let token_button = |&Token { index: token_index, ref before, ref text, ref after }: &Token| {
+            let tabindex = if token_index == self.selected.unwrap_or(0) { "0" } else { "-1" };
             html! {
                 <>
                     { before.clone() }
                     <Button
                         kind={ButtonKind::Cell}
-                        attribute={("id", format!("paste-part-{at}"))}
+                        attribute={("id", format!("paste-part-{token_index}"))}
                         {tabindex}
-                        class={classes!(self.targets.binary_search(&at).is_ok().then_some("paste-target"))}
+                        class={classes!(self.targets.binary_search(&token_index).is_ok().then_some("paste-target"))}
                         label={format!("{text}, {description}")}
-                        pressed={self.selected == Some(at)}
-                        onclick={self.on_select.reform(move |_| at)}
+                        pressed={self.selected == Some(token_index)}
+                        onclick={self.on_select.reform(move |_| token_index)}
                     >
                         { text.clone() }
                     </Button>
@@ -74,44 +74,46 @@ impl TokenView<'_> {
             }
         };
         html! {
-            <span class={kind}>
+            <span class={classes}>
                 <span>{ for tokens.iter().map(token_button) }</span>
                 <small aria-hidden="true">{ caption.clone() }</small>
             </span>
         }
     }
 
-    fn cell(&self, tokens: &[Token], width: usize) -> Html {
+    fn cell(&self, tokens: &[Token], column_span: usize) -> Html {
         let parts = &self.reading.parts;
         let groups = tokens.chunk_by(|one, next| parts[one.index].meaning == parts[next.index].meaning);
-        html! { <td colspan={width.to_string()}>{ for groups.map(|group| self.captioned_group(group)) }</td> }
+        html! { <td colspan={column_span.to_string()}>{ for groups.map(|group| self.captioned_group(group)) }</td> }
     }
 
     pub fn html(&self) -> Html {
         let ((lines, omitted_lines), parts) = (token_lines(self.reading), &self.reading.parts);
         let last_column = parts.iter().filter_map(|part| part.column).max();
-        let width = last_column.filter(|&column| column < COLUMNS_MAX).map_or(1, |column| column + 1);
+        let column_count = last_column.filter(|&column| column < COLUMNS_MAX).map_or(1, |column| column + 1);
         let row = |line: &Vec<Token>| {
             // A line of a pasted table gets one cell for each column. Any other line is one cell that spans them all.
-            let cell_count = if parts[line[0].index].column.is_some() { width } else { 1 };
+            let cell_count = if parts[line[0].index].column.is_some() { column_count } else { 1 };
             let mut rest = &line[..];
             // Each cell takes its tokens from the front of `rest`.
             let cell = |column: usize| {
                 let is_in_cell = |token: &&Token| cell_count == 1 || parts[token.index].column <= Some(column);
                 let tokens;
                 (tokens, rest) = rest.split_at(rest.iter().take_while(is_in_cell).count());
-                self.cell(tokens, width / cell_count)
+                self.cell(tokens, column_count / cell_count)
             };
             html! { <tr>{ for (0..cell_count).map(cell) }</tr> }
         };
         let rows: Html = lines.iter().map(row).collect();
         let (focused, on_select) = (self.selected.unwrap_or(0), self.on_select.clone());
         let onkeydown = move |event: KeyboardEvent| {
-            let Some(at) = neighbour(&lines, focused, &event.key()).filter(|_| !event.alt_key()) else { return };
+            let Some(token_index) = neighbour(&lines, focused, &event.key()).filter(|_| !event.alt_key()) else {
+                return;
+            };
             event.prevent_default();
             event.stop_propagation();
-            on_select.emit(at);
-            if let Some(button) = gloo_utils::document().get_element_by_id(&format!("paste-part-{at}")) {
+            on_select.emit(token_index);
+            if let Some(button) = gloo_utils::document().get_element_by_id(&format!("paste-part-{token_index}")) {
                 let _ = button.unchecked_into::<HtmlElement>().focus();
             }
         };

@@ -35,8 +35,8 @@ pub(super) fn caption(episode: &Episode) -> Sentence {
     let mut sentences = Vec::new();
     sentences.extend(names_if_any(episode.restarted).map(|nodes| tr!("history-restarted", nodes = nodes)));
     sentences.extend(names_if_any(episode.crashed).map(|nodes| tr!("history-crashed", nodes = nodes)));
-    if let Some(stage) = episode.term_summary.filter(|_| episode.is_election) {
-        let (term, nodes) = (phrases.term(stage.term), phrases.nodes(stage.voters));
+    if let Some(term_summary) = episode.term_summary.filter(|_| episode.is_election) {
+        let (term, nodes) = (phrases.term(term_summary.term), phrases.nodes(term_summary.voters));
         sentences.push(match (leader(), episode.failed_elections) {
             (None, _) => tr!("history-no-leader", term = term, nodes = nodes),
             (Some(node), 0) => tr!("history-elected", node = node, term = term, nodes = nodes),

@@ -42,9 +42,12 @@ fn is_leader_without_term(table: &Table, finding: &Finding) -> bool {
 /// A message for the user that says why there is no history.
 pub fn captioned_run(table: &Table, search_result: Answer) -> Result<Run, String> {
     let names = node_names(table);
-    let describe_finding = |it: &Finding| {
-        let node = language().who(crate::raft::ReplicaId(row_of(it).and_then(|row| row.try_into().ok()).unwrap_or(0)));
-        tr!("history-finding", node = node, reason = finding(&it.problem, Family::PAPER)).capital().plain(&names)
+    let describe_finding = |table_finding: &Finding| {
+        let node = language()
+            .who(crate::raft::ReplicaId(row_of(table_finding).and_then(|row| row.try_into().ok()).unwrap_or(0)));
+        tr!("history-finding", node = node, reason = finding(&table_finding.problem, Family::PAPER))
+            .capital()
+            .plain(&names)
     };
     match search_result {
         Answer::Found(found_history) => {
@@ -108,13 +111,14 @@ pub fn report(table: &Table, on_progress: &mut dyn FnMut(u32)) -> Value {
     let episodes =
         if let Answer::Found(found_history) = &search_result { found_history.episodes() } else { Vec::new() };
     // The captions of all episodes in one term. `None` selects what happens after the last term.
-    let captions_of_term = |stage: Option<TermSummary>| {
-        let captions = episodes.iter().filter(|episode| episode.term_summary == stage).map(caption);
+    let captions_of_term = |term_summary: Option<TermSummary>| {
+        let captions = episodes.iter().filter(|episode| episode.term_summary == term_summary).map(caption);
         Phrases::standard(language(), language().words(Family::PAPER)).join(captions).plain(&node_names(table))
     };
-    let term_json = |stage: &TermSummary| {
-        let mut value = json!(stage);
-        (value["step"], value["text"]) = (stage.event.to_string().into(), captions_of_term(Some(*stage)).into());
+    let term_json = |term_summary: &TermSummary| {
+        let mut value = json!(term_summary);
+        (value["step"], value["text"]) =
+            (term_summary.event.to_string().into(), captions_of_term(Some(*term_summary)).into());
         value
     };
     let (result_code, problem, terms, end_position) = match &search_result {

@@ -29,7 +29,7 @@ fn shortened(text: &str) -> String {
 
 /// The tokens of each line that is shown, and the number of lines that are not.
 pub fn token_lines(Reading { text, parts, .. }: &Reading) -> (Vec<Vec<Token>>, usize) {
-    let (mut lines, mut line_start, mut shown_count) = (Vec::new(), 0, 0);
+    let (mut lines, mut first_token_index, mut shown_count) = (Vec::new(), 0, 0);
     // A token's `place` starts with its line number.
     let mut remaining_lines = parts.chunk_by(|one, next| one.place.0 == next.place.0);
     while shown_count < TOKENS_MAX
@@ -38,8 +38,8 @@ pub fn token_lines(Reading { text, parts, .. }: &Reading) -> (Vec<Vec<Token>>, u
         // Splits the text before a token into a suffix of the previous token, and a prefix of this one. In `(1), (2)`,
         // the 1 gets the suffix `), ` and the 2 gets the prefix `(`.
         let gap = |index: usize| {
-            let from = (line_start + index).checked_sub(1).map_or(0, |previous| parts[previous].bytes.end);
-            let gap = &text[from..parts.get(line_start + index).map_or(text.len(), |part| part.bytes.start)];
+            let from = (first_token_index + index).checked_sub(1).map_or(0, |previous| parts[previous].bytes.end);
+            let gap = &text[from..parts.get(first_token_index + index).map_or(text.len(), |part| part.bytes.start)];
             match index {
                 0 => ("", gap.rsplit('\n').next().unwrap_or_default()),
                 _ if index == line.len() => (gap.split('\n').next().unwrap_or_default(), ""),
@@ -53,14 +53,15 @@ pub fn token_lines(Reading { text, parts, .. }: &Reading) -> (Vec<Vec<Token>>, u
             let ((_, prefix), (suffix, _)) = (gap(index), gap(index + 1));
             let after = if ends_cell { suffix.trim_end_matches(CELL_SEPARATORS) } else { suffix };
             Token {
-                index: line_start + index,
+                index: first_token_index + index,
                 before: shortened(prefix.trim_start_matches(CELL_SEPARATORS)),
                 text: shortened(&text[line[index].bytes.clone()]),
                 after: if is_shown(&(index + 1)) { shortened(after).replace('、', ",") } else { " … ".to_owned() },
             }
         };
         lines.push((0..line.len()).filter(is_shown).map(token).collect());
-        (line_start, shown_count) = (line_start + line.len(), shown_count + line.len().min(2 * TOKENS_AT_EACH_END));
+        (first_token_index, shown_count) =
+            (first_token_index + line.len(), shown_count + line.len().min(2 * TOKENS_AT_EACH_END));
     }
     (lines, remaining_lines.count())
 }

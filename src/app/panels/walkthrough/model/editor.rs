@@ -67,10 +67,11 @@ impl Document for Walkthrough {
 /// unless exactly one text has changed, and the correct choice (`right`) has not.
 pub(super) fn keystroke(index: usize, before: &Step, after: &Step) -> Option<Keystroke> {
     let count = before.choices.len().max(after.choices.len());
-    let choices = (0..count).map(|at| [before, after].map(|step| step.choices.get(at).map_or("", String::as_str)));
+    let choices = (0..count)
+        .map(|field_index| [before, after].map(|step| step.choices.get(field_index).map_or("", String::as_str)));
     let texts = [[&*before.note, &after.note], [&before.explanation, &after.explanation]].into_iter().chain(choices);
     // A text field is identified by its step's index and its own index within the step.
-    Keystroke::among(texts.enumerate().map(|(at, [old, new])| ((index, at), old, new)))
+    Keystroke::among(texts.enumerate().map(|(field_index, [old, new])| ((index, field_index), old, new)))
         .filter(|_| before.right == after.right)
 }
 

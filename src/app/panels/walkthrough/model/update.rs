@@ -240,9 +240,9 @@ fn playing_chapter(course: &Course) -> Option<u16> {
     let lesson_step = course.walkthrough()?.steps.get(course.part()).filter(|step| step.is_lesson())?;
     // The player expands an included lesson into one step for each chapter. These are their indexes.
     let (steps, _) = course.agenda().nth(course.part())?;
-    let first = lesson_step.chapters.map_or(1, |[first, _]| first);
+    let first_chapter = lesson_step.chapters.map_or(1, |[first_chapter, _]| first_chapter);
     let current_step = course.chapter_index();
-    first.checked_add(u16::try_from(current_step - steps.start).ok()?)
+    first_chapter.checked_add(u16::try_from(current_step - steps.start).ok()?)
 }
 
 /// A step that shows the run as it is on screen. If the run is too long, this adds a rejection to `effects` instead.

@@ -50,7 +50,7 @@ pub(super) fn step_form(
             </label>
         }
     };
-    let delete = if step.is_lesson() { label!("author-delete-lesson") } else { label!("author-delete") };
+    let delete_label = if step.is_lesson() { label!("author-delete-lesson") } else { label!("author-delete") };
     html! {
         <div class="step-form" role="group" aria-label={label!("author-step", number = number)}>
             if step.is_lesson() {
@@ -80,7 +80,7 @@ pub(super) fn step_form(
                     { label!("author-down") }
                 </Button>
                 <Button size={ButtonSize::Small} onclick={send.reform(move |_| AuthorMsg::Delete(index))}>
-                    { delete }
+                    { delete_label }
                 </Button>
                 if !step.is_lesson() {
                     <Button size={ButtonSize::Small} onclick={send.reform(move |_| AuthorMsg::Recapture(index))}>

@@ -22,22 +22,22 @@ fn lowercase_first_word(text: &str) -> String {
 /// is old." A note states its decision and the reason in the first two sentences, so the rest is omitted.
 pub(super) fn clause(mut text: Sentence) -> Sentence {
     let (full_stop, semicolon) = (label!("cause-full-stop"), label!("cause-semicolon"));
-    let (count, mut starts_sentence, mut is_joined) = (text.parts.len(), true, false);
-    for index in 0..count {
+    let (part_count, mut starts_sentence, mut has_semicolon) = (text.parts.len(), true, false);
+    for index in 0..part_count {
         let (Part::Words(words) | Part::Thing(_, words)) = &mut text.parts[index];
         let mut rewritten = if starts_sentence { lowercase_first_word(words) } else { words.to_string() };
         starts_sentence = false;
-        let is_last = index + 1 == count;
+        let is_last = index + 1 == part_count;
         // The first full stop becomes a semicolon, and the second ends the clause. One at the very end stays.
         while let Some((before, after)) =
             rewritten.split_once(&full_stop).filter(|(_, after)| !(is_last && after.is_empty()))
         {
-            if is_joined {
+            if has_semicolon {
                 *words = format!("{before}{}", full_stop.trim_end()).into();
                 text.parts.truncate(index + 1);
                 return text;
             }
-            (starts_sentence, is_joined) = (after.is_empty(), true);
+            (starts_sentence, has_semicolon) = (after.is_empty(), true);
             rewritten = format!("{before}{semicolon}{}", lowercase_first_word(after));
         }
         *words = rewritten.into();
@@ -73,8 +73,8 @@ pub(super) fn describe(session: &Session, step: u64) -> Sentence {
         // the restart itself.
         let resumed_role_note = events.iter().find_map(|event| {
             let TraceEventKind::Note(note) = event.what else { return None };
-            let role = note.role_change().filter(|change| change.from.is_none())?;
-            matches!(role.to, RoleKind::Resigned | RoleKind::Candidate).then_some(note)
+            let role_change = note.role_change().filter(|change| change.from.is_none())?;
+            matches!(role_change.to, RoleKind::Resigned | RoleKind::Candidate).then_some(note)
         });
         // `why` is the note that gives the reason. `then` gives the consequence, and is preferred if there is one.
         sentence = match (trigger, then.or(why)) {

@@ -27,7 +27,7 @@ fn blame_json(session: &Session, investigation: &Investigation, blame: &Blame) -
         json!({ "code": factor.kind, "steps": steps, "text": text })
     };
     let replay_links =
-        blame.remedies().into_iter().filter_map(|it| Some(investigation.replay_without(it)?.run().to_link()));
+        blame.remedies().into_iter().filter_map(|causes| Some(investigation.replay_without(causes)?.run().to_link()));
     let (effect, args) = codes::code_and_args(&blame.effect);
     json!({
         "code": code,
@@ -70,7 +70,7 @@ fn chain_json(inquiry: &Inquiry, topic: Topic, topics: &[Topic]) -> Option<Value
         let (sent, delivered) = (hop.sent.to_string(), hop.delivered.to_string());
         json!({ "from": hop.from, "to": hop.to, "number": hop.number, "sent": sent, "delivered": delivered })
     };
-    let link = |chain_link: &Link| {
+    let link_json = |chain_link: &Link| {
         let (code, args) = codes::code_and_args(&chain_link.event);
         json!({
             "step": chain_link.step.to_string(),
@@ -88,7 +88,7 @@ fn chain_json(inquiry: &Inquiry, topic: Topic, topics: &[Topic]) -> Option<Value
         "about": chain.topic.name(),
         "topics": topics.iter().copied().map(Topic::name).collect::<Value>(),
         "question": wording::plain(session, &title(inquiry, chain)),
-        "links": chain.links.iter().map(link).collect::<Value>(),
+        "links": chain.links.iter().map(link_json).collect::<Value>(),
         "blame": chain.blame.as_ref().map(|blame| blame_json(session, &investigation, blame)),
         "has_untested_faults": chain.has_untested_faults,
         "reason": general_reason(session, chain),

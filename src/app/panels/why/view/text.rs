@@ -136,13 +136,13 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
         // is `need` of the `voters`.
         Event::Waiting { entry, term, holders, counted, voters, need } => {
             // An entry of an earlier term is not committed by counting replicas (§5.4.2), unless that rule is off.
-            let is_older = entry.term < term && !commits_older_by_count(session.sim());
+            let needs_newer_entry = entry.term < term && !commits_older_by_count(session.sim());
             let message_id = match () {
-                () if is_older && session.base().protocol.changes().contains(&"commit_if_on_all") => {
+                () if needs_newer_entry && session.base().protocol.changes().contains(&"commit_if_on_all") => {
                     "cause-waiting-older-or-all"
                 }
-                () if is_older && holders.intersection(voters).len() >= need => "cause-waiting-older",
-                () if is_older => "cause-waiting-older-minority",
+                () if needs_newer_entry && holders.intersection(voters).len() >= need => "cause-waiting-older",
+                () if needs_newer_entry => "cause-waiting-older-minority",
                 () if chain_link.node.is_some_and(|id| awaits_sync(session.sim(), id, entry.offset)) => {
                     // This Raft leader syncs an entry before it sends it, so no follower has it yet.
                     if !is_kraft && holders.len() == 1 && need > 1 {
@@ -250,7 +250,7 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             let sim = session.after_step(chain_link.step).filter(|_| is_on_majority);
             let synced =
                 holders.iter().filter(|&id| sim.as_ref().is_none_or(|sim| !awaits_sync(sim, id, entry.offset)));
-            let last_term = sim.as_ref().zip(chain_link.node).and_then(|(sim, leader)| {
+            let last_committed_term = sim.as_ref().zip(chain_link.node).and_then(|(sim, leader)| {
                 Some(entry_on(sim, leader, sim.status(leader)?.committed?.checked_sub(1)?)?.epoch)
             });
             let (nodes, entry_term) = (phrases.nodes(synced.collect()), phrases.term(entry.term));
@@ -258,7 +258,7 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
                 () if !is_on_majority => {
                     tr!("cause-committed-minority", node = node, entry = name_of(entry), nodes = nodes)
                 }
-                () if entry.term < term && last_term == Some(term) => {
+                () if entry.term < term && last_committed_term == Some(term) => {
                     tr!(
                         "cause-committed-with-newer",
                         node = node,

@@ -274,13 +274,13 @@ impl Collection {
         }
         for versions in students.values() {
             // `max_by_key` returns the last of equal elements, so the list is reversed to prefer the first.
-            let Some(&(counted, best)) =
+            let Some(&(counted_index, best)) =
                 versions.iter().rev().max_by_key(|(_, submission)| (submission.answered(), submission.total_help()))
             else {
                 continue;
             };
             let do_all_agree = versions.iter().all(|(_, submission)| best.includes(submission));
-            statuses.extend(versions.iter().map(|&(index, submission)| match index == counted {
+            statuses.extend(versions.iter().map(|&(index, submission)| match index == counted_index {
                 true if do_all_agree => (index, Status::Counted),
                 true => (index, Status::CountedDespiteConflict),
                 false if best.includes(submission) => (index, Status::Superseded),
@@ -308,9 +308,9 @@ impl Collection {
             solved.push(is_solved(&self.assignment, solved.len(), &submission.solution_links[solved.len()], units));
             return true;
         }
-        let grade = |given: &Vec<_>| {
+        let grade = |given_answer: &Vec<_>| {
             let problem = generate_problem(self.assignment.seeds(&submission.student_id)[marks.len()]);
-            if given.len() == problem.answer().len() { problem.marks(given) } else { Vec::new() }
+            if given_answer.len() == problem.answer().len() { problem.marks(given_answer) } else { Vec::new() }
         };
         let next = submission.answers[marks.len()].as_ref().map(grade).unwrap_or_default();
         marks.push(next);

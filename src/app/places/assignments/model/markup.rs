@@ -29,7 +29,8 @@ impl MarkupReader {
             [b'<', b'/' | b'!' | b'?' | b'a'..=b'z' | b'A'..=b'Z', ..] => self.html_length(text).unwrap_or(0),
             // A character reference, such as `&nbsp;` or `&#10;`.
             [b'&', rest @ ..] => {
-                let name = rest.iter().take(REFERENCE_MAX).take_while(|&&it| it.is_ascii_alphanumeric() || it == b'#');
+                let name =
+                    rest.iter().take(REFERENCE_MAX).take_while(|&&byte| byte.is_ascii_alphanumeric() || byte == b'#');
                 let length = name.count();
                 if rest.get(length) == Some(&b';') && !has_marker(&rest[..length]) { length + 2 } else { 0 }
             }
@@ -49,12 +50,12 @@ impl MarkupReader {
         let ahead = &text[..text.len().min(self.budget)];
         let opaque = OPAQUE.iter().find(|(start, _)| starts_with(text, start));
         let end = match opaque {
-            Some((_, end)) => find(ahead, end).map(|at| at + end.len()).ok_or(ahead.len()),
+            Some((_, end)) => find(ahead, end).map(|offset| offset + end.len()).ok_or(ahead.len()),
             None => tag_end(ahead, /* reads_quotes */ true),
         };
         // If that fails, charge the bytes to the budget, and try a simple tag that ends at the first `>`.
         let length = end.ok().filter(is_markup).or_else(|| {
-            self.budget -= end.unwrap_or_else(|read| read);
+            self.budget -= end.unwrap_or_else(|bytes_read| bytes_read);
             tag_end(text, /* reads_quotes */ false).ok().filter(is_markup)
         })?;
         // A tag may span lines. But "<RWRE\n>" is the start of a result that was wrapped in a quoted mail.
@@ -66,11 +67,11 @@ impl MarkupReader {
 }
 
 fn starts_with(text: &[u8], start: &[u8]) -> bool {
-    text.get(..start.len()).is_some_and(|it| it.eq_ignore_ascii_case(start))
+    text.get(..start.len()).is_some_and(|prefix| prefix.eq_ignore_ascii_case(start))
 }
 
 fn find(text: &[u8], part: &[u8]) -> Option<usize> {
-    text.windows(part.len()).position(|it| it.eq_ignore_ascii_case(part))
+    text.windows(part.len()).position(|window| window.eq_ignore_ascii_case(part))
 }
 
 fn has_marker(text: &[u8]) -> bool {
@@ -91,15 +92,15 @@ fn ends_inside_start_marker(text: &[u8]) -> bool {
 /// The length of the tag at the start of a text, or else the number of bytes that were read. With `reads_quotes`, a
 /// quoted value may contain angle brackets.
 fn tag_end(text: &[u8], reads_quotes: bool) -> Result<usize, usize> {
-    let mut at = 1;
-    while let Some(&byte) = text.get(at) {
-        at += 1;
+    let mut offset = 1;
+    while let Some(&byte) = text.get(offset) {
+        offset += 1;
         match byte {
-            b'>' => return Ok(at),
-            b'<' => return Err(at),
+            b'>' => return Ok(offset),
+            b'<' => return Err(offset),
             b'=' if reads_quotes => {
                 // Quoted-printable text writes "=3D".
-                let value = text[at..].strip_prefix(b"3D").unwrap_or(&text[at..]).trim_ascii_start();
+                let value = text[offset..].strip_prefix(b"3D").unwrap_or(&text[offset..]).trim_ascii_start();
                 let quote = match value {
                     // CSV doubles a quotation mark, and JSON escapes it.
                     [b'"', b'"', next, ..] if !b" \n/>".contains(next) => &value[..2],
@@ -109,7 +110,7 @@ fn tag_end(text: &[u8], reads_quotes: bool) -> Result<usize, usize> {
                 };
                 let length = find(&value[quote.len()..], quote).ok_or(text.len())?;
                 // Continue after the closing quotation mark.
-                at = text.len() - value.len() + length + 2 * quote.len();
+                offset = text.len() - value.len() + length + 2 * quote.len();
             }
             _ => {}
         }

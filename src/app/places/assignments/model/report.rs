@@ -98,7 +98,7 @@ impl Entry {
 fn by_student(collection: &Collection, students: &[&Entry], rules: &[&'static ProtocolRule]) -> Table {
     let assignment = &collection.assignment;
     let (total, kinds) = (assignment.task_count(), assignment.kinds());
-    let challenges = Some(assignment.challenge_keys().len()).filter(|&count| count > 0);
+    let challenge_count = Some(assignment.challenge_keys().len()).filter(|&count| count > 0);
     let used_kinds: Vec<_> = KINDS.into_iter().zip(assignment.counts).filter(|&(_, count)| count > 0).collect();
     let column_with_total = |name: String, total: usize| label!("assignment-column-of", name = name, total = total);
     let mut columns = vec![
@@ -109,18 +109,23 @@ fn by_student(collection: &Collection, students: &[&Entry], rules: &[&'static Pr
     columns.extend(used_kinds.iter().map(|&(kind, count)| column_with_total(name(kind), count)));
     let node_problems = assignment.counts[Kind::Node as usize];
     columns.extend((node_problems > 0).then(|| label!("assignment-decisions")));
-    columns.extend(challenges.map(|count| column_with_total(label!("assignment-challenges"), count)));
-    let counts = [label!("assignment-hints"), label!("assignment-solutions"), label!("assignment-failures")];
-    columns.extend(counts.into_iter().take(assignment.format.recorded_counts()));
+    columns.extend(challenge_count.map(|count| column_with_total(label!("assignment-challenges"), count)));
+    let help_columns = [label!("assignment-hints"), label!("assignment-solutions"), label!("assignment-failures")];
+    columns.extend(help_columns.into_iter().take(assignment.format.recorded_counts()));
     columns.extend([label!("assignment-missed-rules"), label!("assignment-notice")]);
     let row = |entry: &&Entry| {
-        let correct =
-            |kind| kinds.iter().zip(&entry.marks).filter(|&(&it, marks)| it == kind && is_correct(marks)).count();
+        let count_correct = |kind| {
+            kinds
+                .iter()
+                .zip(&entry.marks)
+                .filter(|&(&problem_kind, marks)| problem_kind == kind && is_correct(marks))
+                .count()
+        };
         let missed =
             rules.iter().filter(|rule| entry.mark_count(rule, /* is_correct */ false) > 0).map(|rule| rule_name(rule));
         let missed = missed.reduce(|list, next| label!("name-list", list = list, next = next)).unwrap_or_default();
         let mut row = vec![entry.id_cell(), Cell::Number(entry.correct_count()), Cell::Number(entry.answered())];
-        row.extend(used_kinds.iter().map(|&(kind, _)| Cell::Number(correct(kind))));
+        row.extend(used_kinds.iter().map(|&(kind, _)| Cell::Number(count_correct(kind))));
         // A *Play a node* problem consists of many decisions. If there are such problems, one column has the mean
         // percentage of correct decisions.
         let percent =
@@ -128,7 +133,7 @@ fn by_student(collection: &Collection, students: &[&Entry], rules: &[&'static Pr
         let node_marks = kinds.iter().zip(&entry.marks).filter(|&(&kind, _)| kind == Kind::Node);
         let percent_sum: usize = node_marks.map(|(_, marks)| percent(marks)).sum();
         row.extend(percent_sum.checked_div(node_problems).map(Cell::Number));
-        row.extend(challenges.map(|_| Cell::Number(entry.challenges_solved())));
+        row.extend(challenge_count.map(|_| Cell::Number(entry.challenges_solved())));
         row.extend(entry.submission.iter().flat_map(Submission::total_help).map(Cell::Number));
         row.extend([Cell::Text(missed), Cell::Text(entry.notice(total))]);
         row
@@ -178,12 +183,12 @@ impl Report {
             if !notice.is_empty() {
                 // Harmless duplicates come last, and a student's other entries are adjacent.
                 let is_harmless = |entry: &Entry| matches!(entry.status, Status::Identical | Status::Superseded);
-                let at = notice_entries.partition_point(|&other| {
+                let row = notice_entries.partition_point(|&other| {
                     let other = &collection.entries[other];
                     (is_harmless(other), other.student_key()) <= (is_harmless(entry), entry.student_key())
                 });
-                notices.rows.insert(at, vec![entry.id_cell(), Cell::Text(notice), Cell::Text(entry.source())]);
-                notice_entries.insert(at, index);
+                notices.rows.insert(row, vec![entry.id_cell(), Cell::Text(notice), Cell::Text(entry.source())]);
+                notice_entries.insert(row, index);
             }
         }
         Self {

@@ -37,17 +37,17 @@ fn symbols(text: &str) -> (String, Vec<usize>) {
     let (mut symbols, mut line_offsets, mut rest) = (String::new(), vec![0], text.as_str());
     let mut soft_breaks = soft_breaks.into_iter().peekable();
     // The markers are counted only to stop early in a text with too many results.
-    let (mut starts, mut ends, mut reader) = (0, 0, MarkupReader::new(&text));
-    while let Some(letter) = rest.chars().next().filter(|_| starts.max(ends) <= ENTRIES_MAX) {
+    let (mut start_count, mut end_count, mut reader) = (0, 0, MarkupReader::new(&text));
+    while let Some(letter) = rest.chars().next().filter(|_| start_count.max(end_count) <= ENTRIES_MAX) {
         while soft_breaks.next_if(|&offset| offset <= text.len() - rest.len()).is_some() {
             line_offsets.push(symbols.len());
         }
         let markup_length = reader.length(rest.as_bytes());
         if to_half_width(letter).is_ascii_alphanumeric() {
             // A start marker counts only if the digit of a version follows it.
-            starts += usize::from(to_half_width(letter).is_ascii_digit() && symbols.ends_with(START));
+            start_count += usize::from(to_half_width(letter).is_ascii_digit() && symbols.ends_with(START));
             symbols.push(to_half_width(letter).to_ascii_uppercase());
-            ends += usize::from(symbols.ends_with(END));
+            end_count += usize::from(symbols.ends_with(END));
         } else if letter == '\n' {
             line_offsets.push(symbols.len());
         }
@@ -63,9 +63,9 @@ fn find_between_markers(text: &str) -> Vec<FoundResult> {
     let (mut results, mut offset) = (Vec::new(), 0);
     for section in symbols.split(START) {
         // Without a version, the marker is a word such as "rw_results.csv".
-        let is_started = offset > 0 && section.starts_with(|symbol: char| symbol.is_ascii_digit());
+        let follows_start_marker = offset > 0 && section.starts_with(|symbol: char| symbol.is_ascii_digit());
         let mut ends = section.match_indices(END).map(|(at, _)| at + END.len()).peekable();
-        if is_started {
+        if follows_start_marker {
             let end = ends.next_if(|&end| end <= SYMBOLS_MAX).unwrap_or(section.len().min(FRAGMENT_MAX));
             results.push((line(offset - START.len()), section[..end].to_owned()));
         }

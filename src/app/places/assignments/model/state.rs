@@ -36,12 +36,12 @@ impl Assignments {
             }
             AssignmentPage::Collect(assignment, title) => {
                 remember(assignment, title, environment);
-                let state = self
+                let collect_page = self
                     .collect_pages
                     .entry(assignment.digits())
                     .or_insert_with(|| CollectPage::new(*assignment, environment));
-                state.is_reading = false;
-                state.collection.refresh(environment);
+                collect_page.is_reading = false;
+                collect_page.collection.refresh(environment);
             }
         }
     }
@@ -76,8 +76,10 @@ impl Assignments {
     /// Whether the page has ungraded results, and any lessons that define its challenges have loaded.
     pub fn can_grade(&self, page: &AssignmentPage, units: &[Unit]) -> bool {
         let AssignmentPage::Collect(assignment, _) = page else { return false };
-        let (graded, total) =
-            self.collect_pages.get(&assignment.digits()).map_or((0, 0), |it| it.collection.progress());
+        let (graded, total) = self
+            .collect_pages
+            .get(&assignment.digits())
+            .map_or((0, 0), |collect_page| collect_page.collection.progress());
         graded < total && (page.challenges().is_empty() || !units.is_empty())
     }
 

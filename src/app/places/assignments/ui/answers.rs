@@ -28,14 +28,15 @@ fn challenge_list(
     units: &[Unit],
     href: &dyn Fn(&Unit, &str) -> Option<String>,
 ) -> Html {
-    let row = |(index, run): (usize, &String)| {
+    let row = |(index, solution_link): (usize, &String)| {
         let unit = challenge_unit(assignment.challenge_keys()[index], units)?;
-        let status = if is_solved(assignment, index, run, units) { "lessons-solved" } else { "assignment-unsolved" };
-        let help = help.get(index).map(|it| format!(" · {}", help_text(it))).unwrap_or_default();
+        let status =
+            if is_solved(assignment, index, solution_link, units) { "lessons-solved" } else { "assignment-unsolved" };
+        let help = help.get(index).map(|counts| format!(" · {}", help_text(counts))).unwrap_or_default();
         let detail = format!("{} · {}{help}", unit.wording.title, label!(status));
         Some(html! {
             <li>
-                <a href={href(unit, run)}>{ task_text(assignment, unit) }</a>
+                <a href={href(unit, solution_link)}>{ task_text(assignment, unit) }</a>
                 <small>{ detail }</small>
             </li>
         })
@@ -91,23 +92,25 @@ pub fn for_lecturer(
         };
         // A problem consists of one or more decisions. Each is shown with its part of the student's answer.
         let mut parts = problem.split_answer(given.as_deref().unwrap_or_default()).map(|(_, given)| given);
-        let decision = |it| {
+        let review_decision = |subproblem| {
             html! {
                 <>
-                    <h3>{ headline(it) }</h3>
-                    { statement(it) }
-                    { solution(it, parts.next().unwrap_or_default()) }
+                    <h3>{ headline(subproblem) }</h3>
+                    { statement(subproblem) }
+                    { solution(subproblem, parts.next().unwrap_or_default()) }
                 </>
             }
         };
         html! {
             <details>
                 <summary>{ status }{ " · " }{ question(problem.kind) }</summary>
-                { for problem.decisions().iter().map(decision) }
+                { for problem.decisions().iter().map(review_decision) }
             </details>
         }
     };
-    let href = |_: &Unit, run: &str| (!run.is_empty()).then(|| address::of_run(run, /* is_protocol_view */ true));
+    let href = |_: &Unit, solution_link: &str| {
+        (!solution_link.is_empty()).then(|| address::of_run(solution_link, /* is_protocol_view */ true))
+    };
     html! {
         <section class="assignment-answers">
             <h2 tabindex="-1">{ label!("assignment-student", id = student_id.display_text()) }</h2>

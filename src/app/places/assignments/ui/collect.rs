@@ -18,8 +18,8 @@ use crate::label;
 use crate::lesson::unit::Unit;
 use yew::prelude::*;
 
-fn report(state: &CollectPage, send: &Callback<CollectMsg>) -> Html {
-    let (graded, total) = state.collection.progress();
+fn report(collect_page: &CollectPage, send: &Callback<CollectMsg>) -> Html {
+    let (graded, total) = collect_page.collection.progress();
     if graded < total {
         return html! {
             <label class="field">
@@ -30,13 +30,13 @@ fn report(state: &CollectPage, send: &Callback<CollectMsg>) -> Html {
     }
     let remove = send.reform(|index| CollectMsg::Remove(Some(index)));
     let open = send.reform(CollectMsg::Open);
-    tables(&Report::new(&state.collection), &state.collection.assignment.serial(), &remove, &open)
+    tables(&Report::new(&collect_page.collection), &collect_page.collection.assignment.serial(), &remove, &open)
 }
 
-pub fn collect(state: &CollectPage, title: &str, units: &[Unit], send: &Callback<CollectMsg>) -> Html {
-    let assignment = &state.collection.assignment;
+pub fn collect(collect_page: &CollectPage, title: &str, units: &[Unit], send: &Callback<CollectMsg>) -> Html {
+    let assignment = &collect_page.collection.assignment;
     let link = address::shared(&Subject::from(AssignmentPage::Solve(*assignment, title.to_owned())).into());
-    let (text, submit) = (state.text.clone(), send.clone());
+    let (text, submit) = (collect_page.text.clone(), send.clone());
     let add = Callback::from(move |_| {
         submit.emit(CollectMsg::Submitted);
         // The page's JavaScript has any mail decoded, and answers with `CollectMsg::Received`.
@@ -69,7 +69,7 @@ pub fn collect(state: &CollectPage, title: &str, units: &[Unit], send: &Callback
                     <label class="field">
                         { label!("assignment-paste") }
                         <textarea
-                            value={state.text.clone()}
+                            value={collect_page.text.clone()}
                             oninput={send.reform(|event| CollectMsg::Text(input_value(&event)))}
                             rows="3"
                             spellcheck="false"
@@ -80,12 +80,12 @@ pub fn collect(state: &CollectPage, title: &str, units: &[Unit], send: &Callback
                         <Button onclick={Callback::from(|_| Bridge::ChooseFile.send(""))}>
                             { label!("assignment-choose") }
                         </Button>
-                        if !state.collection.entries.is_empty() {
+                        if !collect_page.collection.entries.is_empty() {
                             <Button onclick={send.reform(|_| CollectMsg::Remove(None))}>
                                 { label!("assignment-remove-all") }
                             </Button>
                         }
-                        if state.collection.can_undo() {
+                        if collect_page.collection.can_undo() {
                             <Button class="undo" onclick={send.reform(|_| CollectMsg::Undo)}>
                                 { label!("assignment-undo") }
                             </Button>
@@ -93,22 +93,22 @@ pub fn collect(state: &CollectPage, title: &str, units: &[Unit], send: &Callback
                     </p>
                     <p
                         role="status"
-                        class={if matches!(state.last_addition, Some(Err(_))) { "note wrong" } else { "note" }}
+                        class={if matches!(collect_page.last_addition, Some(Err(_))) { "note wrong" } else { "note" }}
                     >
-                        { match &state.last_addition {
-                            _ if state.is_reading => label!("assignment-reading"),
+                        { match &collect_page.last_addition {
+                            _ if collect_page.is_reading => label!("assignment-reading"),
                             None => label!("assignment-collect-hint"),
                             Some(Ok(count)) => label!("assignment-found", count = *count),
                             Some(Err(error)) => error.clone(),
                         } }
                     </p>
-                    if !state.collection.is_saved {
+                    if !collect_page.collection.is_saved {
                         <p class="wrong" role="alert">{ label!("assignment-results-not-saved") }</p>
                     }
                 </div>
             </div>
-            { report(state, send) }
-            { for state.shown_submission.as_ref().map(|submission| for_lecturer(submission, units)) }
+            { report(collect_page, send) }
+            { for collect_page.shown_submission.as_ref().map(|submission| for_lecturer(submission, units)) }
         </main>
     }
 }

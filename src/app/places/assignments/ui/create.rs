@@ -18,7 +18,7 @@ pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> 
         event.prevent_default();
         CreateMsg::Submit
     });
-    let count = |kind: Kind| {
+    let count_field = |kind: Kind| {
         html! {
             <label class="number">
                 <span>
@@ -34,7 +34,7 @@ pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> 
             </label>
         }
     };
-    let challenge = |unit: &Unit| {
+    let challenge_checkbox = |unit: &Unit| {
         let key = challenge_key(&unit.lesson.name);
         html! {
             <label>
@@ -50,7 +50,7 @@ pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> 
             </label>
         }
     };
-    let earlier = remembered(&Browser);
+    let earlier_assignments = remembered(&Browser);
     let item = |(assignment, title): (Assignment, String)| {
         let (name, href) = (heading(&assignment, &title), address::of(AssignmentPage::Collect(assignment, title)));
         html! {
@@ -78,13 +78,15 @@ pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> 
                 </label>
                 <fieldset>
                     <legend>{ label!("practice-count") }</legend>
-                    { for Kind::OFFERED.map(count) }
+                    { for Kind::OFFERED.map(count_field) }
                 </fieldset>
                 <details class="assignment-challenges">
                     <summary>
                         { format!("{} ({})", label!("assignment-challenges"), form.challenge_keys.len()) }
                     </summary>
-                    { for units.iter().filter(|unit| unit.challenge.is_some() && unit.is_listed()).map(challenge) }
+                    { for units.iter()
+                        .filter(|unit| unit.challenge.is_some() && unit.is_listed())
+                        .map(challenge_checkbox) }
                 </details>
                 if let Some(error) = error.filter(|_| form.shows_error) {
                     <p class="wrong" role="alert">{ error }</p>
@@ -95,9 +97,9 @@ pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> 
                     <Button kind={ButtonKind::Primary} submit=true>{ label!("assignment-create-link") }</Button>
                 </p>
             </form>
-            if !earlier.is_empty() {
+            if !earlier_assignments.is_empty() {
                 <h2>{ label!("assignment-earlier") }</h2>
-                <ul>{ for earlier.into_iter().map(item) }</ul>
+                <ul>{ for earlier_assignments.into_iter().map(item) }</ul>
             }
         </main>
     }

@@ -23,8 +23,11 @@ use yew::prelude::*;
 /// [`SolveMsg::Claim`], which makes their solutions count for this student.
 fn result_page(work: &StudentWork, units: &[Unit], send: &Callback<SolveMsg>) -> Html {
     let (total, text) = (work.assignment.task_count(), work.result_text());
-    let solved =
-        work.solution_links.iter().enumerate().filter(|&(index, run)| is_solved(&work.assignment, index, run, units));
+    let solved = work
+        .solution_links
+        .iter()
+        .enumerate()
+        .filter(|&(index, solution_link)| is_solved(&work.assignment, index, solution_link, units));
     let correct = work.attempts.iter().filter(|attempt| attempt.is_correct()).count() + solved.count();
     // A file name that no system restricts, and that differs between students.
     let name = format!("raftwerk-{}.txt", work.student_id.key().replace(|letter: char| !letter.is_alphanumeric(), "_"));
@@ -59,8 +62,8 @@ fn result_page(work: &StudentWork, units: &[Unit], send: &Callback<SolveMsg>) ->
     }
 }
 
-fn id_form(state: &SolvePage, assignment: &Assignment, title: &str, send: &Callback<SolveMsg>) -> Html {
-    let error = state.error();
+fn id_form(solve_page: &SolvePage, assignment: &Assignment, title: &str, send: &Callback<SolveMsg>) -> Html {
+    let error = solve_page.error();
     let oninput = send.reform(|event| {
         let typed = input_value(&event);
         SolveMsg::Id { normalised: js_sys::JsString::from(typed.as_str()).normalize("NFKC").into(), typed }
@@ -82,7 +85,7 @@ fn id_form(state: &SolvePage, assignment: &Assignment, title: &str, send: &Callb
                         autocomplete="off"
                         autocapitalize="none"
                         spellcheck="false"
-                        value={state.typed_id.clone()}
+                        value={solve_page.typed_id.clone()}
                         aria-invalid={error.is_some().to_string()}
                         {oninput}
                     />
@@ -110,12 +113,12 @@ fn id_form(state: &SolvePage, assignment: &Assignment, title: &str, send: &Callb
 }
 
 /// The bar with the student's id, a button for each problem with its grade, and a last button for the result.
-fn navigation(state: &SolvePage, work: &StudentWork, title: String, send: &Callback<SolveMsg>) -> Html {
-    let button = |index: Option<usize>, text: String, name: Option<String>| {
+fn navigation(solve_page: &SolvePage, work: &StudentWork, title: String, send: &Callback<SolveMsg>) -> Html {
+    let button = |index: Option<usize>, text: String, accessible_name: Option<String>| {
         html! {
             <Button
-                label={name}
-                current={(index == state.problem_index).then_some("step")}
+                label={accessible_name}
+                current={(index == solve_page.problem_index).then_some("step")}
                 onclick={send.reform(move |_| SolveMsg::Show(index))}
             >
                 { text }
@@ -123,15 +126,16 @@ fn navigation(state: &SolvePage, work: &StudentWork, title: String, send: &Callb
         }
     };
     let grades = work.attempts.iter().map(|attempt| attempt.complete_answer().map(|_| attempt.is_correct()));
-    let grades = grades.chain(work.solution_links.iter().map(|run| (!run.is_empty()).then_some(true)));
+    let grades =
+        grades.chain(work.solution_links.iter().map(|solution_link| (!solution_link.is_empty()).then_some(true)));
     let problem = |(index, is_correct): (usize, Option<bool>)| {
         let number = index + 1;
-        let (mark, name) = match is_correct {
+        let (mark, accessible_name) = match is_correct {
             None => ("", label!("assignment-step-open", number = number)),
             Some(true) => (" ✓", label!("assignment-step-correct", number = number)),
             Some(false) => (" ✗", label!("assignment-step-wrong", number = number)),
         };
-        button(Some(index), format!("{number}{mark}"), Some(name))
+        button(Some(index), format!("{number}{mark}"), Some(accessible_name))
     };
     html! {
         <nav class="assignment-steps" aria-label={label!("assignment-steps")}>
@@ -148,7 +152,7 @@ fn navigation(state: &SolvePage, work: &StudentWork, title: String, send: &Callb
             </div>
             if !work.is_saved {
                 <p class="wrong" role="alert">{ label!("assignment-answers-not-saved") }</p>
-            } else if !state.is_claimed {
+            } else if !solve_page.is_claimed {
                 <p class="wrong" role="alert">{ label!("assignment-challenges-need-storage") }</p>
             }
         </nav>
@@ -156,13 +160,13 @@ fn navigation(state: &SolvePage, work: &StudentWork, title: String, send: &Callb
 }
 
 pub fn solve(
-    state: &SolvePage,
+    solve_page: &SolvePage,
     assignment: &Assignment,
     title: &str,
     units: &[Unit],
     send: &Callback<SolveMsg>,
 ) -> Html {
-    let Some(work) = &state.work else { return id_form(state, assignment, title, send) };
+    let Some(work) = &solve_page.work else { return id_form(solve_page, assignment, title, send) };
     let problem = |index: usize| {
         let caption = label!("assignment-position", number = index + 1, total = work.assignment.task_count());
         let next_label = if work.next_unanswered(index + 1).is_some() {
@@ -180,8 +184,8 @@ pub fn solve(
     };
     html! {
         <>
-            { navigation(state, work, heading(assignment, title), send) }
-            { state.problem_index.map_or_else(|| result_page(work, units, send), problem) }
+            { navigation(solve_page, work, heading(assignment, title), send) }
+            { solve_page.problem_index.map_or_else(|| result_page(work, units, send), problem) }
         </>
     }
 }

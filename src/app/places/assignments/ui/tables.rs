@@ -26,9 +26,9 @@ fn cell((column, cell): (usize, &Cell)) -> Html {
 
 /// Renders one table, unless it is empty. `action` renders a last cell with buttons, given a row's index.
 fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize) -> Html>) -> Html {
-    let Some(first) = table.rows.first() else { return Html::default() };
+    let Some(first_row) = table.rows.first() else { return Html::default() };
     // Plain ids suit a script. Otherwise they are escaped, so that a spreadsheet keeps their leading zeros.
-    let button = |text: String, has_plain_ids| {
+    let download_button = |text: String, has_plain_ids| {
         let (file, csv) = (file.to_owned(), table.to_csv(has_plain_ids));
         html! {
             <Button label={format!("{text}: {title}")} onclick={move |_| download(&file, "text/csv", &csv)}>
@@ -46,16 +46,16 @@ fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize)
         <div class="assignment-table">
             <div class="do">
                 <h2>{ format!("{title} ({})", table.rows.len()) }</h2>
-                { button(label!("experiment-csv"), /* has_plain_ids */ false) }
-                if matches!(first[0], Cell::Id(_)) {
-                    { button(label!("assignment-plain-csv"), /* has_plain_ids */ true) }
+                { download_button(label!("experiment-csv"), /* has_plain_ids */ false) }
+                if matches!(first_row[0], Cell::Id(_)) {
+                    { download_button(label!("assignment-plain-csv"), /* has_plain_ids */ true) }
                 }
             </div>
             <div role="region" aria-label={title.to_owned()} tabindex="0">
                 <table class="data-table">
                     <thead>
                         <tr>
-                            { for table.columns.iter().zip(first).map(column) }
+                            { for table.columns.iter().zip(first_row).map(column) }
                             { for action.map(|_| html! { <td /> }) }
                         </tr>
                     </thead>
@@ -69,12 +69,13 @@ fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize)
 /// `remove` and `open` receive the index of an entry.
 pub fn tables(report: &Report, serial: &str, remove: &Callback<usize>, open: &Callback<usize>) -> Html {
     let file = |name| format!("raftwerk-{serial}-{name}.csv");
-    let button = |text: &str, send: &Callback<usize>, index: usize| {
+    let button = |message_id: &str, send: &Callback<usize>, index: usize| {
         let onclick = send.reform(move |_| index);
-        html! { <Button size={ButtonSize::Small} {onclick}>{ label!(text) }</Button> }
+        html! { <Button size={ButtonSize::Small} {onclick}>{ label!(message_id) }</Button> }
     };
-    let removal = |row: usize| html! { <td>{ button("assignment-remove", remove, report.notice_entries[row]) }</td> };
-    let answers = |row: usize| {
+    let notice_actions =
+        |row: usize| html! { <td>{ button("assignment-remove", remove, report.notice_entries[row]) }</td> };
+    let student_actions = |row: usize| {
         html! {
             <td class="row-actions">
                 { button("assignment-answers", open, report.student_entries[row]) }
@@ -85,9 +86,14 @@ pub fn tables(report: &Report, serial: &str, remove: &Callback<usize>, open: &Ca
     };
     html! {
         <>
-            { section(&label!("assignment-notices"), &file("notices"), &report.notices, Some(&removal)) }
+            { section(&label!("assignment-notices"), &file("notices"), &report.notices, Some(&notice_actions)) }
             if !report.students.rows.is_empty() {
-                { section(&label!("assignment-by-student"), &file("students"), &report.students, Some(&answers)) }
+                { section(
+                    &label!("assignment-by-student"),
+                    &file("students"),
+                    &report.students,
+                    Some(&student_actions),
+                ) }
                 { section(&label!("assignment-by-rule"), &file("rules"), &report.rules, None) }
                 <p class="note">{ label!("assignment-rules-note") }</p>
             }

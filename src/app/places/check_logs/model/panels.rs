@@ -36,10 +36,10 @@ impl ImportedLogs {
         let first_entry = context.protocol_view.first_entry;
         let table = || log_table(replay, &self.state, is_protocol_view, first_entry, widths.table);
         // A log has about two lines for each event of a simulation.
-        let events = 2 * context.protocol_view.event_count(widths.diagram);
+        let event_count = 2 * context.protocol_view.event_count(widths.diagram);
         Contents {
             table: is_visible(Pane::State).then(|| Rc::new(table())),
-            sequence: is_visible(Pane::Sequence).then(|| Rc::new(sequence(replay, events))),
+            sequence: is_visible(Pane::Sequence).then(|| Rc::new(sequence(replay, event_count))),
             ..Contents::default()
         }
     }

@@ -24,9 +24,10 @@ fn complete_log(inferred_node: &InferredNode, skipped: u64, others: &[Vec<u32>])
     for index in skipped + 1..=inferred_node.last.unwrap_or(0) {
         // An entry with an unknown term gets the term that the most up-to-date log has there. Terms never decrease, so
         // it must also lie between those of the previous entry and of the next known one.
-        let next_known = inferred_node.log.range(index..).next().map(|(_, &term)| term);
+        let next_known_term = inferred_node.log.range(index..).next().map(|(_, &term)| term);
         let term_in_newest_log = others.first().and_then(|other| other.get(log.len()).copied());
-        let term = inferred_node.log.get(&index).copied().or(next_known.into_iter().chain(term_in_newest_log).min());
+        let term =
+            inferred_node.log.get(&index).copied().or(next_known_term.into_iter().chain(term_in_newest_log).min());
         log.push(term.unwrap_or(1).clamp(log.last().copied().unwrap_or(1), TERM_MAX));
     }
     // Log Matching: logs that have the same term at an index agree before it. Copy the longest such prefix.
@@ -92,7 +93,8 @@ pub(crate) fn simulate(replay: &Replay) -> Result<Session, InputError> {
         outcome = evaluate(&table);
     }
     let run = outcome.run.ok_or_else(|| {
-        let reason = outcome.findings.first().map(|it| finding(&it.problem, Family::PAPER).plain(&[]));
+        let reason =
+            outcome.findings.first().map(|first_finding| finding(&first_finding.problem, Family::PAPER).plain(&[]));
         InputError::new(Code::Contradiction, "starts", reason.unwrap_or_default())
     })?;
     let mut named = run.clone();

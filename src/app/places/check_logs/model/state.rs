@@ -215,14 +215,15 @@ impl ImportedLogs {
         let is_complete = all.len() <= SECTIONS_MAX;
         let has_failed = |section: usize| self.import.sections[section].test.has_passed == Some(false);
         // If the list has to be cut, the selected section and those with a violation or a failed test come first.
-        let (first, rest): (Vec<_>, Vec<_>) =
-            all.partition(|&it| is_complete || it == self.section || self.verdicts[it].total > 0 || has_failed(it));
+        let (preferred, rest): (Vec<_>, Vec<_>) = all.partition(|&index| {
+            is_complete || index == self.section || self.verdicts[index].total > 0 || has_failed(index)
+        });
         let label = |section: usize| match (report::title(&self.import, section), self.verdicts[section].total) {
             (title, 0) if has_failed(section) => (section, format!("{title} · {}", label!("trace-test-failed"))),
             (title, 0) => (section, title),
             (title, count) => (section, format!("{title} · {}", label!("trace-violation-count", count = count))),
         };
-        (first.into_iter().chain(rest).take(SECTIONS_MAX).map(label).collect(), is_complete)
+        (preferred.into_iter().chain(rest).take(SECTIONS_MAX).map(label).collect(), is_complete)
     }
 
     /// The verdict on the selected section, in a few words.

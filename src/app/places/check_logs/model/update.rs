@@ -22,14 +22,14 @@ pub fn fatal_error_message(error: &ReadError) -> Option<String> {
         FileProblem::Unreadable(reason) => label!("trace-error-unreadable", file = file, reason = reason.as_str()),
         FileProblem::TooLarge(limit) => {
             // Sizes are stated in megabytes.
-            let (id, unit) = match limit {
+            let (message_id, unit) = match limit {
                 Limit::Bytes => ("trace-limit-bytes", 1_000_000),
                 Limit::LineLength => ("trace-limit-line-length", 1_000_000),
                 Limit::Lines => ("trace-limit-lines", 1),
                 Limit::Events => ("trace-limit-events", 1),
                 Limit::Sections => ("trace-limit-sections", 1),
             };
-            label!("trace-error-limit", file = file, limit = label!(id, max = limit.max() / unit))
+            label!("trace-error-limit", file = file, limit = label!(message_id, max = limit.max() / unit))
         }
     })
 }

@@ -17,7 +17,7 @@ pub fn replay_sidebar(
     notice: Html,
     send: &Callback<TraceMsg>,
 ) -> Html {
-    let faults =
+    let violations =
         imported_logs.current_violations().into_iter().map(|text| html! { <p class="says violation">{ text }</p> });
     let [headline, brief] = [&narration.headline, &narration.brief].map(|sentence| plain(&replay.trace, sentence));
     // The description of the current event is left out if it only repeats the headline.
@@ -27,7 +27,7 @@ pub fn replay_sidebar(
             <p class="title">{ label!("trace-title") }</p>
             <h1 class="headline" tabindex="-1" aria-live="polite">{ headline }</h1>
             <p class="says">{ brief }</p>
-            <div>{ for faults }</div>
+            <div>{ for violations }</div>
             <p class="do">
                 <Button kind={ButtonKind::Primary} onclick={click_handler(TraceMsg::TakeOver, send)}>
                     { label!("trace-simulate") }

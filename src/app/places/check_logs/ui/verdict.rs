@@ -20,7 +20,7 @@ use crate::trace::Replay;
 use std::cmp::Ordering;
 use yew::prelude::*;
 
-fn lines(imported_logs: &ImportedLogs, replay: &Replay, evidence: &[Citation], send: &TraceCallback) -> Html {
+fn evidence_lines(imported_logs: &ImportedLogs, replay: &Replay, evidence: &[Citation], send: &TraceCallback) -> Html {
     let line = |citation: &Citation| {
         quoted_line(imported_logs, replay.trace.events[citation.event].line, Some(citation.event), send)
     };
@@ -109,7 +109,7 @@ fn first_violation(
             </>
         }
     };
-    let heading_id = if proof.is_before { "trace-state-before" } else { "trace-state-at" };
+    let heading_id = if proof.is_before_violation { "trace-state-before" } else { "trace-state-at" };
     html! {
         <div class="first-violation">
             <div>
@@ -149,7 +149,7 @@ fn first_violation(
                 { legend(&proof.table) }
                 <details>
                     <summary>{ label!("trace-cited-lines") }</summary>
-                    { lines(imported_logs, replay, &finding.evidence, send) }
+                    { evidence_lines(imported_logs, replay, &finding.evidence, send) }
                 </details>
             </div>
         </div>
@@ -169,7 +169,7 @@ fn later_violations(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceC
         html! {
             <li>
                 <p>{ finding.text.clone() }</p>
-                { lines(imported_logs, replay, &finding.evidence, send) }
+                { evidence_lines(imported_logs, replay, &finding.evidence, send) }
             </li>
         }
     };

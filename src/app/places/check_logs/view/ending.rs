@@ -2,7 +2,7 @@
 //! each node, it says when the node last had a leader, when it last campaigned, and how the voters responded.
 
 use super::citation::Citation;
-use super::duration::{Side, format_length};
+use super::duration::{Bound, format_length};
 use super::replay::{node_name, plain, trace_terminology};
 use crate::label;
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -50,7 +50,7 @@ struct EndingWriter<'a> {
 impl EndingWriter<'_> {
     /// Completes the description of an event with its term, its line, and its distance from the end of the log.
     fn event(&self, code: &'static str, event: usize, description: String, term: Option<u32>) -> LastEvent {
-        let us = self.section.calls.until_end_us(&self.trace.events, event);
+        let before_end_us = self.section.calls.until_end_us(&self.trace.events, event);
         let description = match term {
             Some(term) => {
                 let term = format!("{} {term}", trace_terminology(self.trace).epoch);
@@ -59,14 +59,18 @@ impl EndingWriter<'_> {
             None => description,
         };
         let text = match self.section.clock {
-            Some(_) if us < 1_000 => label!("trace-last-at-end", what = description),
+            Some(_) if before_end_us < 1_000 => label!("trace-last-at-end", what = description),
             Some(clock) => {
-                label!("trace-last-before-end", what = description, duration = format_length(us, clock, Side::Lower))
+                label!(
+                    "trace-last-before-end",
+                    what = description,
+                    duration = format_length(before_end_us, clock, Bound::Lower)
+                )
             }
             None => label!("trace-last-untimed", what = description),
         };
         #[expect(clippy::cast_precision_loss, reason = "52 bits of microseconds are 142 years")]
-        let before_end_ms = self.section.clock.map(|_| us as f64 / 1e3);
+        let before_end_ms = self.section.clock.map(|_| before_end_us as f64 / 1e3);
         let citation = Some(Citation::new(self.import, self.trace, event));
         LastEvent { code, text, at: citation, before_end_ms, term, ..LastEvent::default() }
     }
@@ -89,13 +93,13 @@ impl EndingWriter<'_> {
     }
 
     fn campaign(&self, campaign: &Campaign) -> LastEvent {
-        let (code, id) = match self.trace.events[campaign.event].what {
+        let (code, message_id) = match self.trace.events[campaign.event].what {
             EventKind::Note(Note::Timeout { .. }) => ("timed_out", "trace-last-timeout"),
             _ if campaign.is_pre_vote => ("pre_vote", "trace-last-pre-vote"),
             _ => ("campaigned", "trace-last-campaign"),
         };
-        let mut event = self.event(code, campaign.event, label!(id), campaign.term);
-        for (reply, id) in [
+        let mut event = self.event(code, campaign.event, label!(message_id), campaign.term);
+        for (reply, message_id) in [
             (Reply::Granted, "trace-last-granted"),
             (Reply::Rejected, "trace-last-rejected"),
             (Reply::Unreachable, "trace-last-unreachable"),
@@ -104,7 +108,8 @@ impl EndingWriter<'_> {
         ] {
             let nodes: Vec<_> = campaign.voters(reply).iter().map(|id| node_name(self.trace, id)).collect();
             if !nodes.is_empty() {
-                event.text = label!("answer-join", first = event.text, second = label!(id, nodes = nodes.join(", ")));
+                event.text =
+                    label!("answer-join", first = event.text, second = label!(message_id, nodes = nodes.join(", ")));
             }
         }
         if campaign.replies.is_empty() {
@@ -121,14 +126,16 @@ impl EndingWriter<'_> {
     }
 
     fn node(&self, id: ReplicaId, activity: &Activity) -> NodeEnding {
-        let absent = |code, id: &str| LastEvent { code, text: label!(id), ..LastEvent::default() };
-        let simple = |code, id: &str, event: Option<usize>| Some(self.event(code, event?, label!(id), None));
+        let describe_absence =
+            |code, message_id: &str| LastEvent { code, text: label!(message_id), ..LastEvent::default() };
+        let describe_event =
+            |code, message_id: &str, event: Option<usize>| Some(self.event(code, event?, label!(message_id), None));
         let contact = activity.contact.map(|contact| self.contact(id, contact));
         let campaign = activity.campaign.as_ref().map(|campaign| self.campaign(campaign));
         // A node aborts an election if it knows no peers, or if it knows some but is not a voter itself.
         let has_peers =
             |event: usize| self.trace.events[event].what == EventKind::Note(Note::ElectionAborted { has_peers: true });
-        let abort =
+        let abort_message_id =
             if activity.aborted.is_some_and(has_peers) { "trace-last-not-voter" } else { "trace-last-no-peers" };
         // A start matters only if the node has had no leader since.
         let recent_start = activity.started.filter(|&start| activity.contact.is_none_or(|last| start > last.event));
@@ -136,13 +143,13 @@ impl EndingWriter<'_> {
         let first_leaderless =
             activity.leaderless.map(|lines| lines.events[0]).filter(|&first| Some(first) != activity.aborted);
         let events = [
-            (!activity.has_lines).then(|| absent("no_lines", "trace-last-no-lines")),
-            contact.or_else(|| activity.has_lines.then(|| absent("no_leader", "trace-last-no-leader"))),
-            campaign.or_else(|| activity.has_lines.then(|| absent("no_campaign", "trace-last-no-campaign"))),
-            simple("started", "trace-last-started", recent_start),
-            simple("leaderless", "trace-last-leaderless", first_leaderless),
-            simple("election_aborted", abort, activity.aborted),
-            simple("stopped", "trace-last-stopped", activity.stopped),
+            (!activity.has_lines).then(|| describe_absence("no_lines", "trace-last-no-lines")),
+            contact.or_else(|| activity.has_lines.then(|| describe_absence("no_leader", "trace-last-no-leader"))),
+            campaign.or_else(|| activity.has_lines.then(|| describe_absence("no_campaign", "trace-last-no-campaign"))),
+            describe_event("started", "trace-last-started", recent_start),
+            describe_event("leaderless", "trace-last-leaderless", first_leaderless),
+            describe_event("election_aborted", abort_message_id, activity.aborted),
+            describe_event("stopped", "trace-last-stopped", activity.stopped),
         ];
         let mut events: Vec<_> = events.into_iter().flatten().collect();
         events.sort_by_key(|event| event.at.as_ref().map_or(usize::MAX, |citation| citation.event));
@@ -161,7 +168,8 @@ pub(crate) fn ending(
     last_row: Option<&Election>,
 ) -> Vec<NodeEnding> {
     // Only an abort after the last election counts. `None` compares below every event.
-    let has_aborted = verdict.activities.iter().any(|activity| activity.aborted > last_row.map(|row| row.event));
+    let has_aborted =
+        verdict.activities.iter().any(|activity| activity.aborted > last_row.map(|election| election.event));
     let is_wanted = section.test.has_passed == Some(false)
         || has_aborted
         || last_row.is_some_and(|election| election.leader.is_none());

@@ -120,8 +120,8 @@ fn sentence(trace: &Trace, Violation { fault, detail, term, suspect, .. }: &Viol
 /// The labelled values that contradict each other, such as the candidate's and the voter's last entries.
 fn compared_values(trace: &Trace, Violation { fault, detail, term, .. }: &Violation) -> Vec<Compared> {
     let name = |id: ReplicaId| node_name(trace, id);
-    let of_term = |term: u32| label!("trace-value-term", term = term);
-    let of_index = |index: u64| label!("trace-value-index", index = index);
+    let describe_term = |term: u32| label!("trace-value-term", term = term);
+    let describe_index = |index: u64| label!("trace-value-index", index = index);
     let pairs: Vec<(String, String)> = match (fault.wrong, detail) {
         (_, &Detail::LastEntries { candidate, voter }) => vec![
             (label!("trace-name-candidate-entry"), describe_entry(candidate)),
@@ -130,27 +130,28 @@ fn compared_values(trace: &Trace, Violation { fault, detail, term, .. }: &Violat
         (FaultKind::TookWithoutMatch { index }, &Detail::Mismatch { previous_term, instead: own, .. }) => vec![
             (
                 label!("trace-name-previous"),
-                previous_term.map_or_else(|| of_index(index), |term| describe_entry(Entry { term, index })),
+                previous_term.map_or_else(|| describe_index(index), |term| describe_entry(Entry { term, index })),
             ),
             (label!("trace-name-own-entry", index = index), describe_content(own)),
         ],
         (FaultKind::CutLog { from, .. } | FaultKind::ForgotLog { from, .. }, &Detail::Rejected(lost)) => vec![
             (label!("trace-name-previous"), describe_entry(lost)),
-            (label!("trace-name-stored-up-to"), of_index(from)),
+            (label!("trace-name-stored-up-to"), describe_index(from)),
         ],
         (_, &Detail::Advertised { sent, known }) => vec![
             (label!("trace-name-requested-entry"), describe_entry(sent)),
             (label!("trace-name-stored-up-to"), describe_entry(known)),
         ],
         (FaultKind::CommittedOther { .. }, &Detail::Replaced { committed, sent }) => vec![
-            (label!("trace-name-committed"), of_term(committed)),
-            (label!("trace-name-replacement"), of_term(sent)),
+            (label!("trace-name-committed"), describe_term(committed)),
+            (label!("trace-name-replacement"), describe_term(sent)),
         ],
         (
             FaultKind::CommittedOldTerm { index } | FaultKind::CommittedWithoutMajority { index, .. },
             Detail::Acknowledged { indexes, entry_term },
         ) => {
-            let committed = entry_term.map_or_else(|| of_index(index), |term| describe_entry(Entry { term, index }));
+            let committed =
+                entry_term.map_or_else(|| describe_index(index), |term| describe_entry(Entry { term, index }));
             let followers = (0..).map(ReplicaId).take(trace.names.len()).filter(|&id| id != fault.node);
             let acknowledged = followers.map(|id| {
                 let index = indexes.iter().find(|&&(follower, _)| follower == id).map(|&(_, index)| index);

@@ -107,8 +107,9 @@ fn wording(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, Senten
         }
         Stall::RejectedCandidate { candidate, count } => {
             let are_pre_votes = hint.events.iter().all(|&event| is_pre_vote(&trace.events[event]));
-            let id = if are_pre_votes { "trace-hint-rejected-pre-votes" } else { "trace-hint-rejected-candidate" };
-            let text = hint!(id, peer = node(candidate), count = count);
+            let message_id =
+                if are_pre_votes { "trace-hint-rejected-pre-votes" } else { "trace-hint-rejected-candidate" };
+            let text = hint!(message_id, peer = node(candidate), count = count);
             ("rejected_candidate", text, label!("trace-hint-rejected-candidate-advice"))
         }
         Stall::RejectedHeartbeats => (
@@ -129,8 +130,8 @@ fn wording(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, Senten
 
 impl HintRow {
     fn new(import: &Import, trace: &Trace, calls: &Calls, hint: &Hint) -> Self {
-        let [first, last] = hint.events.map(|event| trace.events[event].at_us);
-        let (code, text, advice) = wording(trace, hint, last.saturating_sub(first) / 1000);
+        let [first_us, last_us] = hint.events.map(|event| trace.events[event].at_us);
+        let (code, text, advice) = wording(trace, hint, last_us.saturating_sub(first_us) / 1000);
         let (term, count, terms, prev_index) = match hint.stall {
             Stall::Refusals { term, count, previous_index, .. } => (Some(term), Some(count), None, previous_index),
             Stall::NeverCampaigns { terms } | Stall::NoLeader { terms, .. } => (None, None, Some(terms), None),
@@ -157,7 +158,7 @@ impl HintRow {
     fn from_problem_report(import: &Import, trace: &Trace, report: &ProblemReport) -> Self {
         let ProblemReport { problem, system, node, subject, detail, count, .. } = report;
         let has_pre_vote = |&line: &u32| trace.events.iter().any(|event| event.line == line && is_pre_vote(event));
-        let (code, id, advice) = match problem {
+        let (code, message_id, advice) = match problem {
             Problem::UnreachablePeer if detail.is_empty() => {
                 ("unreachable_peer", "trace-trouble-silent-peer", "trace-trouble-peer-advice")
             }
@@ -178,7 +179,7 @@ impl HintRow {
             at: evidence[0].clone(),
             code,
             node: node.clone(),
-            text: label!(id, system = system, node = name, subject = subject, detail = detail, count = *count),
+            text: label!(message_id, system = system, node = name, subject = subject, detail = detail, count = *count),
             advice: label!(advice),
             term: None,
             count: Some(*count),

@@ -23,7 +23,7 @@ fn name(replay: &Replay, id: ReplicaId) -> String {
 pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
     let nodes: Vec<_> = joined_nodes(replay).map(|(id, _)| (id, name(replay, id))).collect();
     let mut variables = Vec::new();
-    let mut add = |name: &str, read: &dyn Fn(ReplicaId, &InferredNode) -> Option<String>| {
+    let mut add_row = |name: &str, read: &dyn Fn(ReplicaId, &InferredNode) -> Option<String>| {
         let old: Option<&Variable> = before.variables.get(variables.len()).filter(|_| before.nodes == nodes);
         let cell = |(column, (id, inferred_node)): (usize, _)| {
             let value = read(id, inferred_node).unwrap_or_else(|| UNKNOWN.to_owned());
@@ -38,22 +38,22 @@ pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
     let role_of = |id| role_and_term(replay, id).0;
     let term_of = |id| role_and_term(replay, id).1;
     // A vote or a leader is stored with its term, and is shown only while the node is still in that term.
-    let current = |id, value: Option<(u32, ReplicaId)>| {
+    let name_if_current = |id, value: Option<(u32, ReplicaId)>| {
         value.filter(|&(term, _)| Some(term) == term_of(id)).map(|(_, node)| name(replay, node))
     };
-    add(&label!("state-role"), &|id, inferred_node| match role_of(id) {
+    add_row(&label!("state-role"), &|id, inferred_node| match role_of(id) {
         None if replay.is_silent(id) => Some(silent_label().to_owned()),
         None if inferred_node.is_down => Some(stopped_label().to_owned()),
         role => Some(language().condition(words(replay), Some(role?), None).to_owned()),
     });
-    add(term, &|id, _| Some(term_of(id)?.to_string()));
-    add(vote, &|id, inferred_node| current(id, inferred_node.voted));
-    add(leader, &|id, inferred_node| current(id, inferred_node.leader.filter(|_| role_of(id).is_some())));
-    add(last, &|id, inferred_node| {
+    add_row(term, &|id, _| Some(term_of(id)?.to_string()));
+    add_row(vote, &|id, inferred_node| name_if_current(id, inferred_node.voted));
+    add_row(leader, &|id, inferred_node| name_if_current(id, inferred_node.leader.filter(|_| role_of(id).is_some())));
+    add_row(last, &|id, inferred_node| {
         let last = inferred_node.last.filter(|_| replay.knows_log(id))?;
         Some(if inferred_node.may_have_more { format!("≥{last}") } else { last.to_string() })
     });
-    add(commit, &|_, inferred_node| Some(inferred_node.commit.filter(|_| replay.shows_replication())?.to_string()));
+    add_row(commit, &|_, inferred_node| Some(inferred_node.commit.filter(|_| replay.shows_replication())?.to_string()));
     StateTable { nodes, variables }
 }
 
@@ -88,12 +88,16 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
             // A crashed leader logs no change of role, so its phase ends at the cause of the next election.
             let next =
                 replay.elections.get(replay.elections.partition_point(|election| election.event <= transition.event));
-            let deposed = next
+            let deposed_step = next
                 .filter(|_| transition.role == Some(RoleKind::Leader))
                 .and_then(|election| election.cause_event)
                 .map(step);
             let until = phases.last().map_or(step(end), |&(next, _)| next);
-            phases.extend(deposed.filter(|&at| at < until).map(|at| (at, (None, transition.term))));
+            phases.extend(
+                deposed_step
+                    .filter(|&first_step| first_step < until)
+                    .map(|first_step| (first_step, (None, transition.term))),
+            );
             phases.push((step(transition.event), (transition.role, transition.term)));
             if transition.event < start {
                 break;
@@ -102,7 +106,8 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
         // Before its first transition, a node's role is unknown. Of the phases that began before the diagram, only the
         // latest is kept.
         phases.push((0, (None, 0)));
-        phases.truncate(phases.iter().position(|&(at, _)| at < step(start)).map_or(0, |first| first + 1));
+        phases
+            .truncate(phases.iter().position(|&(first_step, _)| first_step < step(start)).map_or(0, |first| first + 1));
         phases.reverse();
         Lifeline { id, name: name(replay, id), phases }
     };
@@ -122,10 +127,13 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
             },
         }
     };
-    let sent =
-        replay.flying[replay.flying.partition_point(|it| it.sent < start)..].iter().take_while(|it| it.sent < end);
-    let is_drawn = |it: &&MessageInFlight| {
-        it.message.from != it.message.to && replay.has_joined(it.message.from) && replay.has_joined(it.message.to)
+    let sent = replay.flying[replay.flying.partition_point(|in_flight| in_flight.sent < start)..]
+        .iter()
+        .take_while(|in_flight| in_flight.sent < end);
+    let is_drawn = |in_flight: &&MessageInFlight| {
+        in_flight.message.from != in_flight.message.to
+            && replay.has_joined(in_flight.message.from)
+            && replay.has_joined(in_flight.message.to)
     };
     let event = |index: usize| {
         let event = &events[index];
@@ -156,10 +164,10 @@ pub fn axis(replay: &Replay, clock: Option<Clock>, timeline: &LeaderTimeline) ->
     };
     let outages = replay.elections.iter().filter_map(|election| {
         // An outage is normally measured from the first line that shows it. If the whole cluster was down, that line is
-        // near its end, so use the upper bound (`longest`) if it begins where the logs fall silent.
-        let longest = election.longest.filter(|_| matches!(election.cause, trace::Cause::ClusterRestart(_)));
-        let longest = longest.filter(|interval| replay.trace.events[interval.from].what.is_pause());
-        let length_us = longest
+        // near its end, so use the upper bound (`upper_bound`) if it begins where the logs fall silent.
+        let upper_bound = election.longest.filter(|_| matches!(election.cause, trace::Cause::ClusterRestart(_)));
+        let upper_bound = upper_bound.filter(|interval| replay.trace.events[interval.from].what.is_pause());
+        let length_us = upper_bound
             .map(|interval| interval.length_us(&replay.trace.events))
             .or(election.leaderless_us(&replay.trace.events));
         // An outage gets a label if the log proves a bound for it, and it covers more than 1/40 of the timeline.

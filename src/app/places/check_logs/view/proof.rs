@@ -41,15 +41,15 @@ fn field(name: &str, value: Option<impl ToString>) -> Option<String> {
 fn message_fields(term_name: &str, message: &Message, request: Option<&Message>) -> Vec<Option<String>> {
     // The term in a response may be unset, or the one from before the handler adopted the request's.
     let term = field(term_name, message.term.filter(|&term| term > 0).max(request.and_then(|request| request.term)));
-    let [index, log_term] = match message.kind {
+    let [index, log_term_name] = match message.kind {
         Kind::Vote | Kind::PreVote => ["lastLogIndex", "lastLogTerm"],
         Kind::Append | Kind::Heartbeat => ["prevLogIndex", "prevLogTerm"],
         Kind::Snapshot => ["lastIncludedIndex", "lastIncludedTerm"],
     };
     if message.is_answer && message.kind == Kind::Append {
         // If a successful response names no index, it acknowledges everything up to the request's last entry.
-        let sent = request.and_then(|request| Some(request.index? + u64::from(request.entries?)));
-        let matched = message.index.or(sent).filter(|_| message.ok == Some(true));
+        let last_sent_index = request.and_then(|request| Some(request.index? + u64::from(request.entries?)));
+        let matched = message.index.or(last_sent_index).filter(|_| message.ok == Some(true));
         return vec![term, matched.map(|index| label!("trace-field-matched", index = index))];
     }
     let entries = message.entries.map(|count| match message.terms.len() {
@@ -59,7 +59,7 @@ fn message_fields(term_name: &str, message: &Message, request: Option<&Message>)
     vec![
         term,
         field(index, message.index),
-        field(log_term, message.log_term),
+        field(log_term_name, message.log_term),
         entries,
         field("leaderCommit", message.commit),
     ]

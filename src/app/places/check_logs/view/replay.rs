@@ -231,11 +231,11 @@ fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
 /// The narration at the replay's position.
 #[must_use]
 pub fn narration(replay: &Replay) -> Narration {
-    let leads = |(id, _): (ReplicaId, &InferredNode)| match role_and_term(replay, id) {
+    let leader_and_term = |(id, _): (ReplicaId, &InferredNode)| match role_and_term(replay, id) {
         (Some(RoleKind::Leader), term) => Some((id, term?)),
         _ => None,
     };
-    let mut leaders: Vec<_> = joined_nodes(replay).filter_map(leads).collect();
+    let mut leaders: Vec<_> = joined_nodes(replay).filter_map(leader_and_term).collect();
     leaders.sort_by_key(|&(_, term)| std::cmp::Reverse(term));
     let sentence = |headline| Phrases::standard(language(), words(replay)).headline(&headline);
     let headline = match replay.leadership().and_then(|election| Some((election.leader?, election.term))) {
@@ -257,16 +257,20 @@ pub fn narration(replay: &Replay) -> Narration {
 #[must_use]
 pub fn leadership_timeline(replay: &Replay) -> LeaderTimeline {
     let time_us = |event: usize| replay.trace.events[event].at_us;
-    let ends_us = replay.trace.events.last().map_or(0, |event| event.at_us);
-    let every_us = ends_us.div_ceil(SCALE_PARTS).max(1).next_multiple_of(1_000_000);
-    let mut timeline =
-        LeaderTimeline { known_us: ends_us, every_us, until_us: every_us * SCALE_PARTS, ..LeaderTimeline::default() };
-    let resolution_us = ends_us / MARKS_MAX + 1;
+    let log_end_us = replay.trace.events.last().map_or(0, |event| event.at_us);
+    let every_us = log_end_us.div_ceil(SCALE_PARTS).max(1).next_multiple_of(1_000_000);
+    let mut timeline = LeaderTimeline {
+        known_us: log_end_us,
+        every_us,
+        until_us: every_us * SCALE_PARTS,
+        ..LeaderTimeline::default()
+    };
+    let resolution_us = log_end_us / MARKS_MAX + 1;
     for (index, election) in replay.elections.iter().enumerate() {
         let (Some(node), term) = (election.leader, election.term.unwrap_or(0)) else { continue };
         // A leadership ends where the log loses track of it, or else with the cause of the next election.
         let next = replay.elections.get(index + 1).map(|next| next.cause_event.unwrap_or(next.event));
-        let end_us = election.unknown_from.or(next).map_or(ends_us, time_us);
+        let end_us = election.unknown_from.or(next).map_or(log_end_us, time_us);
         match timeline.reigns.last_mut() {
             // If this leadership and the previous one together are too short to draw apart, extend the previous one.
             Some(last) if end_us.saturating_sub(last.span_us.0) < 2 * resolution_us => last.span_us.1 = end_us,

@@ -4,7 +4,7 @@
 //! elections, and the checks for which the log has too little information.
 
 use super::citation::{Citation, place};
-use super::duration::{Side, bound_us, duration};
+use super::duration::{Bound, bound_us, duration};
 use super::ending::{NodeEnding, ending};
 use super::findings::Finding;
 use super::hints::HintRow;
@@ -126,10 +126,11 @@ fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
 /// separate files can then be ordered only by their terms. So both lines must be in one file, or the node that printed
 /// the cause must have printed a term by then.
 fn is_ordered_without_times(import: &Import, trace: &Trace, election: &Election) -> bool {
-    let Some(sign) = election.cause_event.filter(|_| trace.format.is_known_system()) else { return true };
+    let Some(cause_event) = election.cause_event.filter(|_| trace.format.is_known_system()) else { return true };
     let file = |event: &Event| import.locate(event.line).file;
-    let has_term = |event: &Event| event.node == trace.events[sign].node && event.now.term.is_some();
-    file(&trace.events[sign]) == file(&trace.events[election.event]) || trace.events[..=sign].iter().any(has_term)
+    let has_term = |event: &Event| event.node == trace.events[cause_event].node && event.now.term.is_some();
+    file(&trace.events[cause_event]) == file(&trace.events[election.event])
+        || trace.events[..=cause_event].iter().any(has_term)
 }
 
 impl ElectionRow {
@@ -144,13 +145,14 @@ impl ElectionRow {
             if is_ordered { cause(trace, election) } else { ("unknown", label!("trace-cause-unknown")) };
         let leader = election.leader.map(|id| trace.names[id.index()].clone());
         // A dash marks a cell that does not apply, such as the time without a leader before the first election.
-        let unknown = || if leader.is_none() || cause == "startup" { "–".into() } else { label!("trace-unknown") };
+        let placeholder =
+            || if leader.is_none() || cause == "startup" { "–".into() } else { label!("trace-unknown") };
         let timestamp = time.as_ref().map(|time| match &date {
             Some(date) if spans_days => format!("{date} {time}"),
             _ => time.clone(),
         });
         let cells = [
-            election.term.map_or_else(unknown, |term| term.to_string()),
+            election.term.map_or_else(placeholder, |term| term.to_string()),
             leader.clone().unwrap_or_else(|| label!("trace-none")),
             match (&leader, timestamp) {
                 (None, _) => label!("trace-end"),
@@ -159,7 +161,7 @@ impl ElectionRow {
                 (_, Some(timestamp)) => timestamp,
             },
             duration(trace, clock, election)
-                .unwrap_or_else(|| if leader.is_none() { label!("trace-unknown") } else { unknown() }),
+                .unwrap_or_else(|| if leader.is_none() { label!("trace-unknown") } else { placeholder() }),
             if election.may_follow_unlisted {
                 label!("trace-after-unlisted", cause = cause_text.as_str())
             } else {
@@ -168,10 +170,10 @@ impl ElectionRow {
         ];
         // A log without timestamps has no clock, and therefore no durations.
         #[expect(clippy::cast_precision_loss, reason = "52 bits of microseconds are 142 years")]
-        let ms = |us: Option<u64>| clock.and(us).map(|us| us as f64 / 1e3);
-        let bound = |interval: Option<Interval>, side| ms(Some(bound_us(trace, clock?, interval?, side)));
+        let to_ms = |us: Option<u64>| clock.and(us).map(|us| us as f64 / 1e3);
+        let bound_ms = |interval: Option<Interval>, side| to_ms(Some(bound_us(trace, clock?, interval?, side)));
         let cite = |event| Citation::new(import, trace, event);
-        let between = |interval: Option<Interval>| {
+        let cite_interval = |interval: Option<Interval>| {
             clock.and(interval).map(|Interval { from, to, .. }| CitedInterval { from: cite(from), to: cite(to) })
         };
         Self {
@@ -181,12 +183,12 @@ impl ElectionRow {
             time,
             cause,
             cause_text,
-            leaderless_ms: ms(election.leaderless_us(&trace.events)),
-            since_detection_ms: ms(election.since_detection_us(&trace.events)),
-            leaderless_min_ms: bound(election.shortest, Side::Lower),
-            leaderless_max_ms: bound(election.longest, Side::Upper),
-            min_between: between(election.shortest),
-            max_between: between(election.longest),
+            leaderless_ms: to_ms(election.leaderless_us(&trace.events)),
+            since_detection_ms: to_ms(election.since_detection_us(&trace.events)),
+            leaderless_min_ms: bound_ms(election.shortest, Bound::Lower),
+            leaderless_max_ms: bound_ms(election.longest, Bound::Upper),
+            min_between: cite_interval(election.shortest),
+            max_between: cite_interval(election.longest),
             may_follow_unlisted: election.may_follow_unlisted,
             at: cite(election.event),
             cause_at: election.cause_event.filter(|_| is_ordered).map(cite),
@@ -208,13 +210,14 @@ pub struct Unchecked {
 pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> Vec<Unchecked> {
     let total = elections.iter().filter(|election| election.leader.is_some()).count();
     // `count` is the number of elections in which the winner's majority could not be checked.
-    let (count, absent) = (total.saturating_sub(coverage.counted_elections), coverage.nodes_without_lines);
+    let (count, absent_nodes) = (total.saturating_sub(coverage.counted_elections), coverage.nodes_without_lines);
     // The log may end with a period in which the leader is unknown.
     let ends_unknown = elections.last().is_some_and(|last| last.unknown_from.is_some());
     let is_incomplete = ends_unknown || elections.iter().any(|election| election.may_follow_unlisted);
     let partial = [
         is_incomplete.then(|| ("elections", label!("trace-unchecked-elections"))),
-        (!absent.is_empty()).then(|| ("nodes", label!("trace-unchecked-nodes", nodes = node_names(trace, absent)))),
+        (!absent_nodes.is_empty())
+            .then(|| ("nodes", label!("trace-unchecked-nodes", nodes = node_names(trace, absent_nodes)))),
         (count > 0).then(|| ("majority", label!("trace-unchecked-majority", count = count, total = total))),
     ];
     let explain = |code: &'static str| (code, label!(&format!("trace-unchecked-{}", code.replace('_', "-"))));
@@ -224,7 +227,7 @@ pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> 
 
 /// Why a new section begins here: for example, because the cluster was restored from a snapshot.
 #[deny(clippy::wildcard_enum_match_arm)]
-fn reason(restart: Restart) -> String {
+fn restart_reason(restart: Restart) -> String {
     match restart {
         Restart::Snapshot => label!("trace-restart-snapshot"),
         Restart::Reformatted => label!("trace-restart-reformatted"),
@@ -241,7 +244,7 @@ pub fn notes(section: &Section) -> Vec<String> {
     let (clock, moved, omitted) = (section.clock, section.trace.moved, section.omitted_observers);
     let reformatted = Some(section.reformatted).filter(|nodes| !nodes.is_empty());
     let notes = [
-        section.restart.map(|restart| label!("trace-restart-note", reason = reason(restart))),
+        section.restart.map(|restart| label!("trace-restart-note", reason = restart_reason(restart))),
         reformatted.map(|nodes| label!("trace-reformatted", nodes = node_names(&section.trace, nodes))),
         clock.is_none().then(|| label!("trace-no-times")),
         clock.and_then(|clock| clock.zone()).map(|zone| label!("trace-zone", zone = zone)),
@@ -282,7 +285,7 @@ pub fn title(import: &Import, section: usize) -> String {
         title => title.to_owned(),
     };
     match import.sections[section].restart {
-        Some(restart) => label!("trace-restart-title", title = title, reason = reason(restart)),
+        Some(restart) => label!("trace-restart-title", title = title, reason = restart_reason(restart)),
         None => title,
     }
 }

@@ -61,19 +61,19 @@ pub fn has_logs(replay: &Replay) -> bool {
 pub fn log_table(
     replay: &Replay,
     state: &StateTable,
-    has_variables: bool,
+    shows_variables: bool,
     first_entry: Option<u64>,
     space: LogSpace,
 ) -> NodeTable {
-    let others = state.variables.iter().skip(1).filter(|_| has_variables);
-    let outline = TableSpec {
-        trailing: others.map(|variable| ("", variable.clone())).collect(),
+    let other_variables = state.variables.iter().skip(1).filter(|_| shows_variables);
+    let spec = TableSpec {
+        trailing: other_variables.map(|variable| ("", variable.clone())).collect(),
         focus: first_entry.into_iter().collect(),
         is_browsing: first_entry.is_some(),
         is_large: space.is_large,
         ..TableSpec::default()
     };
-    table(replay, state, outline, space.width_rem)
+    table(replay, state, spec, space.width_rem)
 }
 
 /// The table beside a proof: each node's term, its log around the `index` that the violation concerns, and its last
@@ -84,22 +84,22 @@ pub fn proof_table(replay: &Replay, state: &StateTable, index: Option<u64>) -> N
     let column = |variable: usize| vec![("", state.variables[variable].clone())];
     let focus: Vec<u64> = index.and_then(|index| index.checked_sub(1)).into_iter().collect();
     let trailing = column(if focus.is_empty() { voted_for } else { last_log_index });
-    let outline =
+    let spec =
         TableSpec { leading: column(term), trailing, is_browsing: !focus.is_empty(), focus, ..TableSpec::default() };
-    NodeTable { active: None, ..table(replay, state, outline, PROOF_WIDTH_REM) }
+    NodeTable { active: None, ..table(replay, state, spec, PROOF_WIDTH_REM) }
 }
 
 /// Completes a [`TableSpec`], which selects the columns, with the nodes, their roles and their logs.
-fn table(replay: &Replay, state: &StateTable, outline: TableSpec, width_rem: f64) -> NodeTable {
+fn table(replay: &Replay, state: &StateTable, spec: TableSpec, width_rem: f64) -> NodeTable {
     // A node's inferred state, if the lines so far show its log.
-    let known = |id: ReplicaId| replay.knows_log(id).then(|| &replay.minds()[id.index()]);
+    let node_with_log = |id: ReplicaId| replay.knows_log(id).then(|| &replay.minds()[id.index()]);
     let leaders = joined_nodes(replay)
         .map(|(id, _)| (role_and_term(replay, id), id))
         .filter(|((role, _), _)| *role == Some(RoleKind::Leader));
-    let leader = leaders.max_by_key(|&((_, term), _)| term).and_then(|(_, id)| known(id));
-    let logs = PrintedLogs { nodes: state.nodes.iter().map(|&(id, _)| known(id)).collect(), leader };
-    let outline =
-        TableSpec { nodes: state.nodes.clone(), roles: state.variables.first().cloned(), may_scroll: true, ..outline };
+    let leader = leaders.max_by_key(|&((_, term), _)| term).and_then(|(_, id)| node_with_log(id));
+    let logs = PrintedLogs { nodes: state.nodes.iter().map(|&(id, _)| node_with_log(id)).collect(), leader };
+    let spec =
+        TableSpec { nodes: state.nodes.clone(), roles: state.variables.first().cloned(), may_scroll: true, ..spec };
     NodeTable {
         active: replay.last().map(|event| event.node),
         // Empty cells would imply that the logs end here.
@@ -109,6 +109,6 @@ fn table(replay: &Replay, state: &StateTable, outline: TableSpec, width_rem: f64
         } else {
             "trace-unknown-legend"
         })],
-        ..NodeTable::new(words(replay), outline, &logs, width_rem)
+        ..NodeTable::new(words(replay), spec, &logs, width_rem)
     }
 }

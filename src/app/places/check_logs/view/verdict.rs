@@ -98,7 +98,7 @@ pub struct Proof {
     pub table: Rc<NodeTable>,
     /// Whether the table shows the moment just before the violation. That is needed if the violation overwrites its own
     /// evidence, as a second vote overwrites the first.
-    pub is_before: bool,
+    pub is_before_violation: bool,
     /// The log index that the violation concerns, which the table highlights.
     pub index: Option<u64>,
     /// The changed rule and the link of a simulated run in which it breaks safety.
@@ -109,7 +109,7 @@ impl Proof {
     /// Builds the drawing. This moves the replay to the violation, to read the nodes' state there.
     pub fn new(replay: &mut Replay, violation: &Violation, finding: &Finding) -> Self {
         // The listed kinds of violation are visible in the state that they leave behind.
-        let is_before = !matches!(
+        let is_before_violation = !matches!(
             violation.fault.wrong,
             FaultKind::VotedForOlderLog { .. }
                 | FaultKind::KeptVote { .. }
@@ -118,7 +118,7 @@ impl Proof {
                 | FaultKind::CommittedWithoutMajority { .. }
                 | FaultKind::CommittedOther { .. }
         );
-        replay.go_to(if is_before { violation.fault.event } else { violation.fault.event + 1 });
+        replay.go_to(if is_before_violation { violation.fault.event } else { violation.fault.event + 1 });
         let (trace, index) = (&replay.trace, violation.index());
         let steps = steps(trace, replay.calls(), violation);
         let involved: ReplicaSet = steps.iter().flat_map(|step| step.ends).collect();
@@ -131,7 +131,7 @@ impl Proof {
         let counterexample = changed_rule(finding.code, finding.after_restart).filter(|_| !has_other_cause);
         let counterexample =
             counterexample.and_then(|name| Some((name, stored_counterexample(Family::PAPER, name)?.run.to_link())));
-        Self { lifelines, steps, table: Rc::new(table), is_before, index, counterexample }
+        Self { lifelines, steps, table: Rc::new(table), is_before_violation, index, counterexample }
     }
 }
 

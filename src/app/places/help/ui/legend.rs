@@ -17,18 +17,18 @@ use yew::prelude::*;
 const RADIUS: f64 = 30.0;
 
 /// A sample node: number 2, in term 1. Without a role it is drawn as crashed. `decoration` is drawn on top of it.
-fn node(role: Option<RoleKind>, inside: Html) -> Html {
+fn node(role: Option<RoleKind>, decoration: Html) -> Html {
     html! {
         <g class={classes!("node", role_class(role), term_class(1))}>
             <path class="body" d={shape(role, RADIUS)} />
             <text class="id" font-size="22" y="8">{ "2" }</text>
-            { inside }
+            { decoration }
         </g>
     }
 }
 
 /// Log entries as the node table draws them, each with its state and term.
-fn entries(all: &[(SlotState, u32)]) -> Html {
+fn entries(slots: &[(SlotState, u32)]) -> Html {
     let entry = |&(state, term): &(SlotState, u32)| {
         let (state_class, _) = appearance(state);
         html! {
@@ -39,7 +39,7 @@ fn entries(all: &[(SlotState, u32)]) -> Html {
             </span>
         }
     };
-    html! { <p class="entries" aria-hidden="true">{ for all.iter().map(entry) }</p> }
+    html! { <p class="entries" aria-hidden="true">{ for slots.iter().map(entry) }</p> }
 }
 
 /// A message that has travelled 70% of its way, as a labelled arrow. With `has_entry`, it carries a log entry. The CSS
@@ -166,7 +166,7 @@ pub fn help_page(found_term: Option<usize>) -> Html {
             </li>
         }
     };
-    let group = |(heading, symbols): &(&'static str, &'static [(LegendSymbol, &'static str, &'static str)])| {
+    let symbol_group = |(heading, symbols): &(&'static str, &'static [(LegendSymbol, &'static str, &'static str)])| {
         html! {
             <section>
                 <h2>{ *heading }</h2>
@@ -190,7 +190,7 @@ pub fn help_page(found_term: Option<usize>) -> Html {
             <h1 class="headline" tabindex="-1">{ label!("navigation-help") }</h1>
             <p class="note version">{ label!("manual-version", version = env!("CARGO_PKG_VERSION")) }</p>
             { manual::links(&[manual::CONTENTS, manual::SANDBOX]) }
-            { for language().signs().iter().map(group) }
+            { for language().signs().iter().map(symbol_group) }
             <section>
                 <h2>{ keys_heading }</h2>
                 <dl class="keys">{ for keys.iter().map(key) }</dl>

@@ -54,8 +54,8 @@ impl AttemptKey {
     }
 
     /// Stores or removes the attempt. Returns false if the storage refuses.
-    pub fn save(&self, snapshot: Option<&EncodedRun>, environment: &mut dyn PageEnvironment) -> bool {
-        let text = snapshot.and_then(|snapshot| serde_json::to_string(snapshot).ok());
+    pub fn save(&self, encoded_run: Option<&EncodedRun>, environment: &mut dyn PageEnvironment) -> bool {
+        let text = encoded_run.and_then(|encoded_run| serde_json::to_string(encoded_run).ok());
         match self {
             Self::Chapter(name) => environment.set_item(name, text.as_deref()),
             Self::Goal(name) => {

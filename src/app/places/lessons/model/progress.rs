@@ -42,7 +42,7 @@ fn storage_key(lesson: &str, variant: usize) -> String {
 
 impl LessonProgress {
     pub(crate) fn of(course: &Course, attempt: Option<String>) -> Self {
-        let answer = |response| match response {
+        let to_stored = |response| match response {
             StudentResponse::Node(id) => StoredResponse::Node(id.0),
             StudentResponse::Choice(index) => StoredResponse::Choice(index),
             StudentResponse::ShowMe => StoredResponse::Skipped,
@@ -57,18 +57,18 @@ impl LessonProgress {
             attempt,
             answers: course
                 .questions()
-                .filter_map(|(chapter, _, response)| Some((chapter, answer(response?))))
+                .filter_map(|(chapter, _, response)| Some((chapter, to_stored(response?))))
                 .collect(),
             is_at_follow_up: course.is_at_follow_up(),
             follow_ups: course
                 .follow_ups()
-                .filter_map(|(chapter, _, response)| Some((chapter, answer(response?))))
+                .filter_map(|(chapter, _, response)| Some((chapter, to_stored(response?))))
                 .collect(),
         }
     }
 
     pub(crate) fn restore_answers(&self, course: &mut Course) {
-        let to_response = |&answer: &StoredResponse| match answer {
+        let to_response = |&response: &StoredResponse| match response {
             StoredResponse::Node(id) => StudentResponse::Node(ReplicaId(id)),
             StoredResponse::Choice(index) => StudentResponse::Choice(index),
             StoredResponse::Skipped => StudentResponse::ShowMe,
@@ -92,9 +92,11 @@ impl LessonProgress {
         else {
             return false;
         };
-        answers.extend(self.answers.iter().filter(|&(chapter, answer)| before.answers.get(chapter) != Some(answer)));
-        follow_ups
-            .extend(self.follow_ups.iter().filter(|&(chapter, answer)| before.follow_ups.get(chapter) != Some(answer)));
+        answers
+            .extend(self.answers.iter().filter(|&(chapter, response)| before.answers.get(chapter) != Some(response)));
+        follow_ups.extend(
+            self.follow_ups.iter().filter(|&(chapter, response)| before.follow_ups.get(chapter) != Some(response)),
+        );
         serde_json::to_string(&Self { answers, follow_ups, ..self.clone() })
             .is_ok_and(|text| environment.set_item(&storage_key(course.name(), course.variant()), Some(&text)))
     }

@@ -122,7 +122,7 @@ impl Document {
 
 /// Inserts a match into a list that is ordered by score and has at most `limit` items.
 fn insert<'a>(best: &mut Vec<Match<'a>>, found: Match<'a>, limit: usize) {
-    best.insert(best.partition_point(|it| it.score >= found.score), found);
+    best.insert(best.partition_point(|other| other.score >= found.score), found);
     best.truncate(limit);
 }
 
@@ -134,8 +134,8 @@ impl Index {
         let text = chapters.iter().flatten().map(|sentence| sentence.terms.as_str()).collect();
         let titles: Vec<_> = title.lines().map(terms).collect();
         let mut fields = [titles.concat(), terms(keywords), text].map(|terms| (terms, 0.0));
-        for ((field_terms, term_weight), (weight, typical)) in fields.iter_mut().zip(FIELDS) {
-            *term_weight = weight / (1.0 - B + B * float(field_terms.split_whitespace().count()) / typical);
+        for ((field_terms, term_weight), (weight, typical_length)) in fields.iter_mut().zip(FIELDS) {
+            *term_weight = weight / (1.0 - B + B * float(field_terms.split_whitespace().count()) / typical_length);
         }
         for term in fields.iter().flat_map(|(terms, _)| terms.split_whitespace()).collect::<BTreeSet<_>>() {
             *self.document_counts.entry(term.into()).or_default() += 1;
@@ -166,14 +166,15 @@ impl Index {
         for mut candidate in candidates {
             let document = &self.documents[candidate.document];
             let mut titles = document.titles.iter().map(|text| self.resemblance(&patterns, text));
-            let first = titles.next().unwrap_or(0.0);
-            candidate.score += weight(document) * (SUBJECT_BONUS * first + TITLE_BONUS * titles.fold(first, f64::max));
+            let subject_resemblance = titles.next().unwrap_or(0.0);
+            candidate.score += weight(document)
+                * (SUBJECT_BONUS * subject_resemblance + TITLE_BONUS * titles.fold(subject_resemblance, f64::max));
             insert(&mut found, candidate, RESULTS_MAX);
         }
         let score_min = found.first().map_or(0.0, |best| CUTOFF * best.score);
-        found.retain(|it| it.score > score_min);
-        for it in &mut found {
-            it.passage = self.documents[it.document].best_passage(&patterns);
+        found.retain(|result| result.score > score_min);
+        for result in &mut found {
+            result.passage = self.documents[result.document].best_passage(&patterns);
         }
         found
     }
@@ -181,8 +182,8 @@ impl Index {
     /// How closely a title resembles the query. It is the weight of the patterns that the title contains, times the
     /// geometric mean of two shares: how much of the title they cover, and how much of the query.
     fn resemblance(&self, patterns: &[Pattern], title: &str) -> f64 {
-        let common = coverage(patterns, title);
-        if common <= 0.0 {
+        let common_weight = coverage(patterns, title);
+        if common_weight <= 0.0 {
             return 0.0;
         }
         let (mut matched_weight, mut title_weight) = (0.0, 0.0);
@@ -194,7 +195,7 @@ impl Index {
             matched_weight += if patterns.iter().any(|pattern| term.starts_with(&pattern.text)) { weight } else { 0.0 };
         }
         let query_weight: f64 = patterns.iter().map(|pattern| pattern.weight).sum();
-        common * (matched_weight / title_weight * common / query_weight).sqrt()
+        common_weight * (matched_weight / title_weight * common_weight / query_weight).sqrt()
     }
 
     /// BM25's inverse document frequency.

@@ -52,10 +52,10 @@ impl StudentRecord {
 
     /// The status of a lesson by its name, or of the practice step of the path.
     pub fn step_status(&self, name: &str) -> LessonStatus {
-        let has = |names: &[String]| names.iter().any(|other| other == name);
-        if has(&self.solved) {
+        let is_listed_in = |names: &[String]| names.iter().any(|other| other == name);
+        if is_listed_in(&self.solved) {
             LessonStatus::Solved
-        } else if has(&self.seen) {
+        } else if is_listed_in(&self.seen) {
             LessonStatus::Seen
         } else {
             LessonStatus::New
@@ -65,14 +65,15 @@ impl StudentRecord {
     /// The first new step of the path; `None` once the student has reached its end.
     pub fn next_step(&self) -> Option<&'static str> {
         // A student who has skipped the first steps is not sent back to them.
-        let begun = path::STEPS.iter().position(|step| self.step_status(step) != LessonStatus::New).unwrap_or(0);
-        path::STEPS[begun..].iter().copied().find(|step| self.step_status(step) == LessonStatus::New)
+        let first_visited =
+            path::STEPS.iter().position(|step| self.step_status(step) != LessonStatus::New).unwrap_or(0);
+        path::STEPS[first_visited..].iter().copied().find(|step| self.step_status(step) == LessonStatus::New)
     }
 
     /// The lesson, the chapter and the text of each missed question. It opens in the lesson's next variant, so that the
     /// student cannot simply repeat the answer.
     pub fn missed_questions<'a>(&self, units: &'a [Unit]) -> Vec<(&'a Unit, LessonStart, &'a str)> {
-        let read = |item: &String| {
+        let parse_item = |item: &String| {
             let (name, rest) = item.split_once(':')?;
             let (chapter, variant) = rest.split_once(':')?;
             let unit = units.iter().find(|unit| unit.lesson.name == name)?;
@@ -86,7 +87,7 @@ impl StudentRecord {
             let variant = variant.parse::<usize>().ok()?.wrapping_add(1).checked_rem(unit.lesson.variants.len())?;
             Some((unit, LessonStart { variant, chapter, has_class: false }, wording.asks.as_str()))
         };
-        self.missed.iter().filter_map(read).collect()
+        self.missed.iter().filter_map(parse_item).collect()
     }
 }
 
@@ -101,17 +102,17 @@ pub fn update_record(course: &Course, environment: &mut dyn PageEnvironment) {
         }
     }
 
-    let (Stage::Shown(response), (answer, is_correct)) = (course.stage(), course.outcome()) else { return };
+    let (Stage::Shown(response), (correct_answer, is_correct)) = (course.stage(), course.outcome()) else { return };
     let chapter = course.chapter_index();
     let question_prefix = format!("{name}:{chapter}{}:", if course.is_at_follow_up() { "?" } else { "" });
     let item = format!("{question_prefix}{}", course.variant());
     // A solved challenge joins the solved list. A question joins the missed list after a wrong answer, and leaves it
     // after a correct one. Not recorded are the introductory story, ungraded tasks, questions without a correct answer,
     // and answers given in front of a class. `Did` means that a task was solved.
-    let (key, item, is_added) = match response {
+    let (key, item, belongs_on_list) = match response {
         _ if course.story().is_some() => return,
         StudentResponse::Did if course.graded_attempt().is_some() => (SOLVED_KEY, name, true),
-        _ if response == StudentResponse::Did || answer.is_none() || course.start().has_class => return,
+        _ if response == StudentResponse::Did || correct_answer.is_none() || course.start().has_class => return,
         _ => (MISSED_KEY, item, !is_correct),
     };
     let mut items = load_list(key, environment);
@@ -119,10 +120,10 @@ pub fn update_record(course: &Course, environment: &mut dyn PageEnvironment) {
     if items.contains(&item) {
         return;
     }
-    let count = items.len();
+    let count_before = items.len();
     items.retain(|text| !text.starts_with(&question_prefix));
-    if is_added || items.len() != count {
-        items.extend(is_added.then_some(item));
+    if belongs_on_list || items.len() != count_before {
+        items.extend(belongs_on_list.then_some(item));
         environment.set_item(key, Some(&items.join(" ")));
     }
 }

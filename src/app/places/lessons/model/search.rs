@@ -113,8 +113,8 @@ impl Scope {
             _ => Self::Example,
         };
         // The first variant of the lesson stands for all of them.
-        let runs: Vec<_> = lesson.variants.iter().take(1).flat_map(|variant| &variant.runs).map(scope).collect();
-        lesson.chapters.iter().map_while(|chapter| runs.get(chapter.run).copied()).collect()
+        let run_scopes: Vec<_> = lesson.variants.iter().take(1).flat_map(|variant| &variant.runs).map(scope).collect();
+        lesson.chapters.iter().map_while(|chapter| run_scopes.get(chapter.run).copied()).collect()
     }
 
     /// Says where a sentence comes from, so that it is not mistaken for a rule of Raft.
@@ -190,10 +190,10 @@ impl Search {
     fn hit_with_quote(&self, found: &Match<'_>) -> Hit {
         let mut hit = self.hits[found.document].clone();
         if let Hit { destination: Destination::Lesson(lesson, chapter), sentence: quote @ None, .. } = &mut hit
-            && let Some((number, sentence)) = found.passage
+            && let Some((chapter_offset, sentence)) = found.passage
         {
             // A part of the story counts its chapters from its own first one.
-            *chapter += number;
+            *chapter += chapter_offset;
             *quote = Some(self.scopes[*lesson].get(*chapter).unwrap_or(&Scope::Example).quote(sentence));
         }
         hit
@@ -217,10 +217,11 @@ impl Search {
                 continue;
             }
             let Unit { lesson, wording, story, follow_ups, answers, .. } = unit;
-            let text = |(chapter, own): (usize, &ChapterWording)| {
-                let follow_up = follow_ups.get(chapter).into_iter().flatten().map(|up| &up.words);
+            let text = |(chapter, chapter_wording): (usize, &ChapterWording)| {
+                let follow_up = follow_ups.get(chapter).into_iter().flatten().map(|follow_up| &follow_up.words);
                 // `says` is the text before the question, and `then` is the text after the answer.
-                let paragraphs = [own].into_iter().chain(follow_up).flat_map(|part| [part.says.as_str(), &part.then]);
+                let paragraphs =
+                    [chapter_wording].into_iter().chain(follow_up).flat_map(|part| [part.says.as_str(), &part.then]);
                 paragraphs.collect::<Vec<_>>().join("\n")
             };
             let texts: Vec<_> = wording.chapters.iter().enumerate().map(text).collect();
@@ -281,8 +282,9 @@ impl Search {
         let languages: Vec<_> = loaded_languages().map(|language| all_terms(language.catalogue)).collect();
         for term in glossary(language()) {
             let (mut names, mut meanings) = (String::new(), String::new());
-            for it in languages.iter().map(|terms| &terms[term.number]) {
-                (names, meanings) = (format!("{names}{}\n", it.name), format!("{meanings} {}", it.meaning));
+            for translation in languages.iter().map(|terms| &terms[term.number]) {
+                (names, meanings) =
+                    (format!("{names}{}\n", translation.name), format!("{meanings} {}", translation.meaning));
             }
             let hit =
                 hit(Destination::Page(Target::Term(term.number)), term.name.into(), "glossary-heading", &term.meaning);
@@ -296,12 +298,12 @@ impl Search {
                 let (topic, protocol) = (format!("topic-{topic}"), language().words(family).protocol);
                 for &rule in rules {
                     // A rule that can be disabled is also found by the label of its switch.
-                    let switch = rule
+                    let switch_labels = rule
                         .switch
                         .into_iter()
                         .flat_map(|name| loaded_languages().map(|language| language.catalogue.switch(name)));
-                    let switch: String = switch.map(|name| format!("{name}\n")).collect();
-                    let keywords = format!("{switch}{}{protocol} {}", translations(&topic), rule.source);
+                    let switch_labels: String = switch_labels.map(|name| format!("{name}\n")).collect();
+                    let keywords = format!("{switch_labels}{}{protocol} {}", translations(&topic), rule.source);
                     let detail = format!("{protocol} · {} · {}", label!(&topic), rule.source);
                     let hit = hit(Destination::Page(Target::Rule(family, rule)), wording(rule), "tab-rules", &detail);
                     self.add(hit, [&translations(&message_id(rule)), &keywords, ""], RULE_WEIGHT);
@@ -312,18 +314,18 @@ impl Search {
 
     /// Indexes the rule changes of *What if?*. Their verdicts are left out, because it asks for a guess first.
     fn add_rule_changes(&mut self) {
-        let variant = |name, change: String, detail: &str| {
+        let change_hit = |name, change: String, detail: &str| {
             let title = label!("lessons-variant", change = change);
             hit(Destination::Page(Target::Variant(name)), title, "lessons-rule-variants", detail)
         };
         let sizes = ["what-if-election-quorum", "what-if-commit-quorum"].map(translations).concat();
-        let quorum_hit = variant(QUORUM, label!("what-if-quorum"), "");
+        let quorum_hit = change_hit(QUORUM, label!("what-if-quorum"), "");
         self.add(quorum_hit, [&translations("what-if-quorum"), "", &sizes], OTHER_WEIGHT);
-        for it in Variant::ALL {
-            let (name, rule) = (it.name(), it.rule());
+        for rule_variant in Variant::ALL {
+            let (name, rule) = (rule_variant.name(), rule_variant.rule());
             let title = translations(&format!("variant-{}", name.replace('_', "-")));
             let detail = label!("lessons-variant-rule", rule = wording(rule));
-            let hit = variant(name, rule_change_name(name), &detail);
+            let hit = change_hit(name, rule_change_name(name), &detail);
             self.add(hit, [&title, "", &translations(&message_id(rule))], OTHER_WEIGHT);
         }
     }

@@ -77,7 +77,7 @@ fn push_chinese(terms: &mut String, chunk: &[char]) {
     let push_pairs = |terms: &mut String, unknown: &[char]| {
         unknown.windows(unknown.len().clamp(1, 2)).for_each(|pair| terms.extend(pair.iter().chain(&[' '])));
     };
-    let (mut start, mut at) = (0, 0);
+    let (mut unknown_start, mut at) = (0, 0);
     while at < chunk.len() {
         let mut word: String = chunk[at..].iter().take(WORD_MAX).collect();
         while !word.is_empty() && !REPLACEMENTS.contains_key(&*word) && !IGNORED.contains(&*word) {
@@ -87,12 +87,12 @@ fn push_chinese(terms: &mut String, chunk: &[char]) {
             at += 1;
             continue;
         }
-        push_pairs(terms, &chunk[start..at]);
+        push_pairs(terms, &chunk[unknown_start..at]);
         terms.extend(REPLACEMENTS.get(&*word).into_iter().flat_map(|&term| [term, " "]));
         at += word.chars().count();
-        start = at;
+        unknown_start = at;
     }
-    push_pairs(terms, &chunk[start..]);
+    push_pairs(terms, &chunk[unknown_start..]);
 }
 
 /// The terms of a text, each with a space before and after it.
@@ -133,9 +133,9 @@ pub fn mentions_kafka(text: &str) -> bool {
 /// Whether two words differ by one missing, extra or wrong letter, or by two swapped ones. Their first letters
 /// must agree.
 pub fn is_typo(one: &str, other: &str) -> bool {
-    let same = one.bytes().zip(other.bytes()).take_while(|(a, b)| a == b).count();
-    match (&one.as_bytes()[same..], &other.as_bytes()[same..]) {
-        _ if same == 0 => false,
+    let prefix_length = one.bytes().zip(other.bytes()).take_while(|(a, b)| a == b).count();
+    match (&one.as_bytes()[prefix_length..], &other.as_bytes()[prefix_length..]) {
+        _ if prefix_length == 0 => false,
         // The two letters after the common prefix are swapped.
         ([a, b, one @ ..], [c, d, other @ ..]) if (a, b, one) == (d, c, other) => true,
         // The rest agrees after skipping a letter in one word, in the other, or in both.
@@ -145,16 +145,16 @@ pub fn is_typo(one: &str, other: &str) -> bool {
 
 /// The sentences of a text. A full stop within "§5.2" ends none.
 pub fn sentences(text: &str) -> Vec<&str> {
-    let (mut all, mut start) = (Vec::new(), 0);
+    let (mut sentences, mut start) = (Vec::new(), 0);
     for (at, mark) in text.match_indices(['.', '?', '!', '。', '？', '！', '\n']) {
         let rest = text[at + mark.len()..].trim_start_matches(['”', ')', '）']);
         if !matches!(mark, "." | "?" | "!") || rest.starts_with(' ') {
             let end = text.len() - rest.len();
-            all.push(text[start..end].trim());
+            sentences.push(text[start..end].trim());
             start = end;
         }
     }
-    all.push(text[start..].trim());
-    all.retain(|it| !it.is_empty());
-    all
+    sentences.push(text[start..].trim());
+    sentences.retain(|sentence| !sentence.is_empty());
+    sentences
 }

@@ -24,7 +24,7 @@ pub struct Resumption {
     /// The run in which the student was working on the chapter's task.
     pub attempt: Option<Session>,
     /// The student's answer, if the chapter's question is no longer open.
-    pub answer: Option<StudentResponse>,
+    pub response: Option<StudentResponse>,
 }
 
 /// Remembers what is stored for the open lesson, so that only changes are written.
@@ -113,25 +113,25 @@ impl LessonTracker {
     ) -> Resumption {
         self.update_owner(course, environment);
         self.saved_attempt = None;
-        let answer = course.response().filter(|_| stored.is_some_and(|progress| progress.is_answered));
+        let response = course.response().filter(|_| stored.is_some_and(|progress| progress.is_answered));
         if !course.has_task() || course.start().has_class {
-            return Resumption { attempt: None, answer };
+            return Resumption { attempt: None, response };
         }
         let (key, stored_key) = (self.attempt_key(course), stored.and_then(|progress| progress.attempt.as_deref()));
         // Up to version 1.3, an attempt was stored as a saved run, and the progress had that run's id.
         let load_old_attempt = || load_saved_run(stored_key?, environment);
         // The owner matters only for the graded challenge.
         match course.graded_attempt().and(self.owner.as_deref()) {
-            _ if stored_key == Some(key.name()) => Resumption { attempt: key.load(environment), answer },
-            None => Resumption { attempt: load_old_attempt(), answer },
+            _ if stored_key == Some(key.name()) => Resumption { attempt: key.load(environment), response },
+            None => Resumption { attempt: load_old_attempt(), response },
             Some(owner) => {
                 // Such an old attempt has no owner. It can be this one's only if the assignment has the old format, and
                 // the attempt is either unanswered or was credited to them.
                 let may_be_own = challenges::has_fixed_challenges(owner)
-                    && (answer.is_none() || challenges::has_solution(owner, course.name(), environment));
+                    && (response.is_none() || challenges::has_solution(owner, course.name(), environment));
                 Resumption {
                     attempt: key.load(environment).or_else(|| load_old_attempt().filter(|_| may_be_own)),
-                    answer: None,
+                    response: None,
                 }
             }
         }
@@ -165,15 +165,15 @@ impl LessonTracker {
             .filter(|course| course.is_lesson() || course.goal().is_some())
             .map(|course| self.attempt_key(course));
         // The run that was last written under this key, if any.
-        let saved_snapshot = self
+        let saved_run = self
             .saved_attempt
             .take()
             .filter(|(saved_key, _)| Some(saved_key) == key.as_ref())
-            .map(|(_, snapshot)| snapshot);
+            .map(|(_, encoded_run)| encoded_run);
         let Some(key) = key else { return true };
-        let snapshot = runs.task_attempt().map(EncodedRun::of);
-        let is_saved = snapshot == saved_snapshot || key.save(snapshot.as_ref(), environment);
-        self.saved_attempt = if is_saved { snapshot } else { saved_snapshot }.map(|snapshot| (key, snapshot));
+        let encoded_run = runs.task_attempt().map(EncodedRun::of);
+        let is_saved = encoded_run == saved_run || key.save(encoded_run.as_ref(), environment);
+        self.saved_attempt = if is_saved { encoded_run } else { saved_run }.map(|encoded_run| (key, encoded_run));
         is_saved
     }
 

@@ -61,8 +61,8 @@ pub fn text(title: String, detail: String) -> Html {
 }
 
 /// A list under a heading, or nothing if it is empty. The items after the first `visible_count` are folded.
-pub fn section(heading: String, mut items: Vec<Html>, visible: usize) -> Html {
-    let rest = items.split_off(items.len().min(visible));
+pub fn section(heading: String, mut items: Vec<Html>, visible_count: usize) -> Html {
+    let folded_items = items.split_off(items.len().min(visible_count));
     html! {
         if !items.is_empty() {
             <section class="hits" aria-label={heading.clone()}>
@@ -71,10 +71,10 @@ pub fn section(heading: String, mut items: Vec<Html>, visible: usize) -> Html {
                 </div>
                 <div>
                     <ul>{ items }</ul>
-                    if !rest.is_empty() {
+                    if !folded_items.is_empty() {
                         <details>
-                            <summary>{ label!("lessons-more-results", count = rest.len()) }</summary>
-                            <ul>{ rest }</ul>
+                            <summary>{ label!("lessons-more-results", count = folded_items.len()) }</summary>
+                            <ul>{ folded_items }</ul>
                         </details>
                     }
                 </div>

@@ -27,11 +27,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// `Lesson::path` is the number of a lesson's group in this list. This group follows the sections of the Raft paper.
-const PAPER_SECTIONS: usize = 0;
+const PAPER_GROUP: usize = 0;
 
 /// Each section of electives: its group number, and the Fluent ids of its heading and its description.
 const ELECTIVES: [(usize, &str, &str); 7] = [
-    (PAPER_SECTIONS, "lessons-course", "lessons-course-about"),
+    (PAPER_GROUP, "lessons-course", "lessons-course-about"),
     (1, "lessons-handling-faults", "lessons-faults-about"),
     (2, "lessons-why-each-rule-matters", "lessons-rules-about"),
     (4, "lessons-clients", "lessons-clients-about"),
@@ -49,9 +49,9 @@ pub async fn load() -> Option<Units> {
         let code = selected_language().code;
         // The lessons, the story and the tour each have two files: their structure, and their text in this language.
         let names = ["all", code, "story", &format!("{code}-story"), "tour", &format!("{code}-tour")];
-        let [lessons, words, story, story_text, tour, tour_text] =
+        let [lessons, lesson_text, story, story_text, tour, tour_text] =
             names.map(|name| browser::fetch_text(&format!("lessons/{name}.json")));
-        let mut units = unit::all(&lessons.await?, &words.await?)?;
+        let mut units = unit::all(&lessons.await?, &lesson_text.await?)?;
         units.push(Story::read(story::NAME, &story.await?, &story_text.await?)?.into());
         units.push(Story::read(story::TOUR, &tour.await?, &tour_text.await?)?.into());
         // The user may have changed the language during the download.
@@ -115,7 +115,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
         html! {
             <li key={lesson.name.clone()}>
                 <Button kind={ButtonKind::Card} href={link(unit, *is_protocol_view)}>
-                    if lesson.path == PAPER_SECTIONS {
+                    if lesson.path == PAPER_GROUP {
                         <span class="lesson-number">{ format!("§{}", notes.section) }</span>
                     } else {
                         <Thumbnail moment={lesson.still.clone()} />
@@ -130,16 +130,16 @@ pub fn Lessons(props: &LessonsProps) -> Html {
     };
     // A lesson that a newer one has replaced is no longer listed, except for a student who has a result in it.
     let is_shown = |unit: &Unit| unit.is_listed() || student_record.status(unit) != LessonStatus::New;
-    let lessons = |path: usize| units.iter().filter(move |unit| unit.lesson.path == path && is_shown(unit));
-    let elective = |(path, heading, note): (usize, &'static str, &'static str)| {
+    let lessons = |group: usize| units.iter().filter(move |unit| unit.lesson.path == group && is_shown(unit));
+    let elective = |(group, heading, note): (usize, &'static str, &'static str)| {
         html! {
             <details class="elective">
                 <summary>
-                    <b>{ label!(heading) }{ format!(" ({}) ", lessons(path).count()) }</b>
+                    <b>{ label!(heading) }{ format!(" ({}) ", lessons(group).count()) }</b>
                     <small>{ label!(note) }</small>
                 </summary>
-                <ul class={classes!("cards", (path == PAPER_SECTIONS).then_some("course by-section"))}>
-                    { for lessons(path).map(card) }
+                <ul class={classes!("cards", (group == PAPER_GROUP).then_some("course by-section"))}>
+                    { for lessons(group).map(card) }
                 </ul>
             </details>
         }

@@ -31,13 +31,14 @@ fn title(units: &[Unit], step: &str) -> String {
     find_unit(units, step).map_or_else(|| name(Kind::Node), |unit| unit.wording.title.clone())
 }
 
-fn with_challenges(units: &[Unit]) -> impl Iterator<Item = &Unit> {
+fn lessons_with_challenges(units: &[Unit]) -> impl Iterator<Item = &Unit> {
     path::STEPS.into_iter().filter_map(|step| find_unit(units, step)).filter(|unit| unit.challenge.is_some())
 }
 
-fn solved_count(units: &[Unit], student_record: &StudentRecord) -> String {
-    let solved = with_challenges(units).filter(|unit| student_record.status(unit) == LessonStatus::Solved).count();
-    label!("lessons-solved-count", solved = solved, count = with_challenges(units).count())
+fn solved_count_text(units: &[Unit], student_record: &StudentRecord) -> String {
+    let solved =
+        lessons_with_challenges(units).filter(|unit| student_record.status(unit) == LessonStatus::Solved).count();
+    label!("lessons-solved-count", solved = solved, count = lessons_with_challenges(units).count())
 }
 
 /// The URL of a chapter. If the current URL hides the answers for use in class, so does this one.
@@ -152,7 +153,7 @@ pub(super) fn next_step(units: &[Unit], student_record: &StudentRecord) -> Html 
             <div class="card open-lesson">
                 <p>
                     <b>{ heading }</b>
-                    <small>{ solved_count(units, student_record) }</small>
+                    <small>{ solved_count_text(units, student_record) }</small>
                 </p>
                 <Button kind={ButtonKind::Primary} href={address::of_step(&NextStep::of_path(step))}>{ action }</Button>
             </div>
@@ -174,13 +175,13 @@ fn unsolved_challenges(units: &[Unit], student_record: &StudentRecord) -> Html {
         let start = LessonStart { chapter: unit.lesson.chapters.len(), ..LessonStart::default() };
         hits::link(chapter_link(unit, start), unit.notes.template.general_task(), unit.wording.title.clone())
     };
-    let open = with_challenges(units).filter(|unit| student_record.status(unit) == LessonStatus::Seen);
-    hits::section(label!("lessons-open-challenges"), open.map(link).collect(), VISIBLE_ITEMS)
+    let unsolved = lessons_with_challenges(units).filter(|unit| student_record.status(unit) == LessonStatus::Seen);
+    hits::section(label!("lessons-open-challenges"), unsolved.map(link).collect(), VISIBLE_ITEMS)
 }
 
 /// What a student can do after the path: practise, check the logs of their own Raft, or study KRaft.
 fn suggestions() -> Html {
-    let logs = Route { screen: Some(Screen::CheckLogs), ..address::current().to(Subject::Sandbox) };
+    let check_logs_route = Route { screen: Some(Screen::CheckLogs), ..address::current().to(Subject::Sandbox) };
     let offer = |(href, heading, about): (String, String, String)| {
         html! {
             <li>
@@ -193,7 +194,7 @@ fn suggestions() -> Html {
     };
     let cards = [
         (address::of(Request::of(Kind::OFFERED[0])), label!("practice-title"), label!("lessons-offer-practice")),
-        (address::url(&logs), label!("lessons-offer-lab"), label!("lessons-offer-lab-about")),
+        (address::url(&check_logs_route), label!("lessons-offer-lab"), label!("lessons-offer-lab-about")),
         (address::of_lesson(path::KRAFT[0]), label!("lessons-kraft-course"), label!("lessons-offer-kraft")),
     ];
     html! { <ul class="cards offers">{ for cards.map(offer) }</ul> }
@@ -209,7 +210,7 @@ pub fn path_end(units: &[Unit], student_record: &StudentRecord) -> Html {
                 <section>
                     <div>
                         <h2>{ label!("lessons-your-progress") }</h2>
-                        <p class="note">{ solved_count(units, student_record) }</p>
+                        <p class="note">{ solved_count_text(units, student_record) }</p>
                     </div>
                     { step_cards(&path::STEPS, units, student_record) }
                 </section>

@@ -86,12 +86,16 @@ impl Board {
         let winners = attempt.draft.value(Field::Winners, &attempt.problem);
         let selected: ReplicaSet = session.sim().ids().filter(|id| winners.contains(&(u64::from(id.0) + 1))).collect();
         let node = |id: ReplicaId| {
-            let named = |name| blank_node(&session, id, label!(name, node = id.0 + 1));
+            let node_with_label = |name| blank_node(&session, id, label!(name, node = id.0 + 1));
             // A node's `word` is the label of its state, such as "crashed".
             match session.sim().replica(id) {
-                None => Node { role: None, word: local_node(&session, id, true).word, ..named("practice-node-down") },
-                Some(_) if selected.contains(id) => Node { word: "✓", ..named("practice-node-selected") },
-                Some(_) => named("practice-node"),
+                None => Node {
+                    role: None,
+                    word: local_node(&session, id, true).word,
+                    ..node_with_label("practice-node-down")
+                },
+                Some(_) if selected.contains(id) => Node { word: "✓", ..node_with_label("practice-node-selected") },
+                Some(_) => node_with_label("practice-node"),
             }
         };
         let scene = Scene::of_nodes(session.sim().ids().map(node).map(Rc::new).collect());
@@ -119,8 +123,8 @@ impl Board {
         };
         let mut session = session_at(problem, event_index, None);
         session.set_playhead(session.next_due_us());
-        let (name, link) = (session.sim().next_event()?.name, Some(session.run().to_link()));
-        let event = Some(card(&session, name, problem, is_unanswered)?);
+        let (event_name, link) = (session.sim().next_event()?.name, Some(session.run().to_link()));
+        let event = Some(card(&session, event_name, problem, is_unanswered)?);
         if !is_unanswered {
             session.step();
         }
@@ -128,9 +132,9 @@ impl Board {
         if attempt.is_revealed {
             return Some(Self { event, caption, link, ..Self::of_cluster(&session) });
         }
-        let observations = Observations::new(&session, name.place());
+        let observations = Observations::new(&session, event_name.place());
         let picture = if is_unanswered {
-            Picture::receiving(&session, &observations, message_of(name)?)?
+            Picture::receiving(&session, &observations, message_of(event_name)?)?
         } else {
             Picture::observed(&session, &observations)
         };
@@ -158,8 +162,8 @@ fn log_table(attempt: &Attempt, event_index: usize, sim: &Sim) -> Option<LogTabl
             let field = draft.current_field(problem);
             let commit_index = draft.value(Field::CommitIndex, problem).pop().unwrap_or(delivery.before.commit_index);
             let edited = NodeState { log: draft.log(problem), commit_index, ..delivery.before.clone() };
-            let has_result = matches!(field, Field::Log | Field::CommitIndex);
-            append_logs(delivery, has_result.then_some(&edited), has_result.then_some((draft, field)))
+            let is_editing_result = matches!(field, Field::Log | Field::CommitIndex);
+            append_logs(delivery, is_editing_result.then_some(&edited), is_editing_result.then_some((draft, field)))
                 .unwrap_or_else(|| own_log(sim, &edited, (problem.kind == Kind::Commit).then_some(Edit::Commit)))
         }
         (Question::Election(_) | Question::Run { .. }, _) => return None,

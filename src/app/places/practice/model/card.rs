@@ -10,8 +10,9 @@ use crate::session::Session;
 use crate::sim::EventName;
 
 /// The card of the next delivery. Once the decision is answered, it marks the rule that the problem is about.
-pub fn card(session: &Session, name: EventName, problem: &Problem, is_unanswered: bool) -> Option<EventView> {
-    let (mut event, receiver) = (event_view(session, name, is_unanswered)?, session.sim().status(name.place())?);
+pub fn card(session: &Session, event_name: EventName, problem: &Problem, is_unanswered: bool) -> Option<EventView> {
+    let (mut event, receiver) =
+        (event_view(session, event_name, is_unanswered)?, session.sim().status(event_name.place())?);
     // The second column is that of the receiver.
     event.headings[1] = label!("viewpoint-you");
     let is_deciding = |row: &Comparison| row.topic.rules().contains(&problem.case.rule().name);
@@ -25,7 +26,7 @@ pub fn card(session: &Session, name: EventName, problem: &Problem, is_unanswered
             (Topic::Vote, Some(id)) => row.receiver_value = label!("node-voted-for", node = id.to_string()),
             // A leader has this value for every follower, so the text says which one is meant.
             (Topic::Progress, _) => {
-                let (sender, ..) = message_of(name)?;
+                let (sender, ..) = message_of(event_name)?;
                 row.receiver_value =
                     label!("practice-for-sender", value = row.receiver_value.as_str(), node = sender.to_string());
             }

@@ -45,8 +45,9 @@ fn response_reason(&Response { from, ref before, ref after, votes, next_index, c
 /// Why a node can or cannot win: its last entry, and the nodes that would vote for it.
 fn candidacy_reason(election: &Election, candidacy: &Candidacy) -> String {
     let (term, index) = election.nodes[candidacy.id.index()].last_entry();
-    let others = candidacy.votes.iter().filter(|&id| id != candidacy.id).map(|id| id.to_string()).collect::<Vec<_>>();
-    let voters = match others.as_slice() {
+    let other_voters =
+        candidacy.votes.iter().filter(|&id| id != candidacy.id).map(|id| id.to_string()).collect::<Vec<_>>();
+    let voters = match other_voters.as_slice() {
         [] => String::new(),
         [number] => label!("name-node", number = number.as_str()),
         [rest @ .., last] => {
@@ -55,7 +56,7 @@ fn candidacy_reason(election: &Election, candidacy: &Candidacy) -> String {
         }
     };
     let node = candidacy.id.0 + 1;
-    if others.is_empty() {
+    if other_voters.is_empty() {
         label!("practice-why-alone", node = node, term = term, index = index)
     } else if candidacy.wins {
         label!("practice-why-wins", node = node, term = term, index = index, voters = voters)
@@ -66,7 +67,7 @@ fn candidacy_reason(election: &Election, candidacy: &Candidacy) -> String {
 
 /// Why a request is accepted or rejected, or why an acknowledgement does or does not advance the leader's commitIndex.
 fn delivery_reason(Delivery { message, before, correct, case, .. }: &Delivery) -> String {
-    let (own_term, own_index) = before.last_entry();
+    let (own_last_term, own_last_index) = before.last_entry();
     match *message {
         Message::RequestVote { term, last_term, last_index } => {
             let voted = before.voted_for.map_or(0, |id| id.0 + 1);
@@ -75,28 +76,28 @@ fn delivery_reason(Delivery { message, before, correct, case, .. }: &Delivery) -
                 Case::AlreadyVoted => label!("practice-why-voted", voted = voted, term = term),
                 Case::RepeatedRequest => label!("practice-why-repeated", voted = voted, term = term),
                 Case::VoteInNewTerm => label!("practice-why-new-term", voted = voted, own = before.term),
-                Case::OlderLastTerm => label!("practice-why-older", term = last_term, own = own_term),
-                Case::NewerLastTerm => label!("practice-why-newer", term = last_term, own = own_term),
+                Case::OlderLastTerm => label!("practice-why-older", term = last_term, own = own_last_term),
+                Case::NewerLastTerm => label!("practice-why-newer", term = last_term, own = own_last_term),
                 Case::ShorterLog => {
-                    label!("practice-why-shorter", term = last_term, index = last_index, own = own_index)
+                    label!("practice-why-shorter", term = last_term, index = last_index, own = own_last_index)
                 }
-                _ => label!("practice-why-long-enough", term = last_term, index = last_index, own = own_index),
+                _ => label!("practice-why-long-enough", term = last_term, index = last_index, own = own_last_index),
             }
         }
         Message::AppendEntries { term, prev_term, prev_index, .. } => {
-            let kept = before.log.iter().zip(&correct.state.log).take_while(|(old, new)| old == new).count();
+            let kept_count = before.log.iter().zip(&correct.state.log).take_while(|(old, new)| old == new).count();
             match case {
                 Case::StaleLeader => label!("practice-why-stale", term = term, own = before.term),
-                Case::MissingEntry => label!("practice-why-missing", index = prev_index, own = own_index),
+                Case::MissingEntry => label!("practice-why-missing", index = prev_index, own = own_last_index),
                 Case::TermMismatch => {
                     let own = before.term_at(prev_index).unwrap_or(0);
                     label!("practice-why-mismatch", index = prev_index, term = prev_term, own = own)
                 }
                 Case::Conflict => {
-                    let (own, term) = (before.log[kept], correct.state.log[kept]);
-                    label!("practice-why-conflict", index = kept + 1, own = own, term = term)
+                    let (own, term) = (before.log[kept_count], correct.state.log[kept_count]);
+                    label!("practice-why-conflict", index = kept_count + 1, own = own, term = term)
                 }
-                Case::KnownEntries => label!("practice-why-known", index = own_index),
+                Case::KnownEntries => label!("practice-why-known", index = own_last_index),
                 _ => label!("practice-why-appends", index = prev_index, term = prev_term),
             }
         }

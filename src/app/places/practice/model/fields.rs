@@ -63,7 +63,9 @@ pub fn role_name(role: RoleKind) -> String {
 #[must_use]
 pub fn inputs(problem: &Problem) -> Vec<Input> {
     // A reply is encoded as 1 for yes, and 0 for no.
-    let reply = |yes| (label!("practice-field-reply"), Control::OneOf(vec![(1, yes), (0, label!("practice-reject"))]));
+    let reply = |yes_label| {
+        (label!("practice-field-reply"), Control::OneOf(vec![(1, yes_label), (0, label!("practice-reject"))]))
+    };
     let input = |(field, _)| {
         let (label, control) = match field {
             Field::VoteGranted => reply(label!("practice-grant")),

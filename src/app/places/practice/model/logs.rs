@@ -86,10 +86,10 @@ pub fn election_logs(election: &Election) -> LogTable {
 
 /// The deciding node's log. A leader also gets a row for each follower, with the entries that it has acknowledged.
 pub fn own_log(sim: &Sim, node: &NodeState, action: Option<EntryAction>) -> LogTable {
-    let own = LogRow { action, ..LogRow::of(label!("practice-your-log"), &node.log, node.commit_index) };
+    let own_row = LogRow { action, ..LogRow::of(label!("practice-your-log"), &node.log, node.commit_index) };
     let mut peers = sim.replica(node.id).and_then(Replica::peers).unwrap_or_default();
     peers.retain(|peer| peer.id != node.id);
-    let follower = |peer: &PeerView| {
+    let follower_row = |peer: &PeerView| {
         let slot = |(offset, &term)| {
             if peer.matched.is_some_and(|match_index| offset < match_index) {
                 Slot { state: entry_state(offset, node.commit_index), term: Some(term) }
@@ -108,7 +108,11 @@ pub fn own_log(sim: &Sim, node: &NodeState, action: Option<EntryAction>) -> LogT
     };
     // `next` is an offset from 0, whereas nextIndex counts from 1.
     let variables = [column("matchIndex", |peer| peer.matched), column("nextIndex", |peer| Some(peer.next? + 1))];
-    table([own].into_iter().chain(peers.iter().map(follower)).collect(), 0, variables.into_iter().flatten().collect())
+    table(
+        [own_row].into_iter().chain(peers.iter().map(follower_row)).collect(),
+        0,
+        variables.into_iter().flatten().collect(),
+    )
 }
 
 /// For an AppendEntries request: the log before it, its entries, and the log after it. With a draft, the entries that
@@ -119,9 +123,9 @@ pub fn append_logs(
     editing: Option<(&Draft, Field)>,
 ) -> Option<LogTable> {
     let Message::AppendEntries { prev_index, entries, .. } = message else { return None };
-    let mut own = LogRow::of(label!("practice-your-log"), &before.log, before.commit_index);
+    let mut own_row = LogRow::of(label!("practice-your-log"), &before.log, before.commit_index);
     let truncated_from = editing.and_then(|(draft, _)| draft.truncated_from).unwrap_or(u64::MAX);
-    for (_, slot) in (0..).zip(&mut own.slots).filter(|&(offset, _)| offset >= truncated_from) {
+    for (_, slot) in (0..).zip(&mut own_row.slots).filter(|&(offset, _)| offset >= truncated_from) {
         slot.state = SlotState::Omitted;
     }
     let request = LogRow::new(label!("practice-entries"), *prev_index, entries, |_| SlotState::Stored);
@@ -131,7 +135,7 @@ pub fn append_logs(
         Some((_, Field::CommitIndex)) => [None, None, Some(Edit::Commit)],
         _ => [None; 3],
     };
-    let rows = [own, request].into_iter().chain(result).zip(actions).map(|(row, action)| LogRow { action, ..row });
+    let rows = [own_row, request].into_iter().chain(result).zip(actions).map(|(row, action)| LogRow { action, ..row });
     // There is room for any answer, so that no entry moves while the student edits.
     Some(table(rows.collect(), (before.log.len() + entries.len()) as u64, Vec::new()))
 }

@@ -42,14 +42,19 @@ impl Score {
     }
 
     fn with_answer(self, answer: &GradedAnswer) -> Self {
-        let (seed, count) = (answer.seed.clone(), u32::from(answer.is_counted));
+        let (seed, increment) = (answer.seed.clone(), u32::from(answer.is_counted));
         if seed == self.seed {
             self
         } else if answer.is_correct {
-            Self { correct: self.correct.saturating_add(count), reviews: self.reviews.saturating_sub(1), seed, ..self }
+            Self {
+                correct: self.correct.saturating_add(increment),
+                reviews: self.reviews.saturating_sub(1),
+                seed,
+                ..self
+            }
         } else {
             let reviews = self.reviews.saturating_add(REVIEWS_PER_MISS).min(REVIEWS_MAX);
-            Self { missed: self.missed.saturating_add(count), reviews, seed, ..self }
+            Self { missed: self.missed.saturating_add(increment), reviews, seed, ..self }
         }
     }
 }
@@ -80,10 +85,10 @@ impl Progress {
     pub fn record_answer(&mut self, problem: &Problem, given: &[Vec<u64>], environment: &mut dyn PageEnvironment) {
         let (kind, seed) = (problem.kind, problem.seed);
         let missed = missed_rules(problem, given);
-        let is_due = |(rule, score): &(&ProtocolRule, Score)| *rule == term_rule() && score.reviews > 0;
+        let is_term_rule_due = |(rule, score): &(&ProtocolRule, Score)| *rule == term_rule() && score.reviews > 0;
         if !missed.is_empty() {
             self.record_under_rules(kind, seed, false, &missed, environment);
-        } else if problem.adopts_term() && self.scores(kind, environment).iter().any(is_due) {
+        } else if problem.adopts_term() && self.scores(kind, environment).iter().any(is_term_rule_due) {
             self.record_under_rules(kind, seed, true, &[term_rule(), problem.case.rule()], environment);
         } else {
             self.record_under_rules(kind, seed, true, &[problem.case.rule()], environment);

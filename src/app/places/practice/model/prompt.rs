@@ -62,12 +62,14 @@ pub fn field_help(problem: &Problem, field: Field) -> Option<String> {
 }
 
 /// The assumptions of a problem, or what has happened to the node since its previous decision.
-pub fn situation(problem: &Problem, index: usize) -> Option<String> {
-    if matches!(problem.kind, Kind::Election | Kind::Bug | Kind::Node) && index == 0 {
+pub fn situation(problem: &Problem, decision_index: usize) -> Option<String> {
+    if matches!(problem.kind, Kind::Election | Kind::Bug | Kind::Node) && decision_index == 0 {
         return Some(instructions(problem.kind));
     }
-    let (earlier, now) =
-        (receiver(&problem.decisions()[index.checked_sub(1)?])?, receiver(&problem.decisions()[index])?);
+    let (earlier, now) = (
+        receiver(&problem.decisions()[decision_index.checked_sub(1)?])?,
+        receiver(&problem.decisions()[decision_index])?,
+    );
     match now.role {
         RoleKind::Candidate if earlier.role == RoleKind::Follower => {
             Some(label!("practice-timed-out", term = now.term))

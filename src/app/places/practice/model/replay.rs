@@ -31,7 +31,7 @@ pub fn session_at(problem: &Problem, demonstration: usize, position: Option<u64>
     let mut run = run.clone();
     run.position = position.unwrap_or(positions.start);
     // Commands that come after the demonstration are dropped.
-    run.commands.retain(|placed| placed.step < positions.end);
+    run.commands.retain(|command| command.step < positions.end);
     Session::from_run(run).expect("a generated run can be replayed")
 }
 
@@ -47,18 +47,18 @@ impl Replay {
 
     pub fn update(&mut self, msg: ReplayMsg, problem: &Problem) {
         let Range { start, end } = self.positions;
-        let (step, keeps_playing) = match msg {
+        let (time_msg, keeps_playing) = match msg {
             ReplayMsg::Transport(TimeMsg::PlayPause) => {
                 self.position = if self.position == end { start } else { self.position };
                 self.is_playing = !self.is_playing;
                 return;
             }
-            ReplayMsg::Transport(step) => (step, false),
+            ReplayMsg::Transport(time_msg) => (time_msg, false),
             // A tick advances to the next visible change, rather than by a single event.
             ReplayMsg::Tick => (TimeMsg::Step { is_event: false }, self.is_playing),
         };
         let mut session = self.session(problem);
-        PlaybackState::default().update(step, &mut session);
+        PlaybackState::default().update(time_msg, &mut session);
         self.position = session.position().clamp(start, end);
         self.is_playing = keeps_playing && self.position < end;
     }

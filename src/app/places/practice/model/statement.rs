@@ -67,16 +67,16 @@ fn variable(name: &str, value: impl ToString) -> (String, String) {
 /// The variables of a node that matter for a message.
 fn variables(node: &NodeState, message: &Message) -> Vec<(String, String)> {
     let voted_for = node.voted_for.map_or_else(|| label!("value-none"), |id| id.to_string());
-    let second = match message {
+    let vote_or_commit = match message {
         Message::RequestVote { .. } => variable("votedFor", voted_for),
         _ => variable("commitIndex", node.commit_index),
     };
-    let mut all = vec![variable("currentTerm", node.term), second];
+    let mut variables = vec![variable("currentTerm", node.term), vote_or_commit];
     if let Message::Acknowledgement { .. } = message {
         let followers = (0..).map(ReplicaId).zip(&node.match_index).filter(|&(id, _)| id != node.id);
-        all.extend(followers.map(|(id, index)| variable(&format!("matchIndex[{id}]"), index)));
+        variables.extend(followers.map(|(id, index)| variable(&format!("matchIndex[{id}]"), index)));
     }
-    all
+    variables
 }
 
 fn log_row(label: String, node: &NodeState) -> LogRow {
@@ -87,7 +87,7 @@ fn log_row(label: String, node: &NodeState) -> LogRow {
 fn delivery_exhibit(Delivery { from, message, before, .. }: &Delivery) -> Exhibit {
     let (node, sender) = (before.id.0 + 1, from.0 + 1);
     let mut logs = vec![log_row(label!("practice-node", node = node), before)];
-    let fields = match *message {
+    let message_group = match *message {
         Message::RequestVote { term, last_term, last_index } => (
             label!("practice-request", name = "RequestVote", node = sender),
             vec![
@@ -116,8 +116,8 @@ fn delivery_exhibit(Delivery { from, message, before, .. }: &Delivery) -> Exhibi
         ),
     };
     let role = role_name(before.role);
-    let state = (label!("practice-receiver", node = node, role = role), variables(before, message));
-    Exhibit { title: None, groups: vec![state, fields], logs }
+    let receiver_group = (label!("practice-receiver", node = node, role = role), variables(before, message));
+    Exhibit { title: None, groups: vec![receiver_group, message_group], logs }
 }
 
 /// A delivery together with what the receiver did, for *Find the bug*.

@@ -59,13 +59,13 @@ fn field_control(attempt: &Attempt, field: Field, input: &Input, send: &Callback
 
 /// Explains how a follower sets its commitIndex, for a student on the [learning path](crate::lesson::path), which has
 /// not taught that yet.
-fn first_run_help(attempt: &Attempt, field: Field) -> Option<String> {
+fn path_step_help(attempt: &Attempt, field: Field) -> Option<String> {
     (attempt.is_path_step() && field == Field::CommitIndex).then(|| label!("practice-help-follower-commit"))
 }
 
 pub fn controls(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
     let (problem, draft) = (attempt.decision(), &attempt.draft);
-    let current = draft.current_field(problem);
+    let current_field = draft.current_field(problem);
     let fields: Vec<_> = problem.answer().into_iter().map(|(field, _)| field).zip(inputs(problem)).collect();
     let confirmed: Vec<_> = (fields.iter().take(draft.field_index))
         .filter(|(field, _)| *field != Field::Log)
@@ -74,8 +74,9 @@ pub fn controls(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
             label!("practice-confirmed", field = input.label.clone(), value = value)
         })
         .collect();
-    let current_input = fields.iter().filter(|(field, _)| *field == current);
-    let submit = if draft.is_at_last_field(problem) { label!("practice-check") } else { label!("navigation-next") };
+    let current_input = fields.iter().filter(|(field, _)| *field == current_field);
+    let submit_label =
+        if draft.is_at_last_field(problem) { label!("practice-check") } else { label!("navigation-next") };
     html! {
         <div
             class="answer"
@@ -86,16 +87,18 @@ pub fn controls(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
             if !confirmed.is_empty() {
                 <p class="note confirmed">{ confirmed.join(" · ") }</p>
             }
-            if let Some(help) = field_help(problem, current).or_else(|| first_run_help(attempt, current)) {
+            if let Some(help) = field_help(problem, current_field).or_else(|| path_step_help(attempt, current_field)) {
                 <p class="field-help">{ help }</p>
             }
             { for current_input.map(|(field, input)| field_control(attempt, *field, input, send)) }
             <p class="do">
-                <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Submit, send)}>{ submit }</Button>
+                <Button kind={ButtonKind::Primary} onclick={single_click_handler(AnswerMsg::Submit, send)}>
+                    { submit_label }
+                </Button>
                 if draft.field_index > 0 {
-                    <Button onclick={once(AnswerMsg::Back, send)}>{ label!("navigation-back") }</Button>
+                    <Button onclick={single_click_handler(AnswerMsg::Back, send)}>{ label!("navigation-back") }</Button>
                 } else if attempt.problem.kind != Kind::Node {
-                    <Button onclick={once(AnswerMsg::Next, send)}>{ label!("practice-skip") }</Button>
+                    <Button onclick={single_click_handler(AnswerMsg::Next, send)}>{ label!("practice-skip") }</Button>
                 }
             </p>
             <details>
@@ -107,7 +110,7 @@ pub fn controls(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
 }
 
 /// Ignores the second half of a double click, which would land on the button that has taken the place of the first.
-pub fn once(msg: AnswerMsg, send: &Callback<AnswerMsg>) -> Callback<MouseEvent> {
+pub fn single_click_handler(msg: AnswerMsg, send: &Callback<AnswerMsg>) -> Callback<MouseEvent> {
     let send = send.clone();
     Callback::from(move |event: MouseEvent| {
         if event.detail() < 2 {

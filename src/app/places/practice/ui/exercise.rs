@@ -163,7 +163,7 @@ pub(super) fn exercise_layout(
     let is_still = prefers_reduced_motion();
     let description = on_select.is_none().then(|| describe(&board.picture));
     // Once the student has answered, they can switch between the receiver's view and the whole cluster.
-    let viewer =
+    let receiver_name =
         board.event.as_ref().filter(|_| !is_unanswered).map(|view| language().who(view.name.place()).plain(&[]));
     let class = classes!(
         "exercise",
@@ -187,7 +187,9 @@ pub(super) fn exercise_layout(
             { logs(board.logs, last_change, send) }
             <div class="response">{ response }</div>
             <div class="reveal">
-                { for viewer.map(|node| reveal_switch(node, attempt.is_revealed, &send.reform(AnswerMsg::Reveal))) }
+                if let Some(node) = receiver_name {
+                    { reveal_switch(node, attempt.is_revealed, &send.reform(AnswerMsg::Reveal)) }
+                }
             </div>
             { steps(attempt, send) }
         </main>

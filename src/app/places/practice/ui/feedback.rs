@@ -1,6 +1,6 @@
 //! Renders what follows an answer in *Practice*: the solution, the rule that explains it, and the student's scores.
 
-use super::controls::once;
+use super::controls::single_click_handler;
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::button::{Button, ButtonKind};
@@ -106,17 +106,17 @@ fn study_link(rule: &ProtocolRule) -> Html {
 
 /// The button that leaves a problem.
 pub fn next_button(text: String, send: &Callback<AnswerMsg>) -> Html {
-    html! { <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Next, send)}>{ text }</Button> }
+    html! { <Button kind={ButtonKind::Primary} onclick={single_click_handler(AnswerMsg::Next, send)}>{ text }</Button> }
 }
 
 /// Says whether the answer was correct, and why. `next` is the control that leaves the problem. *Play a node* offers
 /// *Continue* instead until its final replay, during which only `next` is shown.
 pub fn feedback(attempt: &Attempt, next: Html, send: &Callback<AnswerMsg>) -> Html {
-    let (decision, given, is_run) =
+    let (decision, given, is_play_a_node) =
         (attempt.decision(), attempt.answer().unwrap_or_default(), attempt.problem.kind == Kind::Node);
     html! {
         <div class="feedback">
-            if !is_run || attempt.replay.is_none() {
+            if !is_play_a_node || attempt.replay.is_none() {
                 <h2 tabindex="-1">
                     { label!(if decision.is_solved_by(given) { "practice-correct" } else { "practice-incorrect" }) }
                 </h2>
@@ -126,8 +126,8 @@ pub fn feedback(attempt: &Attempt, next: Html, send: &Callback<AnswerMsg>) -> Ht
             <p
                 class="do"
             >
-                if is_run && attempt.replay.is_none() {
-                    <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Continue, send)}>
+                if is_play_a_node && attempt.replay.is_none() {
+                    <Button kind={ButtonKind::Primary} onclick={single_click_handler(AnswerMsg::Continue, send)}>
                         { label!("practice-continue") }
                     </Button>
                 } else {

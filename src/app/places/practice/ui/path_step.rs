@@ -1,7 +1,7 @@
 //! Renders the practice problem *Play a node* as a step of the [learning path](crate::lesson::path). Unlike other
 //! problems, it has a step number and an introduction, and leads on to the next lesson.
 
-use super::controls::once;
+use super::controls::single_click_handler;
 use super::exercise::{exercise, exercise_layout};
 use crate::app::common::model::next_step::NextStep;
 use crate::app::common::ui::address;
@@ -23,7 +23,9 @@ fn introduction(attempt: &Attempt, caption: String, footer: Html, send: &Callbac
         </div>
     };
     let start = html! {
-        <Button kind={ButtonKind::Primary} onclick={once(AnswerMsg::Start, send)}>{ label!("practice-start") }</Button>
+        <Button kind={ButtonKind::Primary} onclick={single_click_handler(AnswerMsg::Start, send)}>
+            { label!("practice-start") }
+        </Button>
     };
     let response = html! {
         <>
@@ -53,7 +55,7 @@ pub(super) fn path_step(attempt: &Attempt, scores: Html, send: &Callback<AnswerM
     let next = html! {
         <>
             <Button kind={ButtonKind::Primary} {href}>{ label!("lessons-next-lesson") }</Button>
-            <Button onclick={once(AnswerMsg::Next, send)}>{ label!("practice-another-run") }</Button>
+            <Button onclick={single_click_handler(AnswerMsg::Next, send)}>{ label!("practice-another-run") }</Button>
         </>
     };
     exercise(attempt, caption, next, footer, send)

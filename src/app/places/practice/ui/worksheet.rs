@@ -42,17 +42,17 @@ pub fn worksheet(
     Worksheet { request, problems, seed, count, error }: &Worksheet,
     send: &Callback<PracticeMsg>,
 ) -> Html {
-    let Request { kind, shows_answer_key: is_key, .. } = *request;
+    let Request { kind, shows_answer_key: is_answer_key, .. } = *request;
     let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
         PracticeMsg::UpdateWorksheet
     });
-    let title = |is_key| if is_key { label!("practice-key") } else { label!("practice-worksheet") };
+    let title = |is_answer_key| if is_answer_key { label!("practice-key") } else { label!("practice-worksheet") };
     let problem = |problem: &Problem| {
         html! {
             <article>
                 <h2>{ label!("practice-number", seed = problem.seed) }</h2>
-                if is_key {
+                if is_answer_key {
                     { solution(problem, &[]) }
                 } else {
                     { statement(problem) }
@@ -63,13 +63,13 @@ pub fn worksheet(
     };
     html! {
         <main class="worksheet">
-            <h1 tabindex="-1">{ title(is_key) }{ " · " }{ name(kind) }</h1>
+            <h1 tabindex="-1">{ title(is_answer_key) }{ " · " }{ name(kind) }</h1>
             <form {onsubmit}>
                 { field(label!("practice-first"), seed, &send.reform(PracticeMsg::Seed)) }
                 { field(label!("practice-count"), count, &send.reform(PracticeMsg::Count)) }
                 <Button submit=true>{ label!("practice-update") }</Button>
-                <Button href={address::of(Request { shows_answer_key: !is_key, ..*request })}>
-                    { title(!is_key) }
+                <Button href={address::of(Request { shows_answer_key: !is_answer_key, ..*request })}>
+                    { title(!is_answer_key) }
                 </Button>
                 <Button kind={ButtonKind::Primary} onclick={|_| drop(window().print())}>
                     { label!("practice-print") }
@@ -78,7 +78,7 @@ pub fn worksheet(
                     <p class="wrong" role="alert">{ error }</p>
                 }
             </form>
-            if !is_key {
+            if !is_answer_key {
                 <p class="blank">
                     <b>{ label!("practice-student") }</b>
                     <span class="line" />

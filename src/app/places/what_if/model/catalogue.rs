@@ -9,10 +9,10 @@ const TOPICS: [(&str, &[&str]); 2] = [
 ];
 
 /// The topics of Figure 2 come first, followed by the later sections of the paper. Any others come last.
-const ORDER: [&str; 7] = ["election", "replication", "commit", "terms", "membership", "snapshots", "reads"];
+const TOPIC_ORDER: [&str; 7] = ["election", "replication", "commit", "terms", "membership", "snapshots", "reads"];
 
 /// The rules of Figure 2 that can be disabled. Each precedes the variants in its topic.
-const BASIC: [&str; 6] =
+const FIGURE_2_RULES: [&str; 6] =
     ["one_vote", "compare_logs", "check_prev", "cut_at_conflict", "count_own_term", "refuse_old_term"];
 
 /// The topic of the rule that a change replaces or disables. A [`Variant`] always replaces a rule of the paper's Raft.
@@ -21,11 +21,11 @@ fn topic(name: &str, family: Family) -> &'static str {
     if let Some((topic, _)) = TOPICS.iter().find(|(_, names)| names.contains(&name)) {
         return topic;
     }
-    let standard = Variant::named(name).map(Variant::standard_rule);
-    let rulebook = if standard.is_some() { Family::PAPER } else { family }.rulebook();
+    let replaced_rule = Variant::named(name).map(Variant::standard_rule);
+    let rulebook = if replaced_rule.is_some() { Family::PAPER } else { family }.rulebook();
     let found = rulebook
         .iter()
-        .find(|(_, rules)| rules.iter().any(|&rule| Some(rule) == standard || rule.switch == Some(name)));
+        .find(|(_, rules)| rules.iter().any(|&rule| Some(rule) == replaced_rule || rule.switch == Some(name)));
     found.map_or("other", |(topic, _)| topic)
 }
 
@@ -34,7 +34,7 @@ pub fn changes_by_topic(family: Family) -> Vec<(&'static str, Vec<&'static str>)
     let variants = Variant::ALL.iter().map(|variant| variant.name());
     let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
     let (basic, others): (Vec<_>, Vec<_>) =
-        ProtocolSettings::rules(family).into_iter().partition(|name| BASIC.contains(name));
+        ProtocolSettings::rules(family).into_iter().partition(|name| FIGURE_2_RULES.contains(name));
     for name in basic.into_iter().chain([QUORUM]).chain(variants).chain(others) {
         let topic = topic(name, family);
         match groups.iter_mut().find(|(other, _)| *other == topic) {
@@ -42,7 +42,7 @@ pub fn changes_by_topic(family: Family) -> Vec<(&'static str, Vec<&'static str>)
             None => groups.push((topic, vec![name])),
         }
     }
-    groups.sort_by_key(|(topic, _)| ORDER.iter().position(|other| other == topic).unwrap_or(ORDER.len()));
+    groups.sort_by_key(|(topic, _)| TOPIC_ORDER.iter().position(|other| other == topic).unwrap_or(TOPIC_ORDER.len()));
     groups
 }
 
@@ -55,7 +55,10 @@ mod tests {
     fn the_list_opens_with_the_election_rules_and_every_change_has_its_wording() {
         for family in Family::ALL {
             let groups = changes_by_topic(family);
-            assert_eq!(groups.iter().take(3).map(|it| it.0).collect::<Vec<_>>(), ["election", "replication", "commit"]);
+            assert_eq!(
+                groups.iter().take(3).map(|group| group.0).collect::<Vec<_>>(),
+                ["election", "replication", "commit"]
+            );
             for name in ProtocolSettings::possible_changes(family) {
                 assert!(rule_change_name(name).contains(' '), "{name}");
             }

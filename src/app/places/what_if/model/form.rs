@@ -157,7 +157,7 @@ impl ExperimentForm {
     }
 
     /// The size of the cluster during a sweep: the number in the first row, or else `default`.
-    pub fn swept_nodes(&self, default: u8) -> u8 {
+    pub fn sweep_cluster_size(&self, default: u8) -> u8 {
         self.rows.first().and_then(|row| parse_number(&row.texts[0], FIELDS[0])).unwrap_or(default)
     }
 
@@ -174,12 +174,12 @@ impl ExperimentForm {
         if self.preset == Preset::CurrentMoment {
             (design.keep_messages, design.keep_timers) = (self.keep_messages, self.keep_timers);
         }
-        if let Some(field) = self.swept {
-            let range = parse_numbers(&self.sweep_texts[0], field.name(), 2);
+        if let Some(parameter) = self.swept {
+            let range = parse_numbers(&self.sweep_texts[0], parameter.name(), 2);
             let [from, to] =
                 range.map_err(|error| InputError { path: "sweep".to_owned(), ..error })?.unwrap_or_default();
-            let node = if field == SweptParameter::NodeTimeoutMs { self.swept_node() } else { 0 };
-            design.sweep = Some(Sweep::new(field, node, from, to));
+            let node = if parameter == SweptParameter::NodeTimeoutMs { self.swept_node() } else { 0 };
+            design.sweep = Some(Sweep::new(parameter, node, from, to));
         }
         for (index, row) in self.used_rows().iter().enumerate() {
             let setting = row

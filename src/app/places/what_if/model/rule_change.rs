@@ -105,8 +105,8 @@ impl RuleChange {
             let off = Some(self.name.to_owned());
             RandomSearch::new(SearchCriteria { family: Some(family), off, ..SearchCriteria::default() }, 0)
         };
-        let needs_search = self.name == QUORUM && self.impact() == Impact::Unsafe;
-        Ok((search, if needs_search { LONG_SEARCH_EVENTS } else { SHORT_SEARCH_EVENTS }))
+        let needs_long_search = self.name == QUORUM && self.impact() == Impact::Unsafe;
+        Ok((search, if needs_long_search { LONG_SEARCH_EVENTS } else { SHORT_SEARCH_EVENTS }))
     }
 
     /// An experiment that compares the change with the standard rules where it matters, and the quantity to look at.

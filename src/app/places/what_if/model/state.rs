@@ -111,8 +111,8 @@ impl WhatIf {
     /// The URL parameters that restore the first tab, such as `change=one_vote&verdict`. They are empty on other tabs,
     /// and until the user has selected a change or asked for a verdict.
     pub fn change_parameters(&self) -> Parameters {
-        let is_asked = self.is_search_complete || matches!(self.activity, WorkerActivity::Searching(_));
-        let has_verdict = self.finding.is_some() && is_asked;
+        let is_verdict_requested = self.is_search_complete || matches!(self.activity, WorkerActivity::Searching(_));
+        let has_verdict = self.finding.is_some() && is_verdict_requested;
         if self.tab != Tab::Rule || (self.rule_change == RuleChange::default() && !has_verdict) {
             return Parameters::default();
         }

@@ -162,12 +162,12 @@ impl WhatIf {
     }
 
     /// Starts the experiment that shows what the selected change costs, after the search has found no counterexample.
-    fn compare_with_standard(&mut self, current: Family, environment: &mut dyn PageEnvironment) {
+    fn compare_with_standard(&mut self, current_family: Family, environment: &mut dyn PageEnvironment) {
         if !self.rule_change.has_comparison() {
             return;
         }
         let (design, measure) = self.rule_change.comparison();
-        let base = Run::of(self.rule_change.family(current)).into_new_run();
+        let base = Run::of(self.rule_change.family(current_family)).into_new_run();
         // An experiment belongs to the tab that is selected when it starts, and the user may have moved to another.
         let selected_tab = std::mem::replace(&mut self.tab, Tab::Rule);
         self.error = self.run_experiment(&base, design, environment).err().as_ref().map(error);
@@ -182,10 +182,10 @@ impl WhatIf {
             (Some(Searching { events, runs }), WorkerActivity::Searching(_)) => {
                 self.finding = Some(Finding::Nothing { events, runs });
             }
-            (Some(NotFound { events, runs }), &mut WorkerActivity::Searching(current)) => {
+            (Some(NotFound { events, runs }), &mut WorkerActivity::Searching(current_family)) => {
                 (self.finding, self.is_search_complete) = (Some(Finding::Nothing { events, runs }), true);
                 self.stop();
-                self.compare_with_standard(current, environment);
+                self.compare_with_standard(current_family, environment);
             }
             (Some(Shrinking(counterexample)), WorkerActivity::Searching(_)) => {
                 self.finding = Some(Finding::Counterexample(counterexample))

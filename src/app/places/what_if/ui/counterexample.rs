@@ -46,10 +46,10 @@ fn logs(session: &Session, width_rem: f64) -> Html {
 pub fn Evidence(EvidenceProps { link, children }: &EvidenceProps) -> Html {
     let picture = use_memo(link.clone(), |link| {
         let session = Rc::new(Session::from_run(Run::from_link(link).ok()??).ok()?);
-        let room_rem = browser::width_rem() - MARGINS_REM;
-        let (callout, logs) = (Callout::last(&session), logs(&session, TABLE_WIDTH_REM.min(room_rem)));
+        let available_width_rem = browser::width_rem() - MARGINS_REM;
+        let (callout, logs) = (Callout::last(&session), logs(&session, TABLE_WIDTH_REM.min(available_width_rem)));
         // One rem is 16 pixels.
-        let size = (CLUSTER_SIZE.0.min(16.0 * room_rem), CLUSTER_SIZE.1);
+        let size = (CLUSTER_SIZE.0.min(16.0 * available_width_rem), CLUSTER_SIZE.1);
         Some((html! { <StillPicture {session} {size} {callout} /> }, logs))
     });
     let (cluster, logs) = (*picture).clone().unwrap_or_default();

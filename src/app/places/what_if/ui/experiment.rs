@@ -53,7 +53,12 @@ fn optional_select<T: Clone + PartialEq + 'static>(
 }
 
 /// The fields of one setting. `placeholders` has the values of those that stay empty.
-fn setting_fields(row: &SettingRow, placeholders: &SettingRow, current: Family, send: &Callback<SettingRow>) -> Html {
+fn setting_fields(
+    row: &SettingRow,
+    placeholders: &SettingRow,
+    current_family: Family,
+    send: &Callback<SettingRow>,
+) -> Html {
     let text = |(index, name): (usize, &str)| {
         let oninput = edit_callback(row, send, move |row, event: InputEvent| row.texts[index] = input_value(&event));
         html! {
@@ -70,12 +75,12 @@ fn setting_fields(row: &SettingRow, placeholders: &SettingRow, current: Family, 
         }
     };
     let protocols = ProtocolName::ALL.map(|name| (name, language().words(name.into()).protocol.to_owned())).into();
-    let family = row.protocol.or(placeholders.protocol).map_or(current, Family::from);
+    let family = row.protocol.or(placeholders.protocol).map_or(current_family, Family::from);
     let changes = ProtocolSettings::possible_changes(family)
         .into_iter()
         .map(|name| (name.to_owned(), rule_change_name(name)))
         .collect();
-    let switches = vec![(true, label!("page-on")), (false, label!("page-off"))];
+    let on_or_off = vec![(true, label!("page-on")), (false, label!("page-off"))];
     // Each protocol has its own rule changes, so selecting a protocol clears the change.
     let on_protocol = edit_callback(row, send, |row, name| (row.protocol, row.change) = (name, None));
     let on_pre_vote = edit_callback(row, send, |row, pre_vote| row.pre_vote = pre_vote);
@@ -84,7 +89,7 @@ fn setting_fields(row: &SettingRow, placeholders: &SettingRow, current: Family, 
         <>
             { optional_select(label!("panel-protocol"), protocols, row.protocol.as_ref(), &on_protocol) }
             { for FIELDS.into_iter().enumerate().map(text) }
-            { optional_select("PreVote".to_owned(), switches, row.pre_vote.as_ref(), &on_pre_vote) }
+            { optional_select("PreVote".to_owned(), on_or_off, row.pre_vote.as_ref(), &on_pre_vote) }
             { optional_select(label!("what-if-change"), changes, row.change.as_ref(), &on_rule_change) }
         </>
     }
@@ -103,10 +108,10 @@ fn options(form: &ExperimentForm, session: &Session, send: &Callback<ExperimentF
     };
     let on_range = edit_callback(form, send, |form, event: InputEvent| form.sweep_texts[0] = input_value(&event));
     let on_node = edit_callback(form, send, |form, index: usize| form.sweep_texts[1] = (index + 1).to_string());
-    let count = form.swept_nodes(form.preset.defaults_for(session.base()).nodes.unwrap_or(1));
+    let node_count = form.sweep_cluster_size(form.preset.defaults_for(session.base()).nodes.unwrap_or(1));
     // If the user shrinks the cluster, the selected node stays in the list. Running the experiment then reports it.
     let nodes: Rc<[String]> =
-        (0..count.max(form.swept_node()).min(REPLICAS_MAX)).map(|id| node(session, ReplicaId(id))).collect();
+        (0..node_count.max(form.swept_node()).min(REPLICAS_MAX)).map(|id| node(session, ReplicaId(id))).collect();
     let options: Rc<[String]> = [label!("search-none")]
         .into_iter()
         .chain(SweptParameter::ALL.iter().map(|&parameter| wording::swept(parameter)))
@@ -151,9 +156,9 @@ fn options(form: &ExperimentForm, session: &Session, send: &Callback<ExperimentF
     }
 }
 
-pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
+pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
     let cluster = context.session.base();
-    let (form, placeholders) = (&state.form, SettingRow::of(&state.form.preset.defaults_for(cluster)));
+    let (form, placeholders) = (&what_if.form, SettingRow::of(&what_if.form.preset.defaults_for(cluster)));
     let on_form = &send.reform(WhatIfMsg::Edit);
     let setting = |(index, row): (usize, &SettingRow)| {
         let name = label!("experiment-setting", number = index + 1);
@@ -176,10 +181,10 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
     let selected = Preset::ALL.iter().position(|&preset| preset == form.preset).unwrap_or(0);
     let on_change = edit_callback(form, on_form, |form, index: usize| *form = form.with_preset(Preset::ALL[index]));
     let oninput = edit_callback(form, on_form, |form, event: InputEvent| form.trials = input_value(&event));
-    let add = edit_callback(form, on_form, |form, _: MouseEvent| {
+    let add_row = edit_callback(form, on_form, |form, _: MouseEvent| {
         form.rows.push(form.rows.last().cloned().unwrap_or_default());
     });
-    let is_busy = state.activity != WorkerActivity::Idle;
+    let is_busy = what_if.activity != WorkerActivity::Idle;
     let onsubmit = send.reform(move |event: SubmitEvent| {
         event.prevent_default();
         if is_busy { WhatIfMsg::Cancel } else { WhatIfMsg::Run }
@@ -210,12 +215,12 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
                     <Button kind={ButtonKind::Primary} submit=true>
                         { if is_busy { label!("search-stop") } else { label!("experiment-run") } }
                     </Button>
-                    <Button disabled={form.rows.len() >= SETTINGS_MAX || form.swept.is_some()} onclick={add}>
+                    <Button disabled={form.rows.len() >= SETTINGS_MAX || form.swept.is_some()} onclick={add_row}>
                         { label!("experiment-add") }
                     </Button>
                 </p>
             </form>
-            { outcome(state, Tab::Experiment, send) }
+            { outcome(what_if, Tab::Experiment, send) }
         </>
     }
 }

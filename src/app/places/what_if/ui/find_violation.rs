@@ -87,7 +87,7 @@ pub fn panel(
     });
     // While searching, this reports the work so far. If the worker has crashed, it says so. Otherwise the help is
     // shown.
-    let text = match state.progress {
+    let status_text = match state.progress {
         Progress::Looks { events, runs, a_second: speed } => language().hunted(events, runs, speed),
         Progress::Broke => label!("search-failed"),
         Progress::Rests | Progress::Shrinks => String::new(),
@@ -108,7 +108,7 @@ pub fn panel(
                     { if is_running { label!("search-stop") } else { label!("search-start") } }
                 </Button>
             </p>
-            <p class="note">{ if text.is_empty() { label!("search-help") } else { text } }</p>
+            <p class="note">{ if status_text.is_empty() { label!("search-help") } else { status_text } }</p>
         </section>
     }
 }

@@ -72,9 +72,9 @@ fn search_progress(events: u64, runs: u64) -> String {
 
 /// The change's impact beside the user's guess. While the worker is busy, it reports how many runs have been searched,
 /// or how far the counterexample has been shrunk.
-fn verdict(state: &WhatIf) -> Html {
+fn verdict(what_if: &WhatIf) -> Html {
     let heading = |impact: Impact| {
-        let guess = state.guess.map(|guess| label!("what-if-your-guess", guess = impact_name(guess)));
+        let guess = what_if.guess.map(|guess| label!("what-if-your-guess", guess = impact_name(guess)));
         let class = classes!("headline", "verdict", (impact == Impact::Unsafe).then_some("alarm"));
         html! {
             <>
@@ -85,22 +85,22 @@ fn verdict(state: &WhatIf) -> Html {
             </>
         }
     };
-    match &state.finding {
+    match &what_if.finding {
         None => Html::default(),
         Some(Finding::Counterexample(counterexample)) => html! {
             <>
                 { heading(Impact::Unsafe) }
                 <p class="says">{ counterexample.says.clone() }</p>
-                if matches!(state.activity, WorkerActivity::Searching(_)) {
+                if matches!(what_if.activity, WorkerActivity::Searching(_)) {
                     <p class="note">{ language().made_small(counterexample.acts, counterexample.events, false) }</p>
                 }
             </>
         },
         Some(Finding::Nothing { events, runs }) => html! {
             <>
-                if state.is_search_complete {
-                    { heading(state.rule_change.impact()) }
-                    <p class="says">{ safety_argument(state.rule_change) }</p>
+                if what_if.is_search_complete {
+                    { heading(what_if.rule_change.impact()) }
+                    <p class="says">{ safety_argument(what_if.rule_change) }</p>
                 }
                 <p
                     class="note"
@@ -114,9 +114,9 @@ fn verdict(state: &WhatIf) -> Html {
 }
 
 /// The counterexample, if there is one, and the buttons that open a run with the change.
-fn evidence(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Option<Html> {
-    let finding = state.finding.as_ref().filter(|_| !matches!(state.activity, WorkerActivity::Searching(_)))?;
-    let (rule_change, protocol) = (state.rule_change, &context.session.base().protocol);
+fn evidence(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Option<Html> {
+    let finding = what_if.finding.as_ref().filter(|_| !matches!(what_if.activity, WorkerActivity::Searching(_)))?;
+    let (rule_change, protocol) = (what_if.rule_change, &context.session.base().protocol);
     let link = match finding {
         Finding::Counterexample(counterexample) => counterexample.run.as_str(),
         // A rule that can be disabled safely has a stored run that shows the cost.
@@ -126,7 +126,7 @@ fn evidence(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMs
         Finding::Nothing { .. } => "",
     };
     let open = controls::click_handler(Effect::Runs(RunsMsg::Given(link.to_owned())), context.on_effect);
-    let start = |name: String, keeps_changes| {
+    let start_button = |name: String, keeps_changes| {
         html! { <Button onclick={controls::click_handler(WhatIfMsg::Start { keeps_changes }, send)}>{ name }</Button> }
     };
     let buttons = html! {
@@ -134,9 +134,9 @@ fn evidence(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMs
             if !link.is_empty() {
                 <Button kind={ButtonKind::Primary} onclick={open}>{ label!("what-if-step-through") }</Button>
             }
-            { start(label!("what-if-start"), false) }
+            { start_button(label!("what-if-start"), false) }
             if !protocol.changes().is_empty() {
-                { start(label!("what-if-add"), true) }
+                { start_button(label!("what-if-add"), true) }
             }
         </p>
     };
@@ -146,13 +146,14 @@ fn evidence(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMs
     })
 }
 
-pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
-    let (rule_change, protocol) = (state.rule_change, &context.session.base().protocol);
+pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
+    let (rule_change, protocol) = (what_if.rule_change, &context.session.base().protocol);
     let guesses = [Impact::Safe, Impact::Slower, Impact::NoProgress, Impact::Unsafe]
-        .map(|impact| (impact_name(impact), state.guess == Some(impact), WhatIfMsg::Guess(impact)));
+        .map(|impact| (impact_name(impact), what_if.guess == Some(impact), WhatIfMsg::Guess(impact)));
     let on_choose = send.reform(move |name| WhatIfMsg::Choose(RuleChange { name, ..rule_change }));
-    let has_verdict = state.finding.is_some() && state.is_search_complete && state.activity == WorkerActivity::Idle;
-    let (name, msg) = match state.activity {
+    let has_verdict =
+        what_if.finding.is_some() && what_if.is_search_complete && what_if.activity == WorkerActivity::Idle;
+    let (name, msg) = match what_if.activity {
         WorkerActivity::Idle => (label!("what-if-find-out"), WhatIfMsg::FindOut),
         _ => (label!("search-stop"), WhatIfMsg::Cancel),
     };
@@ -189,10 +190,10 @@ pub fn tab(state: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg
                     class="finding-line"
                     role="status"
                 >
-                    { verdict(state) }
+                    { verdict(what_if) }
                 </div>
-                { outcome(state, Tab::Rule, send) }
-                { evidence(state, context, send) }
+                { outcome(what_if, Tab::Rule, send) }
+                { evidence(what_if, context, send) }
                 if !protocol.changes().is_empty() {
                     <p class="note start">
                         { label!("what-if-run-is-changed") }

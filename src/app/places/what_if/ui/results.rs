@@ -159,10 +159,10 @@ fn node_names(experiment: &Experiment) -> Vec<String> {
     }
 }
 
-fn chart_svg((experiment, report): &(Experiment, Report), measure: Measure, width: f64, is_file: bool) -> String {
+fn chart_svg((experiment, report): &(Experiment, Report), measure: Measure, width: f64, is_export: bool) -> String {
     match experiment.study.design().sweep {
-        Some(sweep) => chart::sweep_chart(report, sweep, measure, &node_names(experiment), width, is_file),
-        None => chart::chart(report, measure, width, is_file),
+        Some(sweep) => chart::sweep_chart(report, sweep, measure, &node_names(experiment), width, is_export),
+        None => chart::chart(report, measure, width, is_export),
     }
 }
 
@@ -183,8 +183,8 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
     let options: Rc<[String]> = measures.iter().map(|&measure| wording::measure(measure)).collect();
     let selected = measures.iter().position(|&other| other == measure).unwrap_or(0);
     let on_change = send.reform(move |index: usize| WhatIfMsg::Measure(measures[index]));
-    let open = send.clone();
-    let onclick = move |event: MouseEvent| selected_trial(&event).into_iter().for_each(|msg| open.emit(msg));
+    let on_trial = send.clone();
+    let onclick = move |event: MouseEvent| selected_trial(&event).into_iter().for_each(|msg| on_trial.emit(msg));
     let width = match experiment.tab {
         _ if browser::matches_media("(max-width: 40rem)") => NARROW_WIDTH,
         Tab::Rule => BESIDE_FORM_WIDTH,
@@ -192,10 +192,10 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
     };
     let svg = chart_svg(results, measure, width, false);
     let link = address::shared(&experiment.route());
-    let (for_svg, for_csv) = (results.clone(), results.clone());
+    let (results_for_svg, results_for_csv) = (results.clone(), results.clone());
     let save_svg =
-        move |_| download("experiment.svg", "image/svg+xml", &chart_svg(&for_svg, measure, FULL_WIDTH, true));
-    let save_csv = move |_| download("experiment.csv", "text/csv", &for_csv.1.to_csv());
+        move |_| download("experiment.svg", "image/svg+xml", &chart_svg(&results_for_svg, measure, FULL_WIDTH, true));
+    let save_csv = move |_| download("experiment.csv", "text/csv", &results_for_csv.1.to_csv());
     html! {
         <section class="results" ref={section} aria-label={label!("experiment-results")}>
             <h2 aria-live="polite">
@@ -257,24 +257,24 @@ fn Progress(&ProgressProps { played, total }: &ProgressProps) -> Html {
 }
 
 /// The error, the progress or the results of the experiment that a tab has started.
-pub fn outcome(state: &WhatIf, tab: Tab, send: &Callback<WhatIfMsg>) -> Html {
-    let progress = match &state.activity {
+pub fn outcome(what_if: &WhatIf, tab: Tab, send: &Callback<WhatIfMsg>) -> Html {
+    let progress = match &what_if.activity {
         WorkerActivity::RunningTrials { experiment, trials } if experiment.tab == tab => {
             Some((*trials, experiment.study.total_trials()))
         }
         _ => None,
     };
-    let is_own_result = state.results.as_deref().is_some_and(|(experiment, _)| experiment.tab == tab);
+    let is_own_result = what_if.results.as_deref().is_some_and(|(experiment, _)| experiment.tab == tab);
     html! {
         <>
-            if let Some(error) = &state.error {
+            if let Some(error) = &what_if.error {
                 <p class="wrong" role="alert">{ error.clone() }</p>
             }
             if let Some((played, total)) = progress {
                 <Progress {played} {total} />
             }
-            if let Some(results) = state.results.as_ref().filter(|_| is_own_result) {
-                <Results results={results.clone()} measure={state.measure} send={send.clone()} />
+            if let Some(results) = what_if.results.as_ref().filter(|_| is_own_result) {
+                <Results results={results.clone()} measure={what_if.measure} send={send.clone()} />
             }
         </>
     }

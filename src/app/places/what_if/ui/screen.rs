@@ -9,7 +9,7 @@ use crate::label;
 use yew::prelude::*;
 
 pub fn screen(
-    state: &WhatIf,
+    what_if: &WhatIf,
     search: &ViolationSearch,
     context: &PanelContext<'_>,
     send: &Callback<WhatIfMsg>,
@@ -23,10 +23,14 @@ pub fn screen(
     html! {
         <>
             <h1 class="spoken" tabindex="-1">{ label!("what-if") }</h1>
-            { switch(label!("what-if"), tabs.map(|(tab, name)| (name, state.tab == tab, WhatIfMsg::Show(tab))), send) }
-            { match state.tab {
-                    Tab::Rule => prediction::tab(state, context, send),
-                    Tab::Experiment => experiment::tab(state, context, send),
+            { switch(
+                label!("what-if"),
+                tabs.map(|(tab, name)| (name, what_if.tab == tab, WhatIfMsg::Show(tab))),
+                send,
+            ) }
+            { match what_if.tab {
+                    Tab::Rule => prediction::tab(what_if, context, send),
+                    Tab::Experiment => experiment::tab(what_if, context, send),
                     Tab::Search => find_violation::panel(search, context, on_search),
                 } }
         </>

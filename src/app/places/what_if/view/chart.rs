@@ -61,8 +61,8 @@ impl Axis {
             // The ticks at 2 and 5 fit only if each power of ten gets more than 130 pixels.
             let factors: &[f64] =
                 if (self.max / self.min).log10() * 130.0 < self.width { &[1.0, 2.0, 5.0] } else { &[1.0] };
-            let all = powers().flat_map(|power| factors.iter().map(move |factor| factor * power));
-            return all.filter(|value| (self.min..=self.max).contains(value)).collect();
+            let ticks = powers().flat_map(|power| factors.iter().map(move |factor| factor * power));
+            return ticks.filter(|value| (self.min..=self.max).contains(value)).collect();
         }
         let mut steps = powers().flat_map(|power| [power, 2.0 * power, 5.0 * power]);
         // The smallest step that keeps the ticks at least 60 pixels apart.
@@ -114,10 +114,10 @@ fn stroke(setting: usize) -> String {
 /// Draws one setting's curve from the number and the value of each trial, in ascending order. Trials that reached the
 /// time limit have no value, so the curve can end below 100 %. Each point names its trial, which a click opens.
 fn write_curve(svg: &mut String, axis: &Axis, setting: usize, ranked_trials: &[(u32, Option<f64>)]) {
-    let finished = ranked_trials.partition_point(|(_, value)| value.is_some());
+    let finished_count = ranked_trials.partition_point(|(_, value)| value.is_some());
     // Picks evenly spaced trials that divide the curve into `count` parts. Each is the trial's number, x and y.
     let samples = |count: usize| {
-        let mut ranks: Vec<usize> = (0..=count).map(|step| step * finished.saturating_sub(1) / count).collect();
+        let mut ranks: Vec<usize> = (0..=count).map(|step| step * finished_count.saturating_sub(1) / count).collect();
         ranks.dedup();
         let point = |rank: usize| {
             let &(number, value) = ranked_trials.get(rank)?;
@@ -185,7 +185,7 @@ pub fn sweep_chart(
     report: &Report,
     sweep: Sweep,
     measure: Measure,
-    names: &[String],
+    node_names: &[String],
     width: f64,
     is_export: bool,
 ) -> String {
@@ -201,7 +201,7 @@ pub fn sweep_chart(
         Some(summary.endings().find(|&(other, _)| other == ending).map_or(0.0, |(_, rate)| rate.share))
     };
     let line = |ending| {
-        (finding::ending_name(ending, names), summaries.iter().map(|summary| share(summary, ending)).collect())
+        (finding::ending_name(ending, node_names), summaries.iter().map(|summary| share(summary, ending)).collect())
     };
     let mut lines: Vec<(String, Vec<Option<f64>>)> = endings.into_iter().map(line).collect();
     if lines.is_empty() {
@@ -221,9 +221,9 @@ pub fn sweep_chart(
     for (index, (name, shares)) in lines.iter().enumerate() {
         let points = values.iter().zip(shares).filter_map(|(&value, &share)| Some((axis.x(value.into()), y(share?))));
         let points = points.fold(String::new(), |all, (x, y)| format!("{all}{x:.1},{y:.1} "));
-        let row = LEGEND_TOP + LEGEND_ROW_HEIGHT * index as f64;
-        let _ = write!(svg, r#"<polyline points="{points}" {0}/><path d="M{LEFT} {row}h30" {0}/>"#, stroke(index));
-        write_text(&mut svg, (LEFT + 38.0, row + 4.0), "start", name);
+        let legend_y = LEGEND_TOP + LEGEND_ROW_HEIGHT * index as f64;
+        let _ = write!(svg, r#"<polyline points="{points}" {0}/><path d="M{LEFT} {legend_y}h30" {0}/>"#, stroke(index));
+        write_text(&mut svg, (LEFT + 38.0, legend_y + 4.0), "start", name);
     }
     let height = LEGEND_TOP + LEGEND_ROW_HEIGHT * lines.len() as f64;
     svg_document(&svg, (width, height), &wording::swept(sweep.field), is_export)

@@ -14,15 +14,15 @@ use crate::session::Session;
 pub fn action_explanations(session: &Session) -> Vec<RequiredAction> {
     let run = session.run();
     // Each command is stored with the step of the run at which it happens.
-    let performed = run.commands.iter().take_while(|placed| placed.step < run.position).enumerate();
-    performed
-        .map(|(index, placed)| {
+    let performed_actions = run.commands.iter().take_while(|action| action.step < run.position).enumerate();
+    performed_actions
+        .map(|(index, action)| {
             let session_without =
                 Session::from_run(without_action(&run, index)).expect("a run without one of its acts");
             let is_single_step = false;
             RequiredAction {
-                at_us: placed.at_us,
-                act: wording::action(session, &placed.command),
+                at_us: action.at_us,
+                act: wording::action(session, &action.command),
                 without: wording::plain(&session_without, &narration(&session_without, is_single_step).headline),
             }
         })

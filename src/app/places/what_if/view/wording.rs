@@ -31,8 +31,8 @@ pub fn field(name: &str) -> String {
 }
 
 /// The name of the parameter that a sweep varies.
-pub fn swept(field: SweptParameter) -> String {
-    label_for("swept-", field.name())
+pub fn swept(parameter: SweptParameter) -> String {
+    label_for("swept-", parameter.name())
 }
 
 /// Three significant digits, or all digits of a larger number.
@@ -94,8 +94,8 @@ pub fn setting(setting: &Setting) -> String {
     let parts = [
         setting.protocol.map(|name| language().words(name.into()).protocol.to_owned()),
         setting.nodes.map(|count| label!("experiment-nodes", count = count)),
-        setting.election_timeout_ms.map(|it| label!("experiment-timeout", range = range(it))),
-        setting.latency_ms.map(|it| label!("experiment-latency", range = range(it))),
+        setting.election_timeout_ms.map(|bounds_ms| label!("experiment-timeout", range = range(bounds_ms))),
+        setting.latency_ms.map(|bounds_ms| label!("experiment-latency", range = range(bounds_ms))),
         setting.loss_percent.map(|percent| label!("experiment-loss", percent = percent)),
         setting.node_timeout.map(|timeout| label!("experiment-node-timeout", node = timeout.node, ms = timeout.ms)),
         setting.sync_ms.map(|ms| label!("experiment-sync", ms = ms)),

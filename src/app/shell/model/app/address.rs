@@ -108,8 +108,8 @@ impl App {
         }
         let own_run = self.own_run().filter(|_| !route.subject.is_practice());
         let Some(mut address) = self.portable_route(&route) else { return Entry { own_run, ..route.into() } };
-        let fits = address.fragment == route.fragment || address.to_url("").len() <= ADDRESS_MAX;
-        if !fits {
+        let fits_address_bar = address.fragment == route.fragment || address.to_url("").len() <= ADDRESS_MAX;
+        if !fits_address_bar {
             return Entry { address: route.to(Subject::Sandbox), route, own_run, ..Entry::default() };
         }
         address.other = route.other.clone();
@@ -120,8 +120,9 @@ impl App {
             // does not have how far the introduction before an open question (`Stage::Told`) has played.
             Some(course) => {
                 let is_before_answer = course.stage() == Stage::Told && !course.is_at_follow_up();
-                let is_choosing = course.majorities().is_some() && lesson_player.unfinished_passage().is_none();
-                is_before_answer && !is_choosing && address.fragment == route.fragment
+                let is_choosing_majorities =
+                    course.majorities().is_some() && lesson_player.unfinished_passage().is_none();
+                is_before_answer && !is_choosing_majorities && address.fragment == route.fragment
             }
             None => self.page.runs.is_unsaved() || self.is_run_from_fragment(),
         };

@@ -37,7 +37,7 @@ const LAST_PRACTICE_KEY: &str = "practice.1";
 
 /// Opens the [election by hand](crate::app::stage::election) that a route names. If its fragment holds something else,
 /// this changes the route to the sandbox.
-fn take_election(route: &mut Route) -> Option<Session> {
+fn election_of_route(route: &mut Route) -> Option<Session> {
     if route.subject != Subject::Election {
         return None;
     }
@@ -59,7 +59,7 @@ impl App {
             self.open_practice(route.subject);
             // A reload must show the same problem, so the URL gets the seed.
             self.history.replace(&self.route());
-        } else if let Some(session) = take_election(&mut route) {
+        } else if let Some(session) = election_of_route(&mut route) {
             self.environment.clear_address();
             self.start_simulator_once();
             self.open_election(session, route);
@@ -120,7 +120,7 @@ impl App {
                 .inspect(|page| place_states.assignments.open(page, route.to_url(""), environment))
                 .map(PracticePage::Assignment),
             None => Request::parse(|name| route.query().get(name))
-                .and_then(|options| place_states.practice.open(options, environment))
+                .and_then(|request| place_states.practice.open(request, environment))
                 .map(PracticePage::Problems),
         };
         let is_valid = opened.is_ok();
@@ -149,7 +149,7 @@ impl App {
         }
         self.page.save_run(&mut self.environment);
         self.navigate(NavigationMsg::Show(None));
-        if let Some(session) = take_election(&mut route) {
+        if let Some(session) = election_of_route(&mut route) {
             return self.open_election(session, route);
         }
         let is_shown = self.subject_on_stage() == route.subject && self.environment.route.fragment == route.fragment;
@@ -255,8 +255,8 @@ impl App {
     /// Applies the URL parameter `play`, with which an article's figure links to a lesson. `answer` plays the correct
     /// answer, and a number picks that choice. Any other value only plays the chapter's introduction.
     fn play_linked_answer(&mut self, choice: &str) {
-        let count = self.page.school.course().map_or(0, |course| course.words().choices.len());
-        let number = choice.parse::<usize>().ok().filter(|number| (1..=count).contains(number));
+        let choice_count = self.page.school.course().map_or(0, |course| course.words().choices.len());
+        let number = choice.parse::<usize>().ok().filter(|number| (1..=choice_count).contains(number));
         let response = number
             .map(|number| StudentResponse::Choice(number - 1))
             .or((choice == "answer").then_some(StudentResponse::ShowMe));
@@ -269,16 +269,16 @@ impl App {
 
     /// Shows the route's screen, and the experiment or the rule change that it names for *What if?*.
     fn show_screen(&mut self, Route { screen, experiment, change, .. }: Route) {
-        let is_invalid = !self.environment.route.fragment.is_empty() && self.page.session().is_none();
+        let is_link_invalid = !self.environment.route.fragment.is_empty() && self.page.session().is_none();
         if let Some(design) = experiment.filter(|design| Some(design) != self.linked_experiment()) {
             self.send_to_page(PageMsg::WhatIf(WhatIfMsg::Link(design)));
-        } else if screen.is_some() && screen != self.page.screen() && !is_invalid {
+        } else if screen.is_some() && screen != self.page.screen() && !is_link_invalid {
             // Navigating clears the notice, but a notice about the link must stay.
             let notice = self.page.notice.take();
             self.navigate(NavigationMsg::Show(screen));
             self.page.notice = notice;
         }
-        if change != Parameters::default() && change != self.page.what_if.change_parameters() && !is_invalid {
+        if change != Parameters::default() && change != self.page.what_if.change_parameters() && !is_link_invalid {
             self.show_rule_change(&change);
         }
     }

@@ -131,10 +131,10 @@ impl BrowserHistory {
         if (from == to && cause != RouteCause::History) || cause == RouteCause::Load || self.is_going_back {
             return;
         }
-        let is_elsewhere =
+        let is_other_content =
             cause == RouteCause::Navigation && (&from.subject, &from.fragment) != (&to.subject, &to.fragment);
         let needs_new_entry =
-            cause == RouteCause::Link || ((from.screen != to.screen || is_elsewhere) && !self.is_framed);
+            cause == RouteCause::Link || ((from.screen != to.screen || is_other_content) && !self.is_framed);
         if !needs_new_entry || cause == RouteCause::History {
             return self.replace(to);
         }
@@ -152,8 +152,8 @@ impl BrowserHistory {
         self.changes.push(HistoryChange::Push(self.written_entry.clone()));
     }
 
-    /// Notes that the browser is at `entry` while the page shows `shown`. Returns true if the page has to follow.
-    pub fn handle_move(&mut self, entry: &Entry, shown: &Route) -> bool {
+    /// Notes that the browser is at `entry` while the page shows `shown_route`. Returns true if the page has to follow.
+    pub fn handle_move(&mut self, entry: &Entry, shown_route: &Route) -> bool {
         let previous = std::mem::replace(&mut self.written_entry, entry.clone());
         // Entering the same URL again only clears the entry's state.
         let is_same = previous == *entry || (previous.address == entry.address && entry.state().is_none());
@@ -167,9 +167,10 @@ impl BrowserHistory {
         }
         // The move is our own `Back`, which closed a screen. If the user has opened another screen in the meantime,
         // that one gets its entry now.
-        let uncovered = Route { screen: None, experiment: None, change: Parameters::default(), ..shown.clone() };
-        self.replace(&uncovered);
-        self.record_route_change(&uncovered, shown, RouteCause::Navigation);
+        let route_without_screen =
+            Route { screen: None, experiment: None, change: Parameters::default(), ..shown_route.clone() };
+        self.replace(&route_without_screen);
+        self.record_route_change(&route_without_screen, shown_route, RouteCause::Navigation);
         false
     }
 }

@@ -11,14 +11,14 @@ use crate::lesson::Course;
 impl App {
     /// Where the user is. Loading this route in the same tab leads to the same place.
     pub fn route(&self) -> Route {
-        let (page, address) = (&self.page, &self.environment.route);
+        let (page, route) = (&self.page, &self.environment.route);
         match (&self.pending_route, self.place_states.practice_page.clone()) {
             (Some((route, _)), _) => route.clone(),
-            (_, Some(PracticePage::Problems(request))) => address.to(request.into()),
-            (_, Some(PracticePage::Assignment(assignment))) => address.to(assignment.into()),
-            (_, Some(PracticePage::Invalid(subject, _))) => address.to(subject),
+            (_, Some(PracticePage::Problems(request))) => route.to(request.into()),
+            (_, Some(PracticePage::Assignment(assignment))) => route.to(assignment.into()),
+            (_, Some(PracticePage::Invalid(subject, _))) => route.to(subject),
             (None, None) => Route {
-                fragment: address.fragment.clone(),
+                fragment: route.fragment.clone(),
                 screen: page.screen(),
                 experiment: self.linked_experiment().filter(|_| page.screen() == Some(Screen::WhatIf)).cloned(),
                 change: if page.screen() == Some(Screen::WhatIf) {
@@ -27,7 +27,7 @@ impl App {
                     Parameters::default()
                 },
                 view: self.view_parameters(),
-                ..address.to(self.subject_on_stage())
+                ..route.to(self.subject_on_stage())
             },
         }
     }
@@ -35,10 +35,10 @@ impl App {
     /// What the run on the [stage](crate::app::stage) belongs to, such as a lesson or the sandbox, even if a screen
     /// covers it.
     pub(super) fn subject_on_stage(&self) -> Subject {
-        let address = &self.environment.route;
-        match (self.page.school.course(), &address.subject) {
+        let route = &self.environment.route;
+        match (self.page.school.course(), &route.subject) {
             (Some(course), _) if course.is_lesson() => Subject::chapter(course.name(), course.start()),
-            (Some(course), _) if course.is_goal() && !address.fragment.is_empty() => {
+            (Some(course), _) if course.is_goal() && !route.fragment.is_empty() => {
                 Subject::Goal(self.page.lesson_tracker.goal_name.clone())
             }
             (None, _) if self.page.runs.election().is_some() => Subject::Election,
@@ -98,9 +98,11 @@ impl App {
             (_, Some(Screen::WhatIf)) if change != Parameters::default() => {
                 Route { change, fragment: self.page.context().run_at_start().to_link(), ..of_screen(Screen::WhatIf) }
             }
-            (_, Some(Screen::WhatIf)) => {
-                self.page.what_if.experiment().map_or_else(|| of_screen(Screen::WhatIf), |source| source.route())
-            }
+            (_, Some(Screen::WhatIf)) => self
+                .page
+                .what_if
+                .experiment()
+                .map_or_else(|| of_screen(Screen::WhatIf), |experiment| experiment.route()),
             (_, Some(screen)) if screen != Screen::StateEditor => of_screen(screen),
             _ if self.page.session().is_none() => Route::default(),
             _ => return None,

@@ -149,13 +149,13 @@ impl App {
         mut browser: Box<dyn PageEnvironment>,
     ) -> Self {
         // The address bar is written with a delay, so the tab's storage may have a newer form of this entry.
-        let latest = if conditions.is_reload && !conditions.is_framed {
+        let latest_entry = if conditions.is_reload && !conditions.is_framed {
             unwritten::catch_up_after_reload(&entry, &*browser)
         } else {
             unwritten::catch_up(&entry, &*browser)
         };
         unwritten::leave_current_entry(&mut *browser);
-        let route = Self::first_route(&latest, &mut *browser);
+        let route = Self::first_route(&latest_entry, &mut *browser);
         // The simulator sees only this route, and *Practice* is not part of the simulator.
         let environment = RoutedEnvironment {
             route: if route.subject.is_practice() { route.to(Subject::Sandbox) } else { route.clone() },
@@ -170,7 +170,7 @@ impl App {
             practice_page: None,
         };
         let mut history = BrowserHistory::new(entry, conditions.is_framed);
-        history.propose(latest.clone());
+        history.propose(latest_entry.clone());
         let mut app = Self {
             page: Page::empty(&environment),
             place_states,
@@ -180,7 +180,7 @@ impl App {
             has_started_simulator: false,
             is_address_outdated: true,
             is_address_urgent: true,
-            is_restoring_unsaved_run: latest.own_run == Some(OwnRun::Unsaved),
+            is_restoring_unsaved_run: latest_entry.own_run == Some(OwnRun::Unsaved),
             linked_lesson,
             pending_key: None,
         };

@@ -30,9 +30,9 @@ pub struct StoredRun {
 
 impl StoredRun {
     /// The stored run that is at exactly the moment in a link.
-    pub fn matching_link(address: &Route, environment: &dyn PageEnvironment) -> Option<Self> {
-        let id = store::find_equal(&linked_run(address)?, environment)?;
-        let mut route = Route { fragment: String::new(), ..address.clone() };
+    pub fn matching_link(route: &Route, environment: &dyn PageEnvironment) -> Option<Self> {
+        let id = store::find_equal(&linked_run(route)?, environment)?;
+        let mut route = Route { fragment: String::new(), ..route.clone() };
         // A link that names no view opens in the simple view, whichever view the user prefers.
         route.view.set("view", route.view.get("view").or_else(|| Some("simple".to_owned())));
         Some(Self { id, route })
@@ -92,8 +92,8 @@ impl App {
             // An election that the user runs by hand is always rebuilt from its URL.
             None if entry.route.subject == Subject::Election => false,
             None => {
-                let open = [&self.environment.route.fragment, &self.page.navigation.sandbox.fragment];
-                open.iter().any(|fragment| fragment.trim_start_matches('#') == entry.route.fragment)
+                let open_fragments = [&self.environment.route.fragment, &self.page.navigation.sandbox.fragment];
+                open_fragments.iter().any(|fragment| fragment.trim_start_matches('#') == entry.route.fragment)
             }
         }
     }

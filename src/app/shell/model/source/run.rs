@@ -3,7 +3,7 @@
 use super::interface::{Side, Source};
 use crate::app::common::view::rpc::MessageId;
 use crate::app::panels::executor::model::ModeComparison;
-use crate::app::panels::outcomes::model::Sampling;
+use crate::app::panels::outcomes::model::OutcomeSampling;
 use crate::app::panels::protocol_view::model::contents::{Contents, Widths};
 use crate::app::panels::protocol_view::model::workspace::{Arrangement, arrange_run};
 use crate::app::stage::callout::view::content::Callout;
@@ -39,7 +39,7 @@ pub struct RunSource<'a> {
     /// The data of the pane that compares executor modes.
     pub mode_comparison: &'a ModeComparison,
     /// The estimated share of each outcome of an election.
-    pub sampling: &'a Sampling,
+    pub sampling: &'a OutcomeSampling,
 }
 
 impl RunSource<'_> {

@@ -134,8 +134,8 @@ fn forms() -> Vec<Case> {
             vec![student, id("ada".into()), solve(SolveMsg::Start), solve(SolveMsg::Show(Some(2)))],
             |text| solve(SolveMsg::Answer(AnswerMsg::Edit(Edit::Choose(Field::Term, text.parse().unwrap())))),
             |app| {
-                let state = app.place_states().assignments.solve_pages.values().next().unwrap();
-                format!("{:?}", state.work.as_ref().unwrap().attempts[state.problem_index.unwrap()].draft)
+                let solve_page = app.place_states().assignments.solve_pages.values().next().unwrap();
+                format!("{:?}", solve_page.work.as_ref().unwrap().attempts[solve_page.problem_index.unwrap()].draft)
             },
         ),
         (

@@ -79,9 +79,9 @@ fn two_candidates() -> Visit {
 fn a_second_request_is_decided_by_the_vote_before_and_after_its_delivery() {
     let mut visit = two_candidates();
     visit.inspect(2, 3);
-    for when in [EventStatus::Pending, EventStatus::Past(6)] {
+    for event_status in [EventStatus::Pending, EventStatus::Past(6)] {
         let event = visit.inspection().event.unwrap();
-        assert_eq!((event.title.as_str(), event.when), ("RequestVote from 2 to 3", when));
+        assert_eq!((event.title.as_str(), event.event_status), ("RequestVote from 2 to 3", event_status));
         assert_eq!(visit.rows(), ["term: 1 | 1 ✓", "vote: for 2 | voted for 1 ✗ decides", "last entry: none | none"]);
         visit.enter();
     }
@@ -168,7 +168,7 @@ fn a_timer_has_the_same_card() {
     visit.enter();
     let event = visit.inspection().event.unwrap();
     assert_eq!(
-        (event.when, event.reaction.unwrap().deciding_rule.unwrap().rule.id),
+        (event.event_status, event.reaction.unwrap().deciding_rule.unwrap().rule.id),
         (EventStatus::Past(1), "raft-start-election")
     );
 }

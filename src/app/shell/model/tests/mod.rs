@@ -102,9 +102,9 @@ fn an_experiment_goes_to_the_worker_and_comes_back() {
     let mut visit = Visit::new("");
     visit.start_experiment();
     visit.run_worker();
-    let state = &visit.page.what_if;
-    assert_eq!(state.activity, WorkerActivity::Idle);
-    assert_eq!(state.results.as_ref().unwrap().1.trials().len(), 3 * ExperimentForm::default().rows.len());
+    let what_if = &visit.page.what_if;
+    assert_eq!(what_if.activity, WorkerActivity::Idle);
+    assert_eq!(what_if.results.as_ref().unwrap().1.trials().len(), 3 * ExperimentForm::default().rows.len());
 }
 
 #[test]

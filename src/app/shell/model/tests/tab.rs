@@ -190,8 +190,8 @@ impl BrowserTab {
         self.load(LoadConditions::default());
     }
 
-    fn load(&mut self, surroundings: LoadConditions) {
-        self.app = App::new(self.entry(), surroundings, None, Box::new(self.storage.clone()));
+    fn load(&mut self, load_conditions: LoadConditions) {
+        self.app = App::new(self.entry(), load_conditions, None, Box::new(self.storage.clone()));
         self.serve();
     }
 

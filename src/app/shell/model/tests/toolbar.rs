@@ -10,7 +10,7 @@ use crate::scenario::Run;
 use crate::session::{Condition, Session};
 
 impl Visit {
-    fn run(&self) -> &Session {
+    fn session(&self) -> &Session {
         self.page.session().unwrap()
     }
 
@@ -52,7 +52,7 @@ fn elected(family: Family) -> (Visit, ReplicaId) {
     visit.send(PageMsg::SwitchProtocol(family));
     visit.until(Condition::Leaders(1));
     visit.steps(90);
-    let leader = visit.run().leader().unwrap().0;
+    let leader = visit.session().leader().unwrap().0;
     (visit, leader)
 }
 
@@ -66,12 +66,12 @@ fn crash_waits_for_its_target_and_suspends_playback() {
         (false, "Select the node to crash.".into())
     );
     visit.press(&[ToolbarMsg::Pick(leader)]);
-    assert!(visit.run().sim().replica(leader).is_none() && visit.page.is_moving());
+    assert!(visit.session().sim().replica(leader).is_none() && visit.page.is_moving());
     assert_eq!(visit.page.context().toolbar_hint(), None);
     visit.press(&[ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Dismiss, ToolbarMsg::Pick(leader)]);
-    assert!(visit.run().sim().replica(leader).is_none());
+    assert!(visit.session().sim().replica(leader).is_none());
     visit.press(&[ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Pick(leader)]);
-    assert!(visit.run().sim().replica(leader).is_some());
+    assert!(visit.session().sim().replica(leader).is_some());
 }
 
 #[test]
@@ -82,7 +82,7 @@ fn a_write_to_the_minority_is_announced_as_lost() {
     visit.steps(60);
     assert_eq!(visit.headline(), "x = 1 is committed.");
     visit.press(&[ToolbarMsg::Use(NodeTool::Partition), ToolbarMsg::Split]);
-    assert_eq!(visit.run().sim().groups().last(), 0, "no node is selected yet");
+    assert_eq!(visit.session().sim().groups().last(), 0, "no node is selected yet");
     visit.press(&[far, old, peer, far].map(ToolbarMsg::Pick));
     visit.press(&[ToolbarMsg::Split, ToolbarMsg::Use(NodeTool::Write), ToolbarMsg::Pick(far)]);
     assert!(visit.page.context().toolbar_hint().unwrap().contains("cannot reach a leader"));
@@ -91,7 +91,7 @@ fn a_write_to_the_minority_is_announced_as_lost() {
     visit.press(&[ToolbarMsg::Use(NodeTool::Write), ToolbarMsg::Pick(far)]);
     visit.steps(60);
     // After a single step the page describes that event instead.
-    let narration = crate::app::stage::narration::view::summary::narration(visit.run(), false);
+    let narration = crate::app::stage::narration::view::summary::narration(visit.session(), false);
     assert_eq!(narration.headline.plain(&[]), "x = 2 will be lost when the partition heals.");
     assert!(narration.brief.plain(&[]).ends_with("committed x = 3 at the same index."), "{narration:?}");
     visit.press(&[ToolbarMsg::Heal]);
@@ -106,7 +106,7 @@ fn a_write_to_the_minority_is_announced_as_lost() {
 fn add_node_shows_its_steps_and_leaves_the_past_unchanged() {
     for family in Family::ALL {
         let (mut visit, _) = elected(family);
-        let (position, before) = (visit.run().position(), visit.run().digests().protocol);
+        let (position, before) = (visit.session().position(), visit.session().digests().protocol);
         let past = (visit.page.narration(), visit.page.scene.clone());
         visit.press(&[ToolbarMsg::AddNode]);
         assert_eq!(
@@ -116,18 +116,18 @@ fn add_node_shows_its_steps_and_leaves_the_past_unchanged() {
         let steps = visit.watch();
         assert_eq!(steps.len(), if family == Family::PAPER { 3 } else { 2 }, "{steps:?}");
         assert!(steps.iter().all(|step| step.starts_with("Node 6 ")), "{steps:?}");
-        assert_eq!((visit.run().sim().voters().all().len(), visit.page.context().toolbar_hint()), (6, None));
+        assert_eq!((visit.session().sim().voters().all().len(), visit.page.context().toolbar_hint()), (6, None));
 
-        let reopened = Session::from_run(Run::from_link(&visit.run().run().to_link()).unwrap().unwrap()).unwrap();
-        assert_eq!((reopened.difference(), reopened.digests()), (None, visit.run().digests()));
+        let reopened = Session::from_run(Run::from_link(&visit.session().run().to_link()).unwrap().unwrap()).unwrap();
+        assert_eq!((reopened.difference(), reopened.digests()), (None, visit.session().digests()));
         assert_eq!(Run::from_json(&reopened.run().to_json()), Ok(reopened.run()));
 
         visit.send(Effect::Playback(TimeMsg::GoToStep(position)));
-        assert_eq!((visit.run().sim().replicas(), visit.run().digests().protocol), (5, before));
+        assert_eq!((visit.session().sim().replicas(), visit.session().digests().protocol), (5, before));
         assert_eq!(visit.page.scene, past.1);
         assert_eq!(visit.page.narration().map(|panel| panel.headline), past.0.map(|panel| panel.headline));
         visit.send(Effect::Branches(BranchMsg::Undo));
-        assert_eq!((visit.run().sim().replicas(), visit.run().has_future()), (5, false));
+        assert_eq!((visit.session().sim().replicas(), visit.session().has_future()), (5, false));
     }
 }
 
@@ -140,15 +140,15 @@ fn any_new_cluster_can_grow_from_its_start_to_the_limit() {
         for count in nodes + 1..=nodes + 6 {
             visit.press(&[ToolbarMsg::AddNode]);
             assert_eq!(
-                visit.run().sim().replicas(),
+                visit.session().sim().replicas(),
                 count,
                 "{family:?} {seed}: {:?}",
                 visit.page.context().toolbar_hint()
             );
         }
         visit.send(Effect::Playback(TimeMsg::GoToStep(u64::MAX)));
-        assert_eq!(visit.run().sim().voters().all().len(), u32::from(nodes) + 6);
-        assert_eq!((visit.run().branches().len(), visit.run().sim().violations()), (1, &[][..]));
+        assert_eq!(visit.session().sim().voters().all().len(), u32::from(nodes) + 6);
+        assert_eq!((visit.session().branches().len(), visit.session().sim().violations()), (1, &[][..]));
         if nodes == 19 {
             visit.press(&[ToolbarMsg::AddNode]);
             assert_eq!(visit.page.context().toolbar_hint().unwrap(), "A cluster can have at most 25 nodes.");
@@ -162,14 +162,14 @@ fn add_node_keeps_all_branches_and_the_retries_of_a_client() {
     visit.press(&[ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Pick(ReplicaId(0))]);
     visit.press(&[ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Pick(ReplicaId(4)), ToolbarMsg::Use(NodeTool::Write)]);
     visit.steps(200);
-    let original = visit.run().digests().protocol;
+    let original = visit.session().digests().protocol;
     visit.send(Effect::Playback(TimeMsg::GoToStep(20)));
     visit.press(&[ToolbarMsg::AddNode]);
     visit.watch();
-    assert_eq!((visit.run().branches().len(), visit.run().sim().replicas()), (2, 6));
+    assert_eq!((visit.session().branches().len(), visit.session().sim().replicas()), (2, 6));
     visit.send(Effect::Branches(BranchMsg::Switch(0)));
     visit.send(Effect::Playback(TimeMsg::GoToStep(u64::MAX)));
-    assert_eq!((visit.run().digests().protocol, visit.run().sim().replicas()), (original, 5));
+    assert_eq!((visit.session().digests().protocol, visit.session().sim().replicas()), (original, 5));
 }
 
 #[test]
@@ -187,14 +187,14 @@ fn a_refused_addition_gives_its_reason_and_changes_nothing() {
     for (run, faults, reason) in cases {
         let mut visit = Visit::new(&run.to_link());
         visit.press(&faults);
-        let before = visit.run().run();
+        let before = visit.session().run();
         visit.press(&[ToolbarMsg::AddNode]);
         assert!(
             visit.page.context().toolbar_hint().unwrap().contains(reason),
             "{reason}: {:?}",
             visit.page.context().toolbar_hint()
         );
-        assert_eq!(visit.run().run(), before);
+        assert_eq!(visit.session().run(), before);
     }
 }
 

@@ -140,9 +140,9 @@ impl Root {
     }
 
     /// Moves the focus to the header after a panel was closed, unless it went elsewhere.
-    pub(super) fn focus_opener(panel: Overlay) {
+    pub(super) fn focus_opener(overlay: Overlay) {
         if !browser::has_focus() {
-            browser::focus_first(match panel {
+            browser::focus_first(match overlay {
                 Overlay::Share => ".header .share",
                 Overlay::Screen(Screen::Lessons) => ".places > :first-child, .places-toggle",
                 Overlay::Screen(Screen::Help) => ".places > .help, .places-toggle",

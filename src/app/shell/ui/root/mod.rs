@@ -185,7 +185,7 @@ impl Component for Root {
                 browser::dispatch_click(&element);
                 Redraw::Nothing
             }
-            RootMsg::Press(press) => self.handle_cluster_input(press),
+            RootMsg::Cluster(cluster_input) => self.handle_cluster_input(cluster_input),
             RootMsg::Sentence(SentenceMsg::Define(term)) => self.send(Effect::View(ViewMsg::Explain(term))),
             RootMsg::Sentence(SentenceMsg::Highlight(nodes)) => {
                 self.pointed_nodes = nodes;
@@ -231,8 +231,8 @@ impl Component for Root {
         if std::mem::take(&mut self.had_arrow_focus) {
             Self::focus_next_arrow();
         }
-        if let Some(panel) = self.closed_panel.take() {
-            Self::focus_opener(panel);
+        if let Some(overlay) = self.closed_panel.take() {
+            Self::focus_opener(overlay);
         }
         self.animate(ctx, browser::now_ms());
         // Reading sizes now would force a layout. During playback, a later frame reads them.

@@ -90,7 +90,7 @@ impl Root {
                     pointed_message={self.pointed_message}
                     referenced={self.app.page().context().references().unwrap_or_default().nodes}
                     is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()}
-                    on_press={self.callbacks.press.clone()}
+                    on_press={self.callbacks.cluster_input.clone()}
                 />
                 if !self.main_viewport.clients.is_empty() {
                     <div class="spoken receipts" aria-live="polite">{ for client_descriptions }</div>
@@ -106,7 +106,7 @@ impl Root {
     pub(super) fn step_list(&self) -> Html {
         let Some(steps) = self.steps.clone() else { return Html::default() };
         let current = steps.iter().map(|step| step.position).rfind(|&position| position <= self.position);
-        html! { <StepList {steps} {current} on_time={self.callbacks.time.clone()} /> }
+        html! { <StepList {steps} {current} on_time={self.callbacks.playback.clone()} /> }
     }
 
     pub(super) fn footer(&self) -> Html {
@@ -126,7 +126,7 @@ impl Root {
                 rem={self.sizes.rem}
                 playhead={motion.playhead()}
                 past_clip={motion.past_clip()}
-                on_seek={self.callbacks.time.reform(TimeMsg::GoTo)}
+                on_seek={self.callbacks.playback.reform(TimeMsg::GoTo)}
             />
         };
         let timeline = html! {
@@ -136,7 +136,7 @@ impl Root {
                 }
             </div>
         };
-        footer(self.app.page(), timeline, motion.clock(), &self.callbacks.time, &self.callbacks.effect)
+        footer(self.app.page(), timeline, motion.clock(), &self.callbacks.playback, &self.callbacks.effect)
     }
 
     pub(super) fn panels(&self) -> Html {
@@ -147,12 +147,12 @@ impl Root {
             controls: page.source().controls(),
             arrangement: *arrangement,
             contents,
-            pointed: self.pointed_message,
+            hovered_message: self.pointed_message,
             diagram: sizes.diagram,
             rem: sizes.rem,
             is_slide: page.choices.is_projector,
             has_table_room: fits_workspace(sizes.screen_rem()) && page.session().is_some() && page.beside.is_none(),
-            on: &callbacks.panels,
+            callbacks: &callbacks.panels,
             on_effect: &callbacks.effect,
         }
         .view()

@@ -29,7 +29,7 @@ const LINE_WIDTHS: std::ops::RangeInclusive<u8> = 9..=34;
 const GRID_REM: f64 = 0.25;
 const SHORTEST_TAIL_REM: f64 = 0.8;
 /// How far a node's outline and the ring of a speaker reach, as a multiple of the radius of its timer.
-const OUTLINE: f64 = 1.12;
+const OUTLINE_SCALE: f64 = 1.12;
 /// The distance between the points of an arrow that are kept free, and the space around each, in rem.
 const ARROW_STEP_REM: f64 = 0.6;
 const ARROW_MARGIN_REM: f64 = 0.35;
@@ -75,7 +75,7 @@ impl Surroundings<'_> {
     fn reserve_text(&mut self, scene: &Scene, badges: &[Badges]) {
         let (layout, rem) = (self.layout, self.layout.ground().rem);
         // A `Rect` is a centre and half its width and height. A line of text is 0.9 rem high.
-        let text_line = |centre, half_width_rem: f64| Rect { centre, half: (half_width_rem * rem, 0.45 * rem) };
+        let text_line = |centre, half_width_rem: f64| Rect { centre, half_size: (half_width_rem * rem, 0.45 * rem) };
         for (node_index, node) in scene.nodes.iter().enumerate() {
             self.reserved
                 .extend(badges.get(node.id.index()).cloned().unwrap_or_default().text_areas(layout, node_index));
@@ -83,7 +83,7 @@ impl Surroundings<'_> {
         self.reserved.extend(layout.ballot_areas().chain(layout.client_areas()));
         // The client gets a margin of 0.3 rem at its sides, and 0.6 rem above and below.
         let half = (layout.client_radius() + 0.3 * rem, layout.client_radius() + 0.6 * rem);
-        let client = layout.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half });
+        let client = layout.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half_size: half });
         let partition = layout.partition_lines.caption.map(|centre| text_line(centre, CAPTION_HALF_REM.0));
         // The warning that a rule is disabled is in the top left corner.
         let warning = (!scene.altered.is_empty()).then(|| text_line((0.0, rem), text_width(&scene.altered) + 1.0));
@@ -103,20 +103,21 @@ impl Surroundings<'_> {
             // The entries that travel with an arrow are wider than its line.
             let (x_scale, y_scale) = if arrow.flight.entries.is_empty() { (1.0, 1.0) } else { (3.5, 1.6) };
             let half = (x_scale * ARROW_MARGIN_REM * rem, y_scale * ARROW_MARGIN_REM * rem);
-            let around = |fraction| Rect { centre: arrow.route.at(fraction), half };
+            let around = |fraction| Rect { centre: arrow.route.at(fraction), half_size: half };
             let fractions = std::iter::successors(Some(0.0), |fraction| Some(fraction + step))
                 .take_while(|&fraction| fraction < 1.0);
             let (behind, ahead): (Vec<f64>, Vec<f64>) = fractions.partition(|&fraction| fraction < drawn);
             self.reserved.extend(behind.into_iter().chain([drawn]).map(around));
             self.reserved.extend(arrow.label.as_ref().map(|label| label.rect));
-            self.routes_ahead
-                .extend(ahead.into_iter().map(|fraction| Rect { centre: arrow.route.at(fraction), half: (0.0, 0.0) }));
+            self.routes_ahead.extend(
+                ahead.into_iter().map(|fraction| Rect { centre: arrow.route.at(fraction), half_size: (0.0, 0.0) }),
+            );
         }
     }
 
     /// The ends of the pointer from a bubble to its node. It starts 0.7 rem inside the bubble, as near to the node as
     /// possible, and ends on the node's edge.
-    fn tail(&self, Rect { centre, half }: Rect) -> [Point; 2] {
+    fn tail(&self, Rect { centre, half_size: half }: Rect) -> [Point; 2] {
         let (node, inset) = (self.speaker.at, 0.7 * self.layout.ground().rem);
         let clamp_inside = |at: f64, centre: f64, half: f64| at.max(centre - half + inset).min(centre + half - inset);
         let root = (clamp_inside(node.0, centre.0, half.0), clamp_inside(node.1, centre.1, half.1));
@@ -130,7 +131,7 @@ impl Surroundings<'_> {
         // A long tail costs its excess length. A short one has a negative excess, and costs `SHORT_TAIL` times as much.
         let tail_cost = Some(excess_rem.max(-excess_rem * cost::SHORT_TAIL)).filter(|&cost| cost < limit)?;
         let covers_node =
-            positions.iter().any(|position| rect.distance(position.at) < OUTLINE * position.measures.ring);
+            positions.iter().any(|position| rect.distance(position.at) < OUTLINE_SCALE * position.measures.ring);
         if covers_node || self.reserved.iter().any(|other| other.overlaps(&rect)) {
             return None;
         }
@@ -160,7 +161,7 @@ impl Surroundings<'_> {
         };
         let mut best = None;
         for centre in centres(half.1, area.height).flat_map(|y| centres(half.0, area.width).map(move |x| (x, y))) {
-            let rect = Rect { centre, half };
+            let rect = Rect { centre, half_size: half };
             if let Some(cost) = self.cost(rect, limit) {
                 (best, limit) = (Some((rect, cost)), cost);
             }

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 /// Draws one mark with round ends, or a rejection as a box that is struck through. The font is two thirds of the mark's
 /// height, and its baseline is lowered to centre the text.
-fn mark(BallotMark { kind, text, rect: Rect { centre, half: (half_width, half_height) } }: &BallotMark) -> Html {
+fn mark(BallotMark { kind, text, rect: Rect { centre, half_size: (half_width, half_height) } }: &BallotMark) -> Html {
     let state = match kind {
         BallotMarkKind::Voter(response) | BallotMarkKind::Count(response) => match response {
             Response::Granted => "granted",

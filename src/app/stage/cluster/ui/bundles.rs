@@ -3,7 +3,7 @@
 
 use super::frames::set_attribute;
 use crate::app::stage::cluster::ui::term_colours::term_class;
-use crate::app::stage::cluster::view::arrows::{Arrow, ENTRY_WIDTH};
+use crate::app::stage::cluster::view::arrows::{Arrow, ENTRY_DISTANCE};
 use crate::app::stage::cluster::view::messages::MessageStyle;
 use crate::app::stage::cluster::view::shapes::{cross_at, polygon_path};
 use std::collections::BTreeMap;
@@ -35,7 +35,7 @@ fn bundle_key(arrow: &Arrow) -> (u32, bool) {
 impl Bundles {
     /// Creates the bundles that a new scene's arrows need, and removes the others.
     pub fn prepare(&mut self, arrows: &[Rc<Arrow>]) {
-        self.by_key.retain(|&known, _| arrows.iter().any(|arrow| bundle_key(arrow) == known));
+        self.by_key.retain(|&key, _| arrows.iter().any(|arrow| bundle_key(arrow) == key));
         for arrow in arrows {
             self.by_key.entry(bundle_key(arrow)).or_default();
         }
@@ -53,9 +53,9 @@ impl Bundles {
         heads.push_str(&arrow.route.head(progress, head_size));
         if !arrow.flight.entries.is_empty() {
             // A small square, a little behind the arrowhead, stands for the log entries in the message.
-            let (x, y) = arrow.route.at((progress - 1.6 * ENTRY_WIDTH * head_size / arrow.route.length()).max(0.0));
-            let half = 0.3 * head_size;
-            let (left, right, top, bottom) = (x - half, x + half, y - half, y + half);
+            let (x, y) = arrow.route.at((progress - 1.6 * ENTRY_DISTANCE * head_size / arrow.route.length()).max(0.0));
+            let half_side = 0.3 * head_size;
+            let (left, right, top, bottom) = (x - half_side, x + half_side, y - half_side, y + half_side);
             heads.push_str(&polygon_path(&[(left, top), (right, top), (right, bottom), (left, bottom)]));
         }
     }

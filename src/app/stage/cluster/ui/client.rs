@@ -21,7 +21,7 @@ const FIGURE_RADIUS: f64 = 18.0;
 const TARGET_SIZE_MIN: f64 = 28.0;
 
 /// The height of a line of a receipt, and what its frame adds, in units of the font size.
-const RECEIPT_LINE: f64 = 1.15;
+const RECEIPT_LINE_HEIGHT: f64 = 1.15;
 const RECEIPT_PADDING: f64 = 0.35;
 
 /// A head above a half circle for the shoulders.
@@ -39,7 +39,7 @@ fn receipts(receipts: &[Receipt], font_size: f64) -> Html {
     let mut bottom = 0.0;
     let receipt = |Receipt { lines, state }: &Receipt| {
         let width = (lines.iter().map(|line| text_width(line)).fold(0.0, f64::max) + 1.0) * font_size;
-        let height = (float(lines.len()) * RECEIPT_LINE + RECEIPT_PADDING) * font_size;
+        let height = (float(lines.len()) * RECEIPT_LINE_HEIGHT + RECEIPT_PADDING) * font_size;
         let top = bottom - height;
         bottom = top - 0.2 * font_size;
         let class = match state {
@@ -50,7 +50,7 @@ fn receipts(receipts: &[Receipt], font_size: f64) -> Html {
         // The first baseline is 1.08 font sizes below the top of the frame.
         let line = |(index, text): (usize, &String)| {
             html! {
-                <text y={px(top + (float(index) * RECEIPT_LINE + 1.08) * font_size)} font-size={px(font_size)}>
+                <text y={px(top + (float(index) * RECEIPT_LINE_HEIGHT + 1.08) * font_size)} font-size={px(font_size)}>
                     { text.clone() }
                 </text>
             }
@@ -73,7 +73,7 @@ pub fn named_client(
     number: u8,
     layout: &SceneLayout,
     is_selected: bool,
-    send: &Callback<ClusterInput>,
+    on_press: &Callback<ClusterInput>,
 ) -> Html {
     let (radius, is_in_corner) = (layout.client_radius(), layout.client_placement.is_some());
     let font_size =
@@ -83,7 +83,7 @@ pub fn named_client(
     let name_at = if is_in_corner { (name_x, 0.55 * radius) } else { (0.0, 0.7 * radius + font_size) };
     let receipts_y = if is_in_corner { -1.1 * radius } else { 0.7 * radius + 3.0 * font_size };
     let onclick = client.is_selectable.then(|| {
-        send.reform(move |event: MouseEvent| {
+        on_press.reform(move |event: MouseEvent| {
             event.stop_propagation();
             ClusterInput::Select(Selected::Client(number))
         })
@@ -126,7 +126,7 @@ pub fn Client(props: &ClientProps) -> Html {
         event.stop_propagation();
         ClusterInput::Select(Selected::Client(0))
     });
-    let state = if client.is_unsure { Some("?") } else { client.waits.then_some("…") };
+    let status_symbol = if client.is_unsure { Some("?") } else { client.waits.then_some("…") };
     html! {
         <g class={classes!("client", is_selected.then_some("chosen"))} transform={translation(*at)}>
             <g class="client-figure" role="button" tabindex="0" aria-label={client.name.clone()} {onclick}>
@@ -135,8 +135,10 @@ pub fn Client(props: &ClientProps) -> Html {
                 if *radius >= 0.9 * rem {
                     <text class="owner-name" y={px(0.7 * radius + 0.75 * rem)}>{ label!("page-client") }</text>
                 }
-                if let Some(state) = state {
-                    <text class="client-status" x={px(0.6 * radius + 0.4 * rem)} y={px(-0.3 * radius)}>{ state }</text>
+                if let Some(status_symbol) = status_symbol {
+                    <text class="client-status" x={px(0.6 * radius + 0.4 * rem)} y={px(-0.3 * radius)}>
+                        { status_symbol }
+                    </text>
                 }
             </g>
         </g>

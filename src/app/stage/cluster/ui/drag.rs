@@ -45,7 +45,7 @@ struct Gesture {
     can_select: bool,
     /// Where the pointer is, once it has left the start.
     dragged_to: Option<Point>,
-    is_down: bool,
+    is_pointer_down: bool,
     /// In an election by hand, clicking a node makes it time out. This listener intercepts a click that was meant for
     /// an arrow, but that the browser sends to a nearby node.
     _click_guard: Option<EventListener>,
@@ -82,21 +82,22 @@ impl DragProps {
     fn messages_at(&self, pointer: &PointerEvent) -> Option<Vec<FlightName>> {
         ancestor(pointer, ".stage").filter(|stage| Some(stage) == self.motion.svg().cast().as_ref())?;
         let at = self.position(pointer)?;
-        let near = self.motion.messages_at(at, self.tolerance(pointer));
+        let nearby_messages = self.motion.messages_at(at, self.tolerance(pointer));
         // A node's target is larger than its body, and browsers also give it the taps that are merely close. In an
         // election by hand, an arrow therefore wins if it is nearer than every node's body. `gap` is about the distance
         // to the arrow, and negative on its head or label.
         let is_nearer_than_nodes = |&(gap, _): &(f64, FlightName)| {
             self.layout.spots.iter().all(|position| gap.max(0.0) < distance(at, position.at) - position.radius)
         };
-        let is_for_arrow =
-            ancestor(pointer, ".node").is_none() || self.is_by_hand && near.first().is_some_and(is_nearer_than_nodes);
-        is_for_arrow.then(|| near.into_iter().map(|(_, message)| message).collect())
+        let is_for_arrow = ancestor(pointer, ".node").is_none()
+            || self.is_by_hand && nearby_messages.first().is_some_and(is_nearer_than_nodes);
+        is_for_arrow.then(|| nearby_messages.into_iter().map(|(_, message)| message).collect())
     }
 
     /// Starts a gesture, if the primary button was pressed in this cluster view and is not meant for a node.
     fn begin_gesture(&self, event: &Event, on_click: Callback<Event>) -> Option<Gesture> {
-        let pointer = event.dyn_ref::<PointerEvent>().filter(|it| it.is_primary() && it.button() == 0)?;
+        let pointer =
+            event.dyn_ref::<PointerEvent>().filter(|pointer| pointer.is_primary() && pointer.button() == 0)?;
         let messages = self.messages_at(pointer)?;
         let click_guard = (self.is_by_hand && !messages.is_empty()).then(|| {
             let options = EventListenerOptions::run_in_capture_phase();
@@ -114,7 +115,7 @@ impl DragProps {
             can_drag: self.is_by_hand || ancestor(event, ".message, .message-label, .client").is_some(),
             can_select: ancestor(event, ".client, .partition").is_none(),
             dragged_to: None,
-            is_down: true,
+            is_pointer_down: true,
             _click_guard: click_guard,
         })
     }
@@ -146,9 +147,12 @@ impl MessageDrag {
     /// Selects the nearest message, or the next one if the same place is clicked again.
     fn tap(&mut self, Gesture { start, tolerance, messages, .. }: &Gesture, props: &DragProps) {
         let is_repeated = self.last_tap.replace(*start).is_some_and(|last| distance(last, *start) <= *tolerance);
-        let current = messages.iter().position(|&it| is_repeated && props.selected == Some(Selected::Message(it)));
+        let current =
+            messages.iter().position(|&message| is_repeated && props.selected == Some(Selected::Message(message)));
         let next = messages.get(current.map_or(0, |index| (index + 1) % messages.len()));
-        props.on_press.emit(next.map_or(ClusterInput::Background, |&it| ClusterInput::Select(Selected::Message(it))));
+        props
+            .on_press
+            .emit(next.map_or(ClusterInput::Background, |&message| ClusterInput::Select(Selected::Message(message))));
     }
 }
 
@@ -169,7 +173,7 @@ impl Component for MessageDrag {
         let props = ctx.props();
         match (event.type_().as_str(), &mut self.gesture) {
             ("pointerdown", _) => self.gesture = props.begin_gesture(&event, ctx.link().callback(|click| click)),
-            ("pointermove", None | Some(Gesture { is_down: false, .. })) => {
+            ("pointermove", None | Some(Gesture { is_pointer_down: false, .. })) => {
                 self.hover(&event, props);
                 return false;
             }
@@ -184,7 +188,7 @@ impl Component for MessageDrag {
                 }
             }
             ("pointerup", Some(gesture)) => {
-                gesture.is_down = false;
+                gesture.is_pointer_down = false;
                 if let Some(message) = props.message_at_receiver(gesture) {
                     props.on_press.emit(ClusterInput::Grab(message));
                     props.on_press.emit(ClusterInput::Act(ClusterAction::Deliver(message)));
@@ -214,6 +218,10 @@ impl Component for MessageDrag {
                 </g>
             })
         };
-        self.gesture.as_ref().filter(|gesture| gesture.is_down && gesture.can_drag).and_then(draw).unwrap_or_default()
+        self.gesture
+            .as_ref()
+            .filter(|gesture| gesture.is_pointer_down && gesture.can_drag)
+            .and_then(draw)
+            .unwrap_or_default()
     }
 }

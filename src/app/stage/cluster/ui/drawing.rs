@@ -103,7 +103,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
                 refs={motion.node_refs(node_index)}
                 is_upper={layout.is_upper(node_index)}
                 has_room_below={scene.nodes.len() <= 2}
-                has_margin={layout.has_margin(node_index)}
+                has_margin={layout.has_room_for_caption(node_index)}
                 side={layout.side_letter(node_index)}
                 {badges}
                 {vote}
@@ -156,7 +156,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             <MessageArrow key={key(&arrow)} arrow={arrow.clone()} {refs} is_arriving=true on_press={on_press.clone()} />
         }
     });
-    let hidden = arrows.unplaced + props.filtered_count;
+    let hidden_count = arrows.unplaced + props.filtered_count;
     let is_electing = scene.nodes.iter().any(|node| node.votes.is_some())
         && scene.nodes.iter().all(|node| node.role != Some(RoleKind::Leader));
     let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
@@ -214,9 +214,9 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             { for arrows.overflow.iter().map(|&(at, count)| html! {
                 <text class="overflow" transform={translation(at)} y="4">{ format!("+{count}") }</text>
             }) }
-            if hidden > 0 {
+            if hidden_count > 0 {
                 <text class="overflow total" x="12" y={px(area.height - 6.0)}>
-                    { label!("arrow-hidden", count = hidden) }
+                    { label!("arrow-hidden", count = hidden_count) }
                 </text>
             }
             { motion.entry_animations() }

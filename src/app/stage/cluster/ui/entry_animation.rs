@@ -5,7 +5,7 @@ use crate::app::common::ui::browser;
 use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::ui::svg::px;
 use crate::app::stage::cluster::ui::term_colours::term_class;
-use crate::app::stage::cluster::view::arrows::{Arrow, ArrowKey, ENTRY_WIDTH};
+use crate::app::stage::cluster::view::arrows::{Arrow, ArrowKey, ENTRY_DISTANCE};
 use crate::app::stage::cluster::view::carried_entries::{CarriedEntries, CarriedEntriesByMessage};
 use crate::app::stage::cluster::view::placement::{Point, interpolate};
 use crate::app::stage::cluster::view::shapes::{text_width, translation};
@@ -20,7 +20,7 @@ const TRANSFER_MS: f64 = 290.0;
 const TEXT_REM: f64 = 0.75;
 const SCALE_AT_TABLE: f64 = 1.35;
 /// The attribute that hides a cell's entry until it lands.
-const AWAITED: &str = "data-awaited";
+const AWAITED_ATTRIBUTE: &str = "data-awaited";
 
 /// How far the entries have come.
 #[derive(Debug)]
@@ -63,10 +63,11 @@ fn table_cell(svg: &NodeRef, node: ReplicaId, offset: u64) -> Option<(Element, P
     // The table is in the `.dock` beside the SVG. It is ignored while a drawer is open.
     let selector = format!(":scope:not(.with-drawer) > .dock [data-row='{node}'] > [data-offset='{offset}']");
     let cell = svg.parent_element()?.query_selector(&selector).ok()??;
-    let [cell_rect, origin, frame] =
+    let [cell_rect, origin, table_rect] =
         [&cell, &svg, &cell.closest(".node-table").ok()??].map(Element::get_bounding_client_rect);
     let (x, y) = (cell_rect.left() + cell_rect.width() / 2.0, cell_rect.top() + cell_rect.height() / 2.0);
-    let is_visible = (frame.left()..frame.right()).contains(&x) && (frame.top()..frame.bottom()).contains(&y);
+    let is_visible =
+        (table_rect.left()..table_rect.right()).contains(&x) && (table_rect.top()..table_rect.bottom()).contains(&y);
     is_visible.then(|| (cell, (x - origin.left(), y - origin.top())))
 }
 
@@ -94,10 +95,11 @@ impl EntryAnimation {
         let route = &self.arrow.route;
         let (x, y) = route.direction(self.progress);
         // The entry stays upright, so its extent along the arrow depends on the direction.
-        let half = (self.width(rem) / 2.0 / x.abs()).min(0.7 * TEXT_REM * rem / y.abs());
+        let half_extent = (self.width(rem) / 2.0 / x.abs()).min(0.7 * TEXT_REM * rem / y.abs());
         let length = route.length().max(1.0);
         // On a short arrow, the box may stick out behind the start by a tenth of the route, but no more.
-        let route_fraction = (self.progress - (ENTRY_WIDTH * head_size + half) / length).max(half / length - 0.1);
+        let route_fraction =
+            (self.progress - (ENTRY_DISTANCE * head_size + half_extent) / length).max(half_extent / length - 0.1);
         let (at, fraction) = (route.at(route_fraction), cell.map_or(0.0, |_| ease_in_out(fraction)));
         let scale = 1.0 + (SCALE_AT_TABLE - 1.0) * fraction;
         let at = translation(interpolate(at, cell.unwrap_or(at), fraction));
@@ -110,7 +112,7 @@ impl Drop for EntryAnimation {
         // The element remains until Yew renders again, so the styles have to hide it.
         toggle_attribute(&self.element, "data-landed", true);
         if let Phase::Landing { cell: Some((cell, _)), .. } = &self.phase {
-            let _ = cell.remove_attribute(AWAITED);
+            let _ = cell.remove_attribute(AWAITED_ATTRIBUTE);
         }
     }
 }
@@ -164,7 +166,7 @@ impl EntryAnimations {
     pub fn draw(
         &mut self,
         svg: &NodeRef,
-        arrows: &dyn Fn(&ArrowKey) -> Option<(f64, f64)>,
+        look_up_arrow: &dyn Fn(&ArrowKey) -> Option<(f64, f64)>,
         head_size: f64,
         now_ms: f64,
         is_still: bool,
@@ -179,7 +181,8 @@ impl EntryAnimations {
                         let cell = animation.entries.offset.and_then(|offset| table_cell(svg, flight.from, offset));
                         *start = cell.map(|(_, centre)| centre);
                     }
-                    let (progress, since_ms) = arrows(&animation.arrow.key()).unwrap_or((animation.progress, f64::MIN));
+                    let (progress, since_ms) =
+                        look_up_arrow(&animation.arrow.key()).unwrap_or((animation.progress, f64::MIN));
                     animation.progress = progress;
                     (*start, 1.0 - (now_ms - since_ms) / TRANSFER_MS)
                 }
@@ -191,18 +194,18 @@ impl EntryAnimations {
                             let (element, centre) = table_cell(svg, flight.to, offset)?;
                             (element.get_attribute("data-term")? == term.to_string()).then_some((element, centre))
                         });
-                        let _ = target.as_ref().map(|(cell, _)| cell.set_attribute(AWAITED, ""));
+                        let _ = target.as_ref().map(|(cell, _)| cell.set_attribute(AWAITED_ATTRIBUTE, ""));
                     }
                     let elapsed_ms = now_ms - *since_ms.get_or_insert(now_ms);
                     if elapsed_ms >= *delay_ms + if target.is_some() { TRANSFER_MS } else { 0.0 } {
                         return false;
                     }
                     let (start, fraction) = (animation.progress, (elapsed_ms / delay_ms.max(1.0)).min(1.0));
-                    let (target, transfer) =
+                    let (target, transfer_fraction) =
                         (target.as_ref().map(|&(_, at)| at), (elapsed_ms - *delay_ms) / TRANSFER_MS);
                     // The progress is advanced only for drawing, because each frame interpolates from the same start.
                     animation.progress = start + (1.0 - start) * fraction;
-                    animation.draw(target, transfer, head_size, rem);
+                    animation.draw(target, transfer_fraction, head_size, rem);
                     (animation.progress, is_moving) = (start, true);
                     return true;
                 }
@@ -215,15 +218,15 @@ impl EntryAnimations {
     }
 
     pub fn view(&self) -> Html {
-        let (rem, size) = (self.rem, TEXT_REM * self.rem);
+        let (rem, font_size) = (self.rem, TEXT_REM * self.rem);
         let animation = |animation: &EntryAnimation| {
             let (text, width) = (animation.text(rem), animation.width(rem));
-            let height = if text.is_empty() { width } else { 1.4 * size };
+            let height = if text.is_empty() { width } else { 1.4 * font_size };
             let class = classes!("cargo", term_class(animation.entries.term));
             html! {
                 <g key={animation.serial} {class} ref={animation.element.clone()}>
                     <rect x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx="3" />
-                    <text y={px(0.33 * size)}>{ text.to_owned() }</text>
+                    <text y={px(0.33 * font_size)}>{ text.to_owned() }</text>
                 </g>
             }
         };

@@ -64,7 +64,10 @@ impl Component for Lasso {
             listen("pointerup", |_| Some(LassoMsg::Up)),
             listen("pointercancel", |_| Some(LassoMsg::Cancel)),
             listen("keydown", |event| {
-                event.dyn_ref::<KeyboardEvent>().is_some_and(|it| it.key() == "Escape").then_some(LassoMsg::Cancel)
+                event
+                    .dyn_ref::<KeyboardEvent>()
+                    .is_some_and(|key_event| key_event.key() == "Escape")
+                    .then_some(LassoMsg::Cancel)
             }),
         ];
         Self { line: Vec::new(), element: NodeRef::default(), _listeners }

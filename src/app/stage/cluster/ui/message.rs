@@ -100,7 +100,7 @@ pub fn MessageHead(props: &MessageProps) -> Html {
 #[component]
 pub fn MessageLabel(props: &MessageProps) -> Html {
     let Some(label) = &props.arrow.label else { return html! {} };
-    let (flight, (half_width, half_height)) = (&props.arrow.flight, label.rect.half);
+    let (flight, (half_width, half_height)) = (&props.arrow.flight, label.rect.half_size);
     html! {
         <g
             class={props.classes("message-label")}
@@ -115,9 +115,7 @@ pub fn MessageLabel(props: &MessageProps) -> Html {
                 height={px(2.0 * half_height)}
                 rx={px(half_height)}
             />
-            <text y={px(0.33 * label.font_size)}>
-                { format!("{} {}", label.detail, label.title).trim().to_owned() }
-            </text>
+            <text y={px(0.33 * label.font_size)}>{ format!("{} {}", label.mark, label.title).trim().to_owned() }</text>
         </g>
     }
 }

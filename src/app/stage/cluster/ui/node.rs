@@ -14,7 +14,7 @@ use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::badges::{Badges, PLATE_REM};
 use crate::app::stage::cluster::view::captions::{Caption, LastHeard};
 use crate::app::stage::cluster::view::layout::NodePosition;
-use crate::app::stage::cluster::view::placement::{WORDS_FROM_REM, float};
+use crate::app::stage::cluster::view::placement::{WORDS_RADIUS_MIN_REM, float};
 use crate::app::stage::cluster::view::scene::{self, NO_TERM};
 use crate::app::stage::cluster::view::shapes::{pause_bars, shape, text_columns, text_width, timer_tip, translation};
 use crate::label;
@@ -57,7 +57,7 @@ pub fn Node(props: &NodeProps) -> Html {
     let (radius, rem, measures) = (position.radius, props.rem, &position.measures);
     let (role_word, has_timer, timer_radius) = (node.word, node.fuse.is_some(), measures.ring);
     // A large node spells out its role and its term, as in "leader" and "term 2". A small one shows only "t2".
-    let has_room_for_words = radius >= WORDS_FROM_REM * rem;
+    let has_room_for_words = radius >= WORDS_RADIUS_MIN_REM * rem;
     let word_y = radius * 0.04 + (rem * 0.78).max(radius * 0.38);
     let tag_y = if has_room_for_words { radius.max(word_y + rem * 0.8) } else { radius.max(rem * 1.15) };
     let term_tag = if has_room_for_words {
@@ -108,15 +108,15 @@ pub fn Node(props: &NodeProps) -> Html {
     let word_width = text_width(role_word) * TEXT_REM * rem;
     let word_fits = has_room_for_words && word_width <= 2.3 * radius;
     // A word that is slightly too wide is condensed.
-    let word_length = (word_width > 1.7 * radius).then(|| px(1.7 * radius));
+    let condensed_width = (word_width > 1.7 * radius).then(|| px(1.7 * radius));
     // There is room for one caption. The first choice is the one in the badges, such as "learner", unless the word
     // inside the node says the same. Next comes the role, if it does not fit inside, and then the vote.
-    let role = Some(role_word).filter(|_| has_room_for_words && !word_fits && !node.is_paused);
+    let role_caption = Some(role_word).filter(|_| has_room_for_words && !word_fits && !node.is_paused);
     let is_shown =
         |caption: Caption| caption == Caption::You || has_room_for_words && !(word_fits && caption.is_implied_by(node));
     // Small nodes are too close together for the text "not heard". Showing no time says the same.
     let last_heard = badges.last_heard.filter(|&heard| has_room_for_words || heard != LastHeard::Never);
-    let caption = caption_text.as_deref().filter(|_| badges.caption.is_some_and(is_shown)).or(role);
+    let caption = caption_text.as_deref().filter(|_| badges.caption.is_some_and(is_shown)).or(role_caption);
     // A vote that cannot be the caption becomes a plate above the node.
     let vote_caption = voted_for.as_deref().filter(|_| props.has_margin && caption.is_none());
     let vote_plate = vote.as_ref().filter(|_| vote_caption.is_none());
@@ -128,7 +128,7 @@ pub fn Node(props: &NodeProps) -> Html {
     let caption_y = if *is_upper && !has_plate && !has_tally { -timer_radius - 0.3 * rem } else { tag_y + 1.4 * rem };
     let pause_bars_at = if has_room_for_words { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) };
     // The font shrinks for each character of the label after the second.
-    let id_size = (radius * (0.76 - 0.13 * (text_columns(&node.label) - 2.0).max(0.0))).max(TEXT_REM * rem);
+    let label_font_size = (radius * (0.76 - 0.13 * (text_columns(&node.label) - 2.0).max(0.0))).max(TEXT_REM * rem);
     html! {
         <g
             {class}
@@ -154,8 +154,8 @@ pub fn Node(props: &NodeProps) -> Html {
             <path key={role_word} class="body" d={shape(node.role, radius)} />
             <text
                 class="id"
-                font-size={px(id_size)}
-                y={px(if has_room_for_words { radius * 0.02 } else { id_size * 0.28 })}
+                font-size={px(label_font_size)}
+                y={px(if has_room_for_words { radius * 0.02 } else { label_font_size * 0.28 })}
             >
                 { node.label.clone() }
             </text>
@@ -166,7 +166,7 @@ pub fn Node(props: &NodeProps) -> Html {
                     class="role-caption"
                     font-size={px((radius * 0.3).clamp(TEXT_REM * rem, (0.8125 * rem).max(0.22 * radius)))}
                     y={px(word_y)}
-                    textLength={word_length}
+                    textLength={condensed_width}
                     lengthAdjust="spacingAndGlyphs"
                 >
                     { role_word }
@@ -200,7 +200,10 @@ pub fn Node(props: &NodeProps) -> Html {
                 </g>
             }) }
             if let Some(caption) = caption {
-                <text class={classes!("caption", (role == Some(caption)).then_some("role-name"))} y={px(caption_y)}>
+                <text
+                    class={classes!("caption", (role_caption == Some(caption)).then_some("role-name"))}
+                    y={px(caption_y)}
+                >
                     { caption.to_owned() }
                 </text>
             }
@@ -214,10 +217,10 @@ pub fn Node(props: &NodeProps) -> Html {
                     { work_plate(work, badges.work_us.is_some(), &refs.work, rem) }
                 </g>
             }
-            if let Some((has, needs)) = node.votes.filter(|_| badges.ballot.is_none()) {
+            if let Some((granted, needed)) = node.votes.filter(|_| badges.ballot.is_none()) {
                 // A plain count such as "2/3", for an imported log, which does not say how each voter responded.
                 <g class="tally vote" transform={stack_plate(plates.len())}>
-                    { plate(&format!("{has}/{needs}"), rem, Corners::Round) }
+                    { plate(&format!("{granted}/{needed}"), rem, Corners::Round) }
                 </g>
             }
             if let Some(text) = &vote_plate {
@@ -257,8 +260,8 @@ enum Corners {
 
 /// Text on a plate that is centred on the origin.
 fn plate(text: &str, rem: f64, corners: Corners) -> Html {
-    let size = TEXT_REM * rem;
-    let (width, height) = ((text_width(text) + 1.0) * size, 1.4 * size);
+    let font_size = TEXT_REM * rem;
+    let (width, height) = ((text_width(text) + 1.0) * font_size, 1.4 * font_size);
     html! {
         <>
             <rect
@@ -268,42 +271,66 @@ fn plate(text: &str, rem: f64, corners: Corners) -> Html {
                 height={px(height)}
                 rx={px(if matches!(corners, Corners::Round) { height / 2.0 } else { 3.0 })}
             />
-            <text y={px(0.33 * size)}>{ text.to_owned() }</text>
+            <text y={px(0.33 * font_size)}>{ text.to_owned() }</text>
         </>
     }
 }
 
 /// The value that a node stores, below the node or on its lower edge.
 fn value_box(value: &str, position: &NodePosition, rem: f64, is_below: bool) -> Html {
-    let size = (0.36 * position.radius).max(0.8125 * rem);
-    let (x, y) = if is_below { (2.1 * size, 0.9 * size) } else { ((text_width(value) / 2.0 + 0.5) * size, 0.7 * size) };
-    let centre = if is_below { position.measures.ring + 0.5 * size + y } else { position.radius + 0.2 * size };
+    let font_size = (0.36 * position.radius).max(0.8125 * rem);
+    let (half_width, half_height) = if is_below {
+        (2.1 * font_size, 0.9 * font_size)
+    } else {
+        ((text_width(value) / 2.0 + 0.5) * font_size, 0.7 * font_size)
+    };
+    let centre_y = if is_below {
+        position.measures.ring + 0.5 * font_size + half_height
+    } else {
+        position.radius + 0.2 * font_size
+    };
     html! {
-        <g class="stored-value" transform={translation((0.0, centre))}>
-            <rect x={px(-x)} y={px(-y)} width={px(2.0 * x)} height={px(2.0 * y)} rx={px(0.4 * size)} />
-            <text y={px(0.33 * size)} font-size={px(size)}>{ value.to_owned() }</text>
+        <g class="stored-value" transform={translation((0.0, centre_y))}>
+            <rect
+                x={px(-half_width)}
+                y={px(-half_height)}
+                width={px(2.0 * half_width)}
+                height={px(2.0 * half_height)}
+                rx={px(0.4 * font_size)}
+            />
+            <text y={px(0.33 * font_size)} font-size={px(font_size)}>{ value.to_owned() }</text>
         </g>
     }
 }
 
 /// A spare machine or an archive, to the right of its node.
 fn reserve_box(name: &str, value: &str, radius: f64, rem: f64) -> Html {
-    let size = (0.28 * radius).max(0.8125 * rem);
-    let half = 2.5 * size;
+    let font_size = (0.28 * radius).max(0.8125 * rem);
+    let half_width = 2.5 * font_size;
     html! {
-        <g class="reserve" transform={translation((1.5 * radius + half, 0.6 * radius))} font-size={px(size)}>
-            <rect x={px(-half)} y={px(-0.7 * half)} width={px(2.0 * half)} height={px(1.4 * half)} rx={px(0.4 * size)} />
-            <text y={px(-0.3 * size)}>{ name.to_owned() }</text>
-            <text class="content" y={px(size)}>{ value.to_owned() }</text>
+        <g
+            class="reserve"
+            transform={translation((1.5 * radius + half_width, 0.6 * radius))}
+            font-size={px(font_size)}
+        >
+            <rect
+                x={px(-half_width)}
+                y={px(-0.7 * half_width)}
+                width={px(2.0 * half_width)}
+                height={px(1.4 * half_width)}
+                rx={px(0.4 * font_size)}
+            />
+            <text y={px(-0.3 * font_size)}>{ name.to_owned() }</text>
+            <text class="content" y={px(font_size)}>{ value.to_owned() }</text>
         </g>
     }
 }
 
 /// A plate whose lower edge is a progress bar. The frame loop fills the bar.
 fn work_plate(text: &str, has_progress: bool, bar: &NodeRef, rem: f64) -> Html {
-    let size = TEXT_REM * rem;
-    let half = (text_width(text) + 1.0) * size / 2.0;
-    let lower_edge = format!("M{} {}H{}", px(-half), px(0.7 * size), px(half));
+    let font_size = TEXT_REM * rem;
+    let half_width = (text_width(text) + 1.0) * font_size / 2.0;
+    let lower_edge = format!("M{} {}H{}", px(-half_width), px(0.7 * font_size), px(half_width));
     html! {
         <>
             { plate(text, rem, Corners::Square) }
@@ -323,8 +350,9 @@ fn answer_flag(position: &NodePosition, rem: f64, points_left: bool) -> Html {
         (1.0, "M0 0V-54H46L39 -44L46 -34H0", "20")
     };
     let (radius, scale) = (position.radius, rem / 16.0);
-    let foot = (-radius * 0.39).max(56.0 * scale - position.at.1);
-    let transform = format!("translate({} {}) scale({})", px(side * radius.max(2.0 * rem) * 0.92), px(foot), px(scale));
+    let pole_base_y = (-radius * 0.39).max(56.0 * scale - position.at.1);
+    let transform =
+        format!("translate({} {}) scale({})", px(side * radius.max(2.0 * rem) * 0.92), px(pole_base_y), px(scale));
     html! {
         <g class="guess-flag" {transform}>
             <path {d} />

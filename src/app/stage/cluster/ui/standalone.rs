@@ -57,8 +57,8 @@ pub struct StandaloneCluster {
     at_us: u64,
     frame: Option<AnimationFrame>,
     /// The timestamp of the previous frame of playback.
-    frame_ms: Option<f64>,
-    _resize: EventListener,
+    previous_frame_ms: Option<f64>,
+    _resize_listener: EventListener,
 }
 
 impl StandaloneCluster {
@@ -84,7 +84,7 @@ impl StandaloneCluster {
     /// Lets the owner advance the run, and draws the new virtual time.
     fn next_frame(&mut self, ctx: &Context<Self>, now_ms: f64) {
         if let Some(on_frame) = &ctx.props().on_frame {
-            let elapsed_ms = self.frame_ms.replace(now_ms).map_or(0.0, |last_ms| now_ms - last_ms);
+            let elapsed_ms = self.previous_frame_ms.replace(now_ms).map_or(0.0, |last_ms| now_ms - last_ms);
             let Some(at_us) = on_frame.emit(elapsed_ms) else {
                 // A render would request the next frame, but Yew skips it if the new properties equal the old ones.
                 // Request the frame here, so that playback does not stop.
@@ -107,8 +107,8 @@ impl Component for StandaloneCluster {
             viewport: Viewport::default(),
             at_us: ctx.props().at_us,
             frame: None,
-            frame_ms: None,
-            _resize: EventListener::new(&window(), "resize", move |_| {
+            previous_frame_ms: None,
+            _resize_listener: EventListener::new(&window(), "resize", move |_| {
                 scope.send_message(StandaloneClusterMsg::Resized)
             }),
         }
@@ -117,7 +117,7 @@ impl Component for StandaloneCluster {
     fn changed(&mut self, ctx: &Context<Self>, _: &StandaloneClusterProps) -> bool {
         self.at_us = ctx.props().at_us;
         // Forget the last frame while paused, so that the pause does not count as elapsed time.
-        self.frame_ms.take_if(|_| ctx.props().on_frame.is_none());
+        self.previous_frame_ms.take_if(|_| ctx.props().on_frame.is_none());
         self.lay_out(ctx.props());
         true
     }
@@ -134,8 +134,8 @@ impl Component for StandaloneCluster {
         let StandaloneClusterProps { picture, selected, referenced, clients, is_asking, on_select, .. } = ctx.props();
         let motion = self.viewport.motion.clone();
         let on_node = on_select.clone().unwrap_or_default();
-        let on_press = Callback::from(move |press| {
-            if let ClusterInput::Select(Selected::Node(id)) = press {
+        let on_press = Callback::from(move |cluster_input| {
+            if let ClusterInput::Select(Selected::Node(id)) = cluster_input {
                 on_node.emit(id);
             }
         });

@@ -26,7 +26,7 @@ impl Palette {
     }
 
     /// Gives a colour to each term that has none, as long as some are free. Only terms that must borrow one do so.
-    fn with(mut self, terms: &[u32]) -> Self {
+    fn with_terms(mut self, terms: &[u32]) -> Self {
         // The first pass tries only each term's usual colour, and the second tries all.
         for colours_to_try in [1, COLOURS] {
             for &term in terms.iter().filter(|&&term| term > 0) {
@@ -41,7 +41,7 @@ impl Palette {
     }
 
     /// The palette for exactly these terms. If there are too many, the first ones get the colours.
-    fn only(self, terms: impl Iterator<Item = u32>) -> Self {
+    fn with_only_terms(self, terms: impl Iterator<Item = u32>) -> Self {
         let mut distinct = Vec::new();
         for term in terms.filter(|&term| term > 0) {
             if distinct.len() < COLOURS && !distinct.contains(&term) {
@@ -49,18 +49,18 @@ impl Palette {
             }
         }
         distinct.sort_unstable();
-        Self(self.0.map(|owner| owner.filter(|term| distinct.contains(term)))).with(&distinct)
+        Self(self.0.map(|owner| owner.filter(|term| distinct.contains(term)))).with_terms(&distinct)
     }
 }
 
 /// Declares the terms of a screen, the most important first. Call it before the screen is rendered.
 pub fn set_visible_terms(terms: impl Iterator<Item = u32>) {
-    PALETTE.set(PALETTE.get().only(terms));
+    PALETTE.set(PALETTE.get().with_only_terms(terms));
 }
 
 /// Declares further terms, such as those of a standalone table.
 pub fn add_visible_terms(terms: impl Iterator<Item = u32>) {
-    PALETTE.set(PALETTE.get().with(&terms.collect::<Vec<_>>()));
+    PALETTE.set(PALETTE.get().with_terms(&terms.collect::<Vec<_>>()));
 }
 
 /// The class that gives an element the colour of a term. Term 0, before any election, has its own class `t0`.
@@ -79,7 +79,7 @@ mod tests {
         for screen in 0..500_u32 {
             // A window over a scattered sequence, so that consecutive screens share most of their terms.
             let terms: BTreeSet<u32> = (screen..=screen + screen % 8).map(|index| index * index % 41 + 1).collect();
-            let next = palette.only(terms.iter().copied());
+            let next = palette.with_only_terms(terms.iter().copied());
             assert_eq!(terms.iter().map(|&term| next.colour(term)).collect::<BTreeSet<_>>().len(), terms.len());
             for &term in before.iter().filter(|term| terms.contains(term)) {
                 assert_eq!(next.colour(term), palette.colour(term), "term {term} on screen {screen}");
@@ -90,7 +90,7 @@ mod tests {
 
     #[test]
     fn a_term_borrows_no_colour_that_another_term_on_screen_usually_has() {
-        let palette = Palette::default().only([1, 9, 10].into_iter());
+        let palette = Palette::default().with_only_terms([1, 9, 10].into_iter());
         assert_eq!([1, 9, 10].map(|term| palette.colour(term)), [0, 2, 1]);
     }
 }

@@ -6,7 +6,7 @@
 use super::ballot::Ballot;
 use super::captions::{Caption, LastHeard, membership};
 use super::layout::{NodePosition, SceneLayout};
-use super::placement::{Rect, WORDS_FROM_REM, float};
+use super::placement::{Rect, WORDS_RADIUS_MIN_REM, float};
 use super::scene::node_label;
 use crate::app::common::view::disk_work::work_badge;
 use crate::app::common::view::wording::{self, language};
@@ -51,15 +51,15 @@ pub struct Badges {
 impl Badges {
     /// Badges with nothing but a ballot and its description.
     pub fn of_ballot(session: &Session, ballot: Option<Ballot>) -> Self {
-        let in_words = |message: &str, voters: Option<ReplicaSet>| {
+        let describe_voters = |message: &str, voters: Option<ReplicaSet>| {
             let names: Vec<_> =
                 voters.unwrap_or_default().iter().map(|id| wording::short_node_name(session, id)).collect();
             if names.is_empty() { String::new() } else { label!(message, nodes = names.join(", ")) }
         };
         Self {
             ballot,
-            tally: in_words("node-votes", ballot.map(|ballot| ballot.granted)),
-            rejections: in_words("node-rejections", ballot.map(|ballot| ballot.rejected)),
+            tally: describe_voters("node-votes", ballot.map(|ballot| ballot.granted)),
+            rejections: describe_voters("node-rejections", ballot.map(|ballot| ballot.rejected)),
             ..Self::default()
         }
     }
@@ -75,25 +75,32 @@ impl Badges {
     pub fn text_areas(&self, layout: &SceneLayout, node_index: usize) -> Vec<Rect> {
         let (NodePosition { at: (x, y), radius, measures, .. }, rem) = (layout.spots[node_index], layout.ground().rem);
         // One line of text, `offset` pixels below the node's centre.
-        let line = |offset: f64, half_rem: f64| Rect { centre: (x, y + offset), half: (half_rem * rem, 0.5 * rem) };
-        let has_words = radius >= WORDS_FROM_REM * rem;
-        let tag_y = radius.max(if has_words { 1.6 } else { 1.15 } * rem);
+        let text_area = |offset: f64, half_width_rem: f64| Rect {
+            centre: (x, y + offset),
+            half_size: (half_width_rem * rem, 0.5 * rem),
+        };
+        let has_room_for_words = radius >= WORDS_RADIUS_MIN_REM * rem;
+        let term_y = radius.max(if has_room_for_words { 1.6 } else { 1.15 } * rem);
         let has_caption = self.caption.is_some() || self.last_heard.is_some();
         // A vote is shown as the caption if that is free and has room, and otherwise as one more plate.
-        let is_vote_caption = self.vote.is_some() && layout.has_margin(node_index) && !has_caption;
-        let plates = (self.plates_rem() + if self.vote.is_some() && !is_vote_caption { PLATE_REM } else { 0.0 }) * rem;
+        let is_vote_caption = self.vote.is_some() && layout.has_room_for_caption(node_index) && !has_caption;
+        let plates_height =
+            (self.plates_rem() + if self.vote.is_some() && !is_vote_caption { PLATE_REM } else { 0.0 }) * rem;
         let is_caption_above =
-            layout.is_upper(node_index) && plates == 0.0 && self.note.is_none() && self.ballot.is_none();
-        let caption_y = if is_caption_above { -measures.ring - 0.6 * rem } else { tag_y + 1.1 * rem };
-        let plates_half = (if self.plates_rem() > 0.0 { 3.0 } else { 1.2 } * rem, plates / 2.0);
+            layout.is_upper(node_index) && plates_height == 0.0 && self.note.is_none() && self.ballot.is_none();
+        let caption_y = if is_caption_above { -measures.ring - 0.6 * rem } else { term_y + 1.1 * rem };
+        let plates_half_size = (if self.plates_rem() > 0.0 { 3.0 } else { 1.2 } * rem, plates_height / 2.0);
         let has_value_below = self.value.is_some() && layout.spots.len() <= 2;
         // In order: the term, the caption, the plates, the note and the stored value.
         let areas = [
-            Some(line(tag_y, if has_words { 1.7 } else { 0.8 })),
-            (has_caption || is_vote_caption).then(|| line(caption_y, if has_caption { 2.5 } else { 2.2 })),
-            (plates > 0.0).then_some(Rect { centre: (x, y - radius + 0.3 * rem - plates / 2.0), half: plates_half }),
-            self.note.as_ref().map(|_| line(-measures.ring - 0.9 * rem, 4.0)),
-            has_value_below.then_some(Rect { centre: (x, y + 1.75 * radius), half: (0.8 * radius, 0.4 * radius) }),
+            Some(text_area(term_y, if has_room_for_words { 1.7 } else { 0.8 })),
+            (has_caption || is_vote_caption).then(|| text_area(caption_y, if has_caption { 2.5 } else { 2.2 })),
+            (plates_height > 0.0).then_some(Rect {
+                centre: (x, y - radius + 0.3 * rem - plates_height / 2.0),
+                half_size: plates_half_size,
+            }),
+            self.note.as_ref().map(|_| text_area(-measures.ring - 0.9 * rem, 4.0)),
+            has_value_below.then_some(Rect { centre: (x, y + 1.75 * radius), half_size: (0.8 * radius, 0.4 * radius) }),
         ];
         areas.into_iter().flatten().collect()
     }
@@ -107,10 +114,10 @@ pub fn are_captioned(badges: &[Badges]) -> bool {
 
 /// The other node that a node has voted for, while that term has no leader.
 pub fn open_vote(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
-    let own = sim.replica(id)?.status();
+    let own_status = sim.replica(id)?.status();
     let knows_leader =
-        |other| sim.status(other).is_some_and(|status| status.epoch >= own.epoch && status.leader.is_some());
-    own.voted.filter(|&other| other != id && own.leader.is_none() && !sim.ids().any(knows_leader))
+        |other| sim.status(other).is_some_and(|status| status.epoch >= own_status.epoch && status.leader.is_some());
+    own_status.voted.filter(|&other| other != id && own_status.leader.is_none() && !sim.ids().any(knows_leader))
 }
 
 /// The badges of each node, by id. With `keeps_tally`, a leader keeps showing the votes that elected it.
@@ -119,11 +126,11 @@ pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
     let badges = |id: ReplicaId| {
         let rate = Some(sim.clock(id).rate_ppm).filter(|&rate| rate != LocalClock::default().rate_ppm);
         let name = session.names().get(id.index());
-        let state = sim.node_work(id, session.playhead_us());
+        let node_work = sim.node_work(id, session.playhead_us());
         Badges {
             vote: open_vote(sim, id),
-            work: work_badge(&state),
-            work_us: state.busy.or(state.background_sync).map(|work| (work.start_us, work.end_us)),
+            work: work_badge(&node_work),
+            work_us: node_work.busy.or(node_work.background_sync).map(|work| (work.start_us, work.end_us)),
             clock: rate.map(|rate| label!("node-clock", rate = language().percent(rate))),
             caption: membership(sim, wording::words(session), id),
             has_nameplate: name.is_some_and(|name| !name.is_empty() && *name != node_label(session, id)),

@@ -73,9 +73,9 @@ impl Ballot {
     fn winning(session: &Session, leader: ReplicaId) -> Option<Self> {
         // Walk back through the steps from its win to the start of its candidacy, and collect the votes that it
         // counted.
-        let past = session.recent().rev().skip_while(|&(step, _)| step > session.begun()).map(|(_, trace)| trace);
-        let past = past.skip_while(|trace| !becomes(trace, leader, RoleKind::Leader));
-        let events = past.take_while(|trace| !becomes(trace, leader, RoleKind::Candidate)).flatten();
+        let past_steps = session.recent().rev().skip_while(|&(step, _)| step > session.begun()).map(|(_, trace)| trace);
+        let past_steps = past_steps.skip_while(|trace| !becomes(trace, leader, RoleKind::Leader));
+        let events = past_steps.take_while(|trace| !becomes(trace, leader, RoleKind::Candidate)).flatten();
         let responses: Vec<_> = events
             .filter_map(|event| match event.what {
                 TraceEventKind::Note(note)
@@ -86,8 +86,9 @@ impl Ballot {
                 _ => None,
             })
             .collect();
-        let senders =
-            |wanted: bool| responses.iter().filter(move |&&(_, is_granted)| is_granted == wanted).map(|&(id, _)| id);
+        let senders = |has_granted: bool| {
+            responses.iter().filter(move |&&(_, is_granted)| is_granted == has_granted).map(|&(id, _)| id)
+        };
         let voters = session.sim().votes(leader)?.voters;
         let ballot = Self::new(voters, senders(true).chain([leader]).collect(), senders(false).collect());
         // The history may not reach back to the start of the election, and the voters may have changed since. So the

@@ -4,7 +4,7 @@
 use super::badges::Badges;
 use super::ballot::{Ballot, BallotMark, BallotMarkKind, PlacedBallot, Response};
 use super::layout::{NodePosition, SceneLayout};
-use super::placement::{CLEAR_LINKS_MAX, Point, Rect, float, interpolate};
+use super::placement::{CLEAR_LINKS_NODES_MAX, Point, Rect, float, interpolate};
 use super::scene::Scene;
 use super::shapes::text_width;
 use crate::label;
@@ -15,14 +15,14 @@ const TEXT_REM: f64 = 0.75;
 const MARK_REM: f64 = 1.125;
 const GAP_REM: f64 = 0.1;
 /// The most marks in a row.
-const ROW_MAX: usize = 5;
+const MARKS_PER_ROW_MAX: usize = 5;
 /// The least height of the picture for a second row of marks. Below it, the nodes are too close together.
 const TWO_ROWS_FROM_REM: f64 = 24.0;
 /// Beside nodes that are larger than this radius, the marks grow too.
 const USUAL_RADIUS_REM: f64 = 2.1;
 const SCALE_MAX: f64 = 1.25;
 /// The least distance from the edge of the picture, in pixels.
-const EDGE: f64 = 3.0;
+const EDGE_MARGIN: f64 = 3.0;
 /// How many points of each link are compared with a ballot.
 const LINK_SAMPLES: u8 = 16;
 
@@ -59,11 +59,11 @@ fn rows(ballot: Ballot, scene: &Scene, rows_max: usize) -> Vec<Row> {
     };
     if let Some(sets) = ballot.voters.both() {
         let names = [label!("ballot-old"), label!("ballot-new")];
-        let named_row = |(name, set)| [vec![(BallotMarkKind::SetName, name)], marks(set, ROW_MAX)].concat();
+        let named_row = |(name, set)| [vec![(BallotMarkKind::SetName, name)], marks(set, MARKS_PER_ROW_MAX)].concat();
         return names.into_iter().zip(sets).map(named_row).collect();
     }
-    let all_marks = marks(ballot.voters.all(), rows_max * ROW_MAX);
-    let row_count = all_marks.len().div_ceil(ROW_MAX).max(1);
+    let all_marks = marks(ballot.voters.all(), rows_max * MARKS_PER_ROW_MAX);
+    let row_count = all_marks.len().div_ceil(MARKS_PER_ROW_MAX).max(1);
     let row_length = all_marks.len().div_ceil(row_count).max(1);
     all_marks.chunks(row_length).map(<[_]>::to_vec).collect()
 }
@@ -83,44 +83,50 @@ fn arrange(rows: Vec<Row>, rem: f64) -> (Vec<BallotMark>, Point) {
         for (kind, text) in row {
             let mark_width =
                 if kind == BallotMarkKind::SetName { name_rem } else { text_rem(&text).max(MARK_REM) } * rem;
-            let rect = Rect { centre: (left + mark_width / 2.0, y), half: (mark_width / 2.0, MARK_REM * rem / 2.0) };
+            let rect =
+                Rect { centre: (left + mark_width / 2.0, y), half_size: (mark_width / 2.0, MARK_REM * rem / 2.0) };
             marks.push(BallotMark { kind, text, rect });
             width = width.max(left + mark_width);
             left += mark_width + GAP_REM * rem;
         }
     }
-    let half = (width / 2.0, height / 2.0);
+    let half_size = (width / 2.0, height / 2.0);
     for BallotMark { rect: Rect { centre: (x, y), .. }, .. } in &mut marks {
-        (*x, *y) = (*x - half.0, *y - half.1);
+        (*x, *y) = (*x - half_size.0, *y - half_size.1);
     }
-    (marks, half)
+    (marks, half_size)
 }
 
 /// The places around a node, the preferred one first. A place at the edge is moved into the picture.
-fn possible_places(layout: &SceneLayout, node_index: usize, badges: &Badges, half: Point) -> [Rect; 8] {
+fn possible_places(layout: &SceneLayout, node_index: usize, badges: &Badges, half_size: Point) -> [Rect; 8] {
     let (NodePosition { at: (x, y), measures, .. }, area) = (layout.spots[node_index], layout.ground());
     // "Outside" is the side of the node that faces away from the middle of the picture. The places keep a pixel or two
     // clear of the node's timer (`measures.ring` and `measures.outer`) and of the term below it (`measures.foot`).
     let outward = if x < area.width / 2.0 - 1.0 { -1.0 } else { 1.0 };
-    let top = y - measures.ring - 2.0 - half.1 - badges.plates_rem() * area.rem;
-    let (above, below) = ((x, top), (x, y + measures.foot + half.1 + 1.0));
-    let [outside, inside] = [outward, -outward].map(|side| (x + side * (1.1 * measures.outer + half.0 + 2.0), y));
+    let top = y - measures.ring - 2.0 - half_size.1 - badges.plates_rem() * area.rem;
+    let (above, below) = ((x, top), (x, y + measures.foot + half_size.1 + 1.0));
+    let [outside, inside] = [outward, -outward].map(|side| (x + side * (1.1 * measures.outer + half_size.0 + 2.0), y));
     // Four more places are these, shifted outwards or upwards.
-    let [above_outside, below_outside] = [above, below].map(|(x, y)| (x + outward * 0.7 * half.0, y));
+    let [above_outside, below_outside] = [above, below].map(|(x, y)| (x + outward * 0.7 * half_size.0, y));
     let [corner_outside, corner_inside] = [outside, inside].map(|(x, _)| (x, y - 0.7 * measures.ring));
     let centres = if y < 0.5 * area.height {
         [above, above_outside, outside, corner_outside, below_outside, corner_inside, below, inside]
     } else {
         [outside, below, below_outside, corner_outside, above_outside, above, corner_inside, inside]
     };
-    let within = |at: f64, half: f64, size: f64| at.min(size - half - EDGE).max(half + EDGE);
-    centres.map(|(x, y)| Rect { centre: (within(x, half.0, area.width), within(y, half.1, area.height)), half })
+    let clamp_to_picture =
+        |at: f64, half_size: f64, size: f64| at.min(size - half_size - EDGE_MARGIN).max(half_size + EDGE_MARGIN);
+    centres.map(|(x, y)| Rect {
+        centre: (clamp_to_picture(x, half_size.0, area.width), clamp_to_picture(y, half_size.1, area.height)),
+        half_size,
+    })
 }
 
 /// How many of the straight lines between nodes pass close to a rectangle. They are ignored in a large cluster.
 fn crossed_links(layout: &SceneLayout, rect: Rect) -> usize {
-    let spots = if layout.spots.len() <= CLEAR_LINKS_MAX { &layout.spots[..] } else { &[] };
-    let links = spots.iter().enumerate().flat_map(|(index, from)| spots[..index].iter().map(move |to| (from, to)));
+    let positions = if layout.spots.len() <= CLEAR_LINKS_NODES_MAX { &layout.spots[..] } else { &[] };
+    let links =
+        positions.iter().enumerate().flat_map(|(index, from)| positions[..index].iter().map(move |to| (from, to)));
     let crosses = |(from, to): &(&NodePosition, &NodePosition)| {
         let points =
             (1..LINK_SAMPLES).map(|step| interpolate(from.at, to.at, f64::from(step) / f64::from(LINK_SAMPLES)));
@@ -141,28 +147,29 @@ pub fn place_ballots(scene: &Scene, layout: &SceneLayout, badges: &[Badges]) -> 
     for (node_index, node) in scene.nodes.iter().enumerate() {
         let Some(node_badges) = badges.get(node.id.index()) else { continue };
         // Any node without a ballot may vote later. Reserve the space for that now, by pretending that it has voted.
-        let may_vote = Badges { vote: node_badges.ballot.is_none().then_some(node.id), ..node_badges.clone() };
-        text_areas.extend(may_vote.text_areas(layout, node_index));
+        let badges_with_vote = Badges { vote: node_badges.ballot.is_none().then_some(node.id), ..node_badges.clone() };
+        text_areas.extend(badges_with_vote.text_areas(layout, node_index));
     }
     let mut placed: Vec<Rect> = Vec::new();
     let mut place_one = |node_index: usize, id: ReplicaId| {
         let node_badges = badges.get(id.index())?;
-        let (marks, half) = arrange(rows(node_badges.ballot?, scene, rows_max), scale * rem);
+        let (marks, half_size) = arrange(rows(node_badges.ballot?, scene, rows_max), scale * rem);
         let cost = |(rank, rect): (usize, Rect)| {
-            let nodes = layout.spots.iter().filter(|position| rect.distance(position.at) < position.radius).count();
-            let covered = text_areas.iter().filter(|text| text.overlaps(&rect)).count();
+            let covered_nodes =
+                layout.spots.iter().filter(|position| rect.distance(position.at) < position.radius).count();
+            let covered_texts = text_areas.iter().filter(|text| text.overlaps(&rect)).count();
             let ballots_within = |margin: f64| {
-                let wider = Rect { half: (rect.half.0 + margin, rect.half.1 + margin), ..rect };
+                let wider = Rect { half_size: (rect.half_size.0 + margin, rect.half_size.1 + margin), ..rect };
                 float(placed.iter().filter(|other| other.overlaps(&wider)).count())
             };
             let cost = ballots_within(0.0) * cost::BALLOT
-                + float(nodes) * cost::NODE
-                + float(covered) * cost::TEXT
+                + float(covered_nodes) * cost::NODE
+                + float(covered_texts) * cost::TEXT
                 + ballots_within(rem) * cost::NEIGHBOURING_BALLOT
                 + float(crossed_links(layout, rect)) * cost::LINK;
             (cost + float(rank), rect)
         };
-        let costs = possible_places(layout, node_index, node_badges, half).into_iter().enumerate().map(cost);
+        let costs = possible_places(layout, node_index, node_badges, half_size).into_iter().enumerate().map(cost);
         let (_, rect) = costs.min_by(|(one, _), (other, _)| one.total_cmp(other))?;
         placed.push(rect);
         Some(PlacedBallot { rect, marks })

@@ -35,7 +35,7 @@ impl CarriedEntries {
 
 /// The entries of all messages in flight; none in a large cluster, which has no room for them.
 pub fn entries_by_message(session: &Session) -> CarriedEntriesByMessage {
-    let (sim, prefix) = (session.sim(), wording::term_prefix(wording::words(session)));
+    let (sim, term_prefix) = (session.sim(), wording::term_prefix(wording::words(session)));
     if usize::from(sim.replicas()) > DETAILED_NODES_MAX {
         return CarriedEntriesByMessage::new();
     }
@@ -55,7 +55,7 @@ pub fn entries_by_message(session: &Session) -> CarriedEntriesByMessage {
             Payload::Set { .. } => language().short_payload(first.payload),
             Payload::NoOp => "no-op".to_owned(),
             Payload::Members { .. } | Payload::Voters { .. } => label!("arrow-configuration"),
-            _ => format!("{prefix}{}", first.epoch),
+            _ => format!("{term_prefix}{}", first.epoch),
         };
 
         let receiver_lacks =

@@ -22,7 +22,7 @@ const RECEIPTS_HALF_WIDTH: f64 = 6.0;
 const RECEIPTS_HEIGHT: f64 = 5.3;
 const FIGURE_RADIUS: f64 = 1.5;
 /// A taller drawing area gets equal margins above and below the picture.
-const PICTURE_HEIGHT: f64 = 33.0;
+const PICTURE_HEIGHT_MAX: f64 = 33.0;
 /// The greatest horizontal distance of a client from the middle of the picture.
 const CLIENT_DISTANCE_MAX: f64 = 19.0;
 
@@ -36,34 +36,37 @@ pub struct ClientPlacement {
 /// The centres of the nodes and their radius, for the space between the clients and the y coordinate `bottom`.
 fn node_centres(count: usize, area: &StageArea, client_placement: &ClientPlacement, bottom: f64) -> (Vec<Point>, f64) {
     let StageArea { width, rem, .. } = *area;
-    let ClientPlacement { clients: [(_, top), _], font_size } = *client_placement;
-    let middle = width / 2.0;
+    let ClientPlacement { clients: [(_, clients_y), _], font_size } = *client_placement;
+    let middle_x = width / 2.0;
     if count <= 2 {
         // One or two nodes stand in a row. Their radius is limited by the font size, the width and the free height.
-        let radius = (4.2 * font_size).min(0.115 * width).min(0.2 * (bottom - top));
+        let radius = (4.2 * font_size).min(0.115 * width).min(0.2 * (bottom - clients_y));
         // Leave room below each node for the value that it stores, but stay within 4 radii of the clients.
-        let y = (bottom - 2.2 * radius).min(top + 4.0 * radius);
+        let y = (bottom - 2.2 * radius).min(clients_y + 4.0 * radius);
         let offset_x = if count == 1 { 0.0 } else { (0.28 * width).min(2.6 * radius) };
-        return ([(middle - offset_x, y), (middle + offset_x, y)][..count].to_vec(), radius);
+        return ([(middle_x - offset_x, y), (middle_x + offset_x, y)][..count].to_vec(), radius);
     }
     // More nodes have tighter limits, and four or five shrink by another 15%.
-    let radius = (3.2 * font_size).min(0.095 * width).min(0.155 * (bottom - top)) * if count > 3 { 0.85 } else { 1.0 };
-    let last_y = bottom - 1.1 * radius - 1.5 * rem;
+    let radius =
+        (3.2 * font_size).min(0.095 * width).min(0.155 * (bottom - clients_y)) * if count > 3 { 0.85 } else { 1.0 };
+    let lowest_y = bottom - 1.1 * radius - 1.5 * rem;
     // The first node is at the top, between the clients. It is 5.5 radii above the lowest nodes, to give the arrows
     // some length, provided that it stays about level with the clients.
-    let first_y = (last_y - 5.5 * radius).clamp(top - 0.4 * radius, top + radius);
+    let top_node_y = (lowest_y - 5.5 * radius).clamp(clients_y - 0.4 * radius, clients_y + radius);
     // The others are spread evenly over the lower arc of a unit circle, from right to left. Angles are in turns,
     // clockwise from 12 o'clock: of three nodes, these two are at 0.36 and 0.64, or about 4 and 8 o'clock.
-    let gap = if count == 3 { 0.36 } else { 0.27 };
-    let arc: Vec<Point> =
-        (0..count - 1).map(|at| polar_point(1.0, gap + (1.0 - 2.0 * gap) * float(at) / float(count - 2))).collect();
+    let arc_start_turn = if count == 3 { 0.36 } else { 0.27 };
+    let arc: Vec<Point> = (0..count - 1)
+        .map(|index| polar_point(1.0, arc_start_turn + (1.0 - 2.0 * arc_start_turn) * float(index) / float(count - 2)))
+        .collect();
     // Stretch the circle, so that its top is at the first node, the lowest node is at `lowest_y`, and the ends of the
     // arc are `half_width` from the middle.
-    let depth = arc.iter().map(|&(_, y)| y + 1.0).fold(0.0, f64::max);
-    let half_width = (middle - 2.1 * radius).min(float(count) * 1.15 * radius);
-    let others =
-        arc.iter().map(|(x, y)| (middle + half_width * x / arc[0].0, first_y + (last_y - first_y) * (y + 1.0) / depth));
-    ([(middle, first_y)].into_iter().chain(others).collect(), radius)
+    let arc_height = arc.iter().map(|&(_, y)| y + 1.0).fold(0.0, f64::max);
+    let half_width = (middle_x - 2.1 * radius).min(float(count) * 1.15 * radius);
+    let others = arc.iter().map(|(x, y)| {
+        (middle_x + half_width * x / arc[0].0, top_node_y + (lowest_y - top_node_y) * (y + 1.0) / arc_height)
+    });
+    ([(middle_x, top_node_y)].into_iter().chain(others).collect(), radius)
 }
 
 fn centroid(points: &[Point]) -> Point {
@@ -77,13 +80,13 @@ impl ClientPlacement {
         let StageArea { width, height, rem, .. } = *area;
         // The picture needs about 30 by 22 font sizes, but the text has to stay readable.
         let font_size = (width / 30.0).min(height / 22.0).clamp(0.75 * rem, 1.125 * rem);
-        let margin = (height - PICTURE_HEIGHT * font_size).max(0.0) / 2.0;
+        let margin = (height - PICTURE_HEIGHT_MAX * font_size).max(0.0) / 2.0;
         let offset_x = (width / 2.0 - RECEIPTS_HALF_WIDTH * font_size - 2.0).min(CLIENT_DISTANCE_MAX * font_size);
         let y = margin + (RECEIPTS_HEIGHT + FIGURE_RADIUS) * font_size;
         let client_placement = Self { clients: [(width / 2.0 - offset_x, y), (width / 2.0 + offset_x, y)], font_size };
-        let (spots, radius) = node_centres(count, area, &client_placement, height - margin);
+        let (centres, radius) = node_centres(count, area, &client_placement, height - margin);
         // Observers (`low_radius`) are as large as voters, and there is no client among the nodes.
-        (client_placement, Placement { spots, radius, low_radius: radius, client: None })
+        (client_placement, Placement { spots: centres, radius, low_radius: radius, client: None })
     }
 
     pub const fn figure_radius(&self) -> f64 {
@@ -93,11 +96,13 @@ impl ClientPlacement {
     /// The areas that labels must not cover: each figure with the name on its outer side, and the receipts above it.
     pub fn areas(&self) -> impl Iterator<Item = Rect> {
         let (font_size, radius) = (self.font_size, self.figure_radius());
-        let half = (RECEIPTS_HALF_WIDTH * font_size, RECEIPTS_HEIGHT * font_size / 2.0);
+        let half_size = (RECEIPTS_HALF_WIDTH * font_size, RECEIPTS_HEIGHT * font_size / 2.0);
         self.clients.into_iter().zip([-1.0, 1.0]).flat_map(move |((x, y), outward)| {
-            let named_figure =
-                Rect { centre: (x + outward * 1.6 * font_size, y), half: (radius + 1.2 * font_size, 0.8 * radius) };
-            [named_figure, Rect { centre: (x, y - radius - half.1), half }]
+            let named_figure = Rect {
+                centre: (x + outward * 1.6 * font_size, y),
+                half_size: (radius + 1.2 * font_size, 0.8 * radius),
+            };
+            [named_figure, Rect { centre: (x, y - radius - half_size.1), half_size }]
         })
     }
 
@@ -116,23 +121,24 @@ impl ClientPlacement {
         // List the corners clockwise, each with its side. The clients come between two nodes that stand in a row, and
         // otherwise before and after the top node.
         let [left, right] = [0, 1].map(|index| (self.clients[index], client_sides[index]));
-        let mut clockwise: Vec<_> = placement.spots.iter().copied().zip(sides.iter().copied()).collect();
-        if clockwise.len() == 2 {
-            clockwise.splice(1..1, [left, right]);
+        let mut corners: Vec<_> = placement.spots.iter().copied().zip(sides.iter().copied()).collect();
+        if corners.len() == 2 {
+            corners.splice(1..1, [left, right]);
         } else {
-            clockwise.insert(1, right);
-            clockwise.push(left);
+            corners.insert(1, right);
+            corners.push(left);
         }
         // The junction is in the middle of the nodes. If exactly one node is isolated, it moves halfway towards that
         // node. Otherwise the cut would also cross a working link, from the other client to the node furthest from it.
-        let is_alone = |side| sides.len() > 2 && sides.iter().filter(|&&other| other == side).count() == 1;
-        let alone: Vec<_> = placement.spots.iter().zip(sides).filter(|&(_, &side)| is_alone(side)).collect();
+        let has_one_node = |side| sides.len() > 2 && sides.iter().filter(|&&other| other == side).count() == 1;
+        let isolated_nodes: Vec<_> =
+            placement.spots.iter().zip(sides).filter(|&(_, &side)| has_one_node(side)).collect();
         let middle = centroid(&placement.spots);
-        let junction = if let [(&node, _)] = alone[..] { interpolate(node, middle, 0.5) } else { middle };
-        let pairs = clockwise.iter().zip(clockwise.iter().cycle().skip(1));
+        let junction = if let [(&node, _)] = isolated_nodes[..] { interpolate(node, middle, 0.5) } else { middle };
+        let edges = corners.iter().zip(corners.iter().cycle().skip(1));
         // For each edge that is cut, find two points: where the cut ends outside the polygon, and where it crosses the
         // edge.
-        let exits = pairs.filter(|((_, side), (_, next_side))| side != next_side).map(|(&(from, _), &(to, _))| {
+        let cuts = edges.filter(|((_, side), (_, next_side))| side != next_side).map(|(&(from, _), &(to, _))| {
             // A client is smaller than a node, so the crossing moves from the middle of the edge towards the client.
             let shift_towards = |corner| if self.clients.contains(&corner) { 0.12 } else { 0.0 };
             let crossing = interpolate(from, to, 0.5 + (shift_towards(to) - shift_towards(from)));
@@ -141,16 +147,20 @@ impl ClientPlacement {
             let (x, y) = (crossing.0 + (to.1 - from.1) * scale, crossing.1 - (to.0 - from.0) * scale);
             [(x.min(area.width - 10.0).max(10.0), y.min(area.height - 10.0).max(10.0)), crossing]
         });
-        let lines = match exits.collect::<Vec<_>>().as_slice() {
+        let lines = match cuts.collect::<Vec<_>>().as_slice() {
             // Two cuts are joined into one smooth curve.
-            &[[start, first], [end, second]] => {
+            &[[start, first_crossing], [end, second_crossing]] => {
                 // At its middle, this Bézier curve weights the ends by 2/32, the crossings by 10/32, and the doubled
                 // control point by 20/32. Solve for the control point that puts the middle on the junction.
-                let mean = interpolate(interpolate(start, end, 0.5), interpolate(first, second, 0.5), 10.0 / 12.0);
+                let mean = interpolate(
+                    interpolate(start, end, 0.5),
+                    interpolate(first_crossing, second_crossing, 0.5),
+                    10.0 / 12.0,
+                );
                 let control = interpolate(mean, junction, 32.0 / 20.0);
-                vec![bezier_curve(&[start, first, control, control, second, end])]
+                vec![bezier_curve(&[start, first_crossing, control, control, second_crossing, end])]
             }
-            all => all.iter().map(|&[start, crossing]| bezier_curve(&[start, crossing, junction])).collect(),
+            cuts => cuts.iter().map(|&[start, crossing]| bezier_curve(&[start, crossing, junction])).collect(),
         };
         PartitionLines::of_lines(lines, placement, area)
     }
@@ -172,7 +182,8 @@ mod tests {
                 let partition_lines = client_placement.partition_lines(sides, client_sides, &placement, &area);
                 let nodes = placement.spots.iter().copied().zip(sides.iter().copied());
                 let all: Vec<_> = nodes.clone().chain(client_placement.clients.into_iter().zip(client_sides)).collect();
-                for ((node, side), (other, other_side)) in nodes.flat_map(|node| all.iter().map(move |&it| (node, it)))
+                for ((node, side), (other, other_side)) in
+                    nodes.flat_map(|node| all.iter().map(move |&other| (node, other)))
                 {
                     // Shift the link slightly, as a real arrow is, so that it does not hit a vertex of the cut exactly.
                     let crossings: Vec<_> = partition_lines.crossings(node, (other.0 + 0.1, other.1 + 0.3)).collect();
@@ -182,9 +193,9 @@ mod tests {
                         crossings.iter().all(|fraction| fraction * distance(node, other) > 1.2 * placement.radius),
                         "{context}"
                     );
-                    let mut between = placement.spots.iter().filter(|&&spot| spot != node && spot != other);
+                    let mut other_nodes = placement.spots.iter().filter(|&&centre| centre != node && centre != other);
                     assert!(
-                        between.all(|&spot| distance_to_segment(spot, node, other) > placement.radius),
+                        other_nodes.all(|&centre| distance_to_segment(centre, node, other) > placement.radius),
                         "{context}"
                     );
                 }

@@ -122,10 +122,10 @@ impl LayoutInputs {
 
 /// How far from a node's centre a line has to start, in the direction of the unit vector `(x, y)`, to be clear of the
 /// node. `outline_radii` is the size of the node with its timer, as a multiple of `radius`.
-pub(crate) fn clear_distance((x, y): Point, ring: f64, radius: f64) -> f64 {
+pub(crate) fn clear_distance((x, y): Point, outline_radii: f64, radius: f64) -> f64 {
     // A line that points down must also clear the tag with the term, which extends 0.9 radii sideways and 1.35 down.
-    let below = if y > 0.0 { (0.9 / x.abs()).min(1.35 / y) } else { 0.0 };
-    radius * ring.max(below) + radius * 0.08 + 3.0
+    let tag_radii = if y > 0.0 { (0.9 / x.abs()).min(1.35 / y) } else { 0.0 };
+    radius * outline_radii.max(tag_radii) + radius * 0.08 + 3.0
 }
 
 /// The least length of a drawn line that partitions the network by passing between nodes, as a fraction of the shorter
@@ -157,7 +157,7 @@ impl SceneLayout {
             (placement, partition_lines, None)
         };
         let (radius, rem) = (placement.radius, area.rem);
-        let spot = |&position: &usize| {
+        let place_node = |&position: &usize| {
             let (x, y) = placement.spots[position];
             let (dx, dy) = (x - area.width / 2.0, area.height / 2.0 - y);
             // A node on the vertical axis has no outer side, so it uses the upper left.
@@ -167,7 +167,7 @@ impl SceneLayout {
             NodePosition { at: (x, y), radius, measures: default_measures(radius, rem), outward, is_left }
         };
         Self {
-            spots: inputs.positions.iter().map(spot).collect(),
+            spots: inputs.positions.iter().map(place_node).collect(),
             radius,
             low_radius: radius,
             client: placement.client,
@@ -196,14 +196,14 @@ impl SceneLayout {
     }
 
     /// Whether there is room for a caption outside each node.
-    pub(crate) fn has_captions(&self) -> bool {
+    pub(crate) fn has_room_for_all_captions(&self) -> bool {
         self.ground().height >= CAPTIONS_FROM_REM * self.ground().rem && self.spots.len() <= 6
     }
 
     /// Whether there is room for a caption outside this node. In a low picture, only the bottom nodes have any.
-    pub(crate) fn has_margin(&self, node: usize) -> bool {
+    pub(crate) fn has_room_for_caption(&self, node: usize) -> bool {
         let is_lowest = self.spots.iter().all(|other| other.at.1 < self.spots[node].at.1 + 1.0);
-        self.has_captions()
+        self.has_room_for_all_captions()
             || is_lowest && self.spots.len() <= 6 && self.ground().height >= VOTES_FROM_REM * self.ground().rem
     }
 
@@ -254,8 +254,9 @@ impl SceneLayout {
     #[must_use]
     pub fn track(&self, scene: &Scene, flight: &Flight) -> Option<Track> {
         let (from, to) = (self.endpoint(scene, flight.from)?, self.endpoint(scene, flight.to)?);
-        let is_wide = self.radius >= SMALL_RADIUS && (!flight.says.is_empty() || !flight.entries.is_empty());
-        let track = straight_track(from, to, self.radius, if is_wide { self.radius * 0.25 } else { PATH_OFFSET_MIN })?;
+        let has_label = self.radius >= SMALL_RADIUS && (!flight.says.is_empty() || !flight.entries.is_empty());
+        let track =
+            straight_track(from, to, self.radius, if has_label { self.radius * 0.25 } else { PATH_OFFSET_MIN })?;
         let ends = match flight.lost {
             None => 1.0,
             Some(Some(thousandths)) => f64::from(thousandths) / 1_000.0,
@@ -308,10 +309,10 @@ impl SceneLayout {
 }
 
 /// Whether a polygon contains a point: a ray from the point to the right then crosses an odd number of edges.
-fn is_inside(line: &[Point], (x, y): Point) -> bool {
+fn is_inside(polygon: &[Point], (x, y): Point) -> bool {
     let mut is_inside = false;
-    for (index, &(ax, ay)) in line.iter().enumerate() {
-        let (bx, by) = line[(index + 1) % line.len()];
+    for (index, &(ax, ay)) in polygon.iter().enumerate() {
+        let (bx, by) = polygon[(index + 1) % polygon.len()];
         if (ay > y) != (by > y) && x < (bx - ax) * (y - ay) / (by - ay) + ax {
             is_inside = !is_inside;
         }
@@ -327,8 +328,8 @@ fn touches(line: &[Point], (x, y): Point, radius: f64) -> bool {
 /// The straight path between two ends, each given as a centre and the radius of its outline in node radii.
 /// `head_margin` keeps the message's head that far from both. `None` if the ends are in the same place.
 fn straight_track(
-    (a, a_ring): (Point, f64),
-    (b, b_ring): (Point, f64),
+    (a, a_outline_radii): (Point, f64),
+    (b, b_outline_radii): (Point, f64),
     radius: f64,
     head_margin: f64,
 ) -> Option<Track> {
@@ -339,8 +340,8 @@ fn straight_track(
     }
     let (x, y) = ((bx - ax) / length, (by - ay) / length);
     let offset = (radius * 0.14).max(PATH_OFFSET_MIN);
-    let start = clear_distance((x, y), a_ring, radius);
-    let end = length - clear_distance((-x, -y), b_ring, radius) - head_margin;
+    let start = clear_distance((x, y), a_outline_radii, radius);
+    let end = length - clear_distance((-x, -y), b_outline_radii, radius) - head_margin;
     let at = |distance: f64| (ax - y * offset + x * distance, ay + x * offset + y * distance);
     Some(Track { from: at(start), first: at(start + head_margin), last: at(end.max(start + head_margin)), ends: 1.0 })
 }

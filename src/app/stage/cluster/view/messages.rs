@@ -116,7 +116,7 @@ const RECENT_ACTIONS_MAX: usize = 30;
 
 /// Whether a recent action delayed a message, swapped it with another one, or created it as a duplicate.
 fn was_manipulated(session: &Session, name: FlightName) -> bool {
-    session.actions().iter().rev().take(RECENT_ACTIONS_MAX).any(|placed| match placed.command.as_command() {
+    session.actions().iter().rev().take(RECENT_ACTIONS_MAX).any(|action| match action.command.as_command() {
         Some(Command::Delay { from, to, number, is_copy, .. }) => (from, to, number, is_copy) == name,
         Some(Command::Duplicate { from, to, number, .. }) => (from, to, number, true) == name,
         Some(Command::Swap { one, other }) => [one, other].contains(&name),
@@ -128,13 +128,13 @@ fn was_manipulated(session: &Session, name: FlightName) -> bool {
 /// until they would have arrived.
 fn dropped_flights(session: &Session) -> impl Iterator<Item = Flight> {
     let now_us = session.playhead_us();
-    let past = session.actions().iter().rev().skip_while(|placed| placed.step >= session.position());
+    let past_actions = session.actions().iter().rev().skip_while(|action| action.step >= session.position());
     // Walk back through the actions and the steps together, for as long as each step was a drop.
-    let latest_drops = past.zip((0..session.position()).rev()).take_while(|(placed, step)| {
-        placed.step == *step && matches!(placed.command.as_command(), Some(Command::Drop { .. }))
+    let latest_drops = past_actions.zip((0..session.position()).rev()).take_while(|(action, step)| {
+        action.step == *step && matches!(action.command.as_command(), Some(Command::Drop { .. }))
     });
-    latest_drops.take(RECENT_ACTIONS_MAX).filter_map(move |(placed, _)| {
-        let Command::Drop { from, to, number, is_copy: false } = placed.command.as_command()? else { return None };
+    latest_drops.take(RECENT_ACTIONS_MAX).filter_map(move |(action, _)| {
+        let Command::Drop { from, to, number, is_copy: false } = action.command.as_command()? else { return None };
         // The simulator no longer has the message, so it is rebuilt from the event that sent it.
         let sent = session.sent().find_map(|event| match event.what {
             TraceEventKind::Sent { to: receiver, number: sent_number, at_us, summary, .. }
@@ -145,7 +145,7 @@ fn dropped_flights(session: &Session) -> impl Iterator<Item = Flight> {
             _ => None,
         });
         let (sent_us, arrives_us, summary) = sent.filter(|&(_, arrives_us, _)| arrives_us > now_us)?;
-        let thousandths = placed.at_us.saturating_sub(sent_us) * 1_000 / arrives_us.saturating_sub(sent_us).max(1);
+        let thousandths = action.at_us.saturating_sub(sent_us) * 1_000 / arrives_us.saturating_sub(sent_us).max(1);
         let lost = Some(Some(u16::try_from(thousandths).unwrap_or(1_000)));
         let rpc = MessageNamer::since(session, sent_us).name_summary((from, to, number), &summary);
         Some(Flight { lost, ..basic_flight(&rpc, (from, to), number, &summary, (sent_us, arrives_us)) })

@@ -67,19 +67,20 @@ pub(super) fn bezier_curve(controls: &[Point]) -> Vec<Point> {
 fn cut_around_arc(ring: &Ring, start: Point, end: Point) -> Vec<Point> {
     let client_position = ring.client_position();
     // The direction of a point as seen from the client, in turns clockwise from 12 o'clock.
-    let turn =
-        |(x, y): Point| ((x - client_position.0) / ring.half.0).atan2((client_position.1 - y) / ring.half.1) / TAU;
+    let turn = |(x, y): Point| {
+        ((x - client_position.0) / ring.half_size.0).atan2((client_position.1 - y) / ring.half_size.1) / TAU
+    };
     let span = (turn(end) - turn(start)).rem_euclid(1.0);
     if span <= WIDE_TURN {
         return bezier_curve(&[start, client_position, end]);
     }
     // Four control points lie on a smaller ring around the client, which grows with the span. They are evenly spaced,
     // from a tenth of a turn after the start to a tenth before the end.
-    let bend = |step: usize| {
+    let control_point = |step: usize| {
         let (x, y) = polar_point(0.2 + 0.4 * span, turn(start) + 0.1 + (span - 0.2) * float(step) / 3.0);
-        (client_position.0 + x * ring.half.0, client_position.1 + y * ring.half.1)
+        (client_position.0 + x * ring.half_size.0, client_position.1 + y * ring.half_size.1)
     };
-    bezier_curve(&[start, bend(0), bend(1), bend(2), bend(3), end])
+    bezier_curve(&[start, control_point(0), control_point(1), control_point(2), control_point(3), end])
 }
 
 impl PartitionLines {
@@ -99,10 +100,10 @@ impl PartitionLines {
         let inner_side = if is_client_alone { largest_side } else { inner_side };
         let arc_starts: Vec<usize> = (0..count).filter(|&at| sides[at] != sides[(at + count - 1) % count]).collect();
         // The sides are lettered in the order in which they first appear.
-        let mut seen = Vec::new();
+        let mut seen_sides = Vec::new();
         let mut letter = |&side: &usize| {
-            seen.extend((!seen.contains(&side)).then_some(side));
-            ('A'..).zip(&seen).find_map(|(letter, &other)| (other == side).then_some(letter)).unwrap_or('A')
+            seen_sides.extend((!seen_sides.contains(&side)).then_some(side));
+            ('A'..).zip(&seen_sides).find_map(|(letter, &other)| (other == side).then_some(letter)).unwrap_or('A')
         };
         let needs_letters = arc_starts.len() > if ring.is_some() { 2 } else { 0 };
         let letters = if needs_letters { sides.iter().map(&mut letter).collect() } else { Vec::new() };
@@ -110,13 +111,14 @@ impl PartitionLines {
 
         // A cut ends halfway between a node and the previous one, about one node radius outside the ring, and at least
         // 10 pixels inside the picture.
-        let edge = |position: usize| {
-            let (x, y) = ring.at(float(position) - 0.5, 1.0 + 1.1 * placement.radius / ring.half.1);
+        let cut_end_before = |position: usize| {
+            let (x, y) = ring.at(float(position) - 0.5, 1.0 + 1.1 * placement.radius / ring.half_size.1);
             (x.min(area.width - 10.0).max(10.0), y.min(area.height - 10.0).max(10.0))
         };
         let arcs =
             arc_starts.iter().zip(arc_starts.iter().cycle().skip(1)).filter(|&(&start, _)| sides[start] != inner_side);
-        let mut lines: Vec<_> = arcs.map(|(&start, &next)| cut_around_arc(ring, edge(start), edge(next))).collect();
+        let mut lines: Vec<_> =
+            arcs.map(|(&start, &next)| cut_around_arc(ring, cut_end_before(start), cut_end_before(next))).collect();
         if is_client_alone {
             let (client_position, size) = (ring.client_position(), 0.75 * placement.radius);
             let circle = (0..=SEGMENTS).map(|step| polar_point(size, float(step) / float(SEGMENTS)));
@@ -150,10 +152,10 @@ impl PartitionLines {
     pub fn crossings(&self, from: Point, to: Point) -> impl Iterator<Item = f64> {
         // The cross product: its sign tells on which side of the line from `a` to `b` a point lies, and its size is
         // proportional to the distance. Two segments cross if each has its ends on different sides of the other.
-        let side = |a: Point, b: Point, (x, y): Point| (b.0 - a.0) * (y - a.1) - (b.1 - a.1) * (x - a.0);
+        let cross_product = |a: Point, b: Point, (x, y): Point| (b.0 - a.0) * (y - a.1) - (b.1 - a.1) * (x - a.0);
         self.lines.iter().flat_map(|line| line.windows(2)).filter_map(move |piece| {
-            let (before, after) = (side(piece[0], piece[1], from), side(piece[0], piece[1], to));
-            let straddles = (side(from, to, piece[0]) > 0.0) != (side(from, to, piece[1]) > 0.0);
+            let (before, after) = (cross_product(piece[0], piece[1], from), cross_product(piece[0], piece[1], to));
+            let straddles = (cross_product(from, to, piece[0]) > 0.0) != (cross_product(from, to, piece[1]) > 0.0);
             (straddles && before * after < 0.0).then(|| before / (before - after))
         })
     }
@@ -161,15 +163,19 @@ impl PartitionLines {
 
 /// The end of a cut at which the caption is clear of all nodes.
 fn caption_place(lines: &[Vec<Point>], placement: &Placement, area: &StageArea) -> Option<Point> {
-    let half = (CAPTION_HALF_REM.0 * area.rem, CAPTION_HALF_REM.1 * area.rem);
+    let half_size = (CAPTION_HALF_REM.0 * area.rem, CAPTION_HALF_REM.1 * area.rem);
     let ends = lines.iter().flat_map(|line| [line[0], line[SEGMENTS]]);
-    let inside = ends.map(|(x, y)| (x.min(area.width - half.0).max(half.0), y.min(area.height - half.1).max(half.1)));
+    let places = ends.map(|(x, y)| {
+        (x.min(area.width - half_size.0).max(half_size.0), y.min(area.height - half_size.1).max(half_size.1))
+    });
     // The distance from the caption's box to the centre of the nearest node or client.
     let clearance = |(x, y): Point| {
-        let to = |&(a, b): &Point| distance((a, b), (a.clamp(x - half.0, x + half.0), b.clamp(y - half.1, y + half.1)));
-        placement.spots.iter().chain(&placement.client).map(to).fold(f64::INFINITY, f64::min)
+        let distance_to = |&(a, b): &Point| {
+            distance((a, b), (a.clamp(x - half_size.0, x + half_size.0), b.clamp(y - half_size.1, y + half_size.1)))
+        };
+        placement.spots.iter().chain(&placement.client).map(distance_to).fold(f64::INFINITY, f64::min)
     };
     // A later place must be better by a pixel, so that rounding does not decide between symmetric ones.
-    let best = inside.reduce(|best, other| if clearance(other) > clearance(best) + 1.0 { other } else { best });
+    let best = places.reduce(|best, other| if clearance(other) > clearance(best) + 1.0 { other } else { best });
     best.filter(|&at| clearance(at) > 1.3 * placement.radius + 0.5 * area.rem)
 }

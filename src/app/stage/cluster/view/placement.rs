@@ -5,9 +5,9 @@ pub const FULL_RADIUS: f64 = 46.0;
 /// Below this radius the word for the role does not fit inside a node.
 pub const SMALL_RADIUS: f64 = 31.0;
 /// Below this radius, in rem, a node shows its role by shape alone.
-pub(crate) const WORDS_FROM_REM: f64 = 1.5;
+pub(crate) const WORDS_RADIUS_MIN_REM: f64 = 1.5;
 /// With up to this many nodes, no link passes through a third node.
-pub(crate) const CLEAR_LINKS_MAX: usize = 9;
+pub(crate) const CLEAR_LINKS_NODES_MAX: usize = 9;
 
 /// The x and y coordinates of a point in the cluster view.
 pub type Point = (f64, f64);
@@ -133,22 +133,22 @@ pub(crate) fn clearance(radius: f64) -> f64 {
 pub struct Rect {
     pub centre: Point,
     /// Half the width and half the height.
-    pub half: Point,
+    pub half_size: Point,
 }
 
 impl Rect {
     /// Whether two rectangles overlap, or are less than 2 pixels apart.
     #[must_use]
     pub fn overlaps(&self, other: &Self) -> bool {
-        (self.centre.0 - other.centre.0).abs() < self.half.0 + other.half.0 + 2.0
-            && (self.centre.1 - other.centre.1).abs() < self.half.1 + other.half.1 + 2.0
+        (self.centre.0 - other.centre.0).abs() < self.half_size.0 + other.half_size.0 + 2.0
+            && (self.centre.1 - other.centre.1).abs() < self.half_size.1 + other.half_size.1 + 2.0
     }
 
     /// The distance to a point; 0 inside.
     #[must_use]
     pub fn distance(&self, (x, y): Point) -> f64 {
-        let dx = ((x - self.centre.0).abs() - self.half.0).max(0.0);
-        let dy = ((y - self.centre.1).abs() - self.half.1).max(0.0);
+        let dx = ((x - self.centre.0).abs() - self.half_size.0).max(0.0);
+        let dy = ((y - self.centre.1).abs() - self.half_size.1).max(0.0);
         (dx * dx + dy * dy).sqrt()
     }
 }

@@ -14,10 +14,10 @@ fn receipt(request: &ClientRequest, sim: &Sim) -> Receipt {
         ClientOperation::Read => label!("receipt-read"),
         ClientOperation::Register => label!("receipt-register"),
     };
-    let is_stale = sim.violations().iter().any(|violation| violation.property == Property::LinearizableReads);
+    let has_stale_read = sim.violations().iter().any(|violation| violation.property == Property::LinearizableReads);
     let value_read = if request.want == ClientOperation::Read { request.result } else { None };
     let (response_text, state) = match (request.outcome, value_read) {
-        (Outcome::Acknowledged { .. }, Some(value)) if is_stale => {
+        (Outcome::Acknowledged { .. }, Some(value)) if has_stale_read => {
             (label!("receipt-stale", value = language().write(request.key, value)), ReceiptState::Broken)
         }
         (Outcome::Acknowledged { .. }, Some(value)) => (language().write(request.key, value), ReceiptState::Saved),

@@ -4,7 +4,7 @@
 //! Partitions and membership are drawn on top of the ring.
 
 use super::placement::{
-    CLEAR_LINKS_MAX, NodesToPlace, Placement, Point, SMALL_RADIUS, StageArea, WORDS_FROM_REM, clearance,
+    CLEAR_LINKS_NODES_MAX, NodesToPlace, Placement, Point, SMALL_RADIUS, StageArea, WORDS_RADIUS_MIN_REM, clearance,
     default_measures, distance, distance_to_segment, float,
 };
 use super::shapes::polar_point;
@@ -27,7 +27,7 @@ pub(crate) struct Ring {
     count: usize,
     centre: Point,
     /// Half its width and half its height.
-    pub half: Point,
+    pub half_size: Point,
 }
 
 impl Ring {
@@ -36,24 +36,26 @@ impl Ring {
     fn fit(count: usize, area: &StageArea, radius: f64, aspect_max: f64) -> Option<Self> {
         let StageArea { width, height, rem, .. } = *area;
         let measures = default_measures(radius, rem);
-        let caption = if height >= CAPTIONS_FROM_REM * rem { 1.1 * rem } else { 2.0 };
+        let caption_height = if height >= CAPTIONS_FROM_REM * rem { 1.1 * rem } else { 2.0 };
         // The lowest nodes keep room for a vote even in a smaller area.
-        let bottom = if height >= VOTES_FROM_REM * rem { caption.max(0.8 * rem) } else { caption };
+        let bottom_margin = if height >= VOTES_FROM_REM * rem { caption_height.max(0.8 * rem) } else { caption_height };
         // The margins are measured from a node's centre. They hold its timer (`measures.outer`), the labels above and
         // beside it, and the term below it (`measures.foot`).
-        let (top, side) = (measures.outer.max(radius + 0.8 * rem) + caption, measures.outer.max(1.9 * rem) + 4.0);
-        let (free_width, free_height) = (width - 2.0 * side, height - top - measures.foot - bottom);
+        let (top_margin, side_margin) =
+            (measures.outer.max(radius + 0.8 * rem) + caption_height, measures.outer.max(1.9 * rem) + 4.0);
+        let (free_width, free_height) =
+            (width - 2.0 * side_margin, height - top_margin - measures.foot - bottom_margin);
         // Measure how far the nodes and the client extend on a ring of radius 1, and scale that to the free space.
-        let unit = Self { count, centre: (0.0, 0.0), half: (1.0, 1.0) };
-        let points = unit.node_centres().into_iter().chain([unit.client_position()]);
+        let unit_ring = Self { count, centre: (0.0, 0.0), half_size: (1.0, 1.0) };
+        let points = unit_ring.node_centres().into_iter().chain([unit_ring.client_position()]);
         let (right, up, down) =
             points.fold((0.5, 0.0, 0.0), |(right, up, down), (x, y)| (x.max(right), y.min(up), y.max(down)));
         // Up to three nodes stay within 5 radii of the centre. For more, adding `width` lifts that limit.
         let half_width = (free_width / (2.0 * right)).min(5.0 * radius + if count > 3 { width } else { 0.0 });
         let half_height = (free_height / (down - up)).min(half_width);
-        let centre = (width / 2.0, top + (free_height - half_height * (down + up)) / 2.0);
+        let centre = (width / 2.0, top_margin + (free_height - half_height * (down + up)) / 2.0);
         let half_width = half_width.min(aspect_max * half_height);
-        (half_height > 0.0).then_some(Self { count, centre, half: (half_width, half_height) })
+        (half_height > 0.0).then_some(Self { count, centre, half_size: (half_width, half_height) })
     }
 
     /// A point of the ring. `position` counts nodes clockwise, so 0.5 is halfway between the first two. `scale` is 1 on
@@ -61,11 +63,14 @@ impl Ring {
     pub fn at(&self, position: f64, scale: f64) -> Point {
         // The first node is at 12 o'clock, unless there are two. The formula puts those at 10 and 2 o'clock, and the
         // positions between them at 12 and 6.
-        let aside = position - 0.5;
-        let turn =
-            if self.count == 2 { aside * (0.5 + aside.abs()) / 3.0 } else { position / float(self.count.max(1)) };
+        let from_middle = position - 0.5;
+        let turn = if self.count == 2 {
+            from_middle * (0.5 + from_middle.abs()) / 3.0
+        } else {
+            position / float(self.count.max(1))
+        };
         let (x, y) = polar_point(scale, turn);
-        (self.centre.0 + x * self.half.0, self.centre.1 + y * self.half.1)
+        (self.centre.0 + x * self.half_size.0, self.centre.1 + y * self.half_size.1)
     }
 
     fn node_centres(&self) -> Vec<Point> {
@@ -118,16 +123,16 @@ fn radii(largest: f64, smallest: f64) -> impl Iterator<Item = f64> {
 fn has_room(ring: &Ring, radius: f64, rem: f64) -> bool {
     let centres = ring.node_centres();
     let (count, measures) = (centres.len(), default_measures(radius, rem));
-    let is_small = count <= CLEAR_LINKS_MAX;
+    let is_small_cluster = count <= CLEAR_LINKS_NODES_MAX;
     let distance_min =
-        measures.outer + measures.foot.min(measures.outer + 4.0) + if is_small { 0.7 * radius } else { 0.0 };
+        measures.outer + measures.foot.min(measures.outer + 4.0) + if is_small_cluster { 0.7 * radius } else { 0.0 };
     (0..count).all(|index| {
         let [before, node, after] = [count - 1, 0, 1].map(|step| centres[(index + step) % count]);
         // The links that pass nearest to a node: between its two neighbours, and from the client to each of them.
         let links = [(before, after), (ring.client_position(), before), (ring.client_position(), after)];
         let is_clear =
             || links.iter().all(|&(from, to)| distance_to_segment(node, from, to) >= clearance(radius) + 5.0);
-        count < 2 || distance(node, after) >= distance_min && (count < 3 || !is_small || is_clear())
+        count < 2 || distance(node, after) >= distance_min && (count < 3 || !is_small_cluster || is_clear())
     })
 }
 
@@ -142,19 +147,20 @@ fn largest_ring(count: usize, area: &StageArea, aspect_max: f64) -> Option<(Ring
         _ => 0.064,
     };
     // In a small area, the search still starts with a radius that has room for the name of a role.
-    let readable = (area.height / 9.0).max(WORDS_FROM_REM * area.rem).min(1.8 * area.rem);
-    let largest = (radius_share * area.width.min(area.height)).max(readable);
-    radii(largest, if count > CLEAR_LINKS_MAX { RING_RADIUS_MIN } else { 0.75 * RING_RADIUS_MIN }).find_map(|radius| {
-        let ring = Ring::fit(count, area, radius, aspect_max)?;
-        has_room(&ring, radius, area.rem).then_some((ring, radius))
-    })
+    let readable_radius = (area.height / 9.0).max(WORDS_RADIUS_MIN_REM * area.rem).min(1.8 * area.rem);
+    let largest_radius = (radius_share * area.width.min(area.height)).max(readable_radius);
+    radii(largest_radius, if count > CLEAR_LINKS_NODES_MAX { RING_RADIUS_MIN } else { 0.75 * RING_RADIUS_MIN })
+        .find_map(|radius| {
+            let ring = Ring::fit(count, area, radius, aspect_max)?;
+            has_room(&ring, radius, area.rem).then_some((ring, radius))
+        })
 }
 
 /// Places nodes clockwise on a ring, or in rows if no ring fits.
 fn arrange(count: usize, area: &StageArea) -> (Placement, Option<Ring>) {
     let mut best = largest_ring(count, area, 1.0);
     // A ring is round, unless the area is so low that its arrows would be too short to read.
-    if count <= CLEAR_LINKS_MAX && best.is_none_or(|(ring, _)| ring.half.1 < ROUND_FROM_REM * area.rem) {
+    if count <= CLEAR_LINKS_NODES_MAX && best.is_none_or(|(ring, _)| ring.half_size.1 < ROUND_FROM_REM * area.rem) {
         for aspect_max in [1.3, 1.6, 2.0, 2.5] {
             let is_as_large = |&(_, radius): &(Ring, f64)| best.is_none_or(|(_, best_radius)| radius >= best_radius);
             best = largest_ring(count, area, aspect_max).filter(is_as_large).or(best);

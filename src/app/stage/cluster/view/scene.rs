@@ -211,8 +211,9 @@ fn hint(session: &Session, id: ReplicaId, timer: Option<TimerRing>) -> String {
 
 /// The text in a node: its number, or its name if that is short.
 pub(crate) fn node_label(session: &Session, id: ReplicaId) -> String {
-    let short = session.names().get(id.index()).filter(|name| (1..=SHORT_NAME_MAX).contains(&name.chars().count()));
-    short.cloned().unwrap_or_else(|| id.to_string())
+    let short_name =
+        session.names().get(id.index()).filter(|name| (1..=SHORT_NAME_MAX).contains(&name.chars().count()));
+    short_name.cloned().unwrap_or_else(|| id.to_string())
 }
 
 /// A node that shows nothing of its state. `name` is its accessible name.
@@ -239,10 +240,10 @@ pub(crate) fn blank_node(session: &Session, id: ReplicaId, name: String) -> Node
 /// different configurations during a partition, so a node also counts if both it and the running leader that it follows
 /// list it as a voter. That does not apply to KRaft (`pulls`).
 pub(super) fn is_voter(sim: &Sim, id: ReplicaId) -> bool {
-    let lists_node = |other| sim.votes(other).is_some_and(|votes| votes.voters.contains(id));
+    let lists_as_voter = |other| sim.votes(other).is_some_and(|votes| votes.voters.contains(id));
     let leader = sim.status(id).filter(|_| !language().words_of(sim).pulls).and_then(|status| status.leader);
     let is_leading = |other| sim.replica(other).is_some_and(|replica| replica.status().role == RoleKind::Leader);
-    sim.is_voter(id) || lists_node(id) && leader.is_some_and(|leader| is_leading(leader) && lists_node(leader))
+    sim.is_voter(id) || lists_as_voter(id) && leader.is_some_and(|leader| is_leading(leader) && lists_as_voter(leader))
 }
 
 /// A node with what only the whole cluster shows: its side of a partition, and its part in a safety violation.
@@ -312,13 +313,13 @@ fn groups(sim: &Sim, order: &[ReplicaId]) -> Vec<Group> {
 /// The blocked links between nodes, and those whose minimum latency is more than twice the initial maximum.
 fn links(session: &Session) -> Vec<Link> {
     let sim = session.sim();
-    let usual = session.base().links;
+    let initial_conditions = session.base().links;
     let mut links = Vec::new();
     for (from, to) in sim.ids().flat_map(|from| sim.ids().map(move |to| (from, to))).filter(|(from, to)| from != to) {
         let conditions = sim.link(from, to);
         if sim.is_cut(from, to) {
             links.push(Link { from, to, takes: None });
-        } else if conditions.latency_min_us > usual.latency_max_us.saturating_mul(2) {
+        } else if conditions.latency_min_us > initial_conditions.latency_max_us.saturating_mul(2) {
             links.push(Link { from, to, takes: Some(language().span(conditions.latency_max_us)) });
         }
     }
@@ -329,7 +330,7 @@ fn links(session: &Session) -> Vec<Link> {
 /// requests.
 #[must_use]
 pub fn next_value(sim: &Sim) -> u64 {
-    let in_logs = sim.ids().filter_map(|id| log_of(sim, id)).flat_map(|log| {
+    let logged_values = sim.ids().filter_map(|id| log_of(sim, id)).flat_map(|log| {
         let end = log.end_offset();
         (end.saturating_sub(RECENT_ENTRIES)..end).filter_map(|offset| match log.get(offset)?.payload {
             Payload::Set { key: 0, value } => Some(value),
@@ -337,7 +338,7 @@ pub fn next_value(sim: &Sim) -> u64 {
         })
     });
     let requests = sim.clients().iter().flat_map(|client| client.requests());
-    in_logs.chain(requests.filter(|request| request.key == 0).map(|request| request.value)).max().unwrap_or(0) + 1
+    logged_values.chain(requests.filter(|request| request.key == 0).map(|request| request.value)).max().unwrap_or(0) + 1
 }
 
 /// The client with this number, from 0. `None` until there has been a leader or a client has been added.

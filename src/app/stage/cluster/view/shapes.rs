@@ -75,9 +75,9 @@ fn circle(radius: f64) -> String {
 }
 
 /// A square with round corners, drawn clockwise from the left end of its top edge.
-fn square(side: f64, corner: f64) -> String {
+fn square(half_side: f64, corner_radius: f64) -> String {
     // The edges lie at `min` and `max` on each axis, and are straight between `from` and `to`.
-    let (max, to) = (px(side), px(side - corner));
+    let (max, to) = (px(half_side), px(half_side - corner_radius));
     let (min, from) = (-max, -to);
     format!(
         "M{from} {min}H{to}Q{max} {min} {max} {from}V{to}Q{max} {max} {to} {max}\
@@ -88,17 +88,17 @@ fn square(side: f64, corner: f64) -> String {
 /// The arc of a node's timer. The arc shrinks clockwise towards 12 o'clock, where it bends into the node. Its length is
 /// the remaining fraction of a full circle, from 0 to 1.
 #[must_use]
-pub fn timer_arc(ring: f64, radius: f64, left: f64) -> String {
+pub fn timer_arc(ring_radius: f64, radius: f64, remaining: f64) -> String {
     let bend = radius * 0.12;
-    let large = u8::from(left > 0.5);
-    let r = px(ring);
+    let large_arc_flag = u8::from(remaining > 0.5);
+    let r = px(ring_radius);
     format!(
-        "M{}A{r} {r} 0 {large} 1 {} {}Q0 {} 0 {}V{}",
-        point(polar_point(ring, 1.0 - left)),
+        "M{}A{r} {r} 0 {large_arc_flag} 1 {} {}Q0 {} 0 {}V{}",
+        point(polar_point(ring_radius, 1.0 - remaining)),
         px(-bend),
-        px(-ring * 0.995),
+        px(-ring_radius * 0.995),
         -r,
-        px(-ring + bend),
+        px(-ring_radius + bend),
         px(-radius)
     )
 }
@@ -115,9 +115,10 @@ pub fn timer_tip(radius: f64) -> String {
 
 /// Three short rays outside a ring, at the angle `outward`, in turns.
 #[must_use]
-pub fn rays(ring: f64, outward: f64) -> String {
-    let ray =
-        |turn: f64| format!("M{}L{}", point(polar_point(ring + 10.0, turn)), point(polar_point(ring + 22.0, turn)));
+pub fn rays(ring_radius: f64, outward: f64) -> String {
+    let ray = |turn: f64| {
+        format!("M{}L{}", point(polar_point(ring_radius + 10.0, turn)), point(polar_point(ring_radius + 22.0, turn)))
+    };
     [-0.045, 0.0, 0.045].map(|offset| ray(outward + offset)).concat()
 }
 
@@ -130,20 +131,22 @@ pub fn pause_bars(size: f64) -> String {
 
 /// A diagonal cross.
 #[must_use]
-pub fn cross(half: f64) -> String {
-    let h = px(half);
+pub fn cross(half_width: f64) -> String {
+    let h = px(half_width);
     format!("M{} {}L{h} {h}M{} {h}L{h} {}", -h, -h, -h, -h)
 }
 
 /// A cross around a point.
-pub(crate) fn cross_at((x, y): Point, half: f64) -> String {
-    [half, -half].map(|side| format!("M{}L{}", point((x - half, y - side)), point((x + half, y + side)))).concat()
+pub(crate) fn cross_at((x, y): Point, half_width: f64) -> String {
+    [half_width, -half_width]
+        .map(|side| format!("M{}L{}", point((x - half_width, y - side)), point((x + half_width, y + side))))
+        .concat()
 }
 
 /// The width and half the height of a label with rounded ends, estimated at 0.46 font sizes per column plus padding.
 #[must_use]
-pub fn pill_size(words: &str, letters: f64) -> (f64, f64) {
-    (text_columns(words) * 0.46 * letters + 1.3 * letters, 0.8 * letters)
+pub fn pill_size(text: &str, font_size: f64) -> (f64, f64) {
+    (text_columns(text) * 0.46 * font_size + 1.3 * font_size, 0.8 * font_size)
 }
 
 /// The width of a text in columns. A Latin letter takes one, and a Chinese, Japanese or Korean character takes two.
@@ -155,8 +158,8 @@ pub fn text_columns(text: &str) -> f64 {
 /// An estimate of the width of a label, in units of its font size. An average letter takes 0.51, and a capital or a
 /// symbol a third more.
 pub(crate) fn text_width(text: &str) -> f64 {
-    let wide = text.chars().filter(|letter| letter.is_uppercase() || "→✓✗".contains(*letter));
-    0.51 * text_columns(text) + wide.map(|_| 0.17).sum::<f64>()
+    let wide_letters = text.chars().filter(|letter| letter.is_uppercase() || "→✓✗".contains(*letter));
+    0.51 * text_columns(text) + wide_letters.map(|_| 0.17).sum::<f64>()
 }
 
 /// An arrowhead whose tip points in a direction, given as a unit vector.

@@ -3,13 +3,13 @@
 use crate::app::common::ui::button::{Button, ButtonSize};
 use yew::prelude::*;
 
-pub fn notice(text: String, button: Option<&'static str>, send: &Callback<()>) -> Html {
+pub fn notice(text: String, button_label: Option<&'static str>, on_click: &Callback<()>) -> Html {
     html! {
         <p class="notice" role="status">
             { text }
-            if let Some(button) = button {
+            if let Some(button_label) = button_label {
                 { " " }
-                <Button size={ButtonSize::Small} onclick={send.reform(|_| ())}>{ button }</Button>
+                <Button size={ButtonSize::Small} onclick={on_click.reform(|_| ())}>{ button_label }</Button>
             }
         </p>
     }

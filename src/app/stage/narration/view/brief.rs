@@ -19,7 +19,7 @@ pub(crate) fn is_lost(sim: &Sim, offset: u64, entry: Entry) -> bool {
         sim.replica(*id).and_then(|replica| replica.status().committed).is_some_and(|end| end > offset)
     };
     let committed = sim.ids().find(knows_commit).and_then(|id| sim.log(id)?.get(offset));
-    committed.is_some_and(|it| (it.epoch, it.payload) != (entry.epoch, entry.payload))
+    committed.is_some_and(|other| (other.epoch, other.payload) != (entry.epoch, entry.payload))
 }
 
 /// The node that a change is about.
@@ -59,8 +59,8 @@ pub(super) fn change_context(session: &Session, step: u64, change: Change) -> Ch
     let status = changed_node(change).and_then(|id| sim.status(id));
     let log = changed_node(change).and_then(|id| sim.log(id));
     let last = log.and_then(|log| Some((log.end_offset().checked_sub(1)?, log)));
-    let newest = last.and_then(|(offset, log)| Some((offset, log.get(offset)?)));
-    let write = match newest {
+    let newest_entry = last.and_then(|(offset, log)| Some((offset, log.get(offset)?)));
+    let write = match newest_entry {
         Some((offset, Entry { payload: Payload::Set { key, value }, .. })) => Some(Write { key, value, offset }),
         _ => None,
     };
@@ -79,9 +79,9 @@ pub(super) fn change_context(session: &Session, step: u64, change: Change) -> Ch
         // A leader that the node still believes in, although it is down.
         late: known_leader.filter(|leader| !is_running(leader)),
         write,
-        is_in_vain: newest.is_some_and(|(offset, entry)| is_lost(sim, offset, entry)),
+        is_in_vain: newest_entry.is_some_and(|(offset, entry)| is_lost(sim, offset, entry)),
         has_new_voters: matches!(
-            newest,
+            newest_entry,
             Some((_, Entry { payload: Payload::Voters { .. } | Payload::Members { .. }, .. }))
         ),
         is_whole: sim.is_whole(),
@@ -97,7 +97,7 @@ fn network_brief(sim: &Sim, trace: &[TraceEvent]) -> Option<Sentence> {
         TraceEventKind::Command(Command::SetCut { from, to, .. }) => Some((from, to)),
         _ => None,
     });
-    let between = |message, (from, to)| {
+    let describe_link = |message, (from, to)| {
         let language = wording::language();
         Some(tr!(message, from = language.who(from), to = language.who(to)))
     };
@@ -107,9 +107,11 @@ fn network_brief(sim: &Sim, trace: &[TraceEvent]) -> Option<Sentence> {
     };
     match link {
         _ if sim.is_whole() => None,
-        Some((from, to)) if sim.is_cut(from, to) && sim.is_cut(to, from) => between("brief-link-blocked", (from, to)),
-        Some((from, to)) if sim.is_cut(from, to) => between("command-block-link", (from, to)),
-        Some((from, to)) if !sim.is_blocked(from, to) => between("command-restore-link", (from, to)),
+        Some((from, to)) if sim.is_cut(from, to) && sim.is_cut(to, from) => {
+            describe_link("brief-link-blocked", (from, to))
+        }
+        Some((from, to)) if sim.is_cut(from, to) => describe_link("command-block-link", (from, to)),
+        Some((from, to)) if !sim.is_blocked(from, to) => describe_link("command-restore-link", (from, to)),
         _ if any_link(&|from, to| sim.groups().are_apart(from, to)) => None,
         _ if any_link(&|from, to| sim.is_cut(from, to)) => Some(tr!("brief-links-blocked")),
         _ => Some(tr!("brief-healed")),
@@ -122,7 +124,7 @@ fn followers(sim: &Sim, leader: ReplicaId, term: u32) -> Sentence {
     let is_following: Vec<bool> = others
         .map(|status| (status.role, status.leader, status.epoch) == (RoleKind::Follower, Some(leader), term))
         .collect();
-    let (count, leader) = (is_following.iter().filter(|&&it| it).count(), wording::language().who(leader));
+    let (count, leader) = (is_following.iter().filter(|&&follows| follows).count(), wording::language().who(leader));
     if count == is_following.len() {
         tr!("brief-all-follow", leader = leader)
     } else {
@@ -160,20 +162,20 @@ fn specific_brief(
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
     let trace_has = |predicate: fn(&TraceEventKind) -> bool| trace.iter().any(|event| predicate(&event.what));
     // During a membership change, a leader's own configuration and the cluster's can differ, so both are tested.
-    let is_joint = |id| session.sim().votes(id).is_some_and(|votes| votes.voters.both().is_some());
-    let has_two_sets = session.sim().voters().both().is_some();
-    let between = |message, node, voter| tr!(message, node = language.who(node), voter = language.who(voter));
-    let about = |message, id| phrases.about_nodes(message, ReplicaSet::only(id));
+    let has_joint_configuration = |id| session.sim().votes(id).is_some_and(|votes| votes.voters.both().is_some());
+    let is_cluster_joint = session.sim().voters().both().is_some();
+    let describe_vote = |message, node, voter| tr!(message, node = language.who(node), voter = language.who(voter));
+    let describe_node = |message, id| phrases.about_nodes(message, ReplicaSet::only(id));
     let brief = match change {
         // A node has stopped with an error, so the whole step is described.
         _ if trace_has(|kind| matches!(kind, TraceEventKind::Failed(..))) => {
             wording::describe(session, StepTrace::new(trace, &[]), false)
         }
         Change::Vote { by, to, is_yes } if is_pre_vote => {
-            between(if is_yes { "brief-pre-vote-granted" } else { "brief-pre-vote-rejected" }, to, by)
+            describe_vote(if is_yes { "brief-pre-vote-granted" } else { "brief-pre-vote-rejected" }, to, by)
         }
         Change::Counted { candidate, from, is_yes } if is_pre_vote => {
-            between(if is_yes { "brief-pre-vote-counted" } else { "brief-pre-vote-denied" }, candidate, from)
+            describe_vote(if is_yes { "brief-pre-vote-counted" } else { "brief-pre-vote-denied" }, candidate, from)
         }
         Change::Campaigns(id) => {
             let (note, role) = notes.rev().find_map(|note| Some((note, note.role_change()?)))?;
@@ -190,12 +192,14 @@ fn specific_brief(
                 _ => return None,
             }
         }
-        Change::Elected { leader, .. } if is_joint(leader) => about("brief-elected-jointly", leader),
+        Change::Elected { leader, .. } if has_joint_configuration(leader) => {
+            describe_node("brief-elected-jointly", leader)
+        }
         // No single count describes the two majorities of a joint configuration.
-        Change::Elected { leader, .. } if has_two_sets => {
+        Change::Elected { leader, .. } if is_cluster_joint => {
             phrases.note(leader, &notes.rfind(|note| note.role_change().is_some())?)
         }
-        Change::Committed { leader, .. } if is_joint(leader) || has_two_sets => {
+        Change::Committed { leader, .. } if has_joint_configuration(leader) || is_cluster_joint => {
             phrases.note(leader, &notes.find(|note| note.commit().is_some())?)
         }
         Change::Committed { leader, end } => {
@@ -219,16 +223,16 @@ fn specific_brief(
         Change::Role(_) if context.role == Some(RoleKind::Follower) => {
             followers(session.sim(), context.leader?, context.epoch)
         }
-        Change::Started(id) if is_first_start(session, id) => about("brief-new-node", id),
+        Change::Started(id) if is_first_start(session, id) => describe_node("brief-new-node", id),
         Change::Network => network_brief(session.sim(), trace)?,
         Change::Stopped(id) if trace_has(|kind| matches!(kind, TraceEventKind::Command(Command::Pause { .. }))) => {
-            about("brief-paused", id)
+            describe_node("brief-paused", id)
         }
-        Change::Stopped(id) if has_two_sets => about("brief-down", id),
+        Change::Stopped(id) if is_cluster_joint => describe_node("brief-down", id),
         Change::Started(id)
             if trace_has(|kind| matches!(kind, TraceEventKind::Command(Command::Restart { is_wiped: true, .. }))) =>
         {
-            about("brief-wiped", id)
+            describe_node("brief-wiped", id)
         }
         _ => return None,
     };
@@ -238,7 +242,8 @@ fn specific_brief(
 /// Describes the change that the step with this trace made.
 pub(super) fn brief(session: &Session, step: u64, change: Change, trace: &[TraceEvent]) -> Sentence {
     let context = change_context(session, step, change);
-    let loss = session.trace_at(step).and_then(|trace| disks::describe_loss(wording::phrases(session), trace));
-    loss.or_else(|| specific_brief(session, change, trace, &context))
+    let disk_loss = session.trace_at(step).and_then(|trace| disks::describe_loss(wording::phrases(session), trace));
+    disk_loss
+        .or_else(|| specific_brief(session, change, trace, &context))
         .unwrap_or_else(|| wording::step_phrases(session, trace).brief(change, &context))
 }

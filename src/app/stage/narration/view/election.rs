@@ -13,7 +13,7 @@ use crate::tr;
 const NAMED_VOTERS_MAX: u32 = 4;
 
 /// The Fluent message with this id, about some nodes.
-fn about(phrases: Phrases<'_>, message: &str, nodes: ReplicaSet) -> Sentence {
+fn describe_nodes(phrases: Phrases<'_>, message: &str, nodes: ReplicaSet) -> Sentence {
     tr!(message, nodes = phrases.nodes_with_and(nodes), count = nodes.len()).capital()
 }
 
@@ -43,7 +43,7 @@ fn obstacle_clause(session: &Session, obstacle: VoteObstacle, voters: ReplicaSet
 }
 
 /// Says that a candidate cannot win, with all the reasons.
-fn one_defeat(session: &Session, role: RoleKind, id: ReplicaId, status: &CandidateStatus) -> Sentence {
+fn describe_defeat(session: &Session, role: RoleKind, id: ReplicaId, status: &CandidateStatus) -> Sentence {
     let reasons = match status {
         CandidateStatus::TooFewVotes(reasons) => {
             let clauses = reasons.iter().map(|&(obstacle, voters)| obstacle_clause(session, obstacle, voters));
@@ -57,13 +57,13 @@ fn one_defeat(session: &Session, role: RoleKind, id: ReplicaId, status: &Candida
 }
 
 /// Says that these candidates cannot win. Only a single one gets detailed reasons.
-fn defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, CandidateStatus)]) -> Sentence {
+fn describe_defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, CandidateStatus)]) -> Sentence {
     if let [(id, status)] = losers {
-        return one_defeat(session, role, *id, status);
+        return describe_defeat(session, role, *id, status);
     }
     let are_behind = losers.iter().all(|(_, status)| *status == CandidateStatus::LogBehind);
     let message = if are_behind { "election-logs-behind" } else { "election-too-few-left" };
-    about(wording::phrases(session), message, losers.iter().map(|&(id, _)| id).collect())
+    describe_nodes(wording::phrases(session), message, losers.iter().map(|&(id, _)| id).collect())
 }
 
 /// Says how many votes each candidate needs. `None` if their configurations differ or are joint, so that no single
@@ -75,12 +75,12 @@ fn votes_needed(session: &Session, candidates: ReplicaSet) -> Option<Sentence> {
 }
 
 /// Names the candidates that have not lost. It says that they can win only if that is known of all of them.
-fn prospects(phrases: Phrases<'_>, role: RoleKind, nodes: ReplicaSet, can_all_win: bool) -> Sentence {
+fn describe_prospects(phrases: Phrases<'_>, role: RoleKind, nodes: ReplicaSet, can_all_win: bool) -> Sentence {
     match role {
         _ if nodes.is_empty() => Sentence::default(),
-        RoleKind::Candidate if can_all_win => about(phrases, "election-can-win", nodes),
-        RoleKind::Candidate => about(phrases, "election-requests-votes", nodes),
-        _ => about(phrases, "election-requests-pre-votes", nodes),
+        RoleKind::Candidate if can_all_win => describe_nodes(phrases, "election-can-win", nodes),
+        RoleKind::Candidate => describe_nodes(phrases, "election-requests-votes", nodes),
+        _ => describe_nodes(phrases, "election-requests-pre-votes", nodes),
     }
 }
 
@@ -100,9 +100,9 @@ pub(super) fn election_headline(session: &Session, role: RoleKind) -> Option<Sen
         [] if remaining.len() < 2 || !can_all_win => return None,
         [] => votes_needed(session, remaining).unwrap_or_default(),
         [(one, first), (other, second)] if remaining.is_empty() => {
-            phrases.join([one_defeat(session, role, *one, first), one_defeat(session, role, *other, second)])
+            phrases.join([describe_defeat(session, role, *one, first), describe_defeat(session, role, *other, second)])
         }
-        losers => defeats(session, role, losers),
+        losers => describe_defeats(session, role, losers),
     };
-    Some(phrases.join([prospects(phrases, role, remaining, can_all_win), details]))
+    Some(phrases.join([describe_prospects(phrases, role, remaining, can_all_win), details]))
 }

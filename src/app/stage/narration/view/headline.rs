@@ -98,9 +98,9 @@ fn appended_write_progress(sim: &Sim, node: ReplicaId) -> Option<Headline> {
 /// A write that an earlier leader committed, and that this one cannot apply because it has no entry of its own term.
 fn unapplied_write(sim: &Sim, phrases: Phrases<'_>, leader: ReplicaId, term: u32) -> Option<Sentence> {
     let (log, committed_end) = (sim.log(leader)?, sim.status(leader)?.committed.unwrap_or(0));
-    let is_newest = sim.ids().filter_map(|id| sim.status(id)).all(|status| status.epoch <= term);
+    let has_latest_term = sim.ids().filter_map(|id| sim.status(id)).all(|status| status.epoch <= term);
     // The explanation holds only for the leader of the latest term, and only if no rule of the protocol is changed.
-    if log.last_epoch() >= term || !is_newest || !sim.settings().protocol.changes().is_empty() {
+    if log.last_epoch() >= term || !has_latest_term || !sim.settings().protocol.changes().is_empty() {
         return None;
     }
     let write =
@@ -115,7 +115,7 @@ fn unapplied_write(sim: &Sim, phrases: Phrases<'_>, leader: ReplicaId, term: u32
 }
 
 /// The headline for the first safety violation, if the name of the violated property does not say what happened.
-fn violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
+fn specific_violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
     let Violation { property, step, replica, other, offset, .. } = *sim.violations().first()?;
     let violation = match property {
         Property::StateMachineSafety if other.is_some() => {
@@ -133,7 +133,7 @@ fn violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
 pub(crate) fn first_violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
     let Violation { property, step, epoch, .. } = *sim.violations().first()?;
     let general = || phrases.headline(&Headline::Broken { property, epoch, step, lacks: None });
-    Some(violation(sim, phrases).unwrap_or_else(general))
+    Some(specific_violation(sim, phrases).unwrap_or_else(general))
 }
 
 /// Names all candidates of a candidate's term, if there are several.
@@ -144,10 +144,10 @@ fn rival_candidates(sim: &Sim, phrases: Phrases<'_>, candidate: ReplicaId) -> Op
             && sim.status(id).is_some_and(|status| (status.role, status.epoch) == (RoleKind::Candidate, term))
     };
     let candidates: ReplicaSet = sim.ids().filter(is_rival).collect();
-    let needs_same =
+    let needs_same_votes =
         |id| sim.votes(id).is_some_and(|votes| votes.voters.both().is_none() && votes.voters.majority() == need);
     (candidates.len() > 1).then(|| {
-        if candidates.iter().all(needs_same) {
+        if candidates.iter().all(needs_same_votes) {
             phrases.headline(&Headline::Rivals { candidates, need })
         } else {
             phrases.about_nodes("headline-joint-candidates", candidates)
@@ -158,7 +158,7 @@ fn rival_candidates(sim: &Sim, phrases: Phrases<'_>, candidate: ReplicaId) -> Op
 /// A more precise sentence than the general one for `headline`, if one is needed.
 fn specific_headline(sim: &Sim, phrases: Phrases<'_>, headline: &Headline) -> Option<Sentence> {
     match *headline {
-        Headline::Broken { .. } => violation(sim, phrases).map(Sentence::capital),
+        Headline::Broken { .. } => specific_violation(sim, phrases).map(Sentence::capital),
         Headline::Waits { write, is_old, .. } => replication_progress(sim, phrases, write, is_old),
         Headline::Asks { candidate, .. } => rival_candidates(sim, phrases, candidate)
             .or_else(|| joint_tally(sim, "headline-joint-candidate", candidate).map(Sentence::capital)),
@@ -186,17 +186,17 @@ const fn lesson_for(stall: Stall) -> Option<&'static str> {
 /// unapplied write, and that over the usual wording. A safety violation is always reported.
 pub(super) fn summary(session: &Session, last_change: Option<Change>) -> Summary {
     let (sim, phrases) = (session.sim(), wording::phrases(session));
-    let (marks, commands) = (session.marks(), session.actions());
+    let (marks, actions) = (session.marks(), session.actions());
     let past = Past {
         now_us: session.playhead_us(),
         marks: &marks[..marks.partition_point(|mark| mark.step <= session.position())],
-        actions: &commands[..commands.partition_point(|placed| placed.step < session.position())],
+        actions: &actions[..actions.partition_point(|action| action.step < session.position())],
     };
     let headline = match (headline(sim, last_change), last_change) {
         // The line below the headline names the write that a node has just appended. With several pending writes, the
         // headline has to be about the same one.
-        (first @ Headline::Waits { is_old: false, .. }, Some(Change::Log(node))) => {
-            appended_write_progress(sim, node).unwrap_or(first)
+        (general @ Headline::Waits { is_old: false, .. }, Some(Change::Log(node))) => {
+            appended_write_progress(sim, node).unwrap_or(general)
         }
         // If the rule of §5.4.2 is disabled, a write of an earlier term only needs more copies, like any other.
         (Headline::Waits { write, on, need, .. }, _) if on < need && commits_older_by_count(sim) => {

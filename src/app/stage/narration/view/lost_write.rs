@@ -49,13 +49,13 @@ pub(super) fn linked_name(offset: u64, entry: Entry) -> Sentence {
 
 /// Finds the tail of a log that conflicts with the committed entries, and returns its first write that cannot commit as
 /// another entry either, for example after a retry.
-fn first_lost(sim: &Sim, log: &Log) -> Option<(u64, Entry)> {
+fn first_lost_write(sim: &Sim, log: &Log) -> Option<(u64, Entry)> {
     let entries = (0..log.end_offset()).rev().map_while(|offset| Some((offset, log.get(offset)?)));
-    let (first, _) = entries.take_while(|&(offset, entry)| is_superseded(sim, offset, entry)).last()?;
-    let offsets = first..log.end_offset().min(first + ENTRIES_MAX);
+    let (divergence, _) = entries.take_while(|&(offset, entry)| is_superseded(sim, offset, entry)).last()?;
+    let offsets = divergence..log.end_offset().min(divergence + ENTRIES_MAX);
     let mut entries = offsets.filter_map(|offset| Some((offset, log.get(offset)?)));
     entries.find(|(_, entry)| {
-        matches!(entry.payload, Payload::Set { .. }) && !may_commit_elsewhere(sim, first, entry.payload)
+        matches!(entry.payload, Payload::Set { .. }) && !may_commit_elsewhere(sim, divergence, entry.payload)
     })
 }
 
@@ -95,13 +95,14 @@ impl LostWrite {
         if !has_guarantees(sim) || sim.clients().iter().any(|client| client.every_us() > 0) {
             return None;
         }
-        let held = sim.ids().filter(|&id| sim.is_voter(id)).find_map(|id| Some((id, first_lost(sim, sim.log(id)?)?)));
+        let held =
+            sim.ids().filter(|&id| sim.is_voter(id)).find_map(|id| Some((id, first_lost_write(sim, sim.log(id)?)?)));
         if let Some((holder, (offset, entry))) = held {
             return Some(Self { offset, entry, status: Status::held_by(sim, holder) });
         }
         // No voter holds one. Look at the log that was truncated last, as it was just before.
         let (step, node) = last_truncation(session)?;
-        let (offset, entry) = first_lost(sim, session.after_step(step.checked_sub(1)?)?.log(node)?)?;
+        let (offset, entry) = first_lost_write(sim, session.after_step(step.checked_sub(1)?)?.log(node)?)?;
         Some(Self { offset, entry, status: Status::Deleted })
     }
 

@@ -52,10 +52,10 @@ fn advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
 /// The cause as a clause, and the advice as a sentence.
 fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
     let (language, terminology) = (phrases.language, phrases.terminology);
-    let about = |message, nodes: ReplicaSet| tr!(message, nodes = phrases.nodes(nodes), count = nodes.len());
+    let describe_nodes = |message, nodes: ReplicaSet| tr!(message, nodes = phrases.nodes(nodes), count = nodes.len());
     let advise = |repair| advice(phrases, repair);
     // Also recommends PreVote or CheckQuorum, unless that option is already enabled.
-    let advise_with_option = |repair, is_enabled: bool, message: &str| {
+    let advise_with_safeguard = |repair, is_enabled: bool, message: &str| {
         phrases.join([advise(repair)].into_iter().chain((!is_enabled).then(|| tr!(message))))
     };
     match cause {
@@ -67,12 +67,12 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
             };
             (tr!(message, running = running, need = need), advise(repair))
         }
-        Cause::LostDisks(nodes) => (about("stall-lost-disks", nodes), tr!("stall-no-repair")),
+        Cause::LostDisks(nodes) => (describe_nodes("stall-lost-disks", nodes), tr!("stall-no-repair")),
         Cause::Partitioned => (tr!(for phrases, "stall-partitioned"), advise(Repair::HealPartition)),
         Cause::Disconnected(repair) => (tr!(for phrases, "stall-disconnected"), advise(repair)),
         Cause::IsolatedLeader { leader, has_check_quorum, repair } => (
             tr!(for phrases, "stall-isolated-leader", node = language.who(leader)),
-            advise_with_option(repair, has_check_quorum, "stall-check-quorum"),
+            advise_with_safeguard(repair, has_check_quorum, "stall-check-quorum"),
         ),
         Cause::NoSuccessor { leader, .. } => {
             (tr!(for phrases, "stall-no-successor", node = language.who(leader)), tr!("stall-wait"))
@@ -81,10 +81,12 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
             tr!(for phrases, "stall-outdated-log", node = language.who(node), nodes = phrases.nodes(ahead)),
             advise(repair),
         ),
-        Cause::UnawareVoters(nodes) => (about("stall-unaware-voters", nodes), about("stall-restart", nodes)),
+        Cause::UnawareVoters(nodes) => {
+            (describe_nodes("stall-unaware-voters", nodes), describe_nodes("stall-restart", nodes))
+        }
         Cause::Disruptive { leader, node, has_pre_vote, repair } => (
             tr!("stall-disruptive", leader = language.who(leader), node = language.who(node)),
-            advise_with_option(repair, has_pre_vote, "stall-pre-vote"),
+            advise_with_safeguard(repair, has_pre_vote, "stall-pre-vote"),
         ),
         Cause::RemovedNode(node) => {
             (tr!("stall-removed-node", node = language.who(node)), tr!("stall-crash", node = language.who(node)))
@@ -105,16 +107,18 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
         Cause::NarrowTimeouts { spread } => {
             (tr!("stall-narrow-timeouts", spread = spread), tr!("stall-widen-timeouts"))
         }
-        Cause::Clocks(nodes) => (about("stall-clocks", nodes), tr!("stall-reset-clocks")),
+        Cause::Clocks(nodes) => (describe_nodes("stall-clocks", nodes), tr!("stall-reset-clocks")),
         Cause::Loss { percent } => (tr!("stall-loss", percent = percent), advise(Repair::ReduceLoss)),
-        Cause::CancelledTimers(nodes) => (about("stall-cancelled-timer", nodes), about("stall-restart", nodes)),
+        Cause::CancelledTimers(nodes) => {
+            (describe_nodes("stall-cancelled-timer", nodes), describe_nodes("stall-restart", nodes))
+        }
         Cause::OlderEntries => (tr!("stall-older-entries"), tr!("stall-submit")),
         Cause::Unrepaired { nodes, leader } => {
-            (about("stall-unrepaired", nodes), about("stall-restart", ReplicaSet::only(leader)))
+            (describe_nodes("stall-unrepaired", nodes), describe_nodes("stall-restart", ReplicaSet::only(leader)))
         }
         Cause::MisdirectedClient { client, by, to } => (
             tr!("stall-redirected", client = client + 1, node = language.who(by), to = language.who(to)),
-            about("stall-restart", ReplicaSet::only(by)),
+            describe_nodes("stall-restart", ReplicaSet::only(by)),
         ),
         Cause::DisconnectedClient { client, repair } => (tr!("stall-client", client = client + 1), advise(repair)),
     }
@@ -141,9 +145,9 @@ pub(super) fn waiting_read(session: &Session, stall: Stall) -> Option<Sentence> 
     let lacks_majority = stall.symptom == Symptom::CannotCommit || matches!(stall.cause, Cause::IsolatedLeader { .. });
     let is_waiting =
         |request: &ClientRequest| (request.want, request.outcome) == (ClientOperation::Read, Outcome::Asked);
-    let has_read = session.sim().clients().iter().any(|client| client.requests().any(is_waiting));
+    let has_waiting_read = session.sim().clients().iter().any(|client| client.requests().any(is_waiting));
     // A local read needs no majority, and with a changed rule of the protocol the statement might not hold.
-    (lacks_majority && has_read && !run.has_local_reads() && run.protocol.changes().is_empty())
+    (lacks_majority && has_waiting_read && !run.has_local_reads() && run.protocol.changes().is_empty())
         .then(|| if run.protocol.has_leases() { tr!("stall-lease-read") } else { tr!("stall-read") })
 }
 

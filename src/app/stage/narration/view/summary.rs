@@ -49,18 +49,21 @@ pub(crate) fn recommended_safeguard(session: &Session) -> Option<Safeguard> {
     Safeguard::against(stall(session)?.cause)
 }
 
-/// Describes the current moment. `is_single` means that the user has just stepped by one event. The text then describes
-/// that event, even if it is routine.
+/// Describes the current moment. `is_single_step` means that the user has just stepped by one event. The text then
+/// describes that event, even if it is routine.
 #[must_use]
-pub fn narration(session: &Session, is_single: bool) -> Narration {
+pub fn narration(session: &Session, is_single_step: bool) -> Narration {
     let (language, terminology) = (wording::language(), wording::words(session));
     let last_change = last_notable_change(session);
     let Summary { text: headline, lesson, loss, .. } = summary(session, last_change.map(|(_, change, _)| change));
-    let broken = session.sim().violations().first().map(|violation| violation.step);
-    let trace =
-        if is_single { Some(session.last_trace()) } else { last_change.and_then(|(step, ..)| session.trace_at(step)) };
-    let is_step_unfinished = is_single && session.is_open();
-    let sentence = trace.map(|trace| wording::describe(session, trace, is_step_unfinished));
+    let violation_step = session.sim().violations().first().map(|violation| violation.step);
+    let trace = if is_single_step {
+        Some(session.last_trace())
+    } else {
+        last_change.and_then(|(step, ..)| session.trace_at(step))
+    };
+    let is_step_unfinished = is_single_step && session.is_open();
+    let full_description = trace.map(|trace| wording::describe(session, trace, is_step_unfinished));
     // Below a headline about a lost write, a sentence about the replication or the commit of another entry would seem
     // to describe that write. The explanation of the loss replaces it, unless the node has appended a lost entry
     // (`is_in_vain`).
@@ -71,7 +74,7 @@ pub fn narration(session: &Session, is_single: bool) -> Narration {
     });
     // If the brief is empty, the page shows the full description instead.
     let brief = match last_change {
-        _ if is_single => Sentence::default(),
+        _ if is_single_step => Sentence::default(),
         _ if loss.is_some() => loss.unwrap_or_default(),
         Some((step, change, trace)) => brief(session, step, change, trace),
         None if session.begun() == 0 => language.start(terminology, session.sim().voters().all().len()),
@@ -80,10 +83,10 @@ pub fn narration(session: &Session, is_single: bool) -> Narration {
     Narration {
         headline,
         lesson,
-        broken,
-        is_at_break: broken == Some(session.position()),
+        broken: violation_step,
+        is_at_break: violation_step == Some(session.position()),
         brief,
-        full: sentence.unwrap_or_default(),
+        full: full_description.unwrap_or_default(),
         rule: trace.and_then(|trace| wording::rule(session, trace)),
     }
 }

@@ -59,9 +59,9 @@ pub fn legend(table: &NodeTable) -> Html {
     let has_log = !table.columns.is_empty() || table.spare_columns > 0;
     let undetermined = [SlotState::Stored, SlotState::Withheld, SlotState::Unconfirmed, SlotState::Unknown];
     let shows_commits = has_log && table.cells().all(|cell| !undetermined.contains(&cell.slot.state));
-    let basic = [SlotState::Committed, SlotState::Uncommitted].into_iter().filter(|_| shows_commits);
+    let basic_states = [SlotState::Committed, SlotState::Uncommitted].into_iter().filter(|_| shows_commits);
     let marks = [CellMark::Unsynced, CellMark::Carried, CellMark::Next, CellMark::Matched];
-    let states: BTreeSet<SlotState> = table.cells().map(|cell| cell.slot.state).chain(basic).collect();
+    let states: BTreeSet<SlotState> = table.cells().map(|cell| cell.slot.state).chain(basic_states).collect();
     let draw_state = |state: SlotState| {
         let (class, name) = appearance(state);
         Some(html! {

@@ -17,7 +17,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The longest old value that is shown before the new one. A longer one would widen its column for one event.
-const OLD_VALUE_MAX: usize = 4;
+const OLD_VALUE_LENGTH_MAX: usize = 4;
 
 /// How the entries of a table are worded.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -53,8 +53,9 @@ fn select(selected: Selected, on_effect: &Callback<Effect>) -> Callback<MouseEve
 /// The cell of a variable. If the last event changed it, it is highlighted, as in `1 → 2`.
 fn variable_cell(cell: &StateCell, class: Classes) -> Html {
     // The contents of a state machine, such as `x=3`, never show their old value inline.
-    let is_short =
-        |old: &&String| *old != ABSENT && old.len().max(cell.value.len()) <= OLD_VALUE_MAX && !cell.value.contains('=');
+    let is_short = |old: &&String| {
+        *old != ABSENT && old.len().max(cell.value.len()) <= OLD_VALUE_LENGTH_MAX && !cell.value.contains('=')
+    };
     match &cell.old {
         None => html! { <td {class}>{ cell.value.clone() }</td> },
         Some(old) => {
@@ -83,10 +84,10 @@ struct CellProps {
 
 #[component]
 fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html {
-    let (state, name) = appearance(cell.slot.state);
+    let (state_class, name) = appearance(cell.slot.state);
     let marks = cell.marks.iter().filter_map(|&mark| mark_name(mark, style.is_kraft));
     let screen_reader_text = name.map(|name| label!(name)).into_iter().chain(marks).collect::<Vec<_>>().join(", ");
-    let class = classes!("entry", state, cell.slot.term.map(term_class));
+    let class = classes!("entry", state_class, cell.slot.term.map(term_class));
     let content = match (cell.slot.term, cell.slot.state) {
         (Some(term), _) => match style.term_word.filter(|_| !cell.command.is_empty()) {
             Some(word) => html! {
@@ -101,7 +102,7 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
         (None, _) => Html::from(if cell.column.is_fold { "…" } else { "?" }),
     };
     // A change highlights the whole cell. The other marks are separate elements.
-    let drawn = cell.marks.iter().filter(|&&mark| mark != CellMark::Changed);
+    let drawn_marks = cell.marks.iter().filter(|&&mark| mark != CellMark::Changed);
     html! {
         <td
             class={classes!("slot", cell.marks.contains(&CellMark::Changed).then_some("changed"))}
@@ -121,7 +122,7 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
                 <span {class}>{ content }</span>
             }
             // The "≠" is omitted on an entry that shows only its term, because it would cover that.
-            if state == "conflicting" && (style.term_word.is_some() || !cell.command.is_empty()) {
+            if state_class == "conflicting" && (style.term_word.is_some() || !cell.command.is_empty()) {
                 <i class="conflict" aria-hidden="true">{ "≠" }</i>
             }
             <span
@@ -129,7 +130,7 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
             >
                 { screen_reader_text }
             </span>
-            { for drawn.map(|&mark| html! { <i class={mark_class(mark)} /> }) }
+            { for drawn_marks.map(|&mark| html! { <i class={mark_class(mark)} /> }) }
         </td>
     }
 }
@@ -138,7 +139,7 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
 pub fn NodeRow(
     RowProps { row, is_active, is_referenced, deciding_variable, style, spare_columns, send }: &RowProps,
 ) -> Html {
-    let value = |(index, cell)| {
+    let draw_variable = |(index, cell)| {
         let leading = (index < row.leading.len()).then_some("leading");
         variable_cell(cell, classes!("value", leading, (*deciding_variable == Some(index)).then_some("deciding")))
     };
@@ -165,11 +166,11 @@ pub fn NodeRow(
                 <span>{ row.name.clone() }</span>
             </th>
             { for row.role.iter().map(|cell| variable_cell(cell, classes!("value", "role"))) }
-            { for row.leading.iter().enumerate().map(value) }
+            { for row.leading.iter().enumerate().map(draw_variable) }
             <>{ for row.cells.iter().enumerate().map(cell) }</>
             <>{ for (0..*spare_columns).map(|_| html! { <td class="slot"><span class="entry vacant" /></td> }) }</>
             <td class="filler" aria-hidden="true" />
-            { for (row.leading.len()..).zip(&row.trailing).map(value) }
+            { for (row.leading.len()..).zip(&row.trailing).map(draw_variable) }
         </tr>
     }
 }

@@ -56,11 +56,11 @@ fn move_focus(event: &KeyboardEvent) {
         event.target_dyn_into::<web_sys::Element>().filter(|element| element.matches(".entry").unwrap_or(false));
     let Some(cell) = entry.and_then(|element| element.parent_element()) else { return };
     event.prevent_default();
-    let step = |element: &web_sys::Element| {
+    let neighbour = |element: &web_sys::Element| {
         if is_next { element.next_element_sibling() } else { element.previous_element_sibling() }
     };
-    if let Some(other) =
-        std::iter::successors(step(&cell), step).find_map(|element| element.query_selector("button.entry").ok()?)
+    if let Some(other) = std::iter::successors(neighbour(&cell), neighbour)
+        .find_map(|element| element.query_selector("button.entry").ok()?)
     {
         browser::focus(&other);
     }
@@ -108,8 +108,8 @@ pub fn Table(props: &TableProps) -> Html {
     let element = use_node_ref();
     add_visible_terms(table.terms());
     // Scrolling forces a layout, so during playback only some tables follow the active node.
-    let followed = table.active.filter(|_| !is_playing || FOLLOWED_ROWS.contains(&table.rows.len()));
-    use_effect_with((followed, highlights.nodes, table.rows.len()), {
+    let followed_node = table.active.filter(|_| !is_playing || FOLLOWED_ROWS.contains(&table.rows.len()));
+    use_effect_with((followed_node, highlights.nodes, table.rows.len()), {
         let element = element.clone();
         move |&(_, nodes, _)| reveal(&element, if nodes.is_empty() { "tr.active" } else { "tr.referenced" })
     });
@@ -128,8 +128,8 @@ pub fn Table(props: &TableProps) -> Html {
         term_prefix: table.term_prefix,
         term_word: table.is_large.then_some(table.term_word),
     };
-    let end = table.columns.last().map_or(0, |column| column.last + 1) + table.first_index();
-    let spare = |number: u64| {
+    let first_spare_index = table.columns.last().map_or(0, |column| column.last + 1) + table.first_index();
+    let draw_spare_heading = |number: u64| {
         html! {
             <th scope="col" class="position" data-caption={log_caption(table, number - table.first_index())}>
                 { number }
@@ -139,14 +139,15 @@ pub fn Table(props: &TableProps) -> Html {
     let has_roles = table.rows.first().is_some_and(|row| row.role.is_some());
     let row = |row: &Rc<Row>| {
         let keys = highlights.cells.iter().find(|(id, _)| *id == row.id).map_or(&[][..], |(_, keys)| keys);
-        let deciding = table.leading.iter().chain(&table.trailing).position(|heading| keys.contains(&heading.key));
+        let deciding_variable =
+            table.leading.iter().chain(&table.trailing).position(|heading| keys.contains(&heading.key));
         html! {
             <NodeRow
                 key={row.id.0}
                 row={row.clone()}
                 is_active={table.active == Some(row.id)}
                 is_referenced={highlights.nodes.contains(row.id)}
-                deciding_variable={deciding}
+                deciding_variable={deciding_variable}
                 {style}
                 spare_columns={table.spare_columns}
                 send={send.clone().filter(|_| selectable.contains(row.id))}
@@ -176,7 +177,7 @@ pub fn Table(props: &TableProps) -> Html {
                         <>
                             { for table.columns.iter().map(|&column| column_heading(column, props)) }
                         </>
-                        <>{ for (end..).take(table.spare_columns).map(spare) }</>
+                        <>{ for (first_spare_index..).take(table.spare_columns).map(draw_spare_heading) }</>
                         <td class="filler" aria-hidden="true" />
                         { for table.trailing.iter().map(heading) }
                     </tr>

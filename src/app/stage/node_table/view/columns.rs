@@ -14,7 +14,7 @@ pub const ENTRY_MIN_REM: f64 = 1.5;
 /// The usual width of an entry with its command.
 pub const ENTRY_REM: f64 = 3.75;
 /// How much larger the command of a large entry is than the rest of the table.
-const LARGE_COMMAND: f64 = 1.2;
+const LARGE_COMMAND_SCALE: f64 = 1.2;
 /// The most entries shown, however wide the table is.
 const COLUMNS_MAX: usize = 64;
 /// How many changes of term are looked for in each log, from its end.
@@ -119,14 +119,14 @@ fn find_changes<K: PartialEq>(key: &impl Fn(u64) -> K, low: u64, high: u64, limi
 /// The offsets at which the logs begin to differ or change state, most important first, and those at which a term
 /// begins.
 fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
-    let (mut states, mut terms) = (BTreeSet::new(), BTreeSet::new());
+    let (mut state_changes, mut term_changes) = (BTreeSet::new(), BTreeSet::new());
     for row in 0..logs.rows() {
         let mut found = Vec::new();
         find_changes(&|offset| logs.slot(row, offset).state, 0, end, usize::from(u8::MAX), &mut found);
         for offset in found.into_iter().chain([0]) {
             // Rank the offsets: first where a log diverges (0), then its last entry (1), its first missing entry (2),
             // and any other change of state, such as the end of the committed part (3).
-            states.extend(match logs.slot(row, offset).state {
+            state_changes.extend(match logs.slot(row, offset).state {
                 SlotState::Conflicting | SlotState::Superseded | SlotState::Extra => Some((0, offset)),
                 SlotState::Missing => Some((2, offset)),
                 _ if offset == 0 => None,
@@ -136,12 +136,12 @@ fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
         }
         let mut found = Vec::new();
         find_changes(&|offset| logs.slot(row, offset).term, 0, end - 1, TERM_CHANGES_MAX, &mut found);
-        terms.extend(found);
+        term_changes.extend(found);
     }
-    let mut states: Vec<_> = states.into_iter().collect();
+    let mut state_changes: Vec<_> = state_changes.into_iter().collect();
     // The earliest divergence matters most. In the other ranks, the latest offset does.
-    states.sort_by_key(|&(rank, offset)| (rank, if rank == 0 { offset } else { end - offset }));
-    (states.into_iter().map(|(_, offset)| offset).collect(), terms.into_iter().rev().collect())
+    state_changes.sort_by_key(|&(rank, offset)| (rank, if rank == 0 { offset } else { end - offset }));
+    (state_changes.into_iter().map(|(_, offset)| offset).collect(), term_changes.into_iter().rev().collect())
 }
 
 /// The space for the log.
@@ -191,17 +191,17 @@ impl Selection<'_> {
     /// The width of an offset's column: that of its heading or its widest entry.
     fn width_rem(&self, offset: u64) -> f64 {
         let mut widest = text_rem(&(offset + 1).to_string()).max(ENTRY_MIN_REM);
-        let mut previous = None;
+        let mut previous_term = None;
         for row in 0..self.logs.rows() {
             let term = self.logs.slot(row, offset).term;
             // An entry with the same term as the one above it is the same entry, and need not be measured again.
-            if let Some(number) = term.filter(|_| term != previous) {
+            if let Some(number) = term.filter(|_| term != previous_term) {
                 let command = self.logs.command(row, offset, self.has_commands);
                 widest = widest.max(match self.space.is_large && !command.is_empty() {
-                    true => (text_rem(&command) * LARGE_COMMAND).max(text_rem(&format!("epoch {number}"))),
+                    true => (text_rem(&command) * LARGE_COMMAND_SCALE).max(text_rem(&format!("epoch {number}"))),
                     false => text_rem(format!("t{number} {command}").trim_end()),
                 });
-                previous = term;
+                previous_term = term;
             }
         }
         widest
@@ -228,7 +228,8 @@ impl Selection<'_> {
 
     /// Adds neighbours of the anchors, nearest first, for as long as any fits.
     fn add_neighbours(&mut self, anchors: &[u64]) {
-        let mut frontier: Vec<u64> = anchors.iter().copied().filter(|it| self.widths.contains_key(it)).collect();
+        let mut frontier: Vec<u64> =
+            anchors.iter().copied().filter(|offset| self.widths.contains_key(offset)).collect();
         while !frontier.is_empty() {
             let neighbours = frontier.iter().flat_map(|&offset| [offset.saturating_sub(1), offset + 1]);
             frontier = neighbours.filter(|&offset| self.try_add(offset)).collect();
@@ -239,15 +240,15 @@ impl Selection<'_> {
 /// Chooses the columns for the offsets below `end`. The offsets in `focus` take precedence. If `is_browsing`, the user
 /// has scrolled to the first of them, and only its neighbourhood is shown.
 pub fn choose_columns(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, space: LogSpace) -> ColumnLayout {
-    let spare = |used_rem: f64| {
+    let count_spare_columns = |used_rem: f64| {
         (1..=COLUMNS_MAX).take_while(|&count| used_rem + ENTRY_REM * float(count as u64) <= space.width_rem).count()
     };
     if end == 0 {
-        return ColumnLayout { spare_columns: spare(0.0), ..ColumnLayout::default() };
+        return ColumnLayout { spare_columns: count_spare_columns(0.0), ..ColumnLayout::default() };
     }
-    let (states, terms) = boundaries(logs, end);
+    let (state_changes, term_changes) = boundaries(logs, end);
     let mut anchors: Vec<u64> = Vec::new();
-    for &offset in focus.iter().chain(&states).chain(&[end - 1]).chain(&terms) {
+    for &offset in focus.iter().chain(&state_changes).chain(&[end - 1]).chain(&term_changes) {
         if !anchors.contains(&offset) {
             anchors.push(offset);
         }
@@ -256,9 +257,9 @@ pub fn choose_columns(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: boo
         let mut selection = Selection { logs, end, has_commands, space, widths: BTreeMap::new() };
         // A fold can be wider than the entries that it replaces, so a log that fits is taken whole.
         if end <= COLUMNS_MAX as u64 {
-            let all: BTreeMap<u64, f64> = (0..end).map(|offset| (offset, selection.width_rem(offset))).collect();
-            if all.values().sum::<f64>() <= space.width_rem {
-                return Selection { widths: all, ..selection };
+            let all_widths: BTreeMap<u64, f64> = (0..end).map(|offset| (offset, selection.width_rem(offset))).collect();
+            if all_widths.values().sum::<f64>() <= space.width_rem {
+                return Selection { widths: all_widths, ..selection };
             }
         }
         let anchors = if is_browsing { &anchors[..1] } else { &anchors[..] };
@@ -270,23 +271,23 @@ pub fn choose_columns(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: boo
     };
     let with_commands = select(true);
     let count_anchors =
-        |selection: &Selection<'_>| anchors.iter().filter(|it| selection.widths.contains_key(it)).count();
+        |selection: &Selection<'_>| anchors.iter().filter(|offset| selection.widths.contains_key(offset)).count();
     // If some anchors did not fit, try narrower entries without their commands. That is worthwhile for short logs, and
     // for logs that diverge, where seeing the place matters more than seeing the commands.
     let is_divergent = |&offset: &u64| {
         (0..logs.rows())
             .any(|row| matches!(logs.slot(row, offset).state, SlotState::Conflicting | SlotState::Superseded))
     };
-    let needs_more = !is_browsing
+    let needs_more_columns = !is_browsing
         && count_anchors(&with_commands) < anchors.len()
-        && (end <= 16 || states.first().is_some_and(is_divergent));
-    let selection = needs_more
+        && (end <= 16 || state_changes.first().is_some_and(is_divergent));
+    let selection = needs_more_columns
         .then(|| select(false))
         .filter(|without_commands| count_anchors(without_commands) > count_anchors(&with_commands))
         .unwrap_or(with_commands);
     let columns = selection.columns();
     let used_rem = selection.widths.values().map(|width| width.max(ENTRY_REM)).sum();
     let is_whole = selection.has_commands && columns.iter().all(|column| !column.is_fold);
-    let spare_columns = if is_whole { spare(used_rem) } else { 0 };
+    let spare_columns = if is_whole { count_spare_columns(used_rem) } else { 0 };
     ColumnLayout { columns, has_commands: selection.has_commands, spare_columns, used_rem }
 }

@@ -16,7 +16,7 @@ const SEARCH_MAX: u64 = 1_000;
 struct NodeLog<'a> {
     log: &'a Log,
     /// The offset below which the node knows that entries are committed.
-    committed: u64,
+    committed_end: u64,
     /// The state of its entries from `RunLogs::reference_end` on, where there is nothing to compare them with. They
     /// conflict if the entry just before them does.
     tail_state: SlotState,
@@ -49,7 +49,7 @@ impl<'a> RunLogs<'a> {
             let conflict = last_compared.and_then(|(last, entry)| logs.conflict(last, entry));
             let tail_state =
                 conflict.unwrap_or(if leader.is_some() { SlotState::Extra } else { SlotState::Uncommitted });
-            Some(NodeLog { log, committed: committed(id), tail_state })
+            Some(NodeLog { log, committed_end: committed(id), tail_state })
         };
         logs.nodes = sim.ids().map(node).collect();
         logs
@@ -72,9 +72,9 @@ impl<'a> RunLogs<'a> {
     }
 
     fn state(&self, node: &NodeLog<'_>, offset: u64, entry: Entry) -> SlotState {
-        if offset < node.committed {
+        if offset < node.committed_end {
             SlotState::Committed
-        } else if committed_entry(self.session.sim(), offset).is_some_and(|it| is_same(it, entry)) {
+        } else if committed_entry(self.session.sim(), offset).is_some_and(|committed| is_same(committed, entry)) {
             SlotState::Unannounced
         } else {
             let otherwise = if offset < self.reference_end { SlotState::Uncommitted } else { node.tail_state };
@@ -93,7 +93,8 @@ impl<'a> RunLogs<'a> {
         };
         // The node must have applied the entry, and its state machine (`listener`) must never have executed a
         // duplicate.
-        let mut earlier = (offset.saturating_sub(SEARCH_MAX)..offset).filter_map(|it| replica.log().get(it));
+        let mut earlier =
+            (offset.saturating_sub(SEARCH_MAX)..offset).filter_map(|earlier_offset| replica.log().get(earlier_offset));
         offset < replica.listener().next_offset()
             && !replica.listener().has_run_twice()
             && earlier.any(|entry| entry.payload == command)
@@ -102,7 +103,8 @@ impl<'a> RunLogs<'a> {
     /// The text of a Raft configuration entry: `C_new` if it ends joint consensus, the learners if only they have
     /// changed, and otherwise the voters.
     fn configuration_text(&self, log: &Log, offset: u64, voters: ReplicaSet, learners: ReplicaSet) -> String {
-        let mut earlier = (offset.saturating_sub(SEARCH_MAX)..offset).rev().map_while(|it| log.get(it));
+        let mut earlier =
+            (offset.saturating_sub(SEARCH_MAX)..offset).rev().map_while(|earlier_offset| log.get(earlier_offset));
         let previous = earlier.find_map(|entry| match entry.payload {
             Payload::Members { voters, old, .. } => Some((voters, !old.is_empty())),
             _ => None,

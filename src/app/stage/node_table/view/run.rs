@@ -124,16 +124,16 @@ fn joint_consensus_notes(session: &Session) -> Vec<String> {
     let (sim, terminology) = (session.sim(), wording::words(session));
     let Some([old, new]) = sim.voters().both() else { return Vec::new() };
     let sets = [(false, old), (true, new)];
-    let next = sim.leader().and_then(|(leader, _)| {
+    let next_to_commit = sim.leader().and_then(|(leader, _)| {
         let last = sim.log(leader)?.end_offset().checked_sub(1)?;
         let offset = sim.status(leader)?.committed?.min(last);
         Some((offset, entry_on(sim, leader, offset)?))
     });
-    let Some((offset, entry)) = next else {
+    let Some((offset, entry)) = next_to_commit else {
         return sets.map(|(is_new, set)| language().must_agree(is_new, Voters::new(set).majority(), set.len())).into();
     };
     let holders: ReplicaSet =
-        sim.ids().filter(|&id| entry_on(sim, id, offset).is_some_and(|it| is_same(it, entry))).collect();
+        sim.ids().filter(|&id| entry_on(sim, id, offset).is_some_and(|stored| is_same(stored, entry))).collect();
     let [old, new] = sets.map(|(is_new, set)| {
         let mark = if Voters::new(set).is_majority(holders) { "✓" } else { "✗" };
         let id = if is_new { "table-tally-new" } else { "table-tally-old" };
@@ -189,8 +189,8 @@ pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
     }
     spec.may_scroll = options.has_all_variables;
     spec.may_omit_machine = options.prefers_logs && !is_wanted("machine");
-    let initial = sim.settings().protocol.voters(sim.replicas());
-    let is_reconfigured = || sim.ids().filter_map(|id| sim.votes(id)).any(|votes| votes.voters != initial);
+    let initial_voters = sim.settings().protocol.voters(sim.replicas());
+    let is_reconfigured = || sim.ids().filter_map(|id| sim.votes(id)).any(|votes| votes.voters != initial_voters);
     if options.variables.contains(&"voters") || options.has_all_variables && is_reconfigured() {
         spec.trailing.push(("voters", reader.voters()));
     }

@@ -124,8 +124,8 @@ pub fn heading_lines(text: &str) -> (&str, &str) {
 
 /// The estimated width of a variable's column.
 fn column_rem((key, variable): &(&str, Variable)) -> f64 {
-    let ((first, second), least) = (heading_lines(&variable.name), if *key == "machine" { MACHINE_REM } else { 0.0 });
-    variable.cells.iter().map(|cell| &*cell.value).chain([first, second.trim()]).map(text_rem).fold(least, f64::max)
+    let ((first, second), min_rem) = (heading_lines(&variable.name), if *key == "machine" { MACHINE_REM } else { 0.0 });
+    variable.cells.iter().map(|cell| &*cell.value).chain([first, second.trim()]).map(text_rem).fold(min_rem, f64::max)
 }
 
 impl NodeTable {
@@ -134,15 +134,15 @@ impl NodeTable {
     pub fn new(terminology: &Terminology, mut spec: TableSpec, logs: &dyn Logs, width_rem: f64) -> Self {
         // A name counts for at most 8 rem. Below, 0.75 rem of the width are held back as a margin.
         let names_rem = spec.nodes.iter().map(|(_, name)| text_rem(name).min(8.0)).fold(NAMES_MIN_REM, f64::max);
-        let total_rem = |all: &[(&str, Variable)]| all.iter().map(column_rem).sum::<f64>();
+        let total_rem = |variables: &[(&str, Variable)]| variables.iter().map(column_rem).sum::<f64>();
         let marked_end = spec.marks.iter().map(|&(_, offset, _)| offset + 1).max().unwrap_or(0);
         let end = logs.end().max(marked_end);
         let (mut free_rem, variables_rem) =
             (width_rem - 0.75 - names_rem, total_rem(&spec.leading) + total_rem(&spec.trailing));
         // The width that would remain with every entry at its narrowest. If it is negative, the log must be folded.
         let slack_rem = free_rem - variables_rem - ENTRY_MIN_REM * float(end);
-        let log_rem = if spec.may_scroll { LOG_ROOMY_REM } else { LOG_ROOMY_REM.min(ENTRY_REM * float(end)) };
-        let has_room_for_roles = !spec.is_browsing && free_rem - variables_rem - ROLES_REM >= log_rem;
+        let wanted_log_rem = if spec.may_scroll { LOG_ROOMY_REM } else { LOG_ROOMY_REM.min(ENTRY_REM * float(end)) };
+        let has_room_for_roles = !spec.is_browsing && free_rem - variables_rem - ROLES_REM >= wanted_log_rem;
         // The roles must not be what forces a fold. A log that is folded anyway has either them or variables before it.
         let log_allows_roles = if slack_rem >= 0.0 { slack_rem >= ROLES_REM } else { spec.leading.is_empty() };
         let mut roles = spec.roles.take().filter(|_| has_room_for_roles && log_allows_roles);
@@ -161,14 +161,14 @@ impl NodeTable {
         };
         let whole_log_rem = ENTRY_MIN_REM * float(end) + 0.5;
         if log_space_rem < whole_log_rem && end <= WHOLE_LOG_MAX && (0..end).any(diverges) {
-            let without_roles = free_rem + if roles.is_some() { ROLES_REM } else { 0.0 } - total_rem(&spec.leading);
+            let without_roles_rem = free_rem + if roles.is_some() { ROLES_REM } else { 0.0 } - total_rem(&spec.leading);
             let others = spec.trailing.iter().filter(|(key, _)| *key != "machine");
-            let without_machine = without_roles - others.map(column_rem).sum::<f64>();
+            let without_machine_rem = without_roles_rem - others.map(column_rem).sum::<f64>();
             if spec.may_scroll {
                 log_space_rem = log_space_rem.max(whole_log_rem.min(free_rem));
-            } else if spec.may_omit_machine && whole_log_rem <= without_machine + 0.5 {
+            } else if spec.may_omit_machine && whole_log_rem <= without_machine_rem + 0.5 {
                 spec.trailing.retain(|(key, _)| *key != "machine");
-                (roles, log_space_rem) = (None, without_machine.max(whole_log_rem));
+                (roles, log_space_rem) = (None, without_machine_rem.max(whole_log_rem));
             }
         }
         let space = LogSpace { width_rem: log_space_rem, is_large: spec.is_large };
@@ -185,20 +185,21 @@ impl NodeTable {
 
         let row = |(row, (id, name)): (usize, &(ReplicaId, String))| {
             let cell = |&column: &Column| {
-                let (slot, last) = (logs.slot(row, column.first), logs.slot(row, column.last));
+                let (slot, last_slot) = (logs.slot(row, column.first), logs.slot(row, column.last));
                 let is_here =
                     |&&(node, offset, _): &&(ReplicaId, u64, CellMark)| node == *id && column.contains(offset);
                 let mut marks: Vec<CellMark> = spec.marks.iter().filter(is_here).map(|&(.., mark)| mark).collect();
                 marks.dedup();
                 if column.is_fold {
-                    let state = if slot.state == last.state { slot.state } else { SlotState::Mixed };
+                    let state = if slot.state == last_slot.state { slot.state } else { SlotState::Mixed };
                     let term = slot.term.filter(|_| column.first == column.last);
                     return Cell { column, slot: Slot { state, term }, command: String::new(), marks };
                 }
                 Cell { column, slot, command: logs.command(row, column.first, has_commands), marks }
             };
-            let values =
-                |all: &[(&str, Variable)]| all.iter().map(|(_, variable)| variable.cells[row].clone()).collect();
+            let values = |variables: &[(&str, Variable)]| {
+                variables.iter().map(|(_, variable)| variable.cells[row].clone()).collect()
+            };
             Rc::new(Row {
                 id: *id,
                 name: name.clone(),
@@ -208,8 +209,8 @@ impl NodeTable {
                 cells: columns.iter().map(cell).collect(),
             })
         };
-        let headings = |all: &[(&'static str, Variable)]| {
-            all.iter().map(|(key, variable)| Heading { key, text: variable.name.clone() }).collect()
+        let headings = |variables: &[(&'static str, Variable)]| {
+            variables.iter().map(|(key, variable)| Heading { key, text: variable.name.clone() }).collect()
         };
         Self {
             numbering: (terminology.place, terminology.first),
@@ -230,10 +231,10 @@ impl NodeTable {
     /// A table of bare terms, as in an exam question. Each log has a name and the offset of its first entry.
     pub fn of_terms(terminology: &Terminology, logs: &[(String, u64, &[u32])]) -> Self {
         let nodes = (0..).map(ReplicaId).zip(logs.iter().map(|(name, ..)| name.clone())).collect();
-        let terms = TermLogs(logs);
+        let term_logs = TermLogs(logs);
         // The width is generous, because the reader could not open a fold.
-        let width_rem = 20.0 + 4.0 * float(terms.end());
-        let table = Self::new(terminology, TableSpec { nodes, ..TableSpec::default() }, &terms, width_rem);
+        let width_rem = 20.0 + 4.0 * float(term_logs.end());
+        let table = Self::new(terminology, TableSpec { nodes, ..TableSpec::default() }, &term_logs, width_rem);
         debug_assert!(table.columns.iter().all(|column| !column.is_fold));
         Self { spare_columns: 0, ..table }
     }

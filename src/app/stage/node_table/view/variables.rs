@@ -108,12 +108,12 @@ impl VariableReader<'_> {
 
     /// The voters according to each node's own log.
     pub fn voters(self) -> Variable {
-        let list = |set: ReplicaSet| {
+        let format_set = |set: ReplicaSet| {
             set.iter().map(|id| wording::short_node_name(self.session, id)).collect::<Vec<_>>().join(",")
         };
         self.read(label!("table-configuration"), |sim, id| {
             let voters = sim.votes(id)?.voters;
-            let text = voters.both().map_or_else(|| list(voters.all()), |sets| sets.map(list).join(" + "));
+            let text = voters.both().map_or_else(|| format_set(voters.all()), |sets| sets.map(format_set).join(" + "));
             Some(text).filter(|text| !text.is_empty())
         })
     }
@@ -135,35 +135,35 @@ impl VariableReader<'_> {
         variables
     }
 
-    /// The protocol's own variables whose key is `wanted`.
-    pub fn protocol_variables(self, wanted: &dyn Fn(&str) -> bool) -> Vec<(&'static str, Variable)> {
+    /// The protocol's own variables whose key is `is_wanted`.
+    pub fn protocol_variables(self, is_wanted: &dyn Fn(&str) -> bool) -> Vec<(&'static str, Variable)> {
         let session = self.session;
         let (now, terminology, settings) = (session.sim(), wording::words(session), &session.base().protocol);
         let is_raft = settings.family() == Family::PAPER;
         let mut variables = Vec::new();
         // Adds a column if it is wanted. Its heading is `name`, or the key if that is `None`.
         let mut add = |key: &'static str, name: Option<String>, read: &dyn Fn(&Sim, ReplicaId) -> Option<String>| {
-            if wanted(key) {
+            if is_wanted(key) {
                 variables.push((key, self.read(name.unwrap_or_else(|| key.to_owned()), read)));
             }
         };
-        let node = |id: Option<ReplicaId>| value(session, Value::Node(id));
-        let running = |sim: &Sim, id: ReplicaId| sim.replica(id).map(Replica::status);
+        let format_node = |id: Option<ReplicaId>| value(session, Value::Node(id));
+        let status_if_running = |sim: &Sim, id: ReplicaId| sim.replica(id).map(Replica::status);
         // A node that is down still shows its vote, unless the user has disabled the rule that writes it to disk.
-        let keeps_vote = !settings.switched_off().contains(&"vote_on_disk");
+        let persists_vote = !settings.switched_off().contains(&"vote_on_disk");
 
         add(if is_raft { "currentTerm" } else { "leaderEpoch" }, None, &|sim, id| {
             Some(sim.status(id)?.epoch.to_string())
         });
         add(if is_raft { "votedFor" } else { "votedId" }, None, &|sim, id| {
-            Some(node(if keeps_vote { sim.status(id) } else { running(sim, id) }?.voted))
+            Some(format_node(if persists_vote { sim.status(id) } else { status_if_running(sim, id) }?.voted))
         });
-        let committed = |sim: &Sim, id: ReplicaId| Some(running(sim, id)?.committed?.to_string());
+        let committed = |sim: &Sim, id: ReplicaId| Some(status_if_running(sim, id)?.committed?.to_string());
         if is_raft {
             add("commitIndex", None, &committed);
             add("lastApplied", None, &|sim, id| Some(sim.replica(id)?.listener().next_offset().to_string()));
         } else {
-            add("leaderId", None, &|sim, id| Some(node(sim.status(id)?.leader)));
+            add("leaderId", None, &|sim, id| Some(format_node(sim.status(id)?.leader)));
             add("logEndOffset", None, &|sim, id| Some(crate::explain::stored_log(sim, id)?.end_offset().to_string()));
             add("highWatermark", None, &committed);
         }
@@ -173,7 +173,8 @@ impl VariableReader<'_> {
             });
         }
 
-        let is_leader = |id: &ReplicaId| running(now, *id).is_some_and(|status| status.role == RoleKind::Leader);
+        let is_leader =
+            |id: &ReplicaId| status_if_running(now, *id).is_some_and(|status| status.role == RoleKind::Leader);
         let leaders: Vec<ReplicaId> = now.ids().filter(is_leader).collect();
         // Each leader gets columns for its view of the followers. Without a leader there is one empty set of them, so
         // that the table does not move at an election.

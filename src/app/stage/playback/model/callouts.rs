@@ -21,8 +21,8 @@ pub struct CalloutPauses {
 /// How long the callout of the last event takes to read.
 pub fn callout_reading_ms(session: &Session) -> Option<f64> {
     Callout::last(session).map(|callout| {
-        let first = callout.role_change.as_deref().unwrap_or_default();
-        reading_ms(format!("{first} {} {}", callout.result, callout.explanation()).trim())
+        let role_change = callout.role_change.as_deref().unwrap_or_default();
+        reading_ms(format!("{role_change} {} {}", callout.result, callout.explanation()).trim())
     })
 }
 

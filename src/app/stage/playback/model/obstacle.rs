@@ -50,8 +50,8 @@ fn wins(session: &Session) -> impl Iterator<Item = &Mark> {
 fn succession(session: &Session, start: u64) -> Option<Obstacle> {
     let mut wins = wins(session);
     let (new, old) = (wins.next().filter(|win| win.step > start)?, wins.next()?);
-    let mut between = past_marks(session).iter().filter(|mark| old.step < mark.step && mark.step < new.step);
-    let end_of_leadership = between
+    let mut marks_between = past_marks(session).iter().filter(|mark| old.step < mark.step && mark.step < new.step);
+    let end_of_leadership = marks_between
         .find(|mark| mark.replica == old.replica && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped))?;
     (end_of_leadership.what != MarkKind::Stopped && old.replica != new.replica)
         .then_some(Obstacle::Succession { old: old.replica, new: new.replica })
@@ -78,7 +78,7 @@ impl Obstacle {
     /// The obstacle of a skip that began at the position `start`.
     pub fn find(session: &Session, condition: Option<Condition>, start: u64) -> Self {
         let sim = session.sim();
-        let specific = match condition {
+        let known_cause = match condition {
             Some(Condition::Idle) if has_periodic_writes(sim) => Some(Self::PeriodicWrites),
             _ if session.holds(Condition::NoMajority, start) => Some(Self::NoMajority),
             // The skip waited for several leaders at once, but one may merely have followed the other.
@@ -88,7 +88,7 @@ impl Obstacle {
             Some(Condition::Committed { node: node @ 1.., .. }) => in_minority(sim, ReplicaId(node - 1)),
             _ => None,
         };
-        specific.unwrap_or_else(|| match sim.leader() {
+        known_cause.unwrap_or_else(|| match sim.leader() {
             None => Self::NoLeader,
             Some((leader, _)) if wins(session).any(|win| win.replica == leader && win.step > start) => {
                 Self::NewLeader(leader)
@@ -120,7 +120,8 @@ impl Obstacle {
 /// Whether the cluster has had time to react to its last change, and no delayed message will disturb it.
 fn has_settled(session: &Session) -> bool {
     let (now_us, timeout_us) = (session.playhead_us(), session.base().protocol.longest_timeout_us());
-    let last_change_us = wins(session).next().map(|win| win.at_us).max(session.actions().last().map(|card| card.at_us));
+    let last_change_us =
+        wins(session).next().map(|win| win.at_us).max(session.actions().last().map(|action| action.at_us));
     // A message that the user holds, or that waits for a paused node (`door_us`), does not arrive by itself.
     let has_delayed_message = session.sim().flights().any(|(key, flight)| {
         flight.held.is_none() && flight.door_us.is_none() && key.at_us > now_us.saturating_add(timeout_us)
@@ -137,7 +138,9 @@ fn loses_messages_at_random(sim: &Sim) -> bool {
 pub(super) fn can_waiting_help(session: &Session, condition: Option<Condition>, obstacle: Obstacle) -> bool {
     let sim = session.sim();
     // Scheduled or recorded actions still lie ahead, and may change anything.
-    if !session.scheduled().is_empty() || session.actions().last().is_some_and(|card| card.step >= session.position()) {
+    if !session.scheduled().is_empty()
+        || session.actions().last().is_some_and(|action| action.step >= session.position())
+    {
         return true;
     }
     let is_about_leaders = matches!(condition, Some(Condition::Leaders(_) | Condition::Next(Jump::Election)));

@@ -312,15 +312,15 @@ impl PlaybackState {
             self.is_fast_forwarding |= self.played_ms > FAST_FORWARD_AFTER_MS;
         }
         let mut result = FrameResult::default();
-        let mut left_ms = elapsed_ms.min(TICK_MAX_MS);
+        let mut frame_left_ms = elapsed_ms.min(TICK_MAX_MS);
         let mut steps = 0;
         // Spend the real time of this frame. Each round waits out a pause, or advances the clock to the next event and
         // runs it.
-        while let Some(stop_condition) = self.stop_condition.filter(|_| left_ms > 0.0) {
+        while let Some(stop_condition) = self.stop_condition.filter(|_| frame_left_ms > 0.0) {
             if self.pause_left_ms > 0.0 {
-                let paused_ms = self.pause_left_ms.min(left_ms);
+                let paused_ms = self.pause_left_ms.min(frame_left_ms);
                 self.pause_left_ms -= paused_ms;
-                left_ms -= paused_ms;
+                frame_left_ms -= paused_ms;
                 continue;
             }
             self.callout_pauses.position = None;
@@ -343,10 +343,10 @@ impl PlaybackState {
                 Some(_) => float(session.base().protocol.longest_timeout_us()) / VIEWER_TIMEOUT_MS,
                 None => adaptive_speed(session, scene),
             };
-            self.approach_speed(target_speed, left_ms);
+            self.approach_speed(target_speed, frame_left_ms);
             let redraw_us = self.redraw_us.filter(|&at_us| now_us < at_us && at_us < due_us);
             let gap_us = float(redraw_us.unwrap_or(due_us).saturating_sub(now_us));
-            let advance_us = left_ms * self.speed;
+            let advance_us = frame_left_ms * self.speed;
             // The frame ends before anything happens, so only the clock moves.
             if advance_us < gap_us {
                 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "less than a gap")]
@@ -358,7 +358,7 @@ impl PlaybackState {
                 result.has_stepped = true;
                 break;
             }
-            left_ms -= gap_us / self.speed.max(f64::MIN_POSITIVE);
+            frame_left_ms -= gap_us / self.speed.max(f64::MIN_POSITIVE);
             let violations_before = session.sim().violations().len();
             let watches_decisions = self.callout_pauses.is_enabled && !self.is_fast();
             let (has_stepped, decision) =
@@ -423,8 +423,8 @@ impl PlaybackState {
     }
 
     /// Approaches `target_speed`. Playback slows down immediately, but accelerates gradually.
-    fn approach_speed(&mut self, target_speed: f64, left_ms: f64) {
-        let fraction = 1.0 - (-left_ms / SPEED_UP_MS).exp();
+    fn approach_speed(&mut self, target_speed: f64, frame_left_ms: f64) {
+        let fraction = 1.0 - (-frame_left_ms / SPEED_UP_MS).exp();
         self.speed = target_speed.min(self.speed + (target_speed - self.speed) * fraction);
     }
 }
@@ -450,10 +450,10 @@ mod tests {
     fn the_first_election_can_be_followed() {
         let (mut playback, mut session) = (PlaybackState::default(), Session::newcomer());
         playback.update(TimeMsg::PlayPause, &mut session);
-        let waited = play(&mut playback, &mut session, |session| session.sim().flights().next().is_some());
-        assert!((1_000.0..4_000.0).contains(&waited), "somebody asks after {waited} ms");
-        let elected = play(&mut playback, &mut session, |session| session.leader().is_some());
-        assert!((1_800.0..8_000.0).contains(&elected), "and is elected {elected} ms later");
+        let first_request_ms = play(&mut playback, &mut session, |session| session.sim().flights().next().is_some());
+        assert!((1_000.0..4_000.0).contains(&first_request_ms), "somebody asks after {first_request_ms} ms");
+        let election_ms = play(&mut playback, &mut session, |session| session.leader().is_some());
+        assert!((1_800.0..8_000.0).contains(&election_ms), "and is elected {election_ms} ms later");
     }
 
     #[test]

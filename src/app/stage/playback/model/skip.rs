@@ -86,7 +86,7 @@ impl Skip {
     /// Explains why the skip has ended without reaching its target. A session is *full* once it has the most steps that
     /// a run may have.
     fn failure(self, session: &Session) -> SkipFailure {
-        let failed = |text, can_wait| SkipFailure {
+        let fail_with = |text, can_wait| SkipFailure {
             notice: if can_wait { Notice::NotYet(self.limit_us) } else { Notice::Never },
             text: Some(wording::plain(session, &text)),
         };
@@ -97,11 +97,14 @@ impl Skip {
             };
         }
         if session.is_full() {
-            return failed(tr!("skip-full"), false);
+            return fail_with(tr!("skip-full"), false);
         }
         let condition = if let Target::Condition(condition) = self.target { Some(condition) } else { None };
         let (obstacle, phrases) = (Obstacle::find(session, condition, self.start_position), wording::phrases(session));
-        let limit = tr!("notice-not-yet", seconds = self.limit_us / 1_000_000);
-        failed(phrases.join([limit, obstacle.sentence(phrases)]), can_waiting_help(session, condition, obstacle))
+        let limit_sentence = tr!("notice-not-yet", seconds = self.limit_us / 1_000_000);
+        fail_with(
+            phrases.join([limit_sentence, obstacle.sentence(phrases)]),
+            can_waiting_help(session, condition, obstacle),
+        )
     }
 }

@@ -82,8 +82,9 @@ pub(crate) fn reading_ms(text: &str) -> f64 {
 /// The length of a text for its reading time. Chinese has no spaces, and about two characters to a word.
 pub(crate) fn word_count(text: &str) -> usize {
     let is_wide = |letter: char| letter.width() == Some(2);
-    let spaced = text.split(|letter: char| letter.is_whitespace() || is_wide(letter)).filter(|word| !word.is_empty());
-    spaced.count() + text.chars().filter(|&letter| is_wide(letter) && letter.is_alphabetic()).count().div_ceil(2)
+    let spaced_words =
+        text.split(|letter: char| letter.is_whitespace() || is_wide(letter)).filter(|word| !word.is_empty());
+    spaced_words.count() + text.chars().filter(|&letter| is_wide(letter) && letter.is_alphabetic()).count().div_ceil(2)
 }
 
 #[cfg(test)]

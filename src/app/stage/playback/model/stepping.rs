@@ -42,11 +42,11 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) 
 /// Goes to the previous change or notable decision.
 pub(super) fn step_back(session: &mut Session) {
     session.step_back();
-    let change = last_notable_change(session).map_or(0, |(step, ..)| step);
+    let change_position = last_notable_change(session).map_or(0, |(step, ..)| step);
     // A notable decision after that change is nearer, and so takes precedence.
-    let decisions = Decision::since(session, change.max(session.position().saturating_sub(STEPS_BACK)));
+    let decisions = Decision::since(session, change_position.max(session.position().saturating_sub(STEPS_BACK)));
     let notable = decisions.into_iter().rfind(|(_, decision)| decision.is_notable());
-    session.seek(notable.map_or(change, |(position, _)| position));
+    session.seek(notable.map_or(change_position, |(position, _)| position));
 }
 
 /// Continues for as long as the next step would repeat the outcome of the last one.

@@ -36,10 +36,10 @@ pub struct TransportProps {
 pub fn Transport(
     TransportProps { is_playing, is_play_primary, is_step_primary, frames, send, children }: &TransportProps,
 ) -> Html {
-    let press = |msg: TimeMsg| send.reform(move |_: MouseEvent| msg);
+    let send_on_click = |msg: TimeMsg| send.reform(move |_: MouseEvent| msg);
     let (is_first, is_last) = frames.map_or((false, false), |(current, last)| (current == 0, current == last));
     // The icons are two bars for *Pause*, and a triangle for *Play*.
-    let (name, shape) = if *is_playing {
+    let (play_label, play_icon) = if *is_playing {
         (label!("page-pause"), "M3.5 2H6.5V14H3.5ZM9.5 2H12.5V14H9.5Z")
     } else {
         (if is_last { label!("practice-replay") } else { label!("page-play") }, "M4.5 1.5L14 8L4.5 14.5Z")
@@ -49,7 +49,7 @@ pub fn Transport(
             <Button
                 label={label!("page-step-back")}
                 unavailable={is_first}
-                onclick={press(TimeMsg::Back { is_event: false })}
+                onclick={send_on_click(TimeMsg::Back { is_event: false })}
             >
                 { button_icon("M12 2V14L5 8ZM3 2H5V14H3Z") }
                 <span class="caption">{ label!("control-back") }</span>
@@ -57,18 +57,18 @@ pub fn Transport(
             <Button
                 kind={ButtonKind::primary_if(*is_play_primary)}
                 class={classes!("play", is_play_primary.then_some("next"))}
-                label={name.clone()}
-                onclick={press(TimeMsg::PlayPause)}
+                label={play_label.clone()}
+                onclick={send_on_click(TimeMsg::PlayPause)}
             >
-                { button_icon(shape) }
-                <span class="caption">{ name }</span>
+                { button_icon(play_icon) }
+                <span class="caption">{ play_label }</span>
             </Button>
             <Button
                 kind={ButtonKind::primary_if(*is_step_primary)}
                 class={classes!(is_step_primary.then_some("next"))}
                 label={label!("page-step")}
                 unavailable={is_last}
-                onclick={press(TimeMsg::Step { is_event: false })}
+                onclick={send_on_click(TimeMsg::Step { is_event: false })}
             >
                 <span class="caption">{ label!("page-step") }</span>
                 { button_icon("M4 2V14L11 8ZM11 2H13V14H11Z") }

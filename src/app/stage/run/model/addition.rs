@@ -157,7 +157,7 @@ impl Addition {
 /// Rejects an addition that is known to fail without simulating it.
 fn check_preconditions(session: &Session) -> Result<(), AdditionRefusal> {
     let (sim, protocol) = (session.sim(), &session.base().protocol);
-    let events = || session.branches().iter().map(|branch| branch.length).sum::<u64>();
+    let count_events = || session.branches().iter().map(|branch| branch.length).sum::<u64>();
     let has_custom_quorum_sizes = protocol.quorum().is_some();
     if sim.replicas() == REPLICAS_MAX {
         Err(AdditionRefusal::Full)
@@ -167,7 +167,7 @@ fn check_preconditions(session: &Session) -> Result<(), AdditionRefusal> {
         Err(AdditionRefusal::Partitioned)
     } else if without_quorum(sim).is_some_and(|stall| matches!(stall.cause, Cause::TooFewRunning { .. })) {
         Err(AdditionRefusal::NoQuorum)
-    } else if sim.next_reserve().is_none() && events() > REPLAY_MAX {
+    } else if sim.next_reserve().is_none() && count_events() > REPLAY_MAX {
         Err(AdditionRefusal::TooLong)
     } else {
         Ok(())
@@ -188,17 +188,20 @@ fn next_step(session: &Session, node: ReplicaId, is_learner_first: bool) -> Opti
         let write = Command::Append { replica: membership.leader, key: 0, value: next_value(sim), count: 1 };
         return Some((Phase::FirstCommit, (end <= offset).then_some(write)));
     }
-    let is_changing =
+    let has_uncommitted_configuration =
         (committed..end).filter_map(|offset| leader.log().get(offset)).any(|entry| is_configuration(entry.payload));
     if membership.voters.contains(node) {
-        return is_changing.then_some((Phase::Configuration, None));
+        return has_uncommitted_configuration.then_some((Phase::Configuration, None));
     }
     // A Raft leader that is asked to add a new node first brings it up to date, so it can be asked at once. A KRaft
     // observer or a Raft learner must already have the committed entries.
-    let is_unknown = is_raft(session) && !membership.learners.contains(node);
-    let is_ready = is_unknown || sim.status(node).is_some_and(|status| status.end_offset >= committed);
-    let change = if is_unknown && is_learner_first { MemberChange::Learn } else { MemberChange::Add };
-    Some((Phase::CatchUp, (is_ready && !is_changing).then(|| membership.change(change, ReplicaSet::only(node)))))
+    let is_new_raft_node = is_raft(session) && !membership.learners.contains(node);
+    let is_ready = is_new_raft_node || sim.status(node).is_some_and(|status| status.end_offset >= committed);
+    let change = if is_new_raft_node && is_learner_first { MemberChange::Learn } else { MemberChange::Add };
+    Some((
+        Phase::CatchUp,
+        (is_ready && !has_uncommitted_configuration).then(|| membership.change(change, ReplicaSet::only(node))),
+    ))
 }
 
 fn is_raft(session: &Session) -> bool {

@@ -17,8 +17,9 @@ impl<'a> RunContext<'a> {
         let (session, question) = (self.session?, question_of(self.session?)?);
         // An event consists of executor tasks, and the sender may have paused after only some of them. `tasks_into`
         // counts those that have run, and `begun` is the position including such an unfinished event.
-        let is_at_link = (session.position(), session.sim().tasks_into()) == (question.position, session.base().tasks);
-        let is_at_question = session.begun() == question.position || is_at_link;
+        let is_at_linked_moment =
+            (session.position(), session.sim().tasks_into()) == (question.position, session.base().tasks);
+        let is_at_question = session.begun() == question.position || is_at_linked_moment;
         (is_at_question && self.lesson_player.answer().is_none() && !self.playback.is_going()).then_some(question)
     }
 

@@ -214,13 +214,14 @@ mod tests {
                     let session = variant.at(chapter, answered.unwrap_or(asked)).unwrap();
                     let offsets: Vec<u64> =
                         references.entries.iter().map(|number| number - wording::words(&session).first).collect();
-                    let request = TableOptions {
+                    let table_options = TableOptions {
                         width_rem: 23.0,
                         variables: &references.variables,
                         offsets: &offsets,
                         ..TableOptions::default()
                     };
-                    let (table, context) = (node_table(&session, &request), format!("{}: {declared}", lesson.name));
+                    let (table, context) =
+                        (node_table(&session, &table_options), format!("{}: {declared}", lesson.name));
                     let is_shown =
                         |&offset: &u64| table.columns.iter().any(|column| !column.is_fold && column.first == offset);
                     assert!(offsets.iter().all(is_shown), "{context}");

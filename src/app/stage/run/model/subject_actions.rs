@@ -18,15 +18,15 @@ pub const DISK_TOOLS: [Tool; 3] = [Tool::Durations, Tool::SyncInterval, Tool::Ba
 /// Actions that the inspector usually hides under *More*. A challenge may need them, so it offers them directly.
 fn challenge_actions(replica: ReplicaId) -> [Offer<Vec<Command>>; 4] {
     // Makes the node's clock run at this percentage of its normal rate. `key` is the keyboard shortcut.
-    let clock = |percent: u32, key| {
+    let offer_clock_rate = |percent: u32, key| {
         let command = Command::SetClock { replica, rate_ppm: percent * 10_000 };
         Offer::with_key(label!("challenge-clock", percent = percent), key, vec![command])
     };
     [
         Offer::with_key(label!("details-shut-down"), 'D', vec![actions::shutdown(replica)]),
         Offer::with_key(label!("details-take-a-snapshot"), 'P', vec![Command::TakeSnapshot { replica }]),
-        clock(25, 'L'),
-        clock(400, 'F'),
+        offer_clock_rate(25, 'L'),
+        offer_clock_rate(400, 'F'),
     ]
 }
 
@@ -42,14 +42,14 @@ impl RunContext<'_> {
         let Some(session) = self.session else { return Vec::new() };
         let node = if let Selected::Node(id) = subject { Some(id) } else { None };
         let client = if let Selected::Client(number) = subject { number } else { 0 };
-        let usual = possible_actions(session, subject)
+        let usual_offers = possible_actions(session, subject)
             .into_iter()
             .map(|offer| offer.map(|action| actions::commands_for_client(session, action, client)));
         // A selected node may get further buttons: those of `challenge_actions`, and one that opens *Disks*.
         let challenge_node =
             node.filter(|&id| self.challenge_attempt().is_some() && session.sim().replica(id).is_some());
         let disk_node = node.filter(|_| self.offers_actions() && self.allows_any(&DISK_TOOLS));
-        usual
+        usual_offers
             .chain(challenge_node.into_iter().flat_map(challenge_actions))
             .filter(|offer| self.allows(&offer.effect))
             .map(|offer| offer.map(Effect::perform))

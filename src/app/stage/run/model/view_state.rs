@@ -271,9 +271,9 @@ impl ViewState {
     }
 
     pub(crate) fn show(&mut self, overlay: Overlay) {
-        let released =
+        let panel =
             RELEASED_PANELS.iter().find(|(_, other)| *other == overlay).map_or(Panel::Menu, |&(panel, _)| panel);
-        self.set_panel(if let Overlay::Details(subject) = overlay { Panel::Details(subject) } else { released });
+        self.set_panel(if let Overlay::Details(subject) = overlay { Panel::Details(subject) } else { panel });
         self.menu_overlay = overlay;
     }
 

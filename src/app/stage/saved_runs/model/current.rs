@@ -150,10 +150,10 @@ impl Runs {
     /// Whether there is another run to go back to.
     #[must_use]
     pub fn has_back(&self, environment: &dyn PageEnvironment) -> bool {
-        let is_away = self.is_guest || self.session().is_none();
+        let is_away_from_own_run = self.is_guest || self.session().is_none();
         let has_saved_run =
             || store::load_latest(environment).is_some_and(|(encoded_run, _)| encoded_run.branches().is_ok());
-        !self.previous.is_empty() || is_away && (self.own.is_some() || has_saved_run())
+        !self.previous.is_empty() || is_away_from_own_run && (self.own.is_some() || has_saved_run())
     }
 
     /// The progress of the replay, once it has lasted long enough to be shown or needs confirmation.
@@ -405,9 +405,9 @@ impl Runs {
             Ok(session) => {
                 let action_count = session.actions().len();
                 // Warn if the replay does not reproduce the run that was recorded.
-                let differs = session.difference().map(|first| Notice::Differs(first, action_count));
+                let difference_notice = session.difference().map(|first| Notice::Differs(first, action_count));
                 self.show_replayed(session, source, save_state, environment);
-                differs.or_else(|| self.warning())
+                difference_notice.or_else(|| self.warning())
             }
             Err(error) => self.report_open_error(source, error.into()),
         }
@@ -506,8 +506,8 @@ impl Runs {
     }
 
     /// Keeps a run in memory. One that could not be saved is never dropped.
-    fn remember(&mut self, previous: OpenRun) {
-        self.previous.push(previous);
+    fn remember(&mut self, open_run: OpenRun) {
+        self.previous.push(open_run);
         let excess = self.previous.len().saturating_sub(PREVIOUS_MAX);
         self.previous.extract_if(..excess, |run| !run.save_state.has_failed()).for_each(drop);
     }
@@ -520,16 +520,16 @@ impl Runs {
             self.run = Run::Opening;
             return self.open_own(environment);
         }
-        let mut previous = self.previous.pop()?;
+        let mut open_run = self.previous.pop()?;
         self.keep(environment);
         // The run that is left stays in memory if only a guest takes its place, or if it could not be saved.
         match self.take_current() {
-            Some(outgoing) if previous.is_guest => self.own = Some(outgoing),
+            Some(outgoing) if open_run.is_guest => self.own = Some(outgoing),
             Some(outgoing) if outgoing.save_state.has_failed() => self.previous.insert(0, outgoing),
             _ => {}
         }
-        previous.save_state.touch();
-        self.set_current(previous);
+        open_run.save_state.touch();
+        self.set_current(open_run);
         self.keep(environment);
         self.warning()
     }

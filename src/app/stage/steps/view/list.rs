@@ -22,8 +22,8 @@ pub struct ListedStep {
 
 /// Prepares the names of the messages in the recent steps.
 fn message_namer(session: &Session) -> MessageNamer {
-    let first = session.trace_at(session.begun().saturating_sub(STEPS_BACK));
-    MessageNamer::since(session, first.and_then(StepTrace::at_us).unwrap_or(0))
+    let first_trace = session.trace_at(session.begun().saturating_sub(STEPS_BACK));
+    MessageNamer::since(session, first_trace.and_then(StepTrace::at_us).unwrap_or(0))
 }
 
 /// The time and the name of the last event.
@@ -48,12 +48,12 @@ fn has_user_action(trace: StepTrace<'_>) -> bool {
 /// The last `count` actions and wins up to the position `end`, newest first. Unlike other steps, these are known
 /// without their traces, so they stay in the list however many heartbeats follow.
 fn early_steps(session: &Session, end: u64, count: usize) -> impl Iterator<Item = ListedStep> {
-    let actions = session.actions().iter().rev().filter(|placed| placed.step < end && is_by_user(placed.command));
-    let actions = actions.filter_map(|placed| {
+    let actions = session.actions().iter().rev().filter(|action| action.step < end && is_by_user(action.command));
+    let actions = actions.filter_map(|action| {
         // An action is a step of its own. If it was taken in the middle of another step, after some of its executor
         // tasks, that step ends first and counts too.
-        let position = placed.step + if placed.tasks > 0 { 2 } else { 1 };
-        Some((position, name_of_action(session, placed.command).filter(|_| position <= end)?))
+        let position = action.step + if action.tasks > 0 { 2 } else { 1 };
+        Some((position, name_of_action(session, action.command).filter(|_| position <= end)?))
     });
     let marks = session.marks().iter().rev().filter(|mark| (1..=end).contains(&mark.step));
     let wins = marks.filter(|mark| matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }));
@@ -74,7 +74,7 @@ pub struct StepFilter {
 /// The steps near the present, oldest first.
 pub fn listed_steps(session: &Session, filter: StepFilter) -> Vec<ListedStep> {
     let (current, namer) = (session.begun(), message_namer(session));
-    let listed = |(position, trace): (u64, StepTrace<'_>)| {
+    let list_if_notable = |(position, trace): (u64, StepTrace<'_>)| {
         let change = change_at(session, position, trace.events);
         let is_listed = filter.has_last_event && position == current || change.is_some() || has_user_action(trace);
         (is_listed && trace.at_us().is_some())
@@ -82,10 +82,10 @@ pub fn listed_steps(session: &Session, filter: StepFilter) -> Vec<ListedStep> {
     };
     let early_end = current.saturating_sub(STEPS_BACK);
     let past = session.traces().rev().filter(|&(position, _)| early_end < position && position <= current);
-    let mut steps: Vec<_> = past.filter_map(listed).take(STEPS_MAX).collect();
+    let mut steps: Vec<_> = past.filter_map(list_if_notable).take(STEPS_MAX).collect();
     steps.extend(early_steps(session, early_end, STEPS_MAX - steps.len()));
     steps.reverse();
     let future = session.traces().filter(|&(position, _)| filter.has_future && position > current);
-    steps.extend(future.filter_map(listed).take(STEPS_MAX));
+    steps.extend(future.filter_map(list_if_notable).take(STEPS_MAX));
     steps
 }

@@ -17,7 +17,7 @@ use crate::{label, tr};
 /// for $other". A sentence about one node has that node twice.
 type NameTemplate = (&'static str, ReplicaId, ReplicaId);
 
-fn command_name(command: Command) -> Option<NameTemplate> {
+fn command_template(command: Command) -> Option<NameTemplate> {
     let id = match command {
         Command::RunNow { .. } => return None,
         Command::Crash { .. } => "step-crashes",
@@ -68,9 +68,9 @@ fn command_name(command: Command) -> Option<NameTemplate> {
 }
 
 #[deny(clippy::wildcard_enum_match_arm)]
-fn action_name(action: Action) -> Option<NameTemplate> {
+fn action_template(action: Action) -> Option<NameTemplate> {
     let id = match action {
-        Action::Command(command) => return command_name(command),
+        Action::Command(command) => return command_template(command),
         Action::SetSyncInterval { .. } => "step-sync-interval",
         Action::SetDurations { .. } => "step-durations",
         Action::StallDisk { duration_us: 0, .. } => "step-stall-ends",
@@ -94,7 +94,7 @@ fn ends_prospective(trace: &[TraceEvent]) -> bool {
     roles.rfind(|role| matches!(role, RoleKind::Prospective | RoleKind::Candidate)) == Some(RoleKind::Prospective)
 }
 
-fn change_name(change: Change, trace: &[TraceEvent]) -> Option<NameTemplate> {
+fn change_template(change: Change, trace: &[TraceEvent]) -> Option<NameTemplate> {
     let mut notes =
         trace.iter().filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None });
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
@@ -124,7 +124,7 @@ fn change_name(change: Change, trace: &[TraceEvent]) -> Option<NameTemplate> {
 }
 
 /// The name of a step in which a node finishes slow work, such as a disk sync, or is busy with it.
-const fn work_name((node, note): (ReplicaId, ExtendedNote)) -> Option<NameTemplate> {
+const fn work_template((node, note): (ReplicaId, ExtendedNote)) -> Option<NameTemplate> {
     let id = match note {
         ExtendedNote::WorkFinished { work: WorkKind::Apply, .. } => "step-applied",
         ExtendedNote::WorkFinished { work: WorkKind::Snapshot, .. } => "step-snapshot-finished",
@@ -182,9 +182,10 @@ pub(crate) fn step_name(
         TraceEventKind::Command(command) => Some(command.into()),
         _ => None,
     });
-    let notable = trace.action().or(action).and_then(action_name).or_else(|| change_name(change?, trace.events));
+    let notable =
+        trace.action().or(action).and_then(action_template).or_else(|| change_template(change?, trace.events));
     let trigger = || trace.events.iter().find_map(|event| trigger_name(session, namer, event));
-    let work = || trace.notes().find_map(work_name).map(sentence);
+    let work = || trace.notes().find_map(work_template).map(sentence);
     let ends_work = trace.notes().any(|(_, note)| matches!(note, ExtendedNote::WorkFinished { .. }));
     // A routine step is named after its trigger, unless it finishes slow work such as a disk sync.
     let routine = || if ends_work { work() } else { trigger().or_else(work) };
@@ -193,7 +194,7 @@ pub(crate) fn step_name(
 
 /// The name of an action, without its trace. `None` if it only ran an event early.
 pub(super) fn name_of_action(session: &Session, action: Action) -> Option<String> {
-    Some(wording::plain(session, &sentence(action_name(action)?).capital()))
+    Some(wording::plain(session, &sentence(action_template(action)?).capital()))
 }
 
 pub(super) fn name_of_win(session: &Session, leader: ReplicaId) -> String {

@@ -148,7 +148,7 @@ impl StoryChapter<'_> {
         let (StoryPlace { story, chapter, text, .. }, course) = (self.story_place, self.course);
         let next_lesson = NextStep::after(course).filter(|_| course.is_over());
         let chapter_index = course.chapter_index();
-        let forward = match chapter.activity {
+        let forward_button = match chapter.activity {
             _ if course.waits_for_class() => {
                 Some(Button { text: label!("lessons-show-the-answer"), ..continue_button() })
             }
@@ -175,7 +175,7 @@ impl StoryChapter<'_> {
             instruction: is_repair.then(|| label!("story-prepared-attack")),
             choices: (0..).map(StudentResponse::Choice).zip(&course.words().choices).map(choice).collect(),
             next_lesson,
-            buttons: forward.into_iter().chain(play).collect(),
+            buttons: forward_button.into_iter().chain(play).collect(),
             ..Card::default()
         }
     }
@@ -184,7 +184,7 @@ impl StoryChapter<'_> {
     fn task_card(&self, attempt: &Attempt) -> Card {
         let (StoryPlace { text, clip, is_retest, .. }, is_open_ended) = (self.story_place, self.course.is_open_ended());
         let card = Card { question: Some(self.course.words().asks.clone()), button_set: "task", ..Card::default() };
-        let forward = if is_open_ended {
+        let forward_button = if is_open_ended {
             Button { style: ButtonStyle::Secondary, ..continue_button() }
         } else {
             solution_button()
@@ -194,12 +194,12 @@ impl StoryChapter<'_> {
             let reason =
                 if let Outcome::Failed(index) = outcome { reasons.get(index).or(reasons.last()) } else { None };
             let text = reason.cloned().unwrap_or_else(|| label!("challenge-out-of-time")).into();
-            let buttons = vec![retry_button(ButtonStyle::Primary), forward];
+            let buttons = vec![retry_button(ButtonStyle::Primary), forward_button];
             return Card { verdict: Some(Verdict::Incorrect), text, needs_text: true, buttons, button_set: "", ..card };
         }
         // `attempt.hint` counts the hints shown so far. After the last one, the button offers the solution.
         let help = match attempt.hint {
-            shown if is_open_ended || shown == text.hints.len() => forward,
+            shown if is_open_ended || shown == text.hints.len() => forward_button,
             0 => button(ButtonStyle::Secondary, "challenge-hint", Effect::Challenge(ChallengeMsg::Hint)),
             _ => button(ButtonStyle::Secondary, "challenge-next-hint", Effect::Challenge(ChallengeMsg::Hint)),
         };

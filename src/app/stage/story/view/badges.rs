@@ -15,12 +15,12 @@ use crate::sim::{Action, Command};
 /// The title and the content of a box beside a server. A restart with an empty disk that is still ahead is shown as an
 /// empty spare machine. A backup is shown as an archive with the last price that it holds.
 fn spare_or_archive(session: &Session, id: ReplicaId) -> Option<(String, String)> {
-    session.actions().iter().find_map(|placed| match placed.command {
+    session.actions().iter().find_map(|action| match action.command {
         Action::Command(Command::Restart { replica, is_wiped: true }) if replica == id => {
-            (placed.step >= session.position()).then(|| (label!("story-spare"), label!("story-empty")))
+            (action.step >= session.position()).then(|| (label!("story-spare"), label!("story-empty")))
         }
         Action::TakeBackup { replica } if replica == id => {
-            Some((label!("story-archive"), price(values(&session.after_step(placed.step)?, id).last()?)))
+            Some((label!("story-archive"), price(values(&session.after_step(action.step)?, id).last()?)))
         }
         _ => None,
     })
@@ -41,12 +41,12 @@ fn volatile_vote(session: &Session, id: ReplicaId) -> Option<String> {
 /// place. With `keeps_tally`, a leader keeps showing the votes that elected it.
 pub fn story_badges(session: &Session, vocabulary: Vocabulary, keeps_tally: bool) -> Vec<Badges> {
     let sim = session.sim();
-    let has_values = vocabulary < Vocabulary::Terms && !bids(session).is_empty();
+    let shows_prices = vocabulary < Vocabulary::Terms && !bids(session).is_empty();
     let badges = |id| {
         let ballot = Ballot::of(session, id, keeps_tally).filter(|_| vocabulary >= Vocabulary::Votes);
         Badges {
             vote: open_vote(sim, id).filter(|_| vocabulary >= Vocabulary::Terms),
-            value: has_values.then(|| values(sim, id).last().map_or_else(|| label!("story-empty"), price)),
+            value: shows_prices.then(|| values(sim, id).last().map_or_else(|| label!("story-empty"), price)),
             note: volatile_vote(session, id),
             reserve: spare_or_archive(session, id),
             ..Badges::of_ballot(session, ballot)

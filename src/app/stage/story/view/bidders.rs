@@ -50,8 +50,8 @@ pub fn bidding_obstacle(session: &Session, bidder: Bidder, vocabulary: Vocabular
 }
 
 /// As many receipts as fit, in their order. Broken promises take precedence, and then the latest.
-fn most_important(all: Vec<Receipt>) -> Vec<Receipt> {
-    let mut ranked: Vec<_> = all.into_iter().enumerate().rev().collect();
+fn most_important(receipts: Vec<Receipt>) -> Vec<Receipt> {
+    let mut ranked: Vec<_> = receipts.into_iter().enumerate().rev().collect();
     ranked.sort_by_key(|(_, receipt)| receipt.state != ReceiptState::Broken);
     let mut free_lines = RECEIPT_LINES_MAX;
     // Keep each receipt that still fits, and deduct its lines.
@@ -71,8 +71,9 @@ pub fn mark_endless_wait(client: &mut NamedClient) {
 }
 
 pub fn named_bidder(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> NamedClient {
-    let own = receipts(session).into_iter().filter(|receipt| receipt.bid.bidder == bidder);
-    let all = own.map(|outcome| receipt(outcome, vocabulary)).chain(bidding_obstacle(session, bidder, vocabulary));
+    let own_receipts = receipts(session).into_iter().filter(|receipt| receipt.bid.bidder == bidder);
+    let all =
+        own_receipts.map(|outcome| receipt(outcome, vocabulary)).chain(bidding_obstacle(session, bidder, vocabulary));
     NamedClient {
         name: bidder_name(bidder),
         receipts: most_important(all.collect()),

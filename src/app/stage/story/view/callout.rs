@@ -57,7 +57,11 @@ impl Narrator<'_> {
     }
 
     /// A leader has counted the copies of an entry, and commits it or waits.
-    fn commit(&self, Callout { node, outcome, reason, .. }: &Callout, decision: &Decision) -> Option<Statement> {
+    fn describe_commit(
+        &self,
+        Callout { node, outcome, reason, .. }: &Callout,
+        decision: &Decision,
+    ) -> Option<Statement> {
         let &(_, offset) = reason.entries.first()?;
         let (price, have) = (self.price_at(*node, offset)?, reason.counted.len());
         let is_saved = |value| is_saved(self.session.sim(), value);
@@ -85,7 +89,7 @@ impl Narrator<'_> {
     }
 
     /// A node grants or denies its vote.
-    fn vote(&self, callout: &Callout, decision: &Decision) -> Option<Statement> {
+    fn describe_vote(&self, callout: &Callout, decision: &Decision) -> Option<Statement> {
         let (candidate, check) = (self.name(callout.peer?), &decision.check);
         let is_granted = callout.outcome == Outcome::GrantVote;
         let result = if is_granted {
@@ -123,7 +127,7 @@ impl Narrator<'_> {
     }
 
     /// A candidate has counted its votes.
-    fn tally(&self, callout: &Callout, decision: &Decision) -> Option<Statement> {
+    fn describe_tally(&self, callout: &Callout, decision: &Decision) -> Option<Statement> {
         let (have, all) = (callout.reason.counted.len(), self.session.sim().replicas());
         let votes =
             label!("story-says-votes", have = have, all = all, need = decision.check.number(&["majority", "quorum"])?);
@@ -140,7 +144,7 @@ impl Narrator<'_> {
     }
 
     /// A follower has appended an entry.
-    fn append(&self, callout: &Callout, decision: &Decision) -> Option<Statement> {
+    fn describe_append(&self, callout: &Callout, decision: &Decision) -> Option<Statement> {
         let (last, value) = values(self.session.sim(), callout.node).enumerate().last()?;
         if self.vocabulary < Vocabulary::Logs {
             return Some((label!("story-says-store", price = price(value)), label!("story-says-copy")));
@@ -152,10 +156,12 @@ impl Narrator<'_> {
     /// Rewords the usual callout. `None` if the story has not introduced this kind of decision.
     fn reword(&self, callout: Callout, decision: &Decision) -> Option<Callout> {
         let (result, text) = match callout.outcome {
-            Outcome::Commit | Outcome::RefuseCommit | Outcome::AwaitReplicas => self.commit(&callout, decision)?,
-            Outcome::GrantVote | Outcome::RejectVote => self.vote(&callout, decision)?,
-            Outcome::Win | Outcome::AwaitVotes => self.tally(&callout, decision)?,
-            Outcome::Append => self.append(&callout, decision)?,
+            Outcome::Commit | Outcome::RefuseCommit | Outcome::AwaitReplicas => {
+                self.describe_commit(&callout, decision)?
+            }
+            Outcome::GrantVote | Outcome::RejectVote => self.describe_vote(&callout, decision)?,
+            Outcome::Win | Outcome::AwaitVotes => self.describe_tally(&callout, decision)?,
+            Outcome::Append => self.describe_append(&callout, decision)?,
             Outcome::StepDown | Outcome::Concede if self.vocabulary >= Vocabulary::Terms => return Some(callout),
             _ if self.vocabulary < Vocabulary::Logs => return None,
             Outcome::Backtrack => {

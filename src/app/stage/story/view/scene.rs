@@ -21,11 +21,11 @@ pub const TAKEOVER_MAX_US: u64 = 60_000_000;
 
 /// The simplified text of an arrow; `None` if that kind of message has not been introduced. As in [`Flight::says`], the
 /// outcome of a response follows a line break.
-fn message_name(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
+fn arrow_text(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
     let (is_vote, is_rejection) = (flight.kind == Traffic::Votes as usize, flight.is_no);
     let for_candidate =
         |message: &str, id: ReplicaId| label!(message, vote = label!("callout-vote"), node = id.to_string());
-    let (required, name) = match flight.manner {
+    let (required_vocabulary, name) = match flight.manner {
         _ if is_rejection && is_vote => {
             (Vocabulary::Votes, format!("\n✗ {}", for_candidate("arrow-no-vote-for", flight.to)))
         }
@@ -41,7 +41,7 @@ fn message_name(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
         MessageStyle::REQUEST => (Vocabulary::Backups, label!("story-arrow-copy")),
         MessageStyle::RESPONSE => (Vocabulary::Confirmations, format!("\n✓ {}", label!("story-arrow-confirmed"))),
     };
-    (vocabulary >= required).then_some(name)
+    (vocabulary >= required_vocabulary).then_some(name)
 }
 
 /// The simplified message, or `None` to hide it. Its identifier (`name`) is removed so that it cannot be selected,
@@ -51,7 +51,7 @@ fn simplify_message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
     if vocabulary == Vocabulary::Rpcs {
         return Some(flight);
     }
-    let text = message_name(&flight, vocabulary)?;
+    let text = arrow_text(&flight, vocabulary)?;
     let endpoint_name =
         |id| if client_number(id).is_some() { label!("page-client") } else { node_name(id, vocabulary) };
     let label =
@@ -63,14 +63,14 @@ fn simplify_message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
 /// Labels the entries in flight with the auction prices that they hold.
 pub fn with_prices(mut entries_by_message: CarriedEntriesByMessage, session: &Session) -> CarriedEntriesByMessage {
     for (key, flight) in session.sim().flights() {
-        if let Some(cargo) = entries_by_message.get_mut(&(key.from, key.to, key.number))
+        if let Some(entries) = entries_by_message.get_mut(&(key.from, key.to, key.number))
             && let Some(records) = carried_entries(&flight.message, key.from)
         {
             let prices = records.entries().iter().filter_map(|entry| match entry.payload {
                 Payload::Set { value, .. } => Some(price(value)),
                 _ => None,
             });
-            cargo.text = prices.collect::<Vec<_>>().join(" ");
+            entries.text = prices.collect::<Vec<_>>().join(" ");
         }
     }
     entries_by_message

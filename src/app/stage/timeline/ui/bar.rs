@@ -112,12 +112,12 @@ impl TimelineBarProps {
 
     /// An SVG path with a triangular flag on a pole for each action. One within 9 px of the previous flag is left out.
     fn action_flags(&self) -> String {
-        let (mut path, mut last) = (String::new(), f64::MIN);
+        let (mut path, mut last_x) = (String::new(), f64::MIN);
         let [top, foot, width, height] = [1.5, BAR_TOP, 7.0, 3.0].map(|length| px(self.scaled(length)));
         for x in self.timeline.acts_us.iter().map(|&us| self.x(us)) {
-            if x - last >= self.scaled(9.0) {
+            if x - last_x >= self.scaled(9.0) {
                 path += &format!("M{} {foot}V{top}l{width} {height}l-{width} {height}", px(x));
-                last = x;
+                last_x = x;
             }
         }
         path

@@ -85,9 +85,9 @@ impl LeaderTimeline {
     }
 
     /// Scales the timeline so that a run that ends at `ends_us` fills at least four fifths of it, unless the run is
-    /// shorter than `shortest_us`.
-    pub(crate) fn fitted(mut self, shortest_us: u64, ends_us: u64) -> Self {
-        self.until_us = shortest_us.max(1_000);
+    /// shorter than `length_min_us`.
+    pub(crate) fn fitted(mut self, length_min_us: u64, ends_us: u64) -> Self {
+        self.until_us = length_min_us.max(1_000);
         while self.until_us < ends_us {
             self.until_us = self.until_us.saturating_add(self.until_us / 4);
         }
@@ -110,9 +110,9 @@ impl LeaderTimeline {
         self.campaigns.retain(|campaign| campaign.at_us <= now_us);
         self.acts_us.retain(|&at_us| at_us <= now_us);
         self.known_us = self.known_us.min(now_us);
-        let shortest_us = self.until_us.min(LESSON_SHORTEST_US);
+        let length_min_us = self.until_us.min(LESSON_SHORTEST_US);
         // The scale must not betray the length of the run either, so it is fitted to a quarter more than has passed.
-        self.fitted(shortest_us, now_us.saturating_add(now_us / 4))
+        self.fitted(length_min_us, now_us.saturating_add(now_us / 4))
     }
 }
 
@@ -125,7 +125,7 @@ pub fn leadership_timeline(session: &Session) -> LeaderTimeline {
     let next_us = session.next_due_us();
     let ends_us = if next_us == NEVER { known_us } else { known_us.max(next_us) };
     let mut timeline = LeaderTimeline { known_us, ..LeaderTimeline::of_marks(session, session.marks(), ends_us) };
-    timeline.acts_us = session.actions().iter().map(|placed| placed.at_us).filter(|&at_us| at_us <= known_us).collect();
+    timeline.acts_us = session.actions().iter().map(|action| action.at_us).filter(|&at_us| at_us <= known_us).collect();
     timeline.fitted(session.base().protocol.longest_timeout_us(), ends_us)
 }
 

@@ -37,10 +37,10 @@ fn top_left_corner(subject: Selected, (width, height): Point, layout: &SceneLayo
 
 pub fn action_menu(Menu { subject, offers, note }: &Menu, layout: &SceneLayout, on_effect: &Callback<Effect>) -> Html {
     let rem = layout.ground().rem;
-    let widest =
+    let text_width_rem =
         offers.iter().map(|offer| text_width(&offer.text)).reduce(f64::max).unwrap_or_else(|| text_width(note));
     // The text gets 2.5 rem of padding, and the menu is at least 6 rem wide.
-    let (width, row_height) = ((widest + 2.5).max(6.0) * rem, ROW_REM * rem);
+    let (width, row_height) = ((text_width_rem + 2.5).max(6.0) * rem, ROW_REM * rem);
     let height = float(offers.len().max(1)) * row_height;
     // A baseline 0.35 rem below the middle of the row centres the letters.
     let text = |text: &str| {

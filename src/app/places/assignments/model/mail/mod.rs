@@ -20,7 +20,7 @@ const DEPTH_MAX: usize = 10;
 const NAME_MAX: usize = 60;
 
 /// The sender, subject and attachment that a result came from, and its symbols.
-type Item = (String, String);
+type MailResult = (String, String);
 
 /// Whether a result is complete and has the right checksum. Decoding it fully would add the page's translations to the
 /// worker.
@@ -28,13 +28,13 @@ fn is_intact(symbols: &str) -> bool {
     symbols.strip_suffix(END).and_then(verified).is_some()
 }
 
-fn results_in_text(bytes: &[u8]) -> Vec<Item> {
+fn results_in_text(bytes: &[u8]) -> Vec<MailResult> {
     scan(&String::from_utf8_lossy(bytes)).into_iter().map(|(_, symbols)| (String::new(), symbols)).collect()
 }
 
 /// Puts the name of a mail or an attachment before the origin of its items. If it has none, this adds a placeholder, so
 /// that the lecturer sees that it had no result.
-fn with_origin(name: &str, mut items: Vec<Item>) -> Vec<Item> {
+fn with_origin(name: &str, mut items: Vec<MailResult>) -> Vec<MailResult> {
     if items.is_empty() {
         items.push((String::new(), NO_RESULT.to_owned()));
     }
@@ -52,8 +52,8 @@ fn salvage_base64(part: &MessagePart<'_>) -> Option<Vec<u8>> {
     base64_decode(part.text_contents()?.lines().take_while(is_base64).collect::<String>().as_bytes())
 }
 
-fn results_in_part(part: &MessagePart<'_>, depth: usize) -> Vec<Item> {
-    let intact_count = |items: &Vec<Item>| items.iter().filter(|(_, symbols)| is_intact(symbols)).count();
+fn results_in_part(part: &MessagePart<'_>, depth: usize) -> Vec<MailResult> {
+    let intact_count = |items: &Vec<MailResult>| items.iter().filter(|(_, symbols)| is_intact(symbols)).count();
     let mut items = match &part.body {
         PartType::Multipart(_) => return Vec::new(),
         PartType::Message(message) => return results_in_message(message, depth + 1),
@@ -90,11 +90,11 @@ fn is_inline_image(part: &MessagePart<'_>) -> bool {
         && !part.content_disposition().is_some_and(|disposition| disposition.is_attachment())
 }
 
-fn results_in_message(message: &Message<'_>, depth: usize) -> Vec<Item> {
+fn results_in_message(message: &Message<'_>, depth: usize) -> Vec<MailResult> {
     if depth > DEPTH_MAX {
         return vec![(String::new(), UNDECODED.to_owned())];
     }
-    let mut items = Vec::<Item>::new();
+    let mut items = Vec::<MailResult>::new();
     // A mail often has its body both as text and as HTML, so a repeated result is listed once.
     for item in message.parts.iter().filter(|part| !is_inline_image(part)).flat_map(|part| results_in_part(part, depth))
     {
@@ -115,7 +115,7 @@ fn results_in_message(message: &Message<'_>, depth: usize) -> Vec<Item> {
     with_origin(&names.join(" · "), items)
 }
 
-fn results_in_mail(source: &[u8], depth: usize) -> Vec<Item> {
+fn results_in_mail(source: &[u8], depth: usize) -> Vec<MailResult> {
     let mut items = MessageParser::new()
         .parse(split::without_separator(source))
         .map(|message| results_in_message(&message, depth))
@@ -132,11 +132,12 @@ fn results_in_mail(source: &[u8], depth: usize) -> Vec<Item> {
 fn results_in_source(bytes: &[u8], depth: usize) -> Vec<Received> {
     let bytes = split::normalized(bytes);
     let mut starts = split::mail_starts(&bytes).peekable();
-    let end = |next: Option<&(usize, usize)>| next.map_or(bytes.len(), |&(_, offset)| offset);
-    let before = scan(&String::from_utf8_lossy(&bytes[..end(starts.peek())]));
-    let mut found: Vec<_> = before.into_iter().map(|(line, symbols)| (String::new(), line, symbols)).collect();
+    let end_offset = |next: Option<&(usize, usize)>| next.map_or(bytes.len(), |&(_, offset)| offset);
+    let before_first_mail = scan(&String::from_utf8_lossy(&bytes[..end_offset(starts.peek())]));
+    let mut found: Vec<_> =
+        before_first_mail.into_iter().map(|(line, symbols)| (String::new(), line, symbols)).collect();
     while let Some((line, start)) = starts.next().filter(|_| found.len() <= ENTRIES_MAX) {
-        let items = results_in_mail(&bytes[start..end(starts.peek())], depth);
+        let items = results_in_mail(&bytes[start..end_offset(starts.peek())], depth);
         found.extend(items.into_iter().map(|(origin, symbols)| (origin, line, symbols)));
     }
     found

@@ -14,7 +14,8 @@ fn lines(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
 
 /// The name of the header on a line, such as `Subject` in `Subject: Homework`.
 fn header_name(line: &[u8]) -> Option<&[u8]> {
-    let (name, rest) = line.split_at(line.iter().position(|it| !it.is_ascii_alphanumeric() && !b"-_.".contains(it))?);
+    let (name, rest) =
+        line.split_at(line.iter().position(|byte| !byte.is_ascii_alphanumeric() && !b"-_.".contains(byte))?);
     (name.first()?.is_ascii_alphabetic() && rest.trim_ascii_start().starts_with(b":")).then_some(name)
 }
 
@@ -89,8 +90,9 @@ pub fn mail_starts(bytes: &[u8]) -> impl Iterator<Item = (usize, usize)> {
         block_end = offset + block.len();
         // `=?` starts an encoded word, such as `=?utf-8?Q?...?=`, which a mail program would not display.
         let is_source = lines(block).any(is_source_header) || memchr::memmem::find(block, b"=?").is_some();
-        let has_subject = lines(block).any(|line| line.starts_with(b"Subject:") || line.starts_with(b"From:"));
-        let is_start = if is_separated { is_source || has_subject } else { is_source && closing.is_none() };
+        let has_subject_or_sender =
+            lines(block).any(|line| line.starts_with(b"Subject:") || line.starts_with(b"From:"));
+        let is_start = if is_separated { is_source || has_subject_or_sender } else { is_source && closing.is_none() };
         is_start.then(|| {
             closing = closing_line(block);
             (number, offset)

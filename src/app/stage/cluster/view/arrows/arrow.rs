@@ -10,7 +10,7 @@ use std::rc::Rc;
 pub(super) const INITIAL_PROGRESS: f64 = 0.48;
 
 /// The distance from the tip of an arrowhead to the entries behind it, in units of the arrowhead's size.
-pub const ENTRY_WIDTH: f64 = 1.1;
+pub const ENTRY_DISTANCE: f64 = 1.1;
 
 /// How far from the tip a click still counts as a hit on the arrowhead, in pixels.
 const HEAD_LENGTH: f64 = 14.0;
@@ -55,17 +55,17 @@ impl Arrow {
     /// ranks first, then one on the label, on the drawn part (by distance), and on the rest of the route. `None` if the
     /// route is further away than `reach`.
     pub(crate) fn hit_rank(&self, at: Point, progress: f64, reach: f64) -> Option<f64> {
-        let (tip, to_route) = (self.route.at(progress), self.route.distance(at));
-        let is_ahead = distance(self.route.from, at) > distance(self.route.from, tip);
-        let to_drawn = if is_ahead { distance(at, tip) } else { to_route };
-        if distance(at, tip) <= HEAD_LENGTH && to_drawn <= HEAD_LENGTH / 2.0 {
-            Some(to_drawn - HEAD_LENGTH)
+        let (tip, distance_to_route) = (self.route.at(progress), self.route.distance(at));
+        let is_beyond_tip = distance(self.route.from, at) > distance(self.route.from, tip);
+        let distance_to_drawn_part = if is_beyond_tip { distance(at, tip) } else { distance_to_route };
+        if distance(at, tip) <= HEAD_LENGTH && distance_to_drawn_part <= HEAD_LENGTH / 2.0 {
+            Some(distance_to_drawn_part - HEAD_LENGTH)
         } else if self.label.as_ref().is_some_and(|label| label.rect.distance(at) <= 1.0) {
             Some(-1.0)
-        } else if to_drawn <= reach {
-            Some(to_drawn)
+        } else if distance_to_drawn_part <= reach {
+            Some(distance_to_drawn_part)
         } else {
-            (to_route <= reach).then_some(to_route + reach)
+            (distance_to_route <= reach).then_some(distance_to_route + reach)
         }
     }
 
@@ -88,7 +88,7 @@ pub struct Label {
     /// The RPC of a request, or the outcome of a response.
     pub title: String,
     /// The check mark or cross before the title.
-    pub detail: String,
+    pub mark: String,
     /// The terms of the entries that the message carries.
     pub entries: Vec<u32>,
     pub font_size: f64,

@@ -45,9 +45,10 @@ pub fn without_count(title: &str) -> &str {
 
 /// The texts for a request, such as "RequestVote for 3?" and then "RequestVote". The longest includes the term if some
 /// node is already in a later one.
-fn request_names(flight: &Flight, scene: &Scene) -> Vec<String> {
+fn request_texts(flight: &Flight, scene: &Scene) -> Vec<String> {
     // An empty AppendEntries is called a heartbeat, unless another one on screen is labelled with the name of the RPC.
-    let is_append_request = |it: &Rc<Flight>| it.manner == MessageStyle::REQUEST && it.says.starts_with(APPEND_ENTRIES);
+    let is_append_request =
+        |other: &Rc<Flight>| other.manner == MessageStyle::REQUEST && other.says.starts_with(APPEND_ENTRIES);
     if flight.manner == MessageStyle::HEARTBEAT && !scene.flights.iter().any(is_append_request) {
         return vec![label!("arrow-heartbeat")];
     }
@@ -61,7 +62,7 @@ fn request_names(flight: &Flight, scene: &Scene) -> Vec<String> {
     let Some(node) = candidate_label(flight, scene) else { return names.collect() };
     // Where the name and the candidate do not both fit, the candidate matters more only if it has a rival.
     let has_rival = scene.nodes.iter().any(|other| other.id != flight.from && other.votes.is_some());
-    let shorter = if has_rival {
+    let shorter_texts = if has_rival {
         vec![
             label!("arrow-vote-request", vote = vote_name(flight), node = node),
             label!("arrow-short-request", node = node),
@@ -69,7 +70,7 @@ fn request_names(flight: &Flight, scene: &Scene) -> Vec<String> {
     } else {
         vec![name.to_owned()]
     };
-    names.map(|name| label!("arrow-request-for", request = name, node = node)).chain(shorter).collect()
+    names.map(|name| label!("arrow-request-for", request = name, node = node)).chain(shorter_texts).collect()
 }
 
 fn vote_name(flight: &Flight) -> String {
@@ -98,16 +99,17 @@ impl LabelTexts {
         let (mut texts, mut mark) = if let Some((_, outcome)) = flight.says.split_once('\n') {
             let (mark, text) = outcome.split_once(' ').unwrap_or((outcome, ""));
             // An outcome in brackets is the range of offsets that a response carries.
-            let range = text.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
+            let range = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']'));
             let text = range.map_or_else(|| text.to_owned(), |range| label!("arrow-offsets", range = range));
             // Of several identical routine responses, only the first gets a text. The others show just their mark.
             let is_routine = flight.says.starts_with(APPEND_ENTRIES) && !flight.is_no || flight.is_quiet;
             let is_repeated = is_routine && labelled.iter().any(|other| other.says == flight.says);
-            let shorter = flight.is_no.then(|| label!("arrow-rejected"));
-            let general = || (!is_repeated).then_some(text).into_iter().chain(shorter).chain([String::new()]).collect();
-            (candidate_label(flight, scene).map_or_else(general, |node| vote_outcomes(flight, node)), mark)
+            let short_rejection = flight.is_no.then(|| label!("arrow-rejected"));
+            let non_vote_texts =
+                || (!is_repeated).then_some(text).into_iter().chain(short_rejection).chain([String::new()]).collect();
+            (candidate_label(flight, scene).map_or_else(non_vote_texts, |node| vote_outcomes(flight, node)), mark)
         } else {
-            (request_names(flight, scene), "")
+            (request_texts(flight, scene), "")
         };
         // A held or lost message says so instead of showing a mark, as in "AppendEntries · lost".
         if let Some(status) = flight.held.map(|_| label!("arrow-held")).or(flight.lost.map(|_| label!("arrow-lost"))) {

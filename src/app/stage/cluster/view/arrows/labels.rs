@@ -45,7 +45,7 @@ fn font_size(layout: &SceneLayout) -> f64 {
 }
 
 /// Half the width and half the height of a label.
-fn half_size(title: &str, mark: &str, font_size: f64) -> Point {
+fn measure_label(title: &str, mark: &str, font_size: f64) -> Point {
     let width = text_width(title) + PADDING + if mark.is_empty() { 0.0 } else { MARK_WIDTH };
     (width * font_size / 2.0, 0.78 * font_size)
 }
@@ -55,10 +55,10 @@ fn half_size(title: &str, mark: &str, font_size: f64) -> Point {
 fn recount(label: &mut Label, copies: usize) {
     if without_count(&label.title) != label.title {
         label.title = with_count(without_count(&label.title), copies);
-        let (width, _) = half_size(&label.title, &label.detail, label.font_size);
-        let slack = (label.rect.half.0 - width).max(0.0);
+        let (half_width, _) = measure_label(&label.title, &label.mark, label.font_size);
+        let slack = (label.rect.half_size.0 - half_width).max(0.0);
         label.rect.centre.0 += (label.anchor.0 - label.rect.centre.0).clamp(-slack, slack);
-        label.rect.half.0 -= slack;
+        label.rect.half_size.0 -= slack;
     }
 }
 
@@ -76,29 +76,34 @@ impl Obstacles {
     fn new(arrows: &[Arrow], scene: &Scene, layout: &SceneLayout, at_us: u64) -> Self {
         let (area, rem) = (layout.ground(), layout.ground().rem);
         // The area of one line of text. The widths passed to it are estimates, because text is not measured here.
-        let line = |centre, half_rem: f64| Rect { centre, half: (half_rem * rem, 0.45 * rem) };
+        let text_area = |centre, half_width_rem: f64| Rect { centre, half_size: (half_width_rem * rem, 0.45 * rem) };
         let mut rects = Vec::new();
         // The space for a term and a vote is always kept, so that no label has to give way to them.
         for (index, (position, node)) in layout.spots.iter().zip(&scene.nodes).enumerate() {
             let ((x, y), radius) = (position.at, position.radius);
             // The term, on the lower edge of the node.
-            rects.push(line((x, y + radius), 1.6));
+            rects.push(text_area((x, y + radius), 1.6));
             // The vote on its upper edge, or a wider label such as its clock rate.
             let upper_half_rem = if layout.nodes_with_plates.contains(node.id) { 2.4 } else { 1.2 };
-            rects.push(line((x, y - radius - 0.25 * rem), upper_half_rem));
+            rects.push(text_area((x, y - radius - 0.25 * rem), upper_half_rem));
             let caption_y =
                 if layout.is_upper(index) { -position.measures.ring - 0.6 * rem } else { radius + 1.05 * rem };
-            rects.extend((layout.has_margin(index) || layout.is_captioned).then(|| line((x, y + caption_y), 2.1)));
+            rects.extend(
+                (layout.has_room_for_caption(index) || layout.is_captioned).then(|| text_area((x, y + caption_y), 2.1)),
+            );
             // A candidate shows its votes, which move its caption below it.
-            rects
-                .extend((layout.is_captioned && node.votes.is_some()).then(|| line((x, y + radius + 1.05 * rem), 1.0)));
+            rects.extend(
+                (layout.is_captioned && node.votes.is_some()).then(|| text_area((x, y + radius + 1.05 * rem), 1.0)),
+            );
         }
-        let half = (layout.client_radius() + 0.2 * rem, layout.client_radius() + 0.4 * rem);
-        rects.extend(layout.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half }));
+        let half_size = (layout.client_radius() + 0.2 * rem, layout.client_radius() + 0.4 * rem);
+        rects.extend(layout.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half_size }));
         rects.extend(layout.client_areas().chain(layout.ballot_areas()));
-        rects.extend(layout.partition_lines.caption.map(|at| line(at, CAPTION_HALF_REM.0)));
-        let slow = scene.links.iter().filter(|link| link.takes.is_some());
-        rects.extend(slow.filter_map(|link| layout.latency_label_position(scene, link)).map(|at| line(at, 1.3)));
+        rects.extend(layout.partition_lines.caption.map(|at| text_area(at, CAPTION_HALF_REM.0)));
+        let slow_links = scene.links.iter().filter(|link| link.takes.is_some());
+        rects.extend(
+            slow_links.filter_map(|link| layout.latency_label_position(scene, link)).map(|at| text_area(at, 1.3)),
+        );
         Self {
             size: (area.width, area.height),
             circles: layout.spots.iter().map(|position| (position.at, position.measures.ring)).collect(),
@@ -109,22 +114,22 @@ impl Obstacles {
 
     /// Whether a rectangle is inside the picture, and clear of all nodes and text.
     fn is_free(&self, rect: &Rect) -> bool {
-        let Rect { centre: (x, y), half: (width, height) } = *rect;
-        (width..self.size.0 - width).contains(&x)
-            && (height..self.size.1 - height).contains(&y)
+        let Rect { centre: (x, y), half_size: (half_width, half_height) } = *rect;
+        (half_width..self.size.0 - half_width).contains(&x)
+            && (half_height..self.size.1 - half_height).contains(&y)
             && self.circles.iter().all(|&(centre, radius)| rect.distance(centre) >= radius)
             && !self.rects.iter().any(|other| other.overlaps(rect))
     }
 
     /// Whether a label leaves the arrows readable, and cannot be taken for another arrow's.
     fn keeps_arrows_readable(&self, rect: &Rect, arrow_index: usize, fit: Fit) -> bool {
-        self.arrows.iter().enumerate().all(|(index, &(route, drawn))| {
-            let is_beyond = |least: f64, fraction: f64| rect.distance(route.at(fraction)) > least;
+        self.arrows.iter().enumerate().all(|(index, &(route, progress))| {
+            let is_beyond = |distance_min: f64, fraction: f64| rect.distance(route.at(fraction)) > distance_min;
             // The middle of the arrowhead, 7 pixels behind its tip. A label stays 3 pixels away from that.
-            let head = drawn - 7.0 / route.length().max(14.0);
+            let head_fraction = progress - 7.0 / route.length().max(14.0);
             // The whole route is tested at evenly spaced points.
             let is_clear = || (0..=16).all(|step| is_beyond(GAP + 1.0, f64::from(step) / 16.0));
-            is_beyond(3.0, head) && (index == arrow_index || fit == Fit::Tight || is_clear())
+            is_beyond(3.0, head_fraction) && (index == arrow_index || fit == Fit::Tight || is_clear())
         })
     }
 
@@ -133,22 +138,22 @@ impl Obstacles {
     fn find_place(
         &self,
         arrow_index: usize,
-        half: Point,
-        entries_half: Option<Point>,
+        half_size: Point,
+        entries_half_size: Option<Point>,
         fit: Fit,
     ) -> Option<(Rect, Point)> {
-        let (route, drawn) = self.arrows[arrow_index];
+        let (route, progress) = self.arrows[arrow_index];
         // Sideways offsets: 0 is on the arrow, 1 and -1 are to its right and left, and ±1.6 are further out.
         let sides: &[f64] =
-            if fit == Fit::Tight && entries_half.is_none() { &[0.0, 1.0, -1.0, 1.6, -1.6] } else { &[1.0, -1.0] };
-        sides.iter().flat_map(|side| PLACES.map(|fraction| (side, fraction * drawn))).find_map(|(side, fraction)| {
+            if fit == Fit::Tight && entries_half_size.is_none() { &[0.0, 1.0, -1.0, 1.6, -1.6] } else { &[1.0, -1.0] };
+        sides.iter().flat_map(|side| PLACES.map(|fraction| (side, fraction * progress))).find_map(|(side, fraction)| {
             let (at, (x, y)) = (route.at(fraction), route.direction(fraction));
             let normal = (-y * side, x * side);
-            let gap = GAP + entries_half.map_or(0.0, |(half_x, half_y)| half_x * y.abs() + half_y * x.abs());
+            let gap = GAP + entries_half_size.map_or(0.0, |(half_x, half_y)| half_x * y.abs() + half_y * x.abs());
             // A label has round ends. Unless the arrow is nearly horizontal, the label is shifted left or right, so
             // that one end lies next to the arrow instead of its middle.
-            let (aside, shift) = (half.1 + gap, (half.0 - half.1) * (4.0 * normal.0).clamp(-1.0, 1.0));
-            let rect = Rect { centre: (at.0 + normal.0 * aside + shift, at.1 + normal.1 * aside), half };
+            let (aside, shift) = (half_size.1 + gap, (half_size.0 - half_size.1) * (4.0 * normal.0).clamp(-1.0, 1.0));
+            let rect = Rect { centre: (at.0 + normal.0 * aside + shift, at.1 + normal.1 * aside), half_size };
             (self.is_free(&rect) && self.keeps_arrows_readable(&rect, arrow_index, fit)).then_some((rect, at))
         })
     }
@@ -165,13 +170,17 @@ impl Obstacles {
         let rem = layout.ground().rem;
         let font_size = font_size(layout);
         // A box with several entries shows their number, and is about twice as wide.
-        let entries_half =
+        let entries_half_size =
             (!flight.entries.is_empty()).then_some((if flight.entries.len() > 1 { 1.8 } else { 0.9 } * rem, 0.3 * rem));
         label_texts.texts.iter().find_map(|title| {
-            let (rect, anchor) =
-                self.find_place(arrow_index, half_size(title, &label_texts.mark, font_size), entries_half, fit)?;
+            let (rect, anchor) = self.find_place(
+                arrow_index,
+                measure_label(title, &label_texts.mark, font_size),
+                entries_half_size,
+                fit,
+            )?;
             let (detail, entries) = (label_texts.mark.clone(), flight.entries.clone());
-            Some(Label { title: title.clone(), detail, entries, font_size, rect, anchor })
+            Some(Label { title: title.clone(), mark: detail, entries, font_size, rect, anchor })
         })
     }
 }
@@ -187,20 +196,24 @@ pub(super) fn place_anywhere(
 ) -> Label {
     let (mut obstacles, arrow) = (Obstacles::new(arrows, scene, layout, at_us), &arrows[arrow_index]);
     let label_texts = LabelTexts::new(&arrow.flight, scene, &[]);
-    let over_labels = obstacles.label(arrow_index, &arrow.flight, &label_texts, layout, Fit::Tight);
+    let overlapping_label = obstacles.label(arrow_index, &arrow.flight, &label_texts, layout, Fit::Tight);
     obstacles.rects.extend(arrows.iter().filter_map(|other| Some(other.label.as_ref()?.rect)));
-    obstacles.label(arrow_index, &arrow.flight, &label_texts, layout, Fit::Tight).or(over_labels).unwrap_or_else(|| {
-        let (title, font_size) = (label_texts.texts.last().cloned().unwrap_or_default(), font_size(layout));
-        let (half, anchor) =
-            (half_size(&title, &label_texts.mark, font_size), arrow.route.at(arrow.progress(at_us) / 2.0));
-        // Search outwards on 12 circles, in 16 directions each.
-        let offsets = (1..=12)
-            .flat_map(|ring| (0..16).map(move |turn| polar_point(f64::from(ring) * half.1, f64::from(turn) / 16.0)));
-        let mut nearby = offsets.map(|(x, y)| Rect { centre: (anchor.0 + x, anchor.1 + y), half });
-        let on_arrow = Rect { centre: (anchor.0.min(obstacles.size.0 - half.0).max(half.0), anchor.1), half };
-        let rect = nearby.find(|rect| obstacles.is_free(rect)).unwrap_or(on_arrow);
-        Label { title, detail: label_texts.mark, entries: arrow.flight.entries.clone(), font_size, rect, anchor }
-    })
+    obstacles.label(arrow_index, &arrow.flight, &label_texts, layout, Fit::Tight).or(overlapping_label).unwrap_or_else(
+        || {
+            let (title, font_size) = (label_texts.texts.last().cloned().unwrap_or_default(), font_size(layout));
+            let (half_size, anchor) =
+                (measure_label(&title, &label_texts.mark, font_size), arrow.route.at(arrow.progress(at_us) / 2.0));
+            // Search outwards on 12 circles, in 16 directions each.
+            let offsets = (1..=12).flat_map(|ring| {
+                (0..16).map(move |turn| polar_point(f64::from(ring) * half_size.1, f64::from(turn) / 16.0))
+            });
+            let mut nearby = offsets.map(|(x, y)| Rect { centre: (anchor.0 + x, anchor.1 + y), half_size });
+            let on_arrow =
+                Rect { centre: (anchor.0.min(obstacles.size.0 - half_size.0).max(half_size.0), anchor.1), half_size };
+            let rect = nearby.find(|rect| obstacles.is_free(rect)).unwrap_or(on_arrow);
+            Label { title, mark: label_texts.mark, entries: arrow.flight.entries.clone(), font_size, rect, anchor }
+        },
+    )
 }
 
 /// Labels the arrows that have room. A broadcast has one label, which counts its arrows.
@@ -213,8 +226,8 @@ pub(super) fn place_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLa
     let is_electing = scene.nodes.iter().any(|node| node.votes.is_some());
     let is_suppressed =
         |flight: &Flight| is_electing && flight.is_quiet && (flight.manner == MessageStyle::REQUEST || flight.is_no);
-    let new = arrows.iter().filter(|arrow| arrow.is_new && !arrow.flight.is_quiet);
-    let new_heads: Vec<Point> = new.map(|arrow| arrow.route.at(arrow.progress(at_us))).collect();
+    let new_arrows = arrows.iter().filter(|arrow| arrow.is_new && !arrow.flight.is_quiet);
+    let new_heads: Vec<Point> = new_arrows.map(|arrow| arrow.route.at(arrow.progress(at_us))).collect();
     let flights: Vec<_> = arrows.iter().map(|arrow| arrow.flight.clone()).collect();
     let count_copies = |flight: &Flight| flights.iter().filter(|other| is_same_broadcast(other, flight)).count().max(1);
     let had_label: Vec<bool> = arrows.iter().map(|arrow| arrow.label.is_some()).collect();

@@ -10,7 +10,7 @@ pub mod labels;
 mod route;
 
 pub use super::placement::Rect;
-pub use arrow::{Arrow, ArrowKey, ENTRY_WIDTH, Label};
+pub use arrow::{Arrow, ArrowKey, ENTRY_DISTANCE, Label};
 pub use route::Route;
 
 use super::layout::SceneLayout;
@@ -44,29 +44,29 @@ impl Arrows {
     pub fn new(scene: &Scene, layout: &SceneLayout, at_us: u64, previous: &Self) -> Self {
         let previous_by_key: BTreeMap<ArrowKey, &Rc<Arrow>> =
             previous.arrows.iter().map(|arrow| (arrow.key(), arrow)).collect();
-        let mut links: BTreeMap<(usize, usize), Vec<&Rc<Flight>>> = BTreeMap::new();
+        let mut flights_by_link: BTreeMap<(usize, usize), Vec<&Rc<Flight>>> = BTreeMap::new();
         // The ids of clients follow those of the nodes. One or two clients are drawn, and any further ones share the
         // lanes of the last.
         let last_drawn_client = if layout.client_placement.is_some() { 1 } else { 0 };
         let last_endpoint = crate::sim::client_id(last_drawn_client).index();
         let endpoint = |id: ReplicaId| id.index().min(last_endpoint);
         for flight in &scene.flights {
-            links.entry((endpoint(flight.from), endpoint(flight.to))).or_default().push(flight);
+            flights_by_link.entry((endpoint(flight.from), endpoint(flight.to))).or_default().push(flight);
         }
         let mut result = Self { at_us, ..Self::default() };
         let mut arrows = Vec::new();
-        for mut flights in links.into_values() {
+        for mut flights in flights_by_link.into_values() {
             let first = flights[0];
             let route = |lane: u8| Route::new(scene, layout, first.from, first.to, lane);
             // The count of surplus messages is written where one more lane would be.
-            let Some(outermost) = route(LANES) else {
+            let Some(overflow_route) = route(LANES) else {
                 result.unplaced += flights.len();
                 continue;
             };
             // If the lanes run out, lost messages are omitted first, and then routine ones such as heartbeats.
             flights.sort_by_key(|flight| (flight.lost.is_some(), flight.is_quiet));
             if flights.len() > LANES.into() {
-                let (x, y) = outermost.at(0.5);
+                let (x, y) = overflow_route.at(0.5);
                 result.overflow.push(((x, y.min(layout.ground().height - 8.0)), flights.len() - usize::from(LANES)));
                 flights.truncate(LANES.into());
             }

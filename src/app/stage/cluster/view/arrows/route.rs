@@ -2,7 +2,7 @@
 
 use crate::app::stage::cluster::view::layout::{SceneLayout, clear_distance};
 use crate::app::stage::cluster::view::placement::{
-    CLEAR_LINKS_MAX, Point, clearance, distance_to_segment, interpolate,
+    CLEAR_LINKS_NODES_MAX, Point, clearance, distance_to_segment, interpolate,
 };
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::{arrowhead, point, polar_point};
@@ -41,20 +41,23 @@ impl Route {
             (layout.endpoint(scene, from)?, layout.endpoint(scene, to)?, layout.radius);
         // `offset` is the distance in pixels from the line between the centres. Lane 0 is about half a spacing to its
         // right.
-        let spacing = (radius * 0.22).clamp(8.0, 12.0);
-        let offset = spacing * (f64::from(lane) + 0.55);
+        let lane_spacing = (radius * 0.22).clamp(8.0, 12.0);
+        let offset = lane_spacing * (f64::from(lane) + 0.55);
         if from == to {
             // The loop faces the middle of the picture. Angles are in turns: 0.25 points right, and 0.75 left.
             let turn = if sender.0 > layout.ground().width / 2.0 + 1.0 { 0.75 } else { 0.25 };
-            let around = |distance: f64, by: f64| {
-                (sender.0 + polar_point(distance, turn + by).0, sender.1 + polar_point(distance, turn + by).1)
+            let point_around_sender = |distance: f64, extra_turn: f64| {
+                (
+                    sender.0 + polar_point(distance, turn + extra_turn).0,
+                    sender.1 + polar_point(distance, turn + extra_turn).1,
+                )
             };
             // Its ends lie just outside the node's timer, a little to either side of that direction.
             let edge = radius * 1.38;
             return Some(Self {
-                from: around(edge, 0.06),
-                control: around(edge + radius + 2.5 * offset, 0.0),
-                to: around(edge, -0.06),
+                from: point_around_sender(edge, 0.06),
+                control: point_around_sender(edge + radius + 2.5 * offset, 0.0),
+                to: point_around_sender(edge, -0.06),
             });
         }
         let length = (receiver.0 - sender.0).hypot(receiver.1 - sender.1).max(1.0);
@@ -79,18 +82,21 @@ impl Route {
         if lane == 0 {
             return Some(Self::straight(from, to));
         }
-        let (step, lane) = ((2.4 * layout.ground().rem).min(0.3 * (end - start)), f64::from(lane));
+        let (bend_per_lane, lane) = ((2.4 * layout.ground().rem).min(0.3 * (end - start)), f64::from(lane));
         let bent = |bend: f64| Self { from, control: at(start.midpoint(end), offset + bend), to };
         let is_clear = |route: &Self| {
             let mut others = layout.spots.iter().filter(|position| position.at != sender && position.at != receiver);
-            layout.spots.len() > CLEAR_LINKS_MAX
+            layout.spots.len() > CLEAR_LINKS_NODES_MAX
                 || others.all(|position| route.distance(position.at) >= clearance(radius))
         };
         // Take the first shape that avoids the other nodes: bent outwards, straight, or swerving to the far side of the
         // opposite direction's lanes. If none does, use the line between the centres.
-        let swerve = -2.0 * (offset + spacing * (f64::from(LANES) + lane)) - step * f64::from(LANES - 1);
+        let swerve = -2.0 * (offset + lane_spacing * (f64::from(LANES) + lane)) - bend_per_lane * f64::from(LANES - 1);
         let central = Self::straight(at(start, 0.0), at(end, 0.0));
-        [bent(step * lane), Self::straight(from, to), bent(swerve)].into_iter().find(is_clear).or(Some(central))
+        [bent(bend_per_lane * lane), Self::straight(from, to), bent(swerve)]
+            .into_iter()
+            .find(is_clear)
+            .or(Some(central))
     }
 
     /// The distance between its ends.

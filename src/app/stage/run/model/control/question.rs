@@ -15,8 +15,8 @@ impl RunControl<'_> {
         if self.runs.is_replaying() || self.runs.progress().is_some() {
             return;
         }
-        let requested = self.view_state.requested_ending.take().and_then(|text| text.parse::<u64>().ok());
-        let is_open = self.context().question().is_some();
+        let requested_position = self.view_state.requested_ending.take().and_then(|text| text.parse::<u64>().ok());
+        let is_question_open = self.context().question().is_some();
         let session = self.runs.session().filter(|_| self.lesson_player.course().is_none());
         let Some((session, question_position)) =
             session.and_then(|session| Some((session, question_of(session)?.position)))
@@ -26,14 +26,14 @@ impl RunControl<'_> {
         let (generation, _) = self.runs.generation();
         let identity = RunIdentity { generation, branch: session.branch(), action_count: session.actions().len() };
         self.view_state.question_ending.take_if(|ending| ending.run != identity);
-        let linked_position = requested.filter(|&position| position > question_position);
+        let linked_position = requested_position.filter(|&position| position > question_position);
         // Simulates ahead from the question. A `fate` is the commit or the loss of a write that was undecided there.
         let outcomes = || (question_position <= session.length()).then(|| Outcomes::of(session, question_position));
         if let Some(position) = linked_position {
             let fate = outcomes().and_then(|outcomes| outcomes.fate_at(position));
             self.view_state.question_ending = Some(Ending { position, is_from_link: true, fate, run: identity });
         } else if self.view_state.question_ending.is_none()
-            && (is_open || self.runs.is_guest())
+            && (is_question_open || self.runs.is_guest())
             && let Some(outcomes) = outcomes()
         {
             // The link names no ending. One is needed while the question is open, or the run is still as it came from

@@ -56,8 +56,8 @@ impl StoredBranch {
     }
 
     fn decode(&self) -> Result<SavedBranch, LinkError> {
-        let last_id = self.id.max(self.fork.as_ref().map_or(0, |fork| fork.from));
-        if last_id > BRANCH_ID_MAX || self.length > POSITION_MAX {
+        let largest_id = self.id.max(self.fork.as_ref().map_or(0, |fork| fork.from));
+        if largest_id > BRANCH_ID_MAX || self.length > POSITION_MAX {
             return Err(invalid(Code::Range, "a branch id or length is too large"));
         }
         let run = Run::from_link(&self.link)?.ok_or(LinkError::Damaged)?;
@@ -127,13 +127,13 @@ impl EncodedRun {
 
     /// Whether the two differ at most in the moment shown and in how far they have been played.
     pub(super) fn has_same_edits(&self, other: &Self) -> bool {
-        let edits = |encoded_run: &Self| {
+        let rewind_branches = |encoded_run: &Self| {
             let rewind = |branch: SavedBranch| SavedBranch { length: 0, run: branch.run.rewound(), ..branch };
             let mut branches: Vec<_> = encoded_run.branches().ok()?.into_iter().map(rewind).collect();
             branches.sort_by_key(|branch| branch.id);
             Some(branches)
         };
-        self == other || edits(self).is_some_and(|ours| Some(ours) == edits(other))
+        self == other || rewind_branches(self).is_some_and(|ours| Some(ours) == rewind_branches(other))
     }
 
     /// Whether this run is a later state of `earlier`: a branch has the same settings, starts with the same actions,
@@ -145,8 +145,8 @@ impl EncodedRun {
             start
         };
         let continues = |SavedBranch { run, length, .. }: &SavedBranch| {
-            let Some(added) = run.commands.strip_prefix(earlier.commands.as_slice()) else { return false };
-            let common_end = added.first().map_or(run.position.max(*length), |action| action.step);
+            let Some(added_actions) = run.commands.strip_prefix(earlier.commands.as_slice()) else { return false };
+            let common_end = added_actions.first().map_or(run.position.max(*length), |action| action.step);
             earlier.position <= common_end && run.chapters == earlier.chapters && settings(run) == settings(earlier)
         };
         self.branches().is_ok_and(|branches| branches.iter().any(continues))

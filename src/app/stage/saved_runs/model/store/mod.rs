@@ -92,9 +92,9 @@ impl SaveState {
         let is_unedited = |entry: &&Entry| {
             entry.run.as_ref().ok().zip(self.stored.as_ref()).is_some_and(|(now, seen)| now.has_same_edits(seen))
         };
-        let own = self.id().and_then(|id| entries.get(id)).filter(is_unedited);
+        let own_entry = self.id().and_then(|id| entries.get(id)).filter(is_unedited);
         // Opening the same scenario again adds no second entry.
-        let target = own.or_else(|| entries.all.iter().find(|entry| entry.run.as_ref() == Ok(&encoded_run)));
+        let target = own_entry.or_else(|| entries.all.iter().find(|entry| entry.run.as_ref() == Ok(&encoded_run)));
         let id = target.map_or_else(|| entries.new_id(&encoded_run), |entry| entry.id.clone());
         if !entries.write(&id, &encoded_run, environment) {
             return false;
@@ -139,8 +139,8 @@ pub(crate) fn select(id: &str, environment: &mut dyn PageEnvironment) -> bool {
 /// The id of a run that matches: this tab's, or else the most recent.
 fn find(environment: &dyn PageEnvironment, matches: &dyn Fn(&EncodedRun) -> bool) -> Option<String> {
     let entries = Entries::read(environment);
-    let own = environment.tab_item(TAB_RUN_ID_KEY).and_then(|id| entries.get(&id));
-    let entry = own.into_iter().chain(&entries.all).find(|entry| entry.run.as_ref().is_ok_and(matches))?;
+    let own_entry = environment.tab_item(TAB_RUN_ID_KEY).and_then(|id| entries.get(&id));
+    let entry = own_entry.into_iter().chain(&entries.all).find(|entry| entry.run.as_ref().is_ok_and(matches))?;
     Some(entry.id.clone())
 }
 
@@ -163,14 +163,14 @@ pub(crate) fn delete(id: &str, environment: &mut dyn PageEnvironment) -> bool {
 /// The saved runs, most recent first.
 #[must_use]
 pub fn list(environment: &dyn PageEnvironment) -> Vec<SavedRun> {
-    let row = |Entry { id, run: snapshot, .. }| {
-        let run = snapshot.as_ref().ok().and_then(EncodedRun::run);
+    let row = |Entry { id, run: encoded_run, .. }| {
+        let run = encoded_run.as_ref().ok().and_then(EncodedRun::run);
         SavedRun {
             saved_ms: entries::saved_ms(&id, environment),
             id,
             record: run.clone().and_then(|run| run.try_into().ok()),
             run,
-            branches: snapshot.as_ref().map_or(0, EncodedRun::branch_count),
+            branches: encoded_run.as_ref().map_or(0, EncodedRun::branch_count),
         }
     };
     Entries::read(environment).all.into_iter().filter(|entry| !is_blank(entry)).map(row).collect()

@@ -71,7 +71,7 @@ files!(
     "why"
 );
 
-/// A language other than the fallback. The library embeds it, but the page and the package do not.
+/// A language other than the fallback. The library embeds it, but the page and the npm package do not.
 macro_rules! language {
     ($code:literal, $name:literal) => {
         LanguageSource {
@@ -294,6 +294,7 @@ pub(super) fn format_with_rules(code: &str, suffixes: Suffixes, id: &str, argume
             if position % 2 == 1
                 && let Some(term) = glossary_term(key) =>
         {
+            // `Art` is a term of art, that is, a glossary term.
             Part::Thing(Referent::Art(term), text.to_owned().into()).into()
         }
         _ => substitute(section, arguments),

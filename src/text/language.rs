@@ -97,11 +97,10 @@ pub trait Answers {
     /// The name of a property and its meaning in one sentence.
     fn property(&self, terminology: &Terminology, property: Property) -> (&'static str, String);
 
-    /// A glossary term, and its definition in one or two sentences.
+    /// A glossary term (a *term of art*), and its definition in one or two sentences.
     fn art(&self, terminology: &Terminology, term: GlossaryTerm) -> (&'static str, String);
 
-    /// Links the first occurrence of each glossary term in a text. Terms that occur in `before`, the preceding texts,
-    /// are not linked.
+    /// Links the first occurrence of each glossary term in a text, unless it already occurs in `preceding_texts`.
     fn with_arts(&self, terminology: &Terminology, before: &[&str], text: &str) -> Sentence;
 
     /// Reports which safety property was violated: at which event, by which nodes, and at which entry.
@@ -154,8 +153,8 @@ pub trait Labels {
         outcome: Option<ShutdownOutcome>,
     ) -> &'static str;
 
-    /// The accessible name of a replica: `Node 3, leader, epoch 2`. `word` is the word for its state, and `group` the
-    /// letter of its group while there is a partition. The epoch and the group are left out if they are `None`.
+    /// The accessible name of a replica: `Node 3, leader, epoch 2`. `group` is the letter of its side of a partition.
+    /// The epoch and the group are left out if they are `None`.
     fn replica_name(
         &self,
         terminology: &Terminology,
@@ -258,8 +257,8 @@ pub trait Details {
     /// Describes the rate of a clock.
     fn clock(&self, rate_ppm: u32) -> String;
 
-    /// Describes the state of a link. `is_cut` means that this one link has been disconnected, and `is_blocked` that
-    /// its ends are on different sides of a partition.
+    /// Describes the state of a link. `is_cut` means that this one link has been disconnected, and `is_blocked` that it
+    /// is either cut or crosses a partition.
     fn link_state(&self, is_cut: bool, is_blocked: bool) -> &'static str;
 
     /// Reports that a message was lost.

@@ -16,7 +16,7 @@ fn write_name(locale: Locale, write: Write) -> Sentence {
     selectable(Referent::Entry(write.offset), locale.write(write.key, write.value))
 }
 
-/// Says which safety property is violated, or names the committed write that is `missing` if there is one.
+/// Says which safety property is violated, or names the committed write that is missing, if there is one.
 fn violation(
     locale: Locale,
     terminology: &Terminology,

@@ -180,9 +180,9 @@ impl Inquiry {
         Self { focus: Focus { topic: Topic::Event, offset: None, node: None }, ..self.clone() }
     }
 
-    /// The topics that have a chain, in the order for programs: what is wrong now, then the most recent. Programs rely
-    /// on the first one staying the same between releases, so `Uncommitted` and `Election` never displace another
-    /// topic.
+    /// The topics that apply, in an order for machine-readable output: current problems first, then the most recent
+    /// topics. Scripts rely on the first topic staying the same between releases, so `Uncommitted` and `Election` get
+    /// the lowest priority.
     #[must_use]
     pub fn stable_topics(&self) -> Vec<Topic> {
         ranked(|topic| {
@@ -240,7 +240,8 @@ impl Inquiry {
         }
     }
 
-    /// Adds the links of a topic, and returns the effect that faults may have caused.
+    /// Adds the links of a topic's chain of causes. Returns the outcome, such as a lost entry, if replays should test
+    /// which faults caused it.
     fn build_chain(&self, topic: Topic, builder: &mut Builder<'_>) -> Option<Effect> {
         let (sim, position, fact) = (self.session.sim(), self.session.position(), self.fact(topic));
         match topic {

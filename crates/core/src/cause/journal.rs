@@ -14,9 +14,9 @@ use crate::sim::{Command, EventName, ExtendedNote, Sim, TraceEventKind};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// A chain is found among at most this many of the latest events.
+/// The journal covers at most this many of the latest events.
 pub const EVENTS_MAX: u64 = 100_000;
-/// As the last step of a search, includes the whole journal.
+/// Pass this as the upper bound of a search to search the whole journal.
 pub(super) const ANY_STEP: u64 = u64::MAX;
 
 /// The last time that a node heard from its leader.
@@ -81,7 +81,7 @@ pub(super) enum Change {
         end: u64,
         is_leader: bool,
     },
-    /// The node answered a read after applying `applied` entries.
+    /// The node answered a read after applying `applied_count` entries.
     Read {
         key: u16,
         value: Option<u64>,

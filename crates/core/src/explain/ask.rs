@@ -26,8 +26,8 @@ pub enum Question {
     WhyNotElected { replica: ReplicaId },
 }
 
-/// Answers a question at the time `now_us`, in global microseconds, which may be later than the last step. `steps` are
-/// the retained traces of the preceding steps, newest first.
+/// Answers a question at the time `now_us`, in global microseconds, which may be later than the last step.
+/// `recent_traces` are the retained traces of the preceding steps, newest first.
 #[must_use]
 pub fn ask<'a>(
     sim: &Sim,
@@ -74,7 +74,7 @@ pub fn ask<'a>(
     }
 }
 
-/// The reason that node `by` noted for a rejection in this step.
+/// The reason that a node noted for a rejection in this step.
 fn why_refused(trace: &[TraceEvent], by: ReplicaId) -> QuestionAnswer {
     let is_refusal = |note: &AnyNote| matches!(note.summary().theme, NoteCategory::Refusal | NoteCategory::VoteRefused);
     let note = trace.iter().find_map(|event| match event.what {

@@ -3,6 +3,8 @@
 //! Most steps are routine: heartbeats, empty fetches and responses without an effect. A step makes a [`Change`] if it
 //! changes a role, a vote, a term, a log, or which nodes can reach each other. The headline depends only on the state
 //! and on the last change, so that returning to a position shows the same headline.
+//!
+//! An *epoch* is a term, and a *note* is a node's record of something that it did and why.
 
 use super::election::{has_quorum, votes_cast};
 use super::entry::{divergence, voting_holders};
@@ -71,8 +73,8 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
         || trace.iter().any(|event| matches!(event.what, TraceEventKind::Began | TraceEventKind::Command(_)));
     let change = |event: &TraceEvent| {
         let id = event.replica;
-        // The other node and the result of a vote. The note is asked first, because a message that waited for a busy
-        // node was delivered in an earlier step. Only the changes about votes use these values.
+        // The other node and the result of a vote. The node's note takes precedence, because a message that waited for
+        // a busy node was delivered in an earlier step. Only the changes about votes use these values.
         let vote = if let TraceEventKind::Note(note) = event.what { note.vote() } else { None };
         let (sender, is_granted) = vote.or(delivered).unwrap_or((ReplicaId(0), false));
         Some(match event.what {

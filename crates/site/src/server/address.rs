@@ -33,7 +33,7 @@ pub(super) fn interfaces() -> Vec<(String, IpAddr)> {
         .collect()
 }
 
-/// The addresses under which a socket that is bound to `bound` answers. For a wildcard, physical interfaces precede
+/// The addresses under which a socket bound to `bound_ip` answers. For a wildcard, physical interfaces precede
 /// virtual ones, IPv4 precedes IPv6, and the loopback address comes last.
 pub(super) fn reachable(
     bound: IpAddr,

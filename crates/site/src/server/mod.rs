@@ -19,7 +19,7 @@ const BACKLOG: i32 = 4_096;
 /// A listening socket.
 pub struct Server {
     listener: TcpListener,
-    /// Never empty, and ordered as [`address::reachable`] describes.
+    /// Never empty, and ordered as [`address::reachable_ips`] describes.
     addresses: Vec<SocketAddr>,
 }
 
@@ -68,8 +68,8 @@ impl Server {
         self.run(move |_| Ok(files.clone()))
     }
 
-    /// Serves until the process ends. `files` gets the path of each request; its errors become responses with status
-    /// 500.
+    /// Serves until the process ends. `files_for_path` is called for each request; its errors become responses with
+    /// status 500.
     pub fn run(self, files: impl Fn(&str) -> Result<Files> + Send + Sync + 'static) -> Result<()> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         runtime.block_on(connections::accept(self.listener, std::sync::Arc::new(files)))

@@ -49,6 +49,7 @@ pub struct RoleTransition {
 #[derive(Clone, Debug)]
 pub struct Replay {
     pub trace: Trace,
+    /// The violations of Raft's rules that the trace proves.
     pub faults: Vec<Fault>,
     /// Every message of the trace, in the order of sending.
     pub flying: Vec<MessageInFlight>,
@@ -66,6 +67,7 @@ pub struct Replay {
     /// Whether each event is notable: a role, term, commit index or set of voters changes, a node votes or violates a
     /// rule, or the election table refers to the event.
     notable: Vec<bool>,
+    /// Links the lines that belong to the same RPC.
     calls: Calls,
     checkpoints: Vec<Tracker>,
     tracker: Tracker,
@@ -327,7 +329,7 @@ fn join_positions(trace: &Trace, elections: &[Election]) -> Vec<usize> {
 /// Pairs each sent message with its arrival. A message counts as lost only if the log would have shown that arrival.
 /// `logs_all_arrivals` is false for a server's own log, which shows only parts of elections.
 fn match_messages(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> Vec<MessageInFlight> {
-    // `waiting` has the indexes of the messages that have not arrived yet, by their content.
+    // The maps hold indexes into `messages`.
     let (mut messages, mut waiting): (Vec<MessageInFlight>, BTreeMap<_, VecDeque<usize>>) =
         (Vec::new(), BTreeMap::new());
     // The kinds of message whose arrival each node logs, and the last open vote request between each pair of nodes.

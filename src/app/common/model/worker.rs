@@ -52,8 +52,8 @@ impl Task {
     }
 }
 
-/// The worker's progress or result. The aliases are the tags of the public type `News`, which programs may pass to the
-/// page.
+/// The worker's progress or result. The aliases let it also parse the JSON of `News`, the library's public type for
+/// reports.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Report {

@@ -105,7 +105,8 @@ pub fn describe(session: &Session, trace: StepTrace<'_>, is_unfinished: bool) ->
         return sentence;
     }
     let has_effects = explanation.why.is_some() || explanation.fault.is_some();
-    // A message that waits for work, or the end of work, would otherwise be said to have no effect.
+    // If a message has to wait for disk work, or such work ends, only the notes say so. The step's usual sentence
+    // would claim that it had no effect.
     let is_described_by_notes = trace.notes().next().is_some()
         && matches!(explanation.trigger, Trigger::Delivery { .. } | Trigger::Task { .. })
         && explanation.calls.is_empty()
@@ -150,8 +151,8 @@ pub fn violation(session: &Session, violation: &Violation) -> Sentence {
     phrases.join([phrases.violation(violation), phrases.disk_losses(session.sim(), violation.step)])
 }
 
-/// The standard rule that a step followed. A run with variants or quorum sizes may have followed another, so it has
-/// none.
+/// The standard rule that a step followed. `None` in a run with rule variants or custom quorum sizes, where the step
+/// may have followed a different rule.
 #[doc(hidden)]
 pub fn rule(session: &Session, trace: StepTrace<'_>) -> Option<&'static str> {
     let protocol = &session.base().protocol;
@@ -275,7 +276,7 @@ pub fn changed_rules_notice(session: &Session) -> (String, String) {
     (label!("view-changed", protocol = protocol), label!("view-changed-rules", protocol = protocol, changes = list))
 }
 
-/// The letter before the number of a term or an epoch.
+/// The letter before the number of a term: `e` for epoch in KRaft, whose followers pull, and otherwise `t`.
 pub(crate) const fn term_prefix(terminology: &Terminology) -> char {
     if terminology.pulls { 'e' } else { 't' }
 }

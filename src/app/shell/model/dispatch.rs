@@ -1,5 +1,8 @@
 //! The simulator's update function. [`Page::handle`] passes a message to its feature and applies the effects that the
 //! feature returns. [`Page::synchronise`] then brings everything that depends on the state up to date.
+//!
+//! In [`Page`], `time` is the playback state, `look` the state of the view, `school` the lesson player, `choices` the
+//! stored preferences, and `traced` the imported log.
 
 use super::message::PageMsg;
 use super::page::Page;

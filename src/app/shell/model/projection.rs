@@ -1,6 +1,9 @@
 //! Recomputes what is derived from the run after each change: the scenes of the cluster views, the
 //! [callout](crate::app::stage::callout) beside a node, the width of the node table, and the state of the panels that
 //! depend on the current moment.
+//!
+//! In [`Page`], `time` is the playback state, `look` the state of the view, `school` the lesson player, and `beside`
+//! the run that is being compared.
 
 use super::page::Page;
 use super::source::choice::current_source;

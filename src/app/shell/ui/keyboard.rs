@@ -79,6 +79,7 @@ fn key(event: &KeyboardEvent) -> Option<Key> {
         "ArrowRight" => playback_key(TimeMsg::Step { is_event: is_shifted }),
         // The third button of a presenter's remote control sends one of these.
         "b" | "B" | "." => Some(Key::ToggleProse),
+        // The flag is true for paging forward.
         "PageDown" => Some(Key::Shortcut(Shortcut::Page(true))),
         "PageUp" => Some(Key::Shortcut(Shortcut::Page(false))),
         "ArrowLeft" => playback_key(TimeMsg::Back { is_event: is_shifted }),

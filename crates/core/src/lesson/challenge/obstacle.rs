@@ -20,6 +20,7 @@ impl RequiredDecision {
     /// `None` for a goal that depends on something else, such as a crash or a setting.
     fn of(goal: &Check, session: &Session) -> Option<Self> {
         Some(match *goal {
+            // A condition numbers the nodes from 1, and uses 0 for any node.
             Check::Is(Condition::Role { node: node @ 1.., role: RoleKind::Leader }) => {
                 Self::Leader(ReplicaId(node - 1))
             }

@@ -18,6 +18,7 @@ impl Course {
     #[doc(hidden)]
     pub fn ordering(&self) -> Option<Ordering> {
         let Prompt::Order(order) = &self.current_step().prompt else { return None };
+        // `Told` means that the question is still open.
         Some(if self.stage == Stage::Told {
             self.ordering.clone()
         } else {

@@ -2,6 +2,8 @@
 //!
 //! The *label* is the text that introduces the log, such as `Leader S1` in `Leader S1: 1 1 2`. The *name* is the part
 //! of it that identifies the node, here `S1`. Its tokens are marked with [`Meaning::Name`].
+//!
+//! A string of symbols, such as `":="`, matches any one of its characters.
 
 use super::answers::Meaning;
 use super::token::{Kind, Token, Tokens, adjacent_at, end_of, has_word, mark_unmarked, number_at, symbol_at, word_at};
@@ -29,8 +31,8 @@ pub struct Label {
     pub has_colon: bool,
 }
 
-/// The position of the colon or `=` after a label that ends at `at`. A remark in brackets may come between them. In
-/// `1:1 1:2`, the colons join pairs and do not count.
+/// The position of the colon or `=` after a label that ends at `position`. A remark in brackets may come between them.
+/// In `1:1 1:2`, the colons join pairs and do not count.
 fn colon_position(tokens: Tokens<'_>, at: usize) -> Option<usize> {
     let is_remark =
         symbol_at(tokens, at, "([") && (!number_at(tokens, at + 1) || adjacent_at(tokens, end_of(tokens, at)));
@@ -42,7 +44,7 @@ fn colon_position(tokens: Tokens<'_>, at: usize) -> Option<usize> {
     (symbol_at(tokens, at, ":=") && ends_label()).then_some(at)
 }
 
-/// Whether the token at a position continues the label before it. For `is_numbered`, see [`mark`].
+/// Whether the token at a position continues the label before it. For `is_numbered`, see [`mark_name`].
 fn continues_label(tokens: Tokens<'_>, at: usize, is_numbered: bool) -> bool {
     let (previous, has_colon) = (word_at(tokens, at.wrapping_sub(1)), || colon_position(tokens, at + 1).is_some());
     let is_identifier = |at: usize| matches!(word_at(tokens, at), Some(Word::Identifier(_)));

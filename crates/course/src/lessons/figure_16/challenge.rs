@@ -9,7 +9,9 @@ pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
         time_limit_ms: 2_000,
         goal: vec![leader(ANY_NODE)],
+        // The page shows the sequence diagram.
         on_screen: "sequence",
+        // The index of the correct range in the list below.
         solution_setting: 3,
         ..choice_of_settings(
             [(150, 150), (600, 600), (3_000, 6_000), (150, 300)]

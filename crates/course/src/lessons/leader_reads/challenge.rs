@@ -20,7 +20,9 @@ pub fn spec() -> ChallengeSpec {
         max_actions: 4,
         goal: vec![Is(SAFETY_VIOLATED)],
         allows_violation: true,
+        // Node 2 is elected and writes x = 2. The client then reads from node 1.
         solution: &[ForceTimeout(2), Write(2, 2), ClientRead],
+        // The page shows the state machines, the results of the client's requests, and the partition.
         on_screen: "machine receipts partition",
         ..defaults_for(without_rule(raft_with_manual_elections(3, |raft| raft.rules.no_op = true), "round_for_reads"))
     }

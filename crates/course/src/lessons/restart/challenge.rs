@@ -1,7 +1,7 @@
 //! The final [challenge](ChallengeSpec) of the lesson “Does a restart have to cause an outage?”
 //!
 //! The student must stop the KRaft leader so that one election replaces it within 1.2 seconds. A graceful shutdown
-//! does; after a crash, the followers wait for their fetch timeouts.
+//! achieves that; after a crash, the followers wait for their fetch timeouts.
 
 use crate::challenges::prelude::*;
 

@@ -17,6 +17,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut script = Script::after_setup(production_raft(|_| ()), seed, challenge::SLOW_LEADER)?;
     let idle = script.beat_now();
     script.idle_briefly();
+    // Client 1 writes x = 1.
     script.client_write(1, 1);
     script.await_delivery(CLIENT, 1)?;
     let arrived = script.beat_now();
@@ -48,6 +49,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .on_screen("receipts log")
             .opening_beats(&[arrived.marking(&[1, 2, 3]), arrived.marking_client(1)])
             .answer_beats(&[heartbeat.pausing(), commit]),
+        // The node to pick is the only one whose log has three entries: the leader.
         Chapter::pick_node(Condition::Entries { node: ANY_NODE, count: 3 })
             .on_screen("receipts entry-3")
             .opening_beats(&[syncing.marking_client(1), syncing.clone()])

@@ -13,7 +13,7 @@ use raftwerk::raft::classic::ClassicMessage;
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::spec).minutes(5);
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    // The nodes take a snapshot every four entries, and keep only one of them in the log.
+    // The nodes take a snapshot every four entries, and keep only one of those entries in the log.
     let mut script = Script::after_setup(challenge::compacting(4, 1), seed, challenge::LAGGING)?;
     let restarted = script.beat_now();
     let is_sending = |script: &Script| matches!(script.message(1, 3), Some(ClassicMessage::InstallSnapshot { .. }));
@@ -29,7 +29,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let (lost_messages, new_leader) = (Condition::NoMajority, Condition::Term { node: ANY_NODE, from: 2 });
     let chapters = vec![
         Chapter::text().on_screen("snapshot log").opening_beats(&[restarted.clone(), restarted.marking(&[3])]),
-        // Will node 3 be up to date? Offset 24 lies beyond its snapshot, so the answer is no.
+        // Will node 3 be up to date, with offset 24 committed? That lies beyond its snapshot, so the answer is no.
         Chapter::choices(&[committed_offset(3, 24)])
             .on_screen("snapshot log")
             .opening_beats(&[sent])

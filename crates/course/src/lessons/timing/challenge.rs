@@ -9,7 +9,9 @@ pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
         time_limit_ms: 10_000,
         goal: vec![Steady(3)],
+        // The page shows the sequence diagram.
         on_screen: "sequence",
+        // The index of the correct range in the list below.
         solution_setting: 2,
         ..choice_of_settings(
             [(150, 300), (200, 350), (2_000, 4_000), (15_000, 30_000)]

@@ -7,6 +7,7 @@ use crate::challenges::prelude::*;
 
 pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
+        // Nodes 2 to 5 are paused, and then node 1 is asked to write x = 1.
         setup: &[WaitMs(3_000), Pause(3), Pause(4), Pause(5), Pause(2), Write(1, 1), WaitMs(300)],
         true_at_start: vec![leader(1)],
         allowed_tools: &[Tool::Resume],

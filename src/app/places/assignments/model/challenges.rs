@@ -1,8 +1,8 @@
 //! Stores and grades the solutions of an assignment's [challenges](crate::lesson::challenge::Challenge).
 //!
 //! A student solves a challenge in its lesson, which has to know for whom the solution counts. So the assignment's page
-//! stores a *claim* that names the *owner*: the assignment's digits and the student's id. The lesson uses the claim of
-//! its own tab, or else the last one that was made in this browser.
+//! stores a *claim* that names the *owner*: the assignment's numeric code and the student's id. The lesson uses the
+//! claim of its own tab, or else the last one that was made in this browser.
 
 use super::assignment::{Assignment, challenge_key};
 use super::student_id::StudentId;

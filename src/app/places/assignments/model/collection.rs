@@ -18,8 +18,8 @@ use crate::scenario::plain;
 use std::collections::BTreeMap;
 
 const NAME_MAX: usize = 120;
-/// Placeholders that an entry has instead of a result's [symbols](crate::app::places::assignments::model::submission):
-/// for a file that has no result, one that could not be read, and mail that could not be decoded.
+/// Placeholders that an entry has instead of a result's *symbols*, the encoded text that the student hands in. They
+/// stand for a file that has no result, one that could not be read, and mail that could not be decoded.
 pub const NO_RESULT: &str = "no-result";
 const UNREADABLE: &str = "unreadable";
 pub const UNDECODED: &str = "undecoded";
@@ -42,7 +42,7 @@ pub enum Content {
 }
 
 impl Content {
-    /// The results in the file called `name`. A file without any gets a placeholder, so that the lecturer notices it.
+    /// The results in a file. A file without any gets a placeholder, so that the lecturer notices it.
     fn find_results(&self, name: &str) -> Vec<Received> {
         let placeholder = |symbols: &str| (name.to_owned(), 0, symbols.to_owned());
         let scanned = |text| scan(text).into_iter().map(|(line, symbols)| (name.to_owned(), line, symbols));
@@ -95,7 +95,7 @@ pub struct Entry {
     pub status: Status,
     /// The marks of the problems graded so far. An unanswered problem has none.
     pub marks: Vec<Vec<Mark>>,
-    /// The grades of the challenges replayed so far.
+    /// Whether each of the challenges replayed so far is solved.
     pub solved: Vec<bool>,
 }
 

@@ -1,7 +1,8 @@
 //! Stores how much [`Help`] a student has had with each [challenge](crate::lesson::challenge::Challenge), such as
-//! hints, so that a reload cannot hide it. It is stored under the
-//! [owner](crate::app::places::assignments::model::challenges) if the challenge is part of an assignment, and otherwise
-//! once for the browser.
+//! hints, so that a reload cannot hide it.
+//!
+//! If the challenge is part of an assignment, the help is stored under its `owner`, a string that identifies the
+//! assignment and the student. Otherwise it is stored once for the browser.
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::lesson::challenge::Help;

@@ -1,4 +1,5 @@
-//! Formats, state and update logic.
+//! The model of assignments: a lecturer creates one, students solve it, and the lecturer collects and grades their
+//! results. These modules hold the formats of assignments and results, and the state of each page.
 
 pub mod assignment;
 pub mod challenges;

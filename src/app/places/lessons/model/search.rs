@@ -129,7 +129,7 @@ impl Scope {
     }
 }
 
-/// The languages whose wording is available.
+/// The languages whose wording is available. `TONGUES` lists all languages.
 fn loaded_languages() -> impl Iterator<Item = &'static LanguageInfo> {
     TONGUES.iter().filter(|language| fluent::is_available(language.code))
 }
@@ -230,7 +230,7 @@ impl Search {
                 self.add_story(index, story, &chapters);
                 continue;
             }
-            // The run in the lesson's thumbnail tells its protocol.
+            // The run in the lesson's thumbnail (`still`) tells its protocol.
             let is_kafka =
                 matches!(Run::from_link(&lesson.still), Ok(Some(run)) if run.protocol.family() != Family::PAPER);
             self.index.add(DocumentText {
@@ -331,7 +331,7 @@ impl Search {
     }
 }
 
-/// A result without a quoted sentence. `kind` is the Fluent id of its category.
+/// A result without a quoted sentence. `category_id` is a Fluent id.
 fn hit(destination: Destination, title: String, kind: &str, detail: &str) -> Hit {
     let separator = if detail.is_empty() { "" } else { " · " };
     Hit { destination, title, detail: format!("{}{separator}{detail}", label!(kind)), sentence: None }

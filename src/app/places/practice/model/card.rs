@@ -9,7 +9,8 @@ use crate::practice::Problem;
 use crate::session::Session;
 use crate::sim::EventName;
 
-/// The card of the next delivery. Once the decision is answered, it marks the rule that the problem is about.
+/// The card of the next delivery. Once the student has answered, it marks the row of the rule that the problem is
+/// about.
 pub fn card(session: &Session, event_name: EventName, problem: &Problem, is_unanswered: bool) -> Option<EventView> {
     let (mut event, receiver) =
         (event_view(session, event_name, is_unanswered)?, session.sim().status(event_name.place())?);

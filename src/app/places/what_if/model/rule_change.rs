@@ -58,7 +58,7 @@ impl RuleChange {
     }
 
     /// The protocol to which the change applies. Variants and quorum sizes exist only for the paper's Raft, whereas a
-    /// rule is disabled in the `current` run's protocol.
+    /// rule is disabled in the current run's protocol.
     pub fn family(self, current: Family) -> Family {
         if self.name == QUORUM || self.variant().is_some() { Family::PAPER } else { current }
     }

@@ -77,8 +77,8 @@ impl App {
         self.history.propose(entry);
     }
 
-    /// Stores the [`unwritten`] form of the entry, so that a reload finds it. An iframe shares the storage of its tab,
-    /// so it stores nothing.
+    /// Stores the entry that has not been written to the address bar yet, so that a reload finds it. An iframe shares
+    /// the storage of its tab, so it stores nothing.
     fn record_unwritten(&mut self) {
         if self.history.has_address_bar() {
             unwritten::record(self.history.written(), self.history.latest(), &mut self.environment);
@@ -135,8 +135,8 @@ impl App {
         if runs.is_unsaved() { Some(OwnRun::Unsaved) } else { runs.id().map(|id| OwnRun::Saved(id.to_owned())) }
     }
 
-    /// Whether the run on screen came from the URL's fragment, and is still an unsaved
-    /// [guest](crate::app::stage::saved_runs::model::current::Runs::is_guest).
+    /// Whether the run on screen came from the URL's fragment, and is still a
+    /// [guest](crate::app::stage::saved_runs::model::current::Runs::is_guest): it is not among the user's saved runs.
     fn is_run_from_fragment(&self) -> bool {
         self.page.runs.is_guest() && single_run(&self.environment.route.fragment).is_some()
     }

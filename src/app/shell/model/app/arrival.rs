@@ -178,7 +178,7 @@ impl App {
     /// Whether a lesson is current or paused. It may have advanced since the history entry was made.
     fn is_lesson_open(&self, link: &LessonLink) -> bool {
         let Some((course, start)) = self.page.school.open_course().zip(link.start()) else { return false };
-        // The story has links to its own chapters, so there the chapter must match too.
+        // The story *Invent Raft* links to its own chapters, so there the chapter must match too.
         course.story().is_none_or(|story_place| story_place.index == start.chapter)
             && (course.name(), course.variant()) == (&link.name, start.variant)
     }
@@ -246,7 +246,7 @@ impl App {
         });
         match self.environment.route.other.take("play") {
             Some(choice) => self.play_linked_answer(&choice),
-            // A frame may be out of view, and its host expects it to start paused.
+            // An iframe may be out of view, and its host expects it to start paused.
             None if self.environment.route.other.get("embed").is_some() => self.page.time.stop(),
             None => {}
         }

@@ -69,7 +69,7 @@ impl Callout {
         }
     }
 
-    /// Like [`Self::last`], but only for the event's most significant decision, which it returns too.
+    /// Like [`Self::for_last_event`], but only for the event's most significant decision, which it returns too.
     pub(crate) fn with_decision(session: &Session) -> Option<(Self, Decision)> {
         let replay = Replay::past(session, session.begun())?;
         let decision = replay.decision()?;

@@ -192,8 +192,7 @@ impl Motion {
         self.state.borrow_mut().work_us = work_us;
     }
 
-    /// Lays out the arrows of a scene, before it is drawn. `delivered` are the messages whose arrival is to be
-    /// animated.
+    /// Lays out the arrows of a scene, before it is drawn. The arrival of `delivered_messages` is animated.
     pub fn prepare(&self, scene: &Scene, layout: &Rc<SceneLayout>, at_us: u64, delivered: &[MessageId]) {
         let state = &mut *self.state.borrow_mut();
         let same_layout = state.prepared.as_ref().filter(|(_, known)| known.spots == layout.spots);
@@ -261,9 +260,8 @@ impl Motion {
         at_us - ((at_us - from_us) as f64 * (1.0 - ease_out((now_ms - since_ms) / STEP_MS))) as u64
     }
 
-    /// Positions all animated elements for the virtual time `at_us`. `now_ms` is real time, and `is_still` turns
-    /// transitions off. Returns true if an animation is still running, so that another frame is needed even while the
-    /// run is paused.
+    /// Positions all animated elements for the virtual time `at_us`. `now_ms` is real time. Returns true if an
+    /// animation is still running, so that another frame is needed even while the run is paused.
     pub fn draw(&self, scene: &Scene, layout: &SceneLayout, at_us: u64, now_ms: f64, is_still: bool) -> bool {
         let mut state = self.state.borrow_mut();
         let mut is_animating = false;
@@ -275,6 +273,7 @@ impl Motion {
             }
         }
         for (node_index, node) in scene.nodes.iter().enumerate() {
+            // A node's `fuse` is its running timer, drawn as a ring that burns down.
             let (Some(timer_ring), Some(refs), Some(position)) =
                 (node.fuse, state.nodes.get(node_index).cloned(), layout.spots.get(node_index))
             else {

@@ -79,11 +79,13 @@ pub(super) fn change_context(session: &Session, step: u64, change: Change) -> Ch
         // A leader that the node still believes in, although it is down.
         late: known_leader.filter(|leader| !is_running(leader)),
         write,
+        // The newest entry can never be committed.
         is_in_vain: newest_entry.is_some_and(|(offset, entry)| is_lost(sim, offset, entry)),
         has_new_voters: matches!(
             newest_entry,
             Some((_, Entry { payload: Payload::Voters { .. } | Payload::Members { .. }, .. }))
         ),
+        // The network is fully connected.
         is_whole: sim.is_whole(),
         // Commands that came with a link or a lesson are not the user's, and cannot be undone.
         is_by_hand: session.to_undo().is_some()

@@ -114,7 +114,7 @@ pub struct PlaybackState {
     pace: Pace,
     /// The rest of the current automatic pause.
     pause_left_ms: f64,
-    /// Virtual microseconds per real millisecond.
+    /// How much virtual time passes per unit of real time.
     speed: f64,
     /// Whether the last command moved by one event, which the narration then describes.
     is_single: bool,

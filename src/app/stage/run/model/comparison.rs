@@ -10,8 +10,8 @@ use crate::session::Session;
 /// The most steps that the second run takes in one call, so that the page stays responsive.
 const STEPS_PER_CALL: u32 = 2_000;
 
-/// The placeholder target of a run that a lesson supplies. [`ComparisonTarget`] is released, so it cannot get a variant
-/// for that.
+/// The placeholder target of a run that a lesson supplies. A variant of its own would be a breaking change to the
+/// public [`ComparisonTarget`].
 const UNUSED_TARGET: ComparisonTarget = ComparisonTarget::Future(0);
 
 /// The run to compare with.

@@ -98,6 +98,7 @@ impl LessonPlayer {
             Stage::Shown(StudentResponse::Did) => return None,
             Stage::Shown(_) => true,
         };
+        // `shows` is the text of the answer, and `says` that of the opening.
         let (beats, text) = if is_answer {
             (&course.beats().answer, &course.beat_wording().shows)
         } else {

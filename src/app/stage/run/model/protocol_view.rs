@@ -46,7 +46,7 @@ pub enum ProtocolMsg {
 pub struct ProtocolView {
     pub pane: Pane,
     pub spacing: Spacing,
-    /// An index into `EVENT_WIDTHS`.
+    /// An index into `EVENT_WIDTHS_REM`.
     zoom: usize,
     pub(crate) first_entry: Option<u64>,
     /// The selected subject, and whether its details are open. It is kept when *Share* opens, so that the link can

@@ -10,7 +10,7 @@ use crate::label;
 use crate::raft::{Log, PeerView, Replica, ReplicaId};
 use crate::session::Session;
 
-/// The logs as far as `node` knows them. `log`, `committed` and `peers` are its own state.
+/// The logs as far as `node` knows them. `log`, `commit_end` and `peers` are its own state.
 struct KnownLogs<'a> {
     run_logs: RunLogs<'a>,
     node: ReplicaId,
@@ -58,8 +58,8 @@ impl Logs for KnownLogs<'_> {
     }
 }
 
-/// The table with a question mark for everything that `node` cannot know. `has_votes` adds the columns for the term and
-/// the vote.
+/// The table with a question mark for everything that `node` cannot know. `shows_votes` adds the columns for the term
+/// and the vote.
 pub fn known_table(session: &Session, node: ReplicaId, space: LogSpace, has_votes: bool) -> NodeTable {
     let (reader, replica) = (VariableReader { session, before: None }, session.sim().replica(node));
     let hide_others = |mut variable: Variable| {

@@ -13,7 +13,7 @@ use crate::sim::Sim;
 use crate::trace::{InferredNode, Replay};
 use std::rc::Rc;
 
-/// A node's entries just before `end`, the end of the longest log. A cell `is_cut` if its entry will be truncated, and
+/// A node's entries just before the end of the longest log. A cell `is_cut` if its entry will be truncated, and
 /// `is_folded` if a snapshot has replaced it.
 fn log_strip(sim: &Sim, id: ReplicaId, end: u64) -> LogStrip {
     let Some(log) = stored_log(sim, id) else { return LogStrip::default() };
@@ -63,8 +63,7 @@ pub fn scene(session: &Session) -> Scene {
     scene
 }
 
-/// Like [`log_strip`], for a node of an imported log. `last` is its last index, and `end` the highest of any node. Here
-/// a cell `is_folded` if the log does not reveal its term.
+/// Like [`log_strip`], for a node of an imported log. Here a cell `is_folded` if the log does not reveal its term.
 fn imported_log_strip(inferred_node: &InferredNode, last: u64, end: u64) -> LogStrip {
     let first = end.saturating_sub(LOG_ENTRIES_MAX as u64);
     let cell = |index: u64| {
@@ -84,6 +83,7 @@ fn imported_log_strip(inferred_node: &InferredNode, last: u64, end: u64) -> LogS
 #[must_use]
 pub fn imported_scene(replay: &Replay) -> Scene {
     let mut scene = replay::scene(replay);
+    // `minds` returns each node's state, as far as the lines up to this position reveal it.
     let inferred_nodes = replay.minds();
     let last_index = |id: ReplicaId| inferred_nodes[id.index()].last.filter(|_| replay.knows_log(id));
     let end = scene.nodes.iter().filter_map(|node| last_index(node.id)).max().unwrap_or(0);

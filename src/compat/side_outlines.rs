@@ -115,7 +115,7 @@ pub fn islands(groups: &[Group], placement: &Placement, area: &StageArea, _: &[u
     outlines(groups, placement, area, placement.spots.len())
 }
 
-/// Outlines the sides of a partition, in a cluster whose nodes after the first `voters` are observers.
+/// Outlines the sides of a partition, in a cluster whose nodes after the first `voter_count` are observers.
 pub(super) fn outlines(groups: &[Group], placement: &Placement, area: &StageArea, voters: usize) -> SideOutlines {
     let (&Placement { spots: ref centres, radius, low_radius: observer_radius, client }, rem) = (placement, area.rem);
     let (voter_measures, observer_measures) = (default_measures(radius, rem), default_measures(observer_radius, rem));

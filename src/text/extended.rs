@@ -14,7 +14,7 @@ use crate::{label, tr};
 impl Phrases<'_> {
     /// Describes an action, such as stalling the disk of node 2.
     pub fn action(self, action: &Action) -> Sentence {
-        // The name of the node that the action affects.
+        // An action's `place` is the node that it affects.
         let node = self.language.who(action.place());
         match *action {
             Action::Command(command) => self.language.command(&command),
@@ -110,7 +110,7 @@ impl Phrases<'_> {
         self.join([action].into_iter().chain(failure))
     }
 
-    /// Describes where a branch of `count` events diverged from its parent.
+    /// Describes where a branch of `event_count` events diverged from its parent.
     pub fn branch_origin(self, parent: &str, at_us: u64, action: Sentence, count: u64) -> Sentence {
         let time = self.language.time(at_us);
         tr!(for self, "view-branch-origin", parent = parent, time = time, command = action, count = count)

@@ -97,7 +97,7 @@ impl Study {
         time_limit_us(&self.clusters[setting])
     }
 
-    /// The run from which a trial starts. `setting` is an index, and `number` counts that setting's trials from 0.
+    /// The run from which a trial starts. `trial_number` counts the setting's trials from 0.
     fn initial_run(&self, setting: usize, number: u32) -> Result<Run, InputError> {
         let cluster = self.clusters[setting].at_start(u64::from(self.design.seed) + u64::from(number));
         match &self.moment {
@@ -171,7 +171,7 @@ impl Report {
         &self.trials
     }
 
-    /// Plays more trials, for about `events` events in total. Returns whether all trials have been played.
+    /// Plays more trials, for about `event_budget` events. Returns whether all trials have been played.
     ///
     /// # Errors
     /// [`InputError`] if a trial cannot start, or the limit on events is exceeded.

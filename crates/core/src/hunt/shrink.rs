@@ -24,11 +24,11 @@ enum ShrinkStep {
     ResetExtensions,
     /// Remove one node.
     RemoveNode,
-    /// Remove `size` actions, starting at the index `from`.
+    /// Remove `block_size` actions, starting at the index `from`.
     RemoveActions { from: usize, size: usize },
     /// Move an action and all later ones earlier by `by_us`.
     MoveEarlier { action_index: usize, by_us: u64 },
-    /// Try `left` more seeds, and keep one that reproduces the result in fewer events.
+    /// Try `seeds_left` more seeds, and keep one that reproduces the result in fewer events.
     TrySeeds { left: u64 },
 }
 
@@ -51,7 +51,7 @@ pub struct RunShrinker {
 
 impl RunShrinker {
     /// # Panics
-    /// If the run of `found` cannot be opened.
+    /// If the run of `found_run` cannot be opened.
     #[must_use]
     pub fn of(found: FoundRun) -> Self {
         let actions = timed_actions(&found.run);

@@ -119,7 +119,7 @@ impl Coverage {
                 _ => None,
             })
         };
-        // Whether the log shows handlers responding, with ids that link each response to its request.
+        // `calls` pairs each response with its request, if the log gives them ids.
         let has_handlers = !calls.is_empty()
             && events.iter().any(|event| matches!(&event.what, EventKind::Send(message) if message.is_answer));
         let states_results = |kind: Kind| {

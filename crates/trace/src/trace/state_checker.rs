@@ -2,6 +2,9 @@
 //!
 //! Only proven violations are reported. A value that was not printed is never used as evidence, and behaviour that the
 //! paper leaves open is accepted.
+//!
+//! Each [`Event`] is one line: `what` says what happened, and `now` is the state that the line prints, in which `last`
+//! is the last log index. An [`InferredNode`] accumulates what the lines so far reveal about one node.
 
 use super::detail::{Detail, Entry};
 use super::inferred_node::{InferredNode, PendingLogEffects};
@@ -140,7 +143,7 @@ pub struct StateChecker {
     details: Vec<(FaultKind, Detail)>,
 }
 
-/// Checks the events of `nodes` nodes, and returns the proven violations in order. It stops once it has found 200.
+/// Checks the events of a cluster, and returns the proven violations in order. It stops once it has found 200.
 #[must_use]
 pub fn judge(nodes: usize, events: &[Event]) -> Vec<Fault> {
     let mut checker = StateChecker::new(nodes);

@@ -67,6 +67,7 @@ fn uncommitted_entries(sim: &Sim) -> impl Iterator<Item = (u64, Entry)> {
 /// The writes that a client is still trying to commit.
 fn requested_writes(sim: &Sim) -> impl Iterator<Item = Payload> {
     let is_committed = |request: &ClientRequest| {
+        // `taken` lists the log positions at which a leader has appended the write.
         request.taken.iter().any(|at| committed_entry(sim, at.offset).is_some_and(|entry| entry.epoch == at.epoch))
     };
     let requests = sim.clients().iter().flat_map(|client| client.requests());

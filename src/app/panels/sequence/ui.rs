@@ -1,5 +1,8 @@
 //! Draws the sequence diagram as SVG, with the controls for its position, spacing, zoom and filter. Selecting an arrow
 //! goes to its delivery or loss, or inspects the message if it is still in flight.
+//!
+//! Time runs from left to right, along one horizontal lifeline per node. `sequence.here` is the step of the current
+//! event.
 
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{click_handler, reveal};
@@ -50,7 +53,7 @@ fn active_node(sequence: &Sequence) -> Option<ReplicaId> {
     sequence.events.iter().find(|event| event.step == sequence.here)?.note.as_ref().map(|&(node, _)| node)
 }
 
-/// The part of a lifeline from `start` to the x `end`, in the style of a role and the colour of a term.
+/// The part of a lifeline from `start` to `end_x`, in the style of a role and the colour of a term.
 pub fn lifeline_segment((role, term): Phase, start: Point, end: f64) -> Html {
     html! {
         <path
@@ -229,7 +232,6 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
     }
 }
 
-/// `length` is the last position that the slider reaches.
 pub fn diagram_controls(run: RunContext<'_>, sequence: &Sequence, length: u64, on_effect: &Callback<Effect>) -> Html {
     let spacing = |text: String, spacing: Spacing| {
         html! {

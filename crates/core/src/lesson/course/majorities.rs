@@ -32,7 +32,7 @@ impl Course {
         self.majorities = majorities;
     }
 
-    /// Adds a node to the open step's group, or removes it. Returns false if there is no such step.
+    /// Selects or deselects a node. Returns false unless the current step is waiting for such a selection.
     #[doc(hidden)]
     pub fn toggle_node(&mut self, id: ReplicaId) -> bool {
         let Some((group, mut majorities)) = self.majorities().filter(|_| self.is_open()) else { return false };

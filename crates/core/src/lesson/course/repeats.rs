@@ -15,6 +15,7 @@ impl Course {
         self.skips_repeats && REPEATED_CHAPTERS.contains(&(self.name(), index + 1))
     }
 
+    /// Whether the exercise that follows the current chapter is skipped.
     pub(super) fn skips_follow_up(&self) -> bool {
         self.skips_repeats && REPEATED_EXERCISES.contains(&(self.name(), self.index + 1))
     }
@@ -24,7 +25,8 @@ impl Course {
         (self.index + 1..self.steps.len()).filter(|&index| !self.skips_chapter(index))
     }
 
-    /// How many chapters were skipped on the way to the current one, while it is at its start.
+    /// How many chapters were skipped just before the current one. It is 0 once the student has moved past the opening
+    /// text of the chapter (`Stage::Told`).
     #[doc(hidden)]
     pub fn skipped_chapters(&self) -> usize {
         if self.stage == super::Stage::Told && !self.is_at_follow_up { self.skipped_chapters } else { 0 }

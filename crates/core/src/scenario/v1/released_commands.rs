@@ -2,7 +2,7 @@
 //! code still compiles.
 //!
 //! They cannot gain variants, so the product uses the types of the same names in [`wire`]. This file converts between
-//! the two.
+//! the two. A [`Big`] is a `u64` that JSON stores as a string.
 
 use super::bounds::at_most;
 use super::wire::{self, Alarm, Big, Flight, Links, MemberChange, TimerKind, Writes, writes};

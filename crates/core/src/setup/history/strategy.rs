@@ -97,7 +97,7 @@ impl PlanPlayer<'_> {
         self.act(Command::RunNow { event })
     }
 
-    /// Whether a delivery to node `id` leaves it within the plan. `after` is a copy of the cluster after that delivery.
+    /// Whether a delivery to node `id`, which results in `sim_after`, leaves that node within the plan.
     fn stays_within_plan(&self, term_plan: &TermPlan<'_>, after: &Sim, id: ReplicaId) -> bool {
         let (goal, before) = (&self.goals[id.index()], self.status(id));
         let Some(status) = after.status(id) else { return false };

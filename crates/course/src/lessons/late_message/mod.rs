@@ -4,6 +4,9 @@
 //! (§5.3). In a second run, it truncates regardless, and deletes a committed entry.
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//!
+//! [`Chapter::choices`] asks a multiple-choice question. Each condition stands for one choice, which is correct if the
+//! condition holds when the answer is shown.
 
 mod challenge;
 
@@ -29,6 +32,7 @@ fn overtake(script: &mut Script) -> Result<(Chapter, FlightName), String> {
     script.await_all_messages();
     script.write(1, 1);
     script.await_all_messages();
+    // Node 1 appends x = 2, and its request to node 2 is held in flight.
     script.write(1, 2);
     let request = script.hold(1, 2)?;
     let delayed = script.beat_now();

@@ -4,6 +4,9 @@
 //! follower starts an election.
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//!
+//! [`Chapter::choices`] asks a multiple-choice question. Each condition stands for one choice, which is correct if the
+//! condition holds when the answer is shown.
 
 mod challenge;
 
@@ -30,8 +33,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.run_until("the end of node 1's leadership", |script| script.role(1) != Some(RoleKind::Leader))?;
     claim(script.commit_index(1) < 2, "the write is not committed")?;
     let deposed = script.decision_after(timeout.position, 1, StepDown, RuleName::HigherTerm)?;
-    // The student chooses among these causes, and the one whose condition holds is correct. No condition expresses a
-    // busy leader, so "all three nodes are running" takes its place.
+    // The student chooses among these causes. No condition expresses a busy leader, so "all three nodes are running"
+    // takes its place.
     let (partition, busy_leader, crash) = (Condition::NoMajority, tolerates_failures(1), tolerates_failures(0));
     let chapters = vec![
         Chapter::text().on_screen("log").opening_beats(&[idle.clone(), idle.marking(&[1, 2, 3])]),

@@ -10,6 +10,7 @@ pub fn spec() -> ChallengeSpec {
         setup: &[
             ForceTimeout(1),
             WaitMs(1_000),
+            // Node 1 appends x = 1.
             Write(1, 1),
             WaitMs(500),
             Crash(3),
@@ -20,10 +21,10 @@ pub fn spec() -> ChallengeSpec {
         allowed_tools: &[Tool::Restart, Tool::Snapshot],
         max_actions: 2,
         goal: vec![HasSnapshot(3), Is(Value { node: 3, x: 3 })],
-        // Node 3 has received index 2 as an ordinary entry.
+        // Node 3 has received index 2 (offset 1) as an ordinary entry.
         failures: vec![Is(EntryTerm { node: 3, offset: 1, term: 1 })],
         solution: &[TakeSnapshot(1), Restart(3)],
-        // `>` means that the page must show the snapshot only at the end.
+        // The page must show the logs and the state machines, and at the end (`>`) also the snapshot.
         on_screen: "log machine >snapshot",
         ..defaults_for(raft_with_manual_elections(3, |_| ()))
     }

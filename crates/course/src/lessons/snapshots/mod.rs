@@ -6,6 +6,9 @@
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
 //! show: `entry-6` is log index 6; `<InstallSnapshot` is that request in flight before the answer; `>snapshot` is the
 //! snapshot after the answer; `machine` is the state machines.
+//!
+//! [`Chapter::choices`] asks a multiple-choice question. Each condition stands for one choice, which is correct if the
+//! condition holds when the answer is shown.
 
 mod challenge;
 

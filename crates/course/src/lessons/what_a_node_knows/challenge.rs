@@ -14,6 +14,7 @@ pub fn spec() -> ChallengeSpec {
         // Offsets count from 0, so offset 0 is the entry at index 1.
         goal: vec![leader(1), Is(Entries { node: 1, count: 0 }), Is(committed_offset(ANY_NODE, 0))],
         failures: vec![not(leader(1))],
+        // Isolate node 1, elect node 3, and let it append x = 1.
         solution: &[Partition(&[&[2, 3, 4, 5], &[1]]), ForceTimeout(3), Write(3, 1)],
         on_screen: "log",
         ..defaults_for(raft_with_manual_elections(5, |_| ()))

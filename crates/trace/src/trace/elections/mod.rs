@@ -47,7 +47,7 @@ fn row(
 ) -> Election {
     let outage = Outage::new(trace_index, evidence, explanation, victory);
     let shortest = outage.shortest();
-    // `shortest` is the part of the outage that the log proves. It may begin before the first sign.
+    // The part of the outage that the log proves may begin before the first sign.
     let cause_event = explanation.first_sign.into_iter().chain(shortest.map(|interval| interval.from)).min();
     let election = Election {
         leader: victory.map(|victory| victory.leader),

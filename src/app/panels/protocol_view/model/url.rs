@@ -57,8 +57,8 @@ fn parse_selection(session: &Session, text: &str) -> Option<Selected> {
     details(session, selected).map(|_| selected)
 }
 
-/// The page's own parameters that have an unknown value or lack the parameter that they belong to, as `name=value`.
-/// Other parameters may belong to the host.
+/// Lists, as `name=value`, the parameters that have no effect: their value is unknown, or they need another parameter
+/// that is missing. Unknown names are not listed, because they may belong to the hosting site.
 pub(crate) fn ignored_parameters(parameter: impl Fn(&str) -> Option<String>) -> Vec<String> {
     let has_effect = |name: &str, value: &str| match name {
         "view" => matches!(value, "simple" | "protocol"),

@@ -9,9 +9,9 @@ pub fn mermaid_length(text: &str) -> usize {
     text.encode_utf16().count()
 }
 
-/// The latest end in `first..=last` for which `diagram_until(end)`, the diagram of the run up to there, is short
-/// enough. `None` if even the first is too long. The search doubles its step and then bisects, so its cost does not
-/// depend on `last`.
+/// The last end in `earliest_end..=latest_end` for which `diagram_until(end)`, the diagram of the run up to there, is
+/// short enough. `None` if even the first is too long. The search doubles its step and then bisects, so its cost does
+/// not depend on `latest_end`.
 pub fn last_fitting_end(first: u64, last: u64, mut diagram_until: impl FnMut(u64) -> String) -> Option<u64> {
     let mut fits = |end| end <= last && mermaid_length(&diagram_until(end)) <= MERMAID_MAX;
     let (mut end, mut step) = (fits(first).then_some(first)?, 1);

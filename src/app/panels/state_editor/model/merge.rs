@@ -31,7 +31,7 @@ pub(super) struct Origins {
     detached: Vec<(Row, Row)>,
 }
 
-/// For each `parsed` row, the index of the old row for the same node, if there is one.
+/// For each parsed row, the index of the old row for the same node, if there is one.
 ///
 /// `old_rows` holds pairs of an origin and a typed row: those from the text up to `pasted_count`, those added by hand
 /// up to `table_count`, and then the detached ones.
@@ -95,7 +95,7 @@ impl Origins {
         self.rows.truncate(table_count);
     }
 
-    /// The rows that were `parsed` from the text, with the typed cells of `rows`. The first text replaces all rows.
+    /// Returns `parsed_rows` with the cells that the user typed in `table_rows`. The first text replaces all rows.
     pub fn merge(&mut self, rows: &[Row], parsed: Vec<Row>) -> Vec<Row> {
         let mut origins = std::mem::replace(&mut self.rows, parsed.clone());
         let (pasted_count, table_count) = (origins.len().min(rows.len()), rows.len());

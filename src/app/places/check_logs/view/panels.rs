@@ -18,7 +18,7 @@ fn name(replay: &Replay, id: ReplicaId) -> String {
     heading(&replay.trace.names, &replay.trace.names[id.index()])
 }
 
-/// The variables that the log shows at the current moment. Cells that differ from `before` are marked.
+/// The variables that the log shows at the current moment. Cells that differ from `previous_table` are marked.
 #[must_use]
 pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
     let nodes: Vec<_> = joined_nodes(replay).map(|(id, _)| (id, name(replay, id))).collect();
@@ -71,7 +71,7 @@ fn note(replay: &Replay, event: &trace::Event) -> Option<String> {
     })
 }
 
-/// The diagram of up to `count` events around the current one.
+/// The diagram of up to `event_count` events around the current one.
 #[must_use]
 pub fn sequence(replay: &Replay, count: usize) -> Sequence {
     let events = &replay.trace.events;
@@ -164,7 +164,7 @@ pub fn axis(replay: &Replay, clock: Option<Clock>, timeline: &LeaderTimeline) ->
     };
     let outages = replay.elections.iter().filter_map(|election| {
         // An outage is normally measured from the first line that shows it. If the whole cluster was down, that line is
-        // near its end, so use the upper bound (`upper_bound`) if it begins where the logs fall silent.
+        // near its end, so use its longest possible extent if it begins where the logs fall silent.
         let upper_bound = election.longest.filter(|_| matches!(election.cause, trace::Cause::ClusterRestart(_)));
         let upper_bound = upper_bound.filter(|interval| replay.trace.events[interval.from].what.is_pause());
         let length_us = upper_bound

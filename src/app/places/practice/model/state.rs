@@ -9,7 +9,8 @@ use crate::app::common::model::route::Parameters;
 use crate::lesson::path;
 use crate::practice::{Kind, Problem};
 
-/// The key in the tab's storage for the seed and the answers of the last run of *Play a node*.
+/// The key in the tab's storage for the seed and the answers of the last run of *Play a node* ([`Kind::Node`]), the
+/// problem in which the student makes a series of decisions for one node.
 const NODE_ANSWERS_KEY: &str = "practice-run.1";
 
 #[derive(Clone, Debug)]

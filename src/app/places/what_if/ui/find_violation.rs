@@ -51,6 +51,8 @@ pub fn found_run(counterexample: &Counterexample, is_done: bool, on_open: &Callb
     }
 }
 
+/// The form and the result. `search.wish` holds the options that the user has chosen, and `search.catch` the
+/// counterexample, once one is found.
 pub fn panel(
     state: &ViolationSearch,
     &PanelContext { session, on_effect, .. }: &PanelContext<'_>,
@@ -85,8 +87,8 @@ pub fn panel(
     let start_or_stop = on_search.reform(move |_: MouseEvent| {
         if is_running { HuntMsg::Stop } else { HuntMsg::Go(browser::fresh_seed(), browser::now_ms()) }
     });
-    // While searching, this reports the work so far. If the worker has crashed, it says so. Otherwise the help is
-    // shown.
+    // There is a status while the worker searches (`Looks`) and after it has crashed (`Broke`), but none while it is
+    // idle (`Rests`) or shrinks a run.
     let status_text = match state.progress {
         Progress::Looks { events, runs, a_second: speed } => language().hunted(events, runs, speed),
         Progress::Broke => label!("search-failed"),

@@ -172,6 +172,7 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
                         <dd>{ rule_wording(variant.rule()) }</dd>
                     </dl>
                 } else {
+                    // The change disables a rule, whose text `language().switch` returns.
                     <dl class="comparison">
                         <dt>{ label!("what-if-standard-rule") }</dt>
                         <dd>{ language().switch(rule_change.name) }</dd>

@@ -22,7 +22,7 @@ pub enum Selected {
     Link(ReplicaId, ReplicaId),
     /// A client, counted from 0.
     Client(u8),
-    /// The network partition.
+    /// The network partition, also known as `Selected::PARTITION`.
     Water,
 }
 
@@ -76,7 +76,7 @@ pub enum ClusterAction {
         is_held: bool,
     },
     Drop(FlightName),
-    /// Heals the partition.
+    /// Heals the partition. `ClusterAction::HEAL` is an alias.
     Mend,
     Duplicate(FlightName),
 }
@@ -182,6 +182,7 @@ pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, clie
 pub(crate) fn schedulable(session: &Session, action: Action) -> Option<Action> {
     let Some(command) = action.as_command() else { return Some(action) };
     match command {
+        // `place` is the event's node, and `campaign` is the timer that makes that node start an election.
         Command::RunNow { event } if session.sim().campaign(event.place()) == Some(event) => {
             Some(Command::SetTimeout { replica: event.place(), after_us: 0 }.into())
         }

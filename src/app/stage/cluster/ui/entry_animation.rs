@@ -25,8 +25,7 @@ const AWAITED_ATTRIBUTE: &str = "data-awaited";
 /// How far the entries have come.
 #[derive(Debug)]
 enum Phase {
-    /// The message is in flight. `start` is the centre of the sender's cell, which is looked up in the first frame if
-    /// `is_new`.
+    /// The message is in flight. If `is_new`, the next frame looks up `sender_cell_centre`.
     InFlight { start: Option<Point>, is_new: bool },
     /// The message is no longer in flight. The entry takes `delay_ms` to reach the end of the arrow, and then moves to
     /// the receiver's `cell`, if it was accepted. The first frame of this phase looks up the cell, and stores its own

@@ -38,7 +38,7 @@ pub struct LessonPlayer {
     pub(super) paused_course: Option<Course>,
     /// Whether another run has replaced the paused lesson's.
     pub(super) is_run_replaced: bool,
-    /// The index of the answer given to the question in a link.
+    /// A shared link can ask a multiple-choice question about its run. This is the index of the user's choice.
     pub(super) answer: Option<usize>,
     /// The link of the lesson's run that is loaded. It is empty once the student controls the run, as in a task.
     pub(super) run_link: String,

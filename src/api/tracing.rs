@@ -52,7 +52,7 @@ fn read_error(failure: ReadError) -> JsValue {
     error(code, path, &failure.to_string())
 }
 
-/// Imports one log, given as a string or as bytes. `path` names the argument in the error.
+/// Imports one log, given as a string or as bytes.
 fn import_file(importer: &mut Importer, name: &str, data: &JsValue, path: &str) -> Result<(), JsValue> {
     if let Some(text) = data.as_string() {
         return importer.add(name, &mut text.as_bytes()).map_err(read_error);

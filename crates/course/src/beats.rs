@@ -1,8 +1,8 @@
 //! Creates the beats of a lesson. A [`Beat`] ties one sentence to an event of the run, and says what the page marks
 //! while the sentence is shown.
 //!
-//! A script names the event that it expects. If the run has another, the method returns an error, which rejects the
-//! seed.
+//! A lesson's script names the event that it expects. If something else happens with the current random seed, the
+//! method returns an error, and that seed is skipped.
 
 use crate::nodes::{ANY_NODE, id};
 use crate::script::{Script, claim};
@@ -25,7 +25,7 @@ impl Script {
         Beat { position: self.session.position(), ..Beat::default() }
     }
 
-    /// A beat at the node's first decision with this outcome after the position `after`, such as a rejected vote. Fails
+    /// A beat at the node's first decision with this outcome after `after_position`, such as a rejected vote. Fails
     /// unless `rule` was the reason. The page explains the decision in a callout.
     pub fn decision_after(&self, after: u64, node: u8, outcome: Outcome, rule: RuleName) -> Result<Beat, String> {
         find_decision(Decision::since(&self.session, after), node, outcome, rule)

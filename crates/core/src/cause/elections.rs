@@ -1,5 +1,7 @@
 //! Answers "Why is this node the leader?". It reconstructs an [`Election`] from the run's [journal](super::journal),
 //! and adds the campaign, the votes and the win to a [chain of causes](super::Chain).
+//!
+//! Each event is added with a `weight`, which decides whether it stays when a long chain is shortened.
 
 use super::builder::{Builder, DETAIL, ESSENTIAL};
 use super::chain::{Effect, EntryId, Event, Hop, Response};
@@ -155,8 +157,8 @@ impl<'a> Builder<'a> {
         self.add_fact_with_hops(election.win, event, weight, hops);
     }
 
-    /// Builds the chain for the win in `fact`. If the winner replaced a leader, returns that as the effect whose causes
-    /// are to be tested.
+    /// Builds the chain for the win in `fact`. If the winner replaced a leader, it returns that change of leader, so
+    /// that the caller can test what caused it.
     pub fn explain_leader(&mut self, fact: &Fact) -> Option<Effect> {
         let Change::Elected { term } = fact.change else { return None };
         let election = self.election(Some(fact.node), term, fact.step)?;

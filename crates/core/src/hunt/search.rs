@@ -54,7 +54,6 @@ pub struct RandomSearch {
     criteria: SearchCriteria,
     /// The only cluster to search. It takes precedence over the one in `criteria`.
     cluster: Option<Run>,
-    /// The seed of the next run.
     seed: u64,
     /// The current run, and its number of remaining events.
     run: Option<(RandomRun, u64)>,
@@ -87,7 +86,7 @@ impl RandomSearch {
         self.runs
     }
 
-    /// Checks about `events` more events, and returns the first matching run.
+    /// Checks about `event_budget` more events, and returns the first matching run.
     ///
     /// # Panics
     /// If the given cluster is invalid.

@@ -1,7 +1,7 @@
 //! Computes the correct answer to a [practice problem](super), and compares a student's answer with it.
 //!
 //! An answer is a form with several [`Field`]s, such as voteGranted and currentTerm. Every field's value is a list of
-//! numbers, so that all kinds of problems are graded alike. A student's answer, `given`, has one list for each field.
+//! numbers, so that all kinds of problems are graded alike. A student's answer has one list for each field.
 
 use super::case::Kind;
 use super::problem::{Problem, Question};
@@ -37,8 +37,8 @@ impl Field {
 pub type Answer = Vec<(Field, Vec<u64>)>;
 
 impl Problem {
-    /// Pairs each [question of the problem](Self::decisions) with its fields in `given`. It ends at the first question
-    /// that has not been answered.
+    /// Pairs each [question of the problem](Self::decisions) with its fields in the student's answer. It ends at the
+    /// first question that has not been answered.
     pub fn split_answer<'a>(&'a self, mut given: &'a [Vec<u64>]) -> impl Iterator<Item = (&'a Self, &'a [Vec<u64>])> {
         self.decisions().iter().map_while(move |decision| Some((decision, given.split_off(..decision.answer().len())?)))
     }

@@ -23,7 +23,7 @@ const FOLLOWER_DECISIONS: RangeInclusive<usize> = 4..=6;
 /// The maximum number of events in one phase, and how often a phase is tried from the same state.
 const EVENTS_MAX: u32 = 120;
 const TRIES: u32 = 6;
-/// The highest term and log index. An answer that is one higher still has a single digit.
+/// An answer that is one higher than this still has a single digit.
 const NUMBER_MAX: u32 = 8;
 
 #[derive(Clone)]
@@ -241,7 +241,7 @@ impl Play {
         if random.below(6) == 0 {
             self.duplicate_next(random.pick([100_000, 600_000])?);
         }
-        // Accepting must not be a good guess, so a second positive reply needs a rejection before it.
+        // The student must not succeed by always accepting, so a second positive reply needs a rejection before it.
         self.step(|play, decision| {
             matches!(decision.case(), Case::RepeatedRequest | Case::KnownEntries)
                 || !decision.is_positive_reply()

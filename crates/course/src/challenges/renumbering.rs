@@ -1,7 +1,7 @@
 //! Rewrites a challenge into an equivalent one that looks different, for one of its [cases](super::cases).
 //!
 //! The nodes are renumbered, and committed entries may be added to the start of each log. Every node number, offset and
-//! value in the steps and checks changes to match. A *role* is the number of a node in the original challenge.
+//! value in the steps and checks changes to match.
 
 use super::spec::ChallengeSpec;
 use crate::nodes::id;
@@ -13,7 +13,7 @@ use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Condition;
 
 pub struct Renumbering {
-    /// The node that takes the role of node 1, of node 2, and so on.
+    /// The new number of node 1, of node 2, and so on.
     pub roles: &'static [u8],
     /// The number of entries from term 1 to put before each voter's log. Offsets and values shift by as much.
     pub prefix_length: u8,
@@ -48,7 +48,7 @@ impl Renumbering {
 
     fn map_cluster(&self, mut run: Run) -> Run {
         let ProtocolSettings::Classic(raft) = &mut run.protocol else { panic!("expected a Raft cluster") };
-        // Newcomers are not voters yet, so their logs stay empty. Their ids count from 0, and roles from 1.
+        // Newcomers are not voters yet, so their logs stay empty. Their ids count from 0, and node numbers from 1.
         raft.newcomers = raft.newcomers.iter().map(|node| id(self.map_node(node.0 + 1))).collect();
         if self.prefix_length > 0 || !run.starts.is_empty() {
             let mut starts = vec![Start::default(); self.roles.len()];

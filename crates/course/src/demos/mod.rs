@@ -23,8 +23,9 @@ pub fn generate() -> [(String, String); 3] {
     ]
 }
 
-/// Plays a protocol's demos, and checks that exactly those of the safety rules end in a violation. Each demo is a rule,
-/// the settings without that rule, the number of nodes, and the events.
+/// Plays a protocol's demos, and checks that a demo ends in a violation if and only if its rule protects a safety
+/// property. Each demo is a rule, the settings without that rule, the number of nodes, and the events in the notation
+/// of [`crate::play`].
 fn demo_file(name: &str, demos: Vec<(&str, ProtocolSettings, u8, &str)>) -> (String, String) {
     let (_, settings, ..) = &demos[0];
     assert_eq!(demos.len(), ProtocolSettings::rules(settings.family()).len(), "one for each rule");

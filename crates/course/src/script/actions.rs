@@ -1,6 +1,7 @@
 //! The actions with which a lesson's [`Script`] drives its cluster: writes, faults, and control over single messages.
 //!
-//! An impossible action panics, unless the method returns a `Result`: that error only rejects the current seed.
+//! An impossible action panics, unless the method returns a `Result`: after such an error, the lesson is
+//! tried with another random seed. Nodes are numbered from 1, and x is the state machine's variable that lessons write.
 
 use super::{Claim, Script, claim};
 use crate::nodes::{id, ids};

@@ -1,7 +1,8 @@
 //! Summarises how a log ends: when each node last had a leader, when it last started an election, and how the voters
 //! responded.
 //!
-//! The report lists this, and the last row of the election table and the hints in `leaderless` follow from it.
+//! The report lists these facts. They also determine the last row of its election table, and its hints about a cluster
+//! without a leader.
 
 use super::calls::{CallStage, Calls, stage};
 use super::import::{Format, Trace};
@@ -290,8 +291,8 @@ impl Activity {
         }
     }
 
-    /// Adds a vote request to the node's campaign, or starts a new campaign with it. `is_cut` says that its link was
-    /// disabled, and `logs_roles` that the system logs the start of each campaign as a change of role.
+    /// Adds a vote request to the node's campaign, or starts a new campaign with it. `logs_roles` says that the system
+    /// logs the start of each campaign as a change of role.
     fn record_vote_request(&mut self, request: &Message, event: usize, is_cut: bool, logs_roles: bool) {
         let (term, is_pre_vote) = (request.term, request.kind == Kind::PreVote);
         // Rounds of pre-votes have the same term, so a new round shows only in that a voter is asked again.

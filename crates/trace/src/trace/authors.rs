@@ -30,7 +30,7 @@ struct Stream {
 }
 
 impl Stream {
-    /// Records the line's role, and sets `is_mixed` if one server cannot have made that transition.
+    /// Records the line's role, and sets `mixes_servers` if one server cannot have made that transition.
     fn track_role(&mut self, parsed_line: &ParsedLine) {
         use RoleKind::{Leader, Prospective, Unattached};
         let role = match (&parsed_line.event_kind, parsed_line.role) {

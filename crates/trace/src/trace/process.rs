@@ -1,4 +1,4 @@
-//! Follows the output of each server process in a log file: both its *statements*, which are the Raft messages that a
+//! Follows the output of each server process in a log file: both its *statements*, which are the lines about Raft that a
 //! [reader](super::readers) understands, and its unrelated lines.
 //!
 //! The latter matter for their times alone: they date a statement without a timestamp, and they show how long a
@@ -16,7 +16,8 @@ use std::collections::BTreeMap;
 
 /// A shorter pause is not a restart.
 const PAUSE_MIN_MS: u64 = 100;
-/// Of the pauses before a start, the last one of this length is assumed to be the downtime, or else the longest.
+/// Of the pauses before a restart, the last one that is at least this long is taken as the downtime. If all are
+/// shorter, the longest one is.
 const PAUSE_LONG_MS: u64 = 5_000;
 /// The maximum number of processes that are tracked per file.
 const PROCESSES_MAX: usize = 1_000;
@@ -115,7 +116,7 @@ struct Process {
     shows_leadership: bool,
 }
 
-/// Whether the election table can tell from this statement on if its node is the leader.
+/// Whether, from this statement on, it is known if its node is the leader.
 fn shows_leadership(parsed_line: &ParsedLine) -> bool {
     match parsed_line.event_kind {
         EventKind::Start | EventKind::Note(Note::NewServer | Note::Timeout { .. }) => true,
@@ -247,7 +248,7 @@ impl Process {
     }
 }
 
-/// The processes of one file. Each method appends the readings that are complete to `ready`.
+/// The processes of one file. Each method appends the readings that are complete to `ready_readings`.
 #[derive(Debug, Default)]
 pub(super) struct Processes {
     /// By the host or container in the line's prefix, and then by [`program`].

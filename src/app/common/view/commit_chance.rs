@@ -24,7 +24,7 @@ pub enum Chance {
 }
 
 impl Chance {
-    /// The verdict as a sentence about `count` consecutive entries.
+    /// The verdict as a sentence about `entry_count` consecutive entries.
     pub fn describe(self, phrases: Phrases<'_>, count: u64) -> Sentence {
         match self {
             Self::Possible { leader, needs_repairs } => {

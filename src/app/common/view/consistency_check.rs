@@ -76,8 +76,8 @@ fn response_result(network_message: &NetworkMessage, from: ReplicaId) -> Option<
     found.and_then(|(index, passed)| Some((index.checked_sub(1)?, passed)))
 }
 
-/// The check to point out: that of the selected message, or else the next one of a repair. The checks of
-/// `subject`, the node that the narration is about, come first, and then failures.
+/// The check to highlight: that of the selected message, or else one that is part of a log repair. Among several, it
+/// prefers those made by the node that the narration is about, and then those that fail.
 pub fn current_check(sim: &Sim, selected: Option<FlightName>, subject: Option<ReplicaId>) -> Option<ConsistencyCheck> {
     let checks = sim.flights().filter_map(|(key, flight)| {
         let is_selected = selected == Some((key.from, key.to, key.number, key.is_copy));

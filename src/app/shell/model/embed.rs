@@ -1,5 +1,7 @@
 //! Validates and answers the requests of a *host*: a page that embeds the simulator in an iframe, and controls it with
 //! messages such as `"play"` or `"step"`. `docs/reference/embed.md` describes them.
+//!
+//! `page.time` is the playback state, `page.school` the lesson player, and `page.look` the view state.
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
@@ -42,7 +44,7 @@ impl Rejection {
     }
 }
 
-/// Handles a host's request and returns the response. The response repeats the request's number, so that the caller can
+/// Handles a host's request and returns the response. The response repeats the request's id, so that the caller can
 /// match them.
 pub fn serve(page: &mut Page, request: &str, environment: &mut dyn PageEnvironment) -> Option<String> {
     let (number, request) = serde_json::from_str::<(u64, String)>(request).ok()?;

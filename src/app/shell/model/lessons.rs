@@ -2,6 +2,7 @@
 //!
 //! The progress consists of the chapter, the answers, and the *attempt*: the run in which the student works on a task.
 //! A [goal](crate::lesson::goal), which is a task that comes with a shared run, has only an attempt.
+//! `page.school` is the lesson player, and its [`Course`] is the lesson in progress.
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;

@@ -14,7 +14,7 @@ use crate::raft::ReplicaSet;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The radius of a halo, as a multiple of that of the election timer.
+/// The radius of a halo, as a multiple of the outer radius of the node's timer arc (`measures.outer`).
 const HALO_SCALE: f64 = 1.08;
 
 /// The positions of the nodes that the speaker counted towards a majority.

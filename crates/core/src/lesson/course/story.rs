@@ -16,7 +16,6 @@ use std::sync::Arc;
 #[derive(Clone, Copy, Debug)]
 pub struct StoryPlace<'a> {
     pub story: &'a Story,
-    /// The index of the chapter.
     pub index: usize,
     pub chapter: &'a Chapter,
     pub text: &'a ChapterText,
@@ -36,8 +35,8 @@ fn challenge_prompt(challenge: &Challenge) -> Prompt {
     Prompt::Challenge(Box::new(Attempt::new(challenge.clone(), 0)))
 }
 
-/// Converts a chapter to a step. Its narration consists of [`Beat`]s: those of the opening, and those that show the
-/// answer.
+/// Converts a chapter to a step. A [`Beat`] ties one sentence of its narration to a moment of the run. In the chapter's
+/// text, `asks` is the question, `shows` narrates the answer, and `then` is the conclusion.
 fn chapter_step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
     let (text, opening) = (story.text_of(chapter), &chapter.clip);
     let (prompt, answer_beats) = match &chapter.activity {

@@ -42,7 +42,7 @@ fn mark_value(tokens: Tokens<'_>, meaning: Meaning, starts_line: bool) {
     let rest = &tokens[1 + tokens[1..].iter().take(2).take_while(is_connector).count()..];
     let Some(value) = rest.first() else { return };
     let (is_vote, value_length) = (meaning == Meaning::Variable(Column::Vote), list_length(rest).max(end_of(rest, 0)));
-    // How many tokens of the value are marked, and as what. A `span` above 1 means that the value is in brackets.
+    // A `bracket_span` above 1 means that the value is in brackets.
     let (length, meaning) = match value.kind {
         // In `term: 1 1 2`, the numbers are the log, which is marked later.
         _ if value_length > 1

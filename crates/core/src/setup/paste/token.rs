@@ -214,7 +214,7 @@ fn word(text: &str) -> (Word, usize) {
     })
 }
 
-/// The kind and the length in bytes of the token at the start of `text`, whose first character is `first`.
+/// The kind and the length in bytes of the token at the start of `text`.
 fn next_token(before: &str, text: &str, first: char) -> (Kind, usize) {
     let digits = length_while(&text[first.len_utf8()..], |character| character.is_ascii_digit());
     let follows_number = before.trim_end_matches(' ').ends_with(|character: char| character.is_ascii_digit());
@@ -284,7 +284,7 @@ pub fn tokenize(text: &str) -> Vec<Token<'_>> {
     tokens
 }
 
-/// The lines, without empty ones and rules such as `|---|---|`.
+/// The lines, without empty ones and horizontal rules such as `|---|---|`.
 pub fn lines(tokens: Tokens<'_>) -> Vec<Tokens<'_>> {
     let mut lines = split(tokens, '\n');
     lines.retain(|line| {

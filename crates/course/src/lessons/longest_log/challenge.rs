@@ -21,6 +21,7 @@ pub fn spec() -> ChallengeSpec {
         allowed_tools: &[Tool::Timeout],
         max_actions: 1,
         goal: vec![leader(3)],
+        // A failure counts only if the goal is not reached.
         failures: vec![leader(ANY_NODE)],
         solution: &[ForceTimeout(3)],
         on_screen: "log",

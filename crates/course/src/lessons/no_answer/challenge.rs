@@ -2,6 +2,10 @@
 //!
 //! A client without a session has asked to add 1 to x. The student must get that request applied twice, by duplicating
 //! it or dropping its response.
+//!
+//! In each setup, node 1 becomes the leader, and the client has a request timeout of 1,500 ms. `ClientWrite(1)` adds 1.
+//! `Duplicate` and `DropMessage` name a message by its sender and its receiver. `on_screen` lists what the page must
+//! show, where `machine` means the state machines.
 
 use crate::challenges::prelude::*;
 

@@ -22,6 +22,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         candidate == 1 && script.term(1) == 2 && script.votes(1) == [1],
         "node 1 starts an election and gets no vote",
     )?;
+    // Each call finds a decision by its node, its outcome and the rule behind it.
     let no_vote = script.decision_after(timeout.position, 2, RejectVote, RuleName::UpToDate)?;
     let rejection = script.decision_after(timeout.position, 2, RejectRequest, RuleName::LeaderTerm)?;
     let deposed = script.decision_after(timeout.position, 3, StepDown, RuleName::HigherTerm)?;
@@ -30,6 +31,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         (tolerates_failures(0), Condition::Term { node: 2, from: 2 }, Condition::NoMajority);
     let chapters = vec![
         Chapter::text().on_screen("log").opening_beats(&[blocked.clone(), blocked.marking(&[1]), blocked.clone()]),
+        // Asks whether node 3 will remain the leader.
         Chapter::choices(&[leads(3)])
             .on_screen("log")
             .opening_beats(&[blocked.marking(&[1, 3]), blocked.marking_entry(&[2, 3], 2)])

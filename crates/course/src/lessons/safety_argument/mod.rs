@@ -32,6 +32,7 @@ fn with_delayed_heartbeat(seed: u64) -> Result<(Script, FlightName), String> {
     script.run_until("node 1's election", |script| script.leaders() == [1])?;
     let heartbeat = script.hold(1, 3)?;
     script.await_all_messages();
+    // Node 1 appends x = 7, and its requests to nodes 4 and 5 are lost.
     script.perform_steps(&[
         Write(1, majorities::VALUE),
         WaitMs(1),
@@ -52,6 +53,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::pick_majority(Group::Voters).on_screen("log").at(start),
     ];
 
+    // Node 3 votes for node 5 before the entry reaches it.
     let early = prepared(&challenge::EARLY_VOTE, seed)?;
     let written = early.decision_after(RUN_START, 2, Append, RuleName::Consistency)?;
     let vote = early.decision_after(written.position, 3, GrantVote, RuleName::UpToDate)?;
@@ -65,6 +67,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .exercise(challenge::early_vote),
     );
 
+    // Node 3 stores the entry, and the student tries to make it forget that in a crash.
     let crashed = prepared(&challenge::CRASH, seed)?;
     let commit = crashed.decision_after(RUN_START, 1, Commit, RuleName::OwnTerm)?;
     chapters.push(
@@ -75,6 +78,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .exercise(challenge::crash),
     );
 
+    // An old heartbeat reaches node 3. The question is whether node 3 keeps the entry.
     let (mut delayed, heartbeat) = with_delayed_heartbeat(seed)?;
     let waiting = delayed.beat_now();
     claim(delayed.commit_index(1) == 2 && delayed.log(3) == [1, 2], "x = 7 is committed with node 3")?;
@@ -125,6 +129,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .opening_beats(&[ready.marking(&[5]), ready.marking(&[]), ready.marking(&[1])])
             .exercise(challenge::later_term),
     );
+    // For the conclusion, node 3 is elected and writes x = 8.
     later.force_timeout(3);
     later.await_all_messages();
     later.write(3, 8);
@@ -143,5 +148,6 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         ],
     ));
 
+    // `in_run` above refers to these scripts by their index.
     PlayedLesson::expect_safe(&[&choosing, &early, &crashed, &delayed, &longer, &same_term, &later], chapters)
 }

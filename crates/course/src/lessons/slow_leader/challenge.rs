@@ -16,7 +16,9 @@ pub fn spec() -> ChallengeSpec {
         allowed_tools: &[Tool::Crash, Tool::Transfer],
         max_actions: 2,
         time_limit_ms: 30_000,
+        // This check counts the commits of the last five seconds.
         goal: vec![Commits(4)],
+        // Node 1 transfers its leadership to node 2.
         solution: &[Transfer(1, 2)],
         on_screen: "log",
         ..defaults_for(production_raft(|_| ()))

@@ -18,9 +18,9 @@ pub enum NewClusterMsg {
 pub struct NewCluster {
     /// The run that *Start* begins, with the selected protocol, size and network.
     pub chosen: Option<Box<Run>>,
-    /// The text in the *All settings* form, which overrides `chosen`. `None` until the user opens that form.
+    /// The text in the *All settings* form, which overrides `chosen_run`. `None` until the user opens that form.
     pub settings: Option<Box<Draft>>,
-    /// A simulation of `chosen` for the cluster view to draw; `None` if it is invalid.
+    /// A simulation of `chosen_run` for the cluster view to draw; `None` if it is invalid.
     pub preview: Option<Box<Session>>,
 }
 

@@ -86,7 +86,7 @@ impl<'a> Reasons<'a> {
                 no_winner_sentence(phrases, reason, share.is_none_or(|share| share.has_same_nodes).then_some(nodes)),
                 share.map(|share| self.next_leader_sentence(share)).unwrap_or_default(),
             ]),
-            // The node wins simply by timing out first, which is the case that `prospects` explains.
+            // The node wins simply by timing out first, which is the case that `forecasts` explains.
             (_, Example::Campaign(id)) => return self.prospects[id.index()].reason.clone(),
             (_, Example::Sample(_)) => tr!("outcome-sampled"),
             // An election is in progress.
@@ -106,7 +106,8 @@ impl<'a> Reasons<'a> {
         }
     }
 
-    /// Says why a node cannot win. If no election is in progress, this can also return one that shows the node losing.
+    /// Says why a node cannot win. If no election is in progress, the reason may come with a demonstration, in which
+    /// the node starts an election and loses it.
     pub fn of_excluded_node(&self, id: ReplicaId, obstacle: Obstacle) -> (String, Option<Demonstration>) {
         match self.prospects.get(id.index()) {
             Some(row) if obstacle != Obstacle::NotFound => (row.reason.clone(), row.demonstration),

@@ -76,7 +76,6 @@ pub(super) fn describe(session: &Session, step: u64) -> Sentence {
             let role_change = note.role_change().filter(|change| change.from.is_none())?;
             matches!(role_change.to, RoleKind::Resigned | RoleKind::Candidate).then_some(note)
         });
-        // `why` is the note that gives the reason. `then` gives the consequence, and is preferred if there is one.
         sentence = match (trigger, then.or(why)) {
             (Trigger::Command(Command::Restart { replica, .. }), _) if let Some(note) = resumed_role_note => {
                 wording::phrases(session).note(replica, &note)

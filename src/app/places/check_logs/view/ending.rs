@@ -40,7 +40,7 @@ pub struct NodeEnding {
     pub heading: String,
 }
 
-/// Words the [`Activity`] of each node.
+/// Turns the [`Activity`] of each node into sentences.
 struct EndingWriter<'a> {
     import: &'a Import,
     section: &'a Section,
@@ -158,7 +158,7 @@ impl EndingWriter<'_> {
     }
 }
 
-/// Describes each node if the test failed, an election was aborted, or the election table's `last_row` has no leader.
+/// Describes each node if the test failed, an election was aborted, or the last election has no winner.
 /// `trace` is passed separately because the page moves a section's events into its replay.
 pub(crate) fn ending(
     import: &Import,

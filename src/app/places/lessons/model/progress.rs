@@ -31,7 +31,7 @@ pub(crate) struct LessonProgress {
     /// Whether the reader is at that chapter's follow-up question, to which `is_answered` then refers.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) is_at_follow_up: bool,
-    /// The same for the follow-up questions.
+    /// The answer to each follow-up question, by the index of its chapter.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     follow_ups: BTreeMap<usize, StoredResponse>,
 }
@@ -85,7 +85,7 @@ impl LessonProgress {
             .map_or(Some(Self::default()), |text| serde_json::from_str(&text).ok())
     }
 
-    /// Saves the position and the answers given since `before`, so that answers from other tabs survive.
+    /// Saves the position and the answers given since `previous_progress`, so that answers from other tabs survive.
     /// Returns false if the stored progress is unreadable, or the storage refuses.
     pub(crate) fn save(&self, before: &Self, course: &Course, environment: &mut dyn PageEnvironment) -> bool {
         let Some(Self { mut answers, mut follow_ups, .. }) = Self::load(course.name(), course.variant(), environment)

@@ -1,5 +1,8 @@
 //! Handles the messages of *What if?*. Searches for counterexamples and experiments run in the worker, so this file
 //! also sends it their tasks, and handles its reports.
+//!
+//! On that screen, the user changes a rule of Raft and guesses the effect, or compares settings in an experiment of
+//! many simulated *trials*. `environment.hunt` posts a task to the worker.
 
 use super::form::ExperimentForm;
 use super::rule_change::RuleChange;

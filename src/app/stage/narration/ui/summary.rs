@@ -49,7 +49,6 @@ pub struct NarrationPanelProps {
     pub is_answer: bool,
     /// Whether to say how a message is delivered by hand.
     pub shows_delivery_hint: bool,
-    /// Whether there is a paused lesson to resume.
     pub has_lesson: bool,
     /// The label of the *Undo* button, if there is an edit to undo.
     pub undo: Option<String>,
@@ -157,8 +156,7 @@ pub enum NarrationRequest {
     ReplayWithSafeguard,
 }
 
-/// Draws the narration of a run. `definition` explains the glossary term that the user selected. `has_lesson` offers
-/// the way back to a paused lesson.
+/// Draws the narration of a run.
 pub fn panel(
     &PanelContext { run, session, on_effect, on_sentence }: &PanelContext<'_>,
     controls: Controls,

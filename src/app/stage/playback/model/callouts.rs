@@ -12,7 +12,6 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug, Default)]
 pub struct CalloutPauses {
     pub is_enabled: bool,
-    /// The position of the current pause.
     pub(super) position: Option<u64>,
     /// The outcome, rule and term of each decision that has been shown since the user last acted or went back.
     pub(super) shown: BTreeSet<(Outcome, RuleName, u32)>,

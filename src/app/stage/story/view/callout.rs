@@ -193,7 +193,7 @@ impl Narrator<'_> {
                     .pop()
                     .filter(|receipt| receipt.status == Status::Waiting && receipt.bid.at_us == sim.now_us())?;
                 let (node, offset) = (receipt.bid.node, offset_of(sim, receipt.bid.value)? as u64);
-                let text = self.copy_count_text(node, /* have */ 1)?;
+                let text = self.copy_count_text(node, /* copy_count */ 1)?;
                 let reason = Reason { entries: vec![(node, offset)], ..text.into() };
                 (node, Outcome::AwaitReplicas, self.not_saved_text(&price(receipt.bid.value)), reason)
             }

@@ -33,7 +33,7 @@ impl RunControl<'_> {
             return self.seek_to_chapter();
         }
         let hint_count = course.notes().challenge.hints.len();
-        // After `Stage::Told`, the challenge is solved or its solution is shown. Going back reopens it.
+        // `Stage::Told` means that the challenge is open. If it is solved or its solution is shown, reopen it.
         if msg != ChallengeMsg::Hint && course.attempt().is_some() && course.stage() != Stage::Told {
             course.go_back();
         }
@@ -53,7 +53,7 @@ impl RunControl<'_> {
         }
     }
 
-    /// Plays the effect of an action. Outside a challenge, playback has no end.
+    /// Plays the run until the end of the turn. Outside a challenge, it plays until the user pauses it.
     pub(crate) fn play_turn(&mut self) {
         let attempt = self.context().challenge_attempt();
         let end = attempt.zip(self.runs.session()).map(|(attempt, session)| attempt.turn_end(session));
@@ -86,6 +86,7 @@ impl RunControl<'_> {
             self.toolbar.cancel();
             self.playback.stop();
         }
+        // A beat is a sentence tied to a moment of the run. If the chapter has any, they drive the playback.
         let has_beats = is_animated && self.start_passage();
         if !is_open && !has_beats {
             self.go_to_chapter_position(is_animated);

@@ -1,4 +1,4 @@
-//! Follows the output of each server process in a log file: both its *statements*, which are the lines about Raft that a
+//! Follows the output of each server process in a log file: both its *statements*, the lines about Raft that a
 //! [reader](super::readers) understands, and its unrelated lines.
 //!
 //! The latter matter for their times alone: they date a statement without a timestamp, and they show how long a

@@ -12,7 +12,7 @@ const SOURCE: &str = include_str!("../recorder/recorder.go");
 const RECORDER_FILE: &str = "recorder.go";
 /// The lab's file, which the user edits.
 const LAB_FILE: &str = "labrpc.go";
-/// The text to find in that file, and its replacement. The top of `SOURCE` has the same edits.
+/// The text to find in that file, and its replacement. The top of `RECORDER_SOURCE` has the same edits.
 const EDITS: [(&str, &str); 2] =
     [("go rn.processReq(xreq)", "go rn.recordCall(xreq)"), ("server.dispatch(", "rn.record(server).dispatch(")];
 /// The lab's package, as seen from itself, from `src`, from the repository and from `src/raft`.

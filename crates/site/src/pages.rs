@@ -83,7 +83,7 @@ impl Site {
         self.files.insert("reading.css".into(), styles.into());
     }
 
-    /// Adds what needs absolute URLs: preview tags, links to translations and the sitemap. `base` comes from
+    /// Adds what needs absolute URLs: preview tags, links to translations and the sitemap. `base_url` comes from
     /// [`crate::base_url`].
     pub(crate) fn set_base_url(&mut self, base: &str) -> Result<()> {
         let (mut entries, paths) = (String::new(), Vec::from_iter(self.files.keys().cloned()));

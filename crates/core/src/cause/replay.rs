@@ -1,5 +1,6 @@
 //! Answers "Would this still have happened without that fault?". A [`Replay`] repeats the part of a run that led to an
-//! [`Effect`], omits some [factors](Factor), and checks whether the effect occurs again.
+//! [`Effect`], such as a lost write. It omits some [factors](Factor), which are possible causes such as a crash or a
+//! partition, and checks whether the effect occurs again.
 //!
 //! The user's actions are repeated at their original times, because the steps of a replay differ from those of the run.
 
@@ -34,7 +35,7 @@ pub(super) struct Episode {
     pub effect: Effect,
     /// The run up to the position at which the replays branch off.
     pub start: Session,
-    /// The number of events at the instant of `start`.
+    /// The number of events at the instant at which `start_session` ends.
     events_at_instant: u32,
     script: Vec<ScriptedAction>,
     /// When the effect occurred in the original run.
@@ -123,7 +124,6 @@ impl Episode {
 pub(super) struct Replay {
     pub session: Session,
     omitted: Vec<Factor>,
-    /// The number of scripted actions that have been performed.
     next_action: usize,
     /// The number of events at the present instant.
     events_at_instant: u32,
@@ -132,7 +132,7 @@ pub(super) struct Replay {
 }
 
 impl Replay {
-    /// Starts a replay. An omitted factor that began before the episode ends at its start. `continuation` selects the
+    /// Starts a replay. An omitted factor that began before the episode ends at its start. `seed_variant` selects the
     /// random numbers: 0 keeps the run's own, and each other value gives another seed.
     pub fn new(episode: &Episode, omitted: Vec<Factor>, continuation: u32) -> Self {
         let (mut session, start) = (episode.start.clone(), episode.start.position());

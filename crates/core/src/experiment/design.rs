@@ -98,7 +98,7 @@ impl Preset {
         }
     }
 
-    /// The values of the omitted fields, where they are not those of the base run.
+    /// The defaults that this preset uses in place of the values of the base run.
     fn defaults(self) -> Setting {
         match self {
             Self::LossyNetwork => Setting { loss_percent: Some(20), ..Setting::default() },
@@ -218,7 +218,7 @@ pub(super) fn check_range(path: &str, value: u32, min: u32, max: u32) -> Result<
     Err(InputError::new(Code::Range, path, format!("{value} is not between {min} and {max}")))
 }
 
-/// `value * new / old`, but at least 1.
+/// Scales a value in proportion to a reference value. The result is at least 1.
 fn scaled(value: u32, new: u32, old: u32) -> u32 {
     u32::try_from(u64::from(value) * u64::from(new) / u64::from(old.max(1))).unwrap_or(u32::MAX).max(1)
 }
@@ -290,6 +290,7 @@ impl Setting {
             }
             run = Run::of(family).into_new_run();
         } else if family != base.protocol.family() {
+            // Convert the base run to the other protocol.
             run = run.under(family).into_new_run();
         }
         run.replicas = self.nodes.or(defaults.nodes).unwrap_or(run.replicas);

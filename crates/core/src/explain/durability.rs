@@ -16,7 +16,6 @@ use std::collections::BTreeMap;
 /// Consecutive entries of one term that the same nodes hold.
 #[derive(Clone, Copy, Debug)]
 pub struct Segment {
-    /// The first and the last offset.
     pub first: u64,
     pub last: u64,
     /// The last entry.
@@ -81,7 +80,7 @@ pub fn is_provable(sim: &Sim) -> bool {
     has_guarantees(sim) && !sim.ids().any(|id| changes_members(id) || sim.has_unfinished_work(id))
 }
 
-/// The cluster with all nodes restarted from their disks, whose configurations are then known.
+/// A copy of the cluster in which the stopped nodes have restarted, so that their configurations can be read.
 pub fn restarted(sim: &Sim) -> Sim {
     let mut copy = sim.clone();
     for replica in sim.ids().filter(|&id| sim.replica(id).is_none()) {

@@ -128,8 +128,8 @@ impl Ballots {
             _ => {}
         }
         let term = || sim.status(id).map_or(0, |status| status.epoch);
-        // A note with a ballot is a voter's decision, and `other` is the candidate. A vote without a ballot is a
-        // response that a candidate has received, and `other` is the voter.
+        // A note with a ballot is a voter's decision, and `peer` is the candidate. A vote without a ballot is a
+        // response that a candidate has received, and `peer` is the voter.
         match (note.ballot(), note.vote()) {
             _ if note.is_pre_vote() => {}
             (Some(Ballot::HasLeader), _) if term() < self.term && !candidates(sim, self.term).is_empty() => {
@@ -157,7 +157,7 @@ impl Ballots {
         let spent_votes =
             self.candidacies.iter().filter(|_| self.is_vote_final).flat_map(|other| other.cast.iter()).collect();
         let losses = [
-            // `remaining` starts without the unreachable voters.
+            // `remaining_voters` starts without the unreachable voters.
             (Defeat::Unreachable, ReplicaSet::default()),
             (Defeat::LogRejected, candidacy.rejecting_log),
             (Defeat::LeaderActive, self.following_leader),

@@ -17,7 +17,7 @@ pub(super) const NO_VOTE: &str = "-";
 /// In place of a delay, this blocks the link.
 pub(super) const BLOCKED: &str = "x";
 
-/// A parsed row. Each `has_` flag says whether the user has specified that value, instead of leaving it to the default.
+/// A parsed row. A value is explicit if the user has specified it, instead of leaving it to the default.
 #[derive(Clone, Debug)]
 pub(super) struct Node {
     pub id: ReplicaId,
@@ -34,7 +34,7 @@ pub(super) struct Node {
     pub next_index: Option<u32>,
     pub match_index: Option<u32>,
     pub timeout_us: Option<u32>,
-    /// The node's side of a network partition, from 1.
+    /// Counted from 1.
     pub side: u32,
 }
 

@@ -15,7 +15,7 @@ use std::path::Path;
 /// `raftwerk::lesson::unit::from_lesson_file` reads the first three fields.
 #[derive(Serialize)]
 struct LessonFile {
-    /// The name of the story or the tour, whose data has another format; `None` for an ordinary lesson.
+    /// The lesson's name if it uses the [`Story`] format; `None` for an ordinary lesson.
     story: Option<&'static str>,
     /// The recorded runs, as JSON.
     runs: String,
@@ -30,6 +30,7 @@ struct LessonFile {
 struct Preview {
     /// Only the chapters of the story have a title.
     title: String,
+    /// The first sentence of the chapter's opening text, which the lesson files call `says`.
     sentence: String,
     /// A still picture of the cluster.
     still: Option<PreviewFigure>,

@@ -28,7 +28,7 @@ pub(super) struct Stamp {
     pub scale: Scale,
     /// The clock's reading in its own zone, since 1970 or since an arbitrary start.
     pub local_us: i64,
-    /// The zone's offset from UTC.
+    /// The zone's offset from UTC, in minutes.
     pub offset_min: Option<i16>,
     /// Whether the clock shows whole seconds only.
     pub is_coarse: bool,
@@ -59,7 +59,7 @@ static STAMP: LazyRegex = LazyRegex::new(
     (?: (Z|\sUTC) | \s?([+-])(\d\d):?(\d\d) )?                              # 13-16",
 );
 
-/// Converts a match of [`STAMP`], whose comments give the numbers of the groups.
+/// Converts a match of [`STAMP_PATTERN`], whose comments give the numbers of the groups.
 fn stamp(captures: &Captures<'_>) -> Option<Stamp> {
     let text = |group| captures.get(group).map(|part| part.as_str());
     let number = |group| text(group)?.parse::<i8>().ok();
@@ -110,8 +110,8 @@ pub(super) fn parse(text: &str, unit_us: f64) -> Option<Stamp> {
     }
 }
 
-/// The time of a line whose message begins at the byte offset `start`: a timestamp before the message, or else a JSON
-/// field such as `"ts": 1714564803.5`, in seconds.
+/// The time of a line: a timestamp before the byte offset `message_start`, or else a JSON field such as `"ts":
+/// 1714564803.5`, in seconds.
 pub(super) fn of_line(line: &str, start: usize) -> Option<Stamp> {
     static FIELD: LazyRegex = LazyRegex::new(r#""(?:ts|time|@?timestamp)":\s*(?:"([^"]+)"|([\d.e+]+))"#);
     find(&line[..start]).or_else(|| parse(FIELD.first_group(line)?, 1e6))

@@ -32,7 +32,7 @@ pub enum Screen {
     StateEditor,
     /// The first screen of a first visit.
     Welcome,
-    /// The summary after the last lesson of the path.
+    /// The summary after the last lesson of the learning path.
     PathEnd,
 }
 
@@ -103,7 +103,7 @@ pub enum Subject {
     Lesson(LessonLink),
     /// A problem or a worksheet, with the parameters in [`PRACTICE_PARAMETERS`].
     Practice(Parameters),
-    /// The code is empty for *Create an assignment*.
+    /// `code` is the encoded assignment, or empty for *Create an assignment*.
     Assignment {
         code: String,
         title: String,
@@ -208,7 +208,7 @@ pub struct Route {
     pub screen: Option<Screen>,
     /// The settings of an experiment on the run in the fragment, as JSON. It implies [`Screen::WhatIf`].
     pub experiment: Option<String>,
-    /// The rule change that [`Screen::WhatIf`] shows. On other screens, parameters with those names stay in `other`.
+    /// The parameters of *Change a rule*. On any screen but [`Screen::WhatIf`], they stay in `other_parameters`.
     pub change: Parameters,
     /// How the run is displayed: [`VIEW_PARAMETERS`], [`WHY`], [`NODE`], [`BEAT`] and [`UNTIL`].
     pub view: Parameters,
@@ -264,7 +264,7 @@ impl Route {
         query
     }
 
-    /// `site` is the page's URL without a query and a fragment.
+    /// `site_url` is the page's URL without a query and a fragment.
     pub fn to_url(&self, site: &str) -> String {
         let mut query = form_urlencoded::Serializer::new(String::new());
         for (name, value) in self.query().0 {
@@ -278,7 +278,7 @@ impl Route {
         format!("{site}{}{}", part(query_mark(site), &query.finish()), part("#", &self.fragment))
     }
 
-    /// The same visitor's route to another subject.
+    /// The route to another subject. It keeps only `other_parameters`, such as the language.
     #[must_use]
     pub fn to(&self, subject: Subject) -> Self {
         Self { other: self.other.clone(), ..subject.into() }

@@ -15,7 +15,7 @@ pub fn pasted_text(event: &Event) -> Option<String> {
 pub struct ManualCopyProps {
     pub text: String,
     pub hint: String,
-    /// Counts the attempts. Each one selects the text again.
+    /// Each attempt to copy selects the text again.
     pub attempt: u32,
 }
 
@@ -41,7 +41,7 @@ pub fn ManualCopy(ManualCopyProps { text, hint, attempt }: &ManualCopyProps) -> 
 pub struct CopyButtonProps {
     pub label: AttrValue,
     pub text: String,
-    /// The text that was copied last, by any button.
+    /// Buttons can share this, so that only the one used last says "Copied".
     pub copied: UseStateHandle<String>,
     #[prop_or_default]
     pub kind: ButtonKind,

@@ -61,7 +61,7 @@ pub fn outcomes(cards: Option<&Cards>, send: &Callback<ShowMe>) -> Html {
     }
 }
 
-/// The *Safe entries* pane. `rows` is `None` during playback, and while they would reveal an answer.
+/// The *Safe entries* pane. `forecasts` is `None` during playback, and while they would reveal an answer.
 pub fn entries(run: RunContext<'_>, rows: Option<&[Forecast]>, send: &Callback<ShowMe>) -> Html {
     let row = |Forecast { subject, reason, demonstration }: &Forecast| {
         html! {

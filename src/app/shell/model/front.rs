@@ -1,5 +1,7 @@
 //! Creates a [`Page`], and converts its view (the open pane, the selection and so on) to and from the parameters of a
 //! URL. It also gathers what the *Share* panel can link to.
+//!
+//! `Page::look` is the view state, and `Page::school` the lesson player.
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
@@ -95,6 +97,7 @@ impl Page {
         self.look.requested_viewer = parameter(NODE);
         // The sentence of a lesson to show, and where playback stops to answer a shared question.
         (self.look.requested_beat, self.look.requested_ending) = (parameter(BEAT), parameter(UNTIL));
+        // Rebuild the scenes for the new view.
         self.project();
     }
 }

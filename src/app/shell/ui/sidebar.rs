@@ -1,4 +1,6 @@
 //! The text beside the cluster view: the narration, the inspector, and the drawer with the open panel.
+//!
+//! It reads the view state (`page.look`), the lesson player (`page.school`) and the preferences (`page.choices`).
 
 use super::callbacks::Callbacks;
 use super::message::RootMsg;
@@ -142,8 +144,8 @@ fn with_form(page: &Page, callbacks: &Callbacks, content: Html) -> Html {
     html! { <ContextProvider<PanelForm> context={form}>{ content }</ContextProvider<PanelForm>> }
 }
 
-/// Renders the sidebar. `has_bubble` says that the [callout](crate::app::stage::callout) fits into the cluster view;
-/// otherwise it is shown here.
+/// Renders the sidebar. It includes the [callout](crate::app::stage::callout), the speech bubble that explains a
+/// decision, if that does not fit into the cluster view.
 pub fn sidebar(
     page: &Page,
     narration: &Rc<Narration>,

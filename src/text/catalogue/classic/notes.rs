@@ -114,7 +114,6 @@ fn change_ended(locale: Locale, node: ReplicaId, outcome: ChangeEnd) -> Sentence
 pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note: &Note) -> Sentence {
     let term_name = |term| locale.term(terminology, term);
     let index_name = |index| log_index(locale, terminology, index);
-    // Describes a log by where it ends.
     let log = |end| log_end(locale, terminology, end);
     let sentence = match *note {
         Note::Became { from, to, term, cause, leader } => {

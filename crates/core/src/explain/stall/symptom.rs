@@ -39,8 +39,8 @@ impl<'a> Past<'a> {
     }
 }
 
-/// Whether the last elected leader was still the leader when `recent` began. That is a suffix of `marks` without an
-/// election.
+/// Whether the last elected leader was still in office at the start of `recent_marks`, which must be a suffix of
+/// `marks` that contains no election.
 fn led_until_recently(marks: &[Mark], recent: &[Mark]) -> bool {
     let Some(election) = marks.iter().rposition(is_election) else { return false };
     let leader = marks[election].replica;

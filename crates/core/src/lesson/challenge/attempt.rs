@@ -107,7 +107,7 @@ impl Attempt {
         }
     }
 
-    /// Shows the next of `count` hints, or hides the last one.
+    /// Shows the next hint, or hides the last one.
     pub fn show_next_hint(&mut self, count: usize) {
         self.hint = (self.hint + 1) % (count + 1);
         self.help.hints = self.help.hints.max(self.hint);

@@ -65,7 +65,7 @@ pub struct Course {
     variant: usize,
     /// The index of the current step.
     index: usize,
-    /// Whether the student is at the extra question or exercise that follows the step at `index`.
+    /// Whether the student is at the extra question or exercise that follows the step at `step_index`.
     is_at_follow_up: bool,
     stage: Stage,
     /// The answer to the question that was graded last, and whether the student's response was correct.
@@ -124,8 +124,8 @@ impl Course {
         &self.current_step().notes
     }
 
-    /// The events that the current step narrates, one for each sentence. In the story, they depend on the student's
-    /// choice.
+    /// The events that the current step narrates, one for each sentence. In the [story](super::story), where the
+    /// student invents Raft, each possible answer can have its own run and narration, called a *trial*.
     #[doc(hidden)]
     pub fn beats(&self) -> &Beats {
         self.trial_beats().map_or(&self.current_step().beats, |(beats, _)| beats)
@@ -212,7 +212,8 @@ impl Course {
         if let Prompt::Task(conditions) = &self.current_step().prompt { conditions } else { &[] }
     }
 
-    /// Whether an open question or task has an answer to reveal. A goal has no solution, but may have an explanation.
+    /// Whether an open question or task has an answer to reveal. A goal has no solution, but may have an explanation,
+    /// which is the text in [`ChapterWording::then`].
     #[doc(hidden)]
     pub fn can_reveal(&self) -> bool {
         self.is_open() && (self.goal().is_none() || !self.words().then.is_empty())

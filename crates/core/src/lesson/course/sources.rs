@@ -44,7 +44,7 @@ impl Course {
     pub fn of_unit(unit: Unit, start: LessonStart) -> Option<Self> {
         if let Some(story) = &unit.story {
             let source = Source::Lesson { name: unit.lesson.name, next: unit.lesson.next };
-            // The story has only one variant.
+            // The story, in which the student invents Raft, has its own format and only one variant.
             return Self::of_steps(source, unit.wording.title, super::story::steps(story), start)
                 .filter(|_| start.variant == 0);
         }
@@ -61,6 +61,8 @@ impl Course {
             beat_wordings,
             ..
         } = unit;
+        // A variant is the lesson recorded with one seed. Its `places` are the positions at which each chapter starts
+        // and is answered.
         let is_consistent = chapters.len() == wording.chapters.len()
             && variants.iter().all(|variant| variant.places.len() == chapters.len() && !variant.runs.is_empty());
         let variant = variants.get(start.variant).filter(|_| is_consistent)?;

@@ -1,7 +1,8 @@
 //! The final [challenge](ChallengeSpec) of the lesson “How can an event executor replace Kafka’s poll loop?”
 //!
 //! The KRaft leader has crashed, and the followers' fetch timeouts are ten seconds away. The student must get a leader
-//! elected by running timeouts early. It takes both, because a follower rejects pre-votes until its own has run.
+//! elected by running timeouts early. Both followers must time out, because a follower rejects pre-votes until its own
+//! fetch timeout has expired.
 
 use crate::challenges::prelude::*;
 

@@ -3,7 +3,8 @@
 //! Five nodes still commit after two crashes, but not after three: a majority counts all voters, including those that
 //! are down (§2).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run, and can highlight a list of nodes and their entries
+//! at a log index.
 
 mod challenge;
 
@@ -11,7 +12,7 @@ use crate::prelude::*;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(4);
 
-/// Writes, and waits longer than a heartbeat interval. Returns the moment of the write.
+/// Writes at node 1, and waits longer than a heartbeat interval. Returns the moment of the write.
 fn write_and_wait(script: &mut Script, value: u64) -> Result<Beat, String> {
     script.write(1, value);
     let written = script.beat_now();
@@ -31,6 +32,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let two_down = script.beat_now();
     script.idle_briefly();
     let written = write_and_wait(&mut script, 2)?;
+    // Will the second write (offset 1, which is index 2) be committed with two nodes down?
     let chapter_1 = Chapter::choices(&[committed_offset(ANY_NODE, 1)])
         .on_screen("log")
         .opening_beats(&[one_down.marking_entry(&[1, 2, 3, 4], 1), two_down.marking(&[4])])
@@ -46,6 +48,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let written = write_and_wait(&mut script, 3)?;
     let pending = script.bookmark_position();
     claim(script.commit_index(1) == 2, "the third write is not committed")?;
+    // Will the third write be committed with three nodes down?
     let chapter_2 = Chapter::choices(&[committed_offset(ANY_NODE, 2)])
         .on_screen("log")
         .opening_beats(&[three_down.marking(&[3]), three_down.marking(&[1, 2])])
@@ -56,6 +59,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.await_heartbeat_round();
     let restored = script.beat_now();
     claim(script.commit_index(1) == 3, "three nodes commit it")?;
+    // The student must get that write committed.
     let chapter_3 =
         Chapter::task(&[committed_offset(ANY_NODE, 2)]).on_screen("log").at(pending).answered_at(restored.position);
     let chapter_4 = Chapter::text().on_screen("log").opening_beats(&[restored.marking(&[1, 2, 3]), restored]);

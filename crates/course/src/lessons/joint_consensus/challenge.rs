@@ -10,6 +10,7 @@ pub fn spec() -> ChallengeSpec {
         setup: &[
             ForceTimeout(1),
             WaitMs(1_000),
+            // The leader, node 1, first adds the new nodes as learners.
             ChangeMembers(1, Learn, &[4, 5, 6]),
             WaitMs(1_500),
             Crash(2),

@@ -27,7 +27,7 @@ fn holders(script: &Script, index: usize) -> Vec<u8> {
     script.nodes().filter(|&node| script.log(node).len() >= index).collect()
 }
 
-/// Index 1 is the leader's no-op, and index 2 adds the learners.
+/// Elects node 1, and adds nodes 4 to 6 as learners. Index 1 is the leader's no-op, and index 2 adds the learners.
 fn with_learners(seed: u64) -> Result<Script, String> {
     let mut script = Script::new(6, seed, Timeouts::Forced).with_no_op().configure(|raft| raft.newcomers = NEW_VOTERS);
     script.force_timeout(1);
@@ -59,7 +59,6 @@ fn stall_joint_change(script: &mut Script, sides: &'static [&'static [u8]]) -> R
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    // A partition that cuts the leader off from the other old voters.
     const WITHOUT_OLD: &[&[u8]] = &[&[1, 4, 5, 6], &[2, 3]];
 
     let mut learners_only = with_learners(seed)?;
@@ -71,6 +70,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(holders(&learners_only, 3) == [1, 4, 5, 6] && learners_only.commit_index(1) == 2, "learners do not count")?;
     let awaiting = learners_only.last_decision_after(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
     let mut chapters = vec![
+        // Will node 1 commit the write at index 3 (offset 2)?
         Chapter::choices(&[committed_offset(1, 2)])
             .on_screen("entry-3 membership partition")
             .opening_beats(&[learners.clone(), learners, written.marking(&[2, 3])])
@@ -80,6 +80,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut without_old = with_learners(seed)?;
     let [partitioned, appended, awaiting] = stall_joint_change(&mut without_old, WITHOUT_OLD)?;
     chapters.push(
+        // Will C_old,new at index 4 be committed without a majority of the old voters?
         Chapter::choices(&[committed_offset(1, 3)])
             .in_run(1)
             .on_screen("entry-4 membership quorums")
@@ -95,6 +96,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut script = with_learners(seed)?;
     let [_, appended, awaiting] = stall_joint_change(&mut script, &[&[1, 2, 3, 4], &[5, 6]])?;
     chapters.push(
+        // Will it be committed without a majority of the new voters?
         Chapter::choices(&[committed_offset(1, 3)])
             .in_run(2)
             .on_screen("entry-4 membership quorums partition")
@@ -114,6 +116,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.commit_index(1) == 5 && script.term(1) == 1, "node 1 steps down because C_new is committed")?;
     claim(holders(&script, 5).iter().filter(|&&node| node > 3).count() >= 2, "two new voters have C_new")?;
     chapters.push(
+        // Will node 1 remain the leader after C_new is committed?
         Chapter::choices(&[leads(1)])
             .in_run(2)
             .on_screen("entry-4 entry-5 membership")

@@ -16,6 +16,7 @@ pub fn spec() -> ChallengeSpec {
         goal: vec![Is(Role { node: 1, role: Resigned })],
         failures: vec![Down(1)],
         solution: &[Crash(2), Crash(3)],
+        // The state diagram.
         on_screen: "states",
         ..defaults_for(kraft_with_brokers(2, |_| ()))
     }

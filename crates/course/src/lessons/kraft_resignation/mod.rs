@@ -32,6 +32,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     )?;
     let opening = [initial, split.marking(&[4]), split.marking(&[1])];
     let mut chapters = vec![
+        // Which state will node 1 be in next?
         Chapter::choices(&[Leader, Resigned].map(|role| Condition::Role { node: 1, role }))
             .on_screen("states partition")
             .opening_beats(&opening)
@@ -61,6 +62,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         graceful.decision_after(initial.position, ANY_NODE, Win, RuleName::MajorityVotes)?,
     ];
     chapters.push(
+        // Will the cluster be without a leader for two seconds?
         Chapter::choices(&[leaderless_for_ms(2_000)])
             .in_run(1)
             .on_screen("states")

@@ -10,6 +10,7 @@ pub fn spec() -> ChallengeSpec {
         setup: &[
             ForceTimeout(1),
             WaitMs(1_000),
+            // Node 1 writes x = 1 to all nodes, x = 2 to a majority, and x = 3 only to its own log.
             Write(1, 1),
             WaitMs(500),
             Partition(&[&[1, 2, 3], &[4, 5]]),

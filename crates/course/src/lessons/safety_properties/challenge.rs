@@ -7,6 +7,7 @@ use crate::challenges::prelude::*;
 
 pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
+        // Node 1 is elected, and commits x = 1 while node 3 is cut off.
         setup: &[ForceTimeout(1), WaitMs(1_000), Partition(&[&[1, 2], &[3]]), Write(1, 1), WaitMs(2_500)],
         allowed_tools: &[Tool::Partition, Tool::Timeout],
         max_actions: 3,

@@ -5,10 +5,11 @@
 
 use crate::challenges::prelude::*;
 
-/// The client is with the deposed leader, node 1. Node 2 has committed x = 2.
+/// A partition leaves the client alone with the deposed leader, node 1. Node 2 has committed x = 2.
 pub const DEPOSED: &[Step] = &[
     ForceTimeout(1),
     WaitMs(1_000),
+    // The client's requests time out after 1,500 ms.
     AddClient(Writes::Set, 1_500),
     ClientWrite(1),
     WaitMs(1_000),
@@ -35,6 +36,7 @@ pub fn spec() -> ChallengeSpec {
         goal: vec![Returned(2)],
         failures: vec![Is(SAFETY_VIOLATED)],
         allows_violation: true,
+        // Each node's state machine.
         on_screen: "machine",
         solution_setting: 1,
         ..choice_of_settings(vec![cluster(false, 2_000), cluster(true, 2_000), cluster(false, 500)])

@@ -4,7 +4,7 @@
 //! (§5.2).
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `<RequestVote` is that request in flight before the answer.
+//! show: a leading `<`, as in `<timers`, means only until the student has answered.
 
 mod challenge;
 
@@ -18,12 +18,14 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.force_timeout(2);
     let both = script.beat_now();
     script.idle_briefly();
+    // Node 1's request reaches node 3 first, and node 2's reaches node 4 first.
     script.deliver(1, 3)?;
     script.deliver(2, 4)?;
     script.await_all_messages();
     let split = script.beat_now();
     claim((script.votes(1), script.votes(2)) == (vec![1, 3], vec![2, 4]), "each candidate has two votes")?;
     let rejection = script.decision_after(both.position, 3, RejectVote, RuleName::OneVote)?;
+    // How many leaders will term 1 have: none, one or two?
     let chapter_1 = Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
         .on_screen("votes <RequestVote")
         .opening_beats(&[both.marking(&[1, 2]), both.marking(&[3, 4])])
@@ -32,6 +34,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let (candidate, timeout) = script.await_candidate()?;
     let won = script.await_win(candidate)?;
     claim(script.term(candidate) == 2, "the second election succeeds")?;
+    // Which node will win?
     let chapter_2 = Chapter::pick_node(leads(ANY_NODE))
         .on_screen("<timers")
         .opening_beats(&[split.marking(&[1, 2, 3, 4]), split])

@@ -2,7 +2,7 @@
 //!
 //! Each such line is a *sign*: for example, a follower times out, or the leader shuts down. Signs that a later line
 //! revokes are forgotten. [`cause`](super::cause) chooses among the rest, and the [parent module](super) defines the
-//! terms. Each `usize` is an index into the trace's events.
+//! terms. Positions, and names that end in `_at`, are indices into the trace's events.
 //!
 //! Each election in the log is a *row* of the election table. A leader whose election is not in the imported lines has
 //! no row, and is called *unlisted*.

@@ -10,7 +10,8 @@
 //! transfers leadership, or writes its last line before a restart.
 //!
 //! A node *searches* while it has no leader. Its log *covers* a period if none of its lines from then is missing. Each
-//! `usize` is an index into the trace's events.
+//! event is given by its index in the trace. A *sign* is a line that suggests the loss of the leader, and an *unlisted*
+//! leader is one whose election is not in the log.
 
 use super::cause::Explanation;
 use super::election::{Cause, Interval};
@@ -142,8 +143,8 @@ impl LeaderAbsence {
     }
 }
 
-/// Whether the search that starts at `since` continues an earlier one, with no leader in between. It does not if it
-/// starts with a candidacy instead of a timeout, because only a leader's transfer causes that.
+/// Whether the search that starts at `search_start` continues an earlier one, with no leader in between. It does not
+/// if it starts with a candidacy instead of a timeout, because only a leader's transfer causes that.
 fn continues(trace_index: &TraceIndex<'_>, earlier: Interval, since: usize) -> bool {
     trace_index.is_same_incident(earlier.to, since) && trace_index.events[since].now.role != Some(RoleKind::Candidate)
 }

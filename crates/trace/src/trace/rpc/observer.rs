@@ -107,7 +107,7 @@ impl Observer {
         }
     }
 
-    /// Assumes that the requests still in flight at `end` may have been handled in lines that are missing.
+    /// Assumes that the requests still in flight at `end_position` may have been handled in lines that are missing.
     fn allow_unseen_handlers(&mut self, events: &[Event], calls: &Calls, end: usize) {
         let recent = (0..=end).rev().take_while(|&event| events[event].at_us + IN_FLIGHT_US >= events[end].at_us);
         for position in recent.filter(|&event| !calls.is_continued(event) && !calls.is_cut(event)) {

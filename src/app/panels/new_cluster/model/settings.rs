@@ -260,6 +260,7 @@ const RAFT_FIELDS: [Field; 13] = [
         path: "protocol.classic.pipelining",
         kind: Kind::Tick(
             |record| match &record.protocol {
+                // `off`, the set of disabled rules, also stores this option.
                 ProtocolSettings::Classic(raft) => Some(raft.off.has_pipelining()),
                 ProtocolSettings::KRaft(_) => None,
             },

@@ -6,7 +6,7 @@ use crate::app::common::view::wording::language;
 use crate::app::panels::new_cluster::model::settings::{Draft, Field, Kind, fields};
 use yew::prelude::*;
 
-/// One input for each setting, with its validation error. `with_nodes` includes the numbers of nodes and non-voters.
+/// One input for each setting, with its validation error.
 pub fn settings_fields(draft: &Draft, with_nodes: bool, on_change: &Callback<Draft>) -> Html {
     let field_row = |(index, field): (usize, &'static Field)| {
         let (label, unit_or_hint) = language().setting(field.path);

@@ -63,7 +63,7 @@ fn state_box(State { name, centre, nodes, .. }: &State) -> Html {
     }
 }
 
-/// The condition of every arrow, for readers who cannot point at one.
+/// Lists the condition of every transition, for users who cannot hover over an arrow to see its tooltip.
 fn conditions(StateDiagram { states, edges, .. }: &StateDiagram) -> Html {
     let name = |role| states.iter().find(|state| Some(state.role) == role).map(|state| state.name.to_owned());
     let item = |edge: &Edge| {

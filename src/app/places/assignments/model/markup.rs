@@ -13,8 +13,8 @@ const OPAQUE: [(&[u8], &[u8]); 3] = [(b"<!--", b"-->"), (b"<style", b"</style>")
 
 /// Reads the markup of one text.
 pub struct MarkupReader {
-    /// How many more bytes may be searched for an end of markup that is then not found. It starts at four times the
-    /// text's length. Without a limit, unclosed markup would take quadratic time.
+    /// How many more bytes may be spent on failed searches for the end of a tag or comment. Without a limit, unclosed
+    /// markup would take quadratic time.
     budget: usize,
 }
 
@@ -58,7 +58,7 @@ impl MarkupReader {
             self.budget -= end.unwrap_or_else(|bytes_read| bytes_read);
             tag_end(text, /* reads_quotes */ false).ok().filter(is_markup)
         })?;
-        // A tag may span lines. But "<RWRE\n>" is the start of a result that was wrapped in a quoted mail.
+        // A tag may span lines. But "<RWRE\n>" is the start marker, RWRESULT, wrapped in a quoted mail.
         let tag = &text[..length];
         let is_wrapped_result =
             opaque.is_none() && tag.contains(&b'\n') && !tag.contains(&b'=') && ends_inside_start_marker(tag);

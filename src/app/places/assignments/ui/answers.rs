@@ -49,7 +49,7 @@ fn challenge_list(
     }
 }
 
-/// The student's challenges, each in a variant of their own, and their mistakes with the lessons that cover them.
+/// Lists the student's challenges, and the rules that they got wrong, with links to the lessons that cover those rules.
 pub fn for_student(work: &StudentWork, units: &[Unit]) -> Html {
     let href = |unit: &Unit, _: &str| challenge_link(work, unit);
     let mut mistakes = Vec::new();

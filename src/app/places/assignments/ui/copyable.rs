@@ -6,10 +6,8 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct CopyableProps {
-    /// The label of the text field.
     pub name: String,
     pub text: String,
-    /// The label of the button that copies the text.
     pub button: String,
     /// Further buttons.
     pub children: Html,

@@ -11,7 +11,7 @@ use crate::trace::{Calls, Event, EventKind, FaultKind, Format, Kind, Message, Re
 /// Of a longer list of entries, only the terms of this many at its end are shown.
 const TERMS_MAX: usize = 8;
 
-/// One line of the evidence. `event` is its index in the trace.
+/// One line of the evidence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProofStep {
     pub event: usize,

@@ -1,6 +1,8 @@
-//! Stores the two [`Majorities`] that a student chooses to see that they overlap: the nodes that hold an entry, and
-//! those that vote. They have a key of their own, because earlier versions reject a lesson's progress if it has an
-//! unknown field.
+//! Saves the student's selection in the lesson that shows that any two [`Majorities`] overlap. The student selects two
+//! groups of nodes: those that hold an entry, and those that vote.
+//!
+//! The groups have their own storage key, because earlier versions reject a lesson's progress if it has an unknown
+//! field.
 
 use crate::app::common::model::environment::PageEnvironment;
 use crate::lesson::Course;

@@ -59,13 +59,12 @@ fn stem(word: &str) -> &str {
     }
 }
 
-/// The term of each stemmed synonym.
 static REPLACEMENTS: LazyLock<BTreeMap<&str, &str>> = LazyLock::new(|| {
     let lines = SYNONYMS.lines().filter_map(|line| line.split_once(' '));
     lines.flat_map(|(word, others)| others.split(' ').map(move |other| (stem(other), stem(word)))).collect()
 });
 static IGNORED: LazyLock<BTreeSet<&str>> = LazyLock::new(|| STOP_WORDS.split(' ').collect());
-/// The most characters in a Chinese synonym or stop word.
+/// The length of the longest synonym or stop word.
 const WORD_MAX: usize = 5;
 
 pub const fn is_chinese(letter: char) -> bool {
@@ -118,7 +117,7 @@ pub fn terms(text: &str) -> String {
             }
         }
     }
-    // Everything is about Raft, so its name counts only by itself.
+    // "raft" is a stop word because every lesson would match it, but it is kept if the text has no other term.
     if terms == " " && text.contains("raft") { " raft ".into() } else { terms }
 }
 

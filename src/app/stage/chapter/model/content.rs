@@ -65,8 +65,7 @@ pub struct Card {
     /// Says that the chapters before this one were skipped.
     pub skipped_note: Option<String>,
     pub buttons: Vec<Button>,
-    /// A key for the current group of buttons. The focus never passes between buttons of different sets, so a repeated
-    /// Enter cannot reveal an answer.
+    /// The focus never passes between buttons with different keys, so a repeated Enter cannot reveal an answer.
     pub button_set: &'static str,
 }
 

@@ -246,7 +246,7 @@ impl SceneLayout {
             return self.client_position(number).map(|at| (at, 0.7));
         }
         let node = scene.nodes.iter().position(|node| node.id == id)?;
-        // The arc of a running timer makes the outline larger.
+        // The arc of a running timer (`fuse`) makes the outline larger.
         Some((self.spots[node].at, if scene.nodes[node].fuse.is_some() { 1.27 } else { 1.05 }))
     }
 
@@ -257,6 +257,7 @@ impl SceneLayout {
         let has_label = self.radius >= SMALL_RADIUS && (!flight.says.is_empty() || !flight.entries.is_empty());
         let track =
             straight_track(from, to, self.radius, if has_label { self.radius * 0.25 } else { PATH_OFFSET_MIN })?;
+        // A message that the user dropped stops where it was at that time.
         let ends = match flight.lost {
             None => 1.0,
             Some(Some(thousandths)) => f64::from(thousandths) / 1_000.0,

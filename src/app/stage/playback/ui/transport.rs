@@ -36,6 +36,7 @@ pub struct TransportProps {
 pub fn Transport(
     TransportProps { is_playing, is_play_primary, is_step_primary, frames, send, children }: &TransportProps,
 ) -> Html {
+    // With `is_event: false`, *Back* and *Step* move by one notable change instead of one event.
     let send_on_click = |msg: TimeMsg| send.reform(move |_: MouseEvent| msg);
     let (is_first, is_last) = frames.map_or((false, false), |(current, last)| (current == 0, current == last));
     // The icons are two bars for *Pause*, and a triangle for *Play*.

@@ -1,4 +1,4 @@
-//! Queries about the question that the sender of a link can attach to a moment of the run. Once it is answered, the run
+//! Whoever shares a run as a link can attach a question to one of its moments. Once the recipient answers it, the run
 //! plays to its [ending](crate::app::stage::run::model::ending::Ending), the position at which the outcome is visible.
 
 use super::context::RunContext;
@@ -23,7 +23,7 @@ impl<'a> RunContext<'a> {
         (is_at_question && self.lesson_player.answer().is_none() && !self.playback.is_going()).then_some(question)
     }
 
-    /// The ending, while the run is between the question and it.
+    /// The position of the ending, if the run has reached the question but not yet the ending.
     pub(crate) fn ending_ahead(&self) -> Option<u64> {
         let (session, ending) = self.session.zip(self.view_state.question_ending)?;
         (question_of(session)?.position..ending.position).contains(&session.position()).then_some(ending.position)

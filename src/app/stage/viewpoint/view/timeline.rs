@@ -21,8 +21,8 @@ pub fn own_steps(session: &Session, observations: &Observations) -> Vec<ListedSt
     observations.events().iter().skip(first_index).map(step).collect()
 }
 
-/// The node's candidacies and periods of leadership up to the present. Safety violations are omitted, because no single
-/// node observes them.
+/// The node's candidacies and periods of leadership up to the present. Safety violations (`Broken`) are omitted,
+/// because no single node observes them.
 pub fn own_leadership(session: &Session, node: ReplicaId) -> LeaderTimeline {
     let is_own =
         |mark: &&Mark| mark.replica == node && mark.step <= session.position() && mark.what != MarkKind::Broken;

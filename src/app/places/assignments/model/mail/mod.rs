@@ -19,7 +19,7 @@ use mail_parser::{Message, MessageParser, MessagePart, MimeHeaders, PartType};
 const DEPTH_MAX: usize = 10;
 const NAME_MAX: usize = 60;
 
-/// The sender, subject and attachment that a result came from, and its symbols.
+/// A result's origin (sender, subject and attachment), and its symbols: the characters that encode it.
 type MailResult = (String, String);
 
 /// Whether a result is complete and has the right checksum. Decoding it fully would add the page's translations to the
@@ -32,8 +32,8 @@ fn results_in_text(bytes: &[u8]) -> Vec<MailResult> {
     scan(&String::from_utf8_lossy(bytes)).into_iter().map(|(_, symbols)| (String::new(), symbols)).collect()
 }
 
-/// Puts the name of a mail or an attachment before the origin of its items. If it has none, this adds a placeholder, so
-/// that the lecturer sees that it had no result.
+/// Puts the name of a mail or an attachment before the origin of its results. If there are none, this adds a
+/// placeholder, so that the lecturer still sees it listed.
 fn with_origin(name: &str, mut items: Vec<MailResult>) -> Vec<MailResult> {
     if items.is_empty() {
         items.push((String::new(), NO_RESULT.to_owned()));

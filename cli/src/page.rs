@@ -59,7 +59,7 @@ fn embedded_site() -> Result<Site> {
 pub(crate) fn serve(args: &ServeArgs, output: &mut Output) -> Result<Verdict> {
     let server = Server::bind(&args.host, args.port)?;
     let mut site = embedded_site()?;
-    // Adds the generated files. A local server has no public URL to put in them.
+    // A local server has no public URL.
     site.finish(None)?;
     let (url, other_urls) = (server.url(), server.other_urls());
     output.result(format_args!("ready: {url}"), &json!({ "url": url, "other_urls": other_urls }))?;

@@ -2,7 +2,7 @@
 //!
 //! The engine reports events and their reasons as enums. A [`Language`] chooses a Fluent message from `locales/` for
 //! each, and returns a [`Sentence`], in which nodes and entries are selectable. [`Terminology`] has the words that
-//! differ between Raft and KRaft.
+//! differ between Raft and KRaft. [`TONGUES`] lists the available languages.
 
 #[expect(clippy::disallowed_methods, reason = "a `Locale` carries the rules")]
 mod catalogue;

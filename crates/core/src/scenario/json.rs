@@ -19,8 +19,8 @@ const PATH_CHARS_MAX: usize = 120;
 const MESSAGE_CHARS_MAX: usize = 600;
 
 impl Run {
-    /// Reads a scenario file. If it omits `behaviour`, opening the run selects the revision of the rules, so save or
-    /// share the session's run instead of this one.
+    /// Reads a scenario file. Its `behaviour` field is the revision of the simulator's rules. If the file omits it, a
+    /// revision is chosen when a session opens the run, so save or share that session's run instead of this one.
     ///
     /// # Errors
     /// [`InputError`] if it is not JSON, lacks a field, has an unknown one, or is invalid.

@@ -98,7 +98,7 @@ impl Campaign {
         }
     }
 
-    /// Finishes the election that the node is in, if any, and starts up to `elections` new ones, until it wins. With
+    /// Finishes the election that the node is in, if any, and starts up to `max_elections` more, until it wins. With
     /// `is_instant`, the vote messages are delivered at once, ahead of all other events.
     fn elect(&mut self, elections: u32, is_instant: bool) {
         let node = self.node;

@@ -133,7 +133,7 @@ impl ProtocolDesign {
         }
     }
 
-    /// A chapter in which the student must cause `flaw`. `opening` narrates the task, and `solution_cues` its solution.
+    /// A chapter in which the student must cause `flaw`. The cues narrate the task and its solution.
     pub fn attack_chapter(
         &self,
         id: &str,

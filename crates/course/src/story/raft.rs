@@ -3,7 +3,8 @@
 //! The faults that broke the earlier designs are replayed, and the auction bids of Alice and Bob survive. The student
 //! then tries freely to erase a bid, and finally stops all bidding by crashing a majority. Each
 //! [clip](super::design::ProtocolDesign::clip) is an animation, given as its setup, its steps, and a cue for each
-//! sentence.
+//! sentence. Bids are values: `Write(1, 2)` sends the bid 2 to node 1, `Stored(1, 2)` is the moment at which node 1
+//! appends it, and `Saved(2)` that of its commit. An *attack* is a chapter in which the student tries to cause a flaw.
 
 use super::copies::ISOLATE_FIRST;
 use super::cues::Event::{Crashed, Decides, HasFlaw, Leads, Restarted, Saved, Stored, TimesOut};

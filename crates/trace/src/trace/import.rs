@@ -41,7 +41,8 @@ impl Format {
     }
 }
 
-/// A line that was not read. `why` is empty unless it looks like a trace line.
+/// A line that was not understood. If it looks like a trace line, `why` says what is wrong with it; otherwise `why` is
+/// empty.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct UnreadLine {
     pub line: u32,
@@ -158,7 +159,7 @@ pub struct Import {
     pub has_mixed_servers: bool,
     /// The first rejected lines and the first unrelated ones, in order.
     pub unread: Vec<UnreadLine>,
-    /// The recorder's notes about output that it omitted, without duplicates.
+    /// The notes in which the [recorder](crate::trace#terms) says that it omitted output, without duplicates.
     #[doc(hidden)]
     pub recorder_notes: Vec<String>,
     /// The first tests that failed without a line about Raft.

@@ -103,8 +103,8 @@ impl Servers {
         Self { addresses_by_name, has_leader_addresses, ..Self::from_claims(&claims, &ids) }
     }
 
-    /// Groups the addresses into servers, and names each server. `claims` has the successive addresses of each source
-    /// that is one server, keyed by its name and whether that is a line prefix. `ids` has the IDs of each address.
+    /// Groups the addresses into servers, and names each server. `claims_by_source` has the successive addresses of
+    /// each source that is one server, keyed by its name and whether that is a line prefix.
     fn from_claims(
         claims: &BTreeMap<(&str, bool), Vec<AddressClaim>>,
         ids: &BTreeMap<String, BTreeSet<String>>,

@@ -191,6 +191,7 @@ impl MessageNamer {
                     }
                 }
             }
+            // A client's request, whose operation is `want`, and the reply, whose status is `says`.
             NetworkMessage::Ask(request) => {
                 rpc.title = request_name(request.want, request.key, request.value);
                 rpc.name.clone_from(&rpc.title);

@@ -11,7 +11,7 @@ use crate::session::{Demonstration, Session};
 use crate::text::{Failure, Notice};
 use crate::tr;
 
-/// The worker has to replay the run, so a longer one gets no shares.
+/// Runs with more events are not sampled, because the worker would have to replay them first.
 const EVENTS_MAX: u64 = 200_000;
 
 /// What a *Show me* button plays: one outcome of the election, or the proof of a forecast such as "this entry can be

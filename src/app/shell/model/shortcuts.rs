@@ -1,4 +1,7 @@
 //! Keyboard commands whose meaning depends on what the page is showing.
+//!
+//! They depend on the [`Page`]'s current lesson or walkthrough (`school`), its playback (`time`), its open panel and
+//! selection (`look`), its imported logs (`traced`), and presentation mode (`choices.is_projector`).
 
 use super::message::PageMsg;
 use super::page::Page;
@@ -49,7 +52,7 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
     Some(match key {
         _ if page.current_place() == Place::Practice => return None,
         Key::Help => Effect::Toggle(Overlay::Screen(Screen::Help)).into(),
-        // Time stands still in an election by hand.
+        // In an election that the user runs by hand, there is no playback, so the key advances by one event.
         Key::Playback(TimeMsg::PlayPause) if screen.is_none() && page.runs.election().is_some() => {
             Effect::Playback(TimeMsg::Step { is_event: true }).into()
         }

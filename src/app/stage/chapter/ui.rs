@@ -80,8 +80,8 @@ fn beats(BeatText { earlier, before, marked, after }: &BeatText, context: &Panel
     }
 }
 
-/// Draws the card. `definition` explains the glossary term that the user selected. `assignment` is the URL of the
-/// homework that has the lesson's challenge.
+/// Draws the card. `assignment_url` leads back to the homework that contains the lesson's challenge, if any. The class
+/// "says" styles a paragraph of narration, and "do" the row of buttons.
 pub fn show_card(
     card: &Card,
     definition: Option<String>,

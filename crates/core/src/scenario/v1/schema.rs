@@ -5,6 +5,7 @@ use schemars::generate::SchemaSettings;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use std::borrow::Cow;
 
+// `Big` is a `u64` that JSON holds as a decimal string.
 impl JsonSchema for Big {
     fn inline_schema() -> bool {
         true

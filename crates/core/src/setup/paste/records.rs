@@ -2,6 +2,9 @@
 //!
 //! A record is usually a line, such as `S1: 1 1 2`. [`push_line_records`] also splits a line with several nodes, such
 //! as `S1: 1 1 S2: 1`. In a [table](super::table), each row or each column is a record.
+//!
+//! A token's `depth` is the number of brackets around it. `symbol_at` and `is_symbol` accept any one of the characters
+//! that they are given.
 
 use super::answers::Meaning;
 use super::heading::Heading;
@@ -93,8 +96,8 @@ fn is_next_name(line: Tokens<'_>, at: usize, current_name: &Token<'_>) -> bool {
 /// Appends a record for each node in a line that is not part of a table. If `is_only_line`, no other line has values,
 /// so semicolons and slashes also end a node.
 pub fn push_line_records<'a>(line: Tokens<'a>, is_only_line: bool, records: &mut Vec<Record<'a>>) {
-    // `starts` has each record's first position and `is_separate` flag. `current_name` and `has_values` say what has
-    // been seen of the current record.
+    // `record_starts` has each record's first position and `is_separate` flag. `current_name` and `has_values` say what
+    // has been seen of the current record.
     let (mut starts, mut current_name, mut has_values) = (vec![(0, false)], None::<&Token<'_>>, false);
     for (at, token) in line.iter().enumerate() {
         let follows_separator =

@@ -10,6 +10,7 @@ pub fn spec() -> ChallengeSpec {
         setup: &[
             WaitMs(3_000),
             Crash(3),
+            // Controller 1, the leader, appends x = 7.
             Write(1, 7),
             WaitMs(1_500),
             Crash(1),
@@ -24,6 +25,7 @@ pub fn spec() -> ChallengeSpec {
         max_actions: 2,
         play_after_action_ms: 8_000,
         time_limit_ms: 30_000,
+        // Controller 3 knows that this record is committed, and controller 1 is running.
         goal: vec![Is(committed_offset(3, 1)), not(Down(1))],
         solution: &[Restart(1), Restart(3)],
         on_screen: "log",

@@ -46,6 +46,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim([1, 2, 3].map(|node| unconfirmed.value_of_x(node)) == [1, 2, 1].map(Some), "only node 2 has applied x = 2")?;
     let mut chapters = vec![
         Chapter::text().on_screen("receipts machine").opening_beats(&[initial.marking(&[1]), initial.clone()]),
+        // The student predicts whether node 1 returns 1 or 2. The condition that holds is the right answer.
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 1, x }))
             .on_screen("receipts machine partition")
             .opening_beats(&[commit, read_sent.marking_client(1)])

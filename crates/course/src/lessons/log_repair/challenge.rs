@@ -19,7 +19,7 @@ pub fn spec() -> ChallengeSpec {
         goal: vec![Is(EntryTerm { node: 2, offset: 1, term: 4 })],
         failures: vec![Sent(12)],
         solution: &[ForceTimeout(3)],
-        // `>` means that the page must show nextIndex only at the end.
+        // What the page must show: the logs, and at the end (`>`) also nextIndex.
         on_screen: "log >nextIndex",
         ..choice_of_settings([Backtracking::OneByOne, Backtracking::TermHint].map(with_conflicting_logs).into())
     }
@@ -32,6 +32,7 @@ pub fn conflicting_entries() -> ChallengeSpec {
         setup: &[
             ForceTimeout(1),
             WaitMs(1_000),
+            // `Write(node, value)` appends x = value at that node.
             Write(1, 1),
             WaitMs(2_500),
             Partition(&[&[2, 3], &[1]]),
@@ -43,6 +44,7 @@ pub fn conflicting_entries() -> ChallengeSpec {
         goal: vec![not(old_entry(1))],
         failures: vec![old_entry(2), old_entry(3)],
         solution: &[ForceTimeout(2), Write(2, 4), Heal],
+        // The page must show the entries at index 2, which is offset 1.
         on_screen: "entry-2",
         ..defaults_for(raft_with_manual_elections(3, |_| ()))
     }

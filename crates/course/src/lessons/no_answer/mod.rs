@@ -53,6 +53,7 @@ fn with_sessions(seed: u64) -> Result<(Script, Chapter), String> {
     let commit = script.decision_after(second_added.position, 1, Commit, RuleName::OwnTerm)?;
     let opening = [first_added.marking(&[]), first_added.marking_entry(&[1], 3), second_added.marking_entry(&[1], 4)];
     let answer = [commit.marking_entry(&[1], 5).pausing(), script.beat_now().marking_client(1)];
+    // The student predicts whether x ends up as 3 or 4.
     let chapter = Chapter::choices(&[3, 4].map(|x| Condition::Value { node: 1, x }))
         .in_run(1)
         .on_screen("receipts entry-3 >entry-5 machine without-run_once")
@@ -84,6 +85,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     ];
     let (deduplicated, chapter_3) = with_sessions(seed)?;
     let chapters = vec![
+        // The student is asked whether the first write is committed, and then whether x ends up as 1 or 2.
         Chapter::choices(&[committed_offset(ANY_NODE, 0)])
             .on_screen("receipts log machine")
             .opening_beats(&[unanswered.clone(), unanswered.marking_client(1)])

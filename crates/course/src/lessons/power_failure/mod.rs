@@ -33,6 +33,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let (one_replica, two_leaders) = (Condition::Copies { offset: 1, count: 1 }, Condition::Leaders(2));
     let chapters = vec![
         Chapter::text().on_screen("log").opening_beats(&[idle.clone(), idle.marking(ALL_NODES)]),
+        // The student predicts whether any node still has x = 7 after the restart.
         Chapter::choices(&[Condition::Value { node: ANY_NODE, x: 7 }])
             .on_screen("log machine")
             .opening_beats(&[applied.marking_entry(ALL_NODES, 2), applied.clone()])

@@ -31,6 +31,7 @@ fn append_change(script: &mut Script, change: MemberChange, node: u8) -> Result<
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
+    // Chapters 1 and 2 ask how many more failures the quorum tolerates. The condition that holds is the right answer.
     let spare_voters = [tolerates_failures(0), tolerates_failures(1)];
     let mut script = with_failed_controller(seed)?;
     let failed = script.beat_now();

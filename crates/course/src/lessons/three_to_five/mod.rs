@@ -44,6 +44,7 @@ fn write_on_both_sides(script: &mut Script) -> Claim {
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
+    // Without joint consensus, the new voters replace the old ones in a single step.
     let mut two_at_once = cluster(seed).without_rule("joint");
     let [before, changed] = change_voters(&mut two_at_once, MemberChange::Replace, &[1, 2, 3, 4, 5])?;
     write_on_both_sides(&mut two_at_once)?;
@@ -54,6 +55,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         two_at_once.decision_after(won.position, 1, Commit, RuleName::OwnTerm)?,
     ];
     let opening = [before.marking(&[4, 5]), changed.marking_entry(&[3, 4, 5], 2), changed.marking(&[1, 2])];
+    // Both chapters ask the student whether both sides can commit, which would violate safety.
     let chapter_1 = Chapter::choices(&[SAFETY_VIOLATED])
         .on_screen("voters partition")
         .opening_beats(&opening)

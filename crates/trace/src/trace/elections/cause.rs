@@ -2,6 +2,8 @@
 //!
 //! The cause is the earliest *sign*, or line of [evidence](ElectionEvidence), of the incident that ended the previous
 //! leadership. Signs that only an isolated minority saw long before do not count.
+//!
+//! Moments, such as `gave_up_at`, are indexes into the trace's events, not times.
 
 use super::election::Cause;
 use super::evidence::{ElectionEvidence, FollowerEvidence};
@@ -37,7 +39,7 @@ pub(super) fn explain(
     let event = victory.map_or(trace_index.events.len().checked_sub(1)?, |victory| victory.event);
     // A quiet follower does not log whether it finds a leader, so at the end of the log it may well have one.
     let may_have_leader = |node: ReplicaId| victory.is_none() && evidence.quiet_followers.contains(node);
-    // The followers whose signs count. One that has restarted times out whatever became of the leader.
+    // The followers whose signs count. A restarted follower's timeout says nothing about the leader.
     let followers = || {
         let all = (0..).map(ReplicaId).zip(&evidence.followers);
         all.filter(|&(node, follower)| !may_have_leader(node) && (!follower.has_restarted || evidence.leader.is_none()))

@@ -15,7 +15,8 @@ const TERMS_MIN: usize = 2;
 
 #[derive(Clone, Default)]
 struct Voter {
-    /// The last entry in its latest vote request, and that event, unless its log may have changed since.
+    /// The last entry according to its latest vote request, and the index of that event. `None` once its log may have
+    /// changed.
     advertised: Option<(Entry, usize)>,
     /// The highest term that it has seen, and the highest in which it may have led or followed a leader.
     term: u32,
@@ -26,7 +27,7 @@ struct Voter {
     rejections: BTreeMap<u32, Rejection>,
 }
 
-/// A rejected candidate whose last entry (`offered`) is at least as up-to-date as the voter's (`own`).
+/// The rejection of a candidate whose log is at least as up-to-date as the voter's.
 #[derive(Clone, Copy)]
 struct Rejection {
     /// The voter's own vote request, which shows its last entry, and its rejection.
@@ -59,6 +60,7 @@ pub(in crate::trace) fn strict_voters(nodes: usize, events: &[Event], calls: &Ca
         };
         let term = message.term.unwrap_or(0);
         voter.term = voter.term.max(term);
+        // At the stage `Request`, this node sends a request. At `HandlerEnd`, it sends its response to one.
         match (stage, message.kind) {
             (CallStage::Request, Kind::Vote) => {
                 voter.voted_terms.insert(term);

@@ -3,8 +3,9 @@
 use super::envelope::{HOST_FIELDS, MESSAGE_FIELDS, TIME_FIELDS, Unwrapped, extract_line};
 use serde_json::{Map, Value};
 
-/// The header must be among this many first lines, and have at most this many bytes.
+/// The header must be among this many first lines.
 const HEADER_LINES: usize = 10;
+/// A longer line cannot be the header, and its row cannot continue in the next line.
 const HEADER_BYTES: usize = 20_000;
 /// A quote that is still open after this many lines was cut off.
 const RECORD_LINES: usize = 200;
@@ -21,9 +22,7 @@ pub(super) struct CsvReader {
 #[derive(Default)]
 struct Record {
     cells: Vec<String>,
-    /// The unfinished cell that follows `cells`.
     cell: String,
-    /// Whether a quote is open.
     is_quoted: bool,
     lines: usize,
 }

@@ -86,7 +86,7 @@ impl<'a> Fields<'a> {
         characters.map(|character| if is_safe(character) { character } else { '_' }).collect::<String>() + " | "
     }
 
-    /// The collector's time. One without a zone is in that of the person who exported it, and is not used.
+    /// The collector's timestamp. One without a time zone is ignored, since it is in the exporting user's unknown zone.
     fn time(&self) -> Option<jiff::Timestamp> {
         self.named(&TIME_FIELDS).find_map(|value| {
             let Stamp { local_us, offset_min, .. } = match value {
@@ -113,7 +113,7 @@ fn is_whole_line(message: &str) -> bool {
 }
 
 /// Returns the log line in a record, as `host | time message`. If a collector has parsed the line into fields, the
-/// whole record follows the host instead. `raw` is the original text of the record, where that is available.
+/// whole record follows the host instead. `raw_record` is the record's original text, if available.
 pub(super) fn extract_line(record: &Value, raw: Option<&str>) -> Option<String> {
     // A `node` field marks Raftwerk's own JSON-lines format, which needs no unwrapping.
     if record.get("node").is_some() && record.get("@message").is_none() {

@@ -86,7 +86,7 @@ pub struct Comparison {
     pub is_deciding: bool,
 }
 
-/// Arguments that are part of another row, or that only *More* lists.
+/// Arguments that are part of another row, or that only the inspector's *More* section lists.
 const OMITTED_ARGUMENTS: [&str; 15] = [
     "lastLogTerm",
     "lastOffsetEpoch",

@@ -18,6 +18,7 @@ pub enum EditorMsg {
     /// Fills the table with the state in which that run started.
     LoadStart,
     Clear,
+    /// Starts a run from the state in the table.
     Start,
 }
 

@@ -132,8 +132,7 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             obstacles::sentence(session, obstacle, [nodes, to], &chain_link.lost)
         }
         Event::Resigned { note, .. } => clause(phrases.note(chain_link.node.unwrap_or(ReplicaId(0)), &note)),
-        // The leader cannot commit yet. `holders` store the entry, but it knows that only of `counted`, and the quorum
-        // is `need` of the `voters`.
+        // The leader cannot commit yet. `holders` store the entry, but it has learned that only of `known_holders`.
         Event::Waiting { entry, term, holders, counted, voters, need } => {
             // An entry of an earlier term is not committed by counting replicas (§5.4.2), unless that rule is off.
             let needs_newer_entry = entry.term < term && !commits_older_by_count(session.sim());
@@ -184,7 +183,6 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             let duration = phrases.duration(silent_us / 1_000 * 1_000);
             tr!("cause-silence", node = node, leader = who(leader), duration = duration, term = phrases.term(term))
         }
-        // `own` is the end of the voter's log, and `theirs` that of the candidate's.
         Event::Voted { candidate, term, own, theirs, is_second } => {
             let message_id = match () {
                 () if is_second => "cause-voted-again",
@@ -226,7 +224,7 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             tr!("cause-sent", node = node, to = who(to), previous = previous, count = entries, commit = commit)
         }
         Event::Stored { entry, from } => tr!("cause-stored", node = node, entry = name_of(entry), from = who(from)),
-        // The entry conflicts with `other`. Their names can be equal although their contents differ.
+        // The entry conflicts with `other_entry`. Their names can be equal although their contents differ.
         Event::Committed { entry, against: Some(other), .. } => {
             let (entry, other) = (full_entry_name(session, entry), full_entry_name(session, other));
             if entry == other {
@@ -294,6 +292,7 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
                 None => tr!("cause-read", node = node, result = result),
             }
         }
+        // A link's `factor` is the fault, client request or unusual setting that it describes.
         Event::Fault { .. } | Event::Request { .. } | Event::Setting { .. } => {
             chain_link.factor.as_ref().map(|factor| factors::sentence(session, factor)).unwrap_or_default()
         }

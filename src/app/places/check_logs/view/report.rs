@@ -209,9 +209,7 @@ pub struct Unchecked {
 #[must_use]
 pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> Vec<Unchecked> {
     let total = elections.iter().filter(|election| election.leader.is_some()).count();
-    // `count` is the number of elections in which the winner's majority could not be checked.
     let (count, absent_nodes) = (total.saturating_sub(coverage.counted_elections), coverage.nodes_without_lines);
-    // The log may end with a period in which the leader is unknown.
     let ends_unknown = elections.last().is_some_and(|last| last.unknown_from.is_some());
     let is_incomplete = ends_unknown || elections.iter().any(|election| election.may_follow_unlisted);
     let partial = [
@@ -240,7 +238,6 @@ fn restart_reason(restart: Restart) -> String {
 /// Caveats about the times and nodes of a section.
 #[must_use]
 pub fn notes(section: &Section) -> Vec<String> {
-    // `moved` counts the events that were reordered because the clocks of the nodes disagree.
     let (clock, moved, omitted) = (section.clock, section.trace.moved, section.omitted_observers);
     let reformatted = Some(section.reformatted).filter(|nodes| !nodes.is_empty());
     let notes = [

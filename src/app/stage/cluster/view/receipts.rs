@@ -36,7 +36,7 @@ fn receipt(request: &ClientRequest, sim: &Sim) -> Receipt {
     Receipt { lines, state }
 }
 
-/// All clients of the simulation. `referenced` is the one that the lesson's text is about, counted from 0.
+/// All clients of the simulation. `referenced_client` is the one that the lesson's text is about, counted from 0.
 pub fn named_clients(sim: &Sim, referenced: Option<u8>) -> Vec<NamedClient> {
     // A single client is drawn inside the ring, where its arrow would cross the receipt. The arrow already shows that
     // it is waiting.

@@ -1,8 +1,8 @@
 //! Explains why a [skip](super::skip), such as "until the next election", reached its time limit before its target. It
 //! also decides whether to offer a longer one.
 //!
-//! The functions examine the run at that limit, and state only what was observed until then. Their `condition` is the
-//! target of the skip, or `None` if it was waiting for a node to apply a rule.
+//! The functions examine the run at that limit, and state only what was observed until then. Their `target` is
+//! `None` if the skip was waiting for a node to apply a rule.
 
 use crate::executor::NEVER;
 use crate::explain::{is_running, reach};
@@ -46,7 +46,7 @@ fn wins(session: &Session) -> impl Iterator<Item = &Mark> {
     past_marks(session).iter().rev().filter(|mark| matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }))
 }
 
-/// The last change of leader, if it came after `start` and the old leader had stepped down by then.
+/// The last change of leader, if it came after `start_position` and the old leader had stepped down by then.
 fn succession(session: &Session, start: u64) -> Option<Obstacle> {
     let mut wins = wins(session);
     let (new, old) = (wins.next().filter(|win| win.step > start)?, wins.next()?);
@@ -75,7 +75,7 @@ fn has_periodic_writes(sim: &Sim) -> bool {
 }
 
 impl Obstacle {
-    /// The obstacle of a skip that began at the position `start`.
+    /// The obstacle of a skip that began at `start_position`.
     pub fn find(session: &Session, condition: Option<Condition>, start: u64) -> Self {
         let sim = session.sim();
         let known_cause = match condition {
@@ -101,6 +101,7 @@ impl Obstacle {
         let (language, terminology) = (phrases.language, phrases.terminology);
         let node_name = |node| language.who(node);
         let sentence = match self {
+            // `pulls` means KRaft, in which a leader is said to resign.
             Self::Succession { old, new } if terminology.pulls => {
                 tr!("skip-resigned", old = node_name(old), new = node_name(new))
             }

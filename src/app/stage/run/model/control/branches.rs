@@ -55,7 +55,7 @@ impl RunControl<'_> {
     }
 
     /// Adds `continuation` as a new branch, and plays to its end. It is a copy of this run that has been simulated
-    /// onwards from the position `from`, or else from the present moment.
+    /// onwards from the `fork_position`, or else from the present moment.
     pub(crate) fn play_branch(
         &mut self,
         from: Option<u64>,
@@ -76,6 +76,7 @@ impl RunControl<'_> {
         self.view_state.close();
         self.lesson_player.leave();
         *self.compared_run = None;
+        // `acted` saves the edited run. The notice reports either the change of branch or that saving failed.
         let is_saved = self.runs.acted(environment);
         *self.notice = Some(if is_saved { Notice::OtherFuture(previous_branch) } else { Notice::NotKept });
     }

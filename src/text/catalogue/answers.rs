@@ -173,12 +173,12 @@ impl<L: Localized> Answers for L {
         (name, meaning)
     }
 
-    /// A glossary term and its definition.
+    /// A term of art from the glossary, and its definition.
     fn art(&self, terminology: &Terminology, term: GlossaryTerm) -> (&'static str, String) {
         glossary::define(self.locale(), terminology, term)
     }
 
-    /// Links the glossary terms in `text`, except those that the texts `before` it already use.
+    /// Links the glossary terms in `text`, except those that `earlier_texts` already use.
     fn with_arts(&self, _: &Terminology, before: &[&str], text: &str) -> Sentence {
         glossary::link_terms(self.locale(), before, text)
     }

@@ -1,8 +1,9 @@
 //! What a node decided in an event, and which [`Check`] of a protocol rule settled it. For example: node 2 rejected a
 //! vote request, because the candidate's log was not up-to-date.
 //!
-//! An event's decision is its most significant one. A node that steps down may also decide about the message itself.
-//! The page puts that into words, and the scripts of the lessons state the decision that they expect.
+//! If a node decides several things in one event, the most significant one counts. A node that steps down may then also
+//! grant a vote, for example, which [`Decision::follow_up`] reports. The page puts decisions into words, and the
+//! scripts of the lessons state the ones that they expect.
 
 mod checks;
 mod event;

@@ -48,8 +48,9 @@ pub fn current_slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slownes
     (sim.disk_settings(id).wait_us(kind) > 0).then_some(Slowness::Duration(kind))
 }
 
-/// The longest delay that a node's work in progress or its next write causes, if that is long. Future applies and
-/// snapshots count only if the cluster `is_committing`. A stalled disk counts as a practically endless delay.
+/// The longest delay, in microseconds, that a node's work in progress or its next write causes, and the reason for it.
+/// `None` if the node is not slow. Future applies and snapshots count only if the cluster `is_committing`. A stalled
+/// disk counts as a practically endless delay.
 pub(crate) fn delay_us(sim: &Sim, now_us: u64, id: ReplicaId, is_committing: bool) -> Option<(u64, Slowness)> {
     let current = current_slowness(sim, now_us, id);
     // A node whose disk syncs periodically does not wait for its writes, so a stall does not delay them.

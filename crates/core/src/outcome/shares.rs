@@ -68,7 +68,7 @@ impl<'a> Sample<'a> {
         self.sim.steps() - self.session.position()
     }
 
-    /// Runs until `is_done` holds after an event, or for [`wait_us`].
+    /// Runs until `is_done` holds after an event, or until the time limit for waiting has passed.
     fn run_until(&mut self, mut is_done: impl FnMut(&Self) -> bool) {
         let end_us = self.sim.now_us() + wait_us(self.session);
         while self.sim.next_due_us() <= end_us && self.events() < EVENTS_MAX && self.sim.step() {
@@ -110,7 +110,7 @@ impl<'a> Sample<'a> {
     }
 }
 
-/// Counts the outcomes of up to `runs` continuations. Messages in flight and running timers stay. The messages'
+/// Counts the outcomes of up to `max_runs` continuations. Messages in flight and running timers stay. The messages'
 /// remaining latencies, and all later random numbers, differ.
 #[must_use]
 pub fn shares(session: &Session, runs: u32) -> Shares {

@@ -20,7 +20,7 @@ const EPOCH_MAX: u32 = 1_000_000_000;
 const LATENCY_US_MAX: u32 = 600_000_000;
 /// The maximum time, in microseconds: about 300 years.
 pub(crate) const AT_US_MAX: u64 = 10_000_000_000_000_000;
-/// The lower limit of a link's maximum latency: 0.1 ms.
+/// The lowest value allowed for a link's `latency_max_us`.
 const LATENCY_MAX_US_MIN: u32 = 100;
 /// The maximum number of applied commands in a run, and also of scheduled ones.
 pub(crate) const COMMANDS_MAX: usize = 100_000;
@@ -372,6 +372,7 @@ fn check_protocol(run: &Run) -> Result<(), InputError> {
             check_classic("protocol.classic", classic)?;
             check_variants(classic, run.replicas)?;
             let all_nodes = ReplicaSet::first(run.replicas);
+            // `newcomers` are the spare nodes, which are outside the initial configuration.
             if let Some(id) = classic.newcomers.without(all_nodes).iter().next() {
                 let message = format!("there is no node {id}");
                 return Err(InputError::new(Code::NoSuch, "protocol.classic.newcomers", message));

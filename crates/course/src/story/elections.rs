@@ -1,9 +1,11 @@
 //! Parts 5 and 6 of the [story](super) *Invent Raft*: terms, votes and timeouts.
 //!
-//! The nodes store the auction bids of Alice and Bob. In each part, the student breaks a design, chooses among three
-//! repairs, and retests the right one. Each [clip](ProtocolDesign::clip) is an animation, given as its setup, its
-//! steps, and a cue for each sentence. `Write(1, 2)` sends bid 2 to node 1; the cues `Stored(1, 2)` and `Saved(2)`
-//! wait until that bid is in its log, and until it is committed.
+//! The nodes store the auction bids of Alice and Bob. In each part, the student breaks a design (the *attack*), chooses
+//! among three repairs, and tries the attack again on the right one (the *retest*).
+//!
+//! A [clip](ProtocolDesign::clip) is an animation. Its arguments are its setup, its steps, and a *cue* for each
+//! sentence of its text, which says when that sentence appears. `Write(1, 2)` sends bid 2 to node 1. The cue `Stored(1,
+//! 2)` waits until that bid is in the node's log, and `Saved(2)` until it is committed.
 
 use super::copies::ISOLATE_FIRST;
 use super::cues::Event::{Crashed, Decides, HasFlaw, Healed, Leads, Restarted, Saved, Stored, TimesOut};

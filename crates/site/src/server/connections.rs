@@ -1,6 +1,6 @@
 //! Accepts connections without letting idle ones use up the process's file descriptors.
 //!
-//! A browser keeps six connections open, so 200 of them exceed a common limit of 1,024 descriptors. The server raises
+//! A browser keeps six connections open, so 200 users exceed a common limit of 1,024 descriptors. The server raises
 //! its limit if it may, and keeps connections alive only while they use at most half of it. Beyond that, each response
 //! says `Connection: close`. Closing an idle connection instead could race with the client's next request.
 
@@ -23,13 +23,12 @@ const DESCRIPTORS_MIN: u64 = 256;
 const ACCEPT_RETRY: Duration = Duration::from_millis(10);
 /// How long a new connection may stay silent while others cannot be accepted.
 const SILENCE: Duration = Duration::from_secs(3);
-/// If the server has room, a new connection may stay silent for this many times [`SILENCE`].
+/// If the server has room, a new connection may stay silent for this many times [`SILENCE_TIMEOUT`].
 const SILENCES_MAX: usize = 10;
 
 type FileProvider = Arc<dyn Fn(&str) -> Result<Files> + Send + Sync>;
 
 struct Load {
-    /// The number of open connections.
     open: AtomicU64,
     /// With more open connections than this, each is closed after its response.
     keep_alive_max: u64,

@@ -3,6 +3,8 @@
 //!
 //! A node that restarts with less data than it had has been *reset*. Resets start a new history only if the log shows
 //! that the old one ended. A node that is reset alone and rejoins the others has lost its data, which is a violation.
+//!
+//! Each [`Event`] is a line of an imported log: `what` happened, and the state that its node reports `now`.
 
 use super::import::{Format, Restart};
 use super::line::{Event, EventKind, Note, ReportedState};
@@ -98,7 +100,7 @@ impl ResetFinder<'_> {
 
     /// The resets of one node: restarts without data, with a lower or repeated term, or with a new data directory.
     ///
-    /// A restart is judged by the first term that the node states after it. Until then, `restart` holds its offset.
+    /// A restart is judged by the first term that the node states after it. Until then, `restart_offset` is set.
     fn resets(&self, sequence: &[usize]) -> Vec<Reset> {
         let (mut resets, mut restart, mut directory) = (Vec::<Reset>::new(), None, None);
         // The highest terms since the last reset: of any line, and with a known leader.
@@ -175,7 +177,8 @@ impl ResetFinder<'_> {
     }
 
     /// Whether a reset starts a new history: a term is then won again, or a majority is reset together and does not
-    /// rejoin an old leader. `group` has the reset and its [`related_resets`]. The current history began at `since`.
+    /// rejoin an old leader. `reset_group` has the reset and its [`related_resets`]. The current history began at
+    /// `history_start`.
     fn starts_new_history(&self, reset: &Reset, group: &[Reset], since: Moment) -> bool {
         let has_lines = |node: ReplicaId| !self.sequences[node.index()].is_empty();
         let victories = &self.victories[self.victories.partition_point(|sighting| sighting.at < since)..];
@@ -208,8 +211,8 @@ impl ResetFinder<'_> {
         is_majority && !rejoins && !group.iter().any(|other| other.misses_entries)
     }
 
-    /// The offset at which a node without a reset of its own enters the history that `reset` starts, searching from the
-    /// offset `from`. A node that first appears after the reset belongs to it entirely. A hashicorp/raft server enters
+    /// The offset at which a node without a reset of its own enters the history that `reset` starts, searching from
+    /// `from_offset`. A node that first appears after the reset belongs to it entirely. A hashicorp/raft server enters
     /// it with its next start, because its followers log no terms that would reveal a reset.
     fn join_offset(&self, sequence: &[usize], from: usize, reset: &Reset) -> Option<usize> {
         let events = || sequence.iter().map(|&position| &self.events[position]).enumerate().skip(from);
@@ -225,10 +228,11 @@ impl ResetFinder<'_> {
     }
 }
 
-/// The resets that belong to the same operation as `first`, such as one restore: for each node, the nearest in time.
+/// The resets that belong to the same operation as `first_reset`, such as one restore: for each node, the nearest in
+/// time.
 ///
-/// A reset is left out if its node found another leader before `first`. If the node of `first` is reset again later,
-/// the resets that are nearer to that second time are left out too.
+/// A reset is left out if its node found another leader before `first_reset`. If the node of `first_reset` is reset
+/// again later, the resets that are nearer to that second time are left out too.
 fn related_resets(first: &Reset, pending: &[Reset]) -> Vec<Reset> {
     let next_own_reset = pending.iter().find(|reset| reset.node == first.node && reset.offset > first.offset);
     let mut nearest = BTreeMap::from([(first.node, *first)]);

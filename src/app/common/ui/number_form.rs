@@ -14,7 +14,7 @@ pub struct Field {
     pub unit: &'static str,
     /// The initial value, in the stored unit.
     pub initial: u32,
-    /// The number of stored units in one displayed unit.
+    /// The number of stored units in one displayed unit: 1,000 for microseconds that are shown as milliseconds.
     pub scale: u32,
 }
 

@@ -1,4 +1,4 @@
-//! Explains a lack of progress by causes that only make it unlikely: slow nodes, slow or lossy links, and bad timers.
+//! Explains why a cluster makes no progress although it could: slow nodes, slow or lossy links, and bad timers.
 //!
 //! Several can be present while only one matters, so each has a severity, and the most severe is reported. A severity
 //! is the share of a timeout that the cause uses up, in per cent. Causes that are not durations get a comparable

@@ -32,7 +32,7 @@ use serde::{Deserialize, Serialize};
 /// A task on a live cluster: its initial state, the goal, and the actions and time that the student may use.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Challenge {
-    /// A link for each setting that the student can choose. The first is the initial one.
+    /// The run of each setting that the student can choose, encoded as a link. The first is the initial one.
     pub runs: Vec<String>,
     /// The seeds with which the solution succeeds and waiting does not.
     pub seeds: Vec<u64>,
@@ -164,7 +164,7 @@ impl Challenge {
                     return outcome;
                 }
             }
-            // The student may have acted in the middle of a step, after `placed.tasks` of its executor tasks had run.
+            // The student may have acted in the middle of a step, after only some of its executor tasks had run.
             while session.position() == placed.step && session.sim().tasks_into() < placed.tasks && session.step_task()
             {
             }

@@ -40,6 +40,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(!random.session.holds(leaderless_for_ms(500), RUN_START), "the outage is shorter than 500 ms")?;
     let elected = random.bookmark_position();
 
+    // Two questions: is there still no leader with the fixed timeout, and does the outage last 500 ms with random ones?
+    // The first choice is correct if the condition holds at the answer. Run 1 is that of `random_script`.
     let chapters = vec![
         Chapter::choices(&[Condition::Leaders(0)]).on_screen("sequence").at(first_crash).answered_at(stuck),
         Chapter::choices(&[leaderless_for_ms(500)])

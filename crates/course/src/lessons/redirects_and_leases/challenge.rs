@@ -22,7 +22,9 @@ pub fn spec() -> ChallengeSpec {
         goal: vec![Is(SAFETY_VIOLATED)],
         failures: vec![not(leader(1))],
         allows_violation: true,
+        // Node 1 slows to 25%. After the election, node 2 writes x = 2, but the client still reads from node 1.
         solution: &[SetClockRate(1, 25), WaitMs(24_000), Write(2, 2), ClientRead],
+        // The page displays the lease, the state machines, and the responses that the client has received.
         on_screen: "lease machine receipts",
         ..defaults_for(raft_with_manual_elections(3, |raft| {
             (raft.election_min_ms, raft.election_max_ms) = (20_000, 25_000);

@@ -35,7 +35,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&answer),
     ];
 
-    // Chapter 2: node 1 appends x = 1, and node 3 appends x = 2. Which of them commits index 1 (offset 0)?
+    // Chapter 2: node 1 appends x = 1, and node 3 appends x = 2. Which of them commits index 1 (offset 0)? Each choice
+    // is a condition on one node, and the one that comes true is correct.
     script.write(1, 1);
     script.write(3, 2);
     let written = script.beat_now();

@@ -3,7 +3,7 @@
 //! KRaft's followers pull records with Fetch, which also acknowledges them (KIP-595). The brokers, nodes 4 and 5, fetch
 //! too, but only controllers advance the high watermark.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run, and marks the nodes that it is about.
 
 mod challenge;
 
@@ -46,6 +46,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.wait_ms(600);
     claim(script.commit_index(1) == 1, "it is not committed")?;
     chapters.push(
+        // "Yes" is the correct choice if this condition holds at the answer, and "no" otherwise.
         Chapter::choices(&[committed_offset(ANY_NODE, 1)])
             .on_screen("membership log")
             .opening_beats(&[paused.marking(&[2, 3]), replicated.marking_entry(&[1, 4, 5], 2)])

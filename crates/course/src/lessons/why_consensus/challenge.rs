@@ -7,6 +7,7 @@ use crate::challenges::prelude::*;
 
 pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
+        // Node 1 is elected, and writes x = 1 and then x = 2 while node 3 is down.
         setup: &[ForceTimeout(1), WaitMs(1_000), Crash(3), Write(1, 1), Write(1, 2), WaitMs(2_500), Crash(1)],
         allowed_tools: &[Tool::Restart, Tool::Timeout],
         max_actions: 2,

@@ -23,9 +23,9 @@ pub(super) struct Victory {
 pub(super) fn victories(trace: &Trace, trace_index: &TraceIndex<'_>) -> Vec<Victory> {
     let nodes_logging_roles: ReplicaSet =
         trace.events.iter().filter(|event| event.now.role.is_some()).map(|event| event.node).collect();
-    // `seen` has the term and leader of each victory so far. `leading` has the nodes whose last logged role is leader.
+    // A leadership is a term and its leader. A node counts as leading while its last logged role is leader.
     let (mut victories, mut seen, mut leading) = (Vec::<Victory>::new(), BTreeSet::new(), ReplicaSet::default());
-    // `informed` pairs the event of a victory with each server to which Consul has announced it.
+    // `announcements` pairs the event of a victory with each server to which Consul has announced it.
     let (mut highest_term, mut informed) = (None, BTreeSet::new());
     for (event, Event { node, now: state, what: event_kind, .. }) in trace.events.iter().enumerate() {
         let (claims_leadership, was_leading) = (state.role == Some(RoleKind::Leader), leading.contains(*node));
@@ -34,8 +34,9 @@ pub(super) fn victories(trace: &Trace, trace_index: &TraceIndex<'_>) -> Vec<Vict
             Some(_) => leading.remove(*node),
             None => {}
         }
-        // A follower's line can name the leader, unless its term is outdated. A user's own program may print a new term
-        // beside the old leader, so there, and in a line without a term, the leader's own lines are preferred.
+        // Whether to believe a follower's line that names the leader. Its term must not be outdated. If the leader logs
+        // its own role, the line must also state a term and come from a known system, because a user's own program may
+        // print a new term beside the old leader.
         let is_reliable = |leader: &ReplicaId| {
             (trace.format.is_known_system() && state.term.is_some() || !nodes_logging_roles.contains(*leader))
                 && (state.term.is_none() || state.term >= highest_term)

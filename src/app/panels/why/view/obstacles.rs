@@ -10,6 +10,7 @@ use crate::tr;
 
 /// Counts the lost messages: "3 heartbeats", or "3 messages" if they are of several kinds.
 fn lost_messages_phrase(session: &Session, lost: &[Hop]) -> Sentence {
+    // KRaft's followers pull from the leader, so its counterpart of a heartbeat is a Fetch.
     let is_kraft = wording::words(session).pulls;
     let noun = |hop: &Hop| match (hop.summary.traffic(), hop.summary.verdict, is_kraft) {
         (Traffic::HEARTBEATS, Verdict::REQUEST, false) => "unheard-heartbeats",
@@ -22,7 +23,7 @@ fn lost_messages_phrase(session: &Session, lost: &[Hop]) -> Sentence {
     tr!(shared_noun.unwrap_or("unheard-any-message"), count = lost.len())
 }
 
-/// Says how `obstacle` kept the messages of `nodes` from reaching `to`. `lost` lists any that were lost.
+/// Says how `obstacle` kept the messages of `senders` from reaching `receivers`.
 pub(super) fn sentence(session: &Session, obstacle: Obstacle, [nodes, to]: [ReplicaSet; 2], lost: &[Hop]) -> Sentence {
     let is_one_fetch = wording::words(session).pulls
         && matches!(lost, [hop] if matches!(hop.summary.traffic(), Traffic::HEARTBEATS | Traffic::Entries));

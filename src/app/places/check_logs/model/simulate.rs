@@ -1,7 +1,8 @@
 //! Starts a simulation from a moment of an imported log, so that the user can try out what could happen next.
 //!
-//! The nodes' known state is written into a [`Table`] of the state editor, which validates it and builds the run.
-//! Entries that the log does not show are filled in consistently.
+//! [`Replay::minds`] has each node's state, as far as it can be inferred from the log. That is written into a [`Table`]
+//! of the state editor, which validates it and builds the run with the default settings ([`Run::newcomer`]). Entries
+//! that the log does not show are filled in consistently.
 
 use crate::app::panels::state_editor::view::finding;
 use crate::app::places::check_logs::view::replay::voters;
@@ -17,8 +18,8 @@ const ENTRIES_MAX: u64 = 100;
 /// Higher terms are lowered to this one, which leaves room below the limit for scenarios.
 const TERM_MAX: u32 = 999_000_000;
 
-/// The terms of a node's entries, without the first `skipped`. The result satisfies Log Matching with all logs in
-/// `others`, of which the first is the most up-to-date.
+/// The terms of a node's entries, from after the `skipped_entries` up to its `last` index. The result satisfies Log
+/// Matching with all `other_logs`, of which the first is the most up-to-date.
 fn complete_log(inferred_node: &InferredNode, skipped: u64, others: &[Vec<u32>]) -> Vec<u32> {
     let mut log: Vec<u32> = Vec::new();
     for index in skipped + 1..=inferred_node.last.unwrap_or(0) {

@@ -106,6 +106,7 @@ fn options(form: &ExperimentForm, session: &Session, send: &Callback<ExperimentF
             </label>
         }
     };
+    // `sweep_texts` holds the range of the sweep, and the number of the node whose timeout it varies.
     let on_range = edit_callback(form, send, |form, event: InputEvent| form.sweep_texts[0] = input_value(&event));
     let on_node = edit_callback(form, send, |form, index: usize| form.sweep_texts[1] = (index + 1).to_string());
     let node_count = form.sweep_cluster_size(form.preset.defaults_for(session.base()).nodes.unwrap_or(1));

@@ -1,6 +1,9 @@
-//! The stage's content during an [election by hand](crate::app::stage::election), in which the user delivers each
-//! message. It has only the cluster, the votes and the list of steps, in the simple words of the
-//! [story](crate::lesson::story).
+//! Supplies what the page shows during an [election by hand](crate::app::stage::election), in which the user delivers
+//! each message: only the cluster, the votes and the list of steps.
+//!
+//! It reuses the simplified drawing of the [story](crate::lesson::story), the introduction for beginners. *Badges* are
+//! the small labels on a node, and the *callout* is the bubble that explains a node's decision. A [`Side`] selects one
+//! of two runs that are shown side by side.
 
 use super::interface::{Side, Source};
 use super::run::RunSource;

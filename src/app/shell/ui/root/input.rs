@@ -1,5 +1,8 @@
 //! Translates the user's input into messages for the model: clicks in the cluster view, keys, the header's buttons, and
 //! the button in a notice. Input that changes only the root's own state, such as hovering, is handled here.
+//!
+//! In the page's model, `school` is the lesson player, `look` the state of the view, and `choices` the display
+//! preferences.
 
 use super::Root;
 use crate::app::common::model::route::Screen;

@@ -1,5 +1,8 @@
 //! Renders the regions that show a run: the toolbar, the cluster view, the list of steps, the footer with the timeline,
 //! and the panels. It also selects the CSS grid that arranges them, and renders the printed sheet.
+//!
+//! In the page's model, `source()` supplies the content of the regions, `school` is the lesson player, `beside` the run
+//! that is shown for comparison, and `choices` the display preferences.
 
 use super::Root;
 use crate::app::common::ui::browser;

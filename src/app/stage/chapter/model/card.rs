@@ -39,7 +39,8 @@ const fn button(style: ButtonStyle, text: String, msg: LessonMsg) -> Button {
     Button { style, text, effect: Effect::Lesson(msg) }
 }
 
-/// The card that replaces the narration, if any.
+/// The card to show in place of the narration, the running commentary on the run. `None` if there is no chapter or
+/// question.
 pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
     let session = run.session?;
     if let Some(course) = run.lesson_player.course() {
@@ -391,7 +392,7 @@ impl LessonChapter<'_> {
         unplaced.map(|(index, text)| choice((StudentResponse::Choice(index), text))).collect()
     }
 
-    /// The button that leads on, followed by those that undo, retry and go back, where they apply.
+    /// The button that continues the lesson, followed by those that undo, retry and go back, where they apply.
     fn buttons(&self, has_next_lesson: bool) -> Vec<Button> {
         let (course, (index, count)) = (self.course, self.course.place());
         let next = |style, text| Some(button(style, text, LessonMsg::Next));

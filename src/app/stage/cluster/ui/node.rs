@@ -303,7 +303,7 @@ fn value_box(value: &str, position: &NodePosition, rem: f64, is_below: bool) -> 
     }
 }
 
-/// A spare machine or an archive, to the right of its node.
+/// A box to the right of a node for its backup, which is a spare machine or an archive, with the value stored there.
 fn reserve_box(name: &str, value: &str, radius: f64, rem: f64) -> Html {
     let font_size = (0.28 * radius).max(0.8125 * rem);
     let half_width = 2.5 * font_size;

@@ -87,7 +87,7 @@ pub struct Node {
     pub term: u32,
     /// The protocol's word for a term.
     pub term_word: &'static str,
-    /// Its timer, if one is running.
+    /// Its timer, if one is running. The arc shortens like a burning fuse.
     pub fuse: Option<TimerRing>,
     /// While it is requesting votes or pre-votes: the number that it has, and the number that it needs.
     pub votes: Option<(u32, u32)>,
@@ -246,7 +246,8 @@ pub(super) fn is_voter(sim: &Sim, id: ReplicaId) -> bool {
     sim.is_voter(id) || lists_as_voter(id) && leader.is_some_and(|leader| is_leading(leader) && lists_as_voter(leader))
 }
 
-/// A node with what only the whole cluster shows: its side of a partition, and its part in a safety violation.
+/// Extends [`local_node`] with what the node cannot know itself: its side of a partition, and its part in a safety
+/// violation.
 fn node(session: &Session, id: ReplicaId) -> Node {
     let sim = session.sim();
     let timer = node_timer(sim, id).filter(|_| sim.voters().contains(id));

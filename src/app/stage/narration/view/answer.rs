@@ -23,9 +23,9 @@ pub struct Answer {
 }
 
 impl Answer {
-    /// The answer at the current moment. It reports `fate`, the write that the last event has committed or lost; or
-    /// else the result of an election; or else an earlier lost write. `None` at any other moment and after a safety
-    /// violation, which the usual narration covers.
+    /// The answer at the current moment. If the last event has committed or lost a write, `fate` describes that write,
+    /// and it is the answer. Otherwise the answer is the result of an election, or else a write that was lost earlier.
+    /// `None` if there is no such result, or after a safety violation, which the usual narration covers.
     pub fn at(session: &Session, fate: Option<WriteFate>) -> Option<Self> {
         match fate {
             _ if !session.sim().violations().is_empty() => None,

@@ -100,7 +100,7 @@ pub fn text_rem(text: &str) -> f64 {
     text_width(text) * FONT_REM * 1.02 + PADDING_REM
 }
 
-/// Adds the offsets in `low + 1..=high` at which `key` changes, latest first, until there are `limit`.
+/// Adds the offsets in `low + 1..=high` at which `value_at` changes, latest first, until there are `limit`.
 ///
 /// States and terms never return to an earlier value along a log, so a range with equal ends has no change.
 fn find_changes<K: PartialEq>(key: &impl Fn(u64) -> K, low: u64, high: u64, limit: usize, found: &mut Vec<u64>) {
@@ -237,7 +237,7 @@ impl Selection<'_> {
     }
 }
 
-/// Chooses the columns for the offsets below `end`. The offsets in `focus` take precedence. If `is_browsing`, the user
+/// Chooses the columns for the offsets below `end`. The `focused_offsets` take precedence. If `is_browsing`, the user
 /// has scrolled to the first of them, and only its neighbourhood is shown.
 pub fn choose_columns(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, space: LogSpace) -> ColumnLayout {
     let count_spare_columns = |used_rem: f64| {

@@ -23,7 +23,8 @@ impl RunContext<'_> {
         Some(if is_next { TimeMsg::PlayTo(position) } else { TimeMsg::GoToStep(position) })
     }
 
-    /// Whether a lesson, a chapter, a question or the start of a run offers the primary action, instead of *Play*.
+    /// Whether the page's primary button is another one than *Play*. A lesson, a chapter, a question, and the start and
+    /// the ending of a run each have their own.
     #[must_use]
     pub fn has_primary_action(&self) -> bool {
         self.lesson_player.course().is_some()
@@ -36,6 +37,7 @@ impl RunContext<'_> {
     /// Whether a run without chapters is paused at its start, in the simple view.
     #[must_use]
     pub fn is_at_start(&self) -> bool {
+        // `is_close` is set in the protocol view, which takes a closer look at the run.
         let is_simple_view = !self.view_state.is_close;
         let is_before_first_event = self.session.is_some_and(|session| session.begun() == 0);
         is_simple_view && is_before_first_event && self.scenario_chapter().is_none() && !self.playback.is_going()

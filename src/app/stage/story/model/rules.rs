@@ -13,8 +13,9 @@ pub struct InventedRule<'a> {
     pub is_suspended: bool,
 }
 
-/// Whether the current chapter's rule is listed yet. It is once the chapter is complete, or once the run of the correct
-/// repair has reached the [beat](crate::lesson::beat::Beat) at which the rule takes effect.
+/// Whether the current chapter's rule is listed yet. A chapter's text is a *passage* of sentences, called
+/// [beats](crate::lesson::beat::Beat), which appear as its run plays. The rule is listed once the chapter is complete,
+/// or once the run of the correct repair has reached the `deciding` beat, at which the rule takes effect.
 fn is_current_rule_revealed(run: RunContext<'_>, story_place: StoryPlace<'_>) -> bool {
     let Some(passage) = run.lesson_player.unfinished_passage() else { return story_place.is_complete };
     // `trial` is the repair that the student has chosen, and `clip` is the run that tests it. The repair is correct if

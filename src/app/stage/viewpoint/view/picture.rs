@@ -91,8 +91,8 @@ fn own_node(session: &Session, id: ReplicaId) -> (Node, Badges) {
     (node, Badges { caption: Some(Caption::You), ..Badges::of_ballot(session, Ballot::in_progress(session.sim(), id)) })
 }
 
-/// The arrows for the messages in one event, numbered from `number`. A received message is drawn up to the node. A sent
-/// one stops halfway, because the node cannot know whether it arrives.
+/// The arrows for the messages in one event, numbered from `arrow_number`. A received message is drawn up to the node.
+/// A sent one stops halfway, because the node cannot know whether it arrives.
 fn arrows(session: &Session, trace: &[TraceEvent], number: u32) -> Vec<Rc<Flight>> {
     let namer = MessageNamer::without_history(session);
     let arrow = |(number, event): (u32, &TraceEvent)| {

@@ -51,9 +51,9 @@ impl Arrow {
         0.0
     }
 
-    /// How well a click at `at` hits this arrow; the arrow with the lowest rank is selected. A hit on the arrowhead
-    /// ranks first, then one on the label, on the drawn part (by distance), and on the rest of the route. `None` if the
-    /// route is further away than `reach`.
+    /// How well a click hits this arrow; the arrow with the lowest rank is selected. A hit on the arrowhead ranks
+    /// first, then one on the label, on the drawn part (by distance), and on the rest of the route. `None` if the route
+    /// is further away than `max_distance`.
     pub(crate) fn hit_rank(&self, at: Point, progress: f64, reach: f64) -> Option<f64> {
         let (tip, distance_to_route) = (self.route.at(progress), self.route.distance(at));
         let is_beyond_tip = distance(self.route.from, at) > distance(self.route.from, tip);
@@ -72,7 +72,8 @@ impl Arrow {
     /// The part of the route that the arrow covers at a time.
     #[must_use]
     pub fn progress(&self, at_us: u64) -> f64 {
-        // A message that the user has dropped stays where it was. One that the network loses travels until `end`.
+        // `lost` has an inner value if the user has dropped the message, which then stays where it was. Any other
+        // message advances with `gone`, the fraction of its flight that is over.
         let is_dropped = matches!(self.flight.lost, Some(Some(_)));
         if is_dropped {
             self.end

@@ -115,7 +115,7 @@ impl EncodedRun {
         self.raftwerk_branches.iter().all(|branch| branch.link.len() <= link::FRAGMENT_MAX)
     }
 
-    /// Whether this is the default cluster, with any seed, before its first step.
+    /// Whether this is the default cluster ([`Run::newcomer`]), with any seed, before its first step.
     pub(super) fn is_blank(&self) -> bool {
         matches!(&self.raftwerk_branches[..], [only] if only.length == 0 && only.name.is_empty())
             && self.run().is_some_and(|run| {
@@ -136,8 +136,8 @@ impl EncodedRun {
         self == other || rewind_branches(self).is_some_and(|ours| Some(ours) == rewind_branches(other))
     }
 
-    /// Whether this run is a later state of `earlier`: a branch has the same settings, starts with the same actions,
-    /// and has reached the position of `earlier` before any further action.
+    /// Whether this run is a later state of `earlier_run`: a branch has the same settings, starts with the same
+    /// actions, and has reached its position before any further action.
     pub(crate) fn continues(&self, earlier: &Run) -> bool {
         let settings = |run: &Run| {
             let mut start = run.at_start(run.seed);

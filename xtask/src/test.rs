@@ -121,7 +121,7 @@ fn full_tier(options: &Options) -> Result<()> {
     Toolchain::new(&[])?;
     let mut native_tests = cargo_test();
     native_tests.env(SEEDS_VARIABLE, all_seeds());
-    // `web` shares the page's build directory, so the page is built first.
+    // `test_web` shares the page's build directory, so the page is built first.
     let built = build(options);
     in_parallel(
         || built.and_then(|()| step("other browser and package tests", || run(&mut node))),

@@ -2,7 +2,9 @@
 //!
 //! Each lesson's script is played with many seeds. A seed with which all of its [claims](crate::script::claim) hold
 //! becomes a [`Variant`]: another run for the same text. The runs of all lessons go into one file, and the text into
-//! one per language.
+//! one per language (`TONGUES` lists the languages).
+//!
+//! A *beat* ties one sentence of a chapter to the moment of the run that it describes.
 
 use crate::challenges::cases::{self, CASES};
 use crate::chapter::Chapter;
@@ -123,8 +125,10 @@ fn fit_to_text(chapters: &mut [Chapter], text: &LessonText) -> Result<(), String
     Ok(())
 }
 
-/// The part of a chapter that all variants share. For programs that ignore the beats, `looks_at` has the nodes that are
-/// marked when the question is asked, if all variants agree on them.
+/// The part of a chapter that all variants share.
+///
+/// Its `looks_at` lists the nodes to highlight. These are the nodes of the last beat before the question if all
+/// variants agree on them, and otherwise those that the script has set.
 fn shared_chapter(index: usize, played: &[(u64, PlayedLesson)]) -> lesson::Chapter {
     let mut variants = played.iter().map(|(_, played)| &played.chapters[index]);
     let first = variants.next().expect("a variant");
@@ -133,7 +137,7 @@ fn shared_chapter(index: usize, played: &[(u64, PlayedLesson)]) -> lesson::Chapt
     lesson::Chapter { looks_at: common.unwrap_or_else(|| first.shared.looks_at.clone()), ..first.shared.clone() }
 }
 
-/// Plays and assembles one lesson. `next` is the id of the lesson that follows it.
+/// Plays and assembles one lesson.
 fn lesson_entry(name: String, plan: &LessonPlan, next: String, text: &LessonText) -> Result<LessonEntry, String> {
     let mut played = play_variants(plan)?;
     played.iter_mut().try_for_each(|(_, played)| fit_to_text(&mut played.chapters, text))?;

@@ -115,7 +115,7 @@ impl Locale {
         text!(self, "name-numbered", noun, number)
     }
 
-    /// A number of entries: `4 entries`, or `4 records` in KRaft, the protocol that `pulls`.
+    /// A number of entries: `4 entries`, or `4 records` in KRaft. `pulls` identifies KRaft, whose followers fetch.
     pub fn entries(self, terminology: &Terminology, count: impl Into<u64>) -> String {
         let count: u64 = count.into();
         if terminology.pulls { text!(self, "name-record-count", count) } else { text!(self, "name-entry-count", count) }

@@ -2,7 +2,8 @@
 //! a read returned its value.
 //!
 //! Each `explain_*` method answers one of these questions. The `add_*` methods look up an event in the run's
-//! [journal](super::journal) and add it to the chain, with a `weight` that says how important it is.
+//! [journal](super::journal) and add it to the chain, with a `weight` that says how important it is. A [`Fact`]
+//! is an event of the journal, and a [`Hop`] is a delivered message.
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
 use super::chain::{EntryId, Event, Hop, Loss, Obstacle, Premise, Response};
@@ -86,7 +87,6 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds the event in which a node's commit index covered an entry, and returns the nodes that stored it then.
-    /// `against` is another entry that this commit contradicts.
     pub fn add_commit(&mut self, fact: &Fact, entry: EntryId, against: Option<EntryId>, weight: u8) -> ReplicaSet {
         let sim = self.sim_after(fact.step);
         let holders = holders(&sim, entry.offset, entry.entry());

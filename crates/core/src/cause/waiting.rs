@@ -72,7 +72,7 @@ impl Builder<'_> {
             Cause::RemovedNode(_) | Cause::UnawareVoters(_) => {
                 self.suspect_last_action(&[FactorKind::MembershipChange], None, end)
             }
-            // The same loss may be tolerable while all voters take part.
+            // The cluster might tolerate this message loss if all voters took part, so mention why some do not.
             Cause::Loss { .. } => {
                 self.add_circumstance(STOPPING_FAULTS, end);
                 self.add_circumstance(&[FactorKind::Partition, FactorKind::BlockedLinks], end);
@@ -143,6 +143,7 @@ impl Builder<'_> {
         let own_term_offset =
             (entry.offset..log.end_offset()).find(|&offset| log.get(offset).is_some_and(|stored| stored.epoch == term));
         let awaited_offset = own_term_offset.unwrap_or(entry.offset);
+        // `committers` are the voters, with the quorum that a commit needs.
         let unacknowledged = sim.committers().all().without(acknowledged(sim, leader, awaited_offset));
         // Look for obstacles since the append or the election, but at most two timeouts back.
         let recent_us = session.playhead_us().saturating_sub(2 * session.base().protocol.longest_timeout_us());
@@ -183,7 +184,7 @@ impl Builder<'_> {
         Some(Effect::Wait { entry })
     }
 
-    /// If the node that campaigns in `fact` has already tried after position `since` and got too few responses, adds
+    /// If the node that campaigns in `fact` has already tried after `start_step` and got too few responses, adds
     /// that attempt and what kept the responses from arriving.
     fn add_failed_attempt(&mut self, fact: &Fact, since: u64) -> Option<()> {
         // An earlier election has always failed. An earlier pre-vote has failed only if `fact` is a pre-vote again.
@@ -269,7 +270,7 @@ impl Builder<'_> {
                     .is_some_and(|status| (status.role, status.epoch) == (RoleKind::Candidate, term))
             });
             let rivals: Vec<&Fact> = candidates.filter_map(|id| self.campaign(Some(id), term, ANY_STEP)).collect();
-            // `rivals` includes this node. Stopped voters make a split vote likelier, and slowness can explain both
+            // This node is counted too. Stopped voters make a split vote likelier, and slowness can explain both
             // competing candidates and terms without a winner.
             if rivals.len() > 1 {
                 self.add_circumstance(STOPPING_FAULTS, self.session.position());

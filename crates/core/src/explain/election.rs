@@ -75,7 +75,7 @@ pub fn has_active_leader(sim: &Sim, id: ReplicaId) -> bool {
     })
 }
 
-/// The voters in later terms, if a leader has no commit quorum without them.
+/// The voters whose terms are later than the leader's. `None` if there are none, or it can commit without them.
 pub fn deposing_voters(sim: &Sim, leader: ReplicaId) -> Option<ReplicaSet> {
     let (term, voters) = (sim.status(leader)?.epoch, sim.settings().protocol.committers(sim.votes(leader)?.voters));
     let later: ReplicaSet =
@@ -83,7 +83,7 @@ pub fn deposing_voters(sim: &Sim, leader: ReplicaId) -> Option<ReplicaSet> {
     (!later.is_empty() && !voters.is_majority(voters.all().without(later))).then_some(later)
 }
 
-/// A leader without a connected commit quorum whose messages keep resetting a follower's election timer.
+/// The node's leader, if it reaches too few voters to commit, yet keeps resetting the node's election timer.
 pub fn suppressing_leader(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
     let (protocol, status) = (&sim.settings().protocol, sim.status(id)?);
     let leader = status
@@ -162,6 +162,7 @@ fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyRepli
             return win_if_in_time(trial.supporters());
         }
     }
+    // `lacking` returns the voter set in which these nodes are not a majority. A joint configuration has two sets.
     if let Some(unmet_quorum) = voters.lacking(reach) {
         let answer = QuestionAnswer::TooFewInReach {
             reach: reach.intersection(unmet_quorum.all()),

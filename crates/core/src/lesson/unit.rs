@@ -59,7 +59,8 @@ pub struct FollowUp {
     pub words: ChapterWording,
     /// Why each choice is wrong; empty for the correct one.
     pub wrong: Vec<String>,
-    /// If the choices are to be put in order, their indexes in that order. `wrong` then says why one cannot come yet.
+    /// If the student has to put the choices in order, their indexes in the correct order. `wrong` then has the text to
+    /// show when a choice is picked too early.
     #[serde(default)]
     pub order: Vec<usize>,
 }
@@ -182,6 +183,7 @@ struct LessonEntry {
 #[derive(Deserialize)]
 struct TextEntry {
     title: String,
+    /// Keywords for the search.
     found_by: String,
     #[serde(default)]
     chapters: Vec<ChapterEntry>,

@@ -1,7 +1,7 @@
 //! Whether a node can still win the election or the pre-vote that it is holding, and if not, why.
 //!
-//! A candidate can win only if the messages in flight can elect it, and has lost only if that is proven.
-//! Otherwise nothing is claimed.
+//! The answer is "yes" only if delivering the messages in flight elects the node, and "no" only if its defeat can be
+//! proven. In every other case, it is [`CandidateStatus::Unknown`].
 
 use super::obstacle::{Obstacle, Proofs};
 use super::script::{BUDGET, deliver_vote_messages};
@@ -63,6 +63,7 @@ fn vote_obstacle(session: &Session, id: ReplicaId, voter: ReplicaId) -> Option<V
     let is_pre_vote = own_status.role == RoleKind::Prospective;
     let has_changed_rules = !protocol.changes().is_empty();
     let now_us = sim.clock(voter).local_us(session.playhead_us());
+    // `loyal_to` is the leader that the voter believes to be alive, if that makes it reject the request.
     let has_leader = || sim.replica(voter).and_then(|replica| replica.loyal_to(protocol, now_us, id)).is_some();
     let has_rejected = tally.refused.contains(voter);
     Some(match has_rejected {
@@ -120,7 +121,7 @@ fn wins_by_delivery(session: &Session, id: ReplicaId) -> bool {
     dry_run.sim().status(id).is_some_and(|status| status.role == RoleKind::Leader && Some(status.epoch) == term)
 }
 
-/// Whether a candidate or a prospective node can still win its current round.
+/// Whether a node can still win its current election or, in the role `Prospective`, its pre-vote.
 #[must_use]
 pub fn candidate_status(session: &Session, id: ReplicaId) -> CandidateStatus {
     let sim = session.sim();

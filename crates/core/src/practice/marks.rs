@@ -37,11 +37,11 @@ impl Kind {
 }
 
 impl Problem {
-    /// Grades `given`, the student's values for each [`Field`]. There is one mark for each rule, in the order of the
-    /// fields, and the answer is correct if all marks are.
+    /// Grades an answer, which has a list of values for each [`Field`]. There is one mark for each rule, in the order
+    /// of the fields, and the answer is correct if all marks are.
     ///
-    /// A [`Kind::Node`] problem is a series of questions. It gets one mark for each: for its first mistake, or else for
-    /// its deciding rule.
+    /// A [`Kind::Node`] problem is a series of questions, and each gets one mark. A wrong answer counts against the
+    /// first rule that it breaks, and a correct one counts for the rule that the question tests.
     pub fn marks(&self, given: &[Vec<u64>]) -> Vec<Mark> {
         if self.kind == Kind::Node {
             let mark = |(decision, given): (&Self, _)| {
@@ -54,7 +54,8 @@ impl Problem {
         for ((field, correct), given) in self.answer().into_iter().zip(given) {
             let is_correct = *given == correct;
             is_reply_wrong |= field == Field::Success && !is_correct;
-            // After the wrong reply, the log and commitIndex say nothing about their own rules.
+            // If the student wrongly accepts or rejects the request, errors in the log and commitIndex follow from
+            // that, and are not graded.
             if is_reply_wrong && matches!(field, Field::Log | Field::CommitIndex) {
                 continue;
             }
@@ -105,8 +106,8 @@ fn commit_mistake(Delivery { before, correct, .. }: &Delivery, given: &[u64]) ->
     Some(if is_replicated_but_old { Case::OldTermEntry } else { Case::NoMajority })
 }
 
-/// The rule that a wrong selection of winners points to: the comparison of logs, or that a majority suffices. `given`
-/// has the node numbers, from 1. `None` if the selection suggests neither.
+/// The rule that a wrong selection of winners points to: the comparison of logs, or that a majority suffices. `None` if
+/// it suggests neither. The answer lists node numbers, from 1.
 fn election_mistake(election: &Election, given: &[u64]) -> Option<Case> {
     let last_entry = |id: ReplicaId| election.nodes[id.index()].last_entry();
     let logs = |is_selected| {

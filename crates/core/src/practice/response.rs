@@ -28,11 +28,12 @@ pub struct Response {
     pub votes: u32,
     /// The sender's nextIndex afterwards, if that is the question.
     pub next_index: Option<u64>,
+    /// The situation that the question tests.
     pub case: Case,
 }
 
 impl Response {
-    /// The run's next event, if it delivers a response that makes such a question. `later` is the run after that event.
+    /// The run's next event, if it delivers a response about which one of these questions can be asked.
     pub(super) fn peek(run: &PracticeRun, later: &PracticeRun) -> Option<Self> {
         let EventName::Delivery { from, to, number, .. } = run.sim.next_event()?.name else { return None };
         let (_, flight) = run.sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, to, number))?;

@@ -21,7 +21,7 @@ pub(super) struct Migration {
     preview: Sim,
     /// The same replay with the current ones.
     current: Sim,
-    /// The commands of `source`, each with its position and time.
+    /// The commands of `source_run`, each with its position and time.
     recorded: Vec<Placed>,
     /// The renumbered commands that have been applied.
     migrated: Vec<Placed>,
@@ -31,7 +31,7 @@ pub(super) struct Migration {
     positions: Vec<(u64, u64)>,
     /// The first command that does not replay as recorded.
     pub(super) diverges_at: Option<usize>,
-    /// Whether the state at the run's moment has the recorded digest.
+    /// Whether the state in which the run opens has the recorded digest.
     pub(super) is_moment_verified: bool,
 }
 

@@ -266,7 +266,7 @@ fn extract_history(
 }
 
 /// Whether a file seems to be cut off within the term of its last line, as in "at term 1" after "at term 12". The term
-/// then falls, and has fewer digits than the node's next term would have. `earlier` has the file's other events.
+/// then falls, and has fewer digits than the node's next term would have.
 fn has_truncated_term(event: &Event, earlier: &[Event]) -> bool {
     let previous = earlier.iter().rev().filter(|other| other.node == event.node).find_map(|other| other.now.term);
     let is_cut = |(term, previous): (u32, u32)| {

@@ -57,7 +57,7 @@ fn defeat(before: &[Campaign], sim: &Sim) -> Option<Campaign> {
 }
 
 impl Milestone {
-    /// The most significant milestone in the last event. `before` lists the elections that were in progress before it.
+    /// The most significant milestone in the last event.
     fn reached(before: &[Campaign], session: &Session) -> Option<Self> {
         // Marks are the run's index of notable moments, sorted by step. Among those of this step, the lowest rank wins.
         let (position, marks) = (session.position(), session.marks());

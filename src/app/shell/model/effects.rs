@@ -1,5 +1,8 @@
 //! Applies [`Effect`]s, with which features ask for changes to the state that they share, such as the run, the playback
 //! and the open panel. Most are passed on to [`Page::control`].
+//!
+//! Among the fields of [`Page`], `look` is the view state, `school` the lesson player, `traced` the imported logs,
+//! `time` the playback state, and `choices` the user's preferences.
 
 use super::lessons;
 use super::page::Page;

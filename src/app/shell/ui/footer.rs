@@ -45,6 +45,7 @@ pub fn footer(
     on_time: &Callback<TimeMsg>,
     on_effect: &Callback<Effect>,
 ) -> Html {
+    // `is_primary`: playing or stepping is the page's main action. `is_adaptive`: the speed adapts to the events.
     let PlaybackControls { is_playing, is_primary, is_adaptive } = page.source().playback();
     let is_protocol_view = page.look.is_close;
     html! {

@@ -16,6 +16,7 @@ pub enum RootMsg {
     Activate(web_sys::Element),
     /// A click, a drag or hovering in the cluster view.
     Cluster(ClusterInput),
+    /// The user selects or points at a part of a sentence, such as a glossary term or the name of a node.
     Sentence(SentenceMsg),
     Header(HeaderMsg),
     /// The button in the current notice was selected.

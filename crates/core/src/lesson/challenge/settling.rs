@@ -1,4 +1,4 @@
-//! Keeps the messages in flight from contradicting the verdict on a [challenge](super).
+//! Takes the messages in flight into account when deciding whether a [challenge](super) is solved or failed.
 //!
 //! A run has *settled* when no message is in flight. If [`Challenge::settles`] is set, the goal must still hold at that
 //! point, and a failure is not reported earlier.

@@ -118,7 +118,7 @@ pub(super) fn upgrade_link<Protocol: DeserializeOwned, Section: DeserializeOwned
 
 const PAGE_FIELDS: [&str; 2] = ["selection", "panel"];
 
-/// Removes the preview's page fields from a scenario file. `path` locates the error for which the file was rejected,
+/// Removes the preview's page fields from a scenario file. `error_path` is the field for which the file was rejected,
 /// such as `view.panel`. Returns `None` if that is not one of these fields.
 pub(in crate::scenario) fn upgrade_file(text: &str, path: &str) -> Option<String> {
     if !path.rsplit_once('.').is_some_and(|(_, field)| PAGE_FIELDS.contains(&field)) {

@@ -162,7 +162,7 @@ impl<'a> Planner<'a> {
         first.into_iter().chain([current_log]).chain(others.map(|length| &leader_log[..length])).collect()
     }
 
-    /// Chooses the logs of the followers from `index` on, and plans the later terms.
+    /// Chooses the logs of the followers from `follower_index` on, and plans the later terms.
     fn choose_follower_logs(&mut self, term_plan: &mut TermPlan<'a>, index: usize) -> bool {
         // The key identifies this state of the search: the term, its leader (0 for none), the next follower, and the
         // logs. By Log Matching, the last term and the length identify a log.

@@ -16,6 +16,7 @@ pub fn spec() -> ChallengeSpec {
         goal: vec![leader(2)],
         failures: vec![leader(3)],
         solution: &[ForceTimeout(3), ForceTimeout(2)],
+        // The page shows the state diagram of the roles.
         on_screen: "states",
         ..defaults_for(kraft_with_manual_elections())
     }

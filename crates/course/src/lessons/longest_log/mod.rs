@@ -4,7 +4,7 @@
 //! log. It wins a second run, in which only a minority has an entry of a later term.
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-3` is log index 3; `<votes` is the votes before the answer.
+//! show: `entry-3` is log index 3; `<votes` is the votes before the answer. `marking` highlights nodes by number.
 
 mod challenge;
 
@@ -34,9 +34,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // In the last event, node 1 has received the final response, and still lacks a majority.
     let lost = script.decision_after(script.session.position() - 1, 1, AwaitVotes, RuleName::MajorityVotes)?;
     claim(script.leaders().is_empty() && script.votes(1) == [1, 5], "only node 5 grants its vote")?;
+    // The beat at which node 2 first rejects a vote. The script fails unless the up-to-date rule was the reason.
     let rejection = script.decision_after(campaigning.position, 2, RejectVote, RuleName::UpToDate)?;
     let mut chapters = vec![
-        // Will node 1 win?
+        // Will node 1 win? The first choice is correct if the condition holds when the answer is revealed.
         Chapter::choices(&[leads(1)])
             .on_screen("entry-3 entry-5 <votes")
             .opening_beats(&[initial.clone(), initial, campaigning.marking(&[1])])

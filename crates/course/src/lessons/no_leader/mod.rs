@@ -33,7 +33,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let (script, split, later, _) = play_with_pre_vote(true)?;
     let (without_pre_vote, split_again, later_again, healed) = play_with_pre_vote(false)?;
 
-    // Both questions ask whether the epoch rises by several, which counts as true if node 2 reaches epoch 9.
+    // Both questions ask whether the epoch rises by several, and the run decides: the first choice is correct if node 2
+    // reaches epoch 9 or higher, and the second otherwise.
     let chapters = vec![
         Chapter::choices(&[Condition::Term { node: 2, from: 9 }]).at(split).answered_at(later),
         Chapter::choices(&[Condition::Term { node: 2, from: 9 }]).in_run(1).at(split_again).answered_at(later_again),

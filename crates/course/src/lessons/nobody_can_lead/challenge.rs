@@ -10,6 +10,7 @@ pub fn spec() -> ChallengeSpec {
         setup: &[
             ForceTimeout(3),
             WaitMs(1_000),
+            // With its links to nodes 1 and 5 blocked, node 3 replicates x = 1 only to nodes 2 and 4.
             Block(3, 1),
             Block(3, 5),
             Write(3, 1),

@@ -49,6 +49,9 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let (mut second_run, _, _, joined) = play_restoring((1, 3))?;
     claim(second_run.leaders().is_empty(), "nobody leads")?;
     let end = second_run.bookmark_position();
+    // Each condition belongs to one choice in `en.toml`, which is correct if the condition holds at `answered_at`. If
+    // none holds, the first choice without a condition is. `Leaders(n)` means that exactly n nodes lead, and `marking`
+    // highlights nodes.
     let chapters = vec![
         Chapter::choices(&[leads(1), leads(2)]).marking(&[1, 2]).on_screen("log").at(blocked).answered_at(later),
         Chapter::choices(&[Condition::Leaders(2)]).marking(&[2, 4]).on_screen("log").at(restored).answered_at(elected),

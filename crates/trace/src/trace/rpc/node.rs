@@ -76,8 +76,8 @@ pub(super) struct ObservedNode {
     open_writers: u64,
     /// Its last successful response to an append request.
     pub last_success: Option<usize>,
-    /// Of the accepted appends that ended before the end of its log, the one that ended earliest: the event of the
-    /// response, and the request's last entry. See [`Self::possible_truncation`].
+    /// An accepted append request can end before the node's log does. This is the one with the lowest last entry: the
+    /// event of its response, and that entry. See [`Self::possible_truncation`].
     shortest_append: Option<(usize, Entry)>,
     /// Its last restart, and its `durable_term` then.
     pub restart: Option<(usize, TermLowerBound)>,
@@ -142,7 +142,7 @@ impl ObservedNode {
     }
 
     /// A common bug is to delete all entries after those in an append request, even without a conflict. Returns the
-    /// node's response to a request at which that bug would have cut its log to `last` or less.
+    /// node's response to a request at which that bug would have cut its log to `last_entry` or less.
     pub(super) fn possible_truncation(&self, last: Entry) -> Option<usize> {
         let (event, end) = self.shortest_append?;
         (Some(event) > self.log.extended_by && end <= last).then_some(event)
@@ -221,7 +221,7 @@ impl ObservedNode {
             DisplayedState { is_down: true, stored_term, voted: self.displayed.voted, ..DisplayedState::default() };
     }
 
-    /// Records what a request proves about its sender. `is_complete` says that the trace has all messages so far.
+    /// Records what a request proves about its sender.
     pub(super) fn send_request(&mut self, request: &Message, term: u32, event: usize, is_complete: bool) {
         self.raise_min_term(term, event);
         let is_current = term == self.min_term.term && !self.displayed.is_down;

@@ -61,7 +61,7 @@ fn outcome_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>, 
     let mut cards: Vec<Card> = outcomes.possible.iter().map(card).chain(no_election).collect();
     let counts: Vec<u32> = cards.iter().filter_map(|card| Some(card.share?.0)).collect();
     cards.iter_mut().zip(percentages(&counts)).for_each(|(card, percent)| card.percent = percent);
-    // The unlikely outcomes come last: those of no random run, and the win of a node that has yet to time out.
+    // Unlikely outcomes come last: those that no random run reached, and wins by nodes that have yet to time out.
     let is_in_earlier_term =
         |id| session.sim().status(id).is_some_and(|status| outcomes.term.is_some_and(|term| status.epoch < term));
     cards.sort_by_key(|card| {

@@ -59,7 +59,7 @@ pub struct PanelCallbacks {
     /// Delivers or drops many messages at once.
     pub bulk: Callback<Bulk>,
     pub show_me: Callback<ShowMe>,
-    /// Shrinks the run, which has violated a safety property.
+    /// Searches for a shorter run with the same safety violation.
     pub shrink: Callback<()>,
     /// Opens a rule's variant in *What if?*.
     pub variant: Callback<Variant>,
@@ -79,6 +79,7 @@ pub struct Panels<'a> {
     pub diagram: Point,
     /// The size of 1 rem in pixels.
     pub rem: f64,
+    /// Whether the page is laid out for a projector.
     pub is_slide: bool,
     /// Whether the table has a place of its own on this screen, and so needs no tab.
     pub has_table_room: bool,
@@ -178,6 +179,7 @@ impl Panels<'_> {
 
     fn table(self) -> Html {
         let Some(table) = &self.contents.table else { return Html::default() };
+        // What the text of the current lesson chapter refers to is highlighted.
         let references = self.run.references().unwrap_or_default();
         let deciding_cell = self.contents.inspection.as_ref().and_then(|inspection| inspection.deciding_variable());
         let speech_bubble_cells = self.run.callout.into_iter().flat_map(|callout| callout.reason.variables.clone());

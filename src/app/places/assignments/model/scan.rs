@@ -10,11 +10,11 @@ use super::student_id::to_half_width;
 use super::submission::{END, START};
 use std::borrow::Cow;
 
-/// The most entries in a collection. A scan stops once it has found more.
+/// The most results that a lecturer can collect. A scan stops once it has found more.
 pub const ENTRIES_MAX: usize = 3_000;
 /// More symbols than the longest result has.
 const SYMBOLS_MAX: usize = 45_000;
-/// How much is kept of a result that has no end: enough for the id.
+/// How much is kept of a result that has no end marker: enough for the student's id.
 const FRAGMENT_MAX: usize = 520;
 
 /// The line on which a result starts, from 1, and its symbols after the start marker.

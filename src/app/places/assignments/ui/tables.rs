@@ -24,7 +24,7 @@ fn cell((column, cell): (usize, &Cell)) -> Html {
     }
 }
 
-/// Renders one table, unless it is empty. `action` renders a last cell with buttons, given a row's index.
+/// Renders one table, unless it is empty. `action_cell` renders a last cell with buttons, given a row's index.
 fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize) -> Html>) -> Html {
     let Some(first_row) = table.rows.first() else { return Html::default() };
     // Plain ids suit a script. Otherwise they are escaped, so that a spreadsheet keeps their leading zeros.
@@ -66,7 +66,7 @@ fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize)
     }
 }
 
-/// `remove` and `open` receive the index of an entry.
+/// The callbacks receive the index of a collected result. `serial` identifies the assignment in file names.
 pub fn tables(report: &Report, serial: &str, remove: &Callback<usize>, open: &Callback<usize>) -> Html {
     let file = |name| format!("raftwerk-{serial}-{name}.csv");
     let button = |message_id: &str, send: &Callback<usize>, index: usize| {

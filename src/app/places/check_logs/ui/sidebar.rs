@@ -34,6 +34,7 @@ pub fn replay_sidebar(
                 </Button>
                 <Button onclick={click_handler(TraceMsg::Report, send)}>{ label!("trace-report") }</Button>
             </p>
+            // The file and line number of the current event, and the text of that line.
             if let Some(event) = replay.last() {
                 <p class="log-line">
                     <span>{ imported_logs.place(event.line) }</span>

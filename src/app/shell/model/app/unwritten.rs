@@ -32,7 +32,7 @@ impl Update {
 struct Unwritten {
     /// The update for the entry at which the browser is.
     current: Option<Update>,
-    /// The entries that were behind when the user left them, newest first.
+    /// The updates that were still unwritten when the user left their entries, newest first.
     left: Vec<Update>,
     /// The fingerprints of the tab's last addresses without their states, newest first.
     addresses: Vec<u32>,
@@ -64,7 +64,7 @@ pub fn next_serial(environment: &mut dyn PageEnvironment) -> u32 {
     last_serial
 }
 
-/// Notes that the browser has the current entry as `written`, while the page shows `latest`.
+/// Notes how the browser has stored the current entry, and what it should be by now.
 pub fn record(written: &Entry, latest: &Entry, environment: &mut dyn PageEnvironment) {
     let mut unwritten = Unwritten::load(environment);
     let update = Update { written: fingerprint(written), url: latest.address.to_url(""), state: latest.state() };

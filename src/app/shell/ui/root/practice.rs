@@ -1,4 +1,4 @@
-//! The place *Practice*: problems, worksheets and assignments.
+//! Renders *Practice*, one of the top-level sections (*places*) of the app: problems, worksheets and assignments.
 
 use crate::app::places::assignments::ui::screen::assignment_page;
 use crate::app::places::practice::ui::screen::{kind_switch, problem_or_worksheet};
@@ -17,6 +17,7 @@ pub fn content(page: &PracticePage, place_states: &PlaceStates, send: &Callback<
         PracticePage::Assignment(page) => assignment_page(
             &place_states.assignments,
             page,
+            // The downloaded lessons.
             &place_states.units,
             place_states.download == LessonDownload::Requested,
             &send.reform(AppMsg::Assignment),

@@ -20,8 +20,9 @@ pub struct Line<'a> {
     pub is_case: bool,
 }
 
-/// Whether the result of the chapter and of its exercise is on display.
+/// Whether the student has seen the result of the chapter and of its exercise, with no text or playback left.
 fn is_chapter_finished(run: RunContext<'_>, course: &Course) -> bool {
+    // The question is still open, or the student has answered and the run has yet to show the correct answer.
     let awaits_result = course.is_open() || matches!(course.stage(), Stage::Guessed(_));
     !awaits_result
         && !course.precedes_exercise()

@@ -15,6 +15,7 @@ const NARROWING: f64 = 0.5;
 pub fn bands(groups: &[Band], scene: &Scene, layout: &SceneLayout) -> Html {
     let area = layout.ground();
     let draw = |(band, index): (&Band, u8)| {
+        // `spots` has each node's position.
         let members = scene.nodes.iter().zip(&layout.spots).filter(|(node, _)| band.nodes.contains(node.id));
         let points: Vec<_> =
             order_along_band(members.map(|(_, position)| position.at).collect()).into_iter().map(point).collect();

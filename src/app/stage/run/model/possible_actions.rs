@@ -16,7 +16,6 @@ use crate::sim::{FlightName, Sim};
 /// How many other sides of a partition a node is offered to join.
 const JOINS_MAX: usize = 2;
 
-/// An action with the Fluent id of its label, and its keyboard shortcut.
 fn offer(id: &str, key: char, action: ClusterAction) -> Offer<ClusterAction> {
     Offer::with_key(label!(id), key, action)
 }

@@ -104,8 +104,8 @@ impl RunContext<'_> {
     /// The references of the current chapter; `None` outside a lesson.
     pub(crate) fn references(&self) -> Option<References> {
         let course = self.lesson_player.course()?;
-        // *Invent Raft* derives its keywords from the concepts that it has introduced so far. `as-2 pair` shows two
-        // runs side by side, both as node 2 sees them.
+        // The story, which is the introductory lesson *Invent Raft*, derives its keywords from the concepts that it has
+        // introduced so far. `as-2 pair` shows two runs side by side, both as node 2 sees them.
         if let Some(story_place) = course.story() {
             let keywords = match story_place.chapter.activity {
                 Activity::Compare(_) => "as-2 pair",

@@ -12,12 +12,12 @@ use crate::lesson::challenge::Tool;
 use crate::raft::ReplicaId;
 use crate::sim::Command;
 
-/// The kinds of action in *Disks*.
+/// The kinds of action that the *Disks* panel offers.
 pub const DISK_TOOLS: [Tool; 3] = [Tool::Durations, Tool::SyncInterval, Tool::Backup];
 
 /// Actions that the inspector usually hides under *More*. A challenge may need them, so it offers them directly.
 fn challenge_actions(replica: ReplicaId) -> [Offer<Vec<Command>>; 4] {
-    // Makes the node's clock run at this percentage of its normal rate. `key` is the keyboard shortcut.
+    // Makes the node's clock run at this percentage of its normal rate.
     let offer_clock_rate = |percent: u32, key| {
         let command = Command::SetClock { replica, rate_ppm: percent * 10_000 };
         Offer::with_key(label!("challenge-clock", percent = percent), key, vec![command])
